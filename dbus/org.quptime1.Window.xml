@@ -32,7 +32,7 @@
     <!-- Schedule: The calendar expression or cron line of a recurring window, or empty. -->
     <property name="Schedule" type="s" access="read"/>
 
-    <!-- Duration: The effective length of an occurrence. -->
+    <!-- Duration: The effective length of an occurrence. One in which the clocks go back may last longer; see Until. -->
     <property name="Duration" type="s" access="read"/>
 
     <!-- Reason: A text for other users, or empty. -->

@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "alerts/holds.h"
 
-#include "base/calendar.h"
 #include "base/text.h"
 
 /* How far the clock of an earlier master may have been ahead. */
@@ -23,16 +22,6 @@ const RuleTiming rule_timing_default = {
         .cannot_probe = 10 * USEC_PER_MINUTE,
         .untried_max = BACKLOG_UNTRIED_MAX,
 };
-
-typedef struct Hours {
-        Calendar *calendar; /* NULL: this node lacks the time zone, so it sends at any time */
-        usec_t start;       /* holds_hours_start() for now */
-} Hours;
-
-static void hours_free(void *hours) {
-        (void) calendar_free(((Hours *) hours)->calendar);
-        g_free(hours);
-}
 
 /* Either may be NULL. */
 static const Period *later_of(const Period *a, const Period *b) {
@@ -76,7 +65,7 @@ Holds *holds_new(
                 .periods = g_ptr_array_new(),
                 .period_by_check = g_hash_table_new(g_str_hash, g_str_equal),
                 .period_by_tag = g_hash_table_new(g_str_hash, g_str_equal),
-                .hours = g_hash_table_new_full(NULL, NULL, NULL, hours_free),
+                .hours = hours_new(),
         };
         index_periods(holds, /* behind= */ 0);
         return holds;
@@ -91,7 +80,7 @@ Holds *holds_free(Holds *holds) {
         g_ptr_array_unref(holds->periods);
         g_hash_table_unref(holds->period_by_check);
         g_hash_table_unref(holds->period_by_tag);
-        g_hash_table_unref(holds->hours);
+        (void) hours_free(holds->hours);
         g_free(holds);
         return NULL;
 }
@@ -104,7 +93,6 @@ void holds_doubt_clock(Holds *holds, usec_t behind, usec_t ahead) {
         g_ptr_array_set_size(holds->periods, 0);
         g_hash_table_remove_all(holds->period_by_check);
         g_hash_table_remove_all(holds->period_by_tag);
-        g_hash_table_remove_all(holds->hours);
         index_periods(holds, behind);
 }
 
@@ -154,35 +142,13 @@ const Period *holds_period(Holds *holds, const Check *check, usec_t longer) {
         return last && holds_surely_before(holds, usec_add(last->end, longer)) ? last : NULL;
 }
 
-static const Hours *hours_of(Holds *holds, const Alert *alert) {
-        Hours *hours = g_hash_table_lookup(holds->hours, alert);
-
-        if (hours)
-                return hours;
-        hours = g_new0(Hours, 1);
-        (void) g_hash_table_insert(holds->hours, (void *) alert, hours);
-        if (calendar_new(alert->hours, &hours->calendar, /* reterr_message= */ NULL) < 0)
-                return hours;
-        calendar_make_up_skipped(hours->calendar);
-        hours->start = calendar_period_start(
-                        hours->calendar, alert->hours_for_usec, usec_sub(holds->now, holds->behind));
-        /* Summer time or a disputed clock can prolong the period. */
-        if (!holds_surely_before(holds, hours->start) &&
-                        !holds_before(holds, usec_add(hours->start, alert->hours_for_usec)))
-                (void) holds_before(holds, usec_add(holds->now, USEC_PER_MINUTE));
-        return hours;
-}
-
+/* An alert is on duty from the start by the fastest live clock until the end by the slowest. */
 usec_t holds_hours_start(Holds *holds, const Alert *alert, usec_t instant) {
-        const Hours *hours;
+        const Occurrence present = hours_at(holds->hours, alert, usec_sub(holds->now, holds->behind));
 
-        if (!text_is_set(alert->hours) || alert->hours_for_usec == 0)
-                return 0;
-        hours = hours_of(holds, alert);
-        if (!hours->calendar || instant <= holds->now ||
-                        instant < usec_add(hours->start, alert->hours_for_usec))
-                return hours->start;
-        return calendar_period_start(hours->calendar, alert->hours_for_usec, instant);
+        if (!holds_surely_before(holds, present.start))
+                (void) holds_before(holds, usec_add(present.end, holds->behind));
+        return instant <= holds->now ? present.start : hours_at(holds->hours, alert, instant).start;
 }
 
 bool holds_is_off_duty(Holds *holds, const Alert *alert) {

@@ -4,6 +4,7 @@
 /* What holds notifications back at one instant: maintenance, dependencies and hours
  * (docs/notifications.md). */
 
+#include "alerts/hours.h"
 #include "cluster/dependencies.h"
 #include "verdict/verdict.h"
 
@@ -54,7 +55,7 @@ typedef struct Holds {
         const Period *period_of_all;
         GHashTable *period_by_check;
         GHashTable *period_by_tag;
-        GHashTable *hours;   /* Alert -> Hours, made on first use */
+        Hours *hours;
         const Check *listed; /* the last argument of holds_alerts_of() */
         GPtrArray *alerts_of_listed;
 } Holds;

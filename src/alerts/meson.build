@@ -8,6 +8,7 @@ room_sources = files(
         'explanation.c',
         'gather.c',
         'holds.c',
+        'hours.c',
         'incidents.c',
         'instability.c',
         'items.c',

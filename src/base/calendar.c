@@ -300,11 +300,6 @@ void calendar_drop_cron_rules(Calendar *calendar) {
                 calendar->makes_up = calendar->repeats = false;
 }
 
-void calendar_make_up_skipped(Calendar *calendar) {
-        for (; calendar; calendar = calendar->further)
-                calendar->makes_up = true;
-}
-
 bool calendar_names_zone(const Calendar *calendar) {
         return calendar->names_zone;
 }
@@ -393,14 +388,14 @@ static usec_t next_repeat(const Calendar *calendar, int64_t after) {
         return USEC_INFINITY;
 }
 
-static usec_t next_first_match(const Calendar *calendar, int64_t after) {
+static usec_t next_first_match(const Calendar *calendar, int64_t after, bool makes_up) {
         for (int64_t local = MAX(after + offset_at(calendar, after) + 1, 0); local < YEAR_2200;) {
                 int64_t next = advance(calendar, local);
 
                 if (next == local) {
                         int64_t instant = instant_of(calendar, local);
 
-                        if (instant < 0 && calendar->makes_up)
+                        if (instant < 0 && makes_up)
                                 instant = end_of_gap(calendar, local);
                         if (instant > after)
                                 return (usec_t) instant;
@@ -411,30 +406,63 @@ static usec_t next_first_match(const Calendar *calendar, int64_t after) {
         return USEC_INFINITY;
 }
 
-static usec_t next_match(const Calendar *calendar, usec_t after_usec) {
+static usec_t next_match(const Calendar *calendar, usec_t after_usec, bool makes_up) {
         const int64_t after = (int64_t) MIN(after_usec, (usec_t) (YEAR_2200 + DAY));
-        const usec_t first = next_first_match(calendar, after);
+        const usec_t first = next_first_match(calendar, after, makes_up || calendar->makes_up);
         const usec_t repeat = calendar->repeats ? next_repeat(calendar, after) : USEC_INFINITY;
 
         return MIN(first, repeat);
 }
 
-usec_t calendar_next(const Calendar *calendar, usec_t after_usec) {
+static usec_t next_of_all(const Calendar *calendar, usec_t after_usec, bool makes_up) {
         usec_t next, further;
 
         assert(calendar);
 
-        next = next_match(calendar, after_usec);
-        further = calendar->further ? next_match(calendar->further, after_usec) : USEC_INFINITY;
+        next = next_match(calendar, after_usec, makes_up);
+        further = calendar->further ? next_match(calendar->further, after_usec, makes_up) : USEC_INFINITY;
         return MIN(next, further);
 }
 
-usec_t calendar_period_start(const Calendar *calendar, usec_t span, usec_t realtime_usec) {
-        const int64_t now = (int64_t) MIN(realtime_usec, (usec_t) YEAR_2200);
-        const int64_t then = (int64_t) usec_sub((usec_t) now, span);
-        const int64_t by_clocks = instant_of(calendar, then + offset_at(calendar, now));
+usec_t calendar_next(const Calendar *calendar, usec_t after_usec) {
+        return next_of_all(calendar, after_usec, /* makes_up= */ false);
+}
 
-        return calendar_next(calendar, (usec_t) (by_clocks >= 0 ? MIN(by_clocks, then) : then));
+usec_t calendar_next_or_made_up(const Calendar *calendar, usec_t after_usec) {
+        return next_of_all(calendar, after_usec, /* makes_up= */ true);
+}
+
+/* No calendar matches from 2200 on, and sums of such numbers cannot overflow. */
+static int64_t bounded(usec_t usec) {
+        return (int64_t) MIN(usec, (usec_t) YEAR_2200);
+}
+
+usec_t calendar_clocks_later(const Calendar *calendar, usec_t realtime_usec, usec_t span) {
+        const int64_t from = bounded(realtime_usec);
+
+        return (usec_t) end_of_gap(calendar, from + offset_at(calendar, from) + bounded(span));
+}
+
+/* While the clocks repeat a time, the latest one that they have shown is the end of that time. */
+static int64_t latest_shown(const Calendar *calendar, int64_t now) {
+        int64_t local = now + offset_at(calendar, now);
+
+        if (instant_of(calendar, local) == now)
+                return local;
+        while (instant_of(calendar, local) < now)
+                local = next_quarter(local);
+        return local - 1;
+}
+
+usec_t calendar_clocks_earlier(const Calendar *calendar, usec_t realtime_usec, usec_t span) {
+        int64_t local, instant;
+
+        if (usec_sub(realtime_usec, span) < (usec_t) DAY || realtime_usec >= (usec_t) YEAR_2200)
+                return usec_sub(realtime_usec, span); /* local times must not be negative or overflow */
+
+        local = latest_shown(calendar, (int64_t) realtime_usec) - (int64_t) span;
+        instant = instant_of(calendar, local);
+        return (usec_t) (instant >= 0 ? instant : end_of_gap(calendar, local) - 1);
 }
 
 char *calendar_format(const Calendar *calendar, usec_t realtime_usec) {

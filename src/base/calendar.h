@@ -26,16 +26,20 @@ DEFINE_CLEANUP(Calendar, calendar_free);
 
 /* Makes a cron line treat a change of the clocks as an expression does. */
 void calendar_drop_cron_rules(Calendar *calendar);
-/* Makes every time that a change of the clocks skips match when they change. */
-void calendar_make_up_skipped(Calendar *calendar);
 bool calendar_names_zone(const Calendar *calendar);
 
 /* The first match later than after_usec, both CLOCK_REALTIME. USEC_INFINITY: none before the year 2200. */
 usec_t calendar_next(const Calendar *calendar, usec_t after_usec);
+/* Likewise, but every time that a change of the clocks skips matches when they change. */
+usec_t calendar_next_or_made_up(const Calendar *calendar, usec_t after_usec);
 
-/* Each match begins a period of `span`. Returns the start of the first period that has not ended at the
- * instant. If the clocks go back during a period, it lasts until the span has passed by the clocks too. */
-usec_t calendar_period_start(const Calendar *calendar, usec_t span, usec_t realtime_usec);
+/* Arithmetic by the clocks of the calendar's zone, for base/recurrence.h. */
+
+/* The first instant at which the clocks show `span` more than at this one, or jump over that time. */
+usec_t calendar_clocks_later(const Calendar *calendar, usec_t realtime_usec, usec_t span);
+/* The reverse: the first instant at which they showed `span` less than the latest time that they have shown
+ * by this one. If they jumped over that time, it is the last instant before the jump. */
+usec_t calendar_clocks_earlier(const Calendar *calendar, usec_t realtime_usec, usec_t span);
 
 /* "Sun 2027-01-03 02:00:00 CET", in the calendar's zone; the caller frees it */
 char *calendar_format(const Calendar *calendar, usec_t realtime_usec);

@@ -7,6 +7,7 @@ room_sources = files(
         'hash.c',
         'loglevel.c',
         'pattern.c',
+        'recurrence.c',
         'short-list.c',
         'strtab.c',
         'text.c',

@@ -160,16 +160,21 @@ void periods_follow(const Value *value, const Maintenance *old, const Maintenanc
                 put(value, old, window, window->start, end_of(window, window->start), now, delta);
 }
 
-void periods_schedule(const Value *value, const Maintenance *window, const usec_t *starts, size_t n_starts,
+/* A period that ends after its occurrence was extended by a user, and stays. One that ends before it lacks
+ * the hour that the clocks repeat: an older master planned it, or periods_follow() did, which has no
+ * calendar. */
+void periods_schedule(const Value *value, const Maintenance *window, const Occurrence *occurrences, size_t n,
                 usec_t now, Delta *delta) {
         g_autoptr(GPtrArray) others = periods_of(value, window->id);
 
-        for (size_t i = 0; i < n_starts; i++) {
-                g_autofree char *id = period_id_of(window->id, starts[i]);
+        for (size_t i = 0; i < n; i++) {
+                const usec_t start = occurrences[i].start, end = MIN(occurrences[i].end, RFC3339_LAST_USEC);
+                g_autofree char *id = period_id_of(window->id, start);
+                const Period *planned = value_object(value, RECORD_PERIOD, id);
 
-                if (!g_ptr_array_remove(others, (void *) value_object(value, RECORD_PERIOD, id)) &&
-                                starts[i] > window->ended)
-                        put(value, window, window, starts[i], end_of(window, starts[i]), now, delta);
+                (void) g_ptr_array_remove(others, (void *) planned);
+                if (start > window->ended && (!planned || planned->end < end))
+                        put(value, window, window, start, end, now, delta);
         }
         FOREACH (const Period, period, others)
                 if (period->start > now)

@@ -2,8 +2,8 @@
 #pragma once
 
 /* Derives periods from maintenance windows. A change of a window updates its periods in the same commit.
- * Only the starts of a recurring window come later, from the master's daemon, because they need a time zone.
- * All instants are CLOCK_REALTIME. */
+ * Only the occurrences of a recurring window come later, from the master's daemon, because they need a time
+ * zone. All instants are CLOCK_REALTIME. */
 
 #include "cluster/dependencies.h"
 
@@ -27,8 +27,8 @@ GPtrArray *periods_changed_checks(const Value *before, const Value *after);
 /* Follows a change of a window. old or window is NULL if the window was added or removed. */
 void periods_follow(const Value *value, const Maintenance *old, const Maintenance *window, usec_t now,
                 Delta *delta);
-/* Adds the missing periods with these starts, and deletes the window's other future periods. */
-void periods_schedule(const Value *value, const Maintenance *window, const usec_t *starts, size_t n_starts,
+/* Gives each of these occurrences a period, and deletes the window's other future periods. */
+void periods_schedule(const Value *value, const Maintenance *window, const Occurrence *occurrences, size_t n,
                 usec_t now, Delta *delta);
 
 /* A window with its current or next period. The caller frees. */

@@ -4,23 +4,21 @@
 #include "base/limits.h"
 #include "cluster/periods.h"
 
-#define STARTS_AHEAD 3 /* including the current one */
+#define PLANNED_AHEAD 3 /* including the current one */
 
 /* Returns false if the window is over. */
 static bool schedule_window(const Value *value, const Maintenance *window, const Calendar *calendar,
                 usec_t now, Delta *delta) {
         g_autoptr(GPtrArray) periods = periods_of(value, window->id);
-        usec_t starts[STARTS_AHEAD], after = usec_sub(now, maintenance_duration(window));
+        Occurrence occurrences[PLANNED_AHEAD], next;
         size_t n = 0;
 
-        if (window->start == 0) {
-                if (!calendar)
-                        return true;
-                while (n < STARTS_AHEAD && (after = calendar_next(calendar, after)) != USEC_INFINITY)
-                        starts[n++] = after;
-        } else if (window->start > after)
-                starts[n++] = window->start;
-        periods_schedule(value, window, starts, n, now, delta);
+        if (window->start == 0 && !calendar)
+                return true;
+        for (next = maintenance_at(window, calendar, now); n < PLANNED_AHEAD && occurrence_exists(next);
+                        next = maintenance_at(window, calendar, next.end))
+                occurrences[n++] = next;
+        periods_schedule(value, window, occurrences, n, now, delta);
         /* The notification rules delete a period shortly after its end. Until then it can be extended. */
         return n > 0 || periods->len > 0;
 }

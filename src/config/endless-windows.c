@@ -14,7 +14,7 @@
 typedef struct Recurring {
         const Maintenance *window;
         Calendar *calendar;
-        usec_t start; /* of the first occurrence that has_break() has not passed */
+        Occurrence next; /* the first one that has_break() has not passed */
 } Recurring;
 
 struct EndlessWindows {
@@ -31,8 +31,7 @@ static void recurring_free(void *p) {
 
 static void advance(EndlessWindows *endless, Recurring *recurring, usec_t covered) {
         endless->n_lookups++;
-        recurring->start = calendar_next(
-                        recurring->calendar, usec_sub(covered, maintenance_duration(recurring->window)));
+        recurring->next = maintenance_at(recurring->window, recurring->calendar, covered);
 }
 
 static bool has_break(EndlessWindows *endless, const GPtrArray *windows, usec_t from) {
@@ -46,9 +45,8 @@ static bool has_break(EndlessWindows *endless, const GPtrArray *windows, usec_t 
                 const usec_t before = covered;
 
                 FOREACH (Recurring, recurring, windows)
-                        if (recurring->start < covered + WINDOW_GAP_USEC) {
-                                covered = MAX(covered,
-                                                recurring->start + maintenance_duration(recurring->window));
+                        if (recurring->next.start < covered + WINDOW_GAP_USEC) {
+                                covered = MAX(covered, recurring->next.end);
                                 advance(endless, recurring, covered);
                         }
                 if (covered == before || endless->n_lookups > LOOKUPS_MAX)

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "base/list.h"
+#include "base/recurrence.h"
 #include "base/text.h"
 #include "base/url-login.h"
 #include "config/ended-services.h"
@@ -324,6 +325,12 @@ static void add_tagged(GPtrArray *list, GHashTable *by_tag, char *const *tags) {
         }
 }
 
+static Occurrence duty_at(const Alert *alert, const Calendar *calendar, usec_t instant) {
+        const Recurrence hours = recurrence_of_hours(calendar, alert->hours_for_usec);
+
+        return recurrence_at(&hours, instant);
+}
+
 /* Whether a time will soon come at which none of the alerts sends. All of them have hours. */
 static bool has_idle_time(Survey *survey, const GPtrArray *alerts) {
         usec_t at = survey->now;
@@ -333,13 +340,13 @@ static bool has_idle_time(Survey *survey, const GPtrArray *alerts) {
 
                 FOREACH (const Alert, alert, alerts) {
                         const Calendar *calendar = calendar_of(survey, alert->hours);
-                        usec_t start;
+                        Occurrence duty;
 
                         if (!calendar) /* it sends at any time */
                                 return false;
-                        start = calendar_next(calendar, usec_sub(at, alert->hours_for_usec));
-                        if (start <= at)
-                                end = MAX(end, start + alert->hours_for_usec);
+                        duty = duty_at(alert, calendar, at);
+                        if (duty.start <= at)
+                                end = MAX(end, duty.end);
                 }
                 if (end == at)
                         return true;
@@ -695,7 +702,7 @@ static void survey_hours(Survey *survey, const Alert *alert) {
                                 "this node cannot read the hours of alert %s, so as master it sends at any "
                                 "time",
                                 alert->name);
-        else if (calendar_next(calendar, usec_sub(survey->now, alert->hours_for_usec)) == USEC_INFINITY)
+        else if (!occurrence_exists(duty_at(alert, calendar, survey->now)))
                 report(survey, GAP_PAST_HOURS, "alert", alert->name,
                                 "the hours of alert %s never start again, so it reports no outage",
                                 alert->name);
@@ -738,11 +745,7 @@ static bool lists_only_disabled(Survey *survey, const Maintenance *window) {
 }
 
 static bool is_past(Survey *survey, const Maintenance *window) {
-        const Calendar *calendar = calendar_of(survey, window->schedule);
-        const usec_t earliest = usec_sub(survey->now, maintenance_duration(window));
-
-        return calendar ? calendar_next(calendar, earliest) == USEC_INFINITY
-                        : window->start > 0 && window->start <= earliest;
+        return maintenance_is_over(window, calendar_of(survey, window->schedule), survey->now);
 }
 
 static void survey_windows(Survey *survey) {

@@ -119,14 +119,11 @@ static Origin *add_origin(ConfigFiles *files, const File *file, char *path_consu
 
 /* The cluster removes such a window, so each run would add it again. */
 static bool is_over(const Maintenance *window, usec_t now) {
-        usec_t earliest = usec_sub(now, maintenance_duration(window));
         _cleanup_(calendar_freep) Calendar *calendar = NULL;
-        g_autofree char *error = NULL;
 
-        if (window->schedule)
-                return calendar_new(window->schedule, &calendar, &error) >= 0 &&
-                       calendar_next(calendar, earliest) == USEC_INFINITY;
-        return window->start > 0 && window->start <= earliest;
+        if (window->schedule && calendar_new(window->schedule, &calendar, /* reterr_message= */ NULL) < 0)
+                return false;
+        return maintenance_is_over(window, calendar, now);
 }
 
 static void add_list(

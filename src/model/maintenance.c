@@ -52,3 +52,17 @@ const ObjectType maintenance_type = {
 usec_t maintenance_duration(const Maintenance *window) {
         return window->duration ?: USEC_PER_HOUR;
 }
+
+Occurrence maintenance_at(const Maintenance *window, const Calendar *calendar, usec_t instant) {
+        const Occurrence once = { window->start, usec_add(window->start, maintenance_duration(window)) };
+        Recurrence recurrence;
+
+        if (!calendar)
+                return instant < once.end ? once : (Occurrence){ USEC_INFINITY, USEC_INFINITY };
+        recurrence = recurrence_of_window(calendar, maintenance_duration(window));
+        return recurrence_at(&recurrence, instant);
+}
+
+bool maintenance_is_over(const Maintenance *window, const Calendar *calendar, usec_t now) {
+        return (calendar || window->start > 0) && !occurrence_exists(maintenance_at(window, calendar, now));
+}

@@ -4,6 +4,7 @@
 /* A maintenance window of the cluster configuration. The notification rules never read it: they read the
  * periods that cluster/periods.h derives from it. All instants are CLOCK_REALTIME. */
 
+#include "base/recurrence.h"
 #include "model/field.h"
 
 typedef struct Maintenance {
@@ -25,6 +26,11 @@ typedef struct Maintenance {
 DECLARE_OBJECT(Maintenance, maintenance);
 
 usec_t maintenance_duration(const Maintenance *window); /* effective */
+/* The window's first occurrence that has not ended at the instant. calendar: of its schedule, or NULL for a
+ * one-off window. */
+Occurrence maintenance_at(const Maintenance *window, const Calendar *calendar, usec_t instant);
+/* Whether all its occurrences have ended. False if it has neither a calendar nor a start. */
+bool maintenance_is_over(const Maintenance *window, const Calendar *calendar, usec_t now);
 
 /* A window as clients see it, with its current or next period. */
 typedef struct MaintenanceInfo {

@@ -242,7 +242,7 @@ MUTANTS = {
     "a lost verdict wakes no rule": (
         "alerts/notifier.c", "usec_add(unprobed_since, notifier->timing->cannot_probe)", "USEC_INFINITY"),
     "the end of prolonged hours wakes no rule": (
-        "alerts/holds.c", "(void) holds_before(holds, usec_add(holds->now, USEC_PER_MINUTE));", ";"),
+        "alerts/holds.c", "usec_add(present.end, holds->behind)", "present.end"),
     "the round of a DOWN wakes no rule": (
         "alerts/notifier.c", "pass->holds->until_round = true; return !", "return !"),
     "the round of a RECOVERED wakes no rule": (
@@ -464,9 +464,17 @@ MUTANTS = {
         "alerts/incidents.c", "!awaits_first_beat(before, after, check, by->when)", "true"),
     # recurring windows
     "an occurrence that has begun is not planned": (
-        "cluster/window-changes.c", "usec_sub(now, maintenance_duration(window))", "now"),
+        "base/recurrence.c", "return recurrence_after(recurrence, by_length);", "return recurrence_after(recurrence, instant);"),
     "a recurring window has no periods": (
-        "cluster/window-changes.c", "if (!calendar) return true;", "return true;"),
+        "cluster/window-changes.c", "window->start == 0 && !calendar", "window->start == 0"),
+    "a period ends early when the clocks go back": (
+        "base/recurrence.c", "MAX(by_length, by_clocks)", "by_length"),
+    "a short window lasts an hour more": (
+        "base/recurrence.c", "recurrence->length < repeated", "false"),
+    "shifts are worked out as windows": (
+        "config/gaps.c", "recurrence_of_hours(", "recurrence_of_window("),
+    "a period of an older master stays short": (
+        "cluster/periods.c", "|| planned->end < end", ""),
     # the coordinator
     "followers never learn that a vote is stale": (
         "verdict/coordinator.c", "if (now->now_usec >= coordinator->count_at)", "if (false)"),

@@ -161,25 +161,24 @@ static ExitStatus preview(const Context *context, const char *typed, const char 
         const usec_t now = daemon_time(context);
         g_autofree char *error = NULL;
         Maintenance window = {};
-        usec_t start, duration;
+        Occurrence next;
 
         if (duration_text && usec_from_duration(duration_text, &window.duration) < 0)
                 return fail(STATUS_USAGE, "--for needs a duration, such as 30m or 2h.");
-        duration = maintenance_duration(&window);
         if (calendar_new(schedule, &calendar, &error) < 0 ||
-                        window_schedule_validate(schedule, duration, &error) < 0)
+                        window_schedule_validate(schedule, maintenance_duration(&window), &error) < 0)
                 return fail(STATUS_USAGE, "--schedule: %s", error);
-        start = calendar_next(calendar, usec_sub(now, duration));
-        if (start == USEC_INFINITY)
+        next = maintenance_at(&window, calendar, now);
+        if (!occurrence_exists(next))
                 return fail(STATUS_USAGE, "--schedule matches no time in the future. Correct the date.");
 
         inform(context, "Next windows:");
-        for (int i = 0; i < PREVIEWED && start != USEC_INFINITY;
-                        i++, start = calendar_next(calendar, start)) {
-                g_autofree char *from = calendar_format(calendar, start),
-                                *until = calendar_format(calendar, start + duration);
+        for (int i = 0; i < PREVIEWED && occurrence_exists(next); i++) {
+                g_autofree char *from = calendar_format(calendar, next.start),
+                                *until = calendar_format(calendar, next.end);
 
-                inform(context, "  %s to %s%s", from, until, start <= now ? " (now)" : "");
+                inform(context, "  %s to %s%s", from, until, next.start <= now ? " (now)" : "");
+                next = maintenance_at(&window, calendar, next.end);
         }
         (void) fflush(stdout); /* polkit may ask for a password next */
         return STATUS_DONE;

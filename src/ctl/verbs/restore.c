@@ -42,15 +42,14 @@ static void restore_done(Restore *restore) {
 /* The end of the window's period, or 0 if it is not active. */
 static usec_t active_until(const Maintenance *window, usec_t now) {
         _cleanup_(calendar_freep) Calendar *calendar = NULL;
-        usec_t start, end;
+        Occurrence present;
 
         if (!window)
                 return 0;
-        start = window->start;
-        if (text_is_set(window->schedule) && calendar_new(window->schedule, &calendar, NULL) >= 0)
-                start = calendar_next(calendar, usec_sub(now, maintenance_duration(window)));
-        end = usec_add(start, maintenance_duration(window));
-        return start > window->ended && start <= now && now < end ? end : 0;
+        if (text_is_set(window->schedule))
+                (void) calendar_new(window->schedule, &calendar, /* reterr_message= */ NULL);
+        present = maintenance_at(window, calendar, now);
+        return present.start > window->ended && present.start <= now ? present.end : 0;
 }
 
 static void review_windows(const Restore *restore, GPtrArray *windows) {

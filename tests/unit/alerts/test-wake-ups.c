@@ -107,7 +107,7 @@ static void test_end_of_prolonged_hours(void) {
 
                 holds_doubt_clock(holds, cases[i].behind, /* ahead= */ 0);
                 g_assert_false(holds_is_off_duty(holds, &night));
-                g_assert_cmpuint(holds->until, <=, cases[i].end);
+                g_assert_cmpuint(holds->until, ==, cases[i].end);
         }
 }
 

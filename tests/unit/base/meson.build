@@ -2,6 +2,7 @@
 unit_tests += [
         ['base-calendar', files('test-calendar.c'), pure_dep],
         ['base-list', files('test-list.c'), pure_dep],
+        ['base-recurrence', files('test-recurrence.c'), pure_dep],
         ['base-strtab', files('test-strtab.c'), pure_dep],
         ['base-timestamp', files('test-timestamp.c'), pure_dep],
         ['base-usec', files('test-usec.c'), pure_dep],

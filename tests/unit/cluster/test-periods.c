@@ -2,6 +2,7 @@
 #include "alerts/holds.h"
 #include "base/limits.h"
 #include "cluster/periods.h"
+#include "cluster/window-changes.h"
 #include "planner.h"
 
 #define MINUTE(n) (1798761600 * USEC_PER_SEC + USEC_PER_MINUTE * (n)) /* from 2027-01-01T00:00:00Z */
@@ -32,10 +33,12 @@ static const void *first(const Planner *p, RecordKind kind) {
 
 /* as the master's daemon does */
 static void schedule(Planner *p, unsigned a, unsigned b) {
+        const Maintenance *window = first(p, RECORD_WINDOW);
+        const Occurrence occurrences[] = { { MINUTE(a), MINUTE(a) + maintenance_duration(window) },
+                { MINUTE(b), MINUTE(b) + maintenance_duration(window) } };
         Delta *delta = delta_new();
 
-        periods_schedule(p->value, first(p, RECORD_WINDOW), (usec_t[]){ MINUTE(a), MINUTE(b) }, 2, p->now,
-                        delta);
+        periods_schedule(p->value, window, occurrences, 2, p->now, delta);
         fixture_apply(&p->value, delta);
 }
 
@@ -123,6 +126,62 @@ static void test_occurrence_is_extended_and_stays_ended(void) {
         fixture_delete(&p.value, RECORD_PERIOD, ((const Period *) first(&p, RECORD_PERIOD))->id);
         schedule(&p, 0, 60);
         g_assert_cmpstr(spans(&p), ==, "60-90");
+}
+
+#define NIGHTLY "{'name':'w','all':true,'schedule':'20:00 Europe/Berlin','duration':'11h'}"
+#define LONG_NIGHT (302 * 1440 + 18 * 60) /* 2027-10-30 20:00 CEST; the clocks go back at 03:00 */
+
+static const Calendar *given_calendar(void *userdata, const Maintenance *window) {
+        return userdata;
+}
+
+/* As the master does at that minute of the long night. Returns the length of that night's period. */
+static unsigned plan_night(Planner *p, unsigned minute) {
+        _cleanup_(calendar_freep) Calendar *calendar = NULL;
+        const Period *period;
+
+        p->now = MINUTE(LONG_NIGHT + minute);
+        g_assert_cmpint(calendar_new("20:00 Europe/Berlin", &calendar, NULL), ==, 0);
+        for (int pass = 0; pass < 2; pass++) {
+                g_autoptr(GPtrArray) changes = window_changes(p->value, p->now, given_calendar, calendar);
+
+                g_assert_true(pass == 0 || changes->len == 0);
+                FOREACH (Change, change, changes) {
+                        _cleanup_(change_answer_freep) ChangeAnswer *answer = NULL;
+                        Delta *delta;
+
+                        change->id = planner_id(p);
+                        change_plan(p->value, change, p->now, "leader", planner_id, p, &delta, &answer);
+                        assert_done(answer->text ?: "");
+                        fixture_apply(&p->value, delta);
+                        (void) change_free(change);
+                }
+        }
+        period = first(p, RECORD_PERIOD);
+        g_assert_cmpuint(period->start, ==, MINUTE(LONG_NIGHT));
+        return (unsigned) ((period->end - period->start) / USEC_PER_MINUTE);
+}
+
+/* A master that starts at 06:30 CET finds that the window is active until 07:00. */
+static void test_night_with_an_hour_more(void) {
+        PLANNER(p);
+
+        assert_done(ask(&p, CHANGE_ADD, NIGHTLY));
+        g_assert_cmpuint(plan_night(&p, 11 * 60 + 30), ==, 12 * 60);
+}
+
+static void test_short_period_is_prolonged(void) {
+        PLANNER(p);
+
+        assert_done(ask(&p, CHANGE_ADD, NIGHTLY));
+        schedule(&p, LONG_NIGHT, LONG_NIGHT + 25 * 60); /* as an older master does */
+        g_assert_cmpuint(plan_night(&p, 0), ==, 12 * 60);
+        assert_done(ask(&p, CHANGE_EDIT, "{'duration':'10h'}"));
+        g_assert_cmpuint(plan_night(&p, 1), ==, 11 * 60);
+        assert_done(ask(&p, CHANGE_EXTEND, "30m"));
+        g_assert_cmpuint(plan_night(&p, 10 * 60), ==, 11 * 60 + 30);
+        assert_done(ask(&p, CHANGE_END, NULL));
+        g_assert_cmpuint(plan_night(&p, 10 * 60 + 1), ==, 10 * 60);
 }
 
 static void test_new_schedule_keeps_the_current_occurrence(void) {
@@ -270,6 +329,8 @@ int main(int argc, char **argv) {
                         test_occurrence_is_extended_and_stays_ended);
         g_test_add_func("/periods/new-schedule-keeps-the-current-occurrence",
                         test_new_schedule_keeps_the_current_occurrence);
+        g_test_add_func("/periods/night-with-an-hour-more", test_night_with_an_hour_more);
+        g_test_add_func("/periods/short-period-is-prolonged", test_short_period_is_prolonged);
         g_test_add_func("/periods/window-follows-its-checks", test_window_follows_its_checks);
         g_test_add_func("/periods/one-rule-of-what-is-covered", test_one_rule_of_what_is_covered);
         g_test_add_func("/periods/whole-configuration", test_whole_configuration);

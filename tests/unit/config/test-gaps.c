@@ -72,6 +72,21 @@ static void test_tags(void) {
                         "alert ops is a default alert, so it also applies to checks without its tags");
 }
 
+#define SHIFT(start, length) ", hours: '" start " Europe/Berlin', hours_for: " length
+
+/* The warning looks a week ahead, and the clocks change twice in a year. */
+static void test_shifts_leave_no_gap(void) {
+        static const char *const rosters[] = {
+                WITH("", SHIFT("08:00", "12h") SECOND(SHIFT("20:00", "12h"))),
+                WITH("", SHIFT("02:30", "12h") SECOND(SHIFT("14:30", "12h"))),
+                WITH("", SHIFT("03:00", "23h30m") SECOND(SHIFT("02:30", "30m"))),
+        };
+
+        for (size_t i = 0; i < G_N_ELEMENTS(rosters); i++)
+                for (unsigned day = 0; day < 366; day++)
+                        assert_gaps_at(NULL, rosters[i], NOW + day * USEC_PER_DAY, "");
+}
+
 static void test_delays_and_hours(void) {
 #define ALONE "all alerts have hours, so at other times no outage is reported for 1 check: web"
         assert_gaps(WITH("", DAY), ALONE);
@@ -263,6 +278,7 @@ int main(int argc, char **argv) {
         g_test_add_func("/gaps/sizes", test_sizes);
         g_test_add_func("/gaps/tags", test_tags);
         g_test_add_func("/gaps/delays-and-hours", test_delays_and_hours);
+        g_test_add_func("/gaps/shifts", test_shifts_leave_no_gap);
         g_test_add_func("/gaps/shared-checks", test_shared_checks);
         return g_test_run();
 }
