@@ -497,12 +497,12 @@ GPtrArray *why_lines(const Explanation *explanation, const WhyStyle *style) {
         assert(style);
 
         add_head(&page);
+        if (style->add_more)
+                style->add_more(page.lines, style->width, style->userdata);
         if (why_count_probes(explanation) > 0) {
                 add_section(&page, "RECENT PROBES");
                 why_add_probes(page.lines, explanation, style);
         }
-        if (style->add_more)
-                style->add_more(page.lines, style->width, style->userdata);
         if (!style->is_brief)
                 add_rule(&page);
         add_votes(&page);
