@@ -212,6 +212,18 @@ static void end_excuse(Reader *reader, int64_t end) {
         timeline_cover(reader->past->timeline, TIME_MAINTENANCE, time->start, MIN(time->end, end));
 }
 
+static void settle_mark(Reader *reader) {
+        const MarkStep step = {
+                .before = reader->before.check,
+                .now = reader->now.check,
+                .at = reader->at,
+                .is_snapshot = reader->ends_loss,
+                .follows_hole = reader->lost_since != TIME_OPEN,
+        };
+
+        past_marks_follow(reader->past->marks, &step);
+}
+
 static void settle(Reader *reader) {
         const Status *before = &reader->before;
         Timeline *timeline = reader->past->timeline;
@@ -248,6 +260,7 @@ static void settle(Reader *reader) {
                 reader->state_since = reader->at;
         }
         settle_incident(reader);
+        settle_mark(reader);
 
         if (reader->ends_loss)
                 reader->lost_since = TIME_OPEN;
@@ -379,6 +392,7 @@ CheckPast *check_past_new(const ClusterPast *cluster, const char *check_id, cons
                 .timeline = timeline_new(INT64_MIN, cluster->until),
                 .incidents = g_ptr_array_new_with_free_func(past_incident_free),
                 .blind = g_array_new(FALSE, FALSE, sizeof(Interval)),
+                .marks = past_marks_new(),
         };
         for (unsigned i = 0; i < events->len; i++) {
                 const DatedEvent *dated = &g_array_index(events, DatedEvent, i);
@@ -402,6 +416,7 @@ CheckPast *check_past_free(CheckPast *past) {
         (void) timeline_free(past->timeline);
         g_ptr_array_unref(past->incidents);
         g_array_unref(past->blind);
+        g_ptr_array_unref(past->marks);
         g_free(past);
         return NULL;
 }

@@ -1,9 +1,10 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* What the entries say about one check: its timeline, its incidents and its own blind time. */
+/* What the entries say about one check: its timeline, its incidents, its marks and its own blind time. */
 
 #include "history/cluster-past.h"
+#include "history/past-marks.h"
 
 #define PAST_LATER_CAUSES_MAX 8
 
@@ -28,6 +29,7 @@ typedef struct CheckPast {
         Timeline *timeline;
         GPtrArray *incidents; /* of PastIncident, oldest first; Segment.incident is an index */
         GArray *blind;        /* of Interval: no verdict for this check; without ClusterPast.gaps */
+        GPtrArray *marks;     /* of PastMark */
         bool is_node;
         bool exists; /* after the last entry that was read */
 } CheckPast;

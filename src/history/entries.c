@@ -78,7 +78,14 @@ uint64_t entries_oldest(const Value *value) {
 
 /* ---- events ---- */
 
-static HistoryEvent event_of_check(const Check *check) {
+static bool has_mark(const CheckStatus *status) {
+        return status && status->instability != INSTABILITY_NONE;
+}
+
+/* status may be NULL. An older master leaves the mark on a check that it disables. */
+static HistoryEvent event_of_check(const Check *check, const CheckStatus *status) {
+        const bool is_marked = has_mark(status) && !check->disabled;
+
         return (HistoryEvent){
                 .kind = HISTORY_CHECK,
                 .check = check->id,
@@ -88,16 +95,22 @@ static HistoryEvent event_of_check(const Check *check) {
                 .is_node = check->type == CHECK_NODE,
                 .is_beat = check->type == CHECK_BEAT,
                 .waits = true,
+                .unstable_since = is_marked ? status->unstable_since : 0,
+                .uplink = is_marked && status->instability == INSTABILITY_UPLINK,
         };
 }
 
-static void add_check(Entries *entries, const char *id, const Check *old, const Check *new) {
-        HistoryEvent event = { .kind = HISTORY_CHECK, .check = (char *) id, .removed = true }, was = {};
+static HistoryEvent event_in(const Value *value, const char *check_id) {
+        const Check *check = value_object(value, RECORD_CHECK, check_id);
 
-        if (new)
-                event = event_of_check(new);
-        if (old)
-                was = event_of_check(old);
+        if (!check)
+                return (HistoryEvent){ .kind = HISTORY_CHECK, .check = (char *) check_id, .removed = true };
+        return event_of_check(check, value_object(value, RECORD_STATUS, check_id));
+}
+
+static void add_check(Entries *entries, const Value *before, const Value *after, const char *id) {
+        const HistoryEvent was = event_in(before, id), event = event_in(after, id);
+
         if (!history_event_equal(&was, &event))
                 entries_add(entries, &event);
 }
@@ -206,15 +219,18 @@ static void add_acknowledged(Entries *entries, const Incident *incident) {
                 add_about(entries, incident, event);
 }
 
-static void add_change(Entries *entries, const Value *after, const ClusterEvent *event) {
+static void add_change(
+                Entries *entries, const Value *before, const Value *after, const ClusterEvent *event) {
         switch (event->kind) {
         case CLUSTER_ADDED:
         case CLUSTER_CHANGED:
         case CLUSTER_REMOVED:
                 if (event->record_kind == RECORD_CHECK)
-                        add_check(entries, event->id, event->old, event->new);
+                        add_check(entries, before, after, event->id);
                 break;
         case CLUSTER_STATUS:
+                if (has_mark(event->old) || has_mark(event->new))
+                        add_check(entries, before, after, event->id);
                 if (differs_in_state(event->old, event->new) && value_find(after, RECORD_CHECK, event->id))
                         add_state(entries, after, event->id, entries->at,
                                         lead_of(entries, after, event->id));
@@ -277,8 +293,23 @@ void entries_add_changes(Entries *entries, const Value *before, const Value *aft
         g_autoptr(GArray) events = cluster_events(before, after, /* delta= */ NULL);
 
         for (unsigned i = 0; i < events->len; i++)
-                add_change(entries, after, &g_array_index(events, ClusterEvent, i));
+                add_change(entries, before, after, &g_array_index(events, ClusterEvent, i));
         add_excuses(entries, before, after);
+}
+
+void entries_add_marks(Entries *entries, const Value *value) {
+        size_t n;
+        Record *const *statuses = value_slice(value, RECORD_STATUS, &n);
+
+        for (size_t i = 0; i < n; i++) {
+                HistoryEvent event;
+
+                if (!has_mark(statuses[i]->object))
+                        continue;
+                event = event_in(value, statuses[i]->id);
+                if (event.unstable_since > 0)
+                        entries_add(entries, &event);
+        }
 }
 
 /* ---- snapshots ---- */
@@ -288,7 +319,7 @@ static void add_whole_check(
                 Entries *entries, const Value *value, const Check *check, const CheckStatus *status) {
         const Incident *incident = status ? value_object(value, RECORD_INCIDENT, status->incident) : NULL;
         const Blind *blind = value_object(value, RECORD_BLIND, check->id);
-        HistoryEvent event = event_of_check(check);
+        HistoryEvent event = event_of_check(check, status);
 
         if (status && status->state == CHECK_UP)
                 event.state = CHECK_UP;

@@ -6,6 +6,7 @@ room_sources = files(
         'entries.c',
         'figures.c',
         'numbers.c',
+        'past-marks.c',
         'recorder.c',
         'retention.c',
         'timeline.c',

@@ -29,15 +29,16 @@ struct Recorder {
         usec_t worked_clock; /* the cluster's time at its last work */
         usec_t clocked_at;   /* the same instant */
         uint64_t worked_term;
-        Skipped skipped;    /* until then */
-        usec_t sure_at;     /* Watch.unsure_from ends at the latest */
-        bool is_due;        /* a proposal should not wait for the minute */
-        bool has_proposed;  /* and has not been able to commit again since */
-        uint64_t term;      /* in which it has compared History.sum */
-        usec_t repair_at;   /* at the earliest */
-        bool blind_differs; /* the records from the votes */
-        usec_t blind_at;    /* when these were last compared */
-        usec_t blind_due;   /* when a check becomes blind unless votes arrive */
+        Skipped skipped;     /* until then */
+        usec_t sure_at;      /* Watch.unsure_from ends at the latest */
+        bool is_due;         /* a proposal should not wait for the minute */
+        bool has_proposed;   /* and has not been able to commit again since */
+        uint64_t marks_term; /* in which it has repeated the marks "unstable" */
+        uint64_t term;       /* in which it has compared History.sum */
+        usec_t repair_at;    /* at the earliest */
+        bool blind_differs;  /* the records from the votes */
+        usec_t blind_at;     /* when these were last compared */
+        usec_t blind_due;    /* when a check becomes blind unless votes arrive */
         uint64_t blind_progress;
 };
 
@@ -413,6 +414,14 @@ static void add_gap(Entries *entries, const Watch *watch) {
                 entries_add(entries, &gap);
 }
 
+/* The previous master may have been an older one. Its events omit the marks, and History.sum is right. */
+static void repeat_marks(Recorder *recorder, const RecorderNow *now, Entries *entries, const Value *value) {
+        if (recorder->marks_term == consensus_term(now->consensus))
+                return;
+        recorder->marks_term = consensus_term(now->consensus);
+        entries_add_marks(entries, value);
+}
+
 static History *first_history(usec_t clock) {
         const History history = {
                 .first = HISTORY_FIRST_NUMBER,
@@ -438,6 +447,7 @@ static void describe(Recorder *recorder, const RecorderNow *now, const Value *ac
         if (!is_first) {
                 add_gap(&entries, &recorder->watch);
                 entries_add_changes(&entries, accepted, next);
+                repeat_marks(recorder, now, &entries, next);
                 move_notes(&entries, next, delta);
                 move_withdrawals(&entries, history);
         }

@@ -8,7 +8,7 @@
 #include "base/limits.h"
 
 DEFINE_STRTAB(history_event_kind, HistoryEventKind, "check", "state", "period", "blind", "gap", "notified",
-                "acknowledged", "note", "snapshot", "rewind", "withdrawn", "unstable");
+                "acknowledged", "note", "snapshot", "rewind", "withdrawn");
 
 static const Field history_incident_fields[] = {
         FIELD(HistoryIncident, id, FIELD_STRING, .max = NAME_MAX_BYTES),
@@ -30,6 +30,8 @@ static const Field history_event_fields[] = {
         FIELD(HistoryEvent, is_beat, FIELD_BOOL),
         FIELD(HistoryEvent, waits, FIELD_BOOL),
         FIELD(HistoryEvent, keeps_ids, FIELD_BOOL),
+        FIELD(HistoryEvent, unstable_since, FIELD_USEC),
+        FIELD(HistoryEvent, uplink, FIELD_BOOL),
         FIELD(HistoryEvent, lead, FIELD_UINT),
         FIELD(HistoryEvent, removed, FIELD_BOOL),
         FIELD(HistoryEvent, state, FIELD_ENUM, .names = &check_state_table),

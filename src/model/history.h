@@ -29,8 +29,9 @@ DECLARE_OBJECT(HistoryIncident, history_incident);
 
 /* Each kind lists the members of HistoryEvent that it uses. */
 typedef enum HistoryEventKind {
-        /* check, name, tags, disabled, is_node, is_beat, waits: it was added or changed. In a snapshot also
-         * state, if up. check, removed: it was removed. If it returns, it is unknown and not blind. */
+        /* check, name, tags, disabled, is_node, is_beat, waits, unstable_since, uplink: it was added, or one
+         * of these has changed. In a snapshot also state, if up.
+         * check, removed: it was removed. If it returns, it is unknown and not blind. */
         HISTORY_CHECK,
         /* check, state; if it is down also incident, detail and keeps_ids. A check is unknown before its
          * first one. An outage began `lead` seconds before the entry, but not before the previous
@@ -60,9 +61,6 @@ typedef enum HistoryEventKind {
          * alarm. Its time down before `until` is blind, so a later relapse still counts. The event may come
          * months after the outage, and snapshots do not repeat it. With removed, the outage counts again. */
         HISTORY_WITHDRAWN,
-        /* check: it has the mark "unstable", for another reason than a node's own connection.
-         * check, removed: it no longer has. A snapshot lists each such check. */
-        HISTORY_UNSTABLE,
         _HISTORY_EVENT_KIND_MAX
 } HistoryEventKind;
 DECLARE_STRTAB(history_event_kind, HistoryEventKind);
@@ -82,6 +80,9 @@ typedef struct HistoryEvent {
         /* On pages, the ID of its incident does not depend on the order of the services. Outages without
          * this keep the IDs that readers have seen. */
         bool keeps_ids;
+        /* CheckStatus.unstable_since, in microseconds: the key of its mark "unstable"; 0: it has none */
+        usec_t unstable_since;
+        bool uplink; /* that mark is INSTABILITY_UPLINK */
         bool removed;
         CheckState state;
         HistoryIncident *incident;

@@ -62,16 +62,20 @@ void history_file_read(GTree *file, const HistoryRead *read, unsigned max, Core 
         core_history_read(core, now, read, texts);
 }
 
-GArray *history_file_segments(
-                GTree *file, const History *history, const char *check_id, uint64_t from, uint64_t to) {
+CheckPast *history_file_past(GTree *file, const History *history, const char *check_id) {
         g_autoptr(GPtrArray) entries = g_ptr_array_new();
         _cleanup_(replay_freep) Replay *replay = NULL;
-        _cleanup_(check_past_freep) CheckPast *past = NULL;
 
         for (GTreeNode *node = g_tree_node_first(file); node; node = g_tree_node_next(node)) {
                 g_ptr_array_add(entries, entry_of(node));
         }
         replay = replay_new(history, entries);
-        past = replay_check(replay, check_id);
+        return replay_check(replay, check_id);
+}
+
+GArray *history_file_segments(
+                GTree *file, const History *history, const char *check_id, uint64_t from, uint64_t to) {
+        _cleanup_(check_past_freep) CheckPast *past = history_file_past(file, history, check_id);
+
         return timeline_segments(past->timeline, (int64_t) from, (int64_t) to);
 }

@@ -16,6 +16,8 @@ bool history_file_store(GTree *file, const HistoryStore *store);
 /* Answers with at most `max` entries. */
 void history_file_read(GTree *file, const HistoryRead *read, unsigned max, Core *core, Instant now);
 
-/* Of Segment: what the file says about the check. */
+/* What the file says about the check. The caller frees the result. */
+CheckPast *history_file_past(GTree *file, const History *history, const char *check_id);
+/* Of Segment: its timeline. */
 GArray *history_file_segments(
                 GTree *file, const History *history, const char *check_id, uint64_t from, uint64_t to);

@@ -269,15 +269,78 @@ static void compare_with_values(Sim *sim, const char *check_id, const GArray *se
         }
 }
 
+/* ---- the mark "unstable" ---- */
+
+/* NULL: the check has no mark. */
+static const CheckStatus *marked_status(const Value *value, const char *check_id) {
+        const CheckStatus *status = value_object(value, RECORD_STATUS, check_id);
+
+        return status && status->instability != INSTABILITY_NONE ? status : NULL;
+}
+
+static uint64_t seconds_up_between(const GArray *segments, int64_t from, int64_t to) {
+        uint64_t seconds = 0;
+
+        for (unsigned i = 0; i < segments->len; i++) {
+                const Segment *segment = &g_array_index(segments, Segment, i);
+
+                if (segment->kind == TIME_UP && segment->start < to && from < segment->end)
+                        seconds += (uint64_t) (MIN(segment->end, to) - MAX(segment->start, from));
+        }
+        return seconds;
+}
+
+static usec_t period_at(const CheckPast *past, int64_t second) {
+        FOREACH (const PastMark, mark, past->marks)
+                if (mark->time.start <= second && second < mark->time.end)
+                        return mark->key;
+        return 0;
+}
+
+/* Between two commits, the history has the period of the committed mark, and no other. A report counts the
+ * seconds up of these periods, apart from a node's own trouble. */
+static void compare_marks(Sim *sim, const char *check_id, const CheckPast *past, const GArray *segments) {
+        const GPtrArray *values = sim->oracle->chronicle.values;
+        const uint64_t reported = past_marks_seconds(past->marks, segments);
+        uint64_t expected = 0;
+
+        for (unsigned v = 0; v + 1 < values->len; v++) {
+                const CheckStatus *status = marked_status(values->pdata[v], check_id);
+                const usec_t key = status ? status->unstable_since : 0;
+                const int64_t from = (int64_t) value_history(values->pdata[v])->until;
+                const int64_t to = (int64_t) value_history(values->pdata[v + 1])->until;
+
+                if (from == to)
+                        continue;
+                if (period_at(past, from) != key || period_at(past, to - 1) != key) {
+                        sim_fail(sim,
+                                        "the history has not the committed mark of %s from second "
+                                        "%" G_GINT64_FORMAT,
+                                        check_id, from - (int64_t) (WALL_USEC / USEC_PER_SEC));
+                        return;
+                }
+                if (status && status->instability != INSTABILITY_UPLINK)
+                        expected += seconds_up_between(segments, from, to);
+        }
+        if (reported != expected)
+                sim_fail(sim,
+                                "%s was up and unstable for %" G_GUINT64_FORMAT
+                                " s, and its report says %" G_GUINT64_FORMAT,
+                                check_id, expected, reported);
+}
+
 void history_judge(Sim *sim) {
         const Chronicle *chronicle = &sim->oracle->chronicle;
         const History *history = value_history(sim->oracle->newest);
 
         FOREACH (const char, check_id, chronicle->check_ids) {
-                g_autoptr(GArray) segments = history_file_segments(
-                                chronicle->entries, history, check_id, history->since, history->until);
+                _cleanup_(check_past_freep) CheckPast *past =
+                                history_file_past(chronicle->entries, history, check_id);
+                g_autoptr(GArray) segments = timeline_segments(
+                                past->timeline, (int64_t) history->since, (int64_t) history->until);
 
                 compare_with_values(sim, check_id, segments);
+                compare_marks(sim, check_id, past, segments);
                 blindness_judge(sim, check_id, segments);
         }
 }

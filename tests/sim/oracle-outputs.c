@@ -82,6 +82,22 @@ static bool was_committed(const Sim *sim, const char *check_id, CheckState state
         return false;
 }
 
+/* Whether a value that was the newest within that time had the mark INSTABILITY_FAILING, or lacked it. */
+static bool was_failing(const Sim *sim, const char *check_id, bool is_failing, usec_t within) {
+        const GPtrArray *eras = sim->oracle->eras;
+
+        for (unsigned i = eras->len; i > 0; i--) {
+                const Era *era = g_ptr_array_index(eras, i - 1);
+                const CheckStatus *status = value_object(era->value, RECORD_STATUS, check_id);
+
+                if (status && (status->instability == INSTABILITY_FAILING) == is_failing)
+                        return true;
+                if (era->start + within < sim->now)
+                        break;
+        }
+        return false;
+}
+
 static usec_t last_commit_at(const Sim *sim) {
         const GPtrArray *eras = sim->oracle->eras;
         usec_t at = 0;
@@ -212,6 +228,18 @@ static void set_pasts(const Question *question, PageBuilder *builder, const Hist
         page_builder_set_notes(builder, notes_of(entries));
 }
 
+static void judge_degraded(const Question *question, const PageService *service, const Check *check) {
+        Sim *sim = question->sim;
+        const bool is_right = service->state == SERVICE_UP
+                                              ? was_failing(sim, check->id, service->degraded, lag_of(sim))
+                                              : !service->degraded;
+
+        if (!is_right)
+                sim_fail(sim, "the page of n%d says that %s is %s, against its state or its mark",
+                                question->node->index, check->id,
+                                service->degraded ? "degraded" : "operational");
+}
+
 static void judge_service(const Question *question, const PageData *data, const PageService *service,
                 const Check *check, uint64_t seconds_up) {
         if (service->up > seconds_up)
@@ -220,6 +248,7 @@ static void judge_service(const Question *question, const PageData *data, const 
         if (finding(FOUND_PAGE, service->state == SERVICE_UP || service->state == SERVICE_DOWN))
                 judge_state(question, "the page", check,
                                 service->state == SERVICE_UP ? CHECK_UP : CHECK_DOWN);
+        judge_degraded(question, service, check);
         FOREACH (const PageIncident, incident, data->incidents)
                 FOREACH (const PageOutage, outage, incident->outages)
                         if (finding(FOUND_PAGE_RECOVERY, g_str_equal(outage->service, service->id) &&

@@ -7,6 +7,7 @@ unit_tests += [
         ['core-cost', files('test-cost.c'), cluster_dep],
         ['core-forwarding', files('test-forwarding.c'), cluster_dep],
         ['core-history', files('test-history.c', 'archives.c', '../../sim/history-file.c', '../../sim/history-replay.c'), cluster_dep],
+        ['core-history-marks', files('test-history-marks.c', 'archives.c', '../../sim/history-file.c', '../../sim/history-replay.c'), cluster_dep],
         ['core-mails', files('test-mails.c'), cluster_dep],
         ['core-large-change', files('test-large-change.c'), cluster_dep],
         ['core-lines', files('test-lines.c'), cluster_dep],

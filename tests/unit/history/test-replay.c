@@ -196,6 +196,64 @@ static void test_later_causes(void) {
         g_assert_cmpstrv(incident->later_causes, ENTRIES("status 503"));
 }
 
+#define MARKED(since) CHECK(",'unstable_since':" #since "000000")
+#define UPLINK(since) CHECK(",'unstable_since':" #since "000000,'uplink':true")
+
+/* expected: for each period its ends and the seconds that count; "?" marks an end that was not observed */
+static void assert_marks(const char *const *lines, const char *expected) {
+        _cleanup_(fixture_done) Fixture f = play(lines);
+        g_autoptr(GArray) segments = timeline_segments(f.past->timeline, 100, 1000);
+        g_autoptr(GString) text = g_string_new(NULL);
+        unsigned next = 0;
+
+        FOREACH (const PastMark, mark, f.past->marks) {
+                g_string_append_printf(text, "%s%d..", text->len > 0 ? ", " : "", (int) mark->time.start);
+                if (mark->time.end != TIME_OPEN)
+                        g_string_append_printf(text, "%d", (int) mark->time.end);
+                g_string_append_printf(text, "%s %d", mark->unobserved ? "?" : "",
+                                (int) past_mark_seconds(mark, segments, &next));
+        }
+        g_assert_cmpstr(text->str, ==, expected);
+}
+
+static void test_marks(void) {
+        const char *const *lines = ENTRIES(START, "2 200 " MARKED(200), "3 250 " DOWN("x", 250), "4 260 " UP,
+                        "5 300 " SNAPSHOT "," MARKED(200) "," UP,
+                        "6 350 {'kind':'gap','since':330,'until':350}", "7 400 " CHECK(""),
+                        "8 900 " MARKED(900));
+
+        assert_marks(lines, "200..400 170, 900.. 100");
+        assert_replay(lines, "100 up, 250 down, 260 up, 330 blind, 350 up");
+}
+
+/* STABLE gives the time of the whole mark. */
+static void test_marks_with_own_connection(void) {
+        assert_marks(ENTRIES(START, "2 200 " UPLINK(200), "3 300 " MARKED(200), "4 350 " UPLINK(200),
+                                     "5 400 " CHECK(""), "6 500 " UPLINK(500), "7 600 " CHECK("")),
+                        "200..400 50, 500..600 0");
+}
+
+static void test_marks_of_an_older_master(void) {
+        assert_marks(ENTRIES(START, "2 200 " MARKED(200), "3 300 " SNAPSHOT "," CHECK("") "," UP,
+                                     "4 400 " MARKED(200), "5 500 " CHECK(",'tags':['x']"),
+                                     "6 600 " MARKED(200), "7 700 " CHECK("")),
+                        "200..700 300");
+}
+
+/* A restored backup has no marks, so the first snapshot of the new cluster ends the period. */
+static void test_marks_end_with_their_cluster(void) {
+        assert_marks(ENTRIES(START, "2 200 " MARKED(200), "3 500 {'kind':'gap','since':300,'until':500}",
+                                     "4 500 " SNAPSHOT "," CHECK("") "," UP),
+                        "200..500? 100");
+}
+
+static void test_marks_without_their_start(void) {
+        assert_marks(ENTRIES("1 100 " SNAPSHOT "," MARKED(40) "," UP, "2 200 " CHECK("")), "40..200 100");
+        assert_marks(ENTRIES(START, "3 500 " SNAPSHOT "," MARKED(200) "," UP), "200.. 500");
+        /* The clock was set back, but no entry is missing. */
+        assert_marks(ENTRIES(START, "2 500 " MARKED(200)), "500.. 500");
+}
+
 static void test_hours_are_local(void) {
         g_autoptr(GTimeZone) zone = zone_from_name("Asia/Kolkata");
         g_autoptr(GArray) slots = slots_of_hours(zone, 0, 7200);
@@ -217,6 +275,11 @@ int main(int argc, char **argv) {
         g_test_add_func("/history/replay/newest-withdrawal-counts", test_newest_withdrawal_counts);
         g_test_add_func("/history/replay/withdrawal-names-one-outage", test_withdrawal_names_one_outage);
         g_test_add_func("/history/replay/later-causes", test_later_causes);
+        g_test_add_func("/history/replay/marks", test_marks);
+        g_test_add_func("/history/replay/marks-with-own-connection", test_marks_with_own_connection);
+        g_test_add_func("/history/replay/marks-of-an-older-master", test_marks_of_an_older_master);
+        g_test_add_func("/history/replay/marks-end-with-their-cluster", test_marks_end_with_their_cluster);
+        g_test_add_func("/history/replay/marks-without-their-start", test_marks_without_their_start);
         g_test_add_func("/history/replay/hours-are-local", test_hours_are_local);
         return g_test_run();
 }

@@ -1,0 +1,34 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+/* The periods in which one check had the mark "unstable". A mark is no class of time, because the check is
+ * up or down meanwhile. So the periods lie beside the timeline, and change none of its figures. */
+
+#include "model/availability.h"
+#include "model/history.h"
+
+/* It has the ends of the mark, and so the duration that STABLE gives. */
+typedef struct PastMark {
+        usec_t key; /* HistoryEvent.unstable_since */
+        Interval time;
+        bool unobserved; /* it ended with the monitoring, and not because the check was stable */
+        /* Of Interval: the parts that count, in order. Empty if a node's own connection was always the
+         * suspect. */
+        GArray *counted;
+} PastMark;
+
+/* One step of the history, as check-past.c reads it. */
+typedef struct MarkStep {
+        const HistoryEvent *before, *now; /* the HISTORY_CHECK that holds; NULL: the check does not exist */
+        int64_t at;
+        bool is_snapshot;
+        bool follows_hole;
+} MarkStep;
+
+GPtrArray *past_marks_new(void); /* of PastMark, oldest first; it frees them */
+void past_marks_follow(GPtrArray *marks, const MarkStep *step);
+
+/* The counted seconds that have the class up. segments: of Segment. Ask oldest first, beginning with
+ * *next = 0. No segment before *next touches a later mark. */
+uint64_t past_mark_seconds(const PastMark *mark, const GArray *segments, unsigned *next);
+uint64_t past_marks_seconds(const GPtrArray *marks, const GArray *segments); /* of all */
