@@ -685,6 +685,7 @@
       - days, hours (b): also return the figures of each day, or of each hour
       - structured (b): return these figures as dictionaries, in day_figures and hour_figures
       - time_zone (s): the zone of these days and hours (default: UTC)
+      - unstable (b): ListIncidents() also returns the periods in which checks were unstable
 
       Each row has:
       - name, id (s): the check; checks that did not exist in the range are omitted, unless the filter names them
@@ -696,6 +697,7 @@
       - longest (t): the most such seconds of one incident
       - at_least (b): one of them was not fully observed, so down and longest are lower bounds
       - withdrawn (t): the part of blind that belongs to withdrawn outages
+      - unstable (t): the part of up in which the check was unstable, unless a node suspected its own connection
       - node, removed (b): whether it is the check of a node, and whether the cluster no longer has it
       - days, hours (as): one text each, such as "2026-11-03 86340 60 0 0 0 0". It has the date, or the start of the
         hour in RFC 3339, and then the six numbers of seconds in the order above.
@@ -725,13 +727,14 @@
       ListIncidents: Returns the incidents that touch a range, and the times that were not observed. The arguments,
       the parts and range are those of GetReport(). The gaps come first, and then the rows of each check. A row
       describes the whole incident, also beyond the range:
-      - kind (s): "outage", "blind" if one check was not observed, or "gap" if no check was observed
+      - kind (s): "outage", "blind" if one check was not observed, or "gap" if no check was observed; only if the
+        filter asks for it, "unstable" for a period with that mark, which is no incident
       - check, check_id (s): the newest name and the ID of the check; empty for a gap
       - id (s): the ID of the incident, which is only unique together with start
       - start, end (s): RFC 3339; end is empty while the incident lasts
       - down (t): the seconds that count as down, so without maintenance and time that was not observed
       - at_least (b): a part of the outage was not observed, so down is a lower bound
-      - unobserved (b): the check was still down when it was disabled or removed
+      - unobserved (b): the check was still down, or unstable, when it was disabled or removed
       - planned (b): the check was down only in maintenance
       - outages (t): how often the check went down during the incident
       - cause (s): why the check first went down
@@ -740,6 +743,7 @@
       - later_causes (as): the first eight other causes, if the check went down again
       - withdrawn (t): the seconds that count as not observed instead of down; see WithdrawOutage()
       - withdrawn_by, withdrawn_reason (s): empty unless the outage is withdrawn
+      - unstable (t): the seconds of an unstable period that GetReport() counts
     -->
     <method name="ListIncidents">
       <arg type="a{sv}" name="filter" direction="in"/>

@@ -16,6 +16,7 @@ static const Field filter_fields[] = {
         FIELD(HistoryFilter, days, FIELD_BOOL),
         FIELD(HistoryFilter, hours, FIELD_BOOL),
         FIELD(HistoryFilter, structured, FIELD_BOOL),
+        FIELD(HistoryFilter, unstable, FIELD_BOOL),
 };
 const ObjectType history_filter_type = OBJECT_TYPE(HistoryFilter, "filter", filter_fields);
 
@@ -53,6 +54,7 @@ static const Field report_fields[] = {
         FIELD(ReportRow, incidents, FIELD_UINT),
         FIELD(ReportRow, longest, FIELD_UINT),
         FIELD(ReportRow, withdrawn, FIELD_UINT),
+        FIELD(ReportRow, unstable, FIELD_UINT),
         FIELD(ReportRow, at_least, FIELD_BOOL),
         FIELD(ReportRow, node, FIELD_BOOL),
         FIELD(ReportRow, removed, FIELD_BOOL),
@@ -113,7 +115,7 @@ void report_row_structure(ReportRow *row) {
         row->hour_figures = figures_from(TAKE_PTR(row->hours));
 }
 
-DEFINE_STRTAB(incident_row_kind, IncidentRowKind, "outage", "blind", "gap");
+DEFINE_STRTAB(incident_row_kind, IncidentRowKind, "outage", "blind", "gap", "unstable");
 
 static const Field incident_fields[] = {
         FIELD(IncidentRow, kind, FIELD_ENUM, .names = &incident_row_kind_table,
@@ -136,6 +138,7 @@ static const Field incident_fields[] = {
         FIELD(IncidentRow, withdrawn, FIELD_UINT),
         FIELD(IncidentRow, withdrawn_by, FIELD_STRING),
         FIELD(IncidentRow, withdrawn_reason, FIELD_STRING),
+        FIELD(IncidentRow, unstable, FIELD_UINT),
 };
 const ObjectType incident_row_type = OBJECT_TYPE(IncidentRow, "incident", incident_fields);
 

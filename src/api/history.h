@@ -24,6 +24,7 @@ typedef struct HistoryFilter {
         bool days;       /* fill ReportRow.days */
         bool hours;      /* fill ReportRow.hours */
         bool structured; /* fill day_figures and hour_figures instead */
+        bool unstable;   /* also list INCIDENT_ROW_UNSTABLE; a client that counts rows does not expect it */
 } HistoryFilter;
 DECLARE_OBJECT(HistoryFilter, history_filter);
 
@@ -56,6 +57,7 @@ typedef struct ReportRow {
         uint64_t longest;
         bool at_least;      /* the seconds down and `longest` are lower bounds */
         uint64_t withdrawn; /* the blind seconds that belong to withdrawn outages */
+        uint64_t unstable;  /* the seconds up in which the check had the mark "unstable" */
         bool node;          /* the built-in check of a node */
         bool removed;       /* the cluster no longer has it */
         char **days;        /* for report_slot_parse(), oldest first */
@@ -83,7 +85,9 @@ int report_slot_parse(const char *text, ReportSlot *ret);            /* -EBADMSG
 typedef enum IncidentRowKind {
         INCIDENT_ROW_OUTAGE,
         INCIDENT_ROW_BLIND, /* one check got no verdict */
-        INCIDENT_ROW_GAP    /* no check was observed; the row has only start and end */
+        INCIDENT_ROW_GAP,   /* no check was observed; the row has only start and end */
+        /* one check had that mark; of the details, it has `unstable` and `unobserved` */
+        INCIDENT_ROW_UNSTABLE
 } IncidentRowKind;
 DECLARE_STRTAB(incident_row_kind, IncidentRowKind);
 
@@ -108,7 +112,8 @@ typedef struct IncidentRow {
         uint64_t withdrawn;  /* seconds that would otherwise be a part of `down` */
         char *withdrawn_by;
         char *withdrawn_reason;
-        char *newer_kind; /* Field.newer */
+        uint64_t unstable; /* seconds, as in ReportRow */
+        char *newer_kind;  /* Field.newer */
 } IncidentRow;
 DECLARE_OBJECT(IncidentRow, incident_row);
 

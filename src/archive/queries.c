@@ -159,6 +159,14 @@ static bool add_incident_rows(Part *part, const char *check_id, GPtrArray *rows_
         return true;
 }
 
+static GPtrArray *rows_of_check(const Part *part, const Subject *subject, const CheckPast *past) {
+        GPtrArray *rows = incident_rows_of_check(part->reader, subject, past);
+
+        if (part->query->filter->unstable)
+                g_ptr_array_extend_and_steal(rows, incident_rows_of_marks(part->reader, subject, past));
+        return rows;
+}
+
 static int fill_incidents(Part *part) {
         g_autoptr(GPtrArray) kept = g_steal_pointer(&part->query->rows);
         const char *first = part->query->cursor.check_id;
@@ -182,8 +190,7 @@ static int fill_incidents(Part *part) {
                 r = history_reader_check_whole(part->reader, subject->check_id, &past);
                 if (r < 0)
                         return r;
-                if (!add_incident_rows(part, subject->check_id,
-                                    incident_rows_of_check(part->reader, subject, past)))
+                if (!add_incident_rows(part, subject->check_id, rows_of_check(part, subject, past)))
                         break;
         }
         return 0;

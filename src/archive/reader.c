@@ -184,6 +184,13 @@ static bool is_cut_off(const HistoryReader *reader, const ClusterPast *cluster, 
                 if (history_reader_touches(reader, &incident->time) &&
                                 (incident->began_earlier || may_continue(cluster, &incident->time)))
                         return true;
+        FOREACH (const PastMark, mark, past->marks) {
+                const bool began_earlier = (int64_t) (mark->key / USEC_PER_SEC) <= cluster->from;
+
+                if (history_reader_touches(reader, &mark->time) &&
+                                (began_earlier || may_continue(cluster, &mark->time)))
+                        return true;
+        }
         for (unsigned i = 0; i < past->blind->len; i++) {
                 const Interval *time = &g_array_index(past->blind, Interval, i);
 

@@ -68,6 +68,7 @@ ReportRow *report_row_of(const Subject *subject, const CheckPast *past, const In
                 .longest = figures.longest,
                 .at_least = figures_have_lower_bound(past, segments),
                 .withdrawn = figures.withdrawn,
+                .unstable = past_marks_seconds(past->marks, segments),
                 .node = past->is_node,
                 .days = format_slots(days, segments),
                 .hours = format_slots(hours, segments),
@@ -164,6 +165,27 @@ GPtrArray *incident_rows_of_check(
                                touches_maintenance(segments, next, &incident->time);
                 row->withdrawn_by = g_strdup(incident->withdrawn_by);
                 row->withdrawn_reason = g_strdup(incident->withdrawn_reason);
+        }
+        return rows;
+}
+
+GPtrArray *incident_rows_of_marks(
+                const HistoryReader *reader, const Subject *subject, const CheckPast *past) {
+        GPtrArray *rows = g_ptr_array_new_with_free_func(incident_row_free_item);
+        g_autoptr(GArray) segments = NULL;
+        unsigned next = 0;
+
+        FOREACH (const PastMark, mark, past->marks) {
+                IncidentRow *row;
+
+                if (mark->counted->len == 0 || !history_reader_touches(reader, &mark->time))
+                        continue;
+                segments = segments ?: timeline_segments(past->timeline, 0, TIME_OPEN);
+                row = add_row(rows, INCIDENT_ROW_UNSTABLE, subject, &mark->time);
+                row->unstable = past_mark_seconds(mark, segments, &next);
+                row->unobserved = mark->unobserved;
+                if (row->unobserved)
+                        row->end = usec_of(last_observed(segments, next, &mark->time));
         }
         return rows;
 }

@@ -23,3 +23,5 @@ ReportRow *report_row_of(const Subject *subject, const CheckPast *past, const In
 GPtrArray *incident_rows_of_gaps(const HistoryReader *reader);
 GPtrArray *incident_rows_of_check(
                 const HistoryReader *reader, const Subject *subject, const CheckPast *past);
+GPtrArray *incident_rows_of_marks(
+                const HistoryReader *reader, const Subject *subject, const CheckPast *past);

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "client/history.h"
 
+#include "base/names.h"
 #include "base/text.h"
 #include "client/internal.h"
 #include "wire/codec.h"
@@ -14,6 +15,10 @@ char *client_history_arguments(const HistoryFilter *filter, const char *cursor) 
         codec_append_text(json, cursor ?: "");
         g_string_append_c(json, '}');
         return g_string_free(json, /* free_segment= */ FALSE);
+}
+
+bool client_history_may_retry(const HistoryFilter *filter, const ClientError *error) {
+        return filter->unstable && g_strcmp0(error->name, BUS_ERROR_INVALID) == 0;
 }
 
 /* list: the offset of the rows in an Answer */
@@ -76,6 +81,14 @@ int client_read_incidents(Client *client, const HistoryFilter *filter, GPtrArray
 
         r = read_parts(client, "ListIncidents", offsetof(Answer, incidents), filter, rows, ret_range,
                         reterr);
+        if (r < 0 && rows->len == 0 && client_history_may_retry(filter, reterr)) {
+                HistoryFilter older = *filter;
+
+                older.unstable = false;
+                client_error_done(reterr);
+                r = read_parts(client, "ListIncidents", offsetof(Answer, incidents), &older, rows, ret_range,
+                                reterr);
+        }
         if (r < 0)
                 return r;
         g_ptr_array_sort(rows, compare_incident_rows);

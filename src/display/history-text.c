@@ -45,8 +45,10 @@ char *text_response_time(usec_t usec) {
 char *text_figures(const ReportRow *row) {
         g_autofree char *availability = text_percent(row->availability);
         g_autofree char *coverage = text_percent(row->coverage);
+        g_autofree char *unstable = row->unstable > 0 ? text_seconds(row->unstable) : NULL;
 
-        return g_strdup_printf("availability %s, observed %s", availability, coverage);
+        return g_strdup_printf("availability %s, observed %s%s%s", availability, coverage,
+                        unstable ? ", unstable for " : "", unstable ?: "");
 }
 
 char *text_response_times(const GPtrArray *times) {
@@ -100,13 +102,28 @@ char *incident_down_text(const IncidentRow *row) {
         return row->planned ? g_strdup("-") : text_time_down(row->down, row->at_least);
 }
 
+static char *unstable_text(const IncidentRow *row, uint64_t seconds) {
+        g_autofree char *length = text_seconds(seconds), *counted = text_seconds(row->unstable);
+        GString *text = g_string_new(NULL);
+
+        g_string_printf(text, "unstable for %s: some requests failed", length);
+        if (row->unstable < seconds)
+                g_string_append_printf(text, " (reports count %s)", counted);
+        if (row->unobserved)
+                g_string_append(text, " (still unstable when the monitoring stopped)");
+        return g_string_free(text, /* free_segment= */ FALSE);
+}
+
 char *incident_cause_text(const IncidentRow *row, usec_t until) {
-        g_autofree char *length = text_seconds(usec_sub(row->end ?: until, row->start) / USEC_PER_SEC);
+        const uint64_t seconds = usec_sub(row->end ?: until, row->start) / USEC_PER_SEC;
+        g_autofree char *length = text_seconds(seconds);
         g_autofree char *withdrawn = text_seconds(row->withdrawn);
         GString *text;
 
         if (row->newer_kind)
                 return g_strdup(row->newer_kind);
+        if (row->kind == INCIDENT_ROW_UNSTABLE)
+                return unstable_text(row, seconds);
         if (row->kind != INCIDENT_ROW_OUTAGE)
                 return g_strdup_printf("not observed for %s: %s", length,
                                 row->kind == INCIDENT_ROW_GAP ? "gap in the record" : "too few votes");

@@ -75,6 +75,11 @@ static void ask_incidents(PastReader *reader);
 static void on_incidents(void *userdata, const ClientError *error, const Answer *answer) {
         PastReader *reader = userdata;
 
+        if (error && client_history_may_retry(reader->filter, error)) {
+                reader->filter->unstable = false;
+                ask_incidents(reader);
+                return;
+        }
         if (!take_answer(reader, error))
                 return;
         FOREACH (const IncidentRow, row, answer->incidents) {
@@ -117,6 +122,7 @@ static void on_response_times(void *userdata, const ClientError *error, const An
         g_clear_pointer(&reader->incidents, g_ptr_array_unref);
         reader->incidents = g_ptr_array_new_with_free_func(incident_row_free_item);
         reader->n_incidents = 0;
+        reader->filter->unstable = true;
         ask_incidents(reader);
 }
 
@@ -159,6 +165,7 @@ void past_reader_read(PastReader *reader, usec_t now_realtime) {
         g_clear_pointer(&reader->past.problem, g_free);
         reader->response_from = usec_sub(next_hour, PAST_RESPONSE_HOURS * USEC_PER_HOUR);
         past_filter_days(reader->filter, now_realtime);
+        reader->filter->unstable = false;
         json = client_history_arguments(reader->filter, /* cursor= */ NULL);
         client_ask(reader->client, "GetReport", json, on_report, reader);
 }
@@ -171,14 +178,16 @@ const Past *past_reader_past(const PastReader *reader) {
 
 static void add_incident(const Past *past, const IncidentRow *row, Table *table) {
         const bool is_outage = row->kind == INCIDENT_ROW_OUTAGE;
+        const bool is_unstable = row->kind == INCIDENT_ROW_UNSTABLE;
+        const Color ongoing = is_unstable ? COLOR_NOTICE : COLOR_BAD;
         g_autofree char *start = text_in_zone(row->start, past->zone, "%F %T");
         g_autofree char *end = incident_end_text(row, past->zone), *down = incident_down_text(row);
         g_autofree char *cause = incident_cause_text(row, past->range.until);
 
         table_add(table, start);
-        table_add_color(table, end, row->end == 0 ? COLOR_BAD : COLOR_NONE);
+        table_add_color(table, end, row->end == 0 ? ongoing : COLOR_NONE);
         table_add(table, is_outage ? down : "-");
-        table_add_color(table, cause, is_outage ? COLOR_NONE : COLOR_DIM);
+        table_add_color(table, cause, is_outage || is_unstable ? COLOR_NONE : COLOR_DIM);
 }
 
 void past_add_incidents(const Past *past, const TableStyle *style, GPtrArray *lines) {

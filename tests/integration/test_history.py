@@ -229,6 +229,38 @@ def test_all_nodes_have_the_same_past():
     restore(backup, config, span, history, report)
 
 
+def export_with_marks(start):
+    """A period that STABLE ends, one of a node's own connection, and one that lasts until the export."""
+    web = {"kind": "check", "check": "c", "name": "web"}
+    entries = [(0, [{"kind": "snapshot", "entries": 1, "monthly": True}, web | {"state": "up"}]),
+               (600, [web | {"unstable_since": (start + 600) * 10**6}]), (4200, [web]),
+               (4500, [web | {"unstable_since": (start + 4500) * 10**6, "uplink": True}]), (4800, [web]),
+               (6000, [web | {"unstable_since": (start + 6000) * 10**6}])]
+    lines = [{"number": i + 1, "at": start + at, "events": events} for i, (at, events) in enumerate(entries)]
+    header = {"quptime_history": 1, "next": len(entries) + 1, "until": start + 6300}
+    return "".join(json.dumps(line, separators=(",", ":")) + "\n" for line in [header, *reversed(lines), {"end": True}])
+
+
+def test_unstable_periods_move_with_the_history():
+    start = int(time.time()) - 86400
+    export = export_with_marks(start)
+    for _ in range(2):
+        with Cluster(1, timing=TIMING) as cluster:
+            node = cluster.up().nodes[0]
+            node.quctl("history", "import", "-", input=export)
+            periods = [(instant(row["start"]) - start, instant(row["end"]) - start, row["unstable"], row["unobserved"])
+                       for row in ask(node, "history", "web", "--unstable") if row["kind"] == "unstable"]
+            assert periods == [(600, 4200, 3600, False), (6000, 6300, 300, True)], periods
+            (report,) = ask(node, "report", "web")
+            assert (report["unstable"], report["incidents"], report["availability"]) == (3900, 0, "100.000"), report
+
+            text = node.quctl("history", "web", "--unstable").stdout
+            assert "unstable for 1h: " in text and "No incidents, and 2 unstable periods, from" in text, text
+            assert not rows(node, "unstable") and "unstable" not in node.quctl("history", "web").stdout
+            refused(node, 1, "outage", "history", "withdraw", "web", f"--outage=@{start + 600}", "--reason=no")
+            export = node.quctl("history", "export").stdout
+
+
 def public_view(node, span):
     node.quctl("page", "write", "public", node.dir / "www")
     feed_ids = re.findall(r"<id>(.*?)</id>", (node.dir / "www" / "feed.atom").read_text())

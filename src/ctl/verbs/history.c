@@ -22,11 +22,12 @@ static unsigned count_outages(const GPtrArray *rows) {
 
 static char *summary_of(const GPtrArray *rows) {
         GString *text = g_string_new("No incidents");
-        unsigned n = count_outages(rows), n_withdrawn = 0, n_planned = 0;
+        unsigned n = count_outages(rows), n_withdrawn = 0, n_planned = 0, n_unstable = 0;
 
         FOREACH (const IncidentRow, row, rows) {
                 n_withdrawn += incident_is_withdrawn(row);
                 n_planned += row->planned;
+                n_unstable += row->kind == INCIDENT_ROW_UNSTABLE;
         }
         n -= MIN(n, n_withdrawn + n_planned);
         if (n > 0)
@@ -34,21 +35,37 @@ static char *summary_of(const GPtrArray *rows) {
         if (n_planned > 0)
                 g_string_append_printf(text, " (and %u planned)", n_planned);
         if (n_withdrawn > 0)
-                g_string_append_printf(text, ", and %u withdrawn,", n_withdrawn);
+                g_string_append_printf(text, ", and %u withdrawn", n_withdrawn);
+        if (n_unstable > 0)
+                g_string_append_printf(
+                                text, ", and %u unstable period%s", n_unstable, n_unstable == 1 ? "" : "s");
+        if (n_withdrawn + n_unstable > 0)
+                g_string_append_c(text, ',');
         return g_string_free(text, /* free_segment= */ FALSE);
+}
+
+static Color color_of(const IncidentRow *row) {
+        if (row->kind == INCIDENT_ROW_UNSTABLE)
+                return COLOR_NONE;
+        return is_outage_row(row) && !row->planned && !incident_is_withdrawn(row) ? COLOR_NONE : COLOR_DIM;
+}
+
+static Color color_of_end(const IncidentRow *row) {
+        if (row->end == 0 && row->kind == INCIDENT_ROW_UNSTABLE)
+                return COLOR_NOTICE;
+        return row->end == 0 && is_outage_row(row) ? COLOR_BAD : color_of(row);
 }
 
 static void add_row(Table *table, const IncidentRow *row, const ReportRange *range, GTimeZone *zone) {
         const bool is_outage = is_outage_row(row);
-        const Color color =
-                        is_outage && !row->planned && !incident_is_withdrawn(row) ? COLOR_NONE : COLOR_DIM;
+        const Color color = color_of(row);
         g_autofree char *start = text_in_zone(row->start, zone, "%F %T"),
                         *end = incident_end_text(row, zone), *down = incident_down_text(row),
                         *cause = incident_cause_text(row, range->until),
                         *notified = row->notified ? g_strjoinv(",", row->notified) : NULL;
 
         table_add_color(table, start, color);
-        table_add_color(table, end, is_outage && row->end == 0 ? COLOR_BAD : color);
+        table_add_color(table, end, color_of_end(row));
         table_add_color(table, is_outage ? down : "-", color);
         table_add_color(table, row->kind == INCIDENT_ROW_GAP ? "(all)" : row->check, color);
         table_add_color(table, text_is_set(notified) ? notified : "-", color);
@@ -87,6 +104,9 @@ static ExitStatus run_history(Context *context, const Arguments *arguments) {
                 status = daemon_connect(context);
         if (status != STATUS_DONE)
                 return status;
+        /* A script may take each row with the name of a check for an outage. */
+        filter->unstable = arguments_bool(arguments, "unstable") ||
+                           (output_is_terminal() && context->json == JSON_OFF);
         if (client_read_incidents(context->client, filter, &rows, &range, &error) < 0)
                 return error_print(&error);
 
@@ -100,13 +120,20 @@ static ExitStatus run_history(Context *context, const Arguments *arguments) {
         return STATUS_DONE;
 }
 
-static const Flag history_flags[] = { HISTORY_FILTER_FLAGS(NULL), {} };
+static const Flag history_flags[] = {
+        HISTORY_FILTER_FLAGS(NULL),
+        { .name = "unstable",
+                        .type = FLAG_BOOL,
+                        .help = "List unstable periods also in a pipe and in JSON" },
+        {},
+};
 
 const Verb verb_history = {
         .name = "history",
         .args = "[CHECK]",
         .help = "List incidents, and time that was not observed",
         .more = "The default is the last seven days. Times are in the local time zone.\n"
+                "On a terminal, the list also has the periods in which checks were unstable.\n"
                 "See also: quctl history withdraw, quctl history reinstate, quctl history export,\n"
                 "quctl history import, quctl history rewind, quctl history accept-loss",
         .flags = history_flags,

@@ -36,7 +36,7 @@ static void add_percent(Table *table, const char *figure, int width) {
         table_add(table, padded);
 }
 
-static void add_row(Table *table, const char *label, const ReportRow *row, bool with_withdrawn) {
+static void add_row(Table *table, const char *label, const ReportRow *row) {
         g_autofree char *incidents = g_strdup_printf("%*" PRIu64, (int) strlen("INCIDENTS"), row->incidents);
 
         table_add(table, label);
@@ -47,13 +47,20 @@ static void add_row(Table *table, const char *label, const ReportRow *row, bool 
         add_time_down(table, row->longest, row->at_least);
         add_seconds(table, row->seconds.of[TIME_BLIND]);
         add_seconds(table, row->seconds.of[TIME_MAINTENANCE]);
-        if (with_withdrawn)
-                add_seconds(table, row->withdrawn);
+        add_seconds(table, row->withdrawn);
+        add_seconds(table, row->unstable);
 }
 
 static bool has_withdrawn_time(const GPtrArray *rows) {
         FOREACH (const ReportRow, row, rows)
                 if (row->withdrawn > 0)
+                        return true;
+        return false;
+}
+
+static bool has_unstable_time(const GPtrArray *rows) {
+        FOREACH (const ReportRow, row, rows)
+                if (row->unstable > 0)
                         return true;
         return false;
 }
@@ -84,9 +91,11 @@ static char *label_of(const GPtrArray *rows, unsigned i) {
 static void print_table(
                 const Context *context, const GPtrArray *rows, const ReportRange *range, GTimeZone *zone) {
         static const char *const headers[] = { "CHECK", "AVAILABILITY", "OBSERVED", "INCIDENTS", "DOWN",
-                "LONGEST", "NOT_OBSERVED", "MAINTENANCE", "WITHDRAWN" };
+                "LONGEST", "NOT_OBSERVED", "MAINTENANCE", "WITHDRAWN", "UNSTABLE" };
         const bool with_withdrawn = has_withdrawn_time(rows);
-        _cleanup_(table_freep) Table *table = table_new(headers, G_N_ELEMENTS(headers) - !with_withdrawn);
+        const bool with_unstable =
+                        output_is_terminal() && has_unstable_time(rows); /* a pipe keeps its columns */
+        _cleanup_(table_freep) Table *table = table_new(headers, G_N_ELEMENTS(headers));
         _cleanup_(report_row_freep) ReportRow *total = report_row_new();
         const TableStyle style = { .no_header = context->no_legend, .fit = wanted_width(context) };
         g_autoptr(GPtrArray) lines = lines_new();
@@ -98,24 +107,29 @@ static void print_table(
                 const ReportRow *row = rows->pdata[i];
                 g_autofree char *label = label_of(rows, i);
 
-                add_row(table, label, row, with_withdrawn);
+                add_row(table, label, row);
                 if (row->node)
                         continue;
                 seconds_add(&total->seconds, &row->seconds);
                 total->incidents += row->incidents;
                 total->at_least |= row->at_least;
                 total->withdrawn += row->withdrawn;
+                total->unstable += row->unstable;
                 total->longest = MAX(total->longest, row->longest);
         }
         total->availability = seconds_availability(&total->seconds);
         total->coverage = seconds_coverage(&total->seconds);
         if (!context->no_legend)
-                add_row(table, "TOTAL", total, with_withdrawn);
+                add_row(table, "TOTAL", total);
+        if (!with_withdrawn)
+                table_remove_column(table, "WITHDRAWN");
+        if (!with_unstable)
+                table_remove_column(table, "UNSTABLE");
         if (is_for_people(context)) {
                 table_remove_column(table, "NOT_OBSERVED"); /* OBSERVED says the same */
                 if (!has_maintenance(rows))
                         table_remove_column(table, "MAINTENANCE");
-                else if (with_withdrawn)
+                else if (with_withdrawn || with_unstable)
                         table_remove_column(table, "LONGEST");
         }
         if (rows->len > 0)
@@ -247,7 +261,8 @@ const Verb verb_report = {
         .help = "Show the availability of the checks",
         .more = "AVAILABILITY is the share of the observed time in which a check was up.\n"
                 "OBSERVED is the share of the time with a verdict. Both are rounded down.\n"
-                "Withdrawn outages count as not observed.",
+                "Withdrawn outages count as not observed.\n"
+                "UNSTABLE is the time up in which some requests failed.",
         .flags = report_flags,
         .run = run_report,
 };

@@ -143,6 +143,40 @@ static void test_late_withdrawal(Fixture *f, const void *data) {
         }
 }
 
+#define MARKED "{'kind':'check','check':'web','name':'web','unstable_since':1728000100000000}"
+
+/* A row describes the whole period, also beyond the snapshots around the range. */
+static void test_long_unstable_period(Fixture *f, const void *data) {
+        const History history = { .first = 1, .next = 7, .since = START, .until = START + 4 * MONTH };
+        const Interval ranges[] = { { START, START + 1000 }, { START + 3 * MONTH, START + 4 * MONTH } };
+
+        store(f, 1, START, SNAPSHOT "," CHECK("web") "," UP("web"));
+        store(f, 2, START + 100, MARKED);
+        for (int month = 1; month <= 3; month++)
+                store(f, 2 + (uint64_t) month, START + month * MONTH, SNAPSHOT "," MARKED "," UP("web"));
+        store(f, 6, START + 3 * MONTH + 900, CHECK("web"));
+
+        for (const Interval *range = ranges; range < ranges + G_N_ELEMENTS(ranges); range++) {
+                _cleanup_(history_reader_freep) HistoryReader *reader = NULL;
+                _cleanup_(check_past_freep) CheckPast *past = NULL;
+                _cleanup_(report_row_freep) ReportRow *report = NULL;
+                g_autoptr(GPtrArray) rows = NULL;
+                const IncidentRow *row;
+
+                g_assert_cmpint(history_reader_new(f->db, &history, range->start, range->end, &reader), ==,
+                                0);
+                g_assert_cmpint(history_reader_check_whole(reader, "web", &past), ==, 0);
+                report = report_row_of(&(Subject){}, past, range, &(SlotLabels){}, &(SlotLabels){});
+                g_assert_cmpuint(report->unstable, ==, 900);
+                rows = incident_rows_of_marks(reader, &(Subject){}, past);
+                g_assert_cmpuint(rows->len, ==, 1);
+                row = rows->pdata[0];
+                g_assert_cmpuint(row->start, ==, START_USEC + 100 * USEC_PER_SEC);
+                g_assert_cmpuint(row->unstable, ==, 3 * MONTH + 800);
+                g_assert_cmpuint(row->end - row->start, ==, row->unstable * USEC_PER_SEC);
+        }
+}
+
 #define TAGGED(id) "{'kind':'check','check':'" id "','name':'" id "','tags':['x']}"
 
 /* A named check must not take the place of a tagged one that comes before it. */
@@ -631,6 +665,7 @@ int main(int argc, char **argv) {
                 { "/archive/damage/changed-entry", test_changed_entry },
                 { "/archive/damage/verified-in-steps", test_verified_in_steps },
                 { "/archive/entries/late-withdrawal", test_late_withdrawal },
+                { "/archive/entries/long-unstable-period", test_long_unstable_period },
                 { "/archive/subjects/in-parts", test_subjects_in_parts },
                 { "/archive/damage/accepted-loss", test_accepted_loss },
                 { "/archive/damage/file", test_damaged_file },

@@ -361,7 +361,7 @@ static char *answer(sd_bus_message *call, const char *member) {
                                "\"availability\":\"66.666\",\"coverage\":\"100.000\",\"incidents\":1,"
                                "\"longest\":1,\"removed\":true,"
                                "\"days\":[\"2026-05-12 2 1 0 0 0 0\"]},{\"name\":\"db "
-                               "\\\"2\\\"\",\"id\":\"b\",\"up\":997,\"blind\":1000,"
+                               "\\\"2\\\"\",\"id\":\"b\",\"up\":997,\"blind\":1000,\"unstable\":125,"
                                "\"availability\":\"100.000\",\"coverage\":\"49.924\"},"
                                "{\"name\":\"n1\",\"id\":\"c\",\"up\":2000,\"node\":true}]}" },
                 { "ListIncidents", "{\"range\":" RANGE "}" },

@@ -1290,6 +1290,31 @@ class Wrapping(Screen):
             self.assertEqual(shown[:4], whole[:4])
 
 
+class Unstable(Screen):
+    def asks(self):
+        return ["unstable" in json.dumps(call) for call in self.calls() if call["member"] == "ListIncidents"]
+
+    def test_report(self):
+        self.env.update(NO_COLOR="1", COLUMNS="80")
+        self.daemon()
+        self.assertRegex(self.shown("report"), r"(?ms) UNSTABLE$.*^TOTAL[^\n]* 2m5s$")
+        self.assertNotIn("UNSTABLE", self.out("report"))
+        self.assertEqual([row["unstable"] for row in json.loads(self.out("report", "--json"))], [0, 125, 0])
+
+    def test_scripts_must_ask_for_periods(self):
+        self.daemon()
+        self.shown("history")
+        self.shown("history", "--json")
+        self.out("history")
+        self.out("history", "--unstable")
+        self.assertEqual(self.asks(), [True, False, False, True])
+
+    def test_older_daemon_is_asked_again(self):
+        self.daemon("--fail=ListIncidents=org.quptime1.Error.Invalid=No.")
+        self.assertIn("No.", self.error("history", "--unstable", status=1))
+        self.assertEqual(self.asks(), [True, False])
+
+
 class Times(Screen):
     def test_one_form(self):
         self.daemon("--chatter")

@@ -30,6 +30,7 @@ typedef struct World {
         HistoryFilter *filter; /* of the last call that had one */
         const char *unknown;   /* a check that the history lacks */
         const char *error;     /* of every call */
+        bool is_older;         /* it does not know HistoryFilter.unstable */
 } World;
 
 /* ---- the daemon ---- */
@@ -108,6 +109,8 @@ static void on_call(void *userdata, sd_bus_message *call, const char *method) {
         read_filter(w, call);
         if (w->unknown && g_strv_contains((const char *const *) w->filter->checks, w->unknown))
                 server_refuse(call, "NotFound", "No such check.");
+        else if (w->is_older && w->filter->unstable)
+                server_refuse(call, "Invalid", "Unknown field.");
         else if (g_str_equal(method, "GetReport"))
                 answer_report(w, call);
         else
@@ -392,6 +395,22 @@ static void test_past_unknown(void) {
         past_reader_read(w.reader, NOW); /* the view may close while a call is pending */
 }
 
+static void test_unstable_periods_are_asked_for(void) {
+        for (unsigned is_older = 0; is_older <= 1; is_older++) {
+                _cleanup_(world_done) World w;
+                const Past *past;
+
+                world_init(&w);
+                w.is_older = is_older;
+                past = past_reader_past(w.reader);
+                past_reader_read(w.reader, w.now);
+                while (!past->incidents && !past->problem)
+                        wait_for_redraws(&w, 1);
+                g_assert_null(past->problem);
+                g_assert_cmpint(w.filter->unstable, ==, !is_older);
+        }
+}
+
 int main(int argc, char *argv[]) {
         g_assert_true(g_setenv("TZ", "UTC", /* overwrite= */ TRUE));
         g_test_init(&argc, &argv, NULL);
@@ -403,5 +422,6 @@ int main(int argc, char *argv[]) {
         g_test_add_func("/history/unavailable", test_unavailable);
         g_test_add_func("/history/past", test_past);
         g_test_add_func("/history/past-unknown", test_past_unknown);
+        g_test_add_func("/tui/history/unstable-periods-are-asked-for", test_unstable_periods_are_asked_for);
         return g_test_run();
 }
