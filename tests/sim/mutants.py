@@ -743,6 +743,28 @@ MUTANTS = {
         "core/quorum-outbox.c", "count_losses(core) < pending->loss &&", "false &&"),
     "a true NO QUORUM is dropped": (
         "history/recorder.c", "skipped.losses += unled >= now->failover_max;", ""),
+    "each failed probe is a drop": (
+        "verdict/recent.c", "has_failed && recent_would_drop(recent) &&", "has_failed &&"),
+    "a drop counts in a window": (
+        "verdict/own-probes.c", "return is_in_window(value, check, realtime_usec);", "return false;"),
+    "one voter sets the mark": (
+        "verdict/steadiness.c", "if (n_unstable >= majority)", "if (n_unstable > 0)"),
+    "the mark ends with the drops": (
+        "alerts/instability.c", "? INSTABILITY_SETTLING : mark;", "? INSTABILITY_NONE : mark;"),
+    "half of the good probes end the mark": (
+        "verdict/recent.c", "recent->n_good >= STEADY_PROBES &&", "recent->n_good >= STEADY_PROBES / 2 &&"),
+    "a mark begins with an older node": (
+        "alerts/instability.c", "holds->may_mark &&", ""),
+    "UNSTABLE goes to all levels": (
+        "alerts/instability.c", "if (!alert_is_first_level(holds, check, alert))", "if (false)"),
+    "UNSTABLE during an outage": (
+        "alerts/instability.c", "if (is_in_outage(holds->value, check, alert))", "if (false)"),
+    "UNSTABLE when the drops are over": (
+        "alerts/instability.c", "if (!steadiness_is_bad(steadiness))", "if (false)"),
+    "no STABLE after a RECOVERED that names the mark": (
+        "alerts/gather.c", "gather_entry(draft, unstable, alert)->knows = true;", ";"),
+    "RECOVERED does not wait while the drops last": (
+        "alerts/instability.c", "? FAILING_CALM_FACTOR : 1", "? 1 : 1"),
 }
 
 # Other tests notice these too, but they are updated with the texts. So only the judge counts.
