@@ -22,6 +22,8 @@
         X(FOUND_EDIT, "the name of a new check in the differences of an edit")                              \
         X(FOUND_CUT_FILE, "the alerts in cluster.yaml")                                                     \
         X(FOUND_NAME, "the name of a check in a message")                                                   \
+        X(FOUND_MARK, "a new mark \"unstable\"")                                                            \
+        X(FOUND_EPISODE, "a message about such a mark")                                                     \
         X(FOUND_STATUS, "a current state in the status")                                                    \
         X(FOUND_METRIC, "a metric that says up")                                                            \
         X(FOUND_REPORT, "observed time in a report")                                                        \

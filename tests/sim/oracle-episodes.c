@@ -134,7 +134,7 @@ void episodes_note(
 
         if (item->event == NOTICE_RECOVERED)
                 note_recovered(sim, at, made, alert, item);
-        if (!episodes_is_about(item))
+        if (!finding(FOUND_EPISODE, episodes_is_about(item)))
                 return;
         reader = reader_of(sim, item->incident, notice_item_check_id(item), alert);
         reader->overdue = 0;

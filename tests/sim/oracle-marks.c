@@ -194,7 +194,7 @@ void marks_follow(Sim *sim, const Value *before, const Value *after) {
                         continue;
                 if (old)
                         follow_end(sim, before, after, id);
-                if (new)
+                if (finding(FOUND_MARK, new))
                         follow_beginning(sim, after, id);
         }
 }
