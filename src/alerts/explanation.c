@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "alerts/alerts.h"
+#include "alerts/missed-beats.h"
 #include "base/limits.h"
 #include "cluster/voters.h"
 #include "delivery/notices.h"
@@ -71,6 +72,8 @@ static void fill_beat(Explanation *e, const ExplanationSources *from) {
         e->next_beat = beat_expected_after(from->check, calendar, beat, beat->at);
         if (e->next_beat < beat->rescheduled_at)
                 e->next_beat = beat_expected(from->check, calendar, beat->rescheduled_at);
+        e->next_beat = MAX(
+                        e->next_beat, missed_beat_next_chance(from->check, calendar, beat, USEC_INFINITY));
         if (e->next_beat == USEC_INFINITY)
                 e->next_beat = 0;
 }

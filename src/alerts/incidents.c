@@ -6,6 +6,7 @@
 #include "alerts/account.h"
 #include "alerts/alerts.h"
 #include "alerts/instability.h"
+#include "alerts/missed-beats.h"
 #include "alerts/replaced.h"
 #include "alerts/rules.h"
 #include "base/limits.h"
@@ -523,7 +524,7 @@ static void update_unprobed(Holds *holds, GHashTable *open, const Transition *by
 
                 if (g_hash_table_contains(open, check->id) ||
                                 holds_before(holds, MAX(unprobed_due(holds, unprobed), together)) ||
-                                !holds_lacks_verdict(holds, check))
+                                !holds_lacks_verdict(holds, check) || missed_beat_is_harmless(holds, check))
                         continue;
                 incident = open_incident(holds->value, INCIDENT_UNPROBED, check, by, since / USEC_PER_SEC);
                 incident->since = since;

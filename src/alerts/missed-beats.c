@@ -3,7 +3,18 @@
 
 #include "alerts/account.h"
 #include "base/limits.h"
+#include "consensus/clock.h"
 #include "model/beat.h"
+
+#define NEXT_RUN_SOON_USEC USEC_PER_HOUR
+#define EARLY_MAX_USEC USEC_PER_MINUTE
+#define VOTES_FOLLOW_USEC USEC_PER_MINUTE /* after a beat or a deadline, with their rounds */
+
+static bool is_excused(const Beat *beat) {
+        return beat->excused_number == beat->number + 1;
+}
+
+/* ---- windows ---- */
 
 /* Whether the period explains the missing beat: it overlaps the time from when the beat was expected to the
  * end of its grace. A job that was already overdue before the window has a real outage. */
@@ -33,13 +44,135 @@ void missed_beats_excuse(Holds *holds, Delta *delta) {
                 const Check *check = value_object(holds->value, RECORD_CHECK, beat.check_id);
                 const Period *period = check ? holds_period(holds, check, holds->timing->grace) : NULL;
                 const bool has_succeeded = beat.number > 0 && !beat.failed;
+                const bool is_rescheduled = beat.rescheduled_at > 0 &&
+                                            !(is_excused(&beat) && beat.rescheduled_at == beat.absent_until);
 
                 /* A window excuses neither a reported failure, nor a job that has never reported. */
-                if (!period || !has_succeeded || beat.rescheduled_at > 0)
+                if (!period || !has_succeeded || is_rescheduled)
                         continue;
                 if (holds_before(holds, period->end) || !was_missed_in(holds, period, check, &beat))
                         continue;
                 beat.rescheduled_at = period->end;
                 delta_put_object(delta, RECORD_BEAT, beat_copy(&beat));
         }
+}
+
+/* ---- absences ---- */
+
+/* A punctual beat may come this much before its time, because runs and clocks differ. */
+static usec_t early_margin(const Check *check) {
+        return MIN(EARLY_MAX_USEC, beat_grace(check) / 5);
+}
+
+/* When the beat is missing, either after its grace time or after the longest run. */
+static usec_t deadline_of(const Check *check, const Beat *beat, usec_t expected) {
+        const usec_t overdue = usec_add(expected, beat_grace(check));
+
+        if (beat->started_at == 0 || check->max_runtime == 0)
+                return overdue;
+        return MIN(overdue, usec_add(beat->started_at, check->max_runtime));
+}
+
+bool absence_excuses(Absence absence, const Check *check, const Beat *beat, usec_t expected) {
+        /* A job that has reported its start may end at any moment. */
+        const usec_t earliest =
+                        MIN(usec_sub(expected, early_margin(check)), beat->started_at ?: USEC_INFINITY);
+
+        if (beat->failed || is_excused(beat))
+                return false;
+        return earliest < absence.to && absence.from <= deadline_of(check, beat, expected);
+}
+
+static usec_t expected_by_record(const Check *check, const Calendar *calendar, const Beat *beat) {
+        const usec_t expected = beat_expected_after(check, calendar, beat, beat->at);
+
+        return expected < beat->rescheduled_at ? beat_expected(check, calendar, beat->rescheduled_at)
+                                               : expected;
+}
+
+static bool has_put(const Delta *delta, const Beat *beat) {
+        FOREACH (const DeltaOp, op, delta->ops)
+                if (op->kind == RECORD_BEAT && g_str_equal(op->id, beat->check_id))
+                        return true;
+        return false;
+}
+
+void missed_beats_excuse_absence(Holds *holds, Absence absence, Delta *delta) {
+        size_t n;
+        Record *const *records = value_slice(holds->value, RECORD_BEAT, &n);
+
+        if (n == 0 || absence.to == 0 || holds->is_disputed ||
+                        !holds_within(holds, absence.to, holds->timing->grace))
+                return;
+        for (size_t i = 0; i < n && delta->ops->len < TRANSITION_OPS_MAX; i++) {
+                Beat beat = *(const Beat *) records[i]->object;
+                const Check *check = value_object(holds->value, RECORD_CHECK, beat.check_id);
+                _cleanup_(calendar_freep) Calendar *calendar = NULL;
+
+                if (!check || is_excused(&beat) || beat.at >= absence.to ||
+                                value_is_down(holds->value, check->id))
+                        continue;
+                calendar = beat_calendar_new(check);
+                if (!absence_excuses(absence, check, &beat, expected_by_record(check, calendar, &beat)) ||
+                                has_put(delta, &beat))
+                        continue;
+                beat.absent_from = absence.from;
+                beat.absent_until = absence.to;
+                beat.excused_number = beat.number + 1;
+                beat.rescheduled_at = beat.rescheduled_at ?: absence.to; /* older voters know only this */
+                delta_put_object(delta, RECORD_BEAT, beat_copy(&beat));
+        }
+}
+
+/* During a failover, the other nodes take beats, and keep them for the next master. */
+void missed_beats_excuse_gap(Holds *holds, usec_t resumed, Delta *delta) {
+        const Absence gap = { holds->skipped.from, holds->skipped.to };
+        const bool is_short = usec_sub(gap.to, gap.from) < holds->timing->no_quorum / 10;
+        const bool all_have_restarted = resumed > gap.from;
+
+        if (value_n_voters(holds->value) == 1 || !is_short || all_have_restarted)
+                missed_beats_excuse_absence(holds, gap, delta);
+}
+
+static usec_t first_run_after_absence(const Check *check, const Calendar *calendar, const Beat *beat) {
+        return beat_expected(
+                        check, calendar, usec_add(beat->absent_until, calendar ? early_margin(check) : 0));
+}
+
+usec_t missed_beat_next_chance(const Check *check, const Calendar *calendar, const Beat *beat, usec_t now) {
+        /* An absence in the future comes from a wrong clock, and must not silence the check until then. */
+        if (!is_excused(beat) || beat->absent_until > usec_add(now, CLOCK_AGREE_USEC))
+                return 0;
+        return first_run_after_absence(check, calendar, beat);
+}
+
+/* ---- messages ---- */
+
+bool missed_beat_is_unknown(Holds *holds, const Check *check) {
+        const Beat *beat = value_object(holds->value, RECORD_BEAT, check->id);
+        _cleanup_(calendar_freep) Calendar *calendar = NULL;
+        usec_t next;
+
+        if (!beat || beat->excused_number == 0)
+                return false;
+        if (beat->excused_number == beat->number) /* the next run has reported */
+                return holds_within(holds, beat->at, VOTES_FOLLOW_USEC);
+
+        calendar = beat_calendar_new(check);
+        next = missed_beat_next_chance(check, calendar, beat, holds->now);
+        return next > 0 && holds_before(holds, usec_add(next, beat_grace(check) + check_interval(check) +
+                                                                               VOTES_FOLLOW_USEC));
+}
+
+bool missed_beat_is_harmless(Holds *holds, const Check *check) {
+        const Beat *beat = value_object(holds->value, RECORD_BEAT, check->id);
+        _cleanup_(calendar_freep) Calendar *calendar = NULL;
+
+        if (!missed_beat_is_unknown(holds, check))
+                return false;
+        if (!is_excused(beat))
+                return true;
+        calendar = beat_calendar_new(check);
+        return first_run_after_absence(check, calendar, beat) <=
+               usec_add(beat->absent_until, early_margin(check) + NEXT_RUN_SOON_USEC);
 }

@@ -1,14 +1,41 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* A beat that was missed within a window is no outage. So the job's next beat counts from the end of that
- * window. This happens once between two beats, or a recurring window could hide a dead job for ever.
+/* A missed beat is no outage if a window or the monitor's own absence explains it. Each of the two excuses
+ * once between two beats. Otherwise a recurring window, or a nightly reboot, could hide a dead job for ever.
  *
- * For example, an hourly job with 5 minutes of grace last reported at 01:10, and a window lasts from 02:00
- * to 03:00. The beat of 02:10 is missed within it. At 03:00 the master sets Beat.rescheduled_at, so the next
- * beat is expected at 04:00. Without that beat, the check fails at 04:05. */
+ * After a window, the job's next beat counts from its end. For example, an hourly job with 5 minutes of
+ * grace last reported at 01:10, and a window lasts from 02:00 to 03:00. The beat of 02:10 is missed within
+ * it. At 03:00 the master sets Beat.rescheduled_at, so the next beat is expected at 04:00. Without that
+ * beat, the check fails at 04:05.
+ *
+ * After an absence, the same holds, but the job may have run or not. For example, a job runs daily at 02:00
+ * with an hour of grace, and the only node is off from 02:10 to 02:12:
+ *
+ *   02:12      The master stores the absence in the Beat. The check is up, because the beat may still come.
+ *   03:00      The nodes abstain, so the time is not observed.
+ *   03:10      The first level gets CANNOT PROBE. It would not if the next run were due within an hour.
+ *   next day   The next beat ends that. Without it, the check fails at 03:00. */
 
 #include "alerts/holds.h"
 
-/* Adds the rescheduled beats to the delta, for the windows that have ended within RuleTiming.grace. */
-void missed_beats_excuse(Holds *holds, Delta *delta);
+/* A time in which no node could take a beat, by the cluster's clock. */
+typedef struct Absence {
+        usec_t from, to;
+} Absence;
+
+/* These add the excused beats to the delta, for what has ended within RuleTiming.grace. */
+void missed_beats_excuse(Holds *holds, Delta *delta); /* by windows */
+void missed_beats_excuse_absence(Holds *holds, Absence absence, Delta *delta);
+/* By the last time without a master. resumed: as in notifier_set_resumed(). */
+void missed_beats_excuse_gap(Holds *holds, usec_t resumed, Delta *delta);
+
+/* Whether the absence can excuse the next beat, which is expected at that instant. */
+bool absence_excuses(Absence absence, const Check *check, const Beat *beat, usec_t expected);
+/* When a beat is expected, if an absence has excused the next one. Otherwise 0. */
+usec_t missed_beat_next_chance(const Check *check, const Calendar *calendar, const Beat *beat, usec_t now);
+
+/* For any check without a verdict: whether an excused beat is the cause. */
+bool missed_beat_is_unknown(Holds *holds, const Check *check);
+/* Whether the next run also follows so soon that no alert needs to know. */
+bool missed_beat_is_harmless(Holds *holds, const Check *check);

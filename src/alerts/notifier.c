@@ -48,6 +48,7 @@ struct Notifier {
         GPtrArray *open_notes;
         usec_t resumed; /* CLOCK_REALTIME: the end of the last time without a master */
         Skipped skipped;
+        Absence offline;
         bool doubts_clock;
         usec_t behind, ahead; /* see notifier_set_clock() */
 
@@ -621,6 +622,8 @@ static void run_pass(Pass *pass) {
 
         incidents_on_gap(pass->holds, pass->notifier->resumed, pass->delta);
         missed_beats_excuse(pass->holds, pass->delta);
+        missed_beats_excuse_gap(pass->holds, pass->notifier->resumed, pass->delta);
+        missed_beats_excuse_absence(pass->holds, pass->notifier->offline, pass->delta);
         incidents_update(pass->holds, &by, pass->delta);
         if (!delta_is_empty(pass->delta))
                 return; /* the next pass sees these records */
@@ -724,6 +727,11 @@ void notifier_set_resumed(Notifier *notifier, usec_t resumed) {
 
 void notifier_set_skipped(Notifier *notifier, Skipped skipped) {
         notifier->skipped = skipped;
+}
+
+void notifier_set_offline(Notifier *notifier, usec_t from, usec_t to) {
+        notifier->offline = (Absence){ from, to };
+        notifier->hash = (RecordDigest){}; /* the last pass is outdated */
 }
 
 void notifier_set_older_nodes(Notifier *notifier, bool has_older_nodes) {

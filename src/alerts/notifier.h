@@ -30,6 +30,8 @@ void notifier_set_clock(Notifier *notifier, bool is_agreed, usec_t behind, usec_
 /* The cluster had no master until this instant of CLOCK_REALTIME. */
 void notifier_set_resumed(Notifier *notifier, usec_t resumed);
 void notifier_set_skipped(Notifier *notifier, Skipped skipped); /* until now; before each notifier_plan() */
+/* The only node had no uplink between these instants of CLOCK_REALTIME. */
+void notifier_set_offline(Notifier *notifier, usec_t from, usec_t to);
 /* Whether a node lacks the corrected presets. It counts for the incidents that alerts learn of from now
  * on. */
 void notifier_set_older_nodes(Notifier *notifier, bool has_older_nodes);

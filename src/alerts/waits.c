@@ -4,6 +4,7 @@
 #include <assert.h>
 
 #include "alerts/account.h"
+#include "alerts/missed-beats.h"
 #include "model/beat.h"
 
 bool alert_is_first_level(Holds *holds, const Check *check, const Alert *alert) {
@@ -78,8 +79,10 @@ bool wait_delays_cannot_probe(
          * incidents that were opened together become due together, and share one message. */
         const usec_t rest = usec_sub(down_delay(check, alert), holds->timing->cannot_probe);
 
-        return !alert_is_first_level(holds, check, alert) &&
-               holds_within(holds, incident->transition->when, rest);
+        if (alert_is_first_level(holds, check, alert))
+                return false;
+        /* One unknown run of a job is no reason to escalate. */
+        return holds_within(holds, incident->transition->when, rest) || missed_beat_is_unknown(holds, check);
 }
 
 void wait_pause(const Holds *holds, IncidentAlert *sent, const Incident *incident) {

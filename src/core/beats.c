@@ -7,6 +7,7 @@
 
 #include <string.h>
 
+#include "alerts/missed-beats.h"
 #include "base/text.h"
 #include "cluster/changed-checks.h"
 #include "core/state.h"
@@ -300,6 +301,8 @@ static usec_t next_beat_at(const BeatWatch *watch, Instant now) {
         usec_t expected = beat_expected_after(check, watch->calendar, watch->last, last_beat_at(watch, now));
         usec_t edited = watch->last->rescheduled_at;
 
+        if (edited == watch->last->absent_until) /* that is for older voters; see judge_missing() */
+                return expected;
         /* An edit in the future comes from a wrong clock, and must not silence the check until then. */
         if (expected >= edited || edited > usec_add(now.realtime, CLOCK_AGREE_USEC))
                 return expected;
@@ -326,7 +329,45 @@ static char *overdue_text(const BeatWatch *watch, usec_t expected) {
         return g_strdup_printf(watch->calendar ? "no beat for the run of %s" : "no beat within %s", time);
 }
 
-static ObservationResult judge(const BeatWatch *watch, Instant now, char **ret_detail) {
+/* The beat is missing, but the job may have sent it. */
+static char *unknown_text(const Beat *beat) {
+        g_autofree char *from = usec_to_rfc3339(beat->absent_from, /* without_fraction= */ true);
+        g_autofree char *until = usec_to_rfc3339(beat->absent_until, /* without_fraction= */ true);
+
+        return g_strdup_printf(
+                        "the last run is unknown: no node could take its beat from %s to %s", from, until);
+}
+
+/* For a beat that is overdue, or a run that is too long. offline_since: as in judge(). */
+static ObservationResult judge_missing(
+                const BeatWatch *watch, Instant now, usec_t offline_since, char **ret_detail) {
+        const Check *check = watch->check->object;
+        const Beat *beat = watch->last;
+        const usec_t expected = next_beat_at(watch, now);
+        const usec_t chance = missed_beat_next_chance(check, watch->calendar, beat, now.realtime);
+        const usec_t last_chance = MAX(expected, chance);
+        const bool end_may_be_lost = chance > 0 && beat->started_at < beat->absent_until;
+
+        if (offline_since > 0 &&
+                        absence_excuses((Absence){ offline_since, now.realtime }, check, beat, expected)) {
+                *ret_detail = g_strdup(PHRASE_NO_INTERNET ", so the job may be unable to report");
+                return OBSERVATION_ABSTAINED;
+        }
+        if (runs_too_long(watch, now) && !end_may_be_lost) {
+                *ret_detail = beat_overrun_text(check);
+                return OBSERVATION_FAILED;
+        }
+        if (chance > 0 && now.realtime <= usec_add(last_chance, beat_grace(check))) {
+                *ret_detail = unknown_text(beat);
+                return OBSERVATION_ABSTAINED;
+        }
+        *ret_detail = overdue_text(watch, last_chance);
+        return OBSERVATION_FAILED;
+}
+
+/* offline_since: by the cluster's clock, if this is the only node and it has no uplink. Otherwise 0. */
+static ObservationResult judge(
+                const BeatWatch *watch, Instant now, usec_t offline_since, char **ret_detail) {
         const Check *check = watch->check->object;
         const Beat *beat = watch->last;
         usec_t expected = next_beat_at(watch, now);
@@ -340,18 +381,12 @@ static ObservationResult judge(const BeatWatch *watch, Instant now, char **ret_d
                 *ret_detail = g_strdup_printf(PHRASE_JOB_FAILED "%s%s", *message ? ": " : "", message);
                 return OBSERVATION_FAILED;
         }
-        if (runs_too_long(watch, now)) {
-                *ret_detail = beat_overrun_text(check);
-                return OBSERVATION_FAILED;
-        }
+        if (runs_too_long(watch, now) || now.realtime > usec_add(expected, beat_grace(check)))
+                return judge_missing(watch, now, offline_since, ret_detail);
         if (expected == USEC_INFINITY) {
                 *ret_detail = g_strdup(watch->calendar ? "the schedule matches no further time"
                                                        : "this node lacks the time zone of the schedule");
                 return OBSERVATION_ABSTAINED;
-        }
-        if (now.realtime > usec_add(expected, beat_grace(check))) {
-                *ret_detail = overdue_text(watch, expected);
-                return OBSERVATION_FAILED;
         }
         *ret_detail = g_strdup(beat->number == 0 ? "waiting for the first beat" : "");
         return beat->number == 0 ? OBSERVATION_ABSTAINED : OBSERVATION_OK;
@@ -363,13 +398,16 @@ static ObservationResult judge_by_all_clocks(
         const ClusterClock *clock = core_clock(core);
         const usec_t others[] = { usec_sub(now.realtime, clock->behind),
                 usec_add(now.realtime, clock->ahead) };
-        ObservationResult result = judge(watch, now, ret_detail);
+        const usec_t lost_since = uplink_lost_since(core->uplink, core->value);
+        const usec_t offline_since = lost_since > 0 ? usec_sub(now.realtime, now.boottime - lost_since) : 0;
+        ObservationResult result = judge(watch, now, offline_since, ret_detail);
 
         for (size_t i = 0; clock->state == CLOCK_DISPUTED && i < G_N_ELEMENTS(others); i++) {
                 g_autofree char *detail = NULL;
 
-                if (result == OBSERVATION_FAILED || judge(watch, (Instant){ now.boottime, others[i] },
-                                                                    &detail) != OBSERVATION_FAILED)
+                if (result == OBSERVATION_FAILED ||
+                                judge(watch, (Instant){ now.boottime, others[i] }, offline_since, &detail) !=
+                                                OBSERVATION_FAILED)
                         continue;
                 g_free(*ret_detail);
                 *ret_detail = g_strconcat(detail, ", by the clock of one node; the clocks disagree", NULL);
@@ -398,7 +436,7 @@ void beats_judge_waiting(const Core *core, Instant now, Observation *observation
         local.seen_at = report->taken_at;
         local.witnessed = true;
         g_free(observation->detail);
-        observation->result = judge(&local, now, &observation->detail);
+        observation->result = judge(&local, now, /* offline_since= */ 0, &observation->detail);
 }
 
 /* How long the first beat may still take. 0: it has come, it is overdue, or it can never be due. */

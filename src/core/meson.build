@@ -26,4 +26,5 @@ room_sources = files(
         'target-plan.c',
         'test-messages.c',
         'unconfirmed.c',
+        'uplink.c',
 )

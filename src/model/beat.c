@@ -23,6 +23,9 @@ static const Field beat_fields[] = {
         FIELD(Beat, ended_run, FIELD_STRING, .max = BEAT_RUN_MAX_BYTES),
         FIELD(Beat, replaced_at, FIELD_USEC),
         FIELD(Beat, replaced_message, FIELD_STRING, .max = BEAT_REASON_MAX_BYTES),
+        FIELD(Beat, absent_from, FIELD_USEC),
+        FIELD(Beat, absent_until, FIELD_USEC),
+        FIELD(Beat, excused_number, FIELD_UINT),
         FIELD(Beat, extra, FIELD_EXTRA, .max = STATE_EXTRA_MAX_BYTES),
 };
 const ObjectType beat_type = OBJECT_TYPE(Beat, "beat", beat_fields);

@@ -29,6 +29,11 @@ typedef struct Beat {
         /* A failure that a success has replaced before the check was down. In a change, any time but 0. */
         usec_t replaced_at;
         char *replaced_message;
+        /* The last time in which no node could take a beat that was due (alerts/missed-beats.h). It holds
+         * only for the beat with that number, because an older master copies all three to later ones. */
+        usec_t absent_from;
+        usec_t absent_until;
+        uint64_t excused_number;
         char *extra;
 } Beat;
 DECLARE_OBJECT(Beat, beat);

@@ -12,6 +12,12 @@
 #define PHRASE_EXCERPT "; body: "
 #define PHRASE_ABSTAIN " abstain" /* after the number of nodes */
 
+/* in the reason of a node that abstains */
+#define PHRASE_NO_INTERNET "this node cannot reach the internet"
+#define PHRASE_NO_ROUTE "no route from this node"
+#define PHRASE_RESOLVER_FAILS "this node's resolver fails"
+#define PHRASE_RESOLVER_SILENT "no answer from any resolver"
+
 /* in the note of a notification */
 #define PHRASE_AGAIN "again" /* comes first */
 #define PHRASE_UNCONFIRMED "not confirmed: the check is not observed now"

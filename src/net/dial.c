@@ -8,6 +8,7 @@
 #include <time.h>
 
 #include "base/limits.h"
+#include "model/phrases.h"
 #include "net/clock.h"
 #include "net/detail.h"
 
@@ -69,7 +70,7 @@ char *dial_error_text(int error) {
                 return g_strdup("no permission to connect");
         case ENETUNREACH:
         case EHOSTUNREACH:
-                return g_strdup("no route from this node");
+                return g_strdup(PHRASE_NO_ROUTE);
         case EAFNOSUPPORT:
         case EADDRNOTAVAIL:
                 return g_strdup("no address of this family on this node");

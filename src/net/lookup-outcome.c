@@ -3,8 +3,10 @@
 
 #include <assert.h>
 
+#include "model/phrases.h"
+
 /* These have a reason of each result. */
-#define SILENCE "no answer from any resolver"
+#define SILENCE PHRASE_RESOLVER_SILENT
 #define SEARCH_SILENCE "resolve: no such host, and no answer for a search domain"
 #define NO_MDNS "resolve: no such host, and this node has no mDNS; install avahi-daemon and libnss-mdns"
 

@@ -15,12 +15,13 @@
 
 #include "base/cleanup.h"
 #include "base/usec.h"
+#include "model/phrases.h"
 #include "net/address.h"
 #include "net/dns-control.h"
 
 /* reasons to abstain */
 #define RESOLVER_DENIES_ALL "this node's resolver denies names that exist"
-#define RESOLVER_FAILS_ALL "this node's resolver fails"
+#define RESOLVER_FAILS_ALL PHRASE_RESOLVER_FAILS
 #define RESOLVER_IS_SLOW "this node's resolver is slow"
 #define RESOLVER_BLOCKS "the name resolves to 0.0.0.0 or ::, so a resolver may block it"
 /* why a denial was blamed on the resolvers */

@@ -10,6 +10,7 @@
 #include "base/text.h"
 #include "config/condition.h"
 #include "model/kinds.h"
+#include "model/phrases.h"
 #include "net/clock.h"
 #include "net/detail.h"
 #include "probes/context.h"
@@ -120,8 +121,7 @@ static void on_uplink_judged(void *userdata, bool is_dead) {
                 g_autofree char *failure = observation->detail;
 
                 observation->result = OBSERVATION_ABSTAINED;
-                observation->detail =
-                                detail_clean_printf("this node cannot reach the internet: %s", failure);
+                observation->detail = detail_clean_printf(PHRASE_NO_INTERNET ": %s", failure);
         }
         deliver(probe);
 }

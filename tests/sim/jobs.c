@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
 /* A job and its beat check. A punctual job causes no DOWN, whatever happens to the nodes. A missed beat
- * causes one. */
+ * causes one, unless no node could take it. */
 
 #include "model/beat.h"
 #include "oracle.h"
@@ -107,6 +107,35 @@ static void correct_check(Sim *sim) {
         scene_change(sim, CHANGE_EDIT, "check", SCENE_CHECK, "{" TIMES "}");
 }
 
+static void cut_power(Sim *sim) {
+        for (unsigned i = 0; i < sim->n_nodes; i++)
+                faults_restart(sim, &sim->nodes[i], EVERY_USEC + GRACE_USEC);
+        scene_pass(sim, EVERY_USEC + GRACE_USEC);
+}
+
+static bool is_excused(Sim *sim) {
+        const Beat *beat = value_object(sim->oracle->newest, RECORD_BEAT, SCENE_CHECK);
+
+        return beat->excused_number > beat->number;
+}
+
+/* The job gets its whole time again after a power cut, but only once between two beats. */
+static void miss_beats(Sim *sim, unsigned n_down) {
+        cut_power(sim);
+        sim->scene->beat_at = sim->now;
+        scene_pass(sim, EVERY_USEC);
+        run_job(sim);
+        run_job(sim);
+        scene_expect(sim, NOTICE_DOWN, n_down, "no node could take a beat");
+
+        cut_power(sim);
+        sim->scene->beat_at = sim->now;
+        play_until(sim, sim->now + SCENE_DECIDE_USEC, is_excused);
+        cut_power(sim);
+        scene_pass(sim, SCENE_DECIDE_USEC + 2 * sim->rules.gather);
+        scene_expect(sim, NOTICE_DOWN, n_down + 1, "a job is dead through two power cuts");
+}
+
 static void play(Sim *sim) {
         unsigned n_down = sim_chance(sim, 30);
 
@@ -124,10 +153,11 @@ static void play(Sim *sim) {
         for (unsigned i = 0; i < 3; i++)
                 run_job(sim);
         scene_expect(sim, NOTICE_RECOVERED, 1, "a job runs again");
+        miss_beats(sim, n_down + 1);
         scene_end(sim);
 }
 
 const Script job_scripts[] = {
-        { "job", "A job is punctual through failovers, then misses a beat", 40, 0, play },
+        { "job", "A job is punctual through failovers, then misses beats", 40, 0, play },
         {},
 };

@@ -460,6 +460,11 @@ MUTANTS = {
         "core/beats.c", "now.realtime > usec_add(expected, beat_grace(check))", "false"),
     "a beat is dropped without a quorum": (
         "core/beats.c", "answer->outcome == CHANGE_NO_QUORUM || answer->outcome == CHANGE_UNKNOWN_OUTCOME ||", ""),
+    "an absence excuses no beat": (
+        "alerts/missed-beats.c", "return earliest < absence.to &&", "return false && earliest < absence.to &&"),
+    "every absence excuses a beat": (
+        "alerts/missed-beats.c", "beat->failed || is_excused(beat)", "beat->failed",
+        "alerts/missed-beats.c", "!check || is_excused(&beat) ||", "!check || beat.absent_until == absence.to ||"),
     "a corrected beat check stays down": (
         "alerts/incidents.c", "!awaits_first_beat(before, after, check, by->when)", "true"),
     # recurring windows

@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 unit_tests += [
+        ['core-absences', files('test-absences.c'), cluster_dep],
         ['core-beats', files('test-beats.c'), pure_dep],
         ['core-clock', files('test-clock.c'), cluster_dep],
         ['core-core', files('test-core.c'), pure_dep],

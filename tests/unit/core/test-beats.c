@@ -288,6 +288,10 @@ static void test_max_runtime(void) {
         report(1, START);
         assert_after(30, CHECK_UP);
         restart_after(0);
+        assert_after(90, CHECK_UP); /* the end of that run may be lost, but only one absence excuses */
+        report(1, START);
+        assert_after(30, CHECK_UP);
+        restart_after(0);
         assert_after(15, CHECK_UP);
         assert_after(20, CHECK_DOWN);
         finish();

@@ -1,0 +1,21 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+/* Finds out when the only node of a cluster has no uplink, so that jobs on other hosts cannot reach it.
+ *
+ * The node learns that from its probes. The uplink is lost when a check that has reached a public address
+ * abstains for lack of a network. It is back when any probe of a public address gets a result. A check that
+ * has never worked says nothing, such as one of an IPv6 address on a host without IPv6. */
+
+#include "cluster/value.h"
+#include "model/observation.h"
+
+typedef struct Uplink Uplink;
+
+Uplink *uplink_new(void);
+Uplink *uplink_free(Uplink *uplink);
+
+/* Instants are CLOCK_BOOTTIME. */
+void uplink_note_probe(Uplink *uplink, const Value *value, const Observation *observation, usec_t now_usec);
+/* When it last worked, if it is lost now. Otherwise 0. */
+usec_t uplink_lost_since(const Uplink *uplink, const Value *value);
