@@ -117,7 +117,7 @@ static void end_run(Beat *beat, const Beat *report) {
         beat->delay = report->delay;
         beat->failed = report->failed;
         g_free(beat->message);
-        beat->message = text_clean(report->message ?: "", BEAT_MESSAGE_MAX_BYTES);
+        beat->message = beat_message(report->message, report->failed, BEAT_MESSAGE_MAX_BYTES);
         beat->duration = beat->started_at > 0 && duration < RUN_MAX_USEC && !is_other_run ? duration : 0;
         beat->rescheduled_at = 0;
         if (!is_other_run)

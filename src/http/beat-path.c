@@ -8,6 +8,7 @@
 
 #include "base/boolean.h"
 #include "base/limits.h"
+#include "base/output-text.h"
 #include "base/secret.h"
 #include "base/text.h"
 #include "model/beat.h"
@@ -179,8 +180,7 @@ void beat_path_take_body(BeatPath *path, const char *body, size_t body_size) {
 /* ---- the call ---- */
 
 static char *message_of(const BeatPath *path, const char *body, size_t body_size) {
-        /* This also replaces NUL bytes. */
-        g_autofree char *valid = g_utf8_make_valid(body, (gssize) body_size);
+        g_autofree char *valid = output_text_decode(body, body_size);
         g_autofree char *message = g_strstrip(
                         beat_message(*valid ? valid : path->message, path->fail, BEAT_MESSAGE_MAX_BYTES));
 

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "base/limits.h"
+#include "base/output-text.h"
 #include "base/text.h"
 
 #define EARLY_ALWAYS_USEC (10 * USEC_PER_SEC)
@@ -74,12 +75,13 @@ void beat_redate(Beat *beat, usec_t from, usec_t to) {
 }
 
 char *beat_message(const char *text, bool failed, size_t max) {
-        g_autofree char *clean = g_strchomp(text_clean(text, SIZE_MAX));
+        g_autofree char *decoded = output_text_decode(text ?: "", text ? strlen(text) : 0);
+        g_autofree char *clean = g_strchomp(text_clean(decoded, SIZE_MAX));
         const size_t size = strlen(clean);
         const char *end;
 
         if (!failed || size <= max)
-                return text_clean(text, MIN(size, max));
+                return text_clean(clean, max);
         end = g_utf8_find_next_char(clean + size - (max - strlen("…")) - 1, NULL);
         return g_strconcat("…", end, NULL);
 }

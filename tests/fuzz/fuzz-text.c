@@ -5,6 +5,7 @@
 #include <errno.h>
 
 #include "base/limits.h"
+#include "base/output-text.h"
 #include "base/text.h"
 #include "base/usec.h"
 #include "config/host.h"
@@ -178,6 +179,13 @@ static void try_detail(const char *bytes, size_t size) {
         PROMISE(strcmp(text, again) == 0);
 }
 
+static void try_output(const char *bytes, size_t size) {
+        g_autofree char *text = output_text_decode(bytes, size);
+        g_autofree char *again = output_text_decode(text, strlen(text));
+
+        PROMISE(g_utf8_validate(text, -1, NULL) && !strchr(text, '\033') && strcmp(text, again) == 0);
+}
+
 static void try_timing(const char *text) {
         g_autofree char *error = NULL;
 
@@ -243,6 +251,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size) {
                 break;
         case 'x':
                 try_detail(input.p, input.n);
+                try_output(input.p, input.n);
                 break;
         case 'i':
                 try_timing(text);

@@ -116,6 +116,9 @@ def test_beats():
         wait_for("the failure", lambda: shown()["detail"] == "the job failed: exit status 3")
         assert get(url + "/0", ("a" + "ä" * 100000).encode()) == (200, "OK")
         assert shown()["beat_message"] == "a" + "ä" * 199
+        for encoding in ("utf-16", "latin-1"):
+            assert get(url, f"\x1b[32mGröße\x1b[0m {encoding}".encode(encoding)) == (200, "OK")
+            assert shown()["beat_message"] == f"Größe {encoding}"
 
         edited = json.loads(node.quctl("--json=short", "check", "edit", name, "--new-token").stdout)
         new = edited["token"]

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "../fixture.h"
+#include "base/output-text.h"
 #include "wire/codec.h"
 
 /* Three cores in virtual time, each with a wall clock of its own, and the check "job". */
@@ -221,6 +222,31 @@ static void test_end_of_message(void) {
                 g_assert_cmpstr(success, ==, cases[i][1]);
                 g_assert_cmpstr(failure, ==, cases[i][2]);
         }
+}
+
+#define assert_output(bytes, expected)                                                                      \
+        do {                                                                                                \
+                g_autofree char *text = output_text_decode(bytes, sizeof(bytes) - 1);                       \
+                g_assert_cmpstr(text, ==, expected);                                                        \
+        } while (false)
+
+static void test_output(void) {
+        g_autofree char *message = beat_message("\033[1;31mERROR\033[0m \033[31mlocked\033[0m\n", true, 12);
+
+        g_assert_cmpstr(message, ==, "ERROR locked");
+        assert_output("\033[38:5:1ma\033(B\033[m\033[?25lb\033[", "ab");
+        assert_output("\033]8;;http://example.org\033\\a\033]8;;\ab\033]0;title\nc\033", "ab\nc");
+        assert_output("Gr\xf6\xdf"
+                      "e \x80, Größe",
+                        "Größe €, Größe");
+        assert_output("\xef\xbb\xbfok", "ok");
+        assert_output("\xff\xfeo\0\xe4\0\033\0[\0m\0\x3d\xd8\x00\xde\x3d\xd8!\0x", "oä😀\xef\xbf\xbd!");
+        assert_output("\xfe\xff\0o\0k", "ok");
+        assert_output("o\0k\0", "ok");
+        assert_output("\xff\xfeokay", "okay"); /* from a shell */
+        assert_output("a\0bc", "a\xef\xbf\xbd"
+                               "bc");
+        assert_output("", "");
 }
 
 static void test_schedule(void) {
@@ -444,7 +470,7 @@ static void test_lies(void) {
         submit(nodes + 2, CHANGE_BEAT, "[");
         submit(nodes + 2, CHANGE_BEAT,
                         "{\"check_id\":\"job\",\"at\":9223372036854775807,\"started_at\":1,\"message\":"
-                        "\"\\u001b[2J\"}");
+                        "\"a\\u001b[2J\"}");
         assert_after(5, CHECK_UP);
         g_assert_cmpuint(n_answers[CHANGE_INVALID], ==, 1);
         g_assert_null(strchr(committed()->message, '\033'));
@@ -474,5 +500,6 @@ int main(int argc, char **argv) {
         g_test_add_func("/beats/brief-failure", test_brief_failure);
         g_test_add_func("/beats/overlapping-runs", test_overlapping_runs);
         g_test_add_func("/beats/end-of-message", test_end_of_message);
+        g_test_add_func("/beats/output", test_output);
         return g_test_run();
 }
