@@ -320,13 +320,16 @@ static bool runs_too_long(const BeatWatch *watch, Instant now) {
         return running > check->max_runtime;
 }
 
-/* The same text on all nodes, and for the whole outage. */
+/* The same text on all nodes, and until the job reports something. */
 static char *overdue_text(const BeatWatch *watch, usec_t expected) {
         const Check *check = watch->check->object;
         g_autofree char *time = watch->calendar ? calendar_format(watch->calendar, expected)
                                                 : usec_to_duration(check->every + beat_grace(check));
+        /* The end of a run from before an absence may have been lost. */
+        const bool is_running = watch->last->started_at > watch->last->absent_until;
 
-        return g_strdup_printf(watch->calendar ? "no beat for the run of %s" : "no beat within %s", time);
+        return g_strdup_printf("no beat %s %s%s", watch->calendar ? "for the run of" : "within", time,
+                        is_running ? "; the job has started, but has not finished" : "");
 }
 
 /* The beat is missing, but the job may have sent it. */

@@ -194,6 +194,17 @@ static void test_brief_failure(void) {
         finish();
 }
 
+static void test_still_running(void) {
+        begin(EVERY);
+        report(1, SUCCESS);
+        assert_after(90, CHECK_UP);
+        report(1, START);
+        assert_after(70, CHECK_DOWN);
+        g_assert_cmpstr(status()->detail, ==,
+                        "no beat within 2m0s; the job has started, but has not finished");
+        finish();
+}
+
 static void test_overlapping_runs(void) {
         begin("\"every\":\"1d\",\"max_runtime\":\"60s\",\"interval\":\"5s\"");
         report_run(1, START, "a");
@@ -498,6 +509,7 @@ int main(int argc, char **argv) {
         g_test_add_func("/core/beats/corrected", test_corrected);
         g_test_add_func("/core/beats/lies", test_lies);
         g_test_add_func("/beats/brief-failure", test_brief_failure);
+        g_test_add_func("/beats/still-running", test_still_running);
         g_test_add_func("/beats/overlapping-runs", test_overlapping_runs);
         g_test_add_func("/beats/end-of-message", test_end_of_message);
         g_test_add_func("/beats/output", test_output);
