@@ -120,12 +120,17 @@ static char *find_url(Context *context, const char **ret_advice) {
         return g_strdup_printf("http://%s/beat/", address);
 }
 
-/* cron takes % for a line break. Both cron and the shell remove the backslash. */
-static char *command_for_crontab(const char *url) {
-        GString *command = g_string_new("curl -fsS -m 15 --retry 5 -o /dev/null ");
+/* The retries last 5 minutes, to outlast a reboot. While a host in the same network is off, curl gets "no
+ * route to host", which it retries only with --retry-all-errors. A script may install the command unseen
+ * for a curl before 7.71, which rejects that option, and may append to the token. */
+static char *command_for_crontab(const char *url, bool for_people) {
         g_autofree char *shown_url = text_escape(url);
+        GString *command = g_string_new(NULL);
 
-        g_string_append(command, shown_url);
+        g_string_printf(command, "curl -fsS -m 15 --retry 30 --retry-delay 10 %s -o /dev/null %s%s",
+                        for_people ? "--retry-all-errors" : "--retry-connrefused", shown_url,
+                        for_people ? "/$?" : "");
+        /* cron takes % for a line break. Both cron and the shell remove the backslash. */
         (void) g_string_replace(command, "%", "\\%", /* limit= */ 0);
         return g_string_free(command, /* free_segment= */ FALSE);
 }
@@ -171,9 +176,14 @@ void beat_token_print(Context *context, const Answer *answer, const char *id_or_
         segment = segment_of_check(context, id_or_name);
         base = find_url(context, &advice);
         url = g_strconcat(base, segment, "/", context->new_token, NULL);
-        command = command_for_crontab(url);
+        command = command_for_crontab(url, is_for_people(context));
         if (context->json != JSON_OFF)
                 print_json(context, answer, url, command, advice);
+        else if (is_for_people(context))
+                (void) printf("\nRun this directly after the job, as in \"JOB; curl ...\". It reports the "
+                              "job's exit "
+                              "status.\nThe token is not shown again.\n\n  %s\n%s",
+                                command, advice);
         else
                 (void) printf("\nRun this after the job, for example in its crontab line. The token is not "
                               "shown "

@@ -80,6 +80,27 @@ def test_metrics():
     return None
 
 
+def test_command_on_a_terminal():
+    if not os.path.exists(HTTP):
+        return "needs the package libsoup-3.0-dev"
+    with Cluster(1) as cluster, served(cluster.up().nodes[0], public=True) as root:
+        node, (screen, terminal) = cluster.nodes[0], os.openpty()
+        node.quctl("check", "add", "beat", "job", "--every", "1d")
+        subprocess.run([harness.QUCTL, "check", "edit", "job", "--new-token"], env=node.env(), stdout=terminal,
+                       check=True)
+        printed = ""
+        while not (command := re.search(r"^  (curl .*)\r$", printed, re.M)):
+            printed += os.read(screen, 4096).decode(errors="replace")
+        node.stop()
+        line = command[1].replace("http://127.0.0.1:9902", "--noproxy '*' --retry-delay 1 " + root)
+        job = subprocess.Popen(f"(exit 3); {line}", shell=True, stderr=subprocess.PIPE)
+        assert job.stderr.readline().startswith(b"curl: ")
+        node.start()
+        assert job.wait() == 0
+        wait_for("the failure", lambda: "exit status 3" in node.quctl("--json=short", "check", "list", "job").stdout)
+    return None
+
+
 def test_beats():
     if not os.path.exists(HTTP):
         return "needs the package libsoup-3.0-dev"
