@@ -2,6 +2,7 @@
 #include "net/lookup-outcome.h"
 
 #include <assert.h>
+#include <string.h>
 
 #include "model/phrases.h"
 
@@ -190,4 +191,11 @@ LookupReason lookup_outcome(const LookupFacts *facts) {
                 return lookup_reason_result(reason) == RESOLVE_FAILED ? LOOKUP_DOWN_NO_MDNS
                                                                       : LOOKUP_ABSTAIN_NO_MDNS;
         return reason;
+}
+
+bool lookup_detail_is_denial(const char *detail) {
+        for (LookupReason reason = LOOKUP_DOWN_NO_HOST; reason <= LOOKUP_DOWN_NO_IPV6; reason++)
+                if (strcmp(detail, lookup_reason_detail(reason)) == 0)
+                        return true;
+        return false;
 }

@@ -75,7 +75,8 @@ struct Probe {
         const char *pinned_host, *pinned_address;
 
         bool is_lone_voter, is_trial;
-        bool has_reached;      /* see probe_note_reached() */
+        bool has_reached; /* see probe_note_reached() */
+        bool is_answer;   /* the failure is the target's own answer, which no delay of this node explains */
         UplinkControl *uplink; /* while a lone voter waits for a public name to answer */
 
         Observation *observation;
@@ -103,6 +104,9 @@ void probe_note_lookup(Probe *probe, const ResolveAnswer *answer); /* of the tar
 /* The target has answered, if only by a refusal. So the uplink works, and if the kind abstains from now on,
  * the probe is not repeated early. */
 void probe_note_reached(Probe *probe);
+/* The target or a router has turned the probe away. That is an answer if it comes before the timeout. A
+ * later one may only say that the server has waited too long for this node. */
+void probe_note_rejection(Probe *probe);
 /* Connects as the check says, within the probe's timeout. */
 Dial *probe_dial(Probe *probe, const char *host, uint16_t port, dial_done_t done, void *userdata);
 DialOptions probe_dial_options(Probe *probe);

@@ -75,6 +75,7 @@ static void dns_finish(Probe *probe, LookupBlame blame) {
                 blame = LOOKUP_BLAME_RESOLVER;
         } else if (progress->rcode != DNS_NOERROR)
                 detail = dns_rcode_mismatch(probe->check, progress->rcode);
+        probe->is_answer = dns->replied;
         probe_finish(probe, blame == LOOKUP_BLAME_NAME ? OBSERVATION_FAILED : OBSERVATION_ABSTAINED,
                         detail ?: "no answer from any resolver");
 }

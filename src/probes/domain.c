@@ -41,6 +41,7 @@ static void vote(Probe *probe, const Registration *registration, bool has_true_e
 
         if (has_true_end && !registration->is_ending && !registration->hold)
                 probe->observation->certificate_end = registration->end;
+        probe->is_answer = true;
         if (failure)
                 probe_finish(probe, OBSERVATION_FAILED, failure);
         else if (registration->end == 0)

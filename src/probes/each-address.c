@@ -123,6 +123,7 @@ static void on_probed(void *userdata, Observation *observation) {
         EachAddress *each = child->parent->work;
 
         part->observation = observation;
+        child->parent->is_answer |= observation->result == OBSERVATION_FAILED && child->is_answer;
         if (child->has_reached)
                 probe_note_reached(child->parent);
         if (++each->n_ended == each->n_parts)

@@ -19,6 +19,7 @@ static void finish_exited(Probe *probe, const RunResult *result) {
         g_autofree char *numbered = g_strdup_printf("exit status %" G_GUINT64_FORMAT "%s%s", result->status,
                         *summary ? ": " : "", summary);
 
+        probe->is_answer = true;
         if (result->status == PLUGIN_OK)
                 probe_finish(probe, OBSERVATION_OK, "");
         else

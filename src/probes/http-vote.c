@@ -95,3 +95,18 @@ ObservationResult http_reason_result(HttpReason reason) {
                 return OBSERVATION_OK;
         return reason < HTTP_ABSTAIN_UNABLE ? OBSERVATION_FAILED : OBSERVATION_ABSTAINED;
 }
+
+bool http_reason_is_answer(HttpReason reason, const HttpFacts *facts) {
+        switch (reason) {
+        case HTTP_DOWN_CERTIFICATE:
+        case HTTP_DOWN_BY_PROXY:
+        case HTTP_DOWN_STATUS:
+                return true;
+        case HTTP_DOWN_RESPONSE:
+                return facts->head->status != 408; /* the server has waited too long for the request */
+        case HTTP_DOWN_TRANSFER:
+                return facts->rejects_tls;
+        default:
+                return false;
+        }
+}

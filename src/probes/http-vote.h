@@ -43,6 +43,7 @@ typedef struct HttpFacts {
         bool proxy_is_alive;
         bool proxy_has_refused, proxy_has_not_reached;
         int digest;         /* of probe_request_challenge() */
+        bool rejects_tls;   /* the handshake has failed, and not because the connection ended */
         bool has_lost_time; /* much of the timeout, to a request that had to be repeated */
 } HttpFacts;
 
@@ -76,3 +77,5 @@ typedef enum HttpReason {
 
 HttpReason http_vote(const HttpFacts *facts);
 ObservationResult http_reason_result(HttpReason reason); /* not for HTTP_AGAIN_* */
+/* Whether the reason is a failure that no delay of this node can explain. */
+bool http_reason_is_answer(HttpReason reason, const HttpFacts *facts);

@@ -108,6 +108,7 @@ static char *place_of(const HttpUrl *url) {
 static void end_redirects(Http *http, const HttpUrl *next) {
         g_autofree char *place = place_of(next);
 
+        http->probe->is_answer = true;
         if (g_ptr_array_find_with_equal_func(http->visited, place, g_str_equal, NULL))
                 http_finish(http, OBSERVATION_FAILED, "too many redirects: they form a loop");
         else
@@ -139,8 +140,10 @@ static void http_redirect(Http *http, const char *location) {
         bool same_host, needs_secret;
         const char *phrase;
 
-        if (http_url_follow(http->url, location, &next, &phrase) < 0)
+        if (http_url_follow(http->url, location, &next, &phrase) < 0) {
+                http->probe->is_answer = true;
                 return http_finish(http, OBSERVATION_FAILED, phrase);
+        }
         if (http->server_name && g_ascii_strcasecmp(next->host, http->server) == 0)
                 (void) http_url_set_host(next, http->server_name);
         g_ptr_array_add(http->visited, place_of(http->url));
@@ -262,6 +265,7 @@ static void http_conclude(Http *http, const HttpFacts *facts, const char *findin
         default:
                 break;
         }
+        http->probe->is_answer = http_reason_is_answer(reason, facts);
         detail = reason_text(http, reason, facts, finding, ending);
         http_finish(http, http_reason_result(reason), detail);
 }
@@ -348,6 +352,7 @@ static char *key_problem(const Http *http, CURLcode code, const char *error) {
 static void on_transferred(void *userdata, CURL *easy, CURLcode code, const char *error) {
         Http *http = userdata;
         const Transfer *transfer = TAKE_PTR(http->transfer);
+        const TlsCause cause = transfer_tls_fault(transfer)->cause;
         const HttpHead *head = http_response_head(http->response);
         g_autofree char *finding = NULL, *ending = NULL;
         HttpFacts facts;
@@ -361,6 +366,8 @@ static void on_transferred(void *userdata, CURL *easy, CURLcode code, const char
 
         facts = facts_of(http, end_of(http, transfer, code), head);
         facts.verdict = http_response_judge(http->response, is_whole(http, transfer, code), &finding);
+        facts.rejects_tls = !http->verified && cause != TLS_NO_FAULT && cause != TLS_CLOSED &&
+                            cause != TLS_BROKEN;
         facts.needs_whole_body = http_response_is_short(http->response);
         if (head->is_complete && head->status == 401 && !facts.expects_status) {
                 g_autofree char *challenges = http_head_values(head, "www-authenticate");

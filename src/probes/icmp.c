@@ -166,6 +166,7 @@ static void icmp_try_next(Icmp *icmp) {
         for (size_t i = 0; i < icmp->n_pings; i++)
                 if (icmp->pings[i].echo)
                         return;
+        probe_note_rejection(icmp->probe);
         probe_finish(icmp->probe, icmp->error ? OBSERVATION_FAILED : OBSERVATION_ABSTAINED,
                         icmp->error ?: icmp->unable);
 }

@@ -5,6 +5,8 @@
 #include <sys/socket.h>
 
 #include "net/authorities.h"
+#include "net/clock.h"
+#include "net/lookup-outcome.h"
 #include "probes/context.h"
 
 void probe_watch_uplink(Probe *probe) {
@@ -18,6 +20,11 @@ void probe_watch_uplink(Probe *probe) {
 void probe_note_lookup(Probe *probe, const ResolveAnswer *answer) {
         if (probe->is_lone_voter && resolve_answer_is_public(answer))
                 probe_watch_uplink(probe);
+        probe->is_answer = answer->result == RESOLVE_FAILED && lookup_detail_is_denial(answer->detail);
+}
+
+void probe_note_rejection(Probe *probe) {
+        probe->is_answer = now_boottime() < probe->deadline_usec;
 }
 
 void probe_note_reached(Probe *probe) {
@@ -58,6 +65,8 @@ void probe_note_dial(Probe *probe, const DialOutcome *outcome) {
                 probe_note_reached(probe);
         else
                 probe->has_reached = false; /* after a redirect, the last server counts */
+        if (outcome->result == DIAL_FAILED && *outcome->address)
+                probe_note_rejection(probe);
         if (probe->reply && outcome->result == DIAL_CONNECTED)
                 probe->reply->was_reached = true;
         g_free(observation->address);
@@ -97,5 +106,6 @@ ObservationResult probe_verify(Probe *probe, const TlsPeer *peer, const char *ho
         if (trust.result == TRUST_GOOD)
                 return OBSERVATION_OK;
         *reterr_detail = TAKE_PTR(trust.problem);
+        probe->is_answer = true;
         return trust.result == TRUST_UNABLE ? OBSERVATION_ABSTAINED : OBSERVATION_FAILED;
 }

@@ -60,10 +60,13 @@ void probe_release(Probe *probe) {
         probe->resolver = resolver_release(probe->resolver);
 }
 
-/* Why this node may have caused the failure, or NULL. */
+/* Why this node may have caused the failure, or NULL. A delay on this node can use up the timeout, or make a
+ * server give up the connection. It cannot cause a status 503, a refusal or an expired certificate. */
 static const char *probe_doubt(const Probe *probe) {
         const ProbeContext *context = probe->context;
 
+        if (probe->is_answer)
+                return NULL;
         if (probe->late)
                 return "probe started late";
         if (context->loop_stalled(context->userdata) >= probe->began_usec)
@@ -142,10 +145,12 @@ void probe_finish(Probe *probe, ObservationResult result, const char *detail) {
         if (result == OBSERVATION_OK && (ending = expiry_failure(probe))) {
                 result = OBSERVATION_FAILED;
                 detail = ending;
+                probe->is_answer = true;
         }
         if (result == OBSERVATION_OK && limit > 0 && observation->total > limit) {
                 result = OBSERVATION_FAILED;
                 detail = slow = slowness(observation->total, limit);
+                probe->is_answer = false;
         }
         doubt = result == OBSERVATION_FAILED ? probe_doubt(probe) : NULL;
         if (slow && observation->total - probe->own_delay <= limit)

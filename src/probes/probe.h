@@ -3,8 +3,8 @@
 
 /* A probe tests one target once and produces an Observation. Probes never block the event loop.
  *
- * A node that cannot probe abstains, for example without permission, descriptors, route or resolver. A
- * failure also becomes an abstention if the probe started late or the loop stalled. */
+ * A node that cannot probe abstains, for example without permission, descriptors, route or resolver. It also
+ * abstains at a timeout, slowness or a closed connection if the probe started late or the loop stalled. */
 
 #include "model/check.h"
 #include "model/observation.h"

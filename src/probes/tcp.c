@@ -49,6 +49,7 @@ static void tcp_fail(Probe *probe, const char *without_reply) {
                 return tcp_pass(probe);
         if (reply->len == 0)
                 return probe_finish(probe, OBSERVATION_FAILED, without_reply);
+        probe_note_rejection(probe);
         while (n > 0 && g_ascii_isspace(reply->str[n - 1]))
                 n--;
         quote = detail_clean(reply->str, n);

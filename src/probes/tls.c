@@ -64,6 +64,8 @@ static void handshake_fail(TlsProbe *tls, const TlsFault *fault) {
         const bool is_own_limit = tls_fault_is_own_limit(fault, tls->probe->check->insecure);
         g_autofree char *text = NULL, *detail = NULL;
 
+        if (fault->cause != TLS_CLOSED && fault->cause != TLS_BROKEN)
+                probe_note_rejection(tls->probe);
         if (tls->n_read > HANDSHAKE_READ_MAX_BYTES)
                 return tls_finish(tls, OBSERVATION_FAILED, "TLS", "the handshake is too long");
         if (tls->n_warnings > HANDSHAKE_WARNINGS_MAX)
@@ -175,6 +177,7 @@ static void step_continue(TlsProbe *tls) {
         case STARTTLS_ACCEPTED:
                 return step_begin(tls, tls->step + 1);
         case STARTTLS_REJECTED:
+                probe_note_rejection(tls->probe);
                 return probe_finish(tls->probe, OBSERVATION_FAILED, detail);
         case STARTTLS_INCOMPLETE:
                 break;

@@ -41,6 +41,7 @@ static void give_up(Probe *probe, bool is_timeout) {
         const Udp *udp = probe->work;
         g_autofree char *detail = g_strdup(udp->wrong_reply ?: udp->failure);
 
+        probe->is_answer = !is_timeout;
         if (detail || is_timeout)
                 return probe_finish(probe, OBSERVATION_FAILED, detail ?: "no reply");
         probe_finish(probe, OBSERVATION_ABSTAINED, udp->unable);

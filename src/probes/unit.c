@@ -60,6 +60,7 @@ static void finish(Probe *probe, ObservationResult result, const char *detail) {
         if (watch->retries && !w->retry)
                 (void) sd_event_add_time_relative(w->context->network->event, &w->retry, CLOCK_BOOTTIME,
                                 RETRY_USEC, 0, on_retry, w);
+        probe->is_answer = true; /* a timeout is an abstention */
         probe_finish(probe, result, detail);
 }
 

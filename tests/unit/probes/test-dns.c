@@ -51,6 +51,10 @@ static void test_resolver_of_node(void) {
         expect_name(&f, "four.test", OBSERVATION_OK, "");
         expect_name(&f, "mute.test", OBSERVATION_FAILED, "no answer from any resolver");
         g_assert_false(cancelled.done);
+        f.stalled_usec = USEC_INFINITY;
+        expect_name(&f, "nowhere.test", OBSERVATION_FAILED, "rcode NXDOMAIN");
+        expect_name(&f, "mute.test", OBSERVATION_ABSTAINED,
+                        "this node stalled: no answer from any resolver");
         fixture_close(&f);
 }
 

@@ -64,8 +64,7 @@ static void test_pace(void) {
         g_assert_true(keeps_pace(&f, "redirect/11", /* proxy= */ NULL));
         g_assert_false(keeps_pace(&f, "ok", "http://none.test:1"));
         f.stalled_usec = USEC_INFINITY;
-        g_assert_false(keeps_pace(&f, "status/500", /* proxy= */ NULL));
-        g_assert_true(keeps_pace(&f, "status/429", /* proxy= */ NULL));
+        g_assert_false(keeps_pace(&f, "close", /* proxy= */ NULL));
         fixture_close(&f);
 }
 
@@ -300,6 +299,37 @@ static void test_without_login(void) {
                 check.bearer = (char *) "secret";
                 check.body_match = (char *) pages[i].text;
                 expect_like(&f, &check, pages[i].result, "*");
+        }
+        fixture_close(&f);
+}
+
+static void test_stall(void) {
+        static const struct {
+                const char *scheme, *socket, *path;
+                ObservationResult result;
+                const char *detail;
+        } cases[] = {
+                { "http", "http", "status/503", OBSERVATION_FAILED, "status 503*" },
+                { "http", "http", "status/404", OBSERVATION_FAILED, "status 404*" },
+                { "http", "http", "loop/", OBSERVATION_FAILED, "too many redirects*" },
+                { "https", "old", "ok", OBSERVATION_ABSTAINED,
+                                "this node stalled: TLS: connection closed*" },
+                { "https", "expired", "ok", OBSERVATION_FAILED, "TLS: certificate has expired" },
+                { "http", "http", "status/408", OBSERVATION_ABSTAINED, "this node stalled: status 408*" },
+                { "http", "http", "close", OBSERVATION_ABSTAINED, "this node stalled: connection closed*" },
+                { "http", "http", "cut", OBSERVATION_ABSTAINED, "this node stalled: incomplete response*" },
+        };
+        Fixture f;
+
+        fixture_open(&f, &options);
+        f.stalled_usec = USEC_INFINITY;
+        for (size_t i = 0; i < G_N_ELEMENTS(cases); i++) {
+                g_autofree char *target = url(cases[i].scheme, "127.0.0.1", cases[i].socket, cases[i].path);
+                Check check = make_check(CHECK_HTTP, target);
+
+                expect_like(&f, &check, cases[i].result, cases[i].detail);
+                check.all_addresses = true;
+                expect_like(&f, &check, cases[i].result, "*");
         }
         fixture_close(&f);
 }
@@ -1158,6 +1188,7 @@ int main(int argc, char **argv) {
         g_test_add_func("/probes/http/excerpt-text", test_excerpt_text);
         g_test_add_func("/probes/http/challenges", test_challenges);
         g_test_add_func("/probes/http/unreadable-header", test_unreadable_header);
+        g_test_add_func("/probes/http/stall", test_stall);
         g_test_add_func("/probes/http/without-login", test_without_login);
         g_test_add_func("/probes/http/entities", test_entities);
         g_test_add_func("/probes/http/quote-body", test_quote_body);

@@ -163,40 +163,44 @@ static void test_error_classes(void) {
                 g_assert_false(dial_error_is_local(theirs[i]));
 }
 
-/* Only a failure is doubted. */
+static void expect_late(
+                Fixture *f, const Check *check, usec_t late, ObservationResult result, const char *detail) {
+        Watched watched;
+
+        watched_start_due(f, check, now_boottime() - late, &watched);
+        run_until(f->event, &watched.done);
+        g_assert_cmpint(watched.observation->result, ==, result);
+        g_assert_cmpstr(watched.observation->detail, ==, detail);
+        watched_clear(&watched);
+}
+
+/* Only a failure that a delay can explain is doubted. */
 static void test_doubt(void) {
         _cleanup_(closep) int good = make_listener(AF_INET, SOCK_STREAM, 16);
         _cleanup_(closep) int bad = make_listener(AF_INET, SOCK_STREAM, -1);
         g_autofree char *up = target_at("127.0.0.1", port_of(good)),
                         *down = target_at("127.0.0.1", port_of(bad));
-        Check check = make_check(CHECK_TCP, down);
-        Watched watched;
+        Check passes = make_check(CHECK_TCP, up), refused = make_check(CHECK_TCP, down), silent = passes;
         Fixture f;
 
         fixture_open(&f, NULL);
+        silent.match = (char *) "hello";
+        silent.timeout = 300 * USEC_PER_MSEC;
 
-        watched_start_due(&f, &check, now_boottime() - 2 * USEC_PER_SEC, &watched);
-        run_until(f.event, &watched.done);
-        g_assert_cmpint(watched.observation->result, ==, OBSERVATION_ABSTAINED);
-        g_assert_cmpstr(watched.observation->detail, ==, "probe started late: connection refused");
-        watched_clear(&watched);
+        expect_late(&f, &refused, 2 * USEC_PER_SEC, OBSERVATION_FAILED, "connection refused");
+        expect_late(&f, &silent, 2 * USEC_PER_SEC, OBSERVATION_ABSTAINED,
+                        "probe started late: connected, but no reply");
+        silent.interval = 1 * USEC_PER_SEC; /* a quarter of it is the limit */
+        expect_late(&f, &silent, 300 * USEC_PER_MSEC, OBSERVATION_ABSTAINED,
+                        "probe started late: connected, but no reply");
 
-        check.interval = 1 * USEC_PER_SEC; /* a quarter of it is the limit */
-        watched_start_due(&f, &check, now_boottime() - 300 * USEC_PER_MSEC, &watched);
-        run_until(f.event, &watched.done);
-        g_assert_cmpint(watched.observation->result, ==, OBSERVATION_ABSTAINED);
-        watched_clear(&watched);
-
-        f.stalled_usec = now_boottime(); /* before the probe */
-        watched_start(&f, &check, &watched);
-        f.stalled_usec = now_boottime() + USEC_PER_SEC;
-        run_until(f.event, &watched.done);
-        g_assert_cmpint(watched.observation->result, ==, OBSERVATION_ABSTAINED);
-        g_assert_cmpstr(watched.observation->detail, ==, "this node stalled: connection refused");
-        watched_clear(&watched);
-
-        check.target = up;
-        expect(&f, &check, OBSERVATION_OK, "");
+        silent.interval = refused.interval;
+        f.stalled_usec = USEC_INFINITY;
+        expect(&f, &silent, OBSERVATION_ABSTAINED, "this node stalled: connected, but no reply");
+        expect(&f, &refused, OBSERVATION_FAILED, "connection refused");
+        expect(&f, &passes, OBSERVATION_OK, "");
+        refused.target = (char *) "nowhere.test:1";
+        expect(&f, &refused, OBSERVATION_FAILED, "resolve: no such host");
         fixture_close(&f);
 }
 

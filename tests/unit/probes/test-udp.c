@@ -78,6 +78,7 @@ static void test_loss(void) {
 }
 
 static void test_invert(void) {
+        _cleanup_(observation_freep) Observation *timed_out = NULL;
         Server s;
 
         server_open(&s, "both.test", NULL);
@@ -86,7 +87,13 @@ static void test_invert(void) {
         s.check.ip = 6;
         expect(&s.f, &s.check, OBSERVATION_OK, "");
         s.f.stalled_usec = USEC_INFINITY;
-        expect(&s.f, &s.check, OBSERVATION_ABSTAINED, "this node stalled: port is closed");
+        expect(&s.f, &s.check, OBSERVATION_OK, ""); /* no stall closes a port */
+        s.check.ip = 4;
+        s.check.match = (char *) "never";
+        s.check.timeout = TIMEOUT_MIN_USEC;
+        timed_out = observe(&s.f, &s.check);
+        g_assert_cmpint(timed_out->result, ==, OBSERVATION_ABSTAINED);
+        g_assert_true(g_str_has_prefix(timed_out->detail, "this node stalled: "));
         server_close(&s);
 }
 
