@@ -57,7 +57,7 @@ typedef struct Observation {
          * are grouped by that, and error pages contain request IDs. */
         char *excerpt;
         TrackRecord *track; /* NULL: the voter finds the check neither unstable nor steady again */
-        /* The cause of an abstention is the target or the check, so an early probe would end alike. Only
+        /* The target has asked for a pause or refused a login, or an early probe would abstain alike. Only
          * core_probed() reads this: it is neither copied nor sent. */
         bool keeps_pace;
         bool is_public; /* a lone voter has found only public addresses; neither copied nor sent */

@@ -77,6 +77,7 @@ struct Probe {
         bool is_lone_voter, is_trial;
         bool has_reached; /* see probe_note_reached() */
         bool is_answer;   /* the failure is the target's own answer, which no delay of this node explains */
+        bool spares_target;    /* it has asked for a pause, or has refused a login */
         UplinkControl *uplink; /* while a lone voter waits for a public name to answer */
 
         Observation *observation;

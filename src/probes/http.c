@@ -77,6 +77,14 @@ static bool is_forwarded(const Http *http) {
 
 /* ---- the verdict ---- */
 
+/* More requests could prolong a rate limit, lock an account, or get this node banned. */
+static bool spares_target(const Check *check, const HttpHead *head) {
+        if (head->status == 403 && check_has_secret(check, /* or_credential= */ true))
+                return true;
+        return head->status == 401 || head->status == 429 ||
+               (head->status >= 400 && http_head_value(head, "retry-after"));
+}
+
 /* Frees http. Of a redirect it names only the origin, because the path may contain a secret. */
 static void http_finish(Http *http, ObservationResult result, const char *detail) {
         g_autofree char *origin = http->origin && *detail ? http_url_origin(http->url) : NULL;
@@ -86,6 +94,8 @@ static void http_finish(Http *http, ObservationResult result, const char *detail
                 http->probe->observation->http_status = http_response_status(http->response);
                 http->probe->observation->http_version = http_response_head(http->response)->version;
                 http->probe->observation->http_over_tls = http->verified;
+                http->probe->spares_target =
+                                spares_target(http->probe->check, http_response_head(http->response));
         }
         if (result == OBSERVATION_FAILED && http->excerpt && !http->probe->check->invert)
                 http->probe->observation->excerpt = http_excerpt_text(http->excerpt);

@@ -159,8 +159,8 @@ void probe_finish(Probe *probe, ObservationResult result, const char *detail) {
         observation->detail = doubt                 ? detail_clean_printf("%s: %s", doubt, detail)
                               : text_is_set(detail) ? detail_clean(detail, strlen(detail))
                                                     : g_strdup("");
-        observation->keeps_pace = (result == OBSERVATION_ABSTAINED && probe->has_reached) ||
-                                  observation->http_status == 429;
+        observation->keeps_pace =
+                        (result == OBSERVATION_ABSTAINED && probe->has_reached) || probe->spares_target;
 
         context->n_late += probe->late;
         probe_release(probe);

@@ -25,7 +25,7 @@ typedef struct Entry {
         usec_t last;        /* when it was last handed out, 0: never */
         bool at_once;       /* the slot is not a regular one: new or changed */
         bool dropped;       /* the last probe was dropped */
-        bool repeats;       /* the last probe that began was prevented */
+        bool repeats;       /* schedule_repeat() was called since the last probe began */
         usec_t retry_after; /* the last delay since the last regular slot; 0: none */
         GSequenceIter *place;
 } Entry;
@@ -116,12 +116,11 @@ static void entry_plan_retry(Schedule *schedule, Entry *entry, usec_t now_usec) 
         entry_plan_at_once(schedule, entry, now_usec, when);
 }
 
-static void entry_plan_repeat(Schedule *schedule, Entry *entry, usec_t now_usec) {
-        const usec_t when =
-                        now_usec + SCHEDULE_REPEAT_USEC - (now_usec + entry->hash) % SCHEDULE_REPEAT_USEC;
+static void entry_plan_repeat(Schedule *schedule, Entry *entry, usec_t now_usec, usec_t period) {
+        const usec_t when = now_usec + period - (now_usec + entry->hash) % period;
 
         entry->repeats = true;
-        if (check_interval(entry->check) > USEC_PER_MINUTE && tick_up(when) < entry->due)
+        if (check_interval(entry->check) > period + period / 5 && tick_up(when) < entry->due)
                 entry_plan_at_once(schedule, entry, now_usec + 1, when);
 }
 
@@ -289,12 +288,14 @@ void schedule_retry(Schedule *schedule, const char *check_id, usec_t now_usec) {
                 entry_plan_retry(schedule, entry, now_usec);
 }
 
-void schedule_repeat(Schedule *schedule, const char *check_id, usec_t now_usec) {
+void schedule_repeat(Schedule *schedule, const char *check_id, usec_t now_usec, usec_t period) {
         guint position = 0;
         Entry *entry = find_entry(schedule, check_id, &position);
 
+        assert(period > 0);
+
         if (entry)
-                entry_plan_repeat(schedule, entry, now_usec);
+                entry_plan_repeat(schedule, entry, now_usec, period);
 }
 
 size_t schedule_take_due(Schedule *schedule, usec_t now_usec, GArray *probes) {
@@ -321,7 +322,7 @@ size_t schedule_take_due(Schedule *schedule, usec_t now_usec, GArray *probes) {
                         entry_plan(schedule, entry, now_usec + 1);
                         entry_plan_retry(schedule, entry, now_usec);
                         if (entry->repeats)
-                                entry_plan_repeat(schedule, entry, now_usec);
+                                entry_plan_repeat(schedule, entry, now_usec, SCHEDULE_REPEAT_USEC);
                         if (was_paused)
                                 entry_plan_after_pause(schedule, entry, now_usec, n_dropped);
                         continue;

@@ -54,9 +54,9 @@ void schedule_hasten(Schedule *schedule, const char *check_id, usec_t now_usec);
 /* A probe gave no vote because this node was busy. A check with a long interval does not wait for its next
  * slot. The delay doubles each time. Dropped probes are retried too. Ignores unknown checks. */
 void schedule_retry(Schedule *schedule, const char *check_id, usec_t now_usec);
-/* The surroundings of this node prevented a probe. Makes the check due within a minute, at an
- * instant that depends on its ID, so that many checks do not bunch. Ignores unknown checks. */
-void schedule_repeat(Schedule *schedule, const char *check_id, usec_t now_usec);
+/* Makes the check due within the period, at an instant that depends on its ID, so that many checks do not
+ * bunch. Ignores unknown checks, and those whose interval is at most a fifth longer than the period. */
+void schedule_repeat(Schedule *schedule, const char *check_id, usec_t now_usec, usec_t period);
 
 /* Appends the due probes (DueProbe), oldest first, and plans the next ones. Returns how many were dropped
  * for being more than min(1 s, interval/4) late. */

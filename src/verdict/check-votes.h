@@ -51,6 +51,7 @@ typedef struct CheckVotes {
 
         Recent *recent;        /* the probes of this node; NULL: none yet */
         bool is_public;        /* one of them had Observation.is_public */
+        bool may_repeat;       /* the last one had no Observation.keeps_pace */
         bool doubts_uplink;    /* at their last drop */
         Steadiness steadiness; /* at the last vote */
 

@@ -9,6 +9,7 @@ room_sources = files(
         'lookup.c',
         'messages.c',
         'own-probes.c',
+        'pace.c',
         'packed-view.c',
         'recent.c',
         'rounds.c',

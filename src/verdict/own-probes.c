@@ -36,13 +36,21 @@ static bool is_excused(const Value *value, const Check *check, usec_t realtime_u
         return is_in_window(value, check, realtime_usec);
 }
 
+/* An hourly check that is down is probed every minute (verdict/pace.h). If its target answers now and then,
+ * one outage would give it five drops, and the mark would last for a day. */
+static bool is_in_slow_outage(const CheckVotes *votes) {
+        return check_votes_state(votes) == CHECK_DOWN && check_interval(votes->check) > USEC_PER_MINUTE;
+}
+
 static FailureFlags judge_failure(const Verdict *verdict, const CheckVotes *votes, const Observation *failed,
                 usec_t realtime_usec) {
         /* A probe that began late has less than the whole timeout. */
         const bool is_timeout = failed->total >= check_timeout(votes->check) / 10 * 9;
         FailureFlags flags = is_timeout ? FAILURE_TIMEOUT : 0;
 
-        if (recent_would_drop(votes->recent) && is_excused(verdict->value, votes->check, realtime_usec))
+        if (recent_would_drop(votes->recent) &&
+                        (is_in_slow_outage(votes) ||
+                                        is_excused(verdict->value, votes->check, realtime_usec)))
                 flags |= FAILURE_EXCUSED;
         return flags;
 }
@@ -113,6 +121,7 @@ void verdict_note_own_probe(Verdict *verdict, Observation *observation, usec_t c
                 return;
         votes->recent = votes->recent ?: recent_new(now_usec);
         votes->is_public |= observation->is_public;
+        votes->may_repeat = !observation->keeps_pace;
         if (observation->result == OBSERVATION_FAILED)
                 flags = judge_failure(verdict, votes, observation, realtime_usec);
         /* The doubt is kept until the next drop. Other checks may forget their timeouts much earlier. */

@@ -253,6 +253,10 @@ MUTANTS = {
         "alerts/notifier.c", "key); holds->until_round = true;", "key);"),
     "a new verdict wakes no rule": (
         "alerts/holds.c", "holds->until_probed = true;", ";"),
+    "a check that is down keeps its interval": (
+        "core/core.c", "probing_follow_states(core, before, now);", ""),
+    "early probes make a check unstable": (
+        "verdict/own-probes.c", "is_in_slow_outage(votes) ||", ""),
     "a held DOWN is not confirmed": (
         "alerts/notifier.c", "verdict_confirm(notifier->verdict, check->id, pass->now);", ";"),
     "an incident never reopens": (

@@ -68,6 +68,35 @@ static void test_pace(void) {
         fixture_close(&f);
 }
 
+static void test_pace_of_failures(void) {
+        static const struct {
+                const char *path, *bearer;
+                bool keeps_pace;
+        } cases[] = {
+                { "status/503", NULL, false },
+                { "raw/HTTP/1.1%20503%20%0ARetry-After:60%0A%0A", NULL, true },
+                { "status/429", NULL, true },
+                { "status/401", "secret", true },
+                { "status/403", "secret", true },
+                { "status/403", NULL, false },
+        };
+        Fixture f;
+
+        fixture_open(&f, &options);
+        for (size_t i = 0; i < 2 * G_N_ELEMENTS(cases); i++) {
+                g_autofree char *target = url("http", "127.0.0.1", "http", cases[i / 2].path);
+                Check check = make_check(CHECK_HTTP, target);
+                _cleanup_(observation_freep) Observation *observation = NULL;
+
+                check.bearer = (char *) cases[i / 2].bearer;
+                check.all_addresses = i % 2 == 1;
+                observation = observe(&f, &check);
+                g_assert_cmpint(observation->result, ==, OBSERVATION_FAILED);
+                g_assert_cmpint(observation->keeps_pace, ==, cases[i / 2].keeps_pace);
+        }
+        fixture_close(&f);
+}
+
 static void test_ok(void) {
         static const struct {
                 const char *host;
@@ -1188,6 +1217,7 @@ int main(int argc, char **argv) {
         g_test_add_func("/probes/http/excerpt-text", test_excerpt_text);
         g_test_add_func("/probes/http/challenges", test_challenges);
         g_test_add_func("/probes/http/unreadable-header", test_unreadable_header);
+        g_test_add_func("/probes/http/pace-of-failures", test_pace_of_failures);
         g_test_add_func("/probes/http/stall", test_stall);
         g_test_add_func("/probes/http/without-login", test_without_login);
         g_test_add_func("/probes/http/entities", test_entities);

@@ -306,7 +306,7 @@ static void test_repeats_are_spread(void) {
 
         (void) run(schedule, now, NULL, NULL);
         for (size_t i = 0; i < n_checks; i++)
-                schedule_repeat(schedule, checks[i]->id, now);
+                schedule_repeat(schedule, checks[i]->id, now, SCHEDULE_REPEAT_USEC);
         for (unsigned second = 1; second <= 60; second++) {
                 const size_t n = run(schedule, now + second * SEC, NULL, NULL);
 
@@ -325,7 +325,7 @@ static void test_dropped_repeats(void) {
                 const usec_t now = schedule_next_deadline(schedule) + (i > 0 ? 2 * SEC : 0);
 
                 if (schedule_take_due(schedule, now, probes) == 0)
-                        schedule_repeat(schedule, "check-0000", now);
+                        schedule_repeat(schedule, "check-0000", now, SCHEDULE_REPEAT_USEC);
                 g_assert_cmpuint(schedule_next_deadline(schedule), <=, now + USEC_PER_MINUTE);
         }
 }
