@@ -227,7 +227,8 @@
       Each of at most 256 rows of withheld (aa{sv}) is a message that is due, but that the master does not send yet.
       There are none if the master does not answer.
       - alert, event (s): the name of the alert, and the event as in AlertDelivered
-      - reason (s): "down unconfirmed" for DOWN; "up unconfirmed" or "down again" for RECOVERED; "awaits votes" or
+      - reason (s): "down unconfirmed" for DOWN; "up unconfirmed" or "down again" for RECOVERED;
+        "end unconfirmed" or "renewing" for EXPIRING; "awaits votes" or
         "nodes down" for CANNOT PROBE; "other checks" for PROBED AGAIN; empty if this node does not know the reason
 
       The source of the explanation:

@@ -13,13 +13,15 @@
 #include "base/limits.h"
 #include "base/text.h"
 #include "model/withheld.h"
+#include "verdict/certificates.h"
 
 /* A DOWN waits at most this long for its confirming round. The confirmation then counts as long again. */
 #define CONFIRM_USEC USEC_PER_MINUTE
 /* Other events wait this long for such a DOWN, so that they leave in one message. */
 #define TOGETHER_USEC (2 * USEC_PER_SEC)
-#define AGAIN_USEC (500 * USEC_PER_MSEC) /* after a change that failed */
-#define CLOCK_CHECK_USEC USEC_PER_MINUTE /* the wall clock may be set meanwhile */
+#define RENEWAL_POLL_USEC (10 * USEC_PER_SEC) /* a vote with another certificate causes no pass by itself */
+#define AGAIN_USEC (500 * USEC_PER_MSEC)      /* after a change that failed */
+#define CLOCK_CHECK_USEC USEC_PER_MINUTE      /* the wall clock may be set meanwhile */
 /* With many incidents, a pause after each pass leaves most of the time to other work. */
 #define PAUSE_USEC_PER_RECORD 50
 #define PAUSE_MIN_USEC (20 * USEC_PER_MSEC)
@@ -231,6 +233,27 @@ static bool is_recovery_confirmed(Pass *pass, const Check *check, usec_t held_un
         return false;
 }
 
+/* The committed end may be an interval old, so a round comes first. If that round finds no majority, the
+ * warning is sent all the same. If it finds a later end, the warning waits until the renewal counts or the
+ * old certificate returns. */
+static WithholdReason confirm_expiry(Pass *pass, const Incident *incident, const Check *check) {
+        Notifier *notifier = pass->notifier;
+        g_autofree char *key = NULL;
+        usec_t asked;
+
+        if (verdict_sees_renewal(notifier->verdict, check->id, pass->now)) {
+                (void) is_before(pass, pass->now + RENEWAL_POLL_USEC);
+                return WITHHOLD_RENEWING;
+        }
+        key = g_strdup_printf("%s expiring", incident->id);
+        ask_round(pass, check, key);
+        asked = first_seen(pass, notifier->confirming, key);
+        if (!verdict_is_deciding(notifier->verdict, check->id) || !is_before(pass, asked + CONFIRM_USEC))
+                return WITHHOLD_NONE;
+        pass->holds->until_round = true;
+        return WITHHOLD_END_UNCONFIRMED;
+}
+
 static void note_hold(Pass *pass, const Record *record, const Alert *alert, const IncidentAlert *sent,
                 const Hold *hold) {
         if ((hold->maintenance || hold->behind || !hold->is_probing) && sent && sent->queued &&
@@ -303,6 +326,8 @@ static WithholdReason find_withhold_reason(Pass *pass, const Incident *incident,
                 if (awaits_next_down(pass, incident, check, alert))
                         return WITHHOLD_DOWN_AGAIN;
                 break;
+        case NOTICE_EXPIRING:
+                return confirm_expiry(pass, incident, check);
         case NOTICE_CANNOT_PROBE:
                 if (!holds_lacks_verdict(pass->holds, check))
                         return WITHHOLD_AWAITS_VOTES;
@@ -328,7 +353,7 @@ static bool follows_soon(const Verdict *verdict, const Check *check, WithholdRea
         if (reason == WITHHOLD_UP_UNCONFIRMED)
                 return verdict_is_deciding(verdict, check->id) &&
                        !verdict_is_contradicted(verdict, check->id);
-        return reason == WITHHOLD_DOWN_UNCONFIRMED;
+        return reason == WITHHOLD_DOWN_UNCONFIRMED || reason == WITHHOLD_END_UNCONFIRMED;
 }
 
 static void withhold(

@@ -150,6 +150,10 @@ static const char *withhold_reason_text(const char *name) {
                 return "waits for the next DOWN, because the check is down again";
         case WITHHOLD_DOWN_UNCONFIRMED:
                 return "waits for a round that confirms the outage";
+        case WITHHOLD_END_UNCONFIRMED:
+                return "waits for a probe that confirms the expiry date";
+        case WITHHOLD_RENEWING:
+                return "waits while the nodes confirm a renewal";
         default: /* of a newer master */
                 return "is held back";
         }

@@ -4,7 +4,8 @@
 #include "base/limits.h"
 
 DEFINE_STRTAB(withhold_reason, WithholdReason, "none", "default alert works", "awaits votes", "nodes down",
-                "other checks", "up unconfirmed", "down again", "down unconfirmed");
+                "other checks", "up unconfirmed", "down again", "down unconfirmed", "end unconfirmed",
+                "renewing");
 
 static const Field withheld_fields[] = {
         FIELD(Withheld, alert, FIELD_STRING, .max = NAME_MAX_BYTES),

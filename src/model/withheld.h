@@ -16,6 +16,8 @@ typedef enum WithholdReason {
         WITHHOLD_UP_UNCONFIRMED,      /* RECOVERED was held back, and needs new votes */
         WITHHOLD_DOWN_AGAIN,          /* RECOVERED waits for the DOWN of the check's next incident */
         WITHHOLD_DOWN_UNCONFIRMED,    /* DOWN waits for its confirming round */
+        WITHHOLD_END_UNCONFIRMED,     /* EXPIRING waits for its round */
+        WITHHOLD_RENEWING,            /* EXPIRING waits while the nodes confirm a later end */
 } WithholdReason;
 DECLARE_STRTAB(withhold_reason, WithholdReason);
 

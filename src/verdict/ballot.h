@@ -13,6 +13,7 @@ typedef struct BallotSlot {
         usec_t failing_since;     /* likewise, when the first of its failed probes in a row began */
         uint64_t n_later;         /* votes in a row whose certificate outlasts the committed one */
         usec_t later_end;         /* the earliest end among those */
+        usec_t returned_at;       /* like `at`, when such a row last broke off; 0: never */
         Observation *answer;      /* to the open round; NULL: none yet */
         bool refuted;             /* it contradicted the state, and a round's majority disagreed */
         int voter;                /* as for value_voter(); negative: the node was removed */

@@ -6,7 +6,10 @@
  * several in turn, and the one that ends first matters. So an earlier end counts at once, but a later end
  * only after many probes in a row. If the earlier end returns all the same, far more probes are needed. */
 
+#include "verdict/certificates.h"
+
 #include <assert.h>
+#include <errno.h>
 #include <stdlib.h>
 
 #include "base/limits.h"
@@ -15,6 +18,7 @@
 
 #define NO_CERTIFICATE USEC_INFINITY /* as an end: later than all others */
 #define COMMIT_EVERY_USEC USEC_PER_SEC
+#define RETURN_COUNTS_USEC USEC_PER_HOUR
 #define MISSING_VOTES_USEC USEC_PER_HOUR /* the wait for them, beyond the life of a vote */
 
 static const Certificate *committed(const CheckVotes *votes) {
@@ -122,8 +126,10 @@ void certificates_configure(CheckVotes *votes, Record *record) {
                 return;
         (void) record_unref(votes->certificate);
         votes->certificate = record ? record_ref(record) : NULL;
-        for (size_t i = 0; before != committed_end(votes) && i < votes->ballot.n; i++)
+        for (size_t i = 0; before != committed_end(votes) && i < votes->ballot.n; i++) {
                 votes->ballot.slots[i].n_later = 0;
+                votes->ballot.slots[i].returned_at = 0;
+        }
 }
 
 void certificates_count(Verdict *verdict, CheckVotes *votes, BallotSlot *slot, usec_t now_usec) {
@@ -136,10 +142,40 @@ void certificates_count(Verdict *verdict, CheckVotes *votes, BallotSlot *slot, u
         if (end > committed_end(votes) && slot->observation->result != OBSERVATION_OK &&
                         votes->check->type == CHECK_HTTP && votes->check->follow == FOLLOW_ON)
                 return;
+        if (slot->n_later > 0 && end <= committed_end(votes))
+                slot->returned_at = slot->at;
         slot->later_end = slot->n_later > 0 ? MIN(slot->later_end, end) : end;
         slot->n_later = end > committed_end(votes) ? slot->n_later + 1 : 0;
         if (agreed_end(verdict, votes, now_usec) != committed_end(votes) || corrects_lifetime(votes))
                 verdict->certificates_differ = true;
+}
+
+static bool has_returned(const BallotSlot *slot, usec_t at) {
+        return slot->returned_at > 0 && at < slot->returned_at + RETURN_COUNTS_USEC;
+}
+
+bool certificates_need_probes(const Verdict *verdict, const CheckVotes *votes) {
+        const int i = committed(votes) ? check_votes_slot(verdict, votes, verdict->node_id) : -ENOENT;
+        const BallotSlot *own = i >= 0 ? &votes->ballot.slots[i] : NULL;
+
+        /* A probe that fails may add nothing to the count, so the extra probes would never end. */
+        return own && own->observation && own->observation->result == OBSERVATION_OK && own->n_later > 0 &&
+               own->n_later < probes_needed(votes) && !has_returned(own, own->at);
+}
+
+bool verdict_sees_renewal(const Verdict *verdict, const char *check_id, usec_t now_usec) {
+        const CheckVotes *votes = verdict_find(verdict, check_id);
+        size_t n = 0;
+
+        if (!votes)
+                return false;
+        for (size_t i = 0; i < votes->ballot.n; i++) {
+                const BallotSlot *slot = &votes->ballot.slots[i];
+
+                n += slot->n_later > 0 && !has_returned(slot, vote_instant(now_usec, /* age= */ 0)) &&
+                     ballot_is_fresh(&votes->ballot, i, check_votes_fresh_after(verdict, votes, now_usec));
+        }
+        return n >= majority_of(votes->ballot.n);
 }
 
 /* As a voter names the certificate that ends then. */

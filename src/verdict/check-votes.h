@@ -163,6 +163,8 @@ usec_t unprobed_time_to_decide(const Verdict *verdict, const CheckVotes *votes, 
 void certificates_configure(CheckVotes *votes, Record *record); /* committed; NULL: none */
 /* The slot has a new vote. */
 void certificates_count(Verdict *verdict, CheckVotes *votes, BallotSlot *slot, usec_t now_usec);
+/* Whether this node is served a later end, and has not yet seen it often enough. */
+bool certificates_need_probes(const Verdict *verdict, const CheckVotes *votes);
 
 /* steadiness.c */
 bool check_votes_is_marked(const CheckVotes *votes); /* as unstable */

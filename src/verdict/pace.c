@@ -4,7 +4,8 @@
 #include "schedule/schedule.h"
 #include "verdict/check-votes.h"
 
-#define YOUNG_OUTAGE_USEC USEC_PER_HOUR /* as long as a dependency can hold back other checks */
+#define YOUNG_OUTAGE_USEC USEC_PER_HOUR        /* as long as a dependency can hold back other checks */
+#define EXPIRED_PERIOD_USEC (3 * USEC_PER_SEC) /* 20 probes take a minute */
 
 /* A registry limits its queries, a plug-in may be costly, and another method may change something. */
 static bool is_harmless(const Check *check) {
@@ -21,12 +22,19 @@ static usec_t period_of_outage(usec_t age) {
         return period;
 }
 
+/* Until the renewal counts, all outputs show the old end. That is urgent only if they say "expired". */
+static usec_t period_of_renewal(const Certificate *old, usec_t realtime_usec) {
+        return old->expires <= realtime_usec ? EXPIRED_PERIOD_USEC : SCHEDULE_REPEAT_USEC;
+}
+
 usec_t verdict_pace(const Verdict *verdict, const char *check_id, usec_t realtime_usec) {
         const CheckVotes *votes = verdict_find(verdict, check_id);
         const CheckStatus *status = votes && votes->status ? votes->status->object : NULL;
 
         if (!status || !votes->may_repeat || !is_harmless(votes->check))
                 return 0;
+        if (certificates_need_probes(verdict, votes))
+                return period_of_renewal(votes->certificate->object, realtime_usec);
         if (status->state == CHECK_DOWN)
                 return period_of_outage(usec_sub(realtime_usec, status->since));
         return 0;

@@ -9,6 +9,8 @@
  *   down for    less than 1 h   1 to 2 h   2 to 4 h   …   16 to 32 h
  *   period      50 s            100 s      200 s          1600 s
  *
+ * A renewed certificate counts only after several probes in a row, which would take days at a long interval.
+ *
  * Each voter decides by its own last probe, so a check at rest costs nothing. */
 
 #include "verdict/verdict.h"

@@ -257,6 +257,8 @@ MUTANTS = {
         "core/core.c", "probing_follow_states(core, before, now);", ""),
     "early probes make a check unstable": (
         "verdict/own-probes.c", "is_in_slow_outage(votes) ||", ""),
+    "EXPIRING needs no probe": (
+        "alerts/notifier.c", "return confirm_expiry(pass, incident, check);", "break;"),
     "a held DOWN is not confirmed": (
         "alerts/notifier.c", "verdict_confirm(notifier->verdict, check->id, pass->now);", ";"),
     "an incident never reopens": (

@@ -311,6 +311,17 @@ static const char *against_alert_failing(const Moment *at, const Alert *alert, c
         return moment_is_within(at, item->since, at->rules->alert_failing) ? "it is too early" : NULL;
 }
 
+static const char *against_expiring(const Sim *sim, const Moment *at, const Check *check, const Alert *alert,
+                const NoticeItem *item) {
+        if (item->until > at->now + at->slack + 14 * USEC_PER_DAY)
+                return "it is too early";
+        /* Only probes show a round. If only some nodes vote, they may all be away. */
+        if (check && sim->skew == 0 && oracle_n_voters(at->value, check) == value_n_voters(at->value) &&
+                        item->since > WALL_USEC + oracle_last_round(sim, check->id) + ROUND_USEC)
+                return "no round has confirmed the end";
+        return moment_hold(at, check, alert, item->since);
+}
+
 const char *oracle_objection(Sim *sim, const Moment *at, const Alert *alert, const NoticeItem *item) {
         const Check *check = value_object(at->value, RECORD_CHECK, notice_item_check_id(item));
         Outage *outage = find_outage(sim, item->incident);
@@ -327,9 +338,7 @@ const char *oracle_objection(Sim *sim, const Moment *at, const Alert *alert, con
                 return alert->per_incident ? "the service keeps incidents itself"
                                            : moment_hold(at, check, alert, at->now);
         if (item->event == NOTICE_EXPIRING)
-                return item->until > at->now + at->slack + 14 * USEC_PER_DAY
-                                       ? "it is too early"
-                                       : moment_hold(at, check, alert, item->since);
+                return against_expiring(sim, at, check, alert, item);
         if (episodes_is_about(item))
                 return episodes_objection(sim, at, alert, item);
         if (item->event == NOTICE_ALERT_FAILING)

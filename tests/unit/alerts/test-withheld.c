@@ -71,6 +71,31 @@ static void test_down_again(void) {
         g_assert_true(master_has_sent(&m, NOTICE_RECOVERED));
 }
 
+static void serve_certificate(Master *m, usec_t end, uint64_t round) {
+        const Observation seen = {
+                .check_id = (char *) CHECK, .revision = 1, .round = round, .certificate_end = end
+        };
+
+        verdict_observe(m->verdict, "node-0", observation_copy(&seen), m->now);
+        master_settle(m);
+}
+
+static void test_expiring(void) {
+        _cleanup_(master_done) Master m = master_begin(1, 1);
+        const Certificate old = { .check_id = (char *) CHECK, .expires = WALL + 10 * USEC_PER_DAY };
+
+        master_flip(&m, CHECK, CHECK_UP);
+        fixture_put(&m.value, RECORD_CERTIFICATE, certificate_copy(&old));
+        master_settle(&m);
+        assert_withheld(&m, CHECK, "EXPIRING: end unconfirmed");
+        serve_certificate(&m, old.expires + USEC_PER_DAY,
+                        *(const uint64_t *) g_hash_table_lookup(m.rounds, CHECK));
+        assert_withheld(&m, CHECK, "EXPIRING: renewing");
+        serve_certificate(&m, old.expires, /* round= */ 0);
+        master_wait(&m, 10 * SEC);
+        g_assert_true(master_has_sent(&m, NOTICE_EXPIRING));
+}
+
 static void test_nodes_down(void) {
         _cleanup_(master_done) Master m = master_begin(3, 1);
 
@@ -134,6 +159,7 @@ int main(int argc, char **argv) {
         g_test_add_func("/withheld/down-unconfirmed", test_down_unconfirmed);
         g_test_add_func("/withheld/up-unconfirmed", test_up_unconfirmed);
         g_test_add_func("/withheld/down-again", test_down_again);
+        g_test_add_func("/withheld/expiring", test_expiring);
         g_test_add_func("/withheld/nodes-down", test_nodes_down);
         g_test_add_func("/withheld/new-master-awaits-votes", test_new_master_awaits_votes);
         g_test_add_func("/withheld/other-checks", test_other_checks);

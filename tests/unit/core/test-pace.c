@@ -7,12 +7,15 @@
 #include "cluster.h"
 
 #define HOUR USEC_PER_HOUR
+#define DAY USEC_PER_DAY
 #define DAILY "'type':'tcp','target':'x:1','interval':'24h'"
 
 /* How the target of the check "web" answers. */
 static struct Target {
         bool fails, asks_for_pause;
         const char *script; /* its next answers, before `fails` applies: '.' passes, 'x' fails */
+        usec_t ends[2]; /* of its certificate; if there is a second one, a balancer serves both in turn */
+        unsigned n_requests;
 } target;
 
 static bool probe(Host *host, const CoreEffect *effect) {
@@ -27,6 +30,8 @@ static bool probe(Host *host, const CoreEffect *effect) {
                 observation->detail = g_strdup("status 503");
                 observation->keeps_pace = target.asks_for_pause;
         }
+        if (observation->result == OBSERVATION_OK)
+                observation->certificate_end = target.ends[target.ends[1] > 0 ? target.n_requests++ % 2 : 0];
         host->n_probes++;
         core_probed(host->core, host_now(host), effect->number, observation);
         return true;
@@ -110,6 +115,65 @@ static void test_outage_is_not_unstable(void) {
         cluster_end();
 }
 
+static usec_t committed_end(void) {
+        return ((const Certificate *) value_object(cluster_value(), RECORD_CERTIFICATE, "web"))->expires;
+}
+
+static void begin_with_certificate(unsigned n_nodes, const char *interval, usec_t time_left) {
+        g_autofree char *body = g_strdup_printf(
+                        "{'id':'web','name':'web','type':'tls','target':'x:443','interval':'%s'}", interval);
+
+        cluster_begin(n_nodes);
+        target = (struct Target){ .ends = { cluster_now().realtime + time_left } };
+        assert_done(cluster_change(CHANGE_ADD, "check", NULL, body));
+        cluster_play(MINUTE);
+}
+
+static void test_renewed_before_the_warning(void) {
+        static const char *const intervals[] = { "24h", "30s" };
+
+        for (unsigned i = 0; i < 4; i++) {
+                begin_with_certificate(i < 2 ? 1 : 3, intervals[i % 2], 14 * DAY + 3 * MINUTE);
+                target.ends[0] += 60 * DAY;
+                assert_mails(12 * MINUTE, "");
+                g_assert_cmpuint(committed_end(), ==, target.ends[0]);
+                g_assert_cmpuint(probes_within(10 * MINUTE), ==, i % 2 == 0 ? 0 : 20);
+                cluster_end();
+        }
+}
+
+static void test_warning_follows_a_probe(void) {
+        begin_with_certificate(3, "24h", 14 * DAY + 3 * MINUTE);
+        cluster.hosts[0].n_probes = 0;
+        assert_mails(2 * MINUTE + 5 * SEC, "EXPIRING web");
+        cluster_play(20 * MINUTE);
+        g_assert_cmpuint(cluster.hosts[0].n_probes, ==, 1);
+        cluster_end();
+}
+
+/* One server of two still has the old certificate. */
+static void test_renewed_in_part(void) {
+        for (unsigned first = 0; first < 2; first++) {
+                begin_with_certificate(1, "24h", 14 * DAY + 3 * MINUTE);
+                target.ends[1] = target.ends[0] + 60 * DAY;
+                target.n_requests = first;
+                assert_mails(4 * MINUTE, "EXPIRING web");
+                g_assert_cmpuint(probes_within(20 * MINUTE), ==, 0);
+                cluster_end();
+        }
+}
+
+static void test_renewed_after_the_end(void) {
+        begin_with_certificate(3, "30s", 30 * SEC);
+        target.fails = true;
+        cluster_play(MINUTE);
+        target.fails = false;
+        target.ends[0] += 90 * DAY;
+        cluster_play(100 * SEC);
+        g_assert_cmpuint(committed_end(), ==, target.ends[0]);
+        cluster_end();
+}
+
 int main(int argc, char **argv) {
         g_test_init(&argc, &argv, NULL);
         cluster_options.intercept = probe;
@@ -117,5 +181,9 @@ int main(int argc, char **argv) {
         g_test_add_func("/core/pace/outage-ages", test_outage_ages);
         g_test_add_func("/core/pace/keeps-pace", test_keeps_pace);
         g_test_add_func("/core/pace/outage-is-not-unstable", test_outage_is_not_unstable);
+        g_test_add_func("/core/pace/renewed-before-the-warning", test_renewed_before_the_warning);
+        g_test_add_func("/core/pace/warning-follows-a-probe", test_warning_follows_a_probe);
+        g_test_add_func("/core/pace/renewed-in-part", test_renewed_in_part);
+        g_test_add_func("/core/pace/renewed-after-the-end", test_renewed_after_the_end);
         return g_test_run();
 }
