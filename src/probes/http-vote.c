@@ -11,8 +11,8 @@ static bool is_server_error(const HttpFacts *facts) {
 }
 
 /* The check's secrets do not follow a redirect to another server. Such a redirect usually leads to a
- * download with a signed link, which needs no secret, or to a login page. A login page says nothing about
- * the target, whether it passes the check or fails it. */
+ * download with a signed link, which needs no secret, or to a login page. A login page does not show that
+ * the target works. */
 static bool may_be_login_page(const HttpFacts *facts) {
         const char *type = http_head_value(facts->head, "content-type");
         const unsigned status = facts->head->status;
@@ -20,7 +20,13 @@ static bool may_be_login_page(const HttpFacts *facts) {
         if (!facts->withholds_secret || is_server_error(facts) ||
                         (facts->verdict == RESPONSE_OK && facts->expects_content))
                 return false;
-        return status == 401 || status == 403 || !type || strcasestr(type, "html");
+        if (status == 401 || status == 403)
+                return true;
+        /* The target has not moved, but sends its clients to a page that fails the check. Whether that is an
+         * outage page or a login page, the target has refused to serve them. */
+        if (facts->is_diverted && facts->verdict == RESPONSE_FAILED)
+                return false;
+        return !type || strcasestr(type, "html");
 }
 
 /* The transfer has ended before the response could be judged. */

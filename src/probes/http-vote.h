@@ -12,6 +12,7 @@
  *   200, application/zip                   HTTP_UP                       it is a download with a signed link
  *   200, text/html                         HTTP_ABSTAIN_WITHOUT_LOGIN    it may be a login page
  *   200, text/html, the expected text      HTTP_UP                       a login page would lack that text
+ *   200, text/html, without that text      HTTP_DOWN_RESPONSE            unless the redirect was permanent
  *   401 or 403                             HTTP_ABSTAIN_WITHOUT_LOGIN    the token might have been accepted
  *   503                                    HTTP_DOWN_RESPONSE            a missing login explains no 5xx */
 
@@ -39,6 +40,7 @@ typedef struct HttpFacts {
         bool expects_content; /* which a login page would not have */
         bool needs_whole_body;
         bool withholds_secret; /* since a redirect to another server */
+        bool is_diverted;      /* that redirect was a temporary one */
         bool awaits_proxy;     /* the proxy has the request, and nothing has come back */
         bool proxy_is_alive;
         bool proxy_has_refused, proxy_has_not_reached;

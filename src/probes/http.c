@@ -39,6 +39,7 @@ typedef struct Http {
         ProxyControl *proxy_control;
         ProbeRequest *request;
         GPtrArray *visited;      /* the URLs that redirected, without their queries */
+        bool is_diverted;        /* see HttpFacts */
         bool avoids_http2;       /* the server or libcurl has refused it */
         bool avoids_decoding;    /* libcurl has refused a Content-Encoding that browsers ignore */
         usec_t discarded;        /* the time of the requests that failed for these two */
@@ -147,6 +148,7 @@ static bool has_moved(const HttpUrl *from, const HttpUrl *to) {
 static void http_redirect(Http *http, const char *location) {
         _cleanup_(http_url_freep) HttpUrl *next = NULL;
         const bool withheld = probe_request_withholds_secret(http->request);
+        const unsigned status = http_response_status(http->response);
         bool same_host, needs_secret;
         const char *phrase;
 
@@ -160,10 +162,11 @@ static void http_redirect(Http *http, const char *location) {
         if (http->visited->len > REDIRECTS_MAX)
                 return end_redirects(http, next);
 
-        needs_secret = !probe_request_redirect(http->request, http_response_status(http->response),
-                        http_url_same_origin(http->url, next));
-        if (!withheld && probe_request_withholds_secret(http->request) && has_moved(http->url, next))
-                needs_secret = true;
+        needs_secret = !probe_request_redirect(http->request, status, http_url_same_origin(http->url, next));
+        if (!withheld && probe_request_withholds_secret(http->request)) {
+                needs_secret = needs_secret || has_moved(http->url, next);
+                http->is_diverted = status != 301 && status != 308;
+        }
         same_host = g_ascii_strcasecmp(http->url->host, next->host) == 0;
         (void) http_url_free(http->url);
         http->url = TAKE_PTR(next);
@@ -216,6 +219,9 @@ static char *reason_text(const Http *http, HttpReason reason, const HttpFacts *f
         case HTTP_ABSTAIN_CHALLENGE:
                 return http_head_challenge_text(facts->head);
         case HTTP_ABSTAIN_WITHOUT_LOGIN:
+                if (facts->is_diverted && !finding)
+                        return g_strdup("this may be a login page or an outage page; " WITHHELD
+                                        "; check the target and the secret");
                 return g_strconcat(finding ?: "this may be a login page",
                                 "; " WITHHELD "; renew the secret, or enter the final URL", NULL);
         case HTTP_ABSTAIN_DIGEST:
@@ -244,6 +250,7 @@ static HttpFacts facts_of(const Http *http, HttpEnd end, const HttpHead *head) {
                 .expects_status = check_expects(http->probe->check, head->status) > 0,
                 .expects_content = withholds && expectations_identify_page(http->probe->check),
                 .withholds_secret = withholds,
+                .is_diverted = http->is_diverted,
                 .awaits_proxy = http->route || (forwards && !http->head_seen),
                 .proxy_is_alive = http->proxy_control && proxy_control_is_answered(http->proxy_control),
                 .proxy_has_refused = forwards && proxy_has_refused(head),

@@ -308,7 +308,9 @@ static void test_without_login(void) {
                 const char *type, *text;
         } pages[] = {
                 { 200, OBSERVATION_ABSTAINED, "text/html" },
-                { 200, OBSERVATION_ABSTAINED, "text/html", "Cart" },
+                { 200, OBSERVATION_FAILED, "text/html", "Cart" },
+                { 404, OBSERVATION_FAILED, "text/html" },
+                { 401, OBSERVATION_ABSTAINED, "text/html", "Cart" },
                 { 200, OBSERVATION_OK, "text/html", "Hello" },
                 { 200, OBSERVATION_OK, "image/png" },
                 { 403, OBSERVATION_ABSTAINED, "text/xml" },
@@ -765,6 +767,8 @@ static void test_moved_with_secret(void) {
         expect_like(&f, &check, OBSERVATION_ABSTAINED, advice);
         check.headers = (char *[]){ (char *) "X-Append: ?signature=1", NULL };
         expect_like(&f, &check, OBSERVATION_ABSTAINED, "this may be a login page; *");
+        check.body_regex = (char *) "Cart"; /* the redirect is permanent */
+        expect_like(&f, &check, OBSERVATION_ABSTAINED, "*, or enter the final URL *");
         check.body_regex = (char *) "^$";
         expect_like(&f, &check, OBSERVATION_OK, WITHHELD " (after a redirect to http://four.test:*)");
         check.headers = NULL;
