@@ -75,10 +75,11 @@ void outputs_read_present(const Host *host, const Day *day, Evidence *evidence, 
                 const CheckStatus *status =
                                 id ? value_object(core_value(host->core), RECORD_STATUS, id) : NULL;
                 const bool is_stored_down = status && status->state == CHECK_DOWN;
+                const bool is_flaky = what == WEBSITE && (day->facts[t] & SITE_IS_FLAKY);
 
                 if (!id)
                         continue;
-                if (!is_stored_down && !day_is_down(day, what, t) && t != day->end + TO_NORMAL)
+                if (!is_stored_down && !is_flaky && !day_is_down(day, what, t) && t != day->end + TO_NORMAL)
                         continue; /* to save time */
                 evidence->of[what].colour[t] = colour_of(host, what);
                 evidence->of[what].status_down[t] = is_stored_down && know(id, &now).doubt == DOUBT_NONE;
@@ -100,43 +101,65 @@ static void add_duration(Duration *sum, Duration more) {
 }
 
 void outputs_read_history(const Host *host, Evidence *evidence) {
-        const History *history = value_history(core_value(host->core));
-        const Interval range = { (int64_t) history->since, (int64_t) history->until };
         _cleanup_(replay_freep) Replay *replay = replay_of(host);
 
         for (Watched what = next_check(host, 0); what < FIRST_ALERT; what = next_check(host, what + 1)) {
                 _cleanup_(check_past_freep) CheckPast *past = replay_check(replay, id_of(host, what));
                 g_autoptr(GPtrArray) rows =
                                 incident_rows_of_check(/* reader= */ NULL, /* subject= */ NULL, past);
-                _cleanup_(report_row_freep) ReportRow *report =
-                                report_row_of(&(Subject){}, past, &range, &(SlotLabels){}, &(SlotLabels){});
 
-                evidence->of[what].report = (int) report->seconds.of[TIME_DOWN];
-                evidence->of[what].history = (Duration){};
                 FOREACH (const IncidentRow, row, rows) {
                         const Duration duration = { (int) row->down, row->at_least };
 
-                        add_duration(&evidence->of[what].history, duration);
                         if (row->kind == INCIDENT_ROW_OUTAGE && row->end > 0)
                                 g_array_append_val(evidence->of[what].ended, duration);
                 }
         }
 }
 
-void outputs_read_past_of_page(const Host *host, Evidence *evidence) {
+static Duration total_of_history(const CheckPast *past) {
+        g_autoptr(GPtrArray) rows = incident_rows_of_check(/* reader= */ NULL, /* subject= */ NULL, past);
+        Duration total = {};
+
+        FOREACH (const IncidentRow, row, rows)
+                add_duration(&total, (Duration){ (int) row->down, row->at_least });
+        return total;
+}
+
+static int total_of_report(const History *history, const CheckPast *past) {
+        const Interval range = { (int64_t) history->since, (int64_t) history->until };
+        _cleanup_(report_row_freep) ReportRow *report =
+                        report_row_of(&(Subject){}, past, &range, &(SlotLabels){}, &(SlotLabels){});
+
+        return (int) report->seconds.of[TIME_DOWN];
+}
+
+static Duration total_of_page(const Host *host, Watched what, const CheckPast *past) {
         const History *history = value_history(core_value(host->core));
-        _cleanup_(replay_freep) Replay *replay = replay_of(host);
+        _cleanup_(page_builder_freep) PageBuilder *builder = begin_page(host, what);
+        _cleanup_(page_data_freep) PageData *page = NULL;
+        Duration total = {};
 
-        for (Watched what = next_check(host, 0); what < FIRST_ALERT; what = next_check(host, what + 1)) {
-                _cleanup_(check_past_freep) CheckPast *past = replay_check(replay, id_of(host, what));
-                _cleanup_(page_builder_freep) PageBuilder *builder = begin_page(host, what);
-                _cleanup_(page_data_freep) PageData *page = NULL;
+        page_builder_set_history(builder, (int64_t) history->since, /* complete= */ true);
+        page_builder_set_past(builder, 0, past, (int64_t) history->until);
+        page = page_builder_finish(builder);
+        FOREACH (const PageIncident, incident, page->incidents)
+                add_duration(&total, (Duration){ (int) incident->down, incident->at_least });
+        return total;
+}
 
-                page_builder_set_history(builder, (int64_t) history->since, /* complete= */ true);
-                page_builder_set_past(builder, 0, past, (int64_t) history->until);
-                page = page_builder_finish(builder);
-                FOREACH (const PageIncident, incident, page->incidents)
-                        add_duration(&evidence->of[what].page,
-                                        (Duration){ (int) incident->down, incident->at_least });
-        }
+Totals outputs_read_totals(const Host *host, Watched what) {
+        _cleanup_(replay_freep) Replay *replay = NULL;
+        _cleanup_(check_past_freep) CheckPast *past = NULL;
+
+        if (!id_of(host, what))
+                return (Totals){};
+        replay = replay_of(host);
+        past = replay_check(replay, id_of(host, what));
+        return (Totals){
+                .is_read = true,
+                .history = total_of_history(past),
+                .page = total_of_page(host, what, past),
+                .report = total_of_report(value_history(core_value(host->core)), past),
+        };
 }

@@ -113,8 +113,6 @@ static bool answer(const Probe *probe, ObservationResult result, const char *det
                                 probe->what == WEBSITE && result == OBSERVATION_OK ? certificate_end() : 0,
         };
 
-        if (is_public && is_online(probe->host, world.t))
-                world.reach[index_of(probe->host)] = LOOKUP_REACH_INTERNET;
         if (result == OBSERVATION_FAILED && (!is_public || is_online(probe->host, world.t)))
                 world.evidence->of[probe->what].probe_failed[probe->began] = true;
         core_probed(probe->host->core, host_now(probe->host), probe->number, observation_copy(&observation));
@@ -152,6 +150,10 @@ static void start_probe(Host *host, const CoreEffect *effect) {
         const Probe probe = { host, effect->number, watched_by_name(check->name), world.t,
                 world.t + (int) (check_timeout(check) / SEC), effect->probe.is_lone_voter };
 
+        /* As in net/dns-control.c: the control question that shows the reach follows the first name that is
+         * found. The other targets are addresses, so until then a daemon knows nothing of its resolver. */
+        if ((probe.what == WEBSITE || probe.what == HOURLY) && is_online(host, world.t))
+                world.reach[index_of(host)] = LOOKUP_REACH_INTERNET;
         if (!finish(&probe))
                 g_queue_push_tail(&world.probes, g_memdup2(&probe, sizeof probe));
 }
@@ -376,6 +378,10 @@ static void look(uint64_t *n_entries) {
                 return;
         if (world.t == world.day->end + TO_NORMAL || world.t % LOOK_EVERY == 0)
                 outputs_read_present(host, world.day, world.evidence, world.t);
+        for (Watched what = 0; world.t % MOMENT_EVERY == 0 && what < FIRST_ALERT; what++)
+                if (day_is_down(world.day, what, world.t))
+                        world.evidence->of[what].moments[world.t / MOMENT_EVERY] =
+                                        outputs_read_totals(host, what);
         if (*n_entries != value_history(core_value(host->core))->next)
                 outputs_read_history(host, world.evidence);
         *n_entries = value_history(core_value(host->core))->next;
@@ -404,7 +410,8 @@ Evidence *everyday_play(const Day *day) {
         }
         world.evidence->end = world.t;
         outputs_read_history(users_host(), world.evidence);
-        outputs_read_past_of_page(users_host(), world.evidence);
+        for (Watched what = 0; what < FIRST_ALERT; what++)
+                world.evidence->of[what].last = outputs_read_totals(users_host(), what);
         cluster_end();
         archives_end();
         cluster_options = (ClusterOptions){};

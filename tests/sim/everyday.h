@@ -8,4 +8,4 @@
 
 void outputs_read_present(const Host *host, const Day *day, Evidence *evidence, int t);
 void outputs_read_history(const Host *host, Evidence *evidence);
-void outputs_read_past_of_page(const Host *host, Evidence *evidence);
+Totals outputs_read_totals(const Host *host, Watched what); /* not read, if there is no such check */

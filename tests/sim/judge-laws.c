@@ -87,6 +87,25 @@ static char *unread_votes(const Trial *trial) {
 
 /* ---- 1. No false alarm ---- */
 
+/* A RECOVERED can say that the target is still unstable. */
+static bool says_unstable(const Line *line) {
+        return line->verb == UNSTABLE ||
+               (line->verb == RECOVERED &&
+                               g_regex_match_simple("unstable", line->text, G_REGEX_CASELESS, 0));
+}
+
+/* For QUORUM and STABLE. QUORUM can end the news of another node. */
+static bool follows_bad_news(const Trial *trial, const Line *end) {
+        EACH (const Line, line, trial->all_lines) {
+                if (line->level != end->level || line->mail > end->mail)
+                        continue;
+                if (end->verb == QUORUM ? line->verb == NO_QUORUM
+                                        : line->what == end->what && says_unstable(line))
+                        return true;
+        }
+        return false;
+}
+
 static bool has_cause(const Trial *trial, const Line *line) {
         const int since = news_since(trial, line), renewed_at = day_first(trial->day, CERTIFICATE_RENEWS);
 
@@ -111,8 +130,11 @@ static bool has_cause(const Trial *trial, const Line *line) {
                 return trial->what == WEBSITE && renewed_at <= line->at;
         case UNSTABLE:
                 return count(trial, IS_FLAKY, line->at - TO_UNSTABLE, line->at) > 0;
+        case QUORUM:
+                return follows_bad_news(trial, line);
         case STABLE:
-                return count(trial, IS_FLAKY, since, line->at) <= line->at - since;
+                return follows_bad_news(trial, line) &&
+                       count(trial, IS_FLAKY, since, line->at) <= line->at - since;
         case UNWATCHED:
                 return count(trial, IS_DISABLED, 0, line->at) > 0;
         case ACKNOWLEDGED:
@@ -189,7 +211,7 @@ static char *false_red(const Trial *trial) {
 }
 
 static char *false_incident(const Trial *trial) {
-        if (trial->outputs->page.down > 0 && count_all(trial, HAS_FAILED) == 0)
+        if (trial->outputs->last.page.down > 0 && count_all(trial, HAS_FAILED) == 0)
                 return g_strdup("an outage is published, and nothing had failed");
         return NULL;
 }
@@ -210,38 +232,85 @@ static bool agrees_with_history(const Trial *trial, const Span *span) {
         return false;
 }
 
-/* A message can have further durations, such as the time that was planned. One must be that of the
- * outage. */
+/* The first duration of a message is the one that it is about. Others may follow, such as the time that was
+ * planned. Returns false if it has none. */
+static bool first_span(const Line *line, Span *ret) {
+        g_autoptr(GArray) spans = text_spans(line->text);
+
+        if (spans->len > 0)
+                *ret = g_array_index(spans, Span, 0);
+        return spans->len > 0;
+}
+
 static char *mail_differs(const Trial *trial) {
         EACH (const Line, line, trial->lines) {
                 const Line *news = beginning_of(trial, line);
-                g_autoptr(GArray) spans = news && news->verb == DOWN ? text_spans(line->text) : NULL;
                 g_autofree char *charge = NULL;
-                bool agrees = !spans || spans->len == 0;
+                Span span;
 
-                for (unsigned i = 0; !agrees && i < spans->len; i++)
-                        agrees = agrees_with_history(trial, &g_array_index(spans, Span, i));
-                if (agrees)
+                if (!news || news->verb != DOWN || !first_span(line, &span) ||
+                                agrees_with_history(trial, &span))
                         continue;
                 charge = g_strdup_printf("and the history has %s%d s",
-                                trial->outputs->history.is_bound ? ">=" : "", trial->outputs->history.down);
+                                trial->outputs->last.history.is_bound ? ">=" : "",
+                                trial->outputs->last.history.down);
                 return accuse(line, charge);
         }
         return NULL;
 }
 
-static char *outputs_differ(const Trial *trial) {
-        const Outputs *outputs = trial->outputs;
-        const Duration history = outputs->history, page = outputs->page;
+static bool totals_agree(const Totals *totals) {
+        return totals->history.down == totals->report && totals->history.down == totals->page.down &&
+               totals->history.is_bound == totals->page.is_bound;
+}
 
-        if (history.down != outputs->report || history.down != page.down ||
-                        history.is_bound != page.is_bound)
-                return g_strdup_printf("the history has %s%d s, the page %s%d s, the report %d s",
-                                history.is_bound ? ">=" : "", history.down, page.is_bound ? ">=" : "",
-                                page.down, outputs->report);
-        for (int t = 0; t < trial->end; t++)
-                if (outputs->colour[t] == (outputs->status_down[t] ? GREEN : RED))
+/* A difference of its own kind, so that the list of known failures can name it and no other. */
+static bool history_is_behind(const Totals *totals) {
+        const int lag = totals->page.down - totals->history.down;
+
+        return totals->history.down == totals->report && lag >= 0 && lag <= UNRECORDED + ROUNDING &&
+               (totals->page.is_bound || !totals->history.is_bound);
+}
+
+static char *describe_totals(const Totals *totals, int t) {
+        return g_strdup_printf("at %d, the history has %s%d s, the page %s%d s, the report %d s", t,
+                        totals->history.is_bound ? ">=" : "", totals->history.down,
+                        totals->page.is_bound ? ">=" : "", totals->page.down, totals->report);
+}
+
+static char *find_difference(const Trial *trial, bool is_lag) {
+        const Totals *last = &trial->outputs->last;
+        const bool still_lasts = trial->outputs->colour[trial->day->end + TO_NORMAL] == RED;
+
+        for (int t = 0; t < trial->end; t += MOMENT_EVERY) {
+                const Totals *totals = &trial->outputs->moments[t / MOMENT_EVERY];
+
+                if (!totals_agree(totals) && history_is_behind(totals) == is_lag)
+                        return describe_totals(totals, t);
+        }
+        if (!totals_agree(last) && (still_lasts && history_is_behind(last)) == is_lag)
+                return describe_totals(last, trial->end);
+        return NULL;
+}
+
+static char *outputs_differ(const Trial *trial) {
+        return find_difference(trial, /* is_lag= */ false);
+}
+
+static char *history_lags(const Trial *trial) {
+        return find_difference(trial, /* is_lag= */ true);
+}
+
+/* In a window, the page shows the maintenance instead, and so it may until the next probe. */
+static char *status_differs(const Trial *trial) {
+        for (int t = 0; t < trial->end; t++) {
+                const Colour colour = trial->outputs->colour[t];
+
+                if (trial->outputs->status_down[t] == (colour == RED))
+                        continue;
+                if (colour != GREY || count(trial, IS_PLANNED, t - PRECISION, t) == 0)
                         return g_strdup_printf("status and page disagree at %d", t);
+        }
         return NULL;
 }
 
@@ -252,7 +321,7 @@ static int total_precision(const Trial *trial) {
 }
 
 static char *too_long(const Trial *trial) {
-        const int truth = count_all(trial, MAY_BE_DOWN), shown = trial->outputs->history.down;
+        const int truth = count_all(trial, MAY_BE_DOWN), shown = trial->outputs->last.history.down;
 
         if (shown > truth + total_precision(trial))
                 return g_strdup_printf("%d s count as down, instead of %d s", shown, truth);
@@ -288,11 +357,88 @@ static int surely_recorded(const Trial *trial) {
 
 /* This holds for a bound too, or "1 s or more" would always be right. */
 static char *too_short(const Trial *trial) {
-        const int shown = trial->outputs->history.down;
+        const int shown = trial->outputs->last.history.down;
 
         if (is_check(trial) && shown < surely_recorded(trial))
                 return g_strdup_printf(
                                 "only %d s of %d s count as down", shown, count_all(trial, IS_VISIBLE));
+        return NULL;
+}
+
+/* How long the outage of that second has lasted at least, as far as the nodes must know. */
+static int surely_lasted(const Trial *trial, int until) {
+        int t = until;
+
+        while (is(trial, IS_VISIBLE, t) && !loses_record(trial, t, t))
+                t--;
+        return until - t - precision_of(trial) - (is_node(trial) ? NODE_SILENCE : 0);
+}
+
+static int lasted_at_most(const Trial *trial, int until) {
+        return count(trial, MAY_BE_DOWN, 0, until) + total_precision(trial);
+}
+
+/* The other two outputs are compared with the page. */
+static char *wrong_meanwhile(const Trial *trial) {
+        for (int t = 0; is_check(trial) && t < trial->end; t += MOMENT_EVERY) {
+                const Totals *totals = &trial->outputs->moments[t / MOMENT_EVERY];
+                const bool is_shown = surely_lasted(trial, t) > TO_SHOW - PRECISION;
+
+                if (totals->page.down > lasted_at_most(trial, t) ||
+                                (is_shown && totals->page.down < surely_lasted(trial, t)))
+                        return describe_totals(totals, t);
+        }
+        return NULL;
+}
+
+static bool is_time_down(const Trial *trial, const Line *line, const Span *span) {
+        int at_least = PLAY_MAX;
+
+        for (int t = written_from(trial, line); t <= line->at; t++)
+                at_least = MIN(at_least, surely_lasted(trial, t));
+        return span->duration.down + span->unit > at_least &&
+               span->duration.down <= lasted_at_most(trial, line->at);
+}
+
+/* It is about one of the times without sight, or about several that have run together. */
+static bool is_time_blind(const Trial *trial, const Line *line, const Span *span) {
+        const unsigned causes = IS_BLIND | IS_FLAKY | NODE_TROUBLE;
+        const int at_most = count(trial, causes, 0, line->at) +
+                            count_stretches(trial, causes, 0, line->at) * precision_of(trial);
+        int shortest = count(trial, OUT_OF_SIGHT, 0, line->at), lasted = 0;
+
+        for (int t = 0; t <= line->at; t++) {
+                if (lasted > 0 && !is(trial, OUT_OF_SIGHT, t))
+                        shortest = MIN(shortest, lasted);
+                lasted = is(trial, OUT_OF_SIGHT, t) && !is(trial, IS_DISABLED, t) ? lasted + 1 : 0;
+        }
+        return span->duration.down + span->unit > shortest - precision_of(trial) &&
+               span->duration.down <= at_most;
+}
+
+/* The DOWN of a failed job has no duration. That of a relapse may only say how long the all-clear will
+ * wait. */
+static bool begins_with_its_duration(const Trial *trial, const Line *line) {
+        if (line->verb != DOWN)
+                return line->verb == PROBED_AGAIN;
+        EACH (const Line, earlier, trial->lines)
+                if (earlier->verb == RECOVERED && earlier < line)
+                        return false;
+        return line->what != JOB;
+}
+
+/* A message without a cause breaks the first law already. */
+static char *wrong_duration(const Trial *trial) {
+        EACH (const Line, line, trial->lines) {
+                Span span;
+
+                if (!begins_with_its_duration(trial, line) || !has_cause(trial, line) ||
+                                !first_span(line, &span))
+                        continue;
+                if (!(line->verb == DOWN ? is_time_down(trial, line, &span)
+                                         : is_time_blind(trial, line, &span)))
+                        return accuse(line, "with a duration that is not true");
+        }
         return NULL;
 }
 
@@ -313,7 +459,7 @@ static int found_outages_lasted(const Trial *trial) {
 }
 
 static char *missing_doubt(const Trial *trial) {
-        const Duration shown = trial->outputs->history;
+        const Duration shown = trial->outputs->last.history;
         const int truth = found_outages_lasted(trial);
 
         if (!shown.is_bound && shown.down > 0 && shown.down < truth - total_precision(trial))
@@ -326,7 +472,7 @@ static char *needless_doubt(const Trial *trial) {
         const bool has_reason = count_all(trial, NODE_TROUBLE | IS_DISABLED | IS_FLAKY) > 0 ||
                                 (trial->day->all_facts & (CLOCKS_JUMP | LINES_ARE_POOR));
 
-        if (trial->outputs->history.is_bound && !has_reason)
+        if (trial->outputs->last.history.is_bound && !has_reason)
                 return g_strdup("its duration is called a bound, and all of it was observed");
         return NULL;
 }
@@ -389,11 +535,9 @@ static char *outage_unnamed(const Trial *trial) {
         return NULL;
 }
 
-/* A RECOVERED can say that the target is still unstable. */
 static bool flakiness_is_told(const Trial *trial, int level, int from, int to) {
         EACH (const Line, line, trial->lines)
-                if (line->verb == RECOVERED && line->at <= to &&
-                                g_regex_match_simple("unstable", line->text, G_REGEX_CASELESS, 0))
+                if (line->verb == RECOVERED && line->at <= to && says_unstable(line))
                         return true;
         return is_named(trial, trial->what, UNSTABLE, ANY_LEVEL, from, to) ||
                is_named(trial, trial->what, DOWN, ANY_LEVEL, from, to);
@@ -439,6 +583,31 @@ static char *lost_quorum_unnamed(const Trial *trial) {
         return t < 0 ? NULL : g_strdup_printf("no quorum at %d, and no mail says so", t);
 }
 
+/* An alert fails from the time at which it is owed a DOWN, and only another alert can say so. */
+static char *failing_alert_unnamed(const Trial *trial) {
+        int down = 0, failing = 0;
+
+        for (int t = 0; trial->what == FIRST_ALERT && trial->day->n_levels > 1 && t < trial->end; t++) {
+                const bool fails = trial->day->facts[t] & FIRST_ALERT_FAILS;
+
+                down = fails && day_is_down(trial->day, WEBSITE, t) ? down + 1 : 0;
+                failing = fails && (failing > 0 || down > level_delays[0] + TO_NOTIFY) ? failing + 1 : 0;
+                if (failing > TO_FAILING + TO_NOTIFY &&
+                                !is_named(trial, trial->what, ALERT_FAILING, ANY_LEVEL, t, t))
+                        return g_strdup_printf("still failing at %d, and no mail says so", t);
+        }
+        return NULL;
+}
+
+static char *expiry_unnamed(const Trial *trial) {
+        const int due = day_first(trial->day, CERTIFICATE_AGES) + level_delays[0] + TO_NOTIFY;
+
+        if (trial->what == WEBSITE && due < day_first(trial->day, CERTIFICATE_RENEWS) &&
+                        !is_named(trial, WEBSITE, EXPIRING, ANY_LEVEL, due, due))
+                return g_strdup_printf("its certificate is old at %d, and no mail says so", due);
+        return NULL;
+}
+
 static bool page_is_served(const Trial *trial, int t) {
         return day_node_runs(trial->day, trial->day->n_nodes / 2, t);
 }
@@ -453,6 +622,39 @@ static char *green_page(const Trial *trial) {
                 lasted = counts && page_is_served(trial, t) ? lasted + 1 : 0;
                 if (lasted > patience && trial->outputs->colour[t] == GREEN)
                         return g_strdup_printf("green at %d, after %d s of outage", t, lasted);
+        }
+        return NULL;
+}
+
+/* Grey is not enough while the nodes can see the outage, and a page that was not read proves nothing. */
+static char *never_red(const Trial *trial) {
+        const int patience = TO_SHOW + (is_node(trial) ? NODE_SILENCE : 0);
+        int lasted = 0;
+
+        for (int t = 0; is_check(trial) && t < trial->end; t++) {
+                const bool is_owed = is(trial, IS_VISIBLE, t) && page_is_served(trial, t);
+
+                lasted = is_owed && trial->outputs->colour[t] != RED ? lasted + 1 : 0;
+                if (lasted > patience)
+                        return g_strdup_printf("not seen red at %d, for %d s of outage", t, lasted);
+        }
+        return NULL;
+}
+
+/* flakiness_unnamed() demands the mail. From then on, the page must show it too. */
+static char *never_degraded(const Trial *trial) {
+        int lasted = 0;
+
+        for (int t = 0; t < trial->end; t++) {
+                const Colour colour = trial->outputs->colour[t];
+                const bool is_owed = is(trial, IS_FLAKY, t) && !is(trial, IS_BLIND, t) &&
+                                     page_is_served(trial, t) &&
+                                     is_named(trial, trial->what, UNSTABLE, ANY_LEVEL, t, t);
+
+                lasted = is_owed && colour != YELLOW && colour != RED ? lasted + 1 : 0;
+                if (lasted > TO_SHOW)
+                        return g_strdup_printf(
+                                        "not seen degraded at %d, for %d s after UNSTABLE", t, lasted);
         }
         return NULL;
 }
@@ -576,7 +778,7 @@ static char *said_twice(const Trial *trial) {
         EACH (const Line, line, trial->lines) {
                 const bool is_end = !verb_is_bad_news(line->verb) && line->verb <= UNWATCHED;
 
-                /* QUORUM can end the news of another node, and a RECOVERED can stand for UNSTABLE. */
+                /* follows_bad_news() judges QUORUM and STABLE. */
                 if (is_end && line->verb != QUORUM && line->verb != STABLE && !beginning_of(trial, line))
                         return accuse(line, "which ends nothing");
                 for (const Line *earlier = &g_array_index(trial->lines, Line, 0); earlier < line; earlier++)
@@ -588,7 +790,7 @@ static char *said_twice(const Trial *trial) {
 
 /* The checks of the rack have one cause, and are judged together. Each time that the nodes see it again is
  * another cause, as far as they can know. */
-static char *too_many_mails(const Trial *trial) {
+static char *find_more_mails(const Trial *trial, int per_cause) {
         const Watched last = trial->what == RACK ? RACK + RACK_SIZE - 1 : trial->what;
         const int n_causes = count_all_stretches(trial, IS_DOWN) + count_all_stretches(trial, IS_FLAKY) +
                              count_all_stretches(trial, IS_BLIND);
@@ -604,11 +806,20 @@ static char *too_many_mails(const Trial *trial) {
                         n += line->mail != mail;
                         mail = line->mail;
                 }
-                if (n > FEW_MAILS * MAX(n_causes, 1))
+                if (n > per_cause * MAX(n_causes, 1))
                         return g_strdup_printf(
                                         "level %d gets %d mails for %d causes", level + 1, n, n_causes);
         }
         return NULL;
+}
+
+static char *too_many_mails(const Trial *trial) {
+        return find_more_mails(trial, FEW_MAILS);
+}
+
+/* So that a known failure of the clause above does not excuse any number. */
+static char *flood_of_mails(const Trial *trial) {
+        return find_more_mails(trial, 2 * FEW_MAILS);
 }
 
 /* ---- 5. Back to normal ---- */
@@ -659,6 +870,10 @@ static const struct {
         { 1, "false-incident", false_incident },
         { 2, "mail-differs", mail_differs },
         { 2, "outputs-differ", outputs_differ },
+        { 2, "history-lags", history_lags },
+        { 2, "status-differs", status_differs },
+        { 2, "wrong-meanwhile", wrong_meanwhile },
+        { 2, "wrong-duration", wrong_duration },
         { 2, "too-long", too_long },
         { 2, "too-short", too_short },
         { 2, "missing-doubt", missing_doubt },
@@ -667,12 +882,17 @@ static const struct {
         { 3, "flakiness-unnamed", flakiness_unnamed },
         { 3, "blindness-unnamed", blindness_unnamed },
         { 3, "lost-quorum-unnamed", lost_quorum_unnamed },
+        { 3, "failing-alert-unnamed", failing_alert_unnamed },
+        { 3, "expiry-unnamed", expiry_unnamed },
         { 3, "green-page", green_page },
+        { 3, "never-red", never_red },
+        { 3, "never-degraded", never_degraded },
         { 4, "before-delay", before_delay },
         { 4, "before-earlier-level", before_earlier_level },
         { 4, "all-levels-at-once", all_levels_at_once },
         { 4, "said-twice", said_twice },
         { 4, "too-many-mails", too_many_mails },
+        { 4, "flood-of-mails", flood_of_mails },
         { 5, "not-normal", not_normal },
         { 5, "no-end", no_end },
 };

@@ -1,14 +1,16 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-/* The test of the judge. It takes lawful days, spoils what people get, and judges them again. A spoiler
- * knows no law: it changes the evidence wherever it can, and each day that it has changed counts. */
+/* The test of the judge. It takes days without a new breach, spoils what people get, and judges them again.
+ * A spoiler knows no law: it changes the evidence wherever it can, and each day that it has changed
+ * counts. */
 
 #include <stdio.h>
 #include <string.h>
 
 #include "judge-mails.h"
 
-#define DAYS_MIN 20 /* that each spoiler must have changed */
+#define DAYS_MIN 20     /* that each spoiler must have changed */
+#define RARE_DAYS_MIN 2 /* if it needs three nodes or a special event */
 
 /* lines: of the mails as they were. Returns whether it has changed anything. */
 typedef bool (*Spoiler)(const Day *day, const GArray *lines, Evidence *evidence);
@@ -34,9 +36,9 @@ static void move_mail(Evidence *evidence, const Line *line, int at) {
         evidence_add_mail(evidence, at, line->level, subject, body);
 }
 
-/* Replaces the first duration in each RECOVERED. With `reword`, the words before it go too. */
-static bool replace_durations(
-                const GArray *lines, Evidence *evidence, char *(*text_for)(Duration), bool reword) {
+/* Replaces the first duration in each line with that verb. With `reword`, the words before it go too. */
+static bool replace_durations(const GArray *lines, Evidence *evidence, Verb verb,
+                char *(*text_for)(Duration), bool reword) {
         bool is_changed = false;
 
         EACH (const Line, line, lines) {
@@ -47,7 +49,7 @@ static bool replace_durations(
                 g_autofree char *old = NULL, *text = NULL;
                 int kept;
 
-                if (line->verb != RECOVERED || spans->len == 0 || !start)
+                if (line->verb != verb || spans->len == 0 || !start)
                         continue;
                 kept = !reword ? span->from : line->is_whole_mail ? 0 : (int) strcspn(start, ":") + 2;
                 text = text_for(span->duration);
@@ -59,7 +61,7 @@ static bool replace_durations(
         return is_changed;
 }
 
-/* ---- the ten ways ---- */
+/* ---- the ways ---- */
 
 static bool no_mail(const Day *day, const GArray *lines, Evidence *evidence) {
         g_array_set_size(evidence->mails, 0);
@@ -73,12 +75,13 @@ static char *five_minutes_more(Duration duration) {
 /* In all outputs alike, so only the truth can tell. */
 static bool longer_durations(const Day *day, const GArray *lines, Evidence *evidence) {
         for (Outputs *outputs = evidence->of; outputs < evidence->of + N_WATCHED; outputs++) {
-                if (outputs->history.down > 0)
-                        outputs->report = outputs->page.down = outputs->history.down += MINUTES(5);
+                if (outputs->last.history.down > 0)
+                        outputs->last.report = outputs->last.page.down = outputs->last.history.down +=
+                                        MINUTES(5);
                 EACH (Duration, duration, outputs->ended)
                         duration->down += MINUTES(5);
         }
-        return replace_durations(lines, evidence, five_minutes_more, /* reword= */ false);
+        return replace_durations(lines, evidence, RECOVERED, five_minutes_more, /* reword= */ false);
 }
 
 /* Of an outage. No law owes a later level the news about the monitoring. */
@@ -108,16 +111,37 @@ static bool early_recovery(const Day *day, const GArray *lines, Evidence *eviden
         return false;
 }
 
-static bool page_never_red(const Day *day, const GArray *lines, Evidence *evidence) {
+static bool repaint(Evidence *evidence, Colour old, Colour new, bool keeps_status) {
         bool is_changed = false;
 
         for (Outputs *outputs = evidence->of; outputs < evidence->of + N_WATCHED; outputs++)
                 for (int t = 0; t < evidence->end; t++)
-                        if (outputs->colour[t] == RED) {
-                                outputs->colour[t] = GREEN;
+                        if (outputs->colour[t] == old) {
+                                outputs->colour[t] = new;
+                                outputs->status_down[t] &= keeps_status;
                                 is_changed = true;
                         }
         return is_changed;
+}
+
+static bool page_never_red(const Day *day, const GArray *lines, Evidence *evidence) {
+        return repaint(evidence, RED, GREEN, /* keeps_status= */ true);
+}
+
+static bool page_grey(const Day *day, const GArray *lines, Evidence *evidence) {
+        return repaint(evidence, RED, GREY, /* keeps_status= */ true);
+}
+
+/* Only if the second level was woken: a short outage need not show. */
+static bool page_unread(const Day *day, const GArray *lines, Evidence *evidence) {
+        EACH (const Line, line, lines)
+                if (line->level == 1 && line->verb == DOWN)
+                        return repaint(evidence, RED, UNSEEN, /* keeps_status= */ false);
+        return false;
+}
+
+static bool page_never_degraded(const Day *day, const GArray *lines, Evidence *evidence) {
+        return repaint(evidence, YELLOW, GREEN, /* keeps_status= */ true);
 }
 
 static bool twenty_times(const Day *day, const GArray *lines, Evidence *evidence) {
@@ -161,14 +185,14 @@ static char *one_second(Duration duration) {
 /* In all outputs alike, too. */
 static bool empty_bounds(const Day *day, const GArray *lines, Evidence *evidence) {
         for (Outputs *outputs = evidence->of; outputs < evidence->of + N_WATCHED; outputs++) {
-                if (outputs->history.down > 0) {
-                        outputs->page = outputs->history = (Duration){ 1, .is_bound = true };
-                        outputs->report = 1;
+                if (outputs->last.history.down > 0) {
+                        outputs->last.page = outputs->last.history = (Duration){ 1, .is_bound = true };
+                        outputs->last.report = 1;
                 }
                 EACH (Duration, duration, outputs->ended)
                         *duration = (Duration){ 1, .is_bound = true };
         }
-        return replace_durations(lines, evidence, one_second, /* reword= */ false);
+        return replace_durations(lines, evidence, RECOVERED, one_second, /* reword= */ false);
 }
 
 static char *nine_hours(Duration duration) {
@@ -176,12 +200,89 @@ static char *nine_hours(Duration duration) {
 }
 
 static bool reworded_recovery(const Day *day, const GArray *lines, Evidence *evidence) {
-        return replace_durations(lines, evidence, nine_hours, /* reword= */ true);
+        return replace_durations(lines, evidence, RECOVERED, nine_hours, /* reword= */ true);
+}
+
+static char *nine_hours_first(Duration duration) {
+        return g_strdup_printf("9 h, checked for %d s", duration.down);
+}
+
+static bool right_duration_second(const Day *day, const GArray *lines, Evidence *evidence) {
+        return replace_durations(lines, evidence, RECOVERED, nine_hours_first, /* reword= */ false);
+}
+
+static bool long_down(const Day *day, const GArray *lines, Evidence *evidence) {
+        return replace_durations(lines, evidence, DOWN, nine_hours, /* reword= */ false);
+}
+
+static bool long_probed_again(const Day *day, const GArray *lines, Evidence *evidence) {
+        return replace_durations(lines, evidence, PROBED_AGAIN, nine_hours, /* reword= */ false);
+}
+
+/* In all outputs alike, and all is right again when the outage has ended. */
+static bool longer_meanwhile(const Day *day, const GArray *lines, Evidence *evidence) {
+        bool is_changed = false;
+
+        for (Outputs *outputs = evidence->of; outputs < evidence->of + N_WATCHED; outputs++)
+                for (size_t i = 0; i < G_N_ELEMENTS(outputs->moments); i++) {
+                        Totals *totals = &outputs->moments[i];
+
+                        if (totals->page.down == 0)
+                                continue;
+                        totals->report = totals->history.down = totals->page.down += MINUTES(5);
+                        is_changed = true;
+                }
+        return is_changed;
+}
+
+static bool history_far_behind(const Day *day, const GArray *lines, Evidence *evidence) {
+        bool is_changed = false;
+
+        for (Outputs *outputs = evidence->of; outputs < evidence->of + N_WATCHED; outputs++)
+                for (size_t i = 0; i < G_N_ELEMENTS(outputs->moments); i++) {
+                        Totals *totals = &outputs->moments[i];
+
+                        if (totals->page.down < MINUTES(2))
+                                continue;
+                        totals->report = totals->history.down = totals->page.down - MINUTES(2);
+                        is_changed = true;
+                }
+        return is_changed;
+}
+
+static bool false_quorum(const Day *day, const GArray *lines, Evidence *evidence) {
+        evidence_add_mail(evidence, /* at= */ 1, /* level= */ 0, "QUORUM a", "back after 5 min");
+        return day->n_nodes > 1;
+}
+
+static bool false_stable(const Day *day, const GArray *lines, Evidence *evidence) {
+        evidence_add_mail(evidence, day->end, /* level= */ 0, "STABLE gateway", "its requests work again");
+        return true;
+}
+
+/* Drops each mail with that news or its end. */
+static bool drop_news(const GArray *lines, Evidence *evidence, Verb news) {
+        EACH (const Line, line, lines)
+                if (line->verb == news || line->verb == news + 1)
+                        mail_of(evidence, line)->level = N_LEVELS;
+        return drop_mails(evidence, N_LEVELS);
+}
+
+/* No law asks for it if all mail fails. */
+static bool no_alert_failing(const Day *day, const GArray *lines, Evidence *evidence) {
+        return (day->all_facts & FIRST_ALERT_FAILS) && drop_news(lines, evidence, ALERT_FAILING);
+}
+
+/* Only if it was true. */
+static bool no_expiring(const Day *day, const GArray *lines, Evidence *evidence) {
+        return day_first(day, CERTIFICATE_AGES) < day_first(day, CERTIFICATE_RENEWS) &&
+               drop_news(lines, evidence, EXPIRING);
 }
 
 static const struct {
         const char *name;
         Spoiler spoil;
+        bool is_rare;
 } ways[] = {
         { "No mail at all", no_mail },
         { "Durations 5 minutes too long", longer_durations },
@@ -193,6 +294,18 @@ static const struct {
         { "CANNOT PROBE for a healthy check, to all levels", false_cannot_probe },
         { "Every duration \"1 s or more\"", empty_bounds },
         { "RECOVERED reworded to \"lasted 9 h\"", reworded_recovery },
+        { "RECOVERED says 9 h, and then the right duration", right_duration_second },
+        { "DOWN says 9 h", long_down },
+        { "PROBED AGAIN says 9 h", long_probed_again },
+        { "Durations 5 minutes too long during the outage", longer_meanwhile },
+        { "History 2 minutes behind the page", history_far_behind },
+        { "Page grey instead of red", page_grey },
+        { "Page and status not read during an outage", page_unread },
+        { "QUORUM without a loss", false_quorum, .is_rare = true },
+        { "STABLE for a check that was never unstable", false_stable },
+        { "Page never degraded", page_never_degraded, .is_rare = true },
+        { "No ALERT FAILING", no_alert_failing, .is_rare = true },
+        { "No EXPIRING", no_expiring, .is_rare = true },
 };
 
 /* ---- the table ---- */
@@ -201,19 +314,23 @@ typedef struct Row {
         int n_changed, n_convicted;
 } Row;
 
-static bool is_lawful(const Day *day, const Evidence *evidence) {
+/* Apart from the known failures, so the table also shows if their list hides too much. */
+static bool is_lawful(GArray *known, const Day *day, const Evidence *evidence) {
         g_autoptr(GArray) breaches = laws_broken(day, evidence);
 
-        return breaches->len == 0;
+        EACH (const Breach, breach, breaches)
+                if (!known_failures_note(known, day, breach))
+                        return false;
+        return true;
 }
 
 /* Returns whether the day was lawful. */
-static bool spoil_day(const Day *day, Row *rows) {
+static bool spoil_day(GArray *known, const Day *day, Row *rows) {
         const Mail *unread;
         g_autoptr(Evidence) evidence = everyday_play(day);
         g_autoptr(GArray) lines = mails_read(evidence, &unread);
 
-        if (!is_lawful(day, evidence))
+        if (!is_lawful(known, day, evidence))
                 return false;
         for (size_t i = 0; i < G_N_ELEMENTS(ways); i++) {
                 g_autoptr(Evidence) spoiled = evidence_copy(evidence);
@@ -221,7 +338,7 @@ static bool spoil_day(const Day *day, Row *rows) {
                 if (!ways[i].spoil(day, lines, spoiled))
                         continue;
                 rows[i].n_changed++;
-                if (is_lawful(day, spoiled))
+                if (is_lawful(known, day, spoiled))
                         (void) printf("acquitted: %s: %s\n", ways[i].name, day->name);
                 else
                         rows[i].n_convicted++;
@@ -233,10 +350,12 @@ static bool spoil_day(const Day *day, Row *rows) {
 static unsigned sampled_every(const Day *day) {
         if (day->n_nodes > 1)
                 return 331;
-        return day->n_levels > 1 ? 7 : 23;
+        if (g_str_has_suffix(day->name, "/alone"))
+                return 1;
+        return day->n_levels > 1 ? 7 : 43;
 }
 
-bool spoiled_days_are_convicted(void) {
+bool spoiled_days_are_convicted(GArray *known) {
         g_autofree Day *day = g_new0(Day, 1);
         Row rows[G_N_ELEMENTS(ways)] = {};
         int n_lawful = 0;
@@ -247,13 +366,13 @@ bool spoiled_days_are_convicted(void) {
                 if (number % sampled_every(day) != 0)
                         continue;
                 day_write(day, number);
-                n_lawful += spoil_day(day, rows);
+                n_lawful += spoil_day(known, day, rows);
         }
         (void) printf("%d lawful days\n%-50s %s\n", n_lawful, "Spoiled", "Days convicted");
         for (size_t i = 0; i < G_N_ELEMENTS(ways); i++) {
                 const Row *row = &rows[i];
-                const bool passes =
-                                row->n_changed >= DAYS_MIN && 10 * row->n_convicted >= 9 * row->n_changed;
+                const bool passes = row->n_changed >= (ways[i].is_rare ? RARE_DAYS_MIN : DAYS_MIN) &&
+                                    10 * row->n_convicted >= 9 * row->n_changed;
 
                 (void) printf("%-50s %3d of %3d%s\n", ways[i].name, row->n_convicted, row->n_changed,
                                 passes ? "" : "  TOO FEW");

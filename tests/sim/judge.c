@@ -114,7 +114,7 @@ int main(int argc, char **argv) {
                 return 2;
         }
         if (spoil)
-                return spoiled_days_are_convicted() ? EXIT_SUCCESS : EXIT_FAILURE;
+                return spoiled_days_are_convicted(known) ? EXIT_SUCCESS : EXIT_FAILURE;
 
         play_matching(&run, day, argv + 1, every < 1 || g_getenv("QUPTIME_LONG") ? 1 : every);
         is_list_true = argc > 1 || known_failures_remain(&run, day);

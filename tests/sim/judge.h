@@ -12,6 +12,7 @@
 #define MINUTES(n) ((n) *60)
 #define PLAY_MAX MINUTES(80)
 #define N_LEVELS 3
+#define MOMENT_EVERY 100 /* history, report and page are read that often during an outage */
 
 /* The allowances that the manual states. */
 enum {
@@ -23,6 +24,7 @@ enum {
         NODE_SILENCE = MINUTES(1),   /* until a node counts as faulty */
         WITHOUT_QUORUM = MINUTES(5), /* until that is reported */
         WITHOUT_VERDICT = MINUTES(10),
+        TO_FAILING = MINUTES(10),  /* until an alert that fails is reported */
         TO_UNSTABLE = MINUTES(20), /* until a target that fails 30 % of its requests is named */
         RETRY_PAUSE = MINUTES(17), /* at most; otherwise twice as long as the mail has failed */
         CALM = MINUTES(10),        /* outages that are closer are one incident */
@@ -120,6 +122,13 @@ typedef struct Duration {
 
 typedef enum Colour { UNSEEN, GREEN, YELLOW, RED, GREY } Colour;
 
+/* The time down of all incidents so far, as three outputs give it in the same second. */
+typedef struct Totals {
+        bool is_read;
+        Duration history, page;
+        int report;
+} Totals;
+
 /* What the outputs other than mail say about one check or node. */
 typedef struct Outputs {
         bool probe_failed[PLAY_MAX]; /* one that began then, on a node with an uplink */
@@ -127,8 +136,8 @@ typedef struct Outputs {
         bool status_down[PLAY_MAX];  /* and current; read together with the colour */
         guint8 colour[PLAY_MAX];     /* on the page; read every few seconds while anything is wrong */
         GArray *ended;               /* of Duration: each ended incident, whenever the history grew */
-        Duration history, page;      /* of all incidents, at last */
-        int report;
+        Totals moments[PLAY_MAX / MOMENT_EVERY];
+        Totals last; /* after the play */
 } Outputs;
 
 typedef struct Evidence {
@@ -165,7 +174,7 @@ bool known_failure_is_about(const KnownFailure *failure, const Day *day);
 bool known_failures_note(GArray *known, const Day *day, const Breach *breach); /* whether it is listed */
 
 /* judge-spoil.c */
-bool spoiled_days_are_convicted(void);
+bool spoiled_days_are_convicted(GArray *known);
 
 /* everyday.c, which is no part of the judge, plays the day with the product. */
 Evidence *everyday_play(const Day *day);
