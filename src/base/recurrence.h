@@ -26,8 +26,8 @@ typedef struct Recurrence {
         bool is_seamless; /* see recurrence_of_hours() */
 } Recurrence;
 
-/* A window silences alerts, so it is cautious when the clocks change: - If they skip its start, it does not
- * occur, unless the calendar is a cron line. - If it is shorter than the time that they repeat, it keeps its
+/* A window silences alerts, so it is cautious when the clocks change. If they skip its start, it does not
+ * occur, unless the calendar is a cron line. If it is shorter than the time that they repeat, it keeps its
  * length. The user of "02:55 for 10m" expects a short job, and not 70 minutes of silence until the clocks
  * show 03:05. */
 Recurrence recurrence_of_window(const Calendar *calendar, usec_t length);
