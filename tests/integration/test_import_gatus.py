@@ -63,6 +63,7 @@ GATUS = [
     ({**POST, "body": "[RANDOM_STRING_8]"}, [], {}, "as they are written"),
     ({**HTTP, "headers": {"X-Key": "hunter"}}, [], {"secret_headers": "X-Key: hunter"}, "after a redirect"),
     ({**HTTP, "headers": {"Host": "b.test"}}, [], {"headers": ["Host: b.test"], "http_server_name": None}, None),
+    ({**HTTP, "headers": {"Host": "", "Accept": "*/*"}}, [], {"headers": ["Accept: */*"]}, None),
     ({"url": "http://u:hunter@a.test"}, [], {}, "after a redirect"),
     ({**HTTP, "extra-labels": {"a": "b"}, "ui": {"hide-url": True}}, [], {}, "hide-url has no equivalent"),
     ({**HTTP, "store": {"a": "[BODY]"}, "always-run": True}, [], {}, "always-run has no effect"),

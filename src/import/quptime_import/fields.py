@@ -74,6 +74,8 @@ def headers(mapping: dict[str, str], defaults: dict[str, str], method: str = "GE
     untyped = {"Content-Type": ""} if body or method in ("POST", "PUT", "PATCH") else {}
     by_name = {name.lower(): f"{name}: {value}".strip() for name, value in {**untyped, **defaults, **mapping}.items()}
     by_name.pop("content-length", None)
+    if by_name.get("host", "").lower() == "host:":
+        del by_name["host"]  # elsewhere, an empty one means that of the URL; here it means none
     return {"headers": [line for name, line in by_name.items() if name in PUBLIC_HEADERS],
             "secret_headers": "\n".join(line for name, line in by_name.items() if name not in PUBLIC_HEADERS)}
 
