@@ -9,6 +9,7 @@
 #include "delivery/retry.h"
 
 #define MET(result) (UINT64_C(1) << (result))
+#define REDIRECTED_ATTEMPTS_MAX 3
 #define SERIES_VALUES_MAX 16 /* bounds the time of one call */
 
 /* The pause that an early attempt interrupts has not passed. */
@@ -84,14 +85,21 @@ static void recipient_refuse(Recipient *recipient) {
         g_clear_pointer(&recipient->tried, g_strfreev);
 }
 
+/* After status 302, either a proxy shows its maintenance page, or the receiver has done its work. The first
+ * needs retries, and the second must not get the message for 72 hours. */
+static bool is_redirected_too_often(const Recipient *recipient) {
+        return recipient->redirects >= REDIRECTED_ATTEMPTS_MAX;
+}
+
 static void recipient_fail(const Notice *notice, Recipient *recipient, const AttemptOutcome *outcome,
                 usec_t realtime_usec) {
         uint64_t pause = recipient->pauses + !outcome->is_early;
-        const bool is_last_repeat = outcome->may_have_arrived && recipient->refused && *recipient->refused;
 
         add_tried(recipient, outcome);
-        if (is_last_repeat)
+        if (is_redirected_too_often(recipient))
                 return recipient_refuse(recipient);
+        if (outcome->may_have_arrived) /* the next node would repeat the work at once */
+                return plan_retry(notice, recipient, outcome, RETRY_RARELY, realtime_usec);
         if (all_refused(recipient, outcome))
                 return recipient_refuse(recipient);
         if (retry_node(outcome->able, /* master= */ NULL, recipient->tried, /* master_last= */ false)) {
@@ -114,6 +122,7 @@ bool recipient_begin_again(Recipient *recipient) {
         g_clear_pointer(&recipient->refused, g_strfreev);
         recipient->met = 0;
         recipient->pauses = 0;
+        recipient->redirects = 0;
         recipient->pause_end = 0;
         recipient->retry_at = 0;
         return true;
@@ -125,6 +134,7 @@ static bool recipient_take_result(Recipient *recipient, const AttemptOutcome *ou
         g_free(recipient->answer);
         recipient->answer = text_clean(outcome->answer, DETAIL_MAX_BYTES);
         recipient->attempts++;
+        recipient->redirects += outcome->may_have_arrived;
         if (outcome->result != ATTEMPT_DELIVERED)
                 return false;
         recipient->state = DELIVERY_DELIVERED;
@@ -140,9 +150,9 @@ void recipient_settle_alone(const Notice *notice, Recipient *recipient, const At
 
         if (recipient_take_result(recipient, outcome))
                 return;
-        if (outcome->result == ATTEMPT_UNKNOWN)
+        if (outcome->result == ATTEMPT_UNKNOWN || outcome->may_have_arrived)
                 recipient->in_doubt = true;
-        if (outcome->result == ATTEMPT_REFUSED)
+        if (outcome->result == ATTEMPT_REFUSED || is_redirected_too_often(recipient))
                 recipient_refuse(recipient);
         else if (retry_gives_up(notice->created, realtime_usec, /* pauses= */ recipient->attempts))
                 recipient->state = DELIVERY_GAVE_UP;
@@ -186,7 +196,7 @@ static bool is_new(const Recipient *recipient, const AttemptOutcome *outcome) {
  * between sending and reporting. */
 static bool casts_doubt(const Notice *notice, const AttemptOutcome *outcome) {
         return outcome->result == ATTEMPT_UNKNOWN || outcome->result == ATTEMPT_BROKEN_OFF ||
-               outcome->term != notice->term;
+               outcome->may_have_arrived || outcome->term != notice->term;
 }
 
 /* whether it changed anything */

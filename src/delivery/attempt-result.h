@@ -28,7 +28,7 @@ typedef struct AttemptOutcome {
         char *const *able;       /* node IDs of the nodes that can send the alert now, in order */
         bool has_others;         /* more live nodes may be able to send it later */
         bool is_early;           /* it began before Recipient.pause_end */
-        bool may_have_arrived;   /* although it was refused; so it is repeated at most once */
+        bool may_have_arrived;   /* although it was redirected; so it is sent only a few times */
         bool skipped;       /* delivered, but the service takes no such event. So it may still be failing. */
         const char *answer; /* secrets removed; cut at DETAIL_MAX_BYTES */
 } AttemptOutcome;

@@ -91,6 +91,7 @@ static const Field recipient_fields[] = {
         FIELD(Recipient, refused, FIELD_STRV, .max = PEERS_MAX),
         FIELD(Recipient, met, FIELD_UINT),
         FIELD(Recipient, in_doubt, FIELD_BOOL),
+        FIELD(Recipient, redirects, FIELD_UINT),
         FIELD(Recipient, extra, FIELD_EXTRA, .max = STATE_EXTRA_MAX_BYTES),
 };
 const ObjectType recipient_type = OBJECT_TYPE(Recipient, "recipient", recipient_fields);

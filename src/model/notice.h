@@ -140,8 +140,9 @@ typedef struct Recipient {
         char **tried; /* NodeIDs: each node that can send tries once, then all begin again */
         /* IDs of the nodes that the server rejected permanently, in any round */
         char **refused;
-        uint64_t met;  /* recent results, as bits 1 << AttemptResult */
-        bool in_doubt; /* an attempt had an unknown outcome; never reset */
+        uint64_t met;       /* recent results, as bits 1 << AttemptResult */
+        bool in_doubt;      /* an attempt had an unknown outcome; never reset */
+        uint64_t redirects; /* attempts with AttemptOutcome.may_have_arrived */
         char *extra;
 } Recipient;
 DECLARE_OBJECT(Recipient, recipient);

@@ -131,9 +131,10 @@ static AttemptResult result_of_head(const HttpHead *head) {
 
         if (status / 100 == 2 || redirects_to_output(head))
                 return ATTEMPT_DELIVERED;
-        if (status == 401 || status == 403 || status == 404)
+        /* A proxy may give these answers for a while, so they say nothing about the message. */
+        if (status / 100 == 3 || status == 401 || status == 403 || status == 404)
                 return ATTEMPT_NEEDS_EDIT;
-        if (status >= 300 && status < 500 && status != 408 && status != 425 && status != 429)
+        if (status / 100 == 4 && status != 408 && status != 425 && status != 429)
                 return ATTEMPT_REFUSED;
         return ATTEMPT_RETRY;
 }

@@ -33,8 +33,13 @@ static void on_posted(void *userdata, const HttpPostOutcome *outcome) {
         if (result == ATTEMPT_RETRY && outcome->head->status >= 500 && outcome->is_released)
                 result = ATTEMPT_UNKNOWN;
         if (result != ATTEMPT_DELIVERED && outcome->head->status / 100 == 3) {
-                webhook->sending->may_have_arrived = result == ATTEMPT_REFUSED;
-                advice = g_strconcat(text, "; redirects are not followed, so enter the final URL", NULL);
+                /* RFC 9110, section 15.4: these two may point to the result of a request that was carried
+                 * out. */
+                const bool may_be_done = outcome->head->status == 302 || outcome->head->status == 303;
+
+                webhook->sending->may_have_arrived = may_be_done && result == ATTEMPT_NEEDS_EDIT;
+                advice = g_strconcat(text,
+                                "; redirects are not followed, so enter the final URL if this lasts", NULL);
         }
         webhook_finish(webhook, result, retry_after_usec, advice ?: text);
 }

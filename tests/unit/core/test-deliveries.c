@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "../../inside.h"
+#include "alerts/alerts.h"
 #include "cluster.h"
 #include "core/messages.h"
 #include "wire/codec.h"
@@ -36,6 +37,47 @@ static bool hold_attempts(Host *host, const CoreEffect *effect) {
                 return false;
         held_number = effect->number;
         return true;
+}
+
+static unsigned n_redirected;
+
+static bool answer_302(Host *host, const CoreEffect *effect) {
+        if (effect->kind != CORE_DELIVER)
+                return false;
+        n_redirected++;
+        core_delivered(host->core, host_now(host), effect->number,
+                        &(AttemptOutcome){ .result = ATTEMPT_NEEDS_EDIT,
+                                        .may_have_arrived = true,
+                                        .answer = "status 302" });
+        return true;
+}
+
+static void test_short_redirect(void) {
+        n_redirected = 0;
+        begin_outage(answer_302);
+        cluster_play(10 * MINUTE);
+        g_assert_cmpuint(n_redirected, ==, 1);
+        cluster_options.intercept = NULL;
+        assert_mails(10 * MINUTE, "DOWN web");
+        cluster_end();
+}
+
+static void test_lasting_redirect(void) {
+        AlertFailure failure;
+
+        n_redirected = 0;
+        begin_outage(answer_302);
+        cluster_play(20 * MINUTE);
+        g_assert_cmpuint(n_redirected, ==, 2);
+        cluster_play(60 * MINUTE);
+        g_assert_cmpuint(n_redirected, ==, 3);
+        g_assert_true(alert_failure(cluster_value(), value_alert(cluster_value(), "ops"), &failure));
+
+        cluster_options.intercept = NULL;
+        for (unsigned i = 0; i < 3; i++)
+                cluster.hosts[i].failing = NULL;
+        assert_mails(2 * MINUTE, "RECOVERED web");
+        cluster_end();
 }
 
 static void test_the_lease_ends_before_the_last_bytes(void) {
@@ -200,5 +242,7 @@ int main(int argc, char **argv) {
         g_test_add_func("/deliveries/no-answer", test_a_request_without_an_answer);
         g_test_add_func("/deliveries/failed-commit", test_an_outcome_outlasts_a_failed_commit);
         g_test_add_func("/deliveries/lost-template", test_a_notification_needs_its_template);
+        g_test_add_func("/deliveries/redirect/short", test_short_redirect);
+        g_test_add_func("/deliveries/redirect/lasting", test_lasting_redirect);
         return g_test_run();
 }

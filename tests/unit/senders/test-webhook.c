@@ -67,8 +67,9 @@ static void test_answers(void) {
                 { "sloppy", ATTEMPT_DELIVERED, 0, "status 200" },
                 { "challenge", ATTEMPT_UNREACHED, 0, NULL },
                 { "migrated", ATTEMPT_REFUSED, 0, "status 400: upgraded; set --to -1001234567890" },
-                { "moved", ATTEMPT_REFUSED, 0,
-                                "status 302; redirects are not followed, so enter the final URL" },
+                { "moved", ATTEMPT_NEEDS_EDIT, 0,
+                                "status 302; redirects are not followed, so enter the final URL if this "
+                                "lasts" },
                 { "deep", ATTEMPT_REFUSED, 0, "status 400: [[[[*[…" },
                 { "huge", ATTEMPT_REFUSED, 0, "status 400: xxxx*x…" },
                 { "close", ATTEMPT_UNKNOWN, 0, NULL },
