@@ -16,6 +16,7 @@
 #include "model/phrases.h"
 #include "wire/codec.h"
 #include "wording/opening.h"
+#include "wording/request.h"
 #include "wording/texts.h"
 #include "wording/time-text.h"
 #include "wording/wording.h"
@@ -289,19 +290,28 @@ static size_t encoded_size(const NoticeItem *item) {
         return strlen(text);
 }
 
+/* The other events wait for the alert's next message. */
+static size_t n_to_take(const Alert *alert, size_t n_due) {
+        if (alert_is_per_incident(alert))
+                return MIN(n_due, SINGLE_EVENTS_MAX);
+        if (n_due > 1 && !preset_covers_all_events(alert))
+                return 1;
+        return MIN(n_due, NOTICE_ITEMS_MAX);
+}
+
 size_t gather(Holds *holds, const Alert *alert, GArray *due, uint64_t term, Draft *draft, Delta *delta) {
         _cleanup_(backlog_freep) Backlog *backlog = NULL;
         g_auto(GStrv) failing = NULL;
         _cleanup_(notice_freep) Notice *notice = NULL;
         uint64_t sequence = notices_last_sequence(holds->value, alert->id);
         const bool is_single = alert_is_per_incident(alert);
-        const size_t max = MIN(due->len, is_single ? SINGLE_EVENTS_MAX : NOTICE_ITEMS_MAX);
         unsigned n_by_event[_NOTICE_EVENT_MAX] = {};
-        size_t n, n_bytes = 0;
+        size_t n, max, n_bytes = 0;
 
         if (backlog_is_draining(holds->value, alert, holds->timing->untried_max) ||
                         backlog_is_full(holds->value, alert, &failing))
                 return 0;
+        max = n_to_take(alert, due->len);
         backlog = backlog_new(holds->value, alert->id, draft);
         sort_due(holds, due);
         for (n = 0; n < max && n_bytes < ITEMS_MAX_BYTES; n++) {

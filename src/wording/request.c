@@ -441,18 +441,55 @@ int http_request_new(const Alert *alert, const char *recipient, const Message *m
         return http_request_new_cached(/* cache= */ NULL, alert, recipient, message, ret, reterr);
 }
 
+/* One of each class. */
+static const NoticeEvent sample_events[] = { NOTICE_DOWN, NOTICE_REMINDER, NOTICE_EXPIRING,
+        NOTICE_ACKNOWLEDGED, NOTICE_RECOVERED, NOTICE_UP, NOTICE_TEST };
+
 int preset_try(const Preset *preset, Diagnostic **reterr) {
-        static const NoticeEvent events[] = { NOTICE_DOWN, NOTICE_REMINDER, NOTICE_EXPIRING,
-                NOTICE_ACKNOWLEDGED, NOTICE_RECOVERED, NOTICE_UP, NOTICE_TEST };
         const Alert alert = { .type_name = preset->name, .preset = preset->text };
         int r = 0;
 
-        for (size_t i = 0; r >= 0 && i < G_N_ELEMENTS(events); i++) {
-                _cleanup_(notice_freep) Notice *notice = sample(events[i]);
+        for (size_t i = 0; r >= 0 && i < G_N_ELEMENTS(sample_events); i++) {
+                _cleanup_(notice_freep) Notice *notice = sample(sample_events[i]);
                 _cleanup_(http_request_freep) HttpRequest *request = NULL;
 
                 r = http_request_new(&alert, "recipient",
                                 &(Message){ .notice = notice, .short_id = SAMPLE_ID }, &request, reterr);
         }
         return r;
+}
+
+/* All parts of the request for n such events, or NULL if there is none. */
+static char *sample_request_text(GHashTable *cache, const Alert *alert, NoticeEvent event, unsigned n) {
+        _cleanup_(notice_freep) Notice *notice = sample(event);
+        _cleanup_(http_request_freep) HttpRequest *request = NULL;
+        _cleanup_(diagnostic_freep) Diagnostic *fault = NULL;
+        GString *text;
+
+        while (notice->items->len < n)
+                g_ptr_array_add(notice->items, notice_item_copy(notice_first(notice)));
+        if (http_request_new_cached(cache, alert, "recipient",
+                            &(Message){ .notice = notice, .short_id = SAMPLE_ID }, &request, &fault) < 0 ||
+                        !request)
+                return NULL;
+        text = g_string_append(g_string_new(request->url), request->body ?: "");
+        FOREACH (const char, header, request->headers)
+                g_string_append(text, header);
+        return g_string_free(text, /* free_segment= */ FALSE);
+}
+
+/* It tries the preset, because each event may have a request of its own. It compares two events with three,
+ * because a single one also differs in .Incident and .Link. */
+bool preset_covers_all_events(const Alert *alert) {
+        const Alert bare = { .type_name = alert->type_name, .preset = alert->preset };
+        g_autoptr(GHashTable) cache = preset_cache_new();
+
+        for (size_t i = 0; alert->preset && i < G_N_ELEMENTS(sample_events); i++) {
+                g_autofree char *two = sample_request_text(cache, &bare, sample_events[i], 2);
+                g_autofree char *three = sample_request_text(cache, &bare, sample_events[i], 3);
+
+                if (sample_events[i] != NOTICE_TEST && two && g_strcmp0(two, three) == 0)
+                        return false;
+        }
+        return true;
 }

@@ -29,3 +29,7 @@ int http_request_new_cached(GHashTable *cache, const Alert *alert, const char *r
 
 /* Builds a sample request for each event, to find errors in templates before an outage does. */
 int preset_try(const Preset *preset, Diagnostic **reterr);
+
+/* Whether the requests of the alert's preset name or count all events of a message. A variable such as
+ * .Check.Name has only the first one. True if the alert has no preset. */
+bool preset_covers_all_events(const Alert *alert);

@@ -7,6 +7,7 @@
 #include "../../inside.h"
 #include "alerts/alerts.h"
 #include "cluster.h"
+#include "config/preset.h"
 #include "core/messages.h"
 #include "wire/codec.h"
 
@@ -78,6 +79,43 @@ static void test_lasting_redirect(void) {
                 cluster.hosts[i].failing = NULL;
         assert_mails(2 * MINUTE, "RECOVERED web");
         cluster_end();
+}
+
+static void add_alert_with_own_preset(const char *body) {
+        g_autofree char *text = g_strdup_printf(
+                        "{title: t, docs: d, fields: {}, url: 'http://desk/', json: {a: '%s'}}", body);
+        _cleanup_(diagnostic_freep) Diagnostic *fault = NULL;
+        Change *change = change_copy(&(Change){ .id = "desk",
+                        .kind = CHANGE_ADD,
+                        .object_kind = "alert",
+                        .body = "{\"name\":\"desk\",\"type\":\"desk\",\"default\":true}" });
+        Preset *preset;
+
+        g_assert_cmpint(preset_parse("desk", text, &preset, /* ret_tree= */ NULL, &fault), ==, 0);
+        change->presets = object_list_new(&preset_type);
+        g_ptr_array_add(change->presets, preset);
+        core_submit(A->core, cluster_now(), change, cluster.now + 2 * SEC);
+}
+
+/* Four checks are down when the alert is added. */
+static void assert_messages_of_preset(const char *body, const char *expected) {
+        cluster_options.intercept = NULL;
+        cluster_begin(1);
+        A->probes_fail = true;
+        for (unsigned i = 0; i < 4; i++) {
+                g_autofree char *check = g_strdup_printf("{'name':'c%u','type':'tcp','target':'web:80'}", i);
+
+                assert_done(cluster_change(CHANGE_ADD, "check", NULL, check));
+        }
+        cluster_play(MINUTE);
+        add_alert_with_own_preset(body);
+        assert_mails(MINUTE, expected);
+        cluster_end();
+}
+
+static void test_own_preset(void) {
+        assert_messages_of_preset("{{.Check.Name}}", "DOWN c0; DOWN c1; DOWN c2; DOWN c3");
+        assert_messages_of_preset("{{.Title}}", "DOWN c0 and 3 more");
 }
 
 static void test_the_lease_ends_before_the_last_bytes(void) {
@@ -244,5 +282,6 @@ int main(int argc, char **argv) {
         g_test_add_func("/deliveries/lost-template", test_a_notification_needs_its_template);
         g_test_add_func("/deliveries/redirect/short", test_short_redirect);
         g_test_add_func("/deliveries/redirect/lasting", test_lasting_redirect);
+        g_test_add_func("/deliveries/own-preset", test_own_preset);
         return g_test_run();
 }

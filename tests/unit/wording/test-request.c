@@ -125,6 +125,20 @@ static void test_cache(void) {
         g_assert_cmpuint(g_hash_table_size(cache), ==, G_N_ELEMENTS(alerts));
 }
 
+static bool covers(const char *preset) {
+        return preset_covers_all_events(&(Alert){ .type_name = "own", .preset = (char *) preset });
+}
+
+static void test_covers_all_events(void) {
+        g_assert_true(covers(BODY "{a: '{{.Check.Name}} {{.Count}}'}"));
+        g_assert_true(covers(BODY "{a: '{{.Text}}'}\nevents: {up: none, test: {json: {a: test}}}"));
+        g_assert_false(covers(BODY "{a: '{{.Check.Name}} {{.Incident}} {{.Link}}'} # not .Title"));
+        g_assert_false(covers(BODY "{a: '{{.Text}}'}\nevents: {recovered: {json: {a: '{{.Verb}}'}}}"));
+        for (const BuiltInPreset *preset = built_in_presets; preset->name; preset++)
+                if (!strstr(preset->text, "per_incident: true") && !covers(preset->text))
+                        g_error("%s names only the first event", preset->name);
+}
+
 int main(int argc, char **argv) {
         g_test_init(&argc, &argv, NULL);
         g_test_add_func("/wording/request/built-in", test_built_in);
@@ -133,5 +147,6 @@ int main(int argc, char **argv) {
         g_test_add_func("/wording/request/event-layers", test_event_layers);
         g_test_add_func("/wording/request/login", test_login_is_secret);
         g_test_add_func("/wording/request/cache", test_cache);
+        g_test_add_func("/wording/request/covers-all-events", test_covers_all_events);
         return g_test_run();
 }
