@@ -24,10 +24,17 @@ static bool is_own_host(const char *host) {
                g_strv_contains(names, name);
 }
 
+/* text: a URL, HOST:PORT or HOST */
 static bool names_own_host(const char *text) {
-        g_autofree char *host = host_of_target(text);
+        g_autofree char *host = NULL;
+        const char *problem;
+        bool tls;
 
-        return is_own_host(host);
+        if (strstr(text, "://"))
+                (void) text_split_url(text, &tls, &host, &problem);
+        else
+                (void) address_split(text, &host, NULL);
+        return is_own_host(host ?: text);
 }
 
 /* A plug-in such as check_disk gets no host at all. */
