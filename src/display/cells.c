@@ -72,7 +72,7 @@ bool check_is_unstable(const CheckInfo *check) {
 /* No signal announces the detail, so a client may have none yet, or one of an earlier phase. */
 const char *instability_reason(Instability instability, const char *detail) {
         if (instability == INSTABILITY_SETTLING)
-                return "fewer probes fail now; waiting for a run of good ones";
+                return "waiting for a run of good probes";
         if (text_is_set(detail))
                 return detail;
         if (instability == INSTABILITY_UPLINK)

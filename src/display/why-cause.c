@@ -53,6 +53,8 @@ static char *doubt_text(const Explanation *e, const char *failures) {
 const char *why_unstable(const Explanation *explanation) {
         if (!text_is_set(explanation->instability))
                 return NULL;
+        if (explanation->stale || !explanation->quorum)
+                return "too few votes to know whether probes still fail";
         return instability_reason((Instability) instability_from_string(explanation->instability),
                         explanation->unstable_detail);
 }

@@ -27,7 +27,8 @@ static const Flag render_flags[] = {
         { .name = "event",
                         .type = FLAG_TEXT,
                         .value = "EVENT",
-                        .choices = "down reminder acknowledged recovered unwatched up expiring renewed test",
+                        .choices = "down reminder acknowledged recovered unwatched up expiring renewed "
+                                   "unstable stable test",
                         .help = "Render this event, such as reminder (default: from --data, or down)" },
         { .name = "subject",
                         .type = FLAG_TEXT,

@@ -262,7 +262,7 @@ const Verb verb_report = {
         .more = "AVAILABILITY is the share of the observed time in which a check was up.\n"
                 "OBSERVED is the share of the time with a verdict. Both are rounded down.\n"
                 "Withdrawn outages count as not observed.\n"
-                "UNSTABLE is the time up in which some requests failed.",
+                "UNSTABLE is the time up with that mark, which outlasts the last failure.",
         .flags = report_flags,
         .run = run_report,
 };
