@@ -347,6 +347,20 @@ static bool awaits_first_beat(const Value *before, const Value *after, const Che
         return now <= usec_add(beat_expected(check, calendar, beat->at), beat_grace(check));
 }
 
+/* The mark says nothing about a new target. The next pass closes its incident. */
+static void unmark_new_target(const Value *before, const Check *check, Delta *delta) {
+        const Check *old = value_object(before, RECORD_CHECK, check->id);
+        const CheckStatus *marked = value_object(before, RECORD_STATUS, check->id);
+        CheckStatus *status;
+
+        if (!old || !marked || marked->instability == INSTABILITY_NONE ||
+                        g_strcmp0(old->target, check->target) == 0)
+                return;
+        status = check_status_copy(marked);
+        instability_clear(status);
+        delta_put_object(delta, RECORD_STATUS, status);
+}
+
 void incidents_on_change(const Value *before, const Value *after, const Transition *by, Delta *delta) {
         _cleanup_(delta_freep) Delta *changed = delta_between(before, after);
         _cleanup_(holds_freep) Holds *holds = NULL;
@@ -355,6 +369,8 @@ void incidents_on_change(const Value *before, const Value *after, const Transiti
                 const Check *check = op->record ? op->record->object : NULL;
                 const CheckStatus *status;
 
+                if (op->kind == RECORD_CHECK && check && !check->disabled)
+                        unmark_new_target(before, check, delta);
                 if (op->kind != RECORD_CHECK ||
                                 (check && !check->disabled &&
                                                 !awaits_first_beat(before, after, check, by->when)))
@@ -552,13 +568,14 @@ static void update_mark(Holds *holds, const Check *check, const CheckStatus *com
         const Instability mark = instability_next(holds, check, committed);
         const Incident *old = g_hash_table_lookup(open, check->id);
         const bool has_incident = old && g_strcmp0(old->id, committed->unstable_incident) == 0;
+        /* A transition that is being committed writes the same record, and goes first. */
+        const bool must_wait = verdict_is_proposed(holds->verdict, check->id) ||
+                               delta->ops->len >= TRANSITION_OPS_MAX;
         CheckStatus *status;
 
-        if (has_incident && check_can_be_unstable(check))
+        if (has_incident && (check_can_be_unstable(check) || must_wait))
                 (void) g_hash_table_remove(open, check->id);
-        /* A transition that is being committed writes the same record, and goes first. */
-        if (mark == committed->instability || verdict_is_proposed(holds->verdict, check->id) ||
-                        delta->ops->len >= TRANSITION_OPS_MAX)
+        if (mark == committed->instability || must_wait)
                 return;
 
         status = check_status_copy(committed);

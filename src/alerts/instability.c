@@ -78,12 +78,24 @@ static bool is_in_outage(const Value *value, const Check *check, const Alert *al
         return sent && (sent->knows || sent->again) && outage->phase == INCIDENT_UP;
 }
 
-static const Check *find_known_dependency(const Value *value, const Check *check, const Alert *alert) {
-        g_autoptr(GPtrArray) dependencies = dependencies_of(value, check);
+/* As for DOWN, the hold has a limit, or a gateway that keeps its mark would hide its dependents for good. A
+ * dependency that is settling explains only the drops that it has explained before. */
+static const Check *find_known_dependency(
+                Holds *holds, const Check *check, const Alert *alert, const IncidentAlert *sent) {
+        const CheckStatus *own = value_object(holds->value, RECORD_STATUS, check->id);
+        g_autoptr(GPtrArray) dependencies = dependencies_of(holds->value, check);
 
-        FOREACH (const Check, other, dependencies)
-                if (instability_is_known(value, other->id, alert))
-                        return other;
+        if (!own)
+                return NULL;
+        FOREACH (const Check, other, dependencies) {
+                const CheckStatus *status = value_object(holds->value, RECORD_STATUS, other->id);
+
+                if (!instability_is_known(holds->value, other->id, alert))
+                        continue;
+                if (status->instability != INSTABILITY_SETTLING || (sent && sent->behind))
+                        return holds_within(holds, own->unstable_since, holds->timing->behind) ? other
+                                                                                               : NULL;
+        }
         return NULL;
 }
 
@@ -128,6 +140,6 @@ UnstableNews instability_news(Holds *holds, const Check *check, const Alert *ale
                 return UNSTABLE_IS_NEWS;
 
         *ret_cause = steadiness == STEADINESS_UPLINK ? find_known_uplink(holds->value, check, alert)
-                                                     : find_known_dependency(holds->value, check, alert);
+                                                     : find_known_dependency(holds, check, alert, sent);
         return *ret_cause ? UNSTABLE_HAS_CAUSE : UNSTABLE_IS_NEWS;
 }

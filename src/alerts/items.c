@@ -13,7 +13,7 @@ static const char *why_closed(const Value *value, const Incident *incident) {
                 [INCIDENT_CERTIFICATE] = "the expiring certificate is no longer watched",
                 [INCIDENT_ALERT] = "the failing alert was changed; no delivery has shown that it works",
                 [INCIDENT_UNPROBED] = "no longer watched, could not be probed",
-                [INCIDENT_UNSTABLE] = "no longer watched for failing requests, was unstable",
+                [INCIDENT_UNSTABLE] = "was unstable when the check was changed, disabled or removed",
         };
         const Alert *alert = value_object(value, RECORD_ALERT, incident->transition->check->id);
 

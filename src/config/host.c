@@ -8,7 +8,6 @@
 
 #include "base/text.h"
 #include "base/url-login.h"
-#include "model/peer.h"
 
 static bool is_host_name(const char *host, size_t length) {
         if (length == 0 || length > 253 || host[0] == '.' || host[0] == '-')
@@ -125,16 +124,4 @@ char *domain_to_ascii(const char *text) {
 bool text_is_loopback(const char *host) {
         return g_ascii_strcasecmp(host, "localhost") == 0 || strcmp(host, "::1") == 0 ||
                (g_str_has_prefix(host, "127.") && strspn(host, "0123456789.") == strlen(host));
-}
-
-char *host_of_target(const char *text) {
-        char *host = NULL;
-        const char *problem;
-        bool tls;
-
-        if (strstr(text, "://"))
-                (void) text_split_url(text, &tls, &host, &problem);
-        else
-                (void) address_split(text, &host, NULL);
-        return host ?: g_strdup(text);
 }

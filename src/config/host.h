@@ -16,5 +16,3 @@ int text_split_url(const char *url, bool *ret_tls, char **ret_host, const char *
 /* A domain of at least two labels in lower-case ASCII, without a final dot, or NULL. The caller frees. */
 char *domain_to_ascii(const char *text);
 bool text_is_loopback(const char *host);
-/* text: a URL, HOST:PORT or HOST. Any other text is returned as it is. The caller frees the result. */
-char *host_of_target(const char *text);

@@ -11,6 +11,7 @@ DEFINE_STRTAB(observation_result, ObservationResult, "ok", "failed", "abstained"
 
 static const Field track_record_fields[] = {
         FIELD_AS("unstable", TrackRecord, is_unstable, FIELD_BOOL),
+        FIELD_AS("calm", TrackRecord, is_calm, FIELD_BOOL),
         FIELD_AS("steady", TrackRecord, is_steady, FIELD_BOOL),
         FIELD(TrackRecord, probes, FIELD_UINT),
         FIELD(TrackRecord, failed, FIELD_UINT),

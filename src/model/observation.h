@@ -16,6 +16,7 @@ DECLARE_STRTAB(observation_result, ObservationResult);
 /* What a voter says about its recent probes of a check: verdict/recent.h. */
 typedef struct TrackRecord {
         bool is_unstable;
+        bool is_calm;   /* enough probes show few drops */
         bool is_steady; /* the mark may end */
         /* only if it is unstable */
         uint64_t probes; /* the last ones, at most UNSTABLE_WINDOW */
@@ -56,7 +57,7 @@ typedef struct Observation {
         /* The start of its body, in a failed answer to a round. It is no part of the detail, because votes
          * are grouped by that, and error pages contain request IDs. */
         char *excerpt;
-        TrackRecord *track; /* NULL: the voter finds the check neither unstable nor steady again */
+        TrackRecord *track; /* NULL: the voter has nothing to say about the mark */
         /* The target has asked for a pause or refused a login, or an early probe would abstain alike. Only
          * core_probed() reads this: it is neither copied nor sent. */
         bool keeps_pace;

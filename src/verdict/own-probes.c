@@ -5,7 +5,7 @@
 #include <assert.h>
 
 #include "base/hash.h"
-#include "config/host.h"
+#include "base/text.h"
 #include "verdict/check-votes.h"
 
 #define SURVEY_LASTS_USEC (10 * USEC_PER_SEC) /* a survey visits all checks */
@@ -24,13 +24,15 @@ static bool is_in_window(const Value *value, const Check *check, usec_t realtime
         return false;
 }
 
+/* A dependency that is only unstable excuses nothing: visitors of this target do get errors. It holds back
+ * the message instead, see alerts/instability.h. */
 static bool is_excused(const Value *value, const Check *check, usec_t realtime_usec) {
         g_autoptr(GPtrArray) dependencies = dependencies_of(value, check);
 
         FOREACH (const Check, other, dependencies) {
                 const CheckStatus *status = value_object(value, RECORD_STATUS, other->id);
 
-                if (status && (status->state == CHECK_DOWN || status->instability != INSTABILITY_NONE))
+                if (status && status->state == CHECK_DOWN)
                         return true;
         }
         return is_in_window(value, check, realtime_usec);
@@ -55,26 +57,30 @@ static FailureFlags judge_failure(const Verdict *verdict, const CheckVotes *vote
         return flags;
 }
 
-/* Whether this node has had a timeout with most hosts. One timeout is enough, because the checks reach their
- * fifth drop at different times, and the first one must already be judged right. Public and other hosts are
- * counted apart, or a healthy LAN would outvote a poor uplink. */
+/* Whether this node has timeouts with most hosts. A host is an address, because one slow server often has
+ * several names. Public and other hosts are counted apart, or a healthy LAN would outvote a poor uplink.
+ *
+ * The checks reach their fifth drop at different times, and the first one must already be judged right. So
+ * one timeout is enough for a host, but the hosts besides the worst need five together. With 5, 2, 2, 1 and
+ * 0 timeouts, the uplink is in doubt. With 5, 1 and 0, it is not. */
 static bool most_hosts_time_out(const Verdict *verdict, bool is_public) {
-        g_autoptr(GHashTable) hosts = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
-        g_autoptr(GHashTable) slow = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
+        g_autoptr(GHashTable) hosts = g_hash_table_new(NULL, NULL); /* CheckVotes.host -> most timeouts */
+        unsigned n_slow = 0, sum = 0, worst = 0;
 
         FOREACH (const CheckVotes, votes, verdict->checks) {
-                const bool has_host = votes->check->type != CHECK_UNIT && votes->check->type != CHECK_EXEC;
-                char *host;
+                void *host = GUINT_TO_POINTER(votes->host);
+                const unsigned known = GPOINTER_TO_UINT(g_hash_table_lookup(hosts, host));
+                unsigned timeouts;
 
-                if (!votes->recent || !has_host || votes->is_public != is_public)
+                if (!votes->recent || !host || votes->is_public != is_public)
                         continue;
-                host = host_of_target(votes->check->target);
-                if (recent_count(votes->recent).timeouts > 0)
-                        (void) g_hash_table_add(slow, g_strdup(host));
-                (void) g_hash_table_add(hosts, host);
+                timeouts = MAX(recent_count(votes->recent).timeouts, known);
+                (void) g_hash_table_insert(hosts, host, GUINT_TO_POINTER(timeouts));
+                n_slow += known == 0 && timeouts > 0;
+                sum += timeouts - known;
+                worst = MAX(worst, timeouts);
         }
-        return g_hash_table_size(slow) > 1 &&
-               g_hash_table_size(slow) >= majority_of(g_hash_table_size(hosts));
+        return n_slow >= majority_of(g_hash_table_size(hosts)) && sum - worst >= UNSTABLE_DROPS;
 }
 
 /* With several voters, a majority rules out the path of one. A lone voter has only its other checks. */
@@ -105,9 +111,12 @@ static TrackRecord *make_track_record(const CheckVotes *votes, usec_t calm, usec
                                 .reason = (char *) recent_reason(votes->recent),
                                 .doubts_uplink = votes->doubts_uplink,
                 });
-        if (check_votes_is_marked(votes) && recent_is_steady(votes->recent, calm, now_usec))
-                return track_record_copy(&(TrackRecord){ .is_steady = true });
-        return NULL;
+        if (!check_votes_is_marked(votes))
+                return NULL;
+        return track_record_copy(&(TrackRecord){
+                        .is_calm = recent_is_calm(votes->recent, now_usec),
+                        .is_steady = recent_is_steady(votes->recent, calm, now_usec),
+        });
 }
 
 void verdict_note_own_probe(Verdict *verdict, Observation *observation, usec_t calm, usec_t now_usec,
@@ -122,6 +131,8 @@ void verdict_note_own_probe(Verdict *verdict, Observation *observation, usec_t c
         votes->recent = votes->recent ?: recent_new(now_usec);
         votes->is_public |= observation->is_public;
         votes->may_repeat = !observation->keeps_pace;
+        if (text_is_set(observation->address))
+                votes->host = g_str_hash(observation->address);
         if (observation->result == OBSERVATION_FAILED)
                 flags = judge_failure(verdict, votes, observation, realtime_usec);
         /* The doubt is kept until the next drop. Other checks may forget their timeouts much earlier. */
@@ -131,17 +142,28 @@ void verdict_note_own_probe(Verdict *verdict, Observation *observation, usec_t c
                 observation->track = make_track_record(votes, calm, now_usec);
 }
 
-/* Three nodes and a round make six requests in an interval. With three or six servers, the dead one can so
- * fall to the same node each time. A regular extra probe would only bring another number of servers into
- * step, so a coin decides. */
-bool verdict_wants_extra_probe(const Verdict *verdict, const char *check_id, usec_t now_usec) {
-        const CheckVotes *votes = verdict_find(verdict, check_id);
+/* Whether the turns of a balancer may be in step with the probes. With three servers of which one is dead:
+ *
+ *   while up     three nodes and a round make six requests, so the same node fails in each interval
+ *   while down   a lone voter passes its probe and the first round, and fails the second in each interval */
+static bool may_be_in_step(const CheckVotes *votes, const Observation *observation) {
+        const RecentCounts counts = recent_count(votes->recent);
+        const bool is_scheduled = observation->round == 0;
 
-        if (!votes || votes->ballot.n == 1 || !check_can_be_unstable(votes->check))
+        if (!observation_contradicts(observation, check_votes_state(votes)))
                 return false;
-        if (check_votes_state(votes) != CHECK_UP || check_votes_is_marked(votes))
-                return false;
-        return recent_count(votes->recent).failed >= UNSTABLE_DROPS && hash_mix(now_usec) % 2 == 0;
+        if (check_votes_state(votes) == CHECK_DOWN)
+                return !is_scheduled && votes->ballot.n == 1 && counts.drops >= UNSTABLE_DROPS;
+        return is_scheduled && votes->ballot.n > 1 && counts.failed >= UNSTABLE_DROPS &&
+               check_votes_state(votes) == CHECK_UP;
+}
+
+/* A regular extra probe would only bring another number of servers into step, so a coin decides. */
+bool verdict_wants_extra_probe(const Verdict *verdict, const Observation *observation, usec_t now_usec) {
+        const CheckVotes *votes = verdict_find(verdict, observation->check_id);
+
+        return votes && check_can_be_unstable(votes->check) && !observation->keeps_pace &&
+               may_be_in_step(votes, observation) && hash_mix(now_usec) % 2 == 0;
 }
 
 const Recent *verdict_recent(const Verdict *verdict, const char *check_id) {

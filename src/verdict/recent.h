@@ -20,6 +20,10 @@
 /* With a long interval, the window would reach back for weeks. So older drops do not count, and this long a
  * time without a failed probe is steady too. */
 #define UNSTABLE_MEMORY_USEC USEC_PER_DAY
+/* The window of the default interval lasts 20 minutes. A check with a longer interval need not wait for its
+ * whole window: this long a time without a failure, and this many good probes, also end its drops. */
+#define QUIET_USEC (20 * USEC_PER_MINUTE)
+#define QUIET_PROBES 10
 
 typedef struct Recent Recent;
 
@@ -36,6 +40,9 @@ typedef enum FailureFlags {
 bool recent_add(Recent *recent, const Observation *observation, FailureFlags flags, usec_t now_usec);
 
 bool recent_is_unstable(const Recent *recent, usec_t now_usec);
+/* Whether the probes show that there are few drops. A node that has just started is neither this nor
+ * unstable, and nor is one whose many drops are excused. */
+bool recent_is_calm(const Recent *recent, usec_t now_usec);
 /* calm: the least time since the last failed probe. A node that has just started is not steady. */
 bool recent_is_steady(const Recent *recent, usec_t calm, usec_t now_usec);
 bool recent_would_drop(const Recent *recent); /* if the next probe failed */

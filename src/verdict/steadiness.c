@@ -36,9 +36,9 @@ static Steadiness find_steadiness(const Verdict *verdict, const CheckVotes *vote
                 if (says_unstable(vote)) {
                         n_unstable++;
                         doubts_uplink = vote->track->doubts_uplink && votes->ballot.n == 1;
-                } else if (vote) {
-                        n_calm++;
-                        n_steady += vote->track && vote->track->is_steady;
+                } else if (vote && vote->track) {
+                        n_calm += vote->track->is_calm || vote->track->is_steady;
+                        n_steady += vote->track->is_steady;
                 }
         }
         if (n_unstable >= majority)

@@ -130,6 +130,7 @@ static void change_check(Verdict *verdict, CheckVotes *votes, Record *record, us
         ballot_clear(&votes->ballot);
         votes->recent = recent_free(votes->recent);
         votes->is_public = false;
+        votes->host = 0;
         check_votes_changed(verdict, votes, now_usec);
         votes->forced = verdict->leading && !votes->check->disabled;
         if (votes->phase != CHECK_PHASE_PROPOSED)

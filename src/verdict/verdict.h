@@ -137,9 +137,9 @@ usec_t verdict_led_since(const Verdict *verdict);
  * as in recent_is_steady(). */
 void verdict_note_own_probe(Verdict *verdict, Observation *observation, usec_t calm, usec_t now_usec,
                 usec_t realtime_usec);
-/* Call this next if a scheduled probe has failed. A balancer that takes turns can give its dead server to
- * the same node each time, which looks like a bad path. One more probe shifts the turns. */
-bool verdict_wants_extra_probe(const Verdict *verdict, const char *check_id, usec_t now_usec);
+/* Call this next. A balancer that takes turns can give its dead server to the same node or the same round
+ * each time. One more probe shifts the turns. */
+bool verdict_wants_extra_probe(const Verdict *verdict, const Observation *observation, usec_t now_usec);
 /* Those of this node, borrowed until the next step. NULL: it has made none with the present settings. */
 const Recent *verdict_recent(const Verdict *verdict, const char *check_id);
 
@@ -147,7 +147,7 @@ const Recent *verdict_recent(const Verdict *verdict, const char *check_id);
 typedef enum Steadiness {
         STEADINESS_UNKNOWN, /* there is no majority */
         STEADINESS_STEADY,  /* the mark may end */
-        STEADINESS_CALM,    /* too few drops for a new mark */
+        STEADINESS_CALM,    /* enough probes show few drops */
         STEADINESS_UNSTABLE,
         STEADINESS_UPLINK /* unstable, says a lone voter that suspects its own connection */
 } Steadiness;

@@ -49,14 +49,29 @@ bool episodes_is_about(const NoticeItem *item) {
 
 /* ---- what may be sent ---- */
 
-static bool has_known_dependency(const Moment *at, const Check *check, const Alert *alert) {
+/* also_settling: whether a dependency counts that no longer has enough drops. */
+static bool has_known_dependency(
+                const Moment *at, const Check *check, const Alert *alert, bool also_settling) {
         for (char **p = check->depends_on; p && *p; p++) {
                 const Check *other = value_check(at->value, *p);
+                const CheckStatus *status = other ? value_object(at->value, RECORD_STATUS, other->id) : NULL;
 
-                if (other && (moment_knows_mark(at, other, alert) || has_known_dependency(at, other, alert)))
+                if (moment_knows_mark(at, other, alert) &&
+                                (also_settling || status->instability != INSTABILITY_SETTLING))
+                        return true;
+                if (other && has_known_dependency(at, other, alert, also_settling))
                         return true;
         }
         return false;
+}
+
+static bool is_behind_dependency(const Moment *at, const Check *check, const Alert *alert) {
+        const CheckStatus *status = value_object(at->value, RECORD_STATUS, check->id);
+        const Incident *episode = value_object(at->value, RECORD_INCIDENT, status->unstable_incident);
+        const IncidentAlert *sent = episode ? incident_find_alert(episode, alert->id) : NULL;
+
+        return moment_is_within(at, status->unstable_since, at->rules->behind) &&
+               has_known_dependency(at, check, alert, /* also_settling= */ sent && sent->behind);
 }
 
 /* Why an alert that does not know the mark gets no UNSTABLE now, or NULL. */
@@ -71,7 +86,7 @@ static const char *find_hold(const Moment *at, const Check *check, const Alert *
                 return "the check is down";
         if (sent && (sent->knows || sent->again) && outage->phase == INCIDENT_UP)
                 return "the alert's outage can reopen";
-        if (has_known_dependency(at, check, alert))
+        if (is_behind_dependency(at, check, alert))
                 return "the alert knows that a dependency is unstable";
         return moment_hold(at, check, alert, status->unstable_since);
 }

@@ -11,6 +11,8 @@
 #define N_LAST 40
 #define N_DROPS 5
 #define N_GOOD 120
+#define N_QUIET 10
+#define QUIET_SPAN_USEC (20 * USEC_PER_MINUTE)
 /* A vote may arrive 30 s late and count for 30 s. The faults can delay its commit by a minute. */
 #define VOTE_LASTS_USEC (120 * USEC_PER_SEC)
 #define FOLLOW_USEC (10 * USEC_PER_SEC) /* an idle master, after the next probe of each voter */
@@ -20,6 +22,7 @@ typedef struct Probes {
         unsigned life;
         unsigned n, n_good;      /* n_good: in a row */
         unsigned drops[N_DROPS]; /* the numbers of the last ones, the latest first; 0: none */
+        unsigned falls[N_DROPS]; /* likewise, with those that are excused */
         usec_t failed_at;        /* by the node's clock */
         Reading reading;
 } Probes;
@@ -53,7 +56,7 @@ static bool has_bad_dependency(const Value *value, const Check *check) {
                 const Check *other = value_check(value, *p);
                 const CheckStatus *status = other ? value_object(value, RECORD_STATUS, other->id) : NULL;
 
-                if (status && (status->state == CHECK_DOWN || status->instability != INSTABILITY_NONE))
+                if (status && status->state == CHECK_DOWN)
                         return true;
                 if (other && has_bad_dependency(value, other))
                         return true;
@@ -61,27 +64,42 @@ static bool has_bad_dependency(const Value *value, const Check *check) {
         return false;
 }
 
+static void push(unsigned numbers[static N_DROPS], unsigned number) {
+        for (size_t i = N_DROPS - 1; i > 0; i--)
+                numbers[i] = numbers[i - 1];
+        numbers[0] = number;
+}
+
+static bool are_all_recent(const Probes *probes, const unsigned numbers[static N_DROPS]) {
+        return numbers[N_DROPS - 1] > 0 && probes->n - numbers[N_DROPS - 1] < N_LAST;
+}
+
 static void add_failure(const Sim *sim, const SimNode *node, const Check *check, Probes *probes) {
         const Moment at = { verdict_value(core_verdict(node->core)), &sim->rules, sim_time(sim, node) };
 
+        if (probes->n_good > 0)
+                push(probes->falls, probes->n);
         if (probes->n_good > 0 && !has_bad_dependency(at.value, check) &&
-                        !moment_in_window(&at, check, /* longer= */ 0)) {
-                for (size_t i = N_DROPS - 1; i > 0; i--)
-                        probes->drops[i] = probes->drops[i - 1];
-                probes->drops[0] = probes->n;
-        }
+                        !moment_in_window(&at, check, /* longer= */ 0))
+                push(probes->drops, probes->n);
         probes->n_good = 0;
         probes->failed_at = sim_clock(sim, node);
 }
 
 static Reading judge_probes(const Sim *sim, const SimNode *node, const Probes *probes) {
-        const unsigned oldest = probes->drops[N_DROPS - 1];
         /* A node keeps whole seconds. */
         const bool is_calm = sim_clock(sim, node) + USEC_PER_SEC >= probes->failed_at + sim->rules.calm;
+        const bool is_quiet = probes->n_good >= N_QUIET &&
+                              sim_clock(sim, node) >= probes->failed_at + QUIET_SPAN_USEC;
 
-        if (oldest > 0 && probes->n - oldest < N_LAST)
+        if (probes->n_good >= N_GOOD && is_calm)
+                return READING_STEADY;
+        if (is_quiet)
+                return READING_FEW_DROPS;
+        if (are_all_recent(probes, probes->drops))
                 return READING_UNSTABLE;
-        return probes->n_good >= N_GOOD && is_calm ? READING_STEADY : READING_FEW_DROPS;
+        return probes->n >= N_LAST && !are_all_recent(probes, probes->falls) ? READING_FEW_DROPS
+                                                                             : READING_NONE;
 }
 
 void marks_probed(Sim *sim, const SimNode *node, const Observation *observation) {

@@ -40,6 +40,7 @@ static bool probe(Host *host, const CoreEffect *effect) {
                 return false;
         observation = observation_new();
         observation->total = 20 * USEC_PER_MSEC;
+        observation->address = g_strdup(check->description ?: check->name);
         observation->is_public =
                         world.public_checks && g_pattern_match_simple(world.public_checks, check->name);
         if (request_fails(host, check)) {
@@ -235,8 +236,19 @@ static void test_dependency(void) {
         cluster_play(2 * MINUTE);
         world = (World){ "web*", .percent = 20 };
         edit("alert", "ops", "{'after':'1h'}"); /* some rounds fail too */
-        assert_mails(2 * HOUR, "UNSTABLE web");
-        g_assert_cmpint(mark_of("web-shop"), ==, INSTABILITY_NONE);
+        assert_mails(HOUR, "UNSTABLE web");
+        g_assert_cmpint(mark_of("web-shop"), !=, INSTABILITY_NONE);
+        assert_mails(HOUR, "UNSTABLE web-shop");
+        cluster_end();
+}
+
+static void test_dependency_without_alert(void) {
+        begin(1);
+        edit("check", "web", "{'suppress_alert_ids':['ops']}");
+        add_check("web-shop", ",'depends_on':['web'],'interval':'1m'");
+        edit("alert", "ops", "{'after':'1h'}");
+        world = (World){ "web*", .percent = 20 };
+        assert_mails(HOUR, "UNSTABLE web-shop");
         cluster_end();
 }
 
@@ -268,8 +280,7 @@ static void test_poor_uplink(void) {
 static void test_one_host_times_out(void) {
         begin(1);
         add_check("mail", "");
-        add_check("web2", "");
-        edit("check", "web2", "{'target':'web:443'}");
+        add_check("web2", ",'description':'web'"); /* the same address */
         edit("alert", "ops", "{'after':'1h'}");
         world = (World){ "web*", .percent = 25, .times_out = true };
         cluster_play(HOUR);
@@ -335,6 +346,18 @@ static void test_unstable_after_recovered(void) {
         cluster_end();
 }
 
+static void test_two_of_three_return(void) {
+        for (unsigned first = 0; first < 3; first++) {
+                begin(1);
+                fail_for(5 * MINUTE);
+                break_one_of_three();
+                n_requests = first;
+                assert_mails(10 * MINUTE, "RECOVERED web");
+                assert_mail_says(0, "still counts as unstable");
+                cluster_end();
+        }
+}
+
 static void test_later_level_gets_no_stable(void) {
         begin_unstable(1);
         add_alert("boss", ",'after':'5m'");
@@ -354,7 +377,7 @@ static void test_off(void) {
         edit("check", "web", "{'unstable':'off'}");
         cluster_play(HOUR);
         assert_mails_so_far("UNSTABLE web; UNWATCHED web");
-        assert_mail_says(1, "no longer watched for failing requests");
+        assert_mail_says(1, "was unstable when the check was changed");
         g_assert_cmpint(mark_of("web"), ==, INSTABILITY_NONE);
         cluster_end();
 }
@@ -365,6 +388,16 @@ static void test_disable(void) {
         edit("check", "web", "{'disabled':true}");
         g_assert_cmpint(mark_of("web"), ==, INSTABILITY_NONE);
         edit("check", "web", "{'disabled':false}");
+        cluster_play(2 * HOUR);
+        assert_mails_so_far("UNSTABLE web; UNWATCHED web");
+        cluster_end();
+}
+
+static void test_new_target(void) {
+        begin_unstable(1);
+        world = (World){};
+        edit("check", "web", "{'target':'other:80'}");
+        g_assert_cmpint(mark_of("web"), ==, INSTABILITY_NONE);
         cluster_play(2 * HOUR);
         assert_mails_so_far("UNSTABLE web; UNWATCHED web");
         cluster_end();
@@ -440,6 +473,18 @@ static void test_restarts(void) {
         cluster_end();
 }
 
+static void test_missing_probes_are_no_improvement(void) {
+        begin_unstable(1);
+        host_stop(0);
+        host_start(0);
+        cluster_play(MINUTE);
+        g_assert_cmpint(mark_of("web"), ==, INSTABILITY_FAILING);
+        assert_done(cluster_change(CHANGE_ADD, "window", NULL, "{'all':true,'duration':'1h'}"));
+        cluster_play(50 * MINUTE);
+        g_assert_cmpint(mark_of("web"), ==, INSTABILITY_FAILING);
+        cluster_end();
+}
+
 static void test_waits_for_older_nodes(void) {
         begin(3);
         host_pose_as(2, LEVEL_THIRD_RELEASE);
@@ -486,6 +531,10 @@ int main(int argc, char **argv) {
         g_test_add_func("/unstable/settings/templates", test_templates);
         g_test_add_func("/unstable/nodes/restarts", test_restarts);
         g_test_add_func("/unstable/nodes/older", test_waits_for_older_nodes);
+        g_test_add_func("/unstable/nodes/missing-probes", test_missing_probes_are_no_improvement);
+        g_test_add_func("/unstable/settings/new-target", test_new_target);
+        g_test_add_func("/unstable/outage/two-of-three-return", test_two_of_three_return);
+        g_test_add_func("/unstable/cause/dependency-without-alert", test_dependency_without_alert);
         g_test_add_func("/unstable/balancer-takes-turns", test_balancer_takes_turns);
         return g_test_run();
 }

@@ -51,6 +51,7 @@ static void test_drops(void) {
 static void test_window(void) {
         _cleanup_(recent_freep) Recent *recent = begin();
 
+        interval = USEC_PER_SEC;
         play(recent, ".x", 5);
         play(recent, ".", UNSTABLE_WINDOW - 9);
         play(recent, "-", 100);
@@ -83,6 +84,25 @@ static void test_old_drops(void) {
         play(recent, ".x", 1);
         g_assert_true(recent_is_unstable(recent, now));
         g_assert_false(recent_is_unstable(recent, now + 4 * USEC_PER_HOUR));
+}
+
+static void test_calm(void) {
+        _cleanup_(recent_freep) Recent *recent = begin();
+
+        play(recent, ".", UNSTABLE_WINDOW - 2);
+        g_assert_false(recent_is_calm(recent, now));
+        play(recent, ".w", 4);
+        g_assert_true(recent_is_calm(recent, now));
+        play(recent, ".w", 1);
+        g_assert_false(recent_is_calm(recent, now));
+
+        interval = USEC_PER_HOUR;
+        play(recent, ".x", 5);
+        play(recent, ".", QUIET_PROBES - 1);
+        g_assert_true(recent_is_unstable(recent, now));
+        play(recent, ".", 1);
+        g_assert_false(recent_is_unstable(recent, now));
+        g_assert_true(recent_is_calm(recent, now));
 }
 
 static void test_steady(void) {
@@ -152,6 +172,7 @@ int main(int argc, char **argv) {
         g_test_add_func("/recent/window", test_window);
         g_test_add_func("/recent/counts", test_counts);
         g_test_add_func("/recent/old-drops", test_old_drops);
+        g_test_add_func("/recent/calm", test_calm);
         g_test_add_func("/recent/steady", test_steady);
         g_test_add_func("/recent/reason", test_reason);
         g_test_add_func("/recent/list", test_list);
