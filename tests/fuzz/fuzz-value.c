@@ -2,6 +2,7 @@
 /* A value that a leader that lies has committed: its records were decoded, but no rule of the document was
  * asked. Everybody who reads a committed value must live with it. The input has a record a line: the kind, a
  * blank, the JSON. */
+#include "alerts/alerts.h"
 #include "alerts/incidents.h"
 #include "alerts/notifier.h"
 #include "base/limits.h"

@@ -438,6 +438,9 @@ static void on_observed(Year *year, const Event *event) {
 }
 
 static void on_probed(Year *year, Event *event) {
+        const Observation probed = {
+                .check_id = (char *) CHECK_ID, .round = event->round, .result = event->outcome.result
+        };
         YearNode *node = &year->nodes[event->node];
         g_autofree char *text = NULL;
         usec_t at;
@@ -446,8 +449,7 @@ static void on_probed(Year *year, Event *event) {
                 return;
 
         remember(node, &event->outcome);
-        if (event->round == 0 && event->outcome.result == OBSERVATION_FAILED &&
-                        verdict_wants_extra_probe(node->verdict, CHECK_ID, year->now)) {
+        if (verdict_wants_extra_probe(node->verdict, &probed, year->now)) {
                 schedule_hasten(node->schedule, CHECK_ID, year->now);
                 node->due = schedule_next_deadline(node->schedule);
         }
