@@ -33,6 +33,7 @@ def test_maintenance():
 
         with Page("docs/history.md") as page:
             assert "connection refused" in run("What happened")
+            assert "connection refused" in run("Unstable periods")
             node.quctl("check", "disable", "website")
             start = harness.wait_for("the end of the outage", ended_outage)
             assert "reinstated the outage of website" in run("False alarms")

@@ -54,7 +54,7 @@ def escalate(hosts):
         wait_for("the ladder", lambda: re.search(ladder, hosts.bravo.quctl("why", "db").stdout), 60)
         hosts.run(page.take("Working hours"))
         hosts.run(page.take("A target that fails some of its requests"))
-        assert "unstable: off" in hosts.alpha.quctl("config", "show").stdout.replace('"', "")
+        wait_for("the setting", lambda: re.search(r"unstable: \W?off", hosts.alpha.quctl("config", "show").stdout))
 
 
 def monitor_jobs(hosts):
