@@ -106,7 +106,7 @@ static char *unstable_text(const IncidentRow *row, uint64_t seconds) {
         g_autofree char *length = text_seconds(seconds), *counted = text_seconds(row->unstable);
         GString *text = g_string_new(NULL);
 
-        g_string_printf(text, "unstable for %s: from repeated failures to a run of good probes", length);
+        g_string_printf(text, "unstable for %s: probes failed repeatedly", length);
         if (row->unstable < seconds)
                 g_string_append_printf(text, " (reports count %s)", counted);
         if (row->unobserved)

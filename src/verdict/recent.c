@@ -151,18 +151,13 @@ static bool is_quiet(const Recent *recent, usec_t now_usec) {
         return recent->n_good >= QUIET_PROBES && time_since(recent->failed_sec, now_usec) >= QUIET_USEC;
 }
 
-bool recent_is_calm(const Recent *recent, usec_t now_usec) {
-        const ProbeSet oldest = UINT64_C(1) << (UNSTABLE_WINDOW - 1); /* the probe before it is unknown */
-        const ProbeSet with_excused = recent->drops | (recent->failed & ~(recent->failed >> 1) & ~oldest);
-
-        if (is_quiet(recent, now_usec))
-                return true;
-        return recent->n_in_window == UNSTABLE_WINDOW && size_of(with_excused) < UNSTABLE_DROPS;
-}
-
 bool recent_is_unstable(const Recent *recent, usec_t now_usec) {
         return size_of(recent->drops) >= UNSTABLE_DROPS && !is_quiet(recent, now_usec) &&
                time_since(recent->drop_sec[UNSTABLE_DROPS - 1], now_usec) < UNSTABLE_MEMORY_USEC;
+}
+
+bool recent_is_calm(const Recent *recent, usec_t now_usec) {
+        return recent->n_good >= QUIET_PROBES && !recent_is_unstable(recent, now_usec);
 }
 
 bool recent_is_steady(const Recent *recent, usec_t calm, usec_t now_usec) {

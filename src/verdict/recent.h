@@ -40,8 +40,8 @@ typedef enum FailureFlags {
 bool recent_add(Recent *recent, const Observation *observation, FailureFlags flags, usec_t now_usec);
 
 bool recent_is_unstable(const Recent *recent, usec_t now_usec);
-/* Whether the probes show that there are few drops. A node that has just started is neither this nor
- * unstable, and nor is one whose many drops are excused. */
+/* Whether it is not unstable, and the last QUIET_PROBES were good. Few drops alone prove nothing: the node
+ * may have just started, or the target may be down or in a window. */
 bool recent_is_calm(const Recent *recent, usec_t now_usec);
 /* calm: the least time since the last failed probe. A node that has just started is not steady. */
 bool recent_is_steady(const Recent *recent, usec_t calm, usec_t now_usec);

@@ -22,7 +22,6 @@ typedef struct Probes {
         unsigned life;
         unsigned n, n_good;      /* n_good: in a row */
         unsigned drops[N_DROPS]; /* the numbers of the last ones, the latest first; 0: none */
-        unsigned falls[N_DROPS]; /* likewise, with those that are excused */
         usec_t failed_at;        /* by the node's clock */
         Reading reading;
 } Probes;
@@ -77,8 +76,6 @@ static bool are_all_recent(const Probes *probes, const unsigned numbers[static N
 static void add_failure(const Sim *sim, const SimNode *node, const Check *check, Probes *probes) {
         const Moment at = { verdict_value(core_verdict(node->core)), &sim->rules, sim_time(sim, node) };
 
-        if (probes->n_good > 0)
-                push(probes->falls, probes->n);
         if (probes->n_good > 0 && !has_bad_dependency(at.value, check) &&
                         !moment_in_window(&at, check, /* longer= */ 0))
                 push(probes->drops, probes->n);
@@ -98,8 +95,7 @@ static Reading judge_probes(const Sim *sim, const SimNode *node, const Probes *p
                 return READING_FEW_DROPS;
         if (are_all_recent(probes, probes->drops))
                 return READING_UNSTABLE;
-        return probes->n >= N_LAST && !are_all_recent(probes, probes->falls) ? READING_FEW_DROPS
-                                                                             : READING_NONE;
+        return probes->n_good >= N_QUIET ? READING_FEW_DROPS : READING_NONE;
 }
 
 void marks_probed(Sim *sim, const SimNode *node, const Observation *observation) {

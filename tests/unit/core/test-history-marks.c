@@ -23,6 +23,7 @@ static bool probe(Host *host, const CoreEffect *effect) {
                 return archives_intercept(host, effect);
         observation = observation_new();
         observation->is_public = true;
+        observation->address = g_strdup(((const Check *) effect->probe.check->object)->target);
         if (targets == TARGETS_DEAD || (targets != TARGETS_WORK && g_rand_int_range(dice, 0, 4) == 0)) {
                 observation->result = OBSERVATION_FAILED;
                 observation->detail = g_strdup("failed");

@@ -89,11 +89,14 @@ static void test_old_drops(void) {
 static void test_calm(void) {
         _cleanup_(recent_freep) Recent *recent = begin();
 
-        play(recent, ".", UNSTABLE_WINDOW - 2);
+        play(recent, ".", QUIET_PROBES - 1);
         g_assert_false(recent_is_calm(recent, now));
-        play(recent, ".w", 4);
+        play(recent, ".", 1);
         g_assert_true(recent_is_calm(recent, now));
         play(recent, ".w", 1);
+        g_assert_false(recent_is_calm(recent, now));
+        play(recent, ".x", 5);
+        play(recent, ".", QUIET_PROBES);
         g_assert_false(recent_is_calm(recent, now));
 
         interval = USEC_PER_HOUR;
