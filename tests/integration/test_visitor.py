@@ -4,6 +4,7 @@
 import json
 import socket
 import threading
+from datetime import datetime, timedelta
 
 import harness
 import netns
@@ -118,15 +119,22 @@ def test_challenges_that_only_the_body_marks():
         world.expect({f"http http://{{web}}/{i}": vote for i, (*_, vote) in enumerate(rows)})
 
 
-def test_a_redirecting_webhook_gets_a_message_twice_at_most():
+def test_after_status_302_no_other_node_repeats_the_message():
+    """/deliveries/redirect/lasting has the later attempts."""
     with Cluster(3) as cluster:
         node, hook = cluster.up().nodes[0], Webhook().start()
         cluster.cleanup.callback(hook.stop)
         hook.script = [(302, {"Location": "/result"})] * 99
         node.quctl("alert", "add", "discord", "ops", "--url", hook.url)
         node.quctl("check", "add", "tcp", "db", "127.0.0.1:1", "--interval", "1s", "--alerts", "ops")
-        wait_for("the failure", lambda: '"refused"' in node.quctl("--json=short", "why", "db").stdout, every=0.3)
-        assert 1 <= len(hook.requests) <= 2, json.dumps(hook.requests)
+
+        def attempted():
+            return [row for row in json.loads(node.quctl("--json=short", "why", "db").stdout)["deliveries"]
+                    if row["attempts"] > 0]
+        down = wait_for("the attempt", attempted, every=0.3)[0]
+        pause = datetime.fromisoformat(down["retry_at"]) - datetime.fromisoformat(down["at"])
+        assert down["result"] == "pending" and pause > timedelta(minutes=10), down
+        assert len(hook.requests) == 1, json.dumps(hook.requests)
 
 
 def test_characters_that_a_browser_hides():
