@@ -56,7 +56,7 @@ static bool has_known_dependency(
                 const Check *other = value_check(at->value, *p);
                 const CheckStatus *status = other ? value_object(at->value, RECORD_STATUS, other->id) : NULL;
 
-                if (moment_knows_mark(at, other, alert) &&
+                if (status && moment_knows_mark(at, other, alert) &&
                                 (also_settling || status->instability != INSTABILITY_SETTLING))
                         return true;
                 if (other && has_known_dependency(at, other, alert, also_settling))
