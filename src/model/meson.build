@@ -31,6 +31,7 @@ room_sources = files(
         'plugin-output.c',
         'preset.c',
         'proxy.c',
+        'remedy.c',
         'replacement.c',
         'run.c',
         'setting.c',
