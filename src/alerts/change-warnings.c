@@ -4,8 +4,8 @@
 #include "alerts/alerts.h"
 #include "base/limits.h"
 #include "base/list.h"
-#include "cluster/gap-scope.h"
-#include "config/gaps.h"
+#include "cluster/warning-scope.h"
+#include "config/warnings.h"
 #include "delivery/notices.h"
 
 Document configuration_borrow(const Value *value) {
@@ -92,19 +92,19 @@ void change_warn(const Value *before, const Document *after, usec_t now, GPtrArr
         whole.checks = whole.checks ?: none;
         whole.alerts = whole.alerts ?: none;
         warn_of_losses(before, &old, after, warnings);
-        gaps_warn(&whole, &old, now, warnings);
+        warnings_append(&whole, &old, now, warnings);
 }
 
 void change_warn_committed(Value *before, Value *after, usec_t now, GPtrArray *warnings) {
         _cleanup_(value_unrefp) Value *few_before = NULL, *few_after = NULL;
         _cleanup_(configuration_done) Document old = {}, document = {};
-        g_autoptr(GPtrArray) gaps = NULL;
+        g_autoptr(GPtrArray) found = NULL;
 
-        gap_scope_reduce(before, after, now, &few_before, &few_after);
+        warning_scope_reduce(before, after, now, &few_before, &few_after);
         old = configuration_borrow(few_before);
         document = configuration_borrow(few_after);
         warn_of_losses(few_before, &old, &document, warnings);
-        gaps = gaps_find(&document, &old, now);
-        FOREACH (const Gap, gap, gaps)
-                g_ptr_array_add(warnings, gap_to_diagnostic(gap, gap->field));
+        found = warnings_find(&document, &old, now);
+        FOREACH (const ConfigWarning, warning, found)
+                g_ptr_array_add(warnings, warning_to_diagnostic(warning, warning->field));
 }

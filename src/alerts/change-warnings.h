@@ -2,7 +2,7 @@
 #pragma once
 
 /* What users must know about a change of the configuration: the pending notifications that it drops, and
- * the gaps that it opens (config/gaps.h). */
+ * the warnings that it causes (config/warnings.h). */
 
 #include "cluster/value.h"
 #include "config/diagnostic.h"

@@ -8,7 +8,6 @@ room_sources = files(
         'dependencies.c',
         'draft.c',
         'events.c',
-        'gap-scope.c',
         'id-prefix.c',
         'page-checks.c',
         'periods.c',
@@ -34,5 +33,6 @@ room_sources = files(
         'slice.c',
         'value.c',
         'voters.c',
+        'warning-scope.c',
         'window-changes.c',
 )

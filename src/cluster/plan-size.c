@@ -3,11 +3,11 @@
 /* Refuses a change that could make the configuration or the cluster state too large. A whole configuration
  * is judged by the node that submits it, because only that node knows whether it is a backup. */
 
-#include "cluster/gap-scope.h"
 #include "cluster/plan.h"
+#include "cluster/warning-scope.h"
 #include "config/document-size.h"
-#include "config/gaps.h"
 #include "config/outage-size.h"
+#include "config/warnings.h"
 
 bool plan_survives_outage(Plan *plan) {
         _cleanup_(value_unrefp) Value *next = value_apply(plan->value, plan->delta);

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* Valid values that look like other ones. They keep their meaning, and config/gaps.h warns of them. */
+/* Valid values that look like other ones. They keep their meaning, and config/warnings.h warns of them. */
 
 #include "model/document.h"
 

@@ -6,7 +6,7 @@
 
 #include "base/limits.h"
 #include "base/list.h"
-#include "config/gaps.h"
+#include "config/warnings.h"
 #include "wire/codec.h"
 
 /* Bytes in the message. A test compares them with a real one. */
@@ -24,7 +24,7 @@ static size_t record_size(const ObjectType *type, const void *object) {
 }
 
 size_t outage_size(const Document *document) {
-        size_t size = OUTAGE_NOTICES_BYTES + gaps_count_pairs(document) * PAIR_BYTES;
+        size_t size = OUTAGE_NOTICES_BYTES + warnings_count_pairs(document) * PAIR_BYTES;
 
         FOREACH (const Alert, alert, document->alerts)
                 size += record_size(&alert_type, alert);
@@ -42,8 +42,8 @@ int outage_size_validate(const Document *document, const Document *before, char 
 
         if ((size_t) list_length(document->checks) * list_length(document->alerts) <= PAIRS_ADVISED_MAX)
                 return 0;
-        n_pairs = gaps_count_pairs(document);
-        if (n_pairs <= PAIRS_ADVISED_MAX || n_pairs <= gaps_count_pairs(before))
+        n_pairs = warnings_count_pairs(document);
+        if (n_pairs <= PAIRS_ADVISED_MAX || n_pairs <= warnings_count_pairs(before))
                 return 0;
         size = outage_size(document);
         if (size <= FRAME_MAX_TRUSTED)

@@ -6,9 +6,9 @@
 #include "base/limits.h"
 #include "base/list.h"
 #include "base/text.h"
-#include "config/gaps.h"
 #include "config/host.h"
 #include "config/preset.h"
+#include "config/warnings.h"
 #include "diagnosis/diagnosis.h"
 #include "model/document.h"
 #include "net/detail.h"
@@ -146,14 +146,14 @@ void diagnosis_check_alerts(const LocalNode *local, const ReachResult *own, cons
                         check_alert(local, g_ptr_array_index(alerts, i), reports, findings);
 }
 
-static void check_gaps(const LocalNode *local, GPtrArray *findings) {
+static void check_warnings(const LocalNode *local, GPtrArray *findings) {
         _cleanup_(configuration_done) Document document = configuration_borrow(local->value);
-        g_autoptr(GPtrArray) gaps = gaps_find(&document, /* before= */ NULL, local_time(local));
+        g_autoptr(GPtrArray) warnings = warnings_find(&document, /* before= */ NULL, local_time(local));
 
-        FOREACH (const Gap, gap, gaps)
-                if (!gap->is_transient)
-                        finding_add(findings, gap->topic, gap->is_failure ? GRADE_FAIL : GRADE_WARN,
-                                        gap->remedy, "%s", gap->text);
+        FOREACH (const ConfigWarning, warning, warnings)
+                if (!warning->is_transient)
+                        finding_add(findings, warning->topic, warning->is_failure ? GRADE_FAIL : GRADE_WARN,
+                                        warning->advice, "%s", warning->fact);
 }
 
 static bool sends_secret_unencrypted(const Alert *alert) {
@@ -198,7 +198,7 @@ static void check_presets(const LocalNode *local, const GPtrArray *alerts, GPtrA
 void diagnosis_check_alert_settings(const LocalNode *local, GPtrArray *findings) {
         g_autoptr(GPtrArray) alerts = value_in_order(local->value, RECORD_ALERT);
 
-        check_gaps(local, findings);
+        check_warnings(local, findings);
         check_presets(local, alerts, findings);
         for (unsigned i = 0; i < alerts->len; i++) {
                 const Alert *alert = g_ptr_array_index(alerts, i);

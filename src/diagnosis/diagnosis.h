@@ -44,7 +44,7 @@ void diagnosis_check_history(
 /* One node has these entries, and another has not reported them yet. */
 bool diagnosis_history_is_copied(const LocalNode *local, const Archive *archive, uint64_t due);
 void diagnosis_check_files(const LocalNode *local, GPtrArray *findings);
-/* Reports the gaps of config/gaps.h, broken presets and unencrypted passwords. */
+/* Reports the warnings of config/warnings.h, broken presets and unencrypted passwords. */
 void diagnosis_check_alert_settings(const LocalNode *local, GPtrArray *findings);
 /* Reports which nodes reach the server of each alert. own is this node's result, or NULL. answers contains a
  * PollAnswer for each other node. */

@@ -148,8 +148,8 @@ char *remedy_to_command(const Remedy *remedy) {
 
         action = &actions[remedy->action];
         if (action->placeholder)
-                subject = text_shell_word(text_is_set(remedy->subject) ? remedy->subject
-                                                                       : action->placeholder);
+                subject = text_shell_word(
+                                text_is_set(remedy->subject) ? remedy->subject : action->placeholder);
         looks_like_option = subject && remedy->subject && *remedy->subject == '-';
 
         command = g_string_new(action->command);

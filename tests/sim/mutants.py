@@ -483,7 +483,7 @@ MUTANTS = {
     "a short window lasts an hour more": (
         "base/recurrence.c", "recurrence->length < repeated", "false"),
     "shifts are worked out as windows": (
-        "config/gaps.c", "recurrence_of_hours(", "recurrence_of_window("),
+        "config/warnings-alerts.c", "recurrence_of_hours(", "recurrence_of_window("),
     "a period of an older master stays short": (
         "cluster/periods.c", "|| planned->end < end", ""),
     # the coordinator

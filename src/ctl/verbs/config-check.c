@@ -10,13 +10,13 @@
 #include "base/limits.h"
 #include "base/secret.h"
 #include "config/ended-services.h"
-#include "config/gaps.h"
 #include "config/json-entries.h"
 #include "config/merge.h"
 #include "config/normalize.h"
 #include "config/secrets.h"
 #include "config/settings.h"
 #include "config/validate.h"
+#include "config/warnings.h"
 #include "config/whole-text.h"
 #include "config/yaml.h"
 #include "ctl/ask.h"
@@ -168,7 +168,7 @@ static ExitStatus report_valid(
         const unsigned n_checks = list_length(document->checks), n_alerts = list_length(document->alerts);
 
         document_warn(document, &(Document){}, warnings);
-        gaps_warn(document, /* before= */ NULL, (usec_t) g_get_real_time(), warnings);
+        warnings_append(document, /* before= */ NULL, (usec_t) g_get_real_time(), warnings);
         FOREACH (const Diagnostic, warning, warnings)
                 warn("%s: %s", label, warning->text);
 

@@ -9,7 +9,7 @@
 #include "cluster/changed-checks.h"
 #include "cluster/id-prefix.h"
 #include "cluster/recent-versions.h"
-#include "config/gaps.h"
+#include "config/warnings.h"
 #include "consensus/messages.h"
 
 #define NOW (UINT64_C(1800000000) * USEC_PER_SEC)

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 unit_tests += [
         ['config-error-text', files('test-error-text.c'), pure_dep],
-        ['config-gaps', files('test-gaps.c'), pure_dep],
+        ['config-warnings', files('test-warnings.c'), pure_dep],
         ['config-hand-edit', files('test-hand-edit.c'), pure_dep],
         ['config-input', files('test-input.c'), pure_dep],
         ['config-merge', files('test-merge.c'), pure_dep],

@@ -1,15 +1,16 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-/* A gap is new if the configuration has it after the change, but not before. So the scope may lack any check
- * that is the same on both sides, unless that check decides about a gap of something that has changed. */
+/* A warning is new if the configuration has it after the change, but not before. So the scope may lack any
+ * check that is the same on both sides, unless that check decides about a warning of something that has
+ * changed. */
 
-#include "cluster/gap-scope.h"
+#include "cluster/warning-scope.h"
 
 #include "base/list.h"
 #include "cluster/changed-checks.h"
 #include "cluster/dependencies.h"
 #include "config/endless-windows.h"
-#include "config/gaps.h"
+#include "config/warnings.h"
 
 #define CHANGED_MAX 64 /* checks; for more, finding the scope can cost more than it saves */
 
@@ -258,7 +259,7 @@ static Value *reduce(const Value *value, const GPtrArray *check_ids) {
         return value_new((Record *const *) kept->pdata, kept->len);
 }
 
-void gap_scope_reduce(Value *before, Value *after, usec_t now, Value **ret_before, Value **ret_after) {
+void warning_scope_reduce(Value *before, Value *after, usec_t now, Value **ret_before, Value **ret_after) {
         g_autoptr(GPtrArray) ids = find_scope(before, after, now);
 
         *ret_before = ids ? reduce(before, ids) : value_ref(before);

@@ -1,0 +1,64 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+/* Warnings about the settings of an alert. */
+
+#include "base/list.h"
+#include "base/text.h"
+#include "config/ended-services.h"
+#include "config/warnings-survey.h"
+
+Occurrence alert_hours_at(const Alert *alert, const Calendar *calendar, usec_t instant) {
+        const Recurrence hours = recurrence_of_hours(calendar, alert->hours_for_usec);
+
+        return recurrence_at(&hours, instant);
+}
+
+/* Calendars are slow, so a change examines only the hours that it changes. */
+static void survey_hours(Survey *survey, const Alert *alert) {
+        const Calendar *calendar;
+
+        if (!text_is_set(alert->hours) ||
+                        !survey_is_new(survey, WARNING_PAST_HOURS, alert->id, alert->hours))
+                return;
+        calendar = survey_calendar(survey, alert->hours);
+        if (!calendar)
+                survey_report(survey, WARNING_UNREADABLE_HOURS, "alert", alert->name,
+                                "this node cannot read the hours of alert %s, so as master it sends at any "
+                                "time",
+                                alert->name);
+        else if (!occurrence_exists(alert_hours_at(alert, calendar, survey->now)))
+                survey_report(survey, WARNING_PAST_HOURS, "alert", alert->name,
+                                "the hours of alert %s never start again, so it reports no outage",
+                                alert->name);
+}
+
+static void survey_alert(Survey *survey, const Alert *alert) {
+        const EndedService *ended = ended_service_of(alert);
+        ConfigWarning *warning;
+
+        survey_nodes(survey, WARNING_NO_SENDER, alert->id, alert->name, alert->senders);
+        survey_hours(survey, alert);
+        survey_paste(survey, "alert", alert->id, alert->name, near_miss_of_settings(alert));
+        if (!alert->is_default)
+                survey_tags(survey, "alert", alert->id, alert->name, alert->tags);
+        else if (alert->tags && *alert->tags &&
+                        survey_is_new(survey, WARNING_NEEDLESS_TAGS, alert->id, NULL))
+                survey_report(survey, WARNING_NEEDLESS_TAGS, "alert", alert->name,
+                                "alert %s is a default alert, so it also applies to checks without its tags",
+                                alert->name);
+        if (text_is_set(alert->ca) && g_str_has_prefix(alert->preset_origin ?: "", "http://") &&
+                        survey_is_new(survey, WARNING_NEEDLESS_CA, alert->id, NULL))
+                survey_report(survey, WARNING_NEEDLESS_CA, "alert", alert->name,
+                                "alert %s has a CA, but sends without TLS", alert->name);
+        if (!ended || !survey_is_new(survey, WARNING_ENDED_SERVICE, alert->id, ended->fate))
+                return;
+        warning = survey_report(survey, WARNING_ENDED_SERVICE, "alert", alert->name, "alert %s %s",
+                        alert->name, ended->fate);
+        warning_set_advice(warning, ended->remedy);
+}
+
+void survey_alerts(Survey *survey) {
+        FOREACH (const Alert, alert, survey->document->alerts)
+                if (!alert->disabled)
+                        survey_alert(survey, alert);
+}

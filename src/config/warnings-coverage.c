@@ -1,0 +1,349 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+/* Warnings about outages that no alert would report, and about alerts and windows that select nothing. */
+
+#include "base/list.h"
+#include "base/text.h"
+#include "config/endless-windows.h"
+#include "config/node-entries.h"
+#include "config/warnings-survey.h"
+#include "model/document-list.h"
+
+#define HOURS_HORIZON_USEC (8 * USEC_PER_DAY) /* for a time at which no alert sends */
+#define HOURS_PERIODS_MAX 64                  /* of that search */
+
+/* ---- which alerts apply ---- */
+
+/* Like effective_alerts(), but it visits only the alerts that a check names or shares a tag with. */
+typedef struct Coverage {
+        GHashTable *alerts;  /* survey_index() */
+        GHashTable *by_tag;  /* GPtrArrays of the enabled alerts that are not default */
+        GPtrArray *defaults; /* the enabled ones */
+        size_t n_tireless;   /* those of them without hours */
+        GHashTable *used;    /* the alerts that are not default, and apply to a check */
+        GHashTable *rosters; /* the results of has_idle_time(), by the IDs of the alerts */
+} Coverage;
+
+static void coverage_done(Coverage *coverage) {
+        g_hash_table_unref(coverage->alerts);
+        g_hash_table_unref(coverage->by_tag);
+        g_ptr_array_unref(coverage->defaults);
+        g_hash_table_unref(coverage->used);
+        g_hash_table_unref(coverage->rosters);
+}
+
+static void free_array(void *array) {
+        g_ptr_array_unref(array);
+}
+
+static Coverage coverage_of(const Document *document) {
+        Coverage coverage = {
+                .alerts = survey_index(document, DOCUMENT_ALERTS),
+                .by_tag = g_hash_table_new_full(g_str_hash, g_str_equal, NULL, free_array),
+                .defaults = g_ptr_array_new(),
+                .used = g_hash_table_new(NULL, NULL),
+                .rosters = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL),
+        };
+
+        FOREACH (Alert, alert, document->alerts) {
+                if (alert->disabled)
+                        continue;
+                if (alert->is_default) {
+                        g_ptr_array_add(coverage.defaults, alert);
+                        coverage.n_tireless += !text_is_set(alert->hours);
+                        continue;
+                }
+                for (char **tag = alert->tags; tag && *tag; tag++) {
+                        if (!g_hash_table_contains(coverage.by_tag, *tag))
+                                (void) g_hash_table_insert(coverage.by_tag, *tag, g_ptr_array_new());
+                        g_ptr_array_add(g_hash_table_lookup(coverage.by_tag, *tag), alert);
+                }
+        }
+        return coverage;
+}
+
+static void add_once(GPtrArray *list, Alert *alert) {
+        if (!g_ptr_array_find(list, alert, NULL))
+                g_ptr_array_add(list, alert);
+}
+
+static void add_enabled(GPtrArray *list, GHashTable *alerts, char *const *references) {
+        for (; references && *references; references++) {
+                Alert *alert = g_hash_table_lookup(alerts, *references);
+
+                if (alert && !alert->disabled)
+                        add_once(list, alert);
+        }
+}
+
+static void add_tagged(GPtrArray *list, GHashTable *by_tag, char *const *tags) {
+        for (; tags && *tags; tags++) {
+                const GPtrArray *alerts = g_hash_table_lookup(by_tag, *tags);
+
+                FOREACH (Alert, alert, alerts)
+                        add_once(list, alert);
+        }
+}
+
+/* Whether a time will soon come at which none of the alerts sends. All of them have hours. */
+static bool has_idle_time(Survey *survey, const GPtrArray *alerts) {
+        usec_t at = survey->now;
+
+        for (unsigned i = 0; i < HOURS_PERIODS_MAX && at < survey->now + HOURS_HORIZON_USEC; i++) {
+                usec_t end = at;
+
+                FOREACH (const Alert, alert, alerts) {
+                        const Calendar *calendar = survey_calendar(survey, alert->hours);
+                        Occurrence duty;
+
+                        if (!calendar) /* it sends at any time */
+                                return false;
+                        duty = alert_hours_at(alert, calendar, at);
+                        if (duty.start <= at)
+                                end = MAX(end, duty.end);
+                }
+                if (end == at)
+                        return true;
+                at = end;
+        }
+        return false;
+}
+
+/* candidates: the alerts that may apply besides the default ones. Many checks have the same alerts. */
+static bool is_left_alone(
+                Survey *survey, const Coverage *coverage, const Check *check, const GPtrArray *candidates) {
+        g_autoptr(GPtrArray) alerts = g_ptr_array_new();
+        g_autoptr(GString) key = g_string_new(NULL);
+
+        FOREACH (Alert, alert, coverage->defaults)
+                if (alert_applies(alert, check))
+                        g_ptr_array_add(alerts, alert);
+        FOREACH (Alert, alert, candidates)
+                if (!alert->is_default && alert_applies(alert, check))
+                        g_ptr_array_add(alerts, alert);
+        FOREACH (const Alert, alert, alerts)
+                g_string_append_printf(key, "%s\n", alert->id ?: "");
+        if (!g_hash_table_contains(coverage->rosters, key->str))
+                (void) g_hash_table_insert(coverage->rosters, g_strdup(key->str),
+                                has_idle_time(survey, alerts) ? survey : NULL);
+        return g_hash_table_lookup(coverage->rosters, key->str);
+}
+
+/* ret_left_alone: the check has alerts, but at some times none of them sends */
+static size_t count_alerts(
+                Survey *survey, const Coverage *coverage, const Check *check, bool *ret_left_alone) {
+        g_autoptr(GPtrArray) named = g_ptr_array_new();
+        size_t n = coverage->defaults->len, n_tireless = coverage->n_tireless;
+
+        add_enabled(named, coverage->alerts, check->alert_ids);
+        FOREACH (const Alert, alert, named)
+                if (!alert_applies(alert, check) &&
+                                survey_is_new(survey, WARNING_SUPPRESSED_ALERT, check->id, alert->id))
+                        survey_report(survey, WARNING_SUPPRESSED_ALERT, "check", check->name,
+                                        "check %s lists alert %s, but also suppresses it", check->name,
+                                        alert->name);
+        add_enabled(named, coverage->alerts, check->suppress_alert_ids);
+        add_tagged(named, coverage->by_tag, check->tags);
+        FOREACH (Alert, alert, named)
+                if (alert->is_default && !alert_applies(alert, check)) {
+                        n--;
+                        n_tireless -= !text_is_set(alert->hours);
+                } else if (!alert->is_default && alert_applies(alert, check)) {
+                        (void) g_hash_table_add(coverage->used, alert);
+                        n++;
+                        n_tireless += !text_is_set(alert->hours);
+                }
+        /* warnings_count_pairs() has no calendars */
+        *ret_left_alone = n > 0 && n_tireless == 0 && survey->calendars &&
+                          is_left_alone(survey, coverage, check, named);
+        return n;
+}
+
+static void survey_size(Survey *survey, size_t n_pairs) {
+        if (survey->learns)
+                survey->n_pairs_before = n_pairs;
+        else if (n_pairs > MAX(survey->n_pairs_before, PAIRS_ADVISED_MAX))
+                survey_report(survey, WARNING_TOO_MANY_PAIRS, NULL, NULL,
+                                "there are %zu pairs of a check and an alert, more than the limit of %d",
+                                n_pairs, PAIRS_ADVISED_MAX);
+}
+
+/* survey_tags() reports such an alert, with a better remedy. */
+static bool awaits_its_tags(const Survey *survey, const Alert *alert) {
+        for (char **tag = alert->tags; tag && *tag; tag++)
+                if (g_hash_table_contains(survey->tags, *tag))
+                        return false;
+        return alert->tags && *alert->tags;
+}
+
+static const Alert *first_enabled_alert(const Document *document) {
+        FOREACH (const Alert, alert, document->alerts)
+                if (!alert->disabled)
+                        return alert;
+        return NULL;
+}
+
+static void report_uncovered_hours(Survey *survey, size_t n_checks, const char *example) {
+        ConfigWarning *warning = survey_report(survey, WARNING_UNCOVERED_HOURS, NULL, NULL,
+                        "all alerts have hours, so at other times no outage is reported for %zu %s %s",
+                        n_checks, n_checks == 1 ? "check:" : "checks, such as", example);
+
+        warning_set_remedy(warning, remedy_of(REMEDY_ADD_ALERT, /* subject= */ NULL));
+}
+
+static void report_no_alert(Survey *survey, size_t n_checks, const char *example) {
+        const bool has_alerts = survey->document->alerts->len > 0;
+        ConfigWarning *warning =
+                        survey_report(survey, has_alerts ? WARNING_NO_ALERT : WARNING_NO_ALERT_AT_ALL,
+                                        "check", example, "no alert applies to %zu %s %s", n_checks,
+                                        n_checks == 1 ? "check:" : "checks, such as", example);
+
+        if (!has_alerts)
+                warning_set_remedy(warning, remedy_of(REMEDY_ADD_ALERT, /* subject= */ NULL));
+}
+
+/* A default alert is never unused, because it also gets the notifications about nodes. */
+void survey_coverage(Survey *survey) {
+        const Document *document = survey->document;
+        _cleanup_(coverage_done) Coverage coverage = coverage_of(document);
+        const char *example = NULL, *example_alone = NULL;
+        size_t n_pairs = 0, n_silent = 0, n_alone = 0;
+
+        FOREACH (const Check, check, document->checks) {
+                bool is_alone;
+                size_t n;
+
+                if (check->disabled)
+                        continue;
+                n = count_alerts(survey, &coverage, check, &is_alone);
+                if (check->type == CHECK_NODE)
+                        continue;
+                n_pairs += n;
+                if (n == 0 && survey_is_new(survey, WARNING_NO_ALERT, check->id, NULL) && n_silent++ == 0)
+                        example = check->name;
+                if (is_alone && survey_is_new(survey, WARNING_UNCOVERED_HOURS, check->id, NULL) &&
+                                n_alone++ == 0)
+                        example_alone = check->name;
+        }
+        if (n_alone > 0)
+                report_uncovered_hours(survey, n_alone, example_alone);
+        if (n_silent > 0)
+                report_no_alert(survey, n_silent, example);
+        FOREACH (const Alert, alert, document->alerts)
+                if (!alert->disabled && !alert->is_default && !g_hash_table_contains(coverage.used, alert) &&
+                                survey_is_new(survey, WARNING_UNUSED_ALERT, alert->id, NULL) &&
+                                !awaits_its_tags(survey, alert))
+                        survey_report(survey, WARNING_UNUSED_ALERT, "alert", alert->name,
+                                        "alert %s applies to no check", alert->name);
+        survey_size(survey, n_pairs);
+}
+
+/* ---- nodes ---- */
+
+static bool lacks_alert(const Document *document, const Check *check) {
+        FOREACH (const Alert, alert, document->alerts)
+                if (alert_applies(alert, check))
+                        return false;
+        return !check->disabled;
+}
+
+/* In a cluster of two, a dead node causes NO QUORUM, which needs no default alert. Without any alert, the
+ * checks have their own warning. */
+void survey_node_alerts(Survey *survey) {
+        const Document *document = survey->document;
+        g_autoptr(GHashTable) entries = g_hash_table_new(g_str_hash, g_str_equal);
+        const Check unedited = { .type = CHECK_NODE };
+        const Alert *alert = first_enabled_alert(document);
+        const char *example = NULL;
+        ConfigWarning *warning = NULL;
+        size_t n = 0;
+
+        if (list_length(document->peers) < 3 || !document->checks || !alert)
+                return;
+        FOREACH (Check, check, document->checks)
+                if (check->type == CHECK_NODE && check->id)
+                        (void) g_hash_table_insert(entries, check->id, check);
+        FOREACH (const Peer, peer, document->peers) {
+                const Check *entry = g_hash_table_lookup(entries, peer->node_id ?: "");
+
+                if (text_is_set(peer->name) && lacks_alert(document, entry ?: &unedited) &&
+                                survey_is_new(survey, WARNING_NO_NODE_ALERT, peer->node_id, NULL) &&
+                                n++ == 0)
+                        example = peer->name;
+        }
+        if (n == 1)
+                warning = survey_report(survey, WARNING_NO_NODE_ALERT, NULL, NULL,
+                                "no alert is notified if node %s fails", example);
+        else if (n > 1)
+                warning = survey_report(survey, WARNING_NO_NODE_ALERT, NULL, NULL,
+                                "no alert is notified if one of %zu nodes fails", n);
+        warning_set_remedy(warning, remedy_of_edit(REMEDY_EDIT_ALERT, alert->name, "default", "true"));
+}
+
+/* ---- windows ---- */
+
+static bool lists_only_disabled(Survey *survey, const Maintenance *window) {
+        if (window->all || (window->tags && *window->tags))
+                return false;
+        for (char **p = window->checks; p && *p; p++) {
+                const Check *check = survey_find_check(survey, *p);
+
+                if (!check || !check->disabled) /* a Document omits the checks of nodes */
+                        return false;
+        }
+        return true;
+}
+
+static bool is_past(Survey *survey, const Maintenance *window) {
+        return maintenance_is_over(window, survey_calendar(survey, window->schedule), survey->now);
+}
+
+static void survey_window(Survey *survey, const Maintenance *window) {
+        ConfigWarning *warning;
+
+        survey_tags(survey, "window", window->id, window->name, window->tags);
+        if (lists_only_disabled(survey, window) &&
+                        survey_is_new(survey, WARNING_IDLE_WINDOW, window->id, NULL)) {
+                warning = survey_report(survey, WARNING_IDLE_WINDOW, "window", window->name,
+                                "window %s selects only disabled checks", window->name);
+                warning_set_remedy(warning, remedy_of(REMEDY_REMOVE_WINDOW, window->name));
+        }
+        if (is_past(survey, window) && survey_is_new(survey, WARNING_PAST_WINDOW, window->id, NULL)) {
+                warning = survey_report(survey, WARNING_PAST_WINDOW, "window", window->name,
+                                "window %s is in the past and never starts", window->name);
+                warning_set_remedy(warning,
+                                remedy_of_edit(REMEDY_EDIT_WINDOW, window->name,
+                                                text_is_set(window->schedule) ? "schedule" : "start",
+                                                /* value= */ NULL));
+        }
+}
+
+static void survey_endless_windows(Survey *survey) {
+        _cleanup_(endless_windows_freep) EndlessWindows *endless =
+                        endless_windows_new(survey->document->maintenance, survey->now);
+        g_autoptr(GPtrArray) derived = g_ptr_array_new_with_free_func(check_free_item), checks = NULL;
+        const char *example = NULL, *windows = NULL;
+        size_t n = 0;
+
+        if (!endless)
+                return;
+        checks = node_entries_expand(survey->document, derived);
+        FOREACH (const Check, check, checks) {
+                const char *names = check->disabled ? NULL : endless_windows_of(endless, check);
+
+                if (names && survey_is_new(survey, WARNING_ENDLESS_WINDOWS, check->id, NULL) && n++ == 0) {
+                        example = check->name;
+                        windows = names;
+                }
+        }
+        if (n > 0)
+                survey_report(survey, WARNING_ENDLESS_WINDOWS, NULL, NULL,
+                                "the windows %s together never end, so no outage is reported for %zu %s %s",
+                                windows, n, n == 1 ? "check:" : "checks, such as", example);
+}
+
+void survey_windows(Survey *survey) {
+        FOREACH (const Maintenance, window, survey->document->maintenance)
+                survey_window(survey, window);
+        survey_endless_windows(survey);
+}
