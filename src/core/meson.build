@@ -16,6 +16,7 @@ room_sources = files(
         'messages.c',
         'probers.c',
         'probing.c',
+        'quorum-ladder.c',
         'quorum-outbox.c',
         'quorum-turns.c',
         'quorum.c',

@@ -168,7 +168,7 @@ static TurnStep ask_turn(QuorumOutbox *outbox, Core *core, Instant now, const Qu
         if (!takes_turns(core, pending) || !view->has_master ||
                         loss_is_unsteady(view->loss, core, now.boottime))
                 return TURN_GO;
-        if (view->is_reported) /* if this master lasts, the nodes take turns */
+        if (view->since > 0) /* if this master lasts, the nodes take turns */
                 return TURN_WAIT;
         return turns_ask(outbox->turns, core, now, pending->notice->alert_id, pending->recipient->address);
 }
@@ -195,14 +195,33 @@ static bool is_of_incident(const Pending *pending, const Pending *of) {
                notice_first(pending->notice)->since == notice_first(of->notice)->since;
 }
 
-/* If the recipient has heard nothing of the incident, it needs no QUORUM either. */
-static void drop_own_trouble(QuorumOutbox *outbox, Pending *first) {
-        const bool is_unheard = !notice_first(first->notice)->thread && !first->recipient->in_doubt;
+/* It begins its incident, and has surely not arrived. */
+static bool is_unheard(const Pending *pending) {
+        return !notice_first(pending->notice)->thread && !pending->recipient->in_doubt;
+}
 
-        for (unsigned i = outbox->pending->len; is_unheard && outbox->pending->pdata[--i] != first;)
+/* If the recipient has heard nothing of the incident, it needs no QUORUM either. */
+static void withdraw(QuorumOutbox *outbox, Pending *first) {
+        for (unsigned i = outbox->pending->len; is_unheard(first) && outbox->pending->pdata[--i] != first;)
                 if (is_of_incident(outbox->pending->pdata[i], first))
                         drop(outbox, outbox->pending->pdata[i]);
         drop(outbox, first);
+}
+
+static bool is_held(const Pending *pending, const QuorumLadder *ladder, usec_t since) {
+        return ladder && notice_first(pending->notice)->since == since && is_unheard(pending) &&
+               quorum_ladder_holds(ladder, pending->notice->alert_id);
+}
+
+void quorum_outbox_drop_held(QuorumOutbox *outbox, const QuorumLadder *ladder, usec_t since) {
+        for (unsigned i = 0; i < outbox->pending->len;) {
+                Pending *pending = outbox->pending->pdata[i];
+
+                if (pending->number == 0 && is_held(pending, ladder, since))
+                        withdraw(outbox, pending);
+                else
+                        i++;
+        }
 }
 
 /* Drops the notifications about this node's own trouble, once the master has had time to count a loss. Only
@@ -218,7 +237,7 @@ static void review_pending(QuorumOutbox *outbox, const Core *core, Instant now, 
                 if (!is_current)
                         pending->loss = 0;
                 if (pending->number == 0 && seems_own_trouble(core, view, pending)) {
-                        drop_own_trouble(outbox, pending);
+                        withdraw(outbox, pending);
                         i--;
                 }
         }
@@ -228,8 +247,9 @@ static void review_pending(QuorumOutbox *outbox, const Core *core, Instant now, 
  * pending is outdated too. */
 static bool start_in_turn(
                 QuorumOutbox *outbox, Core *core, Instant now, const QuorumView *view, Pending *pending) {
-        TurnStep step = seems_own_trouble(core, view, pending) ? TURN_WAIT
-                                                               : ask_turn(outbox, core, now, view, pending);
+        const bool must_wait = seems_own_trouble(core, view, pending) ||
+                               is_held(pending, view->ladder, view->since);
+        const TurnStep step = must_wait ? TURN_WAIT : ask_turn(outbox, core, now, view, pending);
 
         if (step == TURN_GO && start(core, pending))
                 return true;
@@ -320,6 +340,35 @@ static usec_t pause_after(const Recipient *recipient, const AttemptOutcome *outc
         return retry_delay(pause, outcome->retry_after_usec, seed);
 }
 
+/* An alert has failed when its last recipient has. One failed attempt may be a lost packet, so it counts
+ * only if no second one follows within seconds. An update that fails does not undo the first message. */
+static void inform_ladder(const QuorumOutbox *outbox, const QuorumView *view, const Pending *pending,
+                uint64_t number, AttemptResult result) {
+        const NoticeItem *item = notice_first(pending->notice);
+        const char *alert_id = pending->notice->alert_id;
+        const bool is_current = item->since == view->since;
+        bool is_final = is_current && pending->recipient->state != DELIVERY_OWED;
+
+        if (!view->ladder || (is_current && item->thread))
+                return;
+        if (result == ATTEMPT_DELIVERED) {
+                if (is_current)
+                        quorum_ladder_note_delivered(view->ladder, alert_id);
+                return;
+        }
+        FOREACH (const Pending, other, outbox->pending) {
+                if (other == pending || !g_str_equal(other->notice->alert_id, alert_id))
+                        continue;
+                if (other->number > 0)
+                        return;
+                is_final = is_final && notice_first(other->notice)->thread;
+        }
+        if (is_final)
+                quorum_ladder_note_failed(view->ladder, alert_id, FAILED_FOR_GOOD);
+        else if (pending->recipient->attempts > 1 || result == ATTEMPT_NEEDS_EDIT)
+                quorum_ladder_note_failed(view->ladder, alert_id, number);
+}
+
 void quorum_outbox_delivered(QuorumOutbox *outbox, Core *core, Instant now, const QuorumView *view,
                 uint64_t number, const AttemptOutcome *outcome) {
         Pending *pending = find(outbox, number);
@@ -333,13 +382,14 @@ void quorum_outbox_delivered(QuorumOutbox *outbox, Core *core, Instant now, cons
 
         pending->was_online = outcome->result != ATTEMPT_UNREACHED;
         recipient_settle_alone(pending->notice, pending->recipient, outcome, now.realtime);
-        if (outcome->result == ATTEMPT_UNKNOWN) /* drop_own_trouble() needs the doubt after a restart, too */
+        if (outcome->result == ATTEMPT_UNKNOWN) /* withdraw() needs the doubt after a restart, too */
                 outbox->changed = true;
         emit_attempted(core, pending);
 
         if (outcome->result == ATTEMPT_DELIVERED)
                 outbox_reached(core->outbox, pending->notice->alert_id, pending->recipient->address);
         end_turn(outbox, core, now, pending, outcome->result);
+        inform_ladder(outbox, view, pending, number, outcome->result);
         if (pending->recipient->state == DELIVERY_OWED)
                 pending->due = now.boottime + pause_after(pending->recipient, outcome, /* seed= */ number);
         else

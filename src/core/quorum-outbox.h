@@ -20,6 +20,7 @@
 
 #include "core/core.h"
 #include "core/loss.h"
+#include "core/quorum-ladder.h"
 #include "core/quorum-turns.h"
 
 #define QUORUM_PENDING_MAX 1024
@@ -35,9 +36,10 @@ typedef struct QuorumOutbox {
 
 /* What the node knows about its quorum at the moment of a call. */
 typedef struct QuorumView {
-        bool has_master;  /* see quorum_exists() */
-        bool is_reported; /* NO QUORUM has been added, and its QUORUM has not */
+        bool has_master; /* see quorum_exists() */
+        usec_t since;    /* of the incident whose NO QUORUM has been added, and whose QUORUM has not; or 0 */
         const Loss *loss;
+        QuorumLadder *ladder; /* NULL: there is no loss */
 } QuorumView;
 
 /* lifecycle */
@@ -50,6 +52,8 @@ void quorum_outbox_done(QuorumOutbox *outbox);
 void quorum_outbox_add(QuorumOutbox *outbox, const Core *core, Instant now, const Notice *notice,
                 bool opens_incident, bool needs_proof);
 void quorum_outbox_end_pauses(QuorumOutbox *outbox);
+/* The incident has ended. Drops it, with its QUORUM, for the recipients whose turn has never come. */
+void quorum_outbox_drop_held(QuorumOutbox *outbox, const QuorumLadder *ladder, usec_t since);
 
 /* Starts the attempts that are due. Store a changed list first, so that a crash forgets nothing that a
  * recipient may have got. */

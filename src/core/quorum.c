@@ -7,6 +7,7 @@
 #include "base/short-list.h"
 #include "base/text.h"
 #include "core/loss.h"
+#include "core/quorum-ladder.h"
 #include "core/quorum-outbox.h"
 #include "core/state.h"
 #include "core/unconfirmed.h"
@@ -29,8 +30,10 @@ struct Quorum {
         Loss loss;
         usec_t report_at;
         usec_t update_at; /* the earliest report of further failing checks */
+        usec_t climb_at;  /* the earliest report to a further alert */
         usec_t look_at;
         Unconfirmed *unconfirmed; /* NULL: there is a master */
+        QuorumLadder *ladder;     /* likewise */
         bool changed;             /* it must be stored */
 };
 
@@ -64,6 +67,7 @@ Quorum *quorum_free(Quorum *quorum) {
                 return NULL;
 
         (void) unconfirmed_free(quorum->unconfirmed);
+        (void) quorum_ladder_free(quorum->ladder);
         quorum_outbox_done(&quorum->outbox);
         return object_free(&quorum_type, quorum);
 }
@@ -155,7 +159,7 @@ static void enqueue(Core *core, Instant now, const Alert *alert, const Transitio
                                  !feature_is_lacked(core, FEATURE_ACCOUNTS) &&
                                  !loss_is_unsteady(&core->quorum->loss, core, now.boottime);
         Quorum *quorum = core->quorum;
-        const bool opens_incident = event == NOTICE_NO_QUORUM && quorum->reported_at == 0;
+        const bool opens_incident = event == NOTICE_NO_QUORUM && !strv_has(quorum->alerts, alert->id);
         NoticeItem *item;
 
         if (!notice)
@@ -174,82 +178,73 @@ static void enqueue(Core *core, Instant now, const Alert *alert, const Transitio
 typedef enum Report {
         REPORT_LOST,   /* the first NO QUORUM, or its daily repeat */
         REPORT_UPDATE, /* NO QUORUM again, for the alerts of checks that have begun to fail */
+        REPORT_CLIMB,  /* the first NO QUORUM for the alerts whose turn has come since */
         REPORT_BACK
 } Report;
 
-static bool can_send(const Core *core, const Alert *alert) {
-        return !alert->disabled && !value_find(core->value, RECORD_ALERT, alert->id)->newer &&
-               peer_is_among(value_peer(core->value, core->node_id), alert->senders);
+static bool gets_report(const Quorum *quorum, const Alert *alert, Report kind) {
+        const bool is_notified = strv_has(quorum->alerts, alert->id);
+
+        if (kind == REPORT_BACK)
+                return is_notified;
+        if (!is_notified && !quorum_ladder_is_due(quorum->ladder, alert->id))
+                return false;
+        if (kind == REPORT_LOST)
+                return true;
+        /* If an update is about to follow, that is the first message of a further alert. */
+        if (unconfirmed_has_new(quorum->unconfirmed, alert))
+                return kind == REPORT_UPDATE;
+        return !is_notified;
 }
 
-static bool has_default_alert(const Core *core) {
+static bool can_climb(const Core *core) {
         size_t n;
         Record *const *records = value_slice(core->value, RECORD_ALERT, &n);
 
-        for (size_t i = 0; i < n; i++) {
-                const Alert *alert = records[i]->object;
-
-                if (alert->is_default && !alert->disabled)
+        for (size_t i = 0; i < n; i++)
+                if (gets_report(core->quorum, records[i]->object, REPORT_CLIMB))
                         return true;
-        }
         return false;
 }
 
-/* Without a default alert, the alerts of the checks must say that these are not watched. */
-static bool watches_cluster(const Core *core, const Alert *alert) {
-        size_t n;
-        Record *const *records = value_slice(core->value, RECORD_CHECK, &n);
-
-        if (alert->is_default || has_default_alert(core))
-                return alert->is_default;
-        for (size_t i = 0; i < n; i++) {
-                const Check *check = records[i]->object;
-
-                if (!check->disabled && alert_applies(alert, check))
-                        return true;
-        }
-        return false;
-}
-
-/* Returns whether the alert is notified. Unless it watches the cluster, only its failing checks concern
- * it. */
-static bool report_to(
-                Core *core, Instant now, const Alert *alert, const Transition *transition, Report kind) {
+static void notify(Core *core, Instant now, const Transition *transition, Report kind) {
+        const bool is_lost = kind != REPORT_BACK;
+        g_autoptr(GPtrArray) alerts = value_in_order(core->value, RECORD_ALERT);
+        g_autoptr(GStrvBuilder) notified = g_strv_builder_new();
         Quorum *quorum = core->quorum;
-        bool is_due = strv_has(quorum->alerts, alert->id);
 
-        if (kind == REPORT_LOST)
-                is_due = is_due ||
-                         (can_send(core, alert) && (unconfirmed_has_failing(quorum->unconfirmed, alert) ||
-                                                                   watches_cluster(core, alert)));
-        else if (kind == REPORT_UPDATE)
-                is_due = can_send(core, alert) && unconfirmed_has_new(quorum->unconfirmed, alert);
-        if (is_due)
-                enqueue(core, now, alert, transition,
-                                kind == REPORT_BACK ? NOTICE_QUORUM : NOTICE_NO_QUORUM);
-        return is_due;
+        FOREACH (const Alert, alert, alerts) {
+                const bool gets_it = gets_report(quorum, alert, kind);
+
+                if (gets_it)
+                        enqueue(core, now, alert, transition, is_lost ? NOTICE_NO_QUORUM : NOTICE_QUORUM);
+                if (gets_it || strv_has(quorum->alerts, alert->id))
+                        g_strv_builder_add(notified, alert->id);
+        }
+        g_strfreev(quorum->alerts);
+        quorum->alerts = is_lost ? g_strv_builder_end(notified) : NULL;
+        quorum->changed = true;
+}
+
+static void climb(Core *core, Instant now) {
+        _cleanup_(transition_freep) Transition *transition = describe(core, now, /* is_lost= */ true);
+
+        notify(core, now, transition, REPORT_CLIMB);
 }
 
 static void report(Core *core, Instant now, Report kind) {
         const bool is_lost = kind != REPORT_BACK;
         _cleanup_(transition_freep) Transition *transition = describe(core, now, is_lost);
-        g_autoptr(GPtrArray) alerts = value_in_order(core->value, RECORD_ALERT);
-        g_autoptr(GStrvBuilder) notified = g_strv_builder_new();
         CoreEffect *effect = core_emit(core, CORE_QUORUM);
         Quorum *quorum = core->quorum;
 
         effect->quorum.regained = !is_lost;
         effect->quorum.detail = g_strdup(transition->detail);
-        FOREACH (const Alert, alert, alerts)
-                if (report_to(core, now, alert, transition, kind) || strv_has(quorum->alerts, alert->id))
-                        g_strv_builder_add(notified, alert->id);
-        g_strfreev(quorum->alerts);
-        quorum->alerts = is_lost ? g_strv_builder_end(notified) : NULL;
+        notify(core, now, transition, kind);
         g_strfreev(quorum->checks);
         quorum->checks = is_lost ? unconfirmed_take(quorum->unconfirmed) : NULL;
         quorum->update_at = usec_add(now.boottime, core->timing.node_silent);
         quorum->outbox.send_at = 0; /* a notification that waits for its turn may go now */
-        quorum->changed = true;
         if (kind == REPORT_UPDATE)
                 return;
         quorum->reported_at = is_lost ? now.realtime : 0;
@@ -290,7 +285,10 @@ static void end_loss(Core *core, Instant now) {
 
         if (quorum->since > 0)
                 report(core, now, REPORT_BACK);
+        if (quorum->since > 0 && quorum->ladder)
+                quorum_outbox_drop_held(&quorum->outbox, quorum->ladder, quorum->since);
         quorum->since = 0;
+        quorum->ladder = quorum_ladder_free(quorum->ladder);
         quorum->report_at = quorum->look_at = USEC_INFINITY;
         quorum->unconfirmed = unconfirmed_free(quorum->unconfirmed);
 }
@@ -306,7 +304,11 @@ static void begin_loss(Core *core, Instant now) {
         quorum->report_at = usec_add(now.boottime, MAX(timing->no_quorum, rest));
         quorum->update_at = usec_add(now.boottime, timing->no_quorum);
         quorum->look_at = usec_add(now.boottime, timing->no_quorum / 4); /* not in every election */
+        quorum->climb_at = quorum->look_at;
         quorum->unconfirmed = unconfirmed_new(quorum->checks);
+        quorum->ladder = quorum_ladder_new(quorum->since > 0 ? usec_sub(now.realtime, quorum->since) : 0);
+        if (quorum->since > 0) /* for the stored notifications */
+                quorum_ladder_review(quorum->ladder, core, now, &quorum->loss, quorum->unconfirmed);
 }
 
 static usec_t quorum_look_at(const Quorum *quorum) {
@@ -315,9 +317,11 @@ static usec_t quorum_look_at(const Quorum *quorum) {
 
 static void follow_loss(Core *core, Instant now) {
         Quorum *quorum = core->quorum;
+        const bool looks = now.boottime >= quorum_look_at(quorum);
 
-        if (now.boottime >= quorum_look_at(quorum)) {
+        if (looks) {
                 unconfirmed_look(quorum->unconfirmed, core, now);
+                quorum_ladder_review(quorum->ladder, core, now, &quorum->loss, quorum->unconfirmed);
                 quorum->look_at = now.boottime + LOOK_USEC;
         }
         if (quorum->loss.back_at > 0) /* this master may last */
@@ -330,6 +334,8 @@ static void follow_loss(Core *core, Instant now) {
         } else if (quorum->since > 0 && now.boottime >= quorum->update_at &&
                         unconfirmed_has_new(quorum->unconfirmed, /* alert= */ NULL))
                 report(core, now, REPORT_UPDATE);
+        else if (quorum->since > 0 && looks && now.boottime >= quorum->climb_at && can_climb(core))
+                climb(core, now);
 }
 
 static void watch(Core *core, Instant now) {
@@ -356,7 +362,8 @@ static void watch(Core *core, Instant now) {
 static QuorumView view_of(const Core *core, Instant now) {
         return (QuorumView){
                 .has_master = quorum_exists(core, now),
-                .is_reported = core->quorum->since > 0,
+                .since = core->quorum->since,
+                .ladder = core->quorum->ladder,
                 .loss = &core->quorum->loss,
         };
 }
@@ -391,6 +398,8 @@ bool quorum_is_sending(const Quorum *quorum, uint64_t number) {
 void quorum_delivered(Core *core, Instant now, uint64_t number, const AttemptOutcome *outcome) {
         const QuorumView view = view_of(core, now);
 
+        if (view.since > 0 && view.ladder && quorum_is_sending(core->quorum, number))
+                core->quorum->look_at = 0; /* the outcome may change whose turn it is */
         quorum_outbox_delivered(&core->quorum->outbox, core, now, &view, number, outcome);
 }
 

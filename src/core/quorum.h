@@ -2,7 +2,8 @@
 #pragma once
 
 /* Internal to core/: NO QUORUM and QUORUM. Without a master nothing can be committed, so each node decides,
- * stores and sends these notifications by itself. core/quorum-outbox.h has their order and retries. */
+ * stores and sends these notifications by itself. core/quorum-ladder.h says which alerts get them, and
+ * core/quorum-outbox.h has their order and retries. */
 
 #include "core/core.h"
 

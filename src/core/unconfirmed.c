@@ -187,11 +187,13 @@ bool unconfirmed_has_new(const Unconfirmed *unconfirmed, const Alert *alert) {
         return false;
 }
 
-bool unconfirmed_has_failing(const Unconfirmed *unconfirmed, const Alert *alert) {
+usec_t unconfirmed_failing_since(const Unconfirmed *unconfirmed, const Alert *alert) {
+        usec_t since = USEC_INFINITY;
+
         FOREACH (const Failure, failure, unconfirmed->listed)
                 if (concerns(failure, alert))
-                        return true;
-        return false;
+                        since = MIN(since, failure->since);
+        return since;
 }
 
 static const char *name_of(const Record *check) {

@@ -695,7 +695,15 @@ MUTANTS = {
     "ALERT FAILING waits for the hours": (
         "alerts/rules.c", "incident->kind == INCIDENT_ALERT || !holds_is_off_duty", "!holds_is_off_duty"),
     "NO QUORUM skips an alert with hours": (
-        "core/quorum.c", "return alert->is_default;", "return alert->is_default && !alert->hours;"),
+        "core/quorum-ladder.c", "return alert->is_default;", "return alert->is_default && !alert->hours;"),
+    "one node's NO QUORUM wakes all levels": (
+        "core/quorum-ladder.c", "!ladder->is_certain &&", "false &&"),
+    "a certain NO QUORUM follows the ladder": (
+        "core/quorum-ladder.c", "if (has_lasted ||", "if ("),
+    "NO QUORUM waits behind a level that fails": (
+        "core/quorum-ladder.c", "&& !is_skipped(other, rung)", ""),
+    "a node that was offline wakes all levels": (
+        "core/quorum-ladder.c", "earlier->failed > later->failed", "earlier->failed > 0"),
     "a new node forgets the levels of its peers": (
         "core/levels.c", "&& may_be_member(core, member->node_id)", "&& value_peer(core->value, member->node_id)"),
     "hours join the outages of a night": (

@@ -277,6 +277,218 @@ static void test_older_nodes_do_not_count_losses(void) {
         cluster_end();
 }
 
+/* ---- the ladder ---- */
+
+#define OFF_DUTY "'hours':'20:00 UTC','hours_for':'1h'" /* the tests begin at about 08:17 UTC */
+
+static struct {
+        GString *sent;       /* by the third node */
+        const char *failing; /* the name of an alert */
+        AttemptResult result;
+} third;
+
+/* "NO QUORUM ops; QUORUM ops": what the third node delivers in this time. */
+#define assert_third_sends(lasts, expected)                                                                 \
+        do {                                                                                                \
+                g_string_truncate(third.sent, 0);                                                           \
+                cluster_play(lasts);                                                                        \
+                g_assert_cmpstr(third.sent->str, ==, expected);                                             \
+        } while (false)
+
+static bool deliver_for_third(Host *host, const CoreEffect *effect) {
+        AttemptOutcome outcome = { .result = ATTEMPT_UNREACHED, .answer = "" };
+        const Notice *notice;
+
+        if (effect->kind != CORE_DELIVER || host != &cluster.hosts[2])
+                return false;
+        notice = effect->deliver.message->notice;
+        if (g_strcmp0(notice->alert_name, third.failing) == 0)
+                outcome.result = third.result;
+        else if (!host->sending_fails && core_may_deliver(host->core, host_now(host), effect->number)) {
+                outcome.result = ATTEMPT_DELIVERED;
+                if (notice_first(notice)->event == NOTICE_NO_QUORUM ||
+                                notice_first(notice)->event == NOTICE_QUORUM)
+                        g_string_append_printf(third.sent, "%s%s %s", third.sent->len > 0 ? "; " : "",
+                                        notice_event_to_string(notice_first(notice)->event),
+                                        notice->alert_name);
+        }
+        core_delivered(host->core, host_now(host), effect->number, &outcome);
+        return true;
+}
+
+static void add_alert(const char *name, const char *more) {
+        g_autofree char *body =
+                        g_strdup_printf("{'name':'%s','type':'smtp','smtp_host':'mail',"
+                                        "'smtp_from':'q@example.com','smtp_to':['a@example.com'],%s}",
+                                        name, more);
+
+        assert_done(cluster_change(CHANGE_ADD, "alert", NULL, body));
+}
+
+static void begin_ladder(unsigned n_nodes, const char *edit_of_ops) {
+        third = (typeof(third)){ .sent = g_string_new(NULL) };
+        cluster_options = (ClusterOptions){ .intercept = deliver_for_third };
+        cluster_begin(n_nodes);
+        assert_done(cluster_change(CHANGE_EDIT, "alert", "ops", edit_of_ops ?: "{'after':'1m'}"));
+        add_alert("sms", "'default':true,'after':'10m'");
+        add_alert("boss", "'default':true,'after':'30m'");
+        add_check("web", "");
+        cluster_play(MINUTE);
+}
+
+static void end_ladder(void) {
+        cluster_end();
+        cluster_options = (ClusterOptions){};
+        (void) g_string_free(third.sent, /* free_segment= */ TRUE);
+}
+
+static void cut_tunnel(void) {
+        cluster.hosts[2].is_cut_off = true;
+}
+
+static void test_ladder_climbs(void) {
+        begin_ladder(3, NULL);
+        cut_tunnel();
+        assert_third_sends(6 * MINUTE, "NO QUORUM ops");
+        cluster.hosts[2].probes_fail = true;
+        assert_third_sends(4 * MINUTE - SEC, "NO QUORUM ops");
+        assert_third_sends(10 * SEC, "NO QUORUM sms");
+        assert_third_sends(10 * MINUTE, "");
+        cluster.hosts[2].is_cut_off = false;
+        assert_third_sends(40 * MINUTE, "QUORUM ops; QUORUM sms");
+        end_ladder();
+}
+
+/* The third node sees the same as without its tunnel. The others return without waking the last level. */
+static void test_ladder_with_two_dead_nodes(void) {
+        begin_ladder(3, NULL);
+        host_stop(0);
+        host_stop(1);
+        assert_third_sends(6 * MINUTE, "NO QUORUM ops");
+        assert_third_sends(5 * MINUTE, "NO QUORUM sms");
+        host_start(0);
+        assert_third_sends(2 * MINUTE, "QUORUM ops; QUORUM sms");
+        end_ladder();
+}
+
+static void test_ladder_survives_a_restart(void) {
+        begin_ladder(3, NULL);
+        cut_tunnel();
+        assert_third_sends(20 * MINUTE, "NO QUORUM ops; NO QUORUM sms");
+        host_stop(2);
+        host_start(2);
+        assert_third_sends(9 * MINUTE, "");
+        assert_third_sends(2 * MINUTE, "NO QUORUM boss");
+        end_ladder();
+}
+
+static void test_ladder_ignores_a_clock_step(void) {
+        begin_ladder(3, NULL);
+        cut_tunnel();
+        assert_third_sends(6 * MINUTE, "NO QUORUM ops");
+        cluster.hosts[2].clock_error = (int64_t) USEC_PER_HOUR;
+        assert_third_sends(3 * MINUTE, "");
+        end_ladder();
+}
+
+static void test_certain_loss_skips_the_ladder(void) {
+        /* The one node that it reaches has no master either, and the other two are no majority. */
+        begin_ladder(4, NULL);
+        host_stop(0);
+        host_stop(1);
+        assert_third_sends(6 * MINUTE, "NO QUORUM ops; NO QUORUM sms; NO QUORUM boss");
+        end_ladder();
+
+        /* Three of five may be a majority. */
+        begin_ladder(5, NULL);
+        host_stop(0);
+        host_stop(1);
+        host_stop(4);
+        assert_third_sends(6 * MINUTE, "NO QUORUM ops");
+        end_ladder();
+
+        begin_ladder(2, NULL);
+        host_stop(1);
+        assert_mails(6 * MINUTE, "NO QUORUM a; NO QUORUM a; NO QUORUM a");
+        end_ladder();
+}
+
+static void test_ladder_skips_a_level(void) {
+        static const AttemptResult failures[] = { ATTEMPT_UNREACHED, ATTEMPT_RETRY, ATTEMPT_UNKNOWN,
+                ATTEMPT_REFUSED, ATTEMPT_NEEDS_EDIT };
+
+        begin_ladder(3, "{'senders':['a']}");
+        cut_tunnel();
+        assert_third_sends(5 * MINUTE + 30 * SEC, "NO QUORUM sms");
+        end_ladder();
+
+        for (size_t i = 0; i < G_N_ELEMENTS(failures); i++) {
+                begin_ladder(3, NULL);
+                third.failing = "ops";
+                third.result = failures[i];
+                cut_tunnel();
+                assert_third_sends(5 * MINUTE + 30 * SEC, "NO QUORUM sms");
+                assert_third_sends(20 * MINUTE, "");
+                end_ladder();
+        }
+}
+
+/* All levels have failed. That is no reason to wake them when the node can send again. */
+static void test_ladder_after_being_offline(void) {
+        for (unsigned restarts = 0; restarts <= 1; restarts++) {
+                begin_ladder(3, NULL);
+                host_stop(0);
+                host_stop(1);
+                cluster.hosts[2].sending_fails = true;
+                cluster_play(6 * MINUTE + 30 * SEC);
+                if (restarts) {
+                        host_stop(2);
+                        host_start(2);
+                }
+                cluster.hosts[2].sending_fails = false;
+                assert_third_sends(2 * MINUTE, "NO QUORUM ops");
+                host_start(0);
+                assert_third_sends(40 * MINUTE, "QUORUM ops");
+                end_ladder();
+        }
+}
+
+static void test_ladder_and_hours(void) {
+        begin_ladder(3, "{" OFF_DUTY "}");
+        cut_tunnel();
+        assert_third_sends(6 * MINUTE, "NO QUORUM ops; NO QUORUM sms");
+        end_ladder();
+
+        begin_ladder(3, "{" OFF_DUTY "}");
+        assert_done(cluster_change(CHANGE_EDIT, "alert", "sms", "{" OFF_DUTY "}"));
+        assert_done(cluster_change(CHANGE_EDIT, "alert", "boss", "{" OFF_DUTY "}"));
+        cut_tunnel();
+        assert_third_sends(6 * MINUTE, "NO QUORUM ops");
+        end_ladder();
+}
+
+/* The first level is notified all the same, because the other nodes may be dead. */
+static void test_ladder_in_a_window(void) {
+        begin_ladder(3, NULL);
+        assert_done(cluster_change(CHANGE_ADD, "window", NULL, "{'checks':['c'],'duration':'40m'}"));
+        cut_tunnel();
+        assert_third_sends(49 * MINUTE, "NO QUORUM ops");
+        assert_third_sends(2 * MINUTE, "NO QUORUM sms");
+        end_ladder();
+}
+
+static void test_ladder_of_a_check(void) {
+        begin_ladder(3, NULL);
+        add_alert("team", "'after':'5m'");
+        add_check("db", ",'alert_ids':['team']");
+        cut_tunnel();
+        assert_third_sends(12 * MINUTE, "NO QUORUM ops; NO QUORUM sms");
+        cluster.hosts[2].failing = "db";
+        assert_third_sends(5 * MINUTE - SEC, "NO QUORUM ops; NO QUORUM sms");
+        assert_third_sends(MINUTE, "NO QUORUM team");
+        end_ladder();
+}
+
 int main(int argc, char **argv) {
         g_test_init(&argc, &argv, NULL);
         g_test_add_func("/core/no-quorum/full-disk-alone", test_full_disk_alone);
@@ -302,5 +514,15 @@ int main(int argc, char **argv) {
                         test_older_nodes_do_not_count_losses);
         g_test_add_func("/core/no-quorum/mail-server-returns-before-the-nodes",
                         test_mail_server_returns_before_the_nodes);
+        g_test_add_func("/core/no-quorum/ladder/climbs", test_ladder_climbs);
+        g_test_add_func("/core/no-quorum/ladder/two-dead-nodes", test_ladder_with_two_dead_nodes);
+        g_test_add_func("/core/no-quorum/ladder/restart", test_ladder_survives_a_restart);
+        g_test_add_func("/core/no-quorum/ladder/clock-step", test_ladder_ignores_a_clock_step);
+        g_test_add_func("/core/no-quorum/ladder/certain", test_certain_loss_skips_the_ladder);
+        g_test_add_func("/core/no-quorum/ladder/skips", test_ladder_skips_a_level);
+        g_test_add_func("/core/no-quorum/ladder/offline", test_ladder_after_being_offline);
+        g_test_add_func("/core/no-quorum/ladder/hours", test_ladder_and_hours);
+        g_test_add_func("/core/no-quorum/ladder/window", test_ladder_in_a_window);
+        g_test_add_func("/core/no-quorum/ladder/alert-of-a-check", test_ladder_of_a_check);
         return g_test_run();
 }
