@@ -141,17 +141,24 @@ static char **likely_units(const BackupHead *head, const Document *saved) {
         return g_strv_builder_end(units);
 }
 
+/* systemctl enables nothing if one unit is missing, so each package has its own command. */
 void backup_name_units(const Context *context, const BackupHead *head, const Document *saved) {
         g_auto(GStrv) wanted = likely_units(head, saved),
                       enabled = context->host || context->machine ? NULL : backup_enabled_units();
-        g_autoptr(GString) list = g_string_new(NULL);
+        g_autoptr(GString) own = g_string_new(NULL), of_http = g_string_new(NULL);
 
         for (char **unit = wanted; *unit; unit++)
                 if (is_optional_unit(*unit) && !strv_has(enabled, *unit) && !strv_has(unit + 1, *unit))
-                        g_string_append_printf(list, " %s", *unit);
-        if (list->len > 0)
+                        g_string_append_printf(g_str_has_prefix(*unit, "quptime-http") ? of_http : own,
+                                        " %s", *unit);
+        if (own->len > 0)
                 inform(context,
                                 "A restore enables no sockets or timers. If this host needs them, run "
                                 "\"systemctl enable --now%s\".",
-                                list->str);
+                                own->str);
+        if (of_http->len > 0)
+                inform(context,
+                                "To serve HTTP on this host, install the package quptime-http, and run "
+                                "\"systemctl enable --now%s\".",
+                                of_http->str);
 }

@@ -11,6 +11,7 @@
 #include "config/spelling.h"
 #include "ctl/beat-token.h"
 #include "ctl/call.h"
+#include "ctl/confirm.h"
 #include "ctl/fields.h"
 #include "ctl/output.h"
 
@@ -114,11 +115,10 @@ ExitStatus change_add(Context *context, const Arguments *arguments) {
         if (status != STATUS_DONE)
                 return status;
         if (is_for_people(context))
-                inform(context, "Added %s %s.", verb->type->name, arguments_word(arguments, 0));
+                confirm_phrase(context, "added %s %s", verb->type->name, arguments_word(arguments, 0));
         else
-                inform(context, "added %s %s (%s) id=%s — cluster version %" G_GUINT64_FORMAT,
-                                verb->type->name, arguments_word(arguments, 0), verb->kind, answer->id,
-                                answer->version);
+                confirm_change(context, answer->version, "added %s %s (%s) id=%s", verb->type->name,
+                                arguments_word(arguments, 0), verb->kind, answer->id);
         if (context->new_token)
                 beat_token_print(context, answer, answer->id);
         return status;
@@ -128,16 +128,14 @@ ExitStatus change_add(Context *context, const Arguments *arguments) {
 static void print_done(const Context *context, const Answer *answer, const char *id_or_name) {
         const Verb *verb = context->verb;
 
-        if (is_for_people(context))
-                inform(context, "%c%s %.*s %s.", g_ascii_toupper(*verb->done), verb->done + 1,
-                                (int) strcspn(verb->name, " "), verb->name, id_or_name);
-        else
-                inform(context, "%s %.*s %s — cluster version %" G_GUINT64_FORMAT, verb->done,
-                                (int) strcspn(verb->name, " "), verb->name, id_or_name, answer->version);
+        confirm_change(context, answer->version, "%s %.*s %s", verb->done, (int) strcspn(verb->name, " "),
+                        verb->name, confirm_subject(context, id_or_name));
         if (answer->detached_from && answer->detached_from[0]) {
                 g_autofree char *joined = g_strjoinv(", ", answer->detached_from);
 
-                inform(context, "detached from: %s", joined);
+                confirm_phrase(context, "%s %s",
+                                is_for_people(context) ? "it no longer applies to" : "detached from:",
+                                joined);
         }
 }
 

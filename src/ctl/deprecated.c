@@ -9,6 +9,7 @@
 #include "base/names.h"
 #include "base/secret.h"
 #include "ctl/call.h"
+#include "ctl/confirm.h"
 #include "ctl/json.h"
 #include "ctl/output.h"
 #include "model/setting.h"
@@ -26,7 +27,7 @@ static ExitStatus run_trust_remove(Context *context, const Arguments *arguments)
         status = daemon_try(context, "RemoveTrust", json, &answer, &error);
         if (status != STATUS_DONE && g_strcmp0(error.name, BUS_ERROR_NOT_FOUND) != 0)
                 return error.text ? error_print(&error) : status;
-        inform(context, "no entry for %s", id);
+        confirm_phrase(context, "no entry for %s", confirm_subject(context, id));
         if (context->json != JSON_OFF)
                 json_print("{}", context->json);
         return STATUS_DONE;

@@ -179,13 +179,20 @@ static Color color_of(const DocumentChange *row) {
                                                       : COLOR_NOTICE;
 }
 
-static void show_one(const DocumentChange *row, bool color) {
-        g_autofree char *kind = text_escape(row->kind), *object = text_escape(row->object);
+static const char *noun_of(const Context *context, const DocumentChange *row) {
+        if (g_strcmp0(row->object, "peer") == 0)
+                return "node";
+        return is_for_people(context) && g_strcmp0(row->object, "document") == 0 ? "cluster settings"
+                                                                                 : row->object;
+}
+
+static void show_one(const Context *context, const DocumentChange *row, bool color) {
+        g_autofree char *kind = text_escape(row->kind), *object = text_escape(noun_of(context, row));
         g_autofree char *name = text_escape(row->name), *field = text_escape(row->field);
         g_autofree char *from = text_escape(row->from), *to = text_escape(row->to);
 
         (void) printf("%s%-7s%s  %s", color_start(color_of(row), color), kind,
-                        color_end(color_of(row), color), g_str_equal(object, "peer") ? "node" : object);
+                        color_end(color_of(row), color), object);
         if (*name)
                 (void) printf(" \"%s\"", name);
         if (*field && g_str_equal(from, to))
@@ -206,7 +213,7 @@ void differences_show(const Context *context, const GPtrArray *differences) {
         assert(differences);
 
         for (unsigned i = 0; i < differences->len; i++)
-                show_one(g_ptr_array_index(differences, i), color);
+                show_one(context, g_ptr_array_index(differences, i), color);
 }
 
 void warnings_show(const GPtrArray *warnings, const char *label) {

@@ -6,6 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/text.h"
 #include "ctl/output.h"
 #include "display/text.h"
 
@@ -78,6 +79,10 @@ int ids_shown(const Context *context, const GPtrArray *rows, const ObjectType *t
         return (int) MIN(needed, (size_t) INT_MAX);
 }
 
+int id_length(const Context *context) {
+        return is_for_people(context) ? ID_SHOWN_LEAST : INT_MAX;
+}
+
 ExitStatus id_complete_in(const GPtrArray *rows, const ObjectType *type, const char *typed, char **ret) {
         const char *found = NULL;
 
@@ -117,6 +122,11 @@ ExitStatus id_complete_in(const GPtrArray *rows, const ObjectType *type, const c
         return STATUS_DONE;
 }
 
+static ExitStatus list_candidates(Context *context, const char *member, const char *typed, GPtrArray **ret) {
+        return client_type(member) == &check_info_type ? daemon_find_checks(context, typed, ret)
+                                                       : daemon_list(context, member, ret);
+}
+
 ExitStatus id_complete(Context *context, const char *member, const char *typed, char **ret) {
         g_autoptr(GPtrArray) rows = NULL;
         ExitStatus status;
@@ -128,7 +138,17 @@ ExitStatus id_complete(Context *context, const char *member, const char *typed, 
                 *ret = g_strdup(typed);
                 return STATUS_DONE;
         }
-        status = client_type(member) == &check_info_type ? daemon_find_checks(context, typed, &rows)
-                                                         : daemon_list(context, member, &rows);
+        status = list_candidates(context, member, typed, &rows);
         return status == STATUS_DONE ? id_complete_in(rows, client_type(member), typed, ret) : status;
+}
+
+ExitStatus id_find_name(Context *context, const char *member, const char *id, char **ret) {
+        g_autoptr(GPtrArray) rows = NULL;
+        const ExitStatus status = list_candidates(context, member, id, &rows);
+        const void *row = status == STATUS_DONE ? row_find(rows, client_type(member), id) : NULL;
+        const char *name = row ? row_text(client_type(member), "name", row) : NULL;
+
+        if (status == STATUS_DONE)
+                *ret = text_is_set(name) ? g_strdup(name) : g_strndup(id, ID_SHOWN_LEAST);
+        return status;
 }

@@ -16,8 +16,13 @@ const void *row_find(const GPtrArray *rows, const ObjectType *type, const char *
  * unique. */
 int ids_shown(const Context *context, const GPtrArray *rows, const ObjectType *type);
 
+/* The same for a single ID. */
+int id_length(const Context *context);
+
 /* Expands a prefix, calling the list method "member" only if necessary. If nothing matches, *ret is a copy
  * of typed, so that the daemon reports the error. STATUS_USAGE: ambiguous. Caller frees. */
 ExitStatus id_complete(Context *context, const char *member, const char *typed, char **ret);
+/* The name of the object with that ID, or else the start of the ID. Caller frees. */
+ExitStatus id_find_name(Context *context, const char *member, const char *id, char **ret);
 /* Like id_complete(), with a list that was already read. */
 ExitStatus id_complete_in(const GPtrArray *rows, const ObjectType *type, const char *typed, char **ret);

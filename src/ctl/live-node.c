@@ -9,7 +9,7 @@
 #include "display/text.h"
 
 static bool confirm(const Peer *peer) {
-        g_autofree char *text = g_strdup_printf("Node %s (%s) is live at %s. Remove it and block its key?",
+        g_autofree char *text = g_strdup_printf("Node %s (%.8s) is live at %s. Remove it and block its key?",
                         peer_name(peer), peer->node_id, peer->advertise ?: "-");
         g_autofree char *question = text_escape(text);
 

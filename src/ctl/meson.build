@@ -11,6 +11,7 @@ room_sources = files(
         'check-trial.c',
         'complete.c',
         'config-files.c',
+        'confirm.c',
         'deprecated.c',
         'document.c',
         'editor.c',

@@ -28,6 +28,7 @@ void context_done(Context *context) {
         g_free(context->address);
         g_free(context->host);
         g_free(context->machine);
+        g_free(context->subject_name);
         (void) secret_free(context->new_token);
 }
 
@@ -120,9 +121,13 @@ static ExitStatus complete_word(Context *context, const Verb *verb, Arguments *a
         ExitStatus status;
 
         status = id_complete(context, verb->listed_by, arguments_word(arguments, 0), &id);
-        if (status == STATUS_DONE)
-                arguments_replace_word(arguments, 0, id);
-        return status;
+        if (status != STATUS_DONE)
+                return status;
+
+        arguments_replace_word(arguments, 0, id);
+        if (verb->method && is_for_people(context) && g_uuid_string_is_valid(id))
+                return id_find_name(context, verb->listed_by, id, &context->subject_name);
+        return STATUS_DONE;
 }
 
 static ExitStatus complete_list(

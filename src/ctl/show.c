@@ -4,7 +4,6 @@
 #include <assert.h>
 #include <stdio.h>
 
-#include "base/text.h"
 #include "ctl/id-prefix.h"
 #include "ctl/output.h"
 #include "display/cells.h"
@@ -72,13 +71,6 @@ static bool has_problem(const PeerInfo *peer) {
         return peer->problem && *peer->problem;
 }
 
-static bool all_have_names(const GPtrArray *peers) {
-        FOREACH (const Peer, peer, peers)
-                if (!text_is_set(peer->name))
-                        return false;
-        return true;
-}
-
 void show_peers(const Context *context, const GPtrArray *peers) {
         static const char *const headers[] = { "", "NODE_ID", "NAME", "ADVERTISE", "LIVE", "LAST_SEEN" };
         _cleanup_(table_freep) Table *table = table_new(headers, G_N_ELEMENTS(headers));
@@ -105,8 +97,6 @@ void show_peers(const Context *context, const GPtrArray *peers) {
                 table_add(table, last_seen);
         }
 
-        if (is_for_people(context) && all_have_names(peers))
-                table_remove_column(table, "NODE_ID");
         table_print(table, &style, stdout);
         print_legend(context, "(* = this node)");
         for (unsigned i = 0; i < peers->len; i++)

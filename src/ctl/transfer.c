@@ -12,6 +12,7 @@
 #include "base/secret.h"
 #include "base/text.h"
 #include "ctl/call.h"
+#include "ctl/confirm.h"
 #include "ctl/json.h"
 #include "ctl/output.h"
 #include "wire/codec.h"
@@ -31,7 +32,7 @@ ExitStatus transfer_done(const Context *context, ExitStatus status, const char *
         if (status == STATUS_DONE && context->json != JSON_OFF)
                 json_print("{}", context->json);
         if (status == STATUS_DONE)
-                inform(context, "%s", text);
+                confirm_phrase(context, "%s", text);
         return status;
 }
 

@@ -35,7 +35,8 @@ bool transfer_is_earlier(const Export *export, const char *path);
 ExitStatus transfer_import(Context *context, FILE *file, unsigned n_read, const char *label);
 
 ExitStatus transfer_fail(const char *action, const char *path); /* with errno */
-/* If status is STATUS_DONE, prints the text, or an empty object for --json. */
+/* If status is STATUS_DONE, confirms with that phrase (ctl/confirm.h), or prints an empty object for
+ * --json. */
 ExitStatus transfer_done(const Context *context, ExitStatus status, const char *text);
 void transfer_closep(FILE **file); /* for _cleanup_; leaves standard input open */
 

@@ -360,12 +360,13 @@ def test_edit():
         slower = ["interval: 10s", "interval: 15s"]
         # nothing changed; changed, and seen elsewhere; comments alone
         before = version(a)
-        assert all(secret not in done(Edit(a, {}), 0, "no changes").seen for secret in SECRETS)
+        assert all(secret not in done(Edit(a, {}), 0, "No changes.").seen for secret in SECRETS)
         done(Edit(a, {"replace": [slower], "litter": True}), 0, 'check "db": interval: 10s -> 15s',
-             f"cluster version now {before + 1}")
+             "Applied the changes.")
+        assert version(a) == before + 1
         wait_for("the third has it", lambda: check(c, "db")["interval"] == "15s")
         assert in_file(a, "smtp_password") == SECRETS[0]
-        done(Edit(a, {"replace": [["checks:", "# a remark\nchecks:"]]}), 0, "no changes")
+        done(Edit(a, {"replace": [["checks:", "# a remark\nchecks:"]]}), 0, "No changes.")
         assert version(a) == before + 1
 
         # a mistake, and again with what was typed; or not

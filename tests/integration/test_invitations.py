@@ -244,7 +244,7 @@ def test_removing_a_live_node_asks():
         b.node_id, d.node_id = b.status()["node_id"], d.status()["node_id"]
         for verb in ("remove", "replace"):
             status, output = in_a_terminal(a, b"\n", "node", verb, b.advertise)
-            assert status == 1 and f"({b.node_id}) is live" in output and "Nothing was changed" in output, output
+            assert status == 1 and f"({b.node_id[:8]}) is live" in output and "Nothing was changed" in output, output
         assert f"quctl node remove {d.node_id}" in d.quctl("node", "reset", "--yes").stdout
         wait_for("it is not live", lambda: sum(peer["live"] for peer in a.status()["peers"]) == 3)
         for typed, words, asks in ((b"", [d.node_id], False), (b"y\n", [c.name], True), (b"", [b.name, "--yes"], False)):

@@ -6,6 +6,7 @@ occurs."""
 
 import collections
 import concurrent.futures
+import contextlib
 import dataclasses
 import functools
 import json
@@ -765,6 +766,176 @@ def everything_has_rows(play):
         assert any(v == verb and row.keys for v, row in rows), f"no row with {verb} as JSON"
     assert {row.status for _, row in rows} >= {DONE, REFUSED, USAGE, NO_DAEMON, NO_QUORUM}
     print(f"# {len(rows)} rows, {len(table())} verbs", file=sys.stderr)
+
+
+# ---- one voice on a terminal ----
+
+# These change nothing. Every other verb needs a command in CONFIRMED, so a new verb fails the test until it is sorted.
+ONLY_READS = {
+    "status", "why", "history", "report", "monitor", "tui", "doctor", "check list", "check show", "alert list", "alert show",
+    "alert types", "alert render", "maintenance list", "page list", "page show", "note list", "node list", "node invitations",
+    "fingerprint", "trust list", "serve", "config show", "config diff", "help", "check probe"}
+# Only the fake daemon lets these succeed here: see Confirmations in tests/unit/ctl/test-quctl.py.
+CONFIRMED_ELSEWHERE = {"history rewind", "history accept-loss"}
+# The node, the command, and a pattern for one whole line of its output.
+CONFIRMED = [
+    ("alpha", "init --name alpha --advertise {alpha} --port {alpha_port} --secret-file {secret}", "This host is now node alpha, at .*"),
+    ("bravo", "init --name bravo --advertise {bravo} --port {bravo_port} --secret-file {secret}", "This host is now node bravo, at .*"),
+    ("alpha", "alert add discord chat --webhook {hook}", "Added alert chat."),
+    ("alpha", "alert add smtp mail --host 127.0.0.1 --port 1 --from a@example.org --to b@example.org", "Added alert mail."),
+    ("alpha", "alert add command pager --command true", "Added alert pager."),
+    ("alpha", "alert default chat off", "Alert chat no longer applies to all checks by default."),
+    ("alpha", "alert default {alert_chat} on", "Alert chat now applies to all checks by default."),
+    ("alpha", "alert edit mail --after 1h", "Updated alert mail."),
+    ("alpha", "alert disable mail", "Disabled alert mail."),
+    ("alpha", "alert enable {alert_mail}", "Enabled alert mail."),
+    ("alpha", "alert test chat", "Sent a test message through alert chat."),
+    ("alpha", "check add tcp db 127.0.0.1:1 --interval 1s", "Added check db."),
+    ("alpha", "check add http web {web} --alerts mail", "Added check web."),
+    *(("alpha", f"check add {kind} {kind} {target} --interval 1h", f"Added check {kind}.") for kind, target in (
+        ("icmp", "127.0.0.1"), ("tls", "127.0.0.1:1"), ("dns", "example.test --resolver 127.0.0.1:1"),
+        ("udp", "127.0.0.1:1 --send x"), ("unit", "x.service --nodes alpha"), ("exec", "check_x"),
+        ("domain", "example.org --rdap-server http://127.0.0.1:1/"))),
+    ("alpha", "check add beat job --every 1d", "Added check job."),
+    ("alpha", "beat job --start", "Reported the start of job."),
+    ("alpha", "beat job", "Reported a run of job."),
+    ("alpha", "alert remove mail", "It no longer applies to web."),
+    ("alpha", "check edit {check_web} --interval 1h", "Updated check web."),
+    ("alpha", "check test web", "Sent a test message for check web."),
+    ("alpha", "check remove {check_dns}", "Removed check dns."),
+    ("alpha", "ack {down}", "Acknowledged db."),
+    ("alpha", "unack db", "Ended the acknowledgement of db."),
+    ("alpha", "maintenance start web --name work", "Started maintenance work until .*"),
+    ("alpha", "maintenance add weekly web --schedule 'Sun 03:00 UTC'", "Added maintenance weekly."),
+    ("alpha", "maintenance edit work --reason kernel", "Updated maintenance work until .*"),
+    ("alpha", "maintenance extend work", "Extended maintenance work until .*"),
+    ("alpha", "maintenance end {maintenance_work}", "Ended maintenance work."),
+    ("alpha", "maintenance remove weekly", "Removed maintenance weekly."),
+    ("alpha", "page add public --checks web", "Added page public."),
+    ("alpha", "page edit {page_public} --title Status", "Updated page public."),
+    ("alpha", "page write public site", "Wrote page public to site .*"),
+    ("alpha", "note add Hello web", "Added note .* on page public."),
+    ("alpha", "note edit {note} --text Hi", "Edited note .* on page public."),
+    ("alpha", "note withdraw {note}", "Withdrew note .* on page public."),
+    ("alpha", "check disable db", "Disabled check db."),
+    ("alpha", "history withdraw db --outage {outage} --reason typo", "Withdrew the outage of db at .*"),
+    ("alpha", "history reinstate db --outage {outage}", "Reinstated the outage of db at .*"),
+    ("alpha", "check enable db", "Enabled check db."),
+    ("alpha", "history export history", "Exported the history."),
+    ("alpha", "history import history", "Imported the history."),
+    ("alpha", "cluster edit --beat-url https://example.org/beat/", "Updated cluster settings."),
+    ("alpha", "backup backup", "Wrote backup: .*"),
+    ("alpha", "config check {document}", "document is valid: .*"),
+    ("alpha", "config apply {document}", "No changes."),
+    ("alpha", "edit", "Applied the changes."),
+    ("alpha", "page remove public", "Removed page public."),
+    ("alpha", "cluster edit --beat-url https://example.com/beat/", "Updated cluster settings."),
+    ("alpha", "restore backup --yes", "changed  cluster settings: beat_url: .*"),
+    ("alpha", "node rotate-key", "Rotated the key of this node."),
+    ("alpha", "node edit {alpha} --name alpha", "Updated node alpha."),
+    ("alpha", "node add {bravo} --yes", "Added node bravo."),
+    ("alpha", "node remove {reported} --yes", "Removed node bravo."),
+    ("bravo", "node reset --yes", "Node bravo was reset. .*"),
+    ("alpha", "node invite", "Created invitation .*"),
+    ("alpha", "node uninvite {token}", "Withdrew invitation .*"),
+    ("bravo", "join {token} --name bravo --port {bravo_port}", "Joined the cluster as node bravo at .*"),
+    ("alpha", "node replace {bravo} --yes", "Removed bravo. The new node takes its name."),
+    ("alpha", "trust remove nobody", "No entry for nobody."),
+    ("alpha", "cluster rotate-secret", "Rotated the cluster secret, and withdrew all invitations."),
+]
+# Lines that are no sentences: what people copy, indented details, fingerprints, and the list of differences.
+NO_SENTENCE = r" |$|Next|(remote node|fingerprint|state|added|changed|removed)  |document is valid"
+VOTES = r"(?m)^NODE +RESULT .*\n(.+\n)+"  # the table of a first probe
+
+
+class Blanks(dict):
+    """Looks up the {names} of a command in CONFIRMED when its turn has come."""
+
+    def __init__(self, node, **known):
+        super().__init__(known)
+        self.node = node
+
+    def rows(self, *words):
+        return json.loads(self.node.quctl("--json=short", *words).stdout)
+
+    def __missing__(self, name):
+        if name == "down":
+            wait_for("the outage in the history", lambda: [row for row in self.rows("history", "db") if row["check"]])
+            time.sleep(2)  # the history counts whole seconds
+            return "db"
+        if name == "reported":
+            wait_for("bravo in the report", lambda: [row for row in self.rows("report") if row["name"] == "bravo"])
+            time.sleep(2)
+            return self["bravo"]
+        if name == "outage":
+            return wait_for("its end", lambda: [row["start"] for row in self.rows("history", "db") if row["check"] and row["end"]])[0]
+        if name == "note":
+            return wait_for("the note", lambda: self.rows("note", "list"))[0]["id"]
+        if name == "token":
+            return self.node.quctl("-q", "node", "invite").stdout.strip()
+        if name == "document":
+            pathlib.Path(name).write_text(self.node.quctl("config", "show").stdout)
+            return name
+        noun, _, wanted = name.partition("_")
+        return next(row["id"] for row in self.rows(noun, "list") if row["name"] == wanted)
+
+
+def on_a_terminal(node, words):
+    """The standard output. The terminal is so wide that no sentence is wrapped."""
+    ours, theirs = pty.openpty()
+    env = {**node.env(), "COLUMNS": "500", "NO_COLOR": "1", "SYSTEMD_EDITOR": "sed -i 's/title: Status/title: State/'"}
+    with subprocess.Popen([harness.QUCTL, "--no-pager", *words], env=env, stdin=subprocess.DEVNULL, stdout=theirs,
+                          stderr=subprocess.PIPE, text=True) as process:
+        os.close(theirs)
+        output = b""
+        with contextlib.suppress(OSError):  # the end of the output is EIO
+            while data := os.read(ours, 4096):
+                output += data
+        os.close(ours)
+        errors = process.stderr.read()
+        assert process.wait() == DONE, (words, output, errors)
+    return output.decode().replace("\r\n", "\n")
+
+
+def test_one_voice_on_a_terminal():
+    confirmed = {verb_of(command.split()) for _, command, _ in CONFIRMED}
+    assert not set(table()) ^ (confirmed | ONLY_READS | CONFIRMED_ELSEWHERE), set(table()) ^ (confirmed | ONLY_READS)
+
+    with Cluster(2, timing="confirm-delay=100ms") as cluster, contextlib.chdir(cluster.base):
+        nodes = dict(zip(("alpha", "bravo"), (node.start() for node in cluster.nodes)))
+        web, hook = HttpTarget().start(), Webhook().start()
+        pathlib.Path("secret").write_text(cluster.secret)
+        blanks = Blanks(nodes["alpha"], secret="secret", web=web.url, hook=f"http://127.0.0.1:{hook.port}/api/webhooks/1/x")
+        for name, node in nodes.items():
+            blanks.update({name: node.advertise, f"{name}_port": node.port})
+
+        for at, command, wanted in CONFIRMED:
+            output = on_a_terminal(nodes[at], shlex.split(command.format_map(blanks)))
+            assert re.search(f"(?m)^{wanted}$", output), (command, output)
+            assert not re.search(rf"\bversion\b|\bterm\b|\w=|{UUID}", re.sub(r"(?m)^ .*|/\S+", "", output)), (command, output)
+            for line in re.sub(VOTES, "", output).splitlines():
+                assert re.match(NO_SENTENCE, line) or re.fullmatch(r"[A-Z].*[.:]", line), (command, line)
+            if command.startswith("restore"):
+                assert 'run "systemctl enable --now quptime-backup.timer".' in output, output
+                assert re.search('install the package quptime-http, and run "systemctl enable --now quptime-http', output), output
+            if command.startswith("join"):
+                lists_put_first_what_people_look_for(nodes["alpha"])
+
+
+def lists_put_first_what_people_look_for(node):
+    """The cluster has had two nodes named bravo."""
+    listed = on_a_terminal(node, ["node", "list"])
+    assert re.fullmatch(r"NAME +STATE +ADDRESS\n(?:(alpha \(this one\)|bravo) +(master|live) +\S+\n){2}\nQuorum: yes .*\nHint: .*\n",
+                        listed), listed
+
+    def labels():
+        lines = on_a_terminal(node, ["report", "--since=-1h"]).splitlines()
+        found = [line.split("  ")[0] for line in lines[1:-1]]
+        return found if "bravo (node)" in found else None
+
+    found = wait_for("the new node in the report", labels)
+    assert "web" in found[:found.index("TOTAL")], found
+    assert sorted(found[found.index("TOTAL") + 1:]) == ["alpha (node)", "bravo (former node)", "bravo (node)"], found
 
 
 if __name__ == "__main__":

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "base/limits.h"
 #include "ctl/change.h"
+#include "ctl/confirm.h"
 #include "ctl/output.h"
 #include "ctl/selection.h"
 
@@ -22,7 +23,7 @@ static ExitStatus run(Context *context, const Arguments *arguments) {
                 return STATUS_DONE;
         }
         names = g_strjoinv(", ", answer->names);
-        inform(context, "%s %s%s", context->verb->done, names,
+        confirm_phrase(context, "%s %s%s", context->verb->done, names,
                         g_strv_length(answer->names) < CHANGE_AFFECTED_MAX ? "" : ", …");
         return STATUS_DONE;
 }

@@ -7,6 +7,7 @@
 #include "ctl/alert-view.h"
 #include "ctl/call.h"
 #include "ctl/change.h"
+#include "ctl/confirm.h"
 #include "ctl/json.h"
 #include "ctl/output.h"
 #include "ctl/pager.h"
@@ -168,7 +169,9 @@ static ExitStatus run_test(Context *context, const Arguments *arguments) {
         escaped = text_escape_lines(text);
         if (!delivered)
                 return fail(STATUS_FAILED, "The test failed: %s", text);
-        if (wants_text(context))
+        if (is_for_people(context))
+                confirm_test(context, "through alert", id_or_name, answer->results);
+        else if (wants_text(context))
                 (void) printf("test message for %s sent%s%s\n", name, *escaped ? ": " : "", escaped);
         return STATUS_DONE;
 }
@@ -196,9 +199,16 @@ static ExitStatus run_default(Context *context, const Arguments *arguments) {
         codec_append_text(json, id_or_name);
         g_string_append_printf(json, ",\"fields\":{\"default\":%s}}", on ? "true" : "false");
         status = daemon_call(context, "EditAlert", json->str, &answer);
-        if (status == STATUS_DONE)
-                inform(context, "alert %s default=%s — cluster version %" G_GUINT64_FORMAT, id_or_name,
-                                on ? "on" : "off", answer->version);
+        if (status != STATUS_DONE)
+                return status;
+
+        if (is_for_people(context))
+                confirm_phrase(context, "alert %s %s to all checks by default",
+                                confirm_subject(context, id_or_name),
+                                on ? "now applies" : "no longer applies");
+        else
+                confirm_change(context, answer->version, "alert %s default=%s", id_or_name,
+                                on ? "on" : "off");
         return status;
 }
 

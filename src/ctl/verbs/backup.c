@@ -108,7 +108,7 @@ static char *summarize(const char *path, const char *text) {
                 n_checks += check->type != CHECK_NODE;
         n_alerts = list_length(document->alerts);
         n_pages = list_length(document->pages);
-        return g_strdup_printf("Wrote %s: %u check%s, %u alert%s, %u page%s.", path, n_checks,
+        return g_strdup_printf("wrote %s: %u check%s, %u alert%s, %u page%s", path, n_checks,
                         plural(n_checks), n_alerts, plural(n_alerts), n_pages, plural(n_pages));
 }
 

@@ -4,6 +4,7 @@
 #include "base/secret.h"
 #include "base/text.h"
 #include "ctl/call.h"
+#include "ctl/confirm.h"
 #include "ctl/output.h"
 #include "ctl/verbs.h"
 
@@ -34,7 +35,13 @@ static const Flag beat_flags[] = {
         {},
 };
 
-/* Prints nothing on success, because cron would mail it. */
+static const char *reported(const Arguments *arguments) {
+        if (arguments_bool(arguments, "start"))
+                return "the start";
+        return arguments_bool(arguments, "fail") ? "a failed run" : "a run";
+}
+
+/* Prints nothing into a pipe, because cron would mail it. */
 static ExitStatus run_beat(Context *context, const Arguments *arguments) {
         const char *token = arguments_text(arguments, "token");
         /* A job's output may be long, or not UTF-8. That must not cost the beat. */
@@ -42,6 +49,7 @@ static ExitStatus run_beat(Context *context, const Arguments *arguments) {
                         arguments_bool(arguments, "fail"), BEAT_MESSAGE_MAX_BYTES);
         _cleanup_(answer_freep) Answer *answer = NULL;
         _cleanup_(secret_freep) char *text = NULL;
+        ExitStatus status;
         GString *json;
 
         if (arguments_bool(arguments, "start") && (arguments_bool(arguments, "fail") || *message))
@@ -55,7 +63,11 @@ static ExitStatus run_beat(Context *context, const Arguments *arguments) {
         append_field(json, "message", message);
         append_fields(json, beat_flags, arguments);
         text = g_string_free(g_string_append(json, "}}"), /* free_segment= */ FALSE);
-        return daemon_call(context, token ? "BeatWithToken" : "Beat", text, &answer);
+        status = daemon_call(context, token ? "BeatWithToken" : "Beat", text, &answer);
+        if (status == STATUS_DONE && is_for_people(context))
+                confirm_phrase(context, "reported %s of %s", reported(arguments),
+                                confirm_subject(context, arguments_word(arguments, 0)));
+        return status;
 }
 
 const Verb verb_beat = {

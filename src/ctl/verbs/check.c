@@ -6,6 +6,7 @@
 #include "ctl/call.h"
 #include "ctl/check-list.h"
 #include "ctl/check-trial.h"
+#include "ctl/confirm.h"
 #include "ctl/json.h"
 #include "ctl/output.h"
 #include "ctl/pager.h"
@@ -151,7 +152,9 @@ static ExitStatus run_test(Context *context, const Arguments *arguments) {
         escaped = text_escape_lines(text);
         if (!delivered)
                 return fail(STATUS_FAILED, "%s", text);
-        if (wants_text(context))
+        if (is_for_people(context))
+                confirm_test(context, "for check", id_or_name, answer->results);
+        else if (wants_text(context))
                 (void) printf("test of %s: %s\n", name, escaped);
         return STATUS_DONE;
 }

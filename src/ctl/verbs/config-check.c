@@ -172,8 +172,8 @@ static ExitStatus report_valid(
         FOREACH (const Diagnostic, warning, warnings)
                 warn("%s: %s", label, warning->text);
 
-        inform(context, "%s is valid: %u check%s, %u alert%s", label, n_checks, plural(n_checks), n_alerts,
-                        plural(n_alerts));
+        inform(context, "%s is valid: %u check%s, %u alert%s%s", label, n_checks, plural(n_checks), n_alerts,
+                        plural(n_alerts), is_for_people(context) ? "." : "");
         if (context->json != JSON_OFF)
                 json_print("{}", context->json);
         return STATUS_DONE;

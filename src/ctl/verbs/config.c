@@ -13,6 +13,7 @@
 #include "config/yaml.h"
 #include "ctl/ask.h"
 #include "ctl/change.h"
+#include "ctl/confirm.h"
 #include "ctl/deprecated.h"
 #include "ctl/document.h"
 #include "ctl/json.h"
@@ -284,7 +285,7 @@ static ExitStatus run_apply(Context *context, const Arguments *arguments) {
         if (status != STATUS_DONE)
                 return status;
         if (proposal.differences->len == 0)
-                inform(context, "no changes");
+                confirm_phrase(context, "no changes");
         if (arguments_bool(arguments, "dry-run"))
                 return show_plan(context, proposal.differences);
         if (proposal.differences->len == 0) {
@@ -302,7 +303,10 @@ static ExitStatus run_apply(Context *context, const Arguments *arguments) {
         status = draft_apply(context, draft, &version, &error);
         if (status != STATUS_DONE)
                 return draft_fail(status, draft, &error);
-        inform(context, "cluster version now %" G_GUINT64_FORMAT, version);
+        if (is_for_people(context))
+                confirm_phrase(context, "applied the changes");
+        else
+                inform(context, "cluster version now %" G_GUINT64_FORMAT, version);
         return draft->replace ? STATUS_DIFFERENT : STATUS_DONE;
 }
 

@@ -12,6 +12,7 @@
 #include "config/merge.h"
 #include "config/yaml.h"
 #include "ctl/ask.h"
+#include "ctl/confirm.h"
 #include "ctl/document.h"
 #include "ctl/editor.h"
 #include "ctl/output.h"
@@ -105,9 +106,13 @@ static Next edit_on_new_base(Edit *edit) {
                 edit->status = STATUS_FAILED;
                 return NEXT_KEEP;
         }
-        (void) printf("If you edit again, you continue with version %" G_GUINT64_FORMAT
-                      " plus your changes.\n",
-                        version);
+        if (is_for_people(edit->context))
+                (void) printf("If you edit again, you continue with the new configuration plus your "
+                              "changes.\n");
+        else
+                (void) printf("If you edit again, you continue with version %" G_GUINT64_FORMAT
+                              " plus your changes.\n",
+                                version);
         edit->status = STATUS_FAILED; /* unless the user edits again */
         next = ask_what_now(edit);
         if (next != NEXT_EDIT)
@@ -155,6 +160,14 @@ static bool confirm(Edit *edit, const GPtrArray *differences, Next *ret) {
         return false;
 }
 
+/* The command is a dialogue, so it also prints text with --json. */
+static void confirm_unchanged(const Edit *edit) {
+        if (is_for_people(edit->context))
+                confirm_phrase(edit->context, "no changes");
+        else if (!edit->context->quiet)
+                (void) printf("no changes\n");
+}
+
 static Next apply(Edit *edit) {
         g_autoptr(GPtrArray) differences = NULL, warnings = NULL;
         _cleanup_(client_error_done) ClientError error = { 0 };
@@ -166,8 +179,7 @@ static Next apply(Edit *edit) {
         if (edit->status != STATUS_DONE)
                 return refused(edit, &draft, &error);
         if (differences->len == 0) {
-                if (!edit->context->quiet)
-                        (void) printf("no changes\n");
+                confirm_unchanged(edit);
                 return NEXT_DONE;
         }
         if (!edit->context->quiet)
@@ -180,7 +192,9 @@ static Next apply(Edit *edit) {
         edit->status = draft_apply(edit->context, &draft, &version, &error);
         if (edit->status != STATUS_DONE)
                 return refused(edit, &draft, &error);
-        if (!edit->context->quiet)
+        if (is_for_people(edit->context))
+                confirm_phrase(edit->context, "applied the changes");
+        else if (!edit->context->quiet)
                 (void) printf("cluster version now %" G_GUINT64_FORMAT "\n", version);
         return NEXT_DONE;
 }
@@ -232,8 +246,7 @@ static Next run_once(Edit *edit) {
         if (next != NEXT_EDIT)
                 return next;
         if (is_unchanged(edit)) {
-                if (!edit->context->quiet)
-                        (void) printf("no changes\n");
+                confirm_unchanged(edit);
                 edit->status = STATUS_DONE;
                 return NEXT_DONE;
         }

@@ -3,6 +3,7 @@
 
 #include "base/text.h"
 #include "ctl/call.h"
+#include "ctl/confirm.h"
 #include "ctl/history-filter.h"
 #include "ctl/id-prefix.h"
 #include "ctl/output.h"
@@ -61,8 +62,8 @@ static void print_outage(const Context *context, const IncidentRow *row, GTimeZo
         g_autofree char *start = text_in_zone(row->start, zone, "%F %T %Z"),
                         *seconds = text_seconds(withdraws ? row->withdrawn : row->down);
 
-        inform(context, "%s the outage of %s at %s; %s count as %s", context->verb->done, row->check, start,
-                        seconds, withdraws ? "not observed" : "down");
+        confirm_phrase(context, "%s the outage of %s at %s; %s count as %s", context->verb->done, row->check,
+                        start, seconds, withdraws ? "not observed" : "down");
         if (!withdraws)
                 return;
         if (row->outages > 1)

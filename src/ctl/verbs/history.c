@@ -2,6 +2,7 @@
 #include "client/history.h"
 #include "base/text.h"
 #include "ctl/call.h"
+#include "ctl/confirm.h"
 #include "ctl/history-filter.h"
 #include "ctl/json.h"
 #include "ctl/output.h"
@@ -146,7 +147,7 @@ static ExitStatus run_rewind(Context *context, const Arguments *arguments) {
 
         status = daemon_call(context, "RewindHistory", /* json= */ NULL, &answer);
         if (status == STATUS_DONE)
-                inform(context, "rewound the history to the present");
+                confirm_phrase(context, "rewound the history to the present");
         return status;
 }
 
@@ -163,7 +164,7 @@ static ExitStatus run_accept_loss(Context *context, const Arguments *arguments) 
 
         status = daemon_call(context, "AcceptHistoryLoss", /* json= */ NULL, &answer);
         if (status == STATUS_DONE)
-                inform(context, "accepted the loss; its time counts as not observed");
+                confirm_phrase(context, "accepted the loss; its time counts as not observed");
         return status;
 }
 

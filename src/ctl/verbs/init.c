@@ -12,6 +12,7 @@
 #include "config/host.h"
 #include "ctl/ask.h"
 #include "ctl/call.h"
+#include "ctl/confirm.h"
 #include "ctl/document.h"
 #include "ctl/json.h"
 #include "ctl/output.h"
@@ -253,9 +254,9 @@ static ExitStatus run_join(Context *context, const Arguments *arguments) {
                 return status;
 
         if (text_is_set(node->advertise))
-                inform(context, "joined the cluster as node %s at %s", node->name, node->advertise);
+                confirm_phrase(context, "joined the cluster as node %s at %s", node->name, node->advertise);
         else
-                inform(context, "joined the cluster as node %s (outbound-only)", node->name);
+                confirm_phrase(context, "joined the cluster as node %s (outbound-only)", node->name);
         warnings_show_of_growth(context);
         enable = service_enable_command(context->client);
         if (enable)

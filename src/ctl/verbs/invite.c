@@ -3,6 +3,7 @@
 
 #include "config/host.h"
 #include "ctl/call.h"
+#include "ctl/confirm.h"
 #include "ctl/json.h"
 #include "ctl/live-node.h"
 #include "ctl/output.h"
@@ -80,7 +81,7 @@ static ExitStatus run_invite(Context *context, const Arguments *arguments) {
 
         token = text_escape(answer->token);
         if (old)
-                inform(context, "Removed %s. The new node takes its name.", old);
+                inform(context, "Removed %s. The new node takes its name.", confirm_subject(context, old));
         inform(context, "Created invitation %s for one host. Run this there as root, within %s:", answer->id,
                         duration);
         (void) printf("%s%s%s\n", context->quiet ? "" : "  quctl join ", token, option);
@@ -160,7 +161,7 @@ static ExitStatus run_uninvite(Context *context, const Arguments *arguments) {
 
         status = daemon_call(context, "WithdrawInvitation", json, &answer);
         if (status == STATUS_DONE)
-                inform(context, "withdrew invitation %s", id);
+                confirm_phrase(context, "withdrew invitation %s", id);
         return status;
 }
 

@@ -9,6 +9,7 @@
 #include "config/validate.h"
 #include "ctl/call.h"
 #include "ctl/change.h"
+#include "ctl/confirm.h"
 #include "ctl/id-prefix.h"
 #include "ctl/json.h"
 #include "ctl/output.h"
@@ -48,9 +49,9 @@ static ExitStatus print_window(Context *context, const char *id_or_name, uint64_
         }
         if (from && context->verb != &verb_maintenance_edit)
                 done = "planned";
-        inform(context, "%s maintenance %s%s%s%s%s — cluster version %" G_GUINT64_FORMAT, done,
+        confirm_change(context, version, "%s maintenance %s%s%s%s%s", done,
                         info ? info->window.name : id_or_name, from ? " from " : "", from ?: "",
-                        until ? " until " : "", until ?: "", version);
+                        until ? " until " : "", until ?: "");
         return STATUS_DONE;
 }
 
@@ -197,8 +198,8 @@ static ExitStatus run_add(Context *context, const Arguments *arguments) {
         if (status == STATUS_DONE)
                 status = change_call(context, TAKE_PTR(json), arguments, &answer);
         if (status == STATUS_DONE)
-                inform(context, "added maintenance %s — cluster version %" G_GUINT64_FORMAT,
-                                arguments_word(arguments, 0), answer->version);
+                confirm_change(context, answer->version, "added maintenance %s",
+                                arguments_word(arguments, 0));
         return status;
 }
 
@@ -424,7 +425,7 @@ static ExitStatus move_end(Context *context, const char *name, const char *durat
         name = find_changed(before, after, name);
         if (duration)
                 return print_window(context, name, answer->version);
-        inform(context, "ended maintenance %s — cluster version %" G_GUINT64_FORMAT, name, answer->version);
+        confirm_change(context, answer->version, "ended maintenance %s", confirm_subject(context, name));
         return STATUS_DONE;
 }
 

@@ -2,11 +2,14 @@
 #include <stdio.h>
 
 #include "base/names.h"
+#include "base/text.h"
 #include "config/host.h"
 #include "ctl/ask.h"
 #include "ctl/call.h"
 #include "ctl/change.h"
+#include "ctl/confirm.h"
 #include "ctl/document.h"
+#include "ctl/id-prefix.h"
 #include "ctl/json.h"
 #include "ctl/live-node.h"
 #include "ctl/output.h"
@@ -14,6 +17,7 @@
 #include "ctl/show.h"
 #include "ctl/verbs.h"
 #include "display/text.h"
+#include "display/words.h"
 #include "model/fingerprint.h"
 
 static const Flag node_add_flags[] = {
@@ -55,7 +59,7 @@ static ExitStatus confirm(const Context *context, const Answer *node, const char
         g_autofree char *state = text_escape(node->state), *where = text_escape(address), *question = NULL;
 
         if (!yes || wants_text(context)) {
-                (void) printf("remote node  %s\nfingerprint  %s\n", id, fingerprint);
+                (void) printf("remote node  %.*s\nfingerprint  %s\n", id_length(context), id, fingerprint);
                 if (*state)
                         (void) printf("state        %s\n", state);
         }
@@ -75,8 +79,11 @@ static ExitStatus add(Context *context, const char *address, const Answer *node)
         if (status != STATUS_DONE)
                 return status;
 
-        inform(context, "added node %s (cluster version now %" G_GUINT64_FORMAT ")", answer->name,
-                        answer->version);
+        if (is_for_people(context))
+                confirm_phrase(context, "added node %s", answer->name);
+        else
+                inform(context, "added node %s (cluster version now %" G_GUINT64_FORMAT ")", answer->name,
+                                answer->version);
         warnings_show_of_growth(context);
         return STATUS_DONE;
 }
@@ -115,6 +122,49 @@ const Verb verb_node_add = {
         .run = run_add,
 };
 
+static bool all_have_names(const GPtrArray *peers) {
+        FOREACH (const Peer, peer, peers)
+                if (!text_is_set(peer->name))
+                        return false;
+        return true;
+}
+
+static void add_row(Table *table, const PeerInfo *peer, const NodeInfo *node, int shown, usec_t now) {
+        g_autofree char *name = g_strconcat(peer->peer.name ?: "-", peer->self ? " (this one)" : "", NULL),
+                        *phrase = peer_phrase(peer, node, now);
+
+        table_add(table, name);
+        table_add_color(table, *phrase ? phrase : "live", peer_is_lost(peer) ? COLOR_BAD : COLOR_NONE);
+        table_add(table, peer_address_cell(&peer->peer));
+        table_add_start(table, peer->peer.node_id, shown);
+}
+
+static void list_for_people(const Context *context, const NodeInfo *node, const GPtrArray *peers) {
+        static const char *const headers[] = { "NAME", "STATE", "ADDRESS", "ID" };
+        _cleanup_(table_freep) Table *table = table_new(headers, G_N_ELEMENTS(headers));
+        const TableStyle style = table_style(context, /* may_cut= */ false);
+        const int shown = ids_shown(context, peers, &peer_info_type);
+        g_autoptr(GPtrArray) lines = lines_new();
+
+        FOREACH (const PeerInfo, peer, peers)
+                add_row(table, peer, node, shown, daemon_time(context));
+        if (all_have_names(peers))
+                table_remove_column(table, "ID");
+        table_add_fitted(table, &style, lines);
+        (void) lines_add(lines);
+        line_printf(lines_add(lines), node->quorum ? COLOR_NONE : COLOR_BAD,
+                        "Quorum: %s (%u counted, %u needed%s)", node->quorum ? "yes" : "no",
+                        (unsigned) node->quorum_live, (unsigned) node->quorum_need,
+                        text_is_set(node->master) ? "" : ", no master");
+        if (text_is_set(node->hint))
+                line_printf(lines_add(lines), COLOR_NOTICE, "Hint: %s", node->hint);
+        FOREACH (const PeerInfo, peer, peers)
+                if (text_is_set(peer->problem))
+                        line_printf(lines_add(lines), COLOR_BAD, "%s: %s; %s", peer_name(&peer->peer),
+                                        peer->problem, peer->remedy ?: "");
+        print_wrapped(lines, wanted_width(context));
+}
+
 static ExitStatus run_list(Context *context, const Arguments *arguments) {
         _cleanup_(node_info_freep) NodeInfo *node = NULL;
         g_autoptr(GPtrArray) peers = NULL;
@@ -127,6 +177,10 @@ static ExitStatus run_list(Context *context, const Arguments *arguments) {
                 return status;
 
         pager_open(context);
+        if (is_for_people(context)) {
+                list_for_people(context, node, peers);
+                return STATUS_DONE;
+        }
         if (context->json == JSON_OFF) {
                 show_node_info(node);
                 (void) printf("\nNODES\n");
@@ -170,8 +224,12 @@ static ExitStatus run_remove(Context *context, const Arguments *arguments) {
                 status = daemon_call(context, "RemoveNode", json, &answer);
         if (status != STATUS_DONE)
                 return status;
-        inform(context, "removed %s (cluster version now %" G_GUINT64_FORMAT ")",
-                        arguments_word(arguments, 0), answer->version);
+        if (is_for_people(context))
+                confirm_phrase(context, "removed node %s",
+                                confirm_subject(context, arguments_word(arguments, 0)));
+        else
+                inform(context, "removed %s (cluster version now %" G_GUINT64_FORMAT ")",
+                                arguments_word(arguments, 0), answer->version);
         inform(context, ROTATE_SECRET_ADVICE ".");
         return status;
 }
@@ -220,9 +278,9 @@ static ExitStatus run_reset(Context *context, const Arguments *arguments) {
         else
                 inform(context,
                                 "If this host was a copy of another one, do nothing more. Otherwise, if the "
-                                "cluster still lists the node as dead, run \"quctl node remove %s\" on "
+                                "cluster still lists the node as dead, run \"quctl node remove %.*s\" on "
                                 "another node.",
-                                node->node_id);
+                                id_length(context), node->node_id);
         return status;
 }
 
@@ -241,7 +299,9 @@ static ExitStatus run_rotate_key(Context *context, const Arguments *arguments) {
         ExitStatus status;
 
         status = daemon_call(context, "RotateKey", "{}", &answer);
-        if (status == STATUS_DONE)
+        if (status == STATUS_DONE && is_for_people(context))
+                confirm_phrase(context, "rotated the key of this node");
+        else if (status == STATUS_DONE)
                 inform(context, "rotated the key of this node (fingerprint now %s)", answer->fingerprint);
         return status;
 }
@@ -260,7 +320,7 @@ static ExitStatus run_rotate_secret(Context *context, const Arguments *arguments
 
         status = daemon_call(context, "RotateSecret", "{}", &answer);
         if (status == STATUS_DONE)
-                inform(context, "rotated the cluster secret, and withdrew all invitations");
+                confirm_phrase(context, "rotated the cluster secret, and withdrew all invitations");
         return status;
 }
 

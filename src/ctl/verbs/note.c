@@ -8,6 +8,7 @@
 #include "client/history.h"
 #include "client/hold-text.h"
 #include "ctl/call.h"
+#include "ctl/confirm.h"
 #include "ctl/history-filter.h"
 #include "ctl/id-prefix.h"
 #include "ctl/json.h"
@@ -61,13 +62,15 @@ static ExitStatus send_note(Context *context, const StatusNote *note, const char
         if (status != STATUS_DONE)
                 return status;
         pages = answer->names && *answer->names ? g_strjoinv(", ", answer->names) : NULL;
-        inform(context, "%s note %.8s (%s)%s%s", context->verb->done, answer->id, kind,
+        confirm_phrase(context, "%s note %.8s (%s)%s%s", context->verb->done, answer->id, kind,
                         pages ? " on page " : "", pages ?: "");
         if (!note->id && note->thread)
-                inform(context, "it continues the thread %.8s; --new begins another one", note->thread);
+                confirm_phrase(context, "it continues the thread %.8s; --new begins another one",
+                                note->thread);
         if (!note->id && note->keeps_state && note->status < NOTE_MONITORING &&
                         note_impact_of(impact) != IMPACT_NONE)
-                inform(context, "services that have recovered stay operational, unless you give --status or "
+                confirm_phrase(context,
+                                "services that have recovered stay operational, unless you give --status or "
                                 "--impact");
         if (!pages && text_is_set(note->text))
                 warn("No page shows this note. Run \"quctl page list\" to see which checks are public.");

@@ -8,6 +8,7 @@
 
 #include "base/names.h"
 #include "ctl/call.h"
+#include "ctl/confirm.h"
 #include "ctl/output.h"
 #include "ctl/verbs.h"
 #include "page/page.h"
@@ -261,7 +262,8 @@ static ExitStatus run_write(Context *context, const Arguments *arguments) {
         if (status == STATUS_DONE)
                 status = write_key(directory, name, answer->page);
         if (status == STATUS_DONE)
-                inform(context, "wrote page %s to %s (%u files)", answer->page->name, directory, files->len);
+                confirm_phrase(context, "wrote page %s to %s (%u files)", answer->page->name, directory,
+                                files->len);
         return status;
 }
 

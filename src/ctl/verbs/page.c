@@ -10,6 +10,7 @@
 #include "client/units.h"
 #include "ctl/call.h"
 #include "ctl/change.h"
+#include "ctl/confirm.h"
 #include "ctl/id-prefix.h"
 #include "ctl/json.h"
 #include "ctl/output.h"
@@ -161,7 +162,7 @@ static void print_services(Context *context, const char *id) {
                 g_ptr_array_add(names, service->label);
         short_list_append(labels, names, NAMED_MAX);
         if (names->len > 0)
-                inform(context, "it shows: %s", labels->str);
+                confirm_phrase(context, "it shows%s %s", is_for_people(context) ? "" : ":", labels->str);
         else
                 warn("The page shows no check. Select some with \"quctl page edit %s --checks CHECK\" or "
                      "--tags.",
@@ -177,11 +178,12 @@ static void print_address(Context *context, const char *name) {
         g_auto(GStrv) addresses = bus ? unit_addresses(bus, PUBLIC_SOCKET_UNIT) : NULL;
 
         if (addresses && *addresses)
-                inform(context, "this node serves it at /%s/ on %s", name, *addresses);
+                confirm_phrase(context, "this node serves it at /%s/ on %s", name, *addresses);
         else if (text_is_set(g_getenv(ENV_UNPRIVILEGED_SOCKET))) /* as in a container */
-                inform(context, "\"quptime-http --public\" serves it at /%s/", name);
+                confirm_phrase(context, "\"quptime-http --public\" serves it at /%s/", name);
         else
-                inform(context, "to serve it at /%s/, install and enable quptime-http: see quptime-web(7)",
+                confirm_phrase(context,
+                                "to serve it at /%s/, install and enable quptime-http: see quptime-web(7)",
                                 name);
 }
 
@@ -198,7 +200,7 @@ static ExitStatus run_add(Context *context, const Arguments *arguments) {
                 status = change_call(context, TAKE_PTR(json), arguments, &answer);
         if (status != STATUS_DONE)
                 return status;
-        inform(context, "added page %s — cluster version %" G_GUINT64_FORMAT, name, answer->version);
+        confirm_change(context, answer->version, "added page %s", name);
         print_services(context, answer->id);
         print_address(context, name);
         return STATUS_DONE;
@@ -236,7 +238,7 @@ static ExitStatus run_edit(Context *context, const Arguments *arguments) {
                 status = change_call(context, TAKE_PTR(json), arguments, &answer);
         if (status != STATUS_DONE)
                 return status;
-        inform(context, "updated page %s — cluster version %" G_GUINT64_FORMAT, name, answer->version);
+        confirm_change(context, answer->version, "updated page %s", confirm_subject(context, name));
         print_services(context, page->id);
         return STATUS_DONE;
 }

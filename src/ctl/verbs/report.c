@@ -7,6 +7,7 @@
 #include "client/history.h"
 #include "ctl/call.h"
 #include "ctl/history-filter.h"
+#include "ctl/id-prefix.h"
 #include "ctl/json.h"
 #include "ctl/output.h"
 #include "ctl/pager.h"
@@ -88,26 +89,31 @@ static char *label_of(const GPtrArray *rows, unsigned i) {
         return g_strconcat(row->name ?: "", mark, NULL);
 }
 
-static void print_table(
-                const Context *context, const GPtrArray *rows, const ReportRange *range, GTimeZone *zone) {
-        static const char *const headers[] = { "CHECK", "AVAILABILITY", "OBSERVED", "INCIDENTS", "DOWN",
-                "LONGEST", "NOT_OBSERVED", "MAINTENANCE", "WITHDRAWN", "UNSTABLE" };
-        const bool with_withdrawn = has_withdrawn_time(rows);
-        const bool with_unstable =
-                        output_is_terminal() && has_unstable_time(rows); /* a pipe keeps its columns */
-        _cleanup_(table_freep) Table *table = table_new(headers, G_N_ELEMENTS(headers));
+/* People get an ID only if nothing else tells two rows apart. A restore in a new cluster, for example,
+ * leaves a former node beside the new one of the same name. */
+static char *label_for_people(const GPtrArray *rows, unsigned i, int shown) {
+        const ReportRow *row = rows->pdata[i];
+        const char *mark = row->removed ? " (removed)" : "";
+        unsigned first = i, n_alike = 0;
+
+        if (row->node)
+                mark = row->removed ? " (former node)" : " (node)";
+        while (first > 0 && has_name(rows, first - 1, row->name))
+                first--;
+        for (unsigned j = first; has_name(rows, j, row->name); j++) {
+                const ReportRow *other = rows->pdata[j];
+
+                n_alike += other->node == row->node && other->removed == row->removed;
+        }
+        if (n_alike > 1)
+                return g_strdup_printf("%s %.*s%s", row->name ?: "", shown, row->id, mark);
+        return g_strconcat(row->name ?: "", mark, NULL);
+}
+
+static void add_total(Table *table, const GPtrArray *rows) {
         _cleanup_(report_row_freep) ReportRow *total = report_row_new();
-        const TableStyle style = { .no_header = context->no_legend, .fit = wanted_width(context) };
-        g_autoptr(GPtrArray) lines = lines_new();
-        g_autofree char *summary =
-                        rows->len == 0 ? g_strdup("No checks")
-                                       : g_strdup_printf("%u check%s", rows->len, rows->len == 1 ? "" : "s");
 
-        for (unsigned i = 0; i < rows->len; i++) {
-                const ReportRow *row = rows->pdata[i];
-                g_autofree char *label = label_of(rows, i);
-
-                add_row(table, label, row);
+        FOREACH (const ReportRow, row, rows) {
                 if (row->node)
                         continue;
                 seconds_add(&total->seconds, &row->seconds);
@@ -119,8 +125,57 @@ static void print_table(
         }
         total->availability = seconds_availability(&total->seconds);
         total->coverage = seconds_coverage(&total->seconds);
+        add_row(table, "TOTAL", total);
+}
+
+static void add_rows_for_scripts(const Context *context, Table *table, const GPtrArray *rows) {
+        for (unsigned i = 0; i < rows->len; i++) {
+                g_autofree char *label = label_of(rows, i);
+
+                add_row(table, label, rows->pdata[i]);
+        }
         if (!context->no_legend)
-                add_row(table, "TOTAL", total);
+                add_total(table, rows);
+}
+
+static void add_group(const Context *context, Table *table, const GPtrArray *rows, bool of_nodes) {
+        const int shown = ids_shown(context, rows, &report_row_type);
+
+        for (unsigned i = 0; i < rows->len; i++) {
+                const ReportRow *row = rows->pdata[i];
+                g_autofree char *label = row->node == of_nodes ? label_for_people(rows, i, shown) : NULL;
+
+                if (label)
+                        add_row(table, label, row);
+        }
+}
+
+/* The total leaves out the nodes, so they follow it. */
+static void add_rows_for_people(const Context *context, Table *table, const GPtrArray *rows) {
+        add_group(context, table, rows, /* of_nodes= */ false);
+        if (!context->no_legend)
+                add_total(table, rows);
+        add_group(context, table, rows, /* of_nodes= */ true);
+}
+
+static void print_table(
+                const Context *context, const GPtrArray *rows, const ReportRange *range, GTimeZone *zone) {
+        static const char *const headers[] = { "CHECK", "AVAILABILITY", "OBSERVED", "INCIDENTS", "DOWN",
+                "LONGEST", "NOT_OBSERVED", "MAINTENANCE", "WITHDRAWN", "UNSTABLE" };
+        const bool with_withdrawn = has_withdrawn_time(rows);
+        const bool with_unstable =
+                        output_is_terminal() && has_unstable_time(rows); /* a pipe keeps its columns */
+        _cleanup_(table_freep) Table *table = table_new(headers, G_N_ELEMENTS(headers));
+        const TableStyle style = { .no_header = context->no_legend, .fit = wanted_width(context) };
+        g_autoptr(GPtrArray) lines = lines_new();
+        g_autofree char *summary =
+                        rows->len == 0 ? g_strdup("No checks")
+                                       : g_strdup_printf("%u check%s", rows->len, rows->len == 1 ? "" : "s");
+
+        if (is_for_people(context))
+                add_rows_for_people(context, table, rows);
+        else
+                add_rows_for_scripts(context, table, rows);
         if (!with_withdrawn)
                 table_remove_column(table, "WITHDRAWN");
         if (!with_unstable)

@@ -9,6 +9,7 @@
 #include "config/yaml.h"
 #include "ctl/ask.h"
 #include "ctl/backup-host.h"
+#include "ctl/confirm.h"
 #include "ctl/document.h"
 #include "ctl/json.h"
 #include "ctl/output.h"
@@ -184,13 +185,16 @@ static ExitStatus review_history(const Restore *restore) {
 static void show_plan(const Context *context, const Backup *backup, const GPtrArray *differences) {
         g_autofree char *created = text_time(backup->head->created);
 
-        inform(context, "backup of %s, written on %s", created, backup->head->node ?: "an unknown node");
+        confirm_phrase(context,
+                        is_for_people(context) ? "this backup was written at %s, on %s"
+                                               : "backup of %s, written on %s",
+                        created, backup->head->node ?: "an unknown node");
         if (differences->len == 0)
-                inform(context, "the configuration does not change");
+                confirm_phrase(context, "the configuration does not change");
         else if (wants_text(context))
                 differences_show(context, differences);
-        inform(context, backup->history ? "the history gets the entries that it lacks"
-                                        : "the history and the last beats are left out");
+        confirm_phrase(context, backup->history ? "the history gets the entries that it lacks"
+                                                : "the history and the last beats are left out");
 }
 
 /* The positions are those in the configuration, which is only one line of the file. */
@@ -220,7 +224,7 @@ static ExitStatus carry_out(const Restore *restore, const Draft *draft, bool dif
                 status = draft_apply(context, draft, &version, &error);
                 if (status != STATUS_DONE)
                         return fail_restore(status, draft, &error);
-                inform(context, "restored the configuration");
+                confirm_phrase(context, "restored the configuration");
         }
         if (backup->history) {
                 const ExitStatus of_jobs = backup_restore_jobs(context, backup->head);

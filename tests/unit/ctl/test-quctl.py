@@ -1223,7 +1223,7 @@ class Secrets(Terminal):
         process, master = self.terminal("node", "add", "bravo:9901")
         self.read_until(master, "[y/N] ")
         os.write(master, b"y\n")
-        self.read_until(master, "added node")
+        self.read_until(master, "Added node bravo.")
         self.assertEqual(process.wait(WAIT), 0)
 
     def test_color_only_on_a_terminal(self):
@@ -1263,6 +1263,19 @@ class Screen(Terminal):
             if select.select([master], [], [], 0.1)[0]:
                 data += os.read(master, 65536)
         return data.decode().removesuffix("<end>").replace("\r\n", "\n")
+
+
+class Confirmations(Screen):
+    """test_verbs.py has the other commands, with real daemons."""
+
+    def test_repairs_of_the_history(self):
+        self.daemon()
+        self.assertEqual(self.shown("history", "rewind"), "Rewound the history to the present.\n")
+        self.assertEqual(self.shown("history", "accept-loss"), "Accepted the loss; its time counts as not observed.\n")
+
+    def test_full_keeps_the_version(self):
+        self.daemon()
+        self.assertEqual(self.shown("--full", "check", "remove", "db"), "removed check db — cluster version 8\n")
 
 
 class Wrapping(Screen):
@@ -1351,7 +1364,7 @@ class Pager(Terminal):
             (["status"], "CHECK "),
             (["check", "list"], "homepage"),
             (["alert", "list"], "oncall"),
-            (["node", "list"], "NODES"),
+            (["node", "list"], "Quorum"),
             (["trust", "list"], "FINGERPRINT"),
             (["--json=short", "status"], '"quorum"'),
             (["help"], "Everyday commands:"),
