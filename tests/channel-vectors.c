@@ -64,6 +64,8 @@ static JsonNode *run_request(const Alert *alert, JsonNode *notification) {
 
         if (sample_notice_from_json(json, strlen(json), -1, &notice, &error) < 0)
                 return failure(error, NULL);
+        FOREACH (NoticeItem, item, notice->items) /* README.md says why */
+                item->wording = NOTICE_WORDING_OLDER;
         message = message_make(alert_kind(alert), notice, NULL, alert->subject_template,
                         alert->body_template, &flags, NULL);
         g_free(message->short_id); /* the daemon's is a hash */

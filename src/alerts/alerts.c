@@ -186,7 +186,7 @@ Notice *alerts_check_test_notice(const Value *value, const Alert *alert, const C
         notice = notice_compose(alert, transition, event);
         if (!notice)
                 return NULL;
-        ((NoticeItem *) notice->items->pdata[0])->host = check_hosts(value, check);
+        check_name_nodes(value, check, notice->items->pdata[0]);
         notice_set_link(notice, value);
         /* The ID must not collide with a real notification of the check. */
         g_free(notice->id);

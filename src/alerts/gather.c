@@ -279,7 +279,7 @@ static NoticeItem *take(
 /* A message shows only the first descriptions, and a mass outage must stay small. n: of the earlier items
  * with this event. */
 static void add_check_details(NoticeItem *item, const Value *value, const Check *check, unsigned n) {
-        item->host = check_hosts(value, check);
+        check_name_nodes(value, check, item);
         if (check && n < GATHERED_LINES)
                 item->transition->check->description = g_strdup(check->description);
 }
@@ -325,6 +325,8 @@ size_t gather(Holds *holds, const Alert *alert, GArray *due, uint64_t term, Draf
                 item = take(holds, alert, &g_array_index(due, Due, n), notice, draft);
                 if (!item)
                         continue;
+                if (holds->needs_older_texts)
+                        item->wording = NOTICE_WORDING_OLDER;
                 update_votes(holds, &g_array_index(due, Due, n), item);
                 if (!item->transition->node_name)
                         item->transition->node_name =

@@ -42,6 +42,7 @@ typedef struct Holds {
         usec_t behind, ahead;        /* see holds_doubt_clock() */
         bool is_disputed;            /* likewise */
         bool has_older_nodes;        /* see opening_apply() */
+        bool needs_older_texts;      /* see notifier_set_older_texts() */
         bool may_mark;               /* see notifier_set_may_mark() */
         const GPtrArray *open_notes; /* see notifier_set_open_notes(); may be NULL */
         /* When the answers given so far can change without a commit: */

@@ -44,18 +44,23 @@ Transition *transition_from_status(const Value *value, const Check *check, const
         return transition;
 }
 
-char *check_hosts(const Value *value, const Check *check) {
-        g_autoptr(GPtrArray) peers = NULL;
-        g_autoptr(GString) names = NULL;
+static char *voter_names(const Value *value, const Check *check) {
+        g_autoptr(GPtrArray) peers = value_in_order(value, RECORD_PEER);
+        g_autoptr(GString) names = g_string_new(NULL);
 
-        if (!check || (check->type != CHECK_UNIT && check->type != CHECK_EXEC))
-                return NULL;
-        peers = value_in_order(value, RECORD_PEER);
-        names = g_string_new(NULL);
         FOREACH (const Peer, peer, peers)
                 if (votes_on_check(value, check, peer->node_id))
                         g_string_append_printf(names, "%s%s", names->len > 0 ? ", " : "", peer_name(peer));
         return text_clean(names->str, NAME_MAX_BYTES);
+}
+
+void check_name_nodes(const Value *value, const Check *check, NoticeItem *item) {
+        if (!check)
+                return;
+        if (check->type == CHECK_UNIT || check->type == CHECK_EXEC)
+                item->host = voter_names(value, check);
+        else if (item->event == NOTICE_DOWN && check_voters(value, check).n == 1)
+                item->voter = voter_names(value, check);
 }
 
 static void set_text(char **member, const char *text) {

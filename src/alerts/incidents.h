@@ -34,6 +34,5 @@ usec_t certificate_warning(Holds *holds, const Certificate *certificate);
 Check *check_for_message(const Check *check);
 /* The transition that led to this state, as if it had come from CHECK_UNKNOWN. */
 Transition *transition_from_status(const Value *value, const Check *check, const CheckStatus *status);
-/* NoticeItem.host: the names of the nodes that run a unit or exec check. NULL for other checks, and if the
- * check is NULL. The caller frees the result. */
-char *check_hosts(const Value *value, const Check *check);
+/* Sets NoticeItem.host or NoticeItem.voter, if the item has one. check: may be NULL. */
+void check_name_nodes(const Value *value, const Check *check, NoticeItem *item);

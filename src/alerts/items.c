@@ -12,7 +12,8 @@ static const char *why_closed(const Value *value, const Incident *incident) {
         static const char *const texts[] = {
                 [INCIDENT_CERTIFICATE] = "the expiring certificate is no longer watched",
                 [INCIDENT_ALERT] = "the failing alert was changed; no delivery has shown that it works",
-                [INCIDENT_UNPROBED] = "no longer watched, could not be probed",
+                [INCIDENT_UNPROBED] =
+                                "its state was unknown when the check was changed, disabled or removed",
                 [INCIDENT_UNSTABLE] = "was unstable when the check was changed, disabled or removed",
         };
         const Alert *alert = value_object(value, RECORD_ALERT, incident->transition->check->id);
@@ -56,13 +57,13 @@ static char *expiring_note(const Value *value, const Incident *incident) {
 static void note_wait(GString *note, Holds *holds, const Incident *incident, const Check *check,
                 const Alert *alert, const IncidentAlert *sent) {
         const Wait wait = wait_find(holds, incident, check, alert, sent);
-        g_autofree char *delay = exact_span_text(wait.delay);
+        g_autofree char *delay = plain_span_text(wait.delay);
         g_autofree char *total = full_span_text(account_balance(holds, incident).down);
 
         if (wait.delay > 0 && incident->reopened)
                 g_string_append_printf(note, ", %s down in total", total);
         else if (wait.delay > 0)
-                g_string_append_printf(note, ", due after %s", delay);
+                g_string_append_printf(note, ", alert %s waits %s", alert->name ?: "", delay);
         if (holds_hours_start(holds, alert, holds->now) > MAX(wait.due, incident->transition->when))
                 g_string_append(note, ", held back outside the alert's hours");
         if (wait.delay > 0 && incident->ack_by && incident->ack_until == 0)
@@ -93,7 +94,7 @@ static char *make_note(Holds *holds, const Incident *incident, const Check *chec
         if (sent->maintenance)
                 g_string_append(note, ", held back by maintenance");
         if (sent->behind)
-                g_string_append_printf(note, ", held back behind %s", sent->behind);
+                g_string_append_printf(note, ", held back because it depends on %s", sent->behind);
         if (incident->ack_until > 0)
                 g_string_append_printf(note, ", acknowledged by %s", incident->ack_by ?: "");
         return note->len > 0 ? g_strdup(note->str + sizeof ", " - 1) : NULL;
@@ -140,7 +141,7 @@ static void describe_outages(const Holds *holds, NoticeItem *item, const Inciden
         if (item->event == NOTICE_RECOVERED && balance.planned >= USEC_PER_MINUTE) {
                 g_autofree char *planned = full_span_text(balance.planned);
 
-                item->note = g_strdup_printf("a further %s were planned", planned);
+                item->note = g_strdup_printf("a further %s were planned maintenance", planned);
         }
         item->is_uncounted = !incident_is_counted(incident);
         if (item->is_uncounted)

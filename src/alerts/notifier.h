@@ -35,6 +35,8 @@ void notifier_set_offline(Notifier *notifier, usec_t from, usec_t to);
 /* Whether a node lacks the corrected presets. It counts for the incidents that alerts learn of from now
  * on. */
 void notifier_set_older_nodes(Notifier *notifier, bool has_older_nodes);
+/* Whether a node knows only NOTICE_WORDING_OLDER. It may have to repeat a message with the same bytes. */
+void notifier_set_older_texts(Notifier *notifier, bool needs_older_texts);
 /* Whether all nodes know the mark "unstable". Otherwise no check gets a new one. */
 void notifier_set_may_mark(Notifier *notifier, bool may_mark);
 /* Of StatusNote, oldest first; consumed. RECOVERED points out those about its check. */

@@ -13,6 +13,7 @@
 #include "core/state.h"
 #include "model/phrases.h"
 #include "wire/codec.h"
+#include "wording/time-text.h"
 
 #define SUBMIT_EVERY_USEC USEC_PER_SEC        /* for one check; reports in between are merged */
 #define SUBMIT_WITHIN_USEC (7 * USEC_PER_SEC) /* covers a failover, and ends before a client's timeout */
@@ -328,17 +329,17 @@ static char *overdue_text(const BeatWatch *watch, usec_t expected) {
         /* The end of a run from before an absence may have been lost. */
         const bool is_running = watch->last->started_at > watch->last->absent_until;
 
-        return g_strdup_printf("no beat %s %s%s", watch->calendar ? "for the run of" : "within", time,
+        return g_strdup_printf(PHRASE_NO_BEAT "%s %s%s", watch->calendar ? "for the run of" : "within", time,
                         is_running ? "; the job has started, but has not finished" : "");
 }
 
 /* The beat is missing, but the job may have sent it. */
 static char *unknown_text(const Beat *beat) {
-        g_autofree char *from = usec_to_rfc3339(beat->absent_from, /* without_fraction= */ true);
-        g_autofree char *until = usec_to_rfc3339(beat->absent_until, /* without_fraction= */ true);
+        g_autofree char *from = moment_text(beat->absent_from, /* zones= */ NULL);
+        g_autofree char *until = moment_text(beat->absent_until, /* zones= */ NULL);
 
         return g_strdup_printf(
-                        "the last run is unknown: no node could take its beat from %s to %s", from, until);
+                        PHRASE_RUN_UNKNOWN ": quptime could not receive reports from %s to %s", from, until);
 }
 
 /* For a beat that is overdue, or a run that is too long. offline_since: as in judge(). */

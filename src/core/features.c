@@ -17,6 +17,7 @@ static const uint64_t feature_levels[_FEATURE_MAX] = {
         [FEATURE_ALERT_SETTINGS] = LEVEL_FOURTH_RELEASE,
         [FEATURE_ACCOUNTS] = LEVEL_FIFTH_RELEASE,
         [FEATURE_UNSTABLE] = LEVEL_SIXTH_RELEASE,
+        [FEATURE_WORDING] = LEVEL_SIXTH_RELEASE,
 };
 
 static bool is_below(const Core *core, const char *node_id, uint64_t needed, bool with_unknown) {

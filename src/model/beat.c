@@ -6,6 +6,7 @@
 #include "base/limits.h"
 #include "base/output-text.h"
 #include "base/text.h"
+#include "model/phrases.h"
 
 #define EARLY_ALWAYS_USEC (10 * USEC_PER_SEC)
 #define EARLY_MAX_USEC (5 * USEC_PER_MINUTE)
@@ -89,7 +90,7 @@ char *beat_message(const char *text, bool failed, size_t max) {
 char *beat_overrun_text(const Check *check) {
         g_autofree char *limit = usec_to_duration(check->max_runtime);
 
-        return g_strdup_printf("no beat within %s after the start", limit);
+        return g_strdup_printf(PHRASE_NO_BEAT "within %s after the start", limit);
 }
 
 /* Compares hashes, so that the time it takes reveals nothing about the token. */

@@ -76,7 +76,8 @@ typedef struct Unwatched {
 DECLARE_OBJECT(Unwatched, unwatched);
 
 /* NoticeItem.wording. An item that an older release made has a lower number, and keeps its texts. */
-#define NOTICE_WORDING 3
+#define NOTICE_WORDING 4
+#define NOTICE_WORDING_OLDER 3 /* the last that nodes below LEVEL_SIXTH_RELEASE know */
 
 /* How an incident was first described to an alert: wording/opening.h. */
 typedef struct Opening {
@@ -102,6 +103,7 @@ typedef struct NoticeItem {
         uint64_t wording;
         char *thread;      /* the ID of the alert's first notification about the incident; NULL: this one */
         char *host;        /* the names of the nodes that run a unit or exec check */
+        char *voter;       /* the name of the only node that probes another kind of check */
         usec_t changed;    /* when the check last went down or came up; 0: `since` */
         uint64_t outages;  /* how often it went down since `since`; 0: once */
         usec_t time_up;    /* between `since` and the event */
@@ -114,6 +116,10 @@ typedef struct NoticeItem {
         char *extra;
 } NoticeItem;
 DECLARE_OBJECT(NoticeItem, notice_item);
+
+static inline bool notice_item_has_older_texts(const NoticeItem *item) {
+        return item->wording <= NOTICE_WORDING_OLDER;
+}
 
 typedef enum DeliveryState {
         DELIVERY_OWED,

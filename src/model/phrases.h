@@ -9,10 +9,12 @@
 /* in the reason of a check */
 #define PHRASE_HTTP_STATUS "status "       /* the server has answered */
 #define PHRASE_JOB_FAILED "the job failed" /* followed by ": " and the log, if there is one */
+#define PHRASE_NO_BEAT "no beat "
 #define PHRASE_EXCERPT "; body: "
 #define PHRASE_ABSTAIN " abstain" /* after the number of nodes */
 
 /* in the reason of a node that abstains */
+#define PHRASE_RUN_UNKNOWN "the last run is unknown"
 #define PHRASE_NO_INTERNET "this node cannot reach the internet"
 #define PHRASE_NO_ROUTE "no route from this node"
 #define PHRASE_RESOLVER_FAILS "this node's resolver fails"

@@ -140,17 +140,18 @@ char *verdict_unprobed_reason(const Verdict *verdict, const char *check_id, usec
 
         for (size_t i = 0; i < votes->ballot.n; i++)
                 if (!ballot_is_fresh(&votes->ballot, i, fresh_after))
-                        g_string_append_printf(text, "%s%s", text->len == 0 ? "no vote from " : ", ",
+                        g_string_append_printf(text, "%s%s", text->len == 0 ? "no result from " : ", ",
                                         value_node_name(verdict->value,
                                                         check_votes_node(verdict, votes, i)));
         if (text->len > 0)
-                g_string_append_printf(text, " reaches the master %s",
+                g_string_append_printf(text, " reaches the node %s",
                                 value_node_name(verdict->value, verdict->node_id));
         if (tally.not_ok > 0 && tally_majority(&tally) == CHECK_UNKNOWN)
-                g_string_append_printf(
-                                begin_part(text), "no majority: %zu up, %zu down", tally.ok, tally.not_ok);
+                g_string_append_printf(begin_part(text), "too few nodes agree: %zu up, %zu down", tally.ok,
+                                tally.not_ok);
         else if (tally_majority(&tally) != CHECK_UNKNOWN)
-                g_string_append_printf(begin_part(text), "seen %s, but no round confirms that",
+                g_string_append_printf(begin_part(text),
+                                "seen %s, but a second probe has not confirmed that",
                                 check_state_to_string(tally_majority(&tally)));
         if (*detail)
                 g_string_append(begin_part(text), detail);

@@ -1,12 +1,14 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 room_sources = files(
-        'mail-text.c',
+        'footer.c',
         'mentions.c',
         'message-zone.c',
         'message.c',
+        'older-texts.c',
         'opening.c',
         'preset-cache.c',
         'preset-variables.c',
+        'reason.c',
         'request.c',
         'sample.c',
         'sms.c',

@@ -16,8 +16,10 @@ static GArray *shown_instants(const Notice *notice) {
 
         FOREACH (const NoticeItem, item, notice->items) {
                 const Unwatched unwatched = item->unwatched ? *item->unwatched : (Unwatched){};
+                const bool shows_end = item->event == NOTICE_RENEWED || item->event == NOTICE_EXPIRING ||
+                                       item->event == NOTICE_ACKNOWLEDGED;
                 const usec_t instants[] = { item->since, item->changed, item->transition->when,
-                        item->event == NOTICE_RENEWED ? item->until : 0, unwatched.from, unwatched.to };
+                        shows_end ? item->until : 0, unwatched.from, unwatched.to };
 
                 for (size_t i = 0; i < G_N_ELEMENTS(instants); i++)
                         if (instants[i] > 0)

@@ -14,7 +14,7 @@ struct MessageContext {
         TemplateContext context;
         TemplateCheck check;
         GPtrArray *texts;     /* owned: strings, and arrays of TemplateString */
-        char *const *escapes; /* borrowed during construction */
+        char *const *escapes; /* borrowed */
 };
 
 TemplateString message_context_keep(MessageContext *context, char *text_consumed) {
@@ -47,6 +47,10 @@ static TemplateString keep_line(MessageContext *context, const char *text, size_
         g_autofree char *line = text_clean(text, max);
 
         return keep_escaped(context, line);
+}
+
+TemplateString message_context_keep_name(MessageContext *context, const char *name) {
+        return keep_line(context, name, NAME_MAX_BYTES);
 }
 
 static TemplateString keep_lines(MessageContext *context, const char *text, size_t max) {

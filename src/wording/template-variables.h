@@ -23,3 +23,5 @@ TemplateContext *message_context_get(const MessageContext *context); /* borrowed
 void message_context_link_to_list(MessageContext *context, const Message *message);
 /* Makes a value for a variable. The text lives as long as the context. */
 TemplateString message_context_keep(MessageContext *context, char *text_consumed);
+/* Likewise for a name that is no variable. The `escapes` of the context must still exist. */
+TemplateString message_context_keep_name(MessageContext *context, const char *name);

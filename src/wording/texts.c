@@ -9,7 +9,8 @@
 #include "model/incident.h"
 #include "model/phrases.h"
 #include "template/template.h"
-#include "wording/mail-text.h"
+#include "wording/footer.h"
+#include "wording/reason.h"
 #include "wording/template-rules.h"
 #include "wording/time-text.h"
 #include "wording/wording.h"
@@ -28,14 +29,13 @@ typedef struct Writer {
         const Message *message;
         const GPtrArray *zones; /* of its notification */
         const TextOptions *options;
-        Template *defaults[_NOTICE_EVENT_MAX]; /* parsed on first use */
+        GHashTable *defaults; /* the address of a default text -> Template, parsed on first use */
         bool subject_failed, body_failed;
         bool is_mail; /* TextOptions.is_mail, unless the message keeps older texts */
 } Writer;
 
 static void writer_done(Writer *writer) {
-        for (size_t i = 0; i < G_N_ELEMENTS(writer->defaults); i++)
-                (void) template_free(writer->defaults[i]);
+        g_hash_table_unref(writer->defaults);
 }
 
 char *text_shorten(const char *text, size_t max) {
@@ -63,32 +63,74 @@ static void add_part(GString *text, const char *separator, char *part) {
         g_free(part);
 }
 
-/* Appends what only a mail has room for. */
-static char *add_footer(const Writer *writer, const char *text, const NoticeItem *item, bool with_time) {
-        g_autoptr(GString) footer = g_string_new(NULL);
+/* Appends lines to a default text. Consumes them; they may be NULL. */
+static void add_lines(MessageContext *context, const char *separator, char *lines) {
+        TemplateContext *v = message_context_get(context);
 
-        add_part(footer, "\n", with_time ? mail_time_text(item, writer->zones) : NULL);
-        add_part(footer, "\n", mail_command_text(item));
-        return g_strconcat(text, footer->len > 0 ? "\n\n" : "", footer->str, NULL);
+        if (text_is_set(lines)) {
+                v->text = message_context_keep(context, g_strjoin(separator, v->text.bytes, lines, NULL));
+                v->message = message_context_keep(
+                                context, g_strjoin(separator, v->message.bytes, lines, NULL));
+        }
+        g_free(lines);
+}
+
+/* In a chat, good news needs no action, and the chat shows its time. */
+static bool has_footer(const Writer *writer, const NoticeItem *item) {
+        const bool is_bad_news = wordings[item->event].event_class <= CLASS_EXPIRING && !item->is_test;
+
+        return writer->is_mail || (is_bad_news && !notice_item_has_older_texts(item));
+}
+
+/* In a message about several events, the footer is about the first. Each line of a mail has its own time. */
+static void add_footer(const Writer *writer, MessageContext *context, const NoticeItem *item) {
+        const char *name = message_context_get(context)->check->name.bytes;
+        const bool is_single = writer->message->notice->items->len == 1;
+        g_autofree char *time = NULL, *advice = NULL;
+        GString *footer;
+
+        if (!has_footer(writer, item))
+                return;
+        footer = g_string_new(NULL);
+        time = is_single || !writer->is_mail ? footer_time_text(item, writer->zones) : NULL;
+        advice = footer_advice_text(item, name);
+        add_part(footer, "\n", time && !is_single ? g_strjoin(": ", name, time, NULL) : TAKE_PTR(time));
+        add_part(footer, "\n",
+                        advice && !is_single ? g_strjoin(": ", name, advice, NULL) : TAKE_PTR(advice));
+        add_part(footer, "\n", footer_command_text(item, name));
+        add_lines(context, writer->is_mail ? "\n\n" : "\n",
+                        g_string_free(footer, /* free_segment= */ FALSE));
 }
 
 /* The last line of a default text. A template of the alert places .Link itself. */
 static void add_link(MessageContext *context) {
-        TemplateContext *v = message_context_get(context);
+        const TemplateContext *v = message_context_get(context);
 
-        if (v->link.n == 0 || v->sign.n == 0)
-                return;
-        v->text = message_context_keep(context, g_strjoin("\n", v->text.bytes, v->link.bytes, NULL));
-        v->message = message_context_keep(context, g_strjoin("\n", v->message.bytes, v->link.bytes, NULL));
+        if (v->sign.n > 0)
+                add_lines(context, "\n", g_strdup(v->link.bytes));
 }
 
-/* NULL: the item is no DOWN, or one that is neither repeated nor late. */
-static char *short_lateness(const Writer *writer, const NoticeItem *item, const TemplateContext *variables) {
-        g_autofree char *text = item->event == NOTICE_DOWN
-                                                ? lateness_text(item, variables->note.bytes, writer->zones)
-                                                : NULL;
+/* Consumes the text, which may be NULL. */
+static char *shorten_line(char *text) {
+        g_autofree char *whole = text;
 
-        return text ? text_shorten(text, LINE_UNITS) : NULL;
+        return whole ? text_shorten(whole, LINE_UNITS) : NULL;
+}
+
+/* Who saw an outage. NULL: the item is no DOWN, a job has reported itself, or the target names its node. */
+static char *witness_text(const NoticeItem *item, MessageContext *context) {
+        const Transition *transition = item->transition;
+
+        if (item->event != NOTICE_DOWN || notice_item_has_older_texts(item) ||
+                        transition->check->type == CHECK_BEAT)
+                return NULL;
+        if (transition->total > 1)
+                return g_strdup_printf("seen by %" G_GUINT64_FORMAT " of %" G_GUINT64_FORMAT
+                                       " nodes that monitor it",
+                                transition->not_ok, transition->total);
+        if (!text_is_set(item->voter))
+                return NULL;
+        return g_strconcat("seen by ", message_context_keep_name(context, item->voter).bytes, NULL);
 }
 
 /* NULL: the item is no DOWN, or has none. It is not shortened, because that would break a link. */
@@ -118,20 +160,33 @@ static char *calm_text(const NoticeItem *item) {
 
 /* ---- one check ---- */
 
-static char *default_text(Writer *writer, const NoticeItem *item, const TemplateContext *variables) {
+/* Default texts show two variables differently than templates do. */
+static TemplateContext plain_variables(
+                const Writer *writer, const NoticeItem *item, MessageContext *context) {
+        const bool is_older = notice_item_has_older_texts(item);
+        TemplateContext v = *message_context_get(context);
+
+        if (is_older ? writer->zones != NULL : item->until > 0)
+                v.until = message_context_keep(context, moment_text(item->until, writer->zones));
+        if (!is_older)
+                v.snapshot.detail = message_context_keep(
+                                context, reason_in_plain_words(item, v.snapshot.detail.bytes));
+        return v;
+}
+
+static char *default_text(Writer *writer, const NoticeItem *item, MessageContext *context) {
         const char *source = wording_text(item);
-        Template **template = &writer->defaults[item->event];
+        const TemplateContext variables = plain_variables(writer, item, context);
+        Template *template = g_hash_table_lookup(writer->defaults, source);
         g_autoptr(GString) raw = g_string_new(NULL);
         GString *text = g_string_new(item->is_test && item->event != NOTICE_TEST ? "only a test" : "");
-        g_autofree char *until = writer->zones ? moment_text(item->until, writer->zones) : NULL;
-        TemplateContext local = *variables;
         g_auto(GStrv) lines = NULL;
 
-        if (until)
-                local.until = template_string(until);
-        if (!*template)
-                (void) template_parse("text", source, strlen(source), template, NULL);
-        (void) template_run(*template, &local, TEMPLATE_STEPS_MAX, raw, NULL);
+        if (!template) {
+                (void) template_parse("text", source, strlen(source), &template, NULL);
+                (void) g_hash_table_insert(writer->defaults, (char *) source, template);
+        }
+        (void) template_run(template, &variables, TEMPLATE_STEPS_MAX, raw, NULL);
         lines = g_strsplit(raw->str, "\n", -1);
         for (char **p = lines; *p; p++) {
                 g_autofree char *line = text_shorten(*p, LINE_UNITS);
@@ -139,15 +194,17 @@ static char *default_text(Writer *writer, const NoticeItem *item, const Template
                 if (*line)
                         g_string_append(separate(text, "\n"), line);
         }
-        add_part(text, "\n", short_lateness(writer, item, variables));
+        add_part(text, "\n", witness_text(item, context));
+        if (item->event == NOTICE_DOWN)
+                add_part(text, "\n", shorten_line(lateness_text(item, variables.note.bytes, writer->zones)));
         add_part(text, "\n", calm_text(item));
-        add_part(text, "\n", sequel_text(item, variables));
+        add_part(text, "\n", sequel_text(item, &variables));
         add_part(text, "\n", unwatched_text(item, writer->zones));
         if (item->collapsed > 0)
                 g_string_append_printf(text,
                                 "\n%" G_GUINT64_FORMAT " more outage%s while this alert was failing",
                                 item->collapsed, item->collapsed == 1 ? "" : "s");
-        add_part(text, "\n", description_text(item, variables));
+        add_part(text, "\n", description_text(item, &variables));
         return g_string_free(text, /* free_segment= */ FALSE);
 }
 
@@ -166,7 +223,7 @@ static MessageContext *describe(Writer *writer, const NoticeItem *item) {
                                 v->check->name.bytes);
         v->sign = template_string(wordings[item->is_test ? NOTICE_TEST : item->event].sign);
         v->title = message_context_keep(context, text_shorten(title, LINE_UNITS));
-        v->text = message_context_keep(context, default_text(writer, item, v));
+        v->text = message_context_keep(context, default_text(writer, item, context));
         v->summary = message_context_keep(
                         context, g_strdup_printf("%s: %.*s", v->title.bytes,
                                                  (int) strcspn(v->text.bytes, "\n"), v->text.bytes));
@@ -225,9 +282,8 @@ static MessageContext *write_one(Writer *writer, const NoticeItem *item) {
         if (body) {
                 v->text = v->message = message_context_keep(context, body);
                 v->sign = template_string("");
-        } else if (writer->is_mail)
-                v->text = message_context_keep(
-                                context, add_footer(writer, v->text.bytes, item, /* with_time= */ true));
+        } else
+                add_footer(writer, context, item);
         add_link(context);
         return context;
 }
@@ -304,8 +360,9 @@ static char *default_line(const Writer *writer, const NoticeItem *item, const Te
         g_autoptr(GString) remarks = g_string_new(NULL);
 
         add_part(remarks, ", ", v->host.n > 0 ? g_strconcat("on ", v->host.bytes, NULL) : NULL);
-        add_part(remarks, ", ", writer->is_mail ? mail_time_text(item, writer->zones) : NULL);
-        add_part(remarks, ", ", writer->is_mail ? short_lateness(writer, item, v) : NULL);
+        add_part(remarks, ", ", writer->is_mail ? footer_time_text(item, writer->zones) : NULL);
+        if (writer->is_mail && item->event == NOTICE_DOWN)
+                add_part(remarks, ", ", shorten_line(lateness_remark(item, v->note.bytes, writer->zones)));
         if (strstr(item->note ?: "", PHRASE_UNCONFIRMED) && !strstr(remarks->str, PHRASE_UNCONFIRMED))
                 add_part(remarks, ", ", g_strdup(PHRASE_UNCONFIRMED));
         add_part(remarks, ", ", writer->is_mail ? calm_text(item) : NULL);
@@ -377,9 +434,8 @@ static MessageContext *write_several(Writer *writer, const GPtrArray *items, con
         else
                 v->message = message_context_keep(
                                 context, g_strdup_printf("%s\n%s", heading, v->text.bytes));
-        if (writer->is_mail && !used_template)
-                v->text = message_context_keep(context,
-                                add_footer(writer, v->text.bytes, items->pdata[0], /* with_time= */ false));
+        if (!used_template)
+                add_footer(writer, context, items->pdata[0]);
         message_context_link_to_list(context, writer->message);
         add_link(context);
         return context;
@@ -427,7 +483,10 @@ static GHashTable *find_new_incidents(const GPtrArray *items) {
 
 MessageContext *texts_render(const Message *message, const TextOptions *options) {
         _cleanup_(writer_done) Writer writer = {
-                .message = message, .zones = message->notice->zones, .options = options
+                .message = message,
+                .zones = message->notice->zones,
+                .options = options,
+                .defaults = g_hash_table_new_full(NULL, NULL, NULL, template_free_item),
         };
         const GPtrArray *items = message->notice->items;
         g_autoptr(GPtrArray) sorted = g_ptr_array_new();

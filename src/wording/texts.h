@@ -14,7 +14,7 @@
 typedef struct TextOptions {
         char *const *escapes; /* see message_context_new() */
         bool names_all;       /* a line for every check, as mail has room */
-        bool is_mail;         /* default texts add the time and a command (wording/mail-text.h) */
+        bool is_mail;         /* default texts have room for more times, and always a footer */
         GPtrArray *faults;    /* receives one Diagnostic for each template that fails; may be NULL */
 } TextOptions;
 

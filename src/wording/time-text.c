@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "wording/time-text.h"
 
+#include <assert.h>
 #include <time.h>
 
 #include "base/text.h"
@@ -39,6 +40,7 @@ char *full_span_text(usec_t span) {
         while (unit > units) {
                 span %= unit->size;
                 unit--;
+                assert(unit->size > 0);
                 if (span >= unit->size)
                         g_string_append_printf(
                                         text, " %" G_GUINT64_FORMAT " %s", span / unit->size, unit->name);
@@ -46,8 +48,12 @@ char *full_span_text(usec_t span) {
         return g_string_free(text, /* free_segment= */ FALSE);
 }
 
-char *exact_span_text(usec_t span) {
-        return span % unit_for(span)->size == 0 ? span_text(span) : usec_to_duration(span);
+char *plain_span_text(usec_t span) {
+        if (span > 0 && span < USEC_PER_SEC)
+                return usec_to_duration(span);
+        if (span == USEC_PER_MINUTE)
+                return g_strdup("1 min");
+        return span == USEC_PER_HOUR ? g_strdup("1 h") : full_span_text(span);
 }
 
 static int64_t local_seconds(usec_t when, const GPtrArray *zones) {
@@ -165,22 +171,44 @@ static char *outages_text(const NoticeItem *item) {
         return g_strdup_printf("%" G_GUINT64_FORMAT " outages", item->outages);
 }
 
-char *lateness_text(const NoticeItem *item, const char *note, const GPtrArray *zones) {
+/* Consumes the text. */
+static char *with_note(char *text, const char *note, bool in_parentheses) {
+        g_autofree char *start = text;
+
+        return g_strconcat(start, in_parentheses ? " (" : ", ", note, in_parentheses ? ")" : "", NULL);
+}
+
+static char *describe_lateness(
+                const NoticeItem *item, const char *note, const GPtrArray *zones, bool in_parentheses) {
+        const usec_t down = item->changed > 0 ? time_until_event(item, item->changed) : item->down;
         g_autofree char *span = NULL, *outages = NULL, *since = NULL;
 
         if (item->down == 0)
                 return older_lateness_text(item, note, zones);
 
-        span = full_span_text(item->changed > 0 ? time_until_event(item, item->changed) : item->down);
+        span = notice_item_has_older_texts(item) ? full_span_text(down)
+                                                 : plain_span_text(down - down % USEC_PER_SEC);
         if (item->outages <= 1 && !item->is_uncounted)
-                return text_is_set(note) ? g_strdup_printf("down for %s, %s", span, note) : NULL;
+                return text_is_set(note) ? with_note(g_strconcat("down for ", span, NULL), note,
+                                                           in_parentheses)
+                                         : NULL;
 
         outages = outages_text(item);
         since = clock_text(item->since, zones, is_on_other_day(item, item->since, zones));
         note = phrase_after_again(note);
         if (!*note)
                 return g_strdup_printf("%s since %s", outages, since);
-        return g_strdup_printf("down for %s; %s since %s, %s", span, outages, since, note);
+        return with_note(g_strdup_printf("down for %s; %s since %s", span, outages, since), note,
+                        in_parentheses);
+}
+
+char *lateness_text(const NoticeItem *item, const char *note, const GPtrArray *zones) {
+        return describe_lateness(
+                        item, note, zones, /* in_parentheses= */ !notice_item_has_older_texts(item));
+}
+
+char *lateness_remark(const NoticeItem *item, const char *note, const GPtrArray *zones) {
+        return describe_lateness(item, note, zones, /* in_parentheses= */ false);
 }
 
 char *unwatched_text(const NoticeItem *item, const GPtrArray *zones) {

@@ -31,3 +31,4 @@ extern const Wording wordings[_NOTICE_EVENT_MAX];
 
 int notice_event_from_verb(const char *verb);     /* ignores case; -EINVAL: unknown */
 const char *wording_text(const NoticeItem *item); /* Wording.text, or its variant for this item */
+bool wording_has_ended(const NoticeItem *item);   /* the certificate or registration of an EXPIRING */

@@ -218,7 +218,8 @@ def event(verb, name="homepage", detail="status 503 Service Unavailable", **more
 def test_the_page_shows_the_real_messages():
     events = [
         event("DOWN"), event("STILL DOWN", When="2026-05-15T08:00:00Z"),
-        event("ACKNOWLEDGED", By="ann", Reason="rebooting the host"), event("RECOVERED"), event("UNWATCHED"), event("UP"),
+        event("ACKNOWLEDGED", By="ann", Reason="rebooting the host", Until="2026-05-15T16:12:00Z"),
+        event("RECOVERED"), event("UNWATCHED"), event("UP"),
         event("EXPIRING", Until="2026-05-29T04:12:00Z"), event("RENEWED", Until="2026-08-13T04:12:00Z"),
         event("TEST", "sample-check"),
         {"Gathered": [event("RECOVERED"), *(event("DOWN", name, "no reply") for name in ("switch", "db", "mail"))]},

@@ -65,6 +65,8 @@ def monitor_jobs(hosts):
     for job, state in ("false", "down"), ("true", "up"):
         hosts.bravo.sh(line.replace("/usr/local/bin/backup", job))
         hosts.bed.all_see("backup", state, [hosts.alpha])
+        if state == "down":
+            assert "exit status 1 on " in hosts.alpha.sh("quctl why backup || true")
 
 
 def enable_targets(hosts):

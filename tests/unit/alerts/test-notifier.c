@@ -512,7 +512,8 @@ static void test_new_outage_comes_last(void) {
         flip(0, CHECK_DOWN, WALL + 11 * MINUTE);
         expect(WALL + 11 * MINUTE, "RECOVERED name-0, DOWN name-0");
         g_assert_true(g_regex_match_simple(
-                        "DOWN name-0\\nRECOVERED name-0: .*\\nDOWN name-0: .*$", last_text, 0, 0));
+                        "DOWN name-0\\nRECOVERED name-0: .*\\nDOWN name-0: .*\\nname-0: down since ",
+                        last_text, 0, 0));
 }
 
 static void test_refusal_committed_by_the_next_master(void) {
@@ -770,7 +771,7 @@ static void test_outage_behind_a_full_message(void) {
                                 ATTEMPT_DELIVERED, WALL);
         fixture_notify(&value, WALL + 10 * SEC);
         keep_text(fixture_find(value, "oncall", NOTICE_DOWN));
-        g_assert_nonnull(strstr(last_text, "down for 8 s, then up again; delayed by a long queue"));
+        g_assert_nonnull(strstr(last_text, "down for 8 s (then up again; delayed by a long queue)"));
         g_assert_nonnull(fixture_find(value, "oncall", NOTICE_RECOVERED));
 }
 

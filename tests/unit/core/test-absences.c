@@ -150,7 +150,7 @@ static void test_rare_job(void) {
                         "'smtp_from':'q@example.com','smtp_to':['boss@example.com']}"));
         reboot(25 * HOUR);
         assert_mails(23 * HOUR, "CANNOT PROBE job");
-        assert_mail_says(0, "the last run is unknown: no node could take its beat from ");
+        assert_mail_says(0, "the last run is unknown: quptime could not receive reports from ");
         report();
         cluster_play(HOUR);
         g_assert_cmpuint(cluster.mails->len, ==, 2);

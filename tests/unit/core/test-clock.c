@@ -318,7 +318,7 @@ static void test_moved_schedule(void) {
         assert_mails(2 * MINUTE, "");
         assert_done(cluster_change(CHANGE_EDIT, "check", "job", "{'schedule':'','every':'5m'}"));
         assert_mails(4 * MINUTE, "");
-        g_assert_cmpuint(count_mails(3 * MINUTE, "no beat within"), ==, 1);
+        g_assert_cmpuint(count_mails(3 * MINUTE, "the job has not reported within"), ==, 1);
 
         /* An edit is no beat. */
         assert_done(cluster_change(CHANGE_EDIT, "check", "job", "{'every':'6m'}"));

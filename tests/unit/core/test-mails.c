@@ -66,7 +66,7 @@ static void test_time_up_is_not_counted(void) {
         begin(3);
         play_targets(/* fail= */ true, 30 * SEC);
         first = mail_with("DOWN web");
-        assert_matches(first->body, "\n[23] of 3 nodes agree\n\ndown since " MOMENT
+        assert_matches(first->body, "\nseen by [23] of 3 nodes that monitor it\n\ndown since " MOMENT
                                     "\nfor details, run: quctl why web\n$");
         g_assert_null(first->replies_to);
         play_targets(/* fail= */ false, 5 * MINUTE);
@@ -76,8 +76,8 @@ static void test_time_up_is_not_counted(void) {
         g_assert_cmpuint(held_recovery(), ==, 0);
 
         play_targets(/* fail= */ true, MINUTE);
-        assert_matches(mail_with("DOWN web")->body,
-                        "agree\nsecond outage since " CLOCK " UTC\nthe all-clear .* up for 10 min\n");
+        assert_matches(mail_with("DOWN web")->body, "that monitor it\nsecond outage since " CLOCK
+                                                    " UTC\nthe all-clear .* up for 10 min\n");
         assert_replies(mail_with("DOWN web"), first);
         g_assert_cmpuint(held_recovery(), ==, 0);
 
@@ -95,11 +95,12 @@ static void test_every_duration_counts_the_time_down(void) {
         play_targets(/* fail= */ true, MINUTE);
         play_targets(/* fail= */ false, 8 * MINUTE);
         play_targets(/* fail= */ true, 200 * SEC);
-        assert_matches(mail_with("STILL DOWN web")->body, "^for 4 min \\d+ s in 2 outages, ");
+        assert_matches(mail_with("STILL DOWN web")->body, "^down for 4 min \\d+ s in 2 outages: ");
         assert_done(cluster_change(
                         CHANGE_ACKNOWLEDGE, NULL, NULL, "{'all':true,'by':'ann','until':1800010000000000}"));
         cluster_play(15 * SEC);
-        assert_matches(mail_with("ACKNOWLEDGED web")->body, "\ndown for 4 min \\d+ s in 2 outages, ");
+        assert_matches(mail_with("ACKNOWLEDGED web")->body,
+                        "\ndown for 4 min \\d+ s in 2 outages; no reminders until " MOMENT "\n");
         assert_done(cluster_change(CHANGE_REMOVE, "check", "web", NULL));
         cluster_play(15 * SEC);
         assert_matches(mail_with("UNWATCHED web")->body,
@@ -210,7 +211,7 @@ static void test_an_outage_behind_a_cut_link(void) {
         cluster_play(MINUTE);
         assert_matches(mail_with("DOWN web")->body, "down since " MOMENT " or earlier");
         assert_matches(mail_with("PROBED AGAIN")->body,
-                        "could not be probed for 1\\d min, now counts as down");
+                        "was unknown for 1\\d min, and it now counts as down");
         play_targets(/* fail= */ false, MINUTE);
         assert_matches(mail_with("RECOVERED web")->body,
                         "^was down for \\d+ s or more\nweb:80\nnot observed from " CLOCK " to " CLOCK
@@ -280,7 +281,8 @@ static void test_the_thread_of_a_lost_quorum(void) {
         cluster_play(6 * MINUTE);
         first = mail_with("NO QUORUM a");
         g_assert_null(first->replies_to);
-        assert_matches(first->body, "\n\nsince " MOMENT "\nfor details, run: quctl doctor\n$");
+        assert_matches(first->body,
+                        "\n\nsince " MOMENT "\ncheck the hosts .*\nfor details, run: quctl doctor\n$");
         host_stop(0);
         host_start(0);
         host_start(1);
@@ -326,7 +328,24 @@ static void test_the_host_of_a_unit(void) {
         assert_done(cluster_change(CHANGE_ADD, "check", NULL,
                         "{'name':'backup','type':'unit','target':'backup.timer','nodes':['b']}"));
         play_targets(/* fail= */ true, MINUTE);
-        assert_matches(mail_with("DOWN backup")->body, "\nbackup.timer on b\n1 of 1 nodes agree\n");
+        assert_matches(mail_with("DOWN backup")->body, "\nbackup.timer on b\n\n");
+        cluster_end();
+}
+
+static void test_the_only_witness(void) {
+        cluster_begin(3);
+        add_check("printer", ",'nodes':['b']");
+        play_targets(/* fail= */ true, MINUTE);
+        assert_matches(mail_with("DOWN printer")->body, "\nprinter:80\nseen by b\n\n");
+        cluster_end();
+}
+
+/* The older node may have to repeat the message. */
+static void test_older_texts_beside_an_older_node(void) {
+        begin(3);
+        host_pose_as(2, LEVEL_FIFTH_RELEASE);
+        play_targets(/* fail= */ true, MINUTE);
+        assert_matches(mail_with("DOWN web")->body, "\nweb:80\n[23] of 3 nodes agree\n");
         cluster_end();
 }
 
@@ -406,5 +425,7 @@ int main(int argc, char **argv) {
         g_test_add_func("/mails/host", test_the_host_of_a_unit);
         g_test_add_func("/mails/skipped/released-words", test_a_released_node_skips_in_words);
         g_test_add_func("/mails/unwatched-with-an-open-note", test_unwatched_points_out_an_open_note);
+        g_test_add_func("/mails/only-witness", test_the_only_witness);
+        g_test_add_func("/mails/older-texts", test_older_texts_beside_an_older_node);
         return g_test_run();
 }

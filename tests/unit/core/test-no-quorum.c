@@ -27,7 +27,9 @@ static void test_full_disk_alone(void) {
         assert_mails(6 * MINUTE, "NO QUORUM a");
         assert_mail_says(0, "a does not count: disk full or failing\n"
                             "failing here, unconfirmed: web (status 404 No such token)\n"
-                            "outages are not reported as DOWN until this ends\n");
+                            "the only monitoring node cannot work, so outages are not reported as usual "
+                            "until this "
+                            "ends\n");
         cluster.hosts[0].disk_is_full = false;
         assert_mails(2 * MINUTE, "QUORUM a; DOWN web");
         cluster_end();
@@ -265,7 +267,7 @@ static void test_true_loss_arrives_late(void) {
         cluster_begin(3);
         return_after(90 * SEC);
         assert_mails(MINUTE, "NO QUORUM c; QUORUM c");
-        assert_mail_says(0, "if the other nodes have no quorum either");
+        assert_mail_says(0, "if the others have too, outages are not reported");
         cluster_end();
 }
 

@@ -149,7 +149,7 @@ static void test_outages_add_up(void) {
         set_failing(true);
         assert_sent(30 * SEC, "");
         assert_sent(90 * SEC, "ops: DOWN web");
-        assert_matches(body(0), "third outage since .*, 5 min down in total\n");
+        assert_matches(body(0), "third outage since .* \\(5 min down in total\\)\n");
         set_failing(false);
         assert_sent(30 * SEC, "ops: RECOVERED web");
         set_failing(true);
@@ -184,7 +184,7 @@ static void test_unconfirmed_down(void) {
         cluster.hosts[0].cannot_probe = false;
         assert_sent(4 * MINUTE, "");
         assert_sent(2 * MINUTE, "sms: DOWN web");
-        assert_matches(body(0), "\ndown for 10 min, due after 10 min\nnot observed from ");
+        assert_matches(body(0), "\ndown for 10 min \\(alert sms waits 10 min\\)\nnot observed from ");
         cluster_end();
 }
 
@@ -194,7 +194,7 @@ static void test_ladder(void) {
         assert_sent(9 * MINUTE, "ops: DOWN web");
         assert_next(HOLD_ESCALATING, "sms", outage()->since + 10 * MINUTE);
         assert_sent(2 * MINUTE, "sms: DOWN web");
-        assert_matches(body(0), "\ndown for 10 min, due after 10 min\n");
+        assert_matches(body(0), "\ndown for 10 min \\(alert sms waits 10 min\\)\n");
         host_stop(0);
         assert_sent(18 * MINUTE, "ops: DOWN a");
         assert_sent(2 * MINUTE, "boss: DOWN web");
@@ -220,7 +220,7 @@ static void test_acknowledgement(void) {
         assert_sent(2 * MINUTE, "ops: STILL DOWN web; sms: STILL DOWN web");
         assert_sent(17 * MINUTE, "");
         assert_sent(2 * MINUTE, "boss: DOWN web");
-        assert_matches(body(0), "due after 30 min, no longer acknowledged\n");
+        assert_matches(body(0), "waits 30 min, no longer acknowledged\\)\n");
         cluster_end();
 }
 
@@ -231,7 +231,7 @@ static void test_acknowledgement_spares_the_first_level(void) {
         assert_sent(MINUTE, "");
         acknowledge(12 * HOUR);
         assert_sent(5 * MINUTE, "ops: DOWN web");
-        assert_matches(body(0), "due after 5 min, acknowledged by ann\n");
+        assert_matches(body(0), "waits 5 min, acknowledged by ann\\)\n");
         add_alert("new", "");
         assert_sent(HOUR, "");
         edit("alert", "ops", "{'disabled':true}");
@@ -395,8 +395,8 @@ static void test_planned_time_is_not_down(void) {
         assert_sent(25 * MINUTE + 30 * SEC, "");
         set_failing(false);
         assert_sent(MINUTE, "ops: RECOVERED web");
-        assert_matches(body(0),
-                        "^was down for 7 min \\d+ s\nweb:80\na further 20 min [23]\\d s were planned\n");
+        assert_matches(body(0), "^was down for 7 min \\d+ s\nweb:80\na further 20 min [23]\\d s were "
+                                "planned maintenance\n");
         cluster_end();
 }
 
@@ -578,7 +578,7 @@ static void test_hours(void) {
         assert_sent(until_hour(9) - SEC, "ops: DOWN web");
         assert_next(HOLD_ESCALATING, "day", cluster_now().realtime + SEC);
         assert_sent(MINUTE, "day: DOWN web");
-        assert_matches(body(0), "held back outside the alert's hours\n");
+        assert_matches(body(0), "held back outside the alert's hours\\)\n");
         assert_sent(until_hour(10), "");
         set_failing(false);
         assert_sent(5 * MINUTE, "ops: RECOVERED web");
@@ -724,7 +724,7 @@ static void test_probed_again_off_duty(void) {
 
         begin_probed_off_duty(/* is_down= */ true);
         assert_sent(until_hour(10) + MINUTE, "day: DOWN web, PROBED AGAIN web");
-        assert_matches(body(0), "could not be probed for 1[45] min, now counts as down");
+        assert_matches(body(0), "was unknown for 1[45] min, and it now counts as down");
         cluster_end();
 }
 
@@ -820,7 +820,7 @@ static void test_texts_survive_an_edit(void) {
         edit("alert", "ops", "{'time_zone':'Asia/Tokyo'}");
         cluster.hosts[0].sending_fails = false;
         assert_sent(5 * MINUTE, "ops: DOWN web");
-        assert_matches(body(0), "agree\nCall Ann.\nhttps://wiki.example.com/web\n\n"
+        assert_matches(body(0), "seen by a\nCall Ann.\nhttps://wiki.example.com/web\n\n"
                                 "down since 2027-01-15 09:\\d\\d:\\d\\d CET\n");
         g_assert_null(outage()->transition->check->description);
         set_failing(false);

@@ -66,7 +66,8 @@ static void test_http(void) {
         message = render("ops", NOTICE_DOWN);
         g_assert_cmpstr(message->subject, ==, "DOWN homepage");
         g_assert_cmpstr(message->body, ==,
-                        "status 503 Service Unavailable\nhttps://***@example.com/x\n2 of 3 nodes agree\n"
+                        "status 503 Service Unavailable\nhttps://***@example.com/x\nseen by 2 of 3 nodes "
+                        "that monitor it\n"
                         "\ndown since " AT_WALL "\n" WHY "homepage\n");
         g_assert_cmpuint(message->date, ==, WALL);
         g_assert_cmpuint(flags, ==, 0);
@@ -81,7 +82,7 @@ static void test_tcp_and_icmp(void) {
         tcp = render("ops", NOTICE_DOWN);
         g_assert_cmpstr(tcp->subject, ==, "DOWN db");
         g_assert_cmpstr(tcp->body, ==,
-                        "connection refused\ndb.example:5432\n2 of 3 nodes agree\n"
+                        "connection refused\ndb.example:5432\nseen by 2 of 3 nodes that monitor it\n"
                         "\ndown since " AT_WALL "\n" WHY "db\n");
         finish();
 
@@ -90,7 +91,8 @@ static void test_tcp_and_icmp(void) {
         icmp = render("ops", NOTICE_DOWN);
         g_assert_cmpstr(icmp->subject, ==, "DOWN gateway");
         g_assert_cmpstr(icmp->body, ==,
-                        "192.0.2.1\n2 of 3 nodes agree\n\ndown since " AT_WALL "\n" WHY "gateway\n");
+                        "192.0.2.1\nseen by 2 of 3 nodes that monitor it\n\ndown since " AT_WALL "\n" WHY
+                        "gateway\n");
         finish();
 }
 
@@ -113,8 +115,8 @@ static void test_recovered_and_up(void) {
                         "was down for 12 min\ndb.example.com:5432\n\nup since " AT_WALL "\n" WHY
                         "database\n");
         assert_mail(up, "UP database",
-                        "for the first time\ndb.example.com:5432\n\nup since " AT_WALL "\n" WHY
-                        "database\n");
+                        "this new check is up for the first time\ndb.example.com:5432\n\nup since " AT_WALL
+                        "\n" WHY "database\n");
 }
 
 static void test_gathered_line_keeps_the_end_of_a_log(void) {
@@ -214,7 +216,7 @@ static void test_down_again(void) {
 
         item->down = 3 * USEC_PER_HOUR + 59 * USEC_PER_SEC;
         assert_says(notice,
-                        "\ndown for 3 min; 4 outages since 2026-05-11 15:01 UTC, held back by maintenance\n"
+                        "\ndown for 3 min; 4 outages since 2026-05-11 15:01 UTC (held back by maintenance)\n"
                         "the all-clear follows once it has been up for 10 min\n");
         item->event = NOTICE_RECOVERED;
         assert_says(notice, "was down for 3 h 59 s in 4 outages\n");
@@ -273,6 +275,7 @@ static void test_unwatched_and_collapsed(void) {
         ((NoticeItem *) notice->items->pdata[0])->collapsed = 4;
         assert_mail(notice, "UNWATCHED database",
                         "no longer watched, was down for 12 min\ndb.example.com:5432\n"
+                        "the check was disabled, removed or changed, so no all-clear follows\n"
                         "4 more outages while this alert was failing\n\nat " AT_WALL "\n");
 }
 
@@ -416,7 +419,8 @@ static void test_discord(void) {
         object = parse(message, &root);
         expected = g_strdup_printf(
                         "🔴 DOWN homepage\nstatus 503 Service Unavailable\nhttps://***@example.com/\n"
-                        "2 of 3 nodes agree\n-# notice %s",
+                        "seen by 2 of 3 nodes that monitor it\ndown since " AT_WALL "\n" WHY
+                        "homepage\n-# notice %s",
                         message->short_id);
         g_assert_cmpstr(json_object_get_string_member(object, "content"), ==, expected);
         mentions = json_object_get_object_member(object, "allowed_mentions");
@@ -450,7 +454,8 @@ static void test_the_test_message(void) {
         g_assert_cmpint(message_render(value, mail, &message, &flags, NULL), ==, 0);
         g_assert_cmpstr(message->subject, ==, "TEST quptime alert ops-name");
         g_assert_cmpstr(message->body, ==,
-                        "only a test, nothing is down\nalert ops-name, sent by node-1\n\nat " AT_WALL "\n");
+                        "only a test, nothing is down\nalert ops-name reaches you; sent by "
+                        "node-1\n\nat " AT_WALL "\n");
         webhook = alerts_test_notice(value, value_alert(value, "oncall"), "uuid-2", "node-1", 3, WALL);
         g_assert_cmpint(message_render(value, webhook, &posted, &flags, NULL), ==, 0);
         g_assert_nonnull(strstr(content_of(posted), "only a test"));

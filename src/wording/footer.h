@@ -1,0 +1,16 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+/* The last lines of a default text: since when, and what to do. The caller frees the texts, and NULL means
+ * that there is no such line.
+ *
+ * name: of the item's check, node or alert, as the message shows it. */
+
+#include "model/notice.h"
+
+/* "down since 2026-05-12 18:23:05 UTC" */
+char *footer_time_text(const NoticeItem *item, const GPtrArray *zones);
+/* "renew it before then" */
+char *footer_advice_text(const NoticeItem *item, const char *name);
+/* "for details, run: quctl why homepage" */
+char *footer_command_text(const NoticeItem *item, const char *name);
