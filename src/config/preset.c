@@ -12,7 +12,7 @@
 #define REQUEST_KEYS "url, method, headers, basic, json, form"
 #define PRESET_KEYS                                                                                         \
         "title, docs, fields, " REQUEST_KEYS                                                                \
-        ", events, limits, escape, answer, results, sms, per_incident, repeat"
+        ", events, limits, escape, markdown, no_previews, answer, results, sms, per_incident, repeat"
 
 typedef struct Reader {
         Preset *preset;
@@ -243,6 +243,20 @@ static bool read_escape(Reader *reader, const char *name, const Tree *tree) {
                                PRESET_ESCAPE_MAX_BYTES);
 }
 
+static bool read_markdown(Reader *reader, const Tree *tree) {
+        return !tree || (tree->kind == TREE_SCALAR && is_one_of("backslash, code", tree->text)) ||
+               refuse(reader, tree, "markdown", "use backslash or code");
+}
+
+static bool read_no_preview(Reader *reader, const char *name, const Tree *tree) {
+        const Tree *json = tree_get(reader->root, "json");
+
+        if (!json || json->kind != TREE_MAPPING || tree_get(json, name))
+                return refuse(reader, tree, name,
+                                "no_previews needs a mapping in json that lacks this member");
+        return true;
+}
+
 /* ---- answers ---- */
 
 static bool read_result(Reader *reader, const Tree *rule) {
@@ -294,6 +308,8 @@ static bool read_root(Reader *reader, const Tree *root) {
                read_request(reader, root) && read_pairs(reader, root, "events", SIZE_MAX, read_event) &&
                read_pairs(reader, root, "limits", SIZE_MAX, read_limit) &&
                read_pairs(reader, root, "escape", PRESET_ESCAPES_MAX, read_escape) &&
+               read_markdown(reader, tree_get(root, "markdown")) &&
+               read_pairs(reader, root, "no_previews", SIZE_MAX, read_no_preview) &&
                read_flag(reader, root, "sms", "true", "false", &is_sms) &&
                read_results(reader, tree_get(root, "results"));
 }

@@ -8,3 +8,4 @@ json:
   thread: {threadKey: "{{.Incident}}"}
 limits: {text: 10000}
 escape: {"<": "<\u200b"}
+markdown: code

@@ -10,6 +10,8 @@ json:
 limits: {text: 16383}
 # <!channel> is a mention. <url|text> is a link even with an invisible character, so | becomes a similar sign.
 escape: {"@": "@\u200b", "](": "]\u200b(", "<": "<\u200b", "|": "\u2223"}
+markdown: backslash
+no_previews: {props: {remove_link_preview: "true"}}
 results:
   - {status: 400, text: incoming_webhook.decode.app_error, is: failed}
   - {status: 400, text: incoming_webhook.parse.app_error, is: failed}

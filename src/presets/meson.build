@@ -35,6 +35,7 @@ released_preset_files = files(
         'released/alertmanager-api.yaml',
         'released/alertmanager.yaml',
         'released/discord.yaml',
+        'released/googlechat.yaml',
         'released/grafana-oncall.yaml',
         'released/homeassistant.yaml',
         'released/incidentio.yaml',

@@ -12,6 +12,7 @@ json:
   message: "{{.Sign}}{{.Message}}"
 limits: {message: 32000}
 escape: {"@": "@\u200b", "](": "]\u200b("}
+markdown: backslash
 results:
   - {status: 400, is: retry} # any error that has no status of its own
   - {status: 412, is: blocked} # the lobby is active

@@ -11,6 +11,8 @@ json:
 limits: {text: 5000}
 # <url|text> is a link even with an invisible character, so | becomes a similar sign.
 escape: {"@": "@\u200b", "](": "]\u200b(", "<": "<\u200b", "|": "\u2223"}
+markdown: code
+no_previews: {parseUrls: false}
 results:
   - {status: 400, text: error-message-size-exceeded, is: failed}
   - {status: 400, is: retry} # any exception while it posts

@@ -7,5 +7,7 @@ json:
   text: "{{.Sign}}{{.Message}}"
 limits: {text: 35000}
 escape: {"&": "&amp;", "<": "&lt;", ">": "&gt;"}
+markdown: code
+no_previews: {unfurl_links: false, unfurl_media: false}
 results:
   - {status: 410, is: blocked} # the channel is archived

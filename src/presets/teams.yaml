@@ -19,6 +19,7 @@ json:
         msteams: {width: Full}
 limits: {text: 4000} # twice, and 28 KB in all
 escape: {"](": "]\u200b(", "\n": "\n\n"} # one line end is a blank in a TextBlock
+markdown: backslash
 results:
   - {status: 400, text: WorkflowTriggerIsNotEnabled, is: blocked} # the flow is turned off
   # The URL of a connector answers 200, and names the real status in its text.

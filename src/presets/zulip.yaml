@@ -14,5 +14,6 @@ form:
   content: "{{.Sign}}{{.Message}}"
 limits: {topic: 60, content: 10000}
 escape: {"@": "@\u200b", "](": "]\u200b("}
+markdown: code
 results:
   - {status: 400, json: {code: STREAM_DOES_NOT_EXIST}, is: blocked}

@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 room_sources = files(
         'footer.c',
+        'markdown.c',
         'mentions.c',
         'message-zone.c',
         'message.c',

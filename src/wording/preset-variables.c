@@ -48,7 +48,8 @@ static void fit(PresetVariables *variables, TemplateString *text, const char *li
         *text = message_context_keep(variables->storage, g_string_free(s, /* free_segment= */ FALSE));
 }
 
-static void add_message(PresetVariables *variables, const Message *message, const Tree *escape) {
+static void add_message(
+                PresetVariables *variables, const Message *message, const Tree *escape, Markdown markdown) {
         const char *escapes[2 * PRESET_ESCAPES_MAX + 1] = {}, *line_end = "\n";
 
         for (size_t i = 0, n = 0; escape && i < tree_n_pairs(escape); i++)
@@ -59,7 +60,8 @@ static void add_message(PresetVariables *variables, const Message *message, cons
                         escapes[n++] = tree_value(escape, i)->text;
                 }
         variables->storage = texts_render(
-                        message, &(TextOptions){ .escapes = *escapes ? (char *const *) escapes : NULL });
+                        message, &(TextOptions){ .escapes = *escapes ? (char *const *) escapes : NULL,
+                                                 .markdown = markdown });
         variables->message = *message_context_get(variables->storage);
         fit(variables, &variables->message.title, line_end);
         fit(variables, &variables->message.summary, line_end);
@@ -94,12 +96,12 @@ static void add_incident(PresetVariables *variables, const Preset *preset, const
 }
 
 PresetVariables *preset_variables_new(const Preset *preset, const Alert *alert, const char *recipient,
-                const Message *message, const Tree *escape) {
+                const Message *message, const Tree *escape, Markdown markdown) {
         PresetVariables *variables = g_new0(PresetVariables, 1);
         DatumField *fields = g_new0(DatumField,
                         type_context.n_fields + G_N_ELEMENTS(incident_fields) + preset->fields->len);
 
-        add_message(variables, message, escape);
+        add_message(variables, message, escape, markdown);
         add_incident(variables, preset, alert, notice_first(message->notice));
         variables->type = type_context;
         variables->type.fields = memcpy(fields, type_context.fields, type_context.n_fields * sizeof *fields);

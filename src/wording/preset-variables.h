@@ -6,6 +6,7 @@
 #include "base/limits.h"
 #include "config/preset.h"
 #include "template/datum.h"
+#include "wording/markdown.h"
 #include "wording/template-variables.h"
 
 typedef struct TemplateOpening {
@@ -26,7 +27,7 @@ typedef struct PresetVariables {
 
 /* escape: that mapping of the preset, or NULL. Preset, alert and recipient are borrowed. */
 PresetVariables *preset_variables_new(const Preset *preset, const Alert *alert, const char *recipient,
-                const Message *message, const Tree *escape);
+                const Message *message, const Tree *escape, Markdown markdown);
 PresetVariables *preset_variables_free(PresetVariables *variables);
 DEFINE_CLEANUP(PresetVariables, preset_variables_free);
 

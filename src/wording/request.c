@@ -90,6 +90,31 @@ static GArray *members_of(Layers layers) {
         return members;
 }
 
+/* A key that 1.1.0 lacked must not change the bytes of a message that was made for that release. */
+static const Tree *newer_key(const Builder *builder, const char *key) {
+        return notice_item_has_older_texts(notice_first(builder->message->notice))
+                               ? NULL
+                               : tree_get(builder->tree, key);
+}
+
+static Markdown markdown_of(const Builder *builder) {
+        const Tree *markdown = newer_key(builder, "markdown");
+
+        if (!markdown)
+                return MARKDOWN_NONE;
+        return g_str_equal(markdown->text, "code") ? MARKDOWN_CODE : MARKDOWN_BACKSLASH;
+}
+
+/* The members of a mapping in the body. The outermost one also gets those of "no_previews". */
+static GArray *body_members(const Builder *builder, Layers layers, bool is_outermost) {
+        g_autoptr(GArray) more =
+                        is_outermost ? members_of((Layers){ .common = newer_key(builder, "no_previews") })
+                                     : NULL;
+        GArray *members = members_of(layers);
+
+        return more ? g_array_append_vals(members, more->data, more->len) : members;
+}
+
 /* What the event changes in the request: NULL, a mapping, or the scalar "none". */
 static const Tree *event_of(const Tree *preset, const char *name) {
         const Tree *events = tree_get(preset, "events");
@@ -173,7 +198,8 @@ static bool append_leaf(Builder *builder, GString *json, const Tree *leaf, const
 /* Returns false if everything in it was left out. */
 static bool append_json(Builder *builder, GString *json, Layers layers) {
         const Tree *tree = top(layers);
-        g_autoptr(GArray) members = tree->kind == TREE_MAPPING ? members_of(layers) : NULL;
+        g_autoptr(GArray) members =
+                        tree->kind == TREE_MAPPING ? body_members(builder, layers, json->len == 0) : NULL;
         unsigned n, n_written = 0;
 
         if (tree->kind == TREE_SCALAR)
@@ -357,20 +383,21 @@ static void list_secrets(Builder *builder) {
         }
 }
 
-static void use_variables(Builder *builder, const Tree *escape) {
+static void use_variables(Builder *builder, const Tree *escape, Markdown markdown) {
         (void) preset_variables_free(builder->variables);
-        builder->variables = preset_variables_new(
-                        builder->preset, builder->alert, builder->recipient, builder->message, escape);
+        builder->variables = preset_variables_new(builder->preset, builder->alert, builder->recipient,
+                        builder->message, escape, markdown);
 }
 
 static void build(Builder *builder) {
         const Tree *escape = tree_get(builder->tree, "escape");
+        const Markdown markdown = markdown_of(builder);
 
-        use_variables(builder, escape);
+        use_variables(builder, escape, markdown);
         builder->event = event_of(builder->tree, builder->variables->message.event.bytes);
         set_header(builder->request, "Content-Type", build_body(builder));
-        if (escape)
-                use_variables(builder, /* escape= */ NULL);
+        if (escape || markdown != MARKDOWN_NONE)
+                use_variables(builder, /* escape= */ NULL, MARKDOWN_NONE);
         build_headers(builder);
         build_method(builder);
         build_url(builder);

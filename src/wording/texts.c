@@ -63,6 +63,19 @@ static void add_part(GString *text, const char *separator, char *part) {
         g_free(part);
 }
 
+/* Consumes the text. */
+static char *quote(const Writer *writer, char *text) {
+        g_autofree char *plain = text;
+
+        return markdown_quote(plain, writer->options->markdown);
+}
+
+static void quote_variable(const Writer *writer, MessageContext *context, TemplateString *variable) {
+        if (variable->n > 0 && writer->options->markdown != MARKDOWN_NONE)
+                *variable = message_context_keep(
+                                context, markdown_quote(variable->bytes, writer->options->markdown));
+}
+
 /* Appends lines to a default text. Consumes them; they may be NULL. */
 static void add_lines(MessageContext *context, const char *separator, char *lines) {
         TemplateContext *v = message_context_get(context);
@@ -99,7 +112,7 @@ static void add_footer(const Writer *writer, MessageContext *context, const Noti
                         advice && !is_single ? g_strjoin(": ", name, advice, NULL) : TAKE_PTR(advice));
         add_part(footer, "\n", footer_command_text(item, name));
         add_lines(context, writer->is_mail ? "\n\n" : "\n",
-                        g_string_free(footer, /* free_segment= */ FALSE));
+                        quote(writer, g_string_free(footer, /* free_segment= */ FALSE)));
 }
 
 /* The last line of a default text. A template of the alert places .Link itself. */
@@ -248,18 +261,40 @@ static bool knows_event(const char *template, NoticeEvent event) {
         return wordings[event].is_of_qu || strstr(template, ".Event");
 }
 
+/* A template keeps its own Markdown, and the names that it may compare or put into a link. Only text from
+ * servers, jobs and acknowledgements is quoted. NULL: nothing is. A template with a backtick may have that
+ * text in code already, where the quoting would show. */
+static MessageContext *describe_quoted(Writer *writer, const NoticeItem *item, const char *template) {
+        MessageContext *context;
+        TemplateContext *v;
+
+        if (writer->options->markdown == MARKDOWN_NONE || strchr(template, '`'))
+                return NULL;
+        context = describe(writer, item);
+        v = message_context_get(context);
+        quote_variable(writer, context, &v->snapshot.detail);
+        quote_variable(writer, context, &v->reason);
+        quote_variable(writer, context, &v->note);
+        quote_variable(writer, context, &v->summary);
+        quote_variable(writer, context, &v->text);
+        quote_variable(writer, context, &v->message);
+        return context;
+}
+
 /* The result of the alert's template. NULL: use the default text. */
 static char *own_text(
                 Writer *writer, const NoticeItem *item, const MessageContext *context, bool is_subject) {
         const char *source = is_subject ? writer->message->subject_template : writer->message->body_template;
         bool *failed = is_subject ? &writer->subject_failed : &writer->body_failed;
         _cleanup_(diagnostic_freep) Diagnostic *fault = NULL;
+        _cleanup_(message_context_freep) MessageContext *quoted = NULL;
         g_autofree char *text = NULL;
 
         if (!text_is_set(source) || !knows_event(source, item->event))
                 return NULL;
-        if ((is_subject ? template_render_subject : template_render_body)(source, context, &text, &fault) >=
-                        0) {
+        quoted = describe_quoted(writer, item, source);
+        if ((is_subject ? template_render_subject : template_render_body)(
+                            source, quoted ?: context, &text, &fault) >= 0) {
                 if (!is_blank(text))
                         return TAKE_PTR(text);
                 fault = diagnostic_new(1, 1, is_subject ? FIELD_SUBJECT_TEMPLATE : FIELD_BODY_TEMPLATE,
@@ -277,6 +312,10 @@ static MessageContext *write_one(Writer *writer, const NoticeItem *item) {
         char *subject = own_text(writer, item, context, /* is_subject= */ true);
         char *body = own_text(writer, item, context, /* is_subject= */ false);
 
+        quote_variable(writer, context, &v->title);
+        quote_variable(writer, context, &v->summary);
+        quote_variable(writer, context, &v->text);
+        quote_variable(writer, context, &v->message);
         if (subject)
                 v->title = v->summary = message_context_keep(context, subject);
         if (body) {
@@ -331,6 +370,7 @@ static char *gather_titles(Writer *writer, const GPtrArray *items, bool with_tem
 
                 while (end < items->len && is_same_group(items->pdata[end], item))
                         end++;
+                quote_variable(writer, context, &message_context_get(context)->title);
                 g_string_append(separate(title, ", "), own ?: message_context_get(context)->title.bytes);
                 if (writer->is_mail && item->wording > 2 && !own && end - i <= NAMED_IN_SUBJECT_MAX)
                         add_names(title, items, i + 1, end);
@@ -374,13 +414,14 @@ static char *default_line(const Writer *writer, const NoticeItem *item, const Te
 }
 
 /* Indents the description under the line of its check. */
-static void add_description(GString *text, const NoticeItem *item, const TemplateContext *variables) {
+static void add_description(const Writer *writer, GString *text, const NoticeItem *item,
+                const TemplateContext *variables) {
         g_autofree char *description = description_text(item, variables);
         g_auto(GStrv) lines = description ? g_strsplit(description, "\n", -1) : NULL;
 
         for (char **p = lines; p && *p; p++)
                 if (**p)
-                        g_string_append_printf(text, "\n  %s", *p);
+                        add_part(text, "\n  ", markdown_quote(*p, writer->options->markdown));
 }
 
 /* In a chat, descriptions must not crowd out the names of further checks, or the link. */
@@ -406,9 +447,10 @@ static char *gather_lines(Writer *writer, const GPtrArray *items, bool *ret_used
                         g_string_append(separate(text, "\n"), line);
                 } else {
                         add_part(text, "\n",
-                                        default_line(writer, items->pdata[i], message_context_get(context)));
+                                        quote(writer, default_line(writer, items->pdata[i],
+                                                                      message_context_get(context))));
                         if (names_all || has_room_in_chat(text, items, message_context_get(context)))
-                                add_description(text, items->pdata[i], message_context_get(context));
+                                add_description(writer, text, items->pdata[i], message_context_get(context));
                 }
                 while (text->str[text->len - 1] == '\n')
                         g_string_truncate(text, text->len - 1);

@@ -4,6 +4,7 @@
 /* The texts of a message about one or many checks: the template variables .Sign, .Title, .Summary, .Text and
  * .Message. See quptime-templates(7). */
 
+#include "wording/markdown.h"
 #include "wording/template-variables.h"
 
 /* The prefix of the detail in a test of a real check. */
@@ -13,6 +14,7 @@
 
 typedef struct TextOptions {
         char *const *escapes; /* see message_context_new() */
+        Markdown markdown;    /* applies to default texts, and to the free text in the alert's templates */
         bool names_all;       /* a line for every check, as mail has room */
         bool is_mail;         /* default texts have room for more times, and always a footer */
         GPtrArray *faults;    /* receives one Diagnostic for each template that fails; may be NULL */

@@ -172,17 +172,19 @@ SERVICES = [
         {"labels": members({"alertname": text()}, others=text()), "startsAt": instant},
         {"annotations": LABELS, "endsAt": instant, "generatorURL": text()})), alertmanager_api, (200, "")),
     ("hooks.slack.com", "POST", "/services/T[A-Z0-9]+/B[A-Z0-9]+/[A-Za-z0-9]{24}", None, "json", members(
-        {"text": text(40000)}), None, (200, "ok")),
+        {"text": text(40000)}, {"unfurl_links": FLAG, "unfurl_media": FLAG}), None, (200, "ok")),
     ("discord.com", "POST", r"/api/webhooks/[0-9]+/[\w-]+\?wait=true", None, "json", members(
         {"content": text(2000)},
         {"allowed_mentions": members({}, {"parse": several(one_of("everyone", "users", "roles"), 0, 3),
                                           "users": several(text(form="[0-9]{1,20}"), 0), "replied_user": FLAG,
                                           "roles": several(text(form="[0-9]{1,20}"), 0)}),
-         "username": text(80)}), discord, (200, '{"id":"1"}')),
+         "username": text(80), "flags": one_of(4)}), discord, (200, '{"id":"1"}')),
     ("mattermost.example.org", "POST", "/hooks/[a-z0-9]{26}", None, "json", members(
-        {"text": text(16383)}, {"channel": text(), "username": text(), "icon_url": text()}), None, (200, "ok")),
+        {"text": text(16383)}, {"channel": text(), "username": text(), "icon_url": text(), "props": members({}, others=text())}),
+     None, (200, "ok")),
     ("chat.example.org", "POST", r"/hooks/\w+/\w+", None, "json", members(
-        {"text": text(5000)}, {"channel": text(form="[#@].+"), "alias": text()}), None, (200, '{"success":true}')),
+        {"text": text(5000)}, {"channel": text(form="[#@].+"), "alias": text(), "parseUrls": FLAG}),
+     None, (200, '{"success":true}')),
     ("prod-12.westeurope.logic.azure.com", "POST", r"/workflows/\w+/triggers/manual/paths/invoke\?.*sig=.+", None, "json",
      members({"type": one_of("message"), "attachments": several(members(
          {"contentType": one_of("application/vnd.microsoft.card.adaptive"), "content": members(

@@ -425,7 +425,8 @@ static void test_discord(void) {
         g_assert_cmpstr(json_object_get_string_member(object, "content"), ==, expected);
         mentions = json_object_get_object_member(object, "allowed_mentions");
         g_assert_cmpuint(json_array_get_length(json_object_get_array_member(mentions, "parse")), ==, 0);
-        g_assert_cmpuint(json_object_get_size(object), ==, 2);
+        g_assert_cmpuint(json_object_get_size(object), ==, 3);
+        g_assert_cmpint(json_object_get_int_member(object, "flags"), ==, 4);
         g_assert_null(strstr(content_of(message), "secret"));
         finish();
 }
@@ -437,9 +438,11 @@ static void test_discord_neutralises_data(void) {
         go_down(CHECK_HTTP, "**x** @everyone <@1> `c` [a](b) \\", "https://example.com/`@here`",
                         "`@everyone` <@&5> ```\nfence");
         message = render("oncall", NOTICE_DOWN);
-        g_assert_nonnull(strstr(content_of(message), "**x** @\u200beveryone <@\u200b1> `c` [a]\u200b(b)"));
-        g_assert_nonnull(strstr(content_of(message), "https://example.com/`@\u200bhere`"));
-        g_assert_nonnull(strstr(content_of(message), "`@\u200beveryone` <@\u200b&5> ``` fence"));
+        g_assert_nonnull(strstr(content_of(message),
+                        "\\\\*\\\\*x\\\\*\\\\* @\u200beveryone <@\u200b1> \\\\`c\\\\` [a]\u200b(b)"));
+        g_assert_nonnull(strstr(content_of(message), "https://example.com/%60@\u200bhere%60"));
+        g_assert_nonnull(strstr(
+                        content_of(message), "\\\\`@\u200beveryone\\\\` <@\u200b&5> \\\\`\\\\`\\\\` fence"));
         finish();
 }
 

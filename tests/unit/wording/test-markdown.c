@@ -1,0 +1,109 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Chat services show text as text, and no previews. */
+#include "wording/markdown.h"
+#include "wording/request.h"
+#include "wording/sample.h"
+
+#define assert_has(text, part) g_assert_cmpstr(strstr(text, part) ? (part) : (text), ==, part)
+
+static void test_quote(void) {
+        static const struct {
+                const char *text, *backslash, *code;
+        } cases[] = {
+                { "'*.sql' and '*.gz'", "'\\*.sql' and '\\*.gz'", "`'*.sql'` and `'*.gz'`" },
+                { "\\\\nas\\backup\\_old", "\\\\\\nas\\backup\\\\\\_old", "`\\\\nas\\backup\\_old`" },
+                { "my_db __init__.py", "my_db \\_\\_init\\_\\_.py", "my_db `__init__.py`" },
+                { "`a` ~b~ c||d", "\\`a\\` \\~b\\~ c\\|\\|d", "`\u02cba\u02cb` `~b~` `c||d`" },
+                { "<b>1 < 2&amp;", "\\<b>1 < 2&\u200bamp;", "`<b>1` < 2&amp;" },
+                { "# a # b\n > c\n[::1]:80", "\\# a # b\n \\> c\n\\[::1]:80",
+                                "`#` a # b\n `>` c\n`[::1]:80`" },
+                { "- a - b\n12. c\n-5 d\n1.5 e", "\\- a - b\n12\\. c\n-5 d\n1.5 e",
+                                "- a - b\n12. c\n-5 d\n1.5 e" },
+                { "*(https://h/~a/_b_?c=*&d;`)", "\\*(https://h/~a/_b_?c=*&d;%60)",
+                                "`*(`https://h/~a/_b_?c=*&d;%60)" },
+                { " \nä\\", " \nä\\\\", " \n`ä\\`" },
+        };
+
+        for (size_t i = 0; i < G_N_ELEMENTS(cases); i++) {
+                g_autofree char *backslash = markdown_quote(cases[i].text, MARKDOWN_BACKSLASH);
+                g_autofree char *code = markdown_quote(cases[i].text, MARKDOWN_CODE);
+
+                g_assert_cmpstr(backslash, ==, cases[i].backslash);
+                g_assert_cmpstr(code, ==, cases[i].code);
+        }
+}
+
+static Notice *outage(void) {
+        Notice *notice = sample_event(CHECK_HTTP, NOTICE_DOWN, "n", USEC_PER_DAY);
+        Transition *transition = notice_first(notice)->transition;
+
+        g_free(transition->check->name);
+        transition->check->name = g_strdup("_web");
+        g_free(transition->detail);
+        transition->detail = g_strdup("no *.gz");
+        return notice;
+}
+
+static void assert_request(const char *type, Notice *notice, const char *template, const char *part) {
+        const Message message = { .notice = notice, .short_id = "1", .body_template = (char *) template };
+        _cleanup_(http_request_freep) HttpRequest *request = NULL;
+        _cleanup_(diagnostic_freep) Diagnostic *fault = NULL;
+
+        g_assert_cmpint(http_request_new(&(Alert){ .type_name = (char *) type }, "to", &message, &request,
+                                        &fault),
+                        ==, 0);
+        assert_has(request->body, part);
+}
+
+static void test_default_texts(void) {
+        _cleanup_(notice_freep) Notice *notice = outage();
+
+        assert_request("discord", notice, NULL, "DOWN \\\\_web\\nno \\\\*.gz\\n");
+        assert_request("discord", notice, NULL, "quctl why \\\\_web\\n-# notice 1");
+        assert_request("mattermost", notice, NULL, "no \\\\*.gz");
+        assert_request("nextcloud-talk", notice, NULL, "no \\\\*.gz");
+        assert_request("teams", notice, NULL, "DOWN \\\\_web\"");
+        assert_request("slack", notice, NULL, "no `*.gz`");
+        assert_request("googlechat", notice, NULL, "no `*.gz`");
+        assert_request("rocketchat", notice, NULL, "no `*.gz`");
+        assert_request("zulip", notice, NULL, "topic=_web&content=%F0%9F%94%B4%20DOWN%20%60_web%60");
+        assert_request("telegram", notice, NULL, "DOWN _web\\nno *.gz\\n");
+
+        g_ptr_array_add(notice->items, notice_item_copy(notice_first(notice)));
+        assert_request("discord", notice, NULL, "DOWN \\\\_web and 1 more\\nDOWN \\\\_web: no \\\\*.gz\\n");
+}
+
+static void test_own_template(void) {
+        _cleanup_(notice_freep) Notice *notice = outage();
+
+        assert_request("discord", notice, "**{{.Verb}}** {{.Snapshot.Detail}}", "\"**DOWN** no \\\\*.gz\"");
+        assert_request("discord", notice, "`{{.Snapshot.Detail}}`", "\"`no *.gz`\"");
+        assert_request("discord", notice, "{{if eq .Check.Name \"_web\"}}_ours_{{end}}", "\"_ours_\"");
+}
+
+static void test_previews(void) {
+        _cleanup_(notice_freep) Notice *notice = outage();
+
+        assert_request("discord", notice, "own", ",\"flags\":4}");
+        assert_request("slack", notice, NULL, ",\"unfurl_links\":false,\"unfurl_media\":false}");
+        assert_request("mattermost", notice, NULL, ",\"props\":{\"remove_link_preview\":\"true\"}}");
+        assert_request("rocketchat", notice, NULL, ",\"parseUrls\":false}");
+}
+
+static void test_older_message_keeps_its_bytes(void) {
+        _cleanup_(notice_freep) Notice *notice = outage();
+
+        ((NoticeItem *) notice->items->pdata[0])->wording = NOTICE_WORDING_OLDER;
+        assert_request("slack", notice, NULL, "DOWN _web\\nno *.gz\\n");
+        assert_request("slack", notice, NULL, "3 of 3 nodes agree\"}");
+}
+
+int main(int argc, char **argv) {
+        g_test_init(&argc, &argv, NULL);
+        g_test_add_func("/wording/markdown/quote", test_quote);
+        g_test_add_func("/wording/markdown/default-texts", test_default_texts);
+        g_test_add_func("/wording/markdown/own-template", test_own_template);
+        g_test_add_func("/wording/markdown/previews", test_previews);
+        g_test_add_func("/wording/markdown/older-message", test_older_message_keeps_its_bytes);
+        return g_test_run();
+}
