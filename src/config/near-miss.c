@@ -5,6 +5,7 @@
 
 #include "base/list.h"
 #include "base/text.h"
+#include "base/url-login.h"
 #include "model/setting.h"
 #include "wire/comparison.h"
 
@@ -177,4 +178,20 @@ Paste near_miss_of_settings(const Alert *alert) {
                                                 setting->name) };
         }
         return (Paste){};
+}
+
+/* Another path may be that of a reverse proxy, except on the public server. */
+bool near_miss_of_ntfy_server(const Alert *alert) {
+        const Setting *server = alert_setting(alert, "server"), *topic = alert_setting(alert, "topic");
+        g_autofree char *path = NULL, *last = NULL;
+        UrlParts url;
+
+        if (g_strcmp0(alert->type_name, "ntfy") != 0 || !server || !server->value)
+                return false;
+        url = url_split(server->value, LOGIN_STRICT);
+        path = g_strndup(url.path, strcspn(url.path, "?#"));
+        if (path[strspn(path, "/")] == '\0')
+                return false;
+        last = g_path_get_basename(path);
+        return g_str_has_prefix(url.host, "ntfy.sh/") || (topic && g_strcmp0(topic->value, last) == 0);
 }

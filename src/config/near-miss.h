@@ -19,3 +19,7 @@ typedef struct Paste {
 
 Paste near_miss_of_paste(const Check *check);
 Paste near_miss_of_settings(const Alert *alert); /* pasted URLs and tokens */
+
+/* Whether the server of an ntfy alert is the address of a topic. There, ntfy shows the JSON as the
+ * message. */
+bool near_miss_of_ntfy_server(const Alert *alert);

@@ -50,6 +50,12 @@ static void survey_alert(Survey *survey, const Alert *alert) {
                         survey_is_new(survey, WARNING_NEEDLESS_CA, alert->id, NULL))
                 survey_report(survey, WARNING_NEEDLESS_CA, "alert", alert->name,
                                 "alert %s has a CA, but sends without TLS", alert->name);
+        if (near_miss_of_ntfy_server(alert) &&
+                        survey_is_new(survey, WARNING_TOPIC_IN_SERVER, alert->id, NULL))
+                survey_report(survey, WARNING_TOPIC_IN_SERVER, "alert", alert->name,
+                                "the server of alert %s ends with a topic, so ntfy shows raw JSON instead "
+                                "of the message",
+                                alert->name);
         if (!ended || !survey_is_new(survey, WARNING_ENDED_SERVICE, alert->id, ended->fate))
                 return;
         warning = survey_report(survey, WARNING_ENDED_SERVICE, "alert", alert->name, "alert %s %s",

@@ -39,6 +39,7 @@ static const KindInfo kinds[_WARNING_KIND_MAX] = {
                         .value = "",
                         .advice = "remove the tags, or run \"quctl alert default ALERT off\"" },
         [WARNING_NEEDLESS_CA] = { .field = "ca", .value = "", .advice = "use an https URL, or remove --ca" },
+        [WARNING_TOPIC_IN_SERVER] = { .field = "server", .advice = "remove the topic from --server" },
         [WARNING_TOO_MANY_PAIRS] = { .topic = "size",
                         .advice = "use fewer default alerts, or a large outage takes much time and memory" },
         [WARNING_NO_PROBER] = { .field = "nodes",

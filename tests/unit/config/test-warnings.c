@@ -123,6 +123,19 @@ static void test_ended_services(void) {
                         "");
 }
 
+static void test_topic_in_server(void) {
+        static const char fact[] = "the server of alert a ends with a topic, so ntfy shows raw JSON instead "
+                                   "of the message";
+
+        assert_warnings(ALERT("ntfy, topic: rack7, server: 'https://h/rack7'"), fact);
+        assert_warnings(ALERT("ntfy, topic: rack7, server: 'https://h/ntfy/rack7/?a=b'"), fact);
+        assert_warnings(ALERT("ntfy, topic: rack7, server: 'https://ntfy.sh/other'"), fact);
+        assert_warnings(ALERT("ntfy, topic: rack7, server: 'https://ntfy.sh/'"), "");
+        assert_warnings(ALERT("ntfy, topic: rack7, server: 'https://h/ntfy'"), "");
+        assert_warnings(ALERT("ntfy, topic: rack7, server: 'https://rack7'"), "");
+        assert_warnings(ALERT("ntfy, topic: rack7"), "");
+}
+
 static void test_star_key(void) {
         assert_warnings("checks: [{id: c1, name: a, type: http, json: ['b.*.c=1', 'b.\\*=1', 'b\\.*=1', "
                         "'b=.*'], json_comparisons: ['b[*] > 1']}]",
@@ -284,5 +297,6 @@ int main(int argc, char **argv) {
         g_test_add_func("/warnings/delays-and-hours", test_delays_and_hours);
         g_test_add_func("/warnings/shifts", test_shifts_leave_no_gap);
         g_test_add_func("/warnings/shared-checks", test_shared_checks);
+        g_test_add_func("/warnings/topic-in-server", test_topic_in_server);
         return g_test_run();
 }
