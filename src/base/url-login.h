@@ -9,7 +9,7 @@
 
 typedef enum LoginReading {
         LOGIN_STRICT,   /* as HTTP clients read it */
-        LOGIN_LIKELY,   /* as it was meant: also "admin:2024#x@host", but not "host:8080/@ann" */
+        LOGIN_LIKELY,   /* as it was meant: also "admin:2024#x@host", but not "host:8080/a@b" */
         LOGIN_POSSIBLE, /* both of these */
 } LoginReading;
 
@@ -27,3 +27,11 @@ typedef struct UrlParts {
 
 /* Accepts any text, because the secrets of an invalid URL must be hidden too. */
 UrlParts url_split(const char *url, LoginReading reading);
+/* Whether LOGIN_LIKELY takes the host that clients connect to for a part of the login. */
+bool url_hides_host(const char *url);
+
+/* URLs within a text */
+/* What follows the next "://", or NULL. In quoted JSON, backslashes may precede each slash. */
+const char *url_find_authority(const char *text, const char *end);
+/* Call it before a text is cut, because a cut may remove the "@" or the scheme. The caller frees. */
+char *url_mask_logins(const char *text);

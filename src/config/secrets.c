@@ -79,12 +79,25 @@ static char *destination_of(const Check *check) {
         return g_string_free(s, /* free_segment= */ FALSE);
 }
 
+/* "https://other:443#x@host" is shown like a login at host, but the probe connects to other. */
+static bool hides_another_host(const Check *base, const Check *edited) {
+        const char *before = base->target ?: "", *after = edited->target ?: "";
+        size_t begin, length;
+
+        if (!url_hides_host(before) && !url_hides_host(after))
+                return false;
+        if (user_information(after, &begin, &length) && length == strlen("***") &&
+                        g_str_has_prefix(after + begin, "***"))
+                return false; /* it gets the login of the base, and with it the same host */
+        return !g_str_equal(before, after);
+}
+
 /* Otherwise a user who may edit a check could have its secrets sent to a server of their own. */
 static bool check_is_redirected(const Check *base, const Check *edited) {
         g_autofree char *before = destination_of(base), *after = destination_of(edited);
 
-        return strcmp(before, after) != 0 || (edited->insecure && !base->insecure) ||
-               proxy_differs(base->proxy, edited->proxy);
+        return strcmp(before, after) != 0 || hides_another_host(base, edited) ||
+               (edited->insecure && !base->insecure) || proxy_differs(base->proxy, edited->proxy);
 }
 
 const Field *secret_redirected_by_merge(const Check *current, const Check *edited, const Check *merged) {

@@ -9,7 +9,6 @@
 
 #include "base/limits.h"
 #include "base/text.h"
-#include "base/url-login.h"
 #include "config/condition.h"
 #include "config/host.h"
 #include "config/json-entries.h"
@@ -94,17 +93,6 @@ static Diagnostic *impossible_login(const Check *check) {
                 return NULL;
         return REFUSE("target", "the login in the URL contains an encoded control character; write a "
                                 "percent sign as %%25");
-}
-
-/* Outputs would show one host, and probes would send the check's secrets to another. */
-static Diagnostic *misread_login(const Check *check, const Check *base) {
-        const UrlParts likely = url_split(check->target ?: "", LOGIN_LIKELY);
-
-        if (check->type != CHECK_HTTP || (base && g_strcmp0(base->target, check->target) == 0) ||
-                        !likely.has_scheme || likely.host == url_split(check->target, LOGIN_STRICT).host)
-                return NULL;
-        return REFUSE("target", "the password in the URL seems to contain #, ? or /; use --user and "
-                                "--password, or write an @ after the host as %%40");
 }
 
 /* ---- the response ---- */
@@ -242,8 +230,7 @@ int check_validate_possible(const Check *check, const Check *base, Diagnostic **
 
         if (check->newer_type || (base && !check_probes_differently(check, base)))
                 return 0;
-        diagnostic = misread_login(check, base);
-        diagnostic = diagnostic ?: misread_json(check, base);
+        diagnostic = misread_json(check, base);
         diagnostic = diagnostic ?: find_new_problem(check, base);
         if (!diagnostic)
                 return 0;

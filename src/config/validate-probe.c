@@ -8,6 +8,7 @@
 #include "base/limits.h"
 #include "base/pattern.h"
 #include "base/text.h"
+#include "base/url-login.h"
 #include "config/condition.h"
 #include "config/host.h"
 #include "config/validate-dns.h"
@@ -86,14 +87,14 @@ static Diagnostic *validate_request(const Check *check) {
 }
 
 static Diagnostic *validate_login(const Check *check) {
-        g_autofree char *target = check_target_masked(check);
+        const bool has_url_login = url_split(check->target ?: "", LOGIN_STRICT).login_end;
         const bool has_user = text_is_set(check->user), has_bearer = text_is_set(check->bearer);
 
         if (has_user && strchr(check->user, ':'))
                 return REFUSE("user", "contains a colon; set the password in password (--password)");
         if (!has_user && text_is_set(check->password))
                 return REFUSE("user", "missing; a password needs a user");
-        if (has_user + has_bearer + !!strstr(target, "://***@") > 1)
+        if (has_user + has_bearer + has_url_login > 1)
                 return REFUSE(has_bearer ? "bearer" : "user",
                                 "use only one of user, bearer and a user in the URL");
         if (is_literal(check->bearer) && strchr(check->bearer, ' '))

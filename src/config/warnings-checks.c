@@ -119,6 +119,13 @@ static void survey_target(Survey *survey, const Check *check) {
                 survey_report(survey, WARNING_UNCLEAR_LOGIN, "check", check->name,
                                 "the URL of check %s has an @ in its path or query, which messages show",
                                 check->name);
+        if (check->type == CHECK_HTTP && url_hides_host(check->target ?: "") &&
+                        survey_is_new(survey, WARNING_HOST_IN_LOGIN, check->id, check->target))
+                survey_report(survey, WARNING_HOST_IN_LOGIN, "check", check->name,
+                                "the password in the URL of check %s seems to contain #, ? or /, so probes "
+                                "take "
+                                "a part of the login for the host",
+                                check->name);
 }
 
 /* other may be NULL. It holds the check back as soon as it is down, not only after its delay. */

@@ -67,6 +67,8 @@ static const KindInfo kinds[_WARNING_KIND_MAX] = {
         [WARNING_UNCLEAR_LOGIN] = { .field = "target",
                         .is_transient = true,
                         .advice = "if it ends a password, use --user and --password" },
+        [WARNING_HOST_IN_LOGIN] = { .field = "target",
+                        .advice = "use --user and --password, or write an @ after the host as %40" },
         [WARNING_NEAR_TAG] = { .field = "tags", .advice = "correct --tags" },
         [WARNING_NEAR_JSON] = { .field = "json",
                         .advice = "write it as JSON does, or put the text in quotes after == or !=" },

@@ -37,6 +37,7 @@ typedef enum WarningKind {
         WARNING_PASTED,
         WARNING_DATABASE_PORT,
         WARNING_UNCLEAR_LOGIN,
+        WARNING_HOST_IN_LOGIN,
         WARNING_BEAT_NEVER_DUE,
         WARNING_UNUSED_TAG,
         WARNING_IDLE_WINDOW,

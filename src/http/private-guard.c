@@ -9,27 +9,15 @@
 #include "config/yaml.h"
 
 #define MASK "***"
+#define ELLIPSIS "…"
 #define BLANKS " \t\n"
 #define PUNCTUATION "\"'),.:;>]" /* of the sentence around a URL */
 
 /* ---- URLs ---- */
 
-/* What follows "://", or NULL. In quoted JSON, backslashes may precede each slash. */
-static const char *find_authority(const char *p, const char *end) {
-        while ((p = memchr(p, ':', (size_t) (end - p)))) {
-                unsigned n_slashes = 0;
-
-                for (p++; p < end && n_slashes < 2 && (*p == '/' || *p == '\\'); p++)
-                        n_slashes += *p == '/';
-                if (n_slashes == 2)
-                        return p;
-        }
-        return NULL;
-}
-
 /* Where the hidden part of a word begins, or NULL. The question mark that ends a sentence begins none. */
 static const char *find_query(const char *word, const char *end) {
-        const char *authority = find_authority(word, end);
+        const char *authority = url_find_authority(word, end);
         const char *equals = memrchr(word, '=', (size_t) (end - word));
         bool has_slash = false;
 
@@ -55,24 +43,54 @@ static const char *find_query_end(const char *word, const char *query, const cha
         return end;
 }
 
+/* A quote may end within a login, so that the "@" is missing. Returns the end of that login, or NULL. */
+static const char *find_cut_login(const char *host, const char *word_end) {
+        const char *host_end = host + strcspn(host, ":/?#\\\"'" BLANKS), *port_end = host_end;
+
+        while (word_end > host && strchr(PUNCTUATION, word_end[-1]))
+                word_end--;
+        if (*host == '[')
+                return NULL;
+        if (host_end < word_end && *host_end == ':')
+                port_end = host_end + 1 + strspn(host_end + 1, G_CSET_DIGITS);
+        if (port_end > host_end && port_end < word_end && !strchr("/?#\\" PUNCTUATION, *port_end))
+                return word_end;
+        return host_end == word_end && g_strstr_len(host, word_end - host, ELLIPSIS) ? word_end : NULL;
+}
+
+/* A log may begin within a URL. Returns the end of what may be a login or a query, or else the word. */
+static const char *skip_cut_start(const char *word, const char *end) {
+        const char *at = memrchr(word, '@', (size_t) (end - word));
+
+        if (strncmp(word, ELLIPSIS, strlen(ELLIPSIS)) != 0)
+                return word;
+        return memchr(word, '=', (size_t) (end - word)) ? end : at ?: word;
+}
+
 static void append_without_login(GString *masked, const char *word, const char *end, const char *word_end) {
         const char *host;
 
-        while ((host = find_authority(word, end))) {
+        while ((host = url_find_authority(word, end))) {
                 const char *at = url_login_end(host, (size_t) (word_end - host), LOGIN_LIKELY);
 
+                at = at ?: find_cut_login(host, word_end);
                 g_string_append_len(masked, word, host - word);
                 if (at)
                         g_string_append(masked, MASK);
-                word = at ? MIN(at, end - 1) : host; /* the rest is hidden as a query */
+                word = at ? MIN(at, end < word_end ? end - 1 : end)
+                          : host; /* the rest is hidden as a query */
         }
         g_string_append_len(masked, word, end - word);
 }
 
 /* Returns the rest of the text. */
 static const char *append_word(GString *masked, const char *word) {
-        const char *end = word + strcspn(word, BLANKS), *query = find_query(word, end), *rest;
+        const char *end = word + strcspn(word, BLANKS), *rest = skip_cut_start(word, end), *query;
 
+        if (rest > word)
+                g_string_append(masked, ELLIPSIS MASK);
+        word = rest;
+        query = find_query(word, end);
         append_without_login(masked, word, query ?: end, end);
         if (!query)
                 return end;

@@ -6,6 +6,7 @@
 
 #include "base/limits.h"
 #include "base/text.h"
+#include "base/url-login.h"
 #include "net/detail.h"
 #include "probes/html-text.h"
 #include "probes/http-charset.h"
@@ -81,8 +82,8 @@ static bool is_binary(const GString *text) {
 
 static char *one_line(char *text) {
         g_auto(GStrv) words = text_words(g_strdelimit(text, SPACES, ' '));
-        g_autofree char *line = g_strjoinv(" ", words), *clean = detail_clean(line, strlen(line)),
-                        *start = NULL;
+        g_autofree char *line = g_strjoinv(" ", words), *masked = url_mask_logins(line);
+        g_autofree char *clean = detail_clean(masked, strlen(masked)), *start = NULL;
 
         if (strlen(clean) <= EXCERPT_MAX_BYTES)
                 return *clean ? TAKE_PTR(clean) : NULL;

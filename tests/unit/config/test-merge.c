@@ -3,6 +3,7 @@
 #include <glib.h>
 
 #include "config/merge.h"
+#include "config/secrets.h"
 #include "documents.h"
 #include "model/setting.h"
 
@@ -216,6 +217,33 @@ static void test_merge_secrets(void) {
                         -ENOKEY, "alerts[0].url: there is no value to keep; enter the secret");
 }
 
+/* These URLs are shown as a login at h, but the probe connects to the host before the "#". */
+static void test_host_within_login(void) {
+        static const struct {
+                const char *before, *after;
+                int r;
+        } cases[] = {
+                { "https://u:p@h/", "https://other:443#x@h/", -ENOKEY },
+                { "https://one:443#x@h/", "https://other:443#x@h/", -ENOKEY },
+                { "https://one:443#x@h/", "https://u:p@h/", -ENOKEY },
+                { "https://one:443#x@h/", "https://***@h/", 0 },
+        };
+
+        for (size_t i = 0; i < G_N_ELEMENTS(cases); i++) {
+                const Check base = { .type = CHECK_HTTP,
+                        .target = (char *) cases[i].before,
+                        .secret_headers = (char *) "Key: hush" };
+                _cleanup_(check_freep) Check *edited = check_copy(&(Check){ .type = CHECK_HTTP,
+                                .target = (char *) cases[i].after,
+                                .secret_headers = (char *) SECRET_KEPT });
+                const Field *field;
+
+                g_assert_cmpint(secret_resolve(&check_type, edited, &base, &field), ==, cases[i].r);
+                if (cases[i].r == 0)
+                        g_assert_true(check_equal(edited, &base));
+        }
+}
+
 /* Where both changed the same, what was edited counts, and each such place is told. */
 static void test_merge_mine(void) {
         static const char text[] =
@@ -308,5 +336,6 @@ int main(int argc, char *argv[]) {
         g_test_add_func("/merge/secrets", test_merge_secrets);
         g_test_add_func("/merge/places", test_merge_places);
         g_test_add_func("/merge/mine", test_merge_mine);
+        g_test_add_func("/config/merge/host-within-login", test_host_within_login);
         return g_test_run();
 }

@@ -30,6 +30,15 @@ static void test_mask(void) {
                 { "one /a?S\ntwo /b?S", "one /a?***\ntwo /b?***" },
                 { "Is it up? See #12, a/b? and ?/3.", "Is it up? See #12, a/b? and ?/3." },
                 { "really?/p?S", "really?/p?***" },
+                /* cut */
+                { "reply: \"mysql://shop:plum-44\"", "reply: \"mysql://***\"" },
+                { "mysql://shop:4417…", "mysql://***" },
+                { "mysql://shop:pl/um", "mysql://***" },
+                { "https://t0ken…", "https://***" },
+                { "failed: …op:plum@db/orders …ken=S …and more", "failed: …***@db/orders …*** …and more" },
+                { "(to http://a:80) http://a: no http://a:80/b… http://[::1]:80",
+                                "(to http://a:80) http://a: no http://a:80/b… http://[::1]:80" },
+                { "http://nas:5232/joe@example.com/", "http://nas:5232/joe@example.com/" },
                 { "", "" },
         };
 

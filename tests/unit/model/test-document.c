@@ -101,15 +101,17 @@ static void test_target_masked(void) {
         assert_masked("https://u:p@ss@h:8443/x@y", "https://***@h:8443/x@y");
         assert_masked("https://u:2024#x@h/", "https://***@h/");
         assert_masked("https://u:2024?x@h/", "https://***@h/");
-        assert_masked("https://u:2024/x@h/", "https://***@h/");
+        assert_masked("https://u:20x4/x@h/", "https://***@h/");
+        assert_masked("https://u:202400/x@h/", "https://***@h/");
         assert_masked("https://u:p@s#s@h/", "https://***@h/");
         assert_masked("https://h:80/@a", "https://h:80/@a");
         assert_masked("https://h:80?to=a@b", "https://h:80?to=a@b");
         assert_masked("https://h.test:80/a@2x.png", "https://h.test:80/a@2x.png");
         assert_masked("https://h:80/a@2x.png", "https://h:80/a@2x.png");
         assert_masked("https://h:80/a@1.2.3/b", "https://h:80/a@1.2.3/b");
-        assert_masked("https://u:2024/x@192.0.2.1/", "https://***@192.0.2.1/");
-        assert_masked("https://u:2024/x@1/y@h/", "https://***@h/");
+        assert_masked("http://nas:5232/joe@example.com/", "http://nas:5232/joe@example.com/");
+        assert_masked("http://u:p@nas:4873/lodash@latest", "http://***@nas:4873/lodash@latest");
+        assert_masked("http://nas:80#/joe@example.com", "http://nas:80#/joe@example.com");
         assert_masked("https://@h", "https://***@h");
 }
 
