@@ -2,8 +2,11 @@
 
 #include "api/trial.h"
 
+#include <string.h>
+
 #include "base/limits.h"
 #include "model/observation.h"
+#include "model/phrases.h"
 
 static const Field trial_fields[] = {
         FIELD(Trial, state, FIELD_ENUM, .names = &check_state_table),
@@ -49,4 +52,18 @@ void trial_conclude(Trial *trial) {
                 trial->text = g_strdup_printf("There is no verdict: %u ok, %u failed, %u without a result.",
                                 n_ok, n_failed, total - n_ok - n_failed);
         }
+}
+
+char *trial_redirect_warning(const Trial *trial) {
+        FOREACH (const ExplainedVote, vote, trial->votes) {
+                const char *detail = vote->detail ?: "", *end = strstr(detail, PHRASE_ANY_PAGE), *origin;
+
+                if (!end || !g_str_has_prefix(detail, PHRASE_REDIRECTED))
+                        continue;
+                origin = detail + strlen(PHRASE_REDIRECTED);
+                return g_strdup_printf("the target redirects to %.*s, so a login page there keeps the check "
+                                       "up while the target is down",
+                                (int) (end - origin), origin);
+        }
+        return NULL;
 }

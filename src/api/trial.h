@@ -19,3 +19,8 @@ DECLARE_OBJECT(Trial, trial);
 
 /* Sets the state and the text from the votes. */
 void trial_conclude(Trial *trial);
+
+/* A warning if only another server has answered, and the check accepts any page. NULL: none. The caller
+ * frees. */
+char *trial_redirect_warning(const Trial *trial);
+#define TRIAL_REDIRECT_REMEDY "set --body-match to a text of your own page, or enter the final URL"

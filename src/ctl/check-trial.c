@@ -96,6 +96,7 @@ ExitStatus check_try_and_add(Context *context, const Arguments *arguments) {
         if (status != STATUS_DONE)
                 return status;
 
+        trial_warn(answer->trial);
         if (answer->trial->state == CHECK_UP || arguments_bool(arguments, "yes"))
                 return change_add(context, arguments);
         if (!ask_possible() || !output_is_terminal() || !wants_text(context))

@@ -31,8 +31,19 @@ static const Verb *long_form(const char *kind) {
         return verb_find((char *[]){ "check", "add", (char *) kind, NULL }, &n);
 }
 
-/* The option of the short form that a word names, or NULL. Before the target, a global option wins. */
-static const Flag *find_option(const char *word) {
+/* The global --user takes no value, so "--user admin" can only be the login of a check. */
+static bool is_login(char *const *argv) {
+        size_t n;
+
+        if (g_str_has_prefix(argv[0], "--user="))
+                return true;
+        return g_str_equal(argv[0], "--user") && argv[1] && *argv[1] != '-' && !suggestion_kind(argv[1]) &&
+               !verb_find((char *[]){ "check", "add", argv[1], NULL }, &n);
+}
+
+/* The option of the short form that argv begins with, or NULL. Before the target, a global option wins. */
+static const Flag *find_option(char *const *argv) {
+        const char *word = argv[0];
         const Flag *const tables[] = { own_flags, long_form("http")->flags, long_form("tcp")->flags };
         const Flag *option = NULL;
         g_autofree char *name = NULL;
@@ -42,7 +53,7 @@ static const Flag *find_option(const char *word) {
 
         name = g_strndup(word + 2, strcspn(word + 2, "="));
         if (flag_find(output_flags, name, /* letter= */ 0) ||
-                        flag_find(connection_flags, name, /* letter= */ 0))
+                        (flag_find(connection_flags, name, /* letter= */ 0) && !is_login(argv)))
                 return NULL;
         for (size_t i = 0; i < G_N_ELEMENTS(tables) && !option; i++)
                 option = flag_find(tables[i], name, /* letter= */ 0);
@@ -52,7 +63,7 @@ static const Flag *find_option(const char *word) {
 static const char *word_after_options(char *const *argv) {
         const Flag *option;
 
-        while (*argv && (option = find_option(*argv))) {
+        while (*argv && (option = find_option(argv))) {
                 const bool takes_next = option->type != FLAG_BOOL && !strchr(*argv, '=') && argv[1];
 
                 argv += takes_next ? 2 : 1;

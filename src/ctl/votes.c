@@ -18,6 +18,13 @@ void trial_show(const Context *context, const Trial *trial) {
         print_wrapped(lines, wanted_width(context));
 }
 
+void trial_warn(const Trial *trial) {
+        g_autofree char *fact = trial_redirect_warning(trial);
+
+        if (fact)
+                warn("%s; " TRIAL_REDIRECT_REMEDY, fact);
+}
+
 static bool is_new(const ExplainedVote *vote, usec_t max_age) {
         return g_strcmp0(vote->result, VOTE_SILENT) != 0 && vote->age <= max_age;
 }
@@ -48,6 +55,8 @@ static void show_votes(
         }
         trial_conclude(trial);
         trial_show(context, trial);
+        if (!nodes) /* the check is new */
+                trial_warn(trial);
 
         state = check_state_to_string(trial->state);
         if (trial->state != CHECK_UNKNOWN && g_strcmp0(state, explanation->state) != 0)

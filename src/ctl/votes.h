@@ -6,6 +6,7 @@
 #include "ctl/context.h"
 
 void trial_show(const Context *context, const Trial *trial);
+void trial_warn(const Trial *trial); /* see trial_redirect_warning() */
 /* Waits for the votes on a saved check that are newer than began_usec (g_get_monotonic_time()), and shows
  * them. It needs no privilege, so polkit does not ask again. nodes: those that probe; NULL: all that
  * respond. */

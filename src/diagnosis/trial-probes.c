@@ -64,10 +64,12 @@ static int on_end(sd_event_source *source, void *userdata) {
 
 /* What a probe leaves behind must not be dropped from within its callback. */
 static void finish(TrialProbe *run, const Observation *observation) {
+        g_autofree char *detail = detail_with_excerpt(observation->detail ?: "", observation->excerpt);
+
         run->vote = explained_vote_copy(&(ExplainedVote){
                         .result = (char *) observation_result_to_string(observation->result),
                         .counts = true,
-                        .detail = observation->detail,
+                        .detail = detail,
                         .address = observation->address,
                         .total = observation->total,
                         .resolve = observation->resolve,

@@ -69,12 +69,23 @@ static int compare_names(const void *a, const void *b) {
         return g_strcmp0((*(ExplainedVote *const *) a)->name, (*(ExplainedVote *const *) b)->name);
 }
 
+static void warn_of_redirect(Answer *answer) {
+        g_autofree char *fact = trial_redirect_warning(answer->trial);
+        g_autofree char *text = fact ? g_strconcat(fact, "; " TRIAL_REDIRECT_REMEDY, NULL) : NULL;
+
+        if (text)
+                g_ptr_array_add(answer->warnings,
+                                document_warning_copy(&(DocumentWarning){
+                                                .field = (char *) "body_match", .text = text }));
+}
+
 static void reply_if_complete(Inquiry *inquiry) {
         if (inquiry->poll || inquiry->is_probing)
                 return;
 
         g_ptr_array_sort(inquiry->answer->trial->votes, compare_names);
         trial_conclude(inquiry->answer->trial);
+        warn_of_redirect(inquiry->answer);
         call_answer_results(inquiry->call, TAKE_PTR(inquiry->answer));
         g_ptr_array_remove_fast(inquiry->trials->inquiries, inquiry);
 }

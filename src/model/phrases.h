@@ -13,6 +13,10 @@
 #define PHRASE_EXCERPT "; body: "
 #define PHRASE_ABSTAIN " abstain" /* after the number of nodes */
 
+/* in the detail of a probe that has passed, before and after the origin of another server */
+#define PHRASE_REDIRECTED "redirected to "
+#define PHRASE_ANY_PAGE ", where any page passes"
+
 /* in the reason of a node that abstains */
 #define PHRASE_RUN_UNKNOWN "the last run is unknown"
 #define PHRASE_NO_INTERNET "this node cannot reach the internet"

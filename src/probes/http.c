@@ -8,6 +8,8 @@
 
 #include "base/limits.h"
 #include "base/text.h"
+#include "config/condition.h"
+#include "model/phrases.h"
 #include "net/clock.h"
 #include "net/curl-loop.h"
 #include "net/http-url.h"
@@ -32,6 +34,7 @@ typedef struct Times {
 typedef struct Http {
         Probe *probe;
         HttpUrl *url;
+        HttpUrl *first;    /* the target, once it has redirected */
         char *origin;      /* of the target */
         char *server_name; /* of the check, in ASCII; NULL: none */
         char *server;      /* the host of the target, which serves that name */
@@ -104,7 +107,7 @@ static void http_finish(Http *http, ObservationResult result, const char *detail
                 http->probe->has_reached = false; /* the next probe may have room */
         if (http->probe->reply && http->response)
                 http_response_copy(http->response, http->probe->reply);
-        if (origin && !g_str_equal(origin, http->origin))
+        if (origin && !g_str_equal(origin, http->origin) && !g_str_has_prefix(detail, PHRASE_REDIRECTED))
                 located = g_strdup_printf("%.*s (after a redirect to %s)", CAUSE_MAX_BYTES, detail, origin);
         probe_finish(http->probe, result, located ?: detail);
 }
@@ -168,7 +171,10 @@ static void http_redirect(Http *http, const char *location) {
                 http->is_diverted = status != 301 && status != 308;
         }
         same_host = g_ascii_strcasecmp(http->url->host, next->host) == 0;
-        (void) http_url_free(http->url);
+        if (http->first)
+                (void) http_url_free(http->url);
+        else
+                http->first = http->url;
         http->url = TAKE_PTR(next);
         if (needs_secret)
                 return http_finish(http, OBSERVATION_ABSTAINED, WITHHELD "; enter the final URL");
@@ -194,6 +200,29 @@ static void http_repeat(Http *http) {
         http_ask(http, http->proxy ? SCOPE_HOST : http->scope);
 }
 
+static const char *without_www(const char *host) {
+        return g_ascii_strncasecmp(host, "www.", strlen("www.")) == 0 ? host + strlen("www.") : host;
+}
+
+/* The detail of a probe that has passed. A gate may send every visitor to its login page, and never ask the
+ * target. A step from http to https needs no word, but another port of the same scheme is another server. */
+static char *answerer_text(const Http *http) {
+        const HttpUrl *from = http->first ?: http->url, *to = http->url;
+        const Check *check = http->probe->check;
+        const bool same_port = from->port == to->port || from->tls != to->tls;
+        g_autofree char *origin = NULL;
+        bool is_harmless;
+
+        if (same_port && g_ascii_strcasecmp(from->host, to->host) == 0)
+                return g_strdup("");
+
+        origin = http_url_origin(to);
+        is_harmless = (same_port && g_ascii_strcasecmp(without_www(from->host), without_www(to->host)) ==
+                                                      0) ||
+                      expectations_identify_page(check) || check_has_condition(check, SUBJECT_BODY);
+        return g_strconcat(PHRASE_REDIRECTED, origin, is_harmless ? "" : PHRASE_ANY_PAGE, NULL);
+}
+
 /* finding: of http_response_judge(). ending: how the transfer ended. */
 static char *reason_text(const Http *http, HttpReason reason, const HttpFacts *facts, const char *finding,
                 const char *ending) {
@@ -201,7 +230,7 @@ static char *reason_text(const Http *http, HttpReason reason, const HttpFacts *f
 
         switch (reason) {
         case HTTP_UP:
-                return g_strdup(facts->withholds_secret ? WITHHELD : "");
+                return facts->withholds_secret ? g_strdup(WITHHELD) : answerer_text(http);
         case HTTP_DOWN_CERTIFICATE:
                 return g_strdup(http->failure);
         case HTTP_ABSTAIN_UNABLE:
@@ -440,13 +469,13 @@ static void note_answer(Http *http) {
                                 CLOCK_BOOTTIME, STREAM_USEC, 10 * USEC_PER_MSEC, on_stream, http);
 }
 
-/* Only the answers to rounds reach a notification. A proxy's own page is not the target's, and a check with
+/* Only the answers to rounds and trials are shown. A proxy's own page is not the target's, and a check with
  * a secret may see what local users must not. */
 static void begin_excerpt(Http *http) {
         const Check *check = http->probe->check;
         const HttpHead *head = http_response_head(http->response);
 
-        if (check->quote_body && http->probe->observation->round != 0 &&
+        if (check->quote_body && (http->probe->observation->round != 0 || http->probe->is_trial) &&
                         !check_has_secret(check, /* or_credential= */ true) &&
                         http_response_is_quotable(http->response) &&
                         !(is_forwarded(http) && (proxy_has_refused(head) || proxy_has_not_reached(head))))
@@ -683,6 +712,7 @@ static void http_cancel(Probe *probe) {
         (void) proxy_control_free(http->proxy_control);
         (void) proxy_free(http->proxy);
         (void) probe_request_free(http->request);
+        (void) http_url_free(http->first);
         (void) http_url_free(http->url);
         (void) http_response_free(http->response);
         (void) http_excerpt_free(http->excerpt);

@@ -306,6 +306,7 @@ Probe *probe_start_pinned(
         Probe *probe = probe_new(context, parent->check, parent->observation->round, now_boottime());
 
         probe->parent = parent;
+        probe->is_trial = parent->is_trial;
         probe->pinned_host = host;
         probe->pinned_address = address;
         probe->own_delay = parent->own_delay;

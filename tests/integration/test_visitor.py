@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 """Names with several addresses, and servers that browsers reach although libcurl alone would not."""
 
+import html
 import json
 import socket
 import threading
@@ -100,12 +101,18 @@ def test_nginx_before_apache():
 def test_challenges_that_only_the_body_marks():
     incident = "Request unsuccessful. Incapsula incident ID: 1-2"
     azure = '<script src="/.azwaf/jsc/challenge.js"></script>'
+    anubis = '<script id="anubis_challenge" type="application/json">{}</script>'
+    moment = "<title>One moment, please...</title>"
     rows = [
         (200, "Set-Cookie bm_sz=1", '<div id="sec-if-cpt-container">', "abstained: Akamai *"),
         (403, "X-Azure-Ref 1", "$filler" * 20 + azure, "abstained: Azure WAF * allow the addresses *"),
         (200, "Set-Cookie _fs_ch_st_a=1", "<title>Client Challenge</title>", "abstained: Fastly *"),
         (403, "X-Iinfo 1", incident, "abstained: Imperva *"),
         (200, "X-Sucuri-ID 1", "<script>var sucuri_cloudproxy_js=1</script>", "abstained: Sucuri *"),
+        (200, "X-Other 1", anubis, "abstained: Anubis *"),
+        (200, "X-Other 1", '<form id="wsidchk-form" action="/z0"></form>', "abstained: Imunify360 *"),
+        (200, "X-Other 1", moment + "$filler" * 20 + r"<script>f(\'wsidchk\')</script>", "abstained: Imunify360 *"),
+        (200, "X-Other 1", moment + html.escape(anubis + '<form id="wsidchk-form">', quote=False) + "</form>", UP),
         (503, "X-Iinfo 1", incident, "failed: status 503 *"),
         (404, "X-Azure-Ref 1", "$filler" * 100, "failed: status 404 *"),
         (200, "X-Azure-Ref 1", "welcome", UP),
@@ -115,7 +122,7 @@ def test_challenges_that_only_the_body_marks():
         world.issue("good")
         places = "".join(f"location /{i} {{ add_header {header} always; return {status} '{body}'; }}"
                          for i, (status, header, body, _) in enumerate(rows))
-        nginx(world, f"listen {world['web']}; set $filler {'x' * 1000}; {places}")
+        nginx(world, f"listen {world['web']}; default_type text/html; set $filler {'x' * 1000}; {places}")
         world.expect({f"http http://{{web}}/{i}": vote for i, (*_, vote) in enumerate(rows)})
 
 
@@ -166,8 +173,11 @@ def test_harmful_targets_are_named():
         world.quctl("check edit mariadb --description 'max_connect_errors is raised'")
         world.quctl("check add tcp mariadb-closed {dead} --invert")
         assert "max_connect_errors" not in world.quctl("doctor", check=False).stdout
-        refusal = world.quctl("check add http web 'http://localhost:2024#winter@{dead}/'", check=False)
-        assert refusal.returncode != 0 and "--password" in refusal.stderr and "winter" not in refusal.stderr
+        for name, url in ("web", "localhost:2024#winter@{dead}/"), ("calendar", "localhost:5232/joe@example.com/"):
+            warning = world.quctl(f"check add http {name} 'http://{url}'").stderr
+            assert "--password" in warning and "winter" not in warning, warning
+        shown = world.quctl("config show").stdout
+        assert "http://localhost:5232/joe@example.com/" in shown and "winter" not in shown, shown
 
 
 if __name__ == "__main__":

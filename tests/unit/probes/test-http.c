@@ -150,6 +150,19 @@ static void test_redirects(void) {
                         g_strdup_printf("to/http://four.test:%u/ok", helper_port(&server, "http"));
         g_autofree char *to_tls =
                         g_strdup_printf("to/https://four.test:%u/ok", helper_port(&server, "good"));
+        g_autofree char *by_other =
+                        g_strdup_printf("redirected to http://four.test:%u, where any page passes",
+                                        helper_port(&server, "http"));
+        g_autofree char *by_tls =
+                        g_strdup_printf("redirected to https://four.test:%u, where any page passes",
+                                        helper_port(&server, "good"));
+        g_autofree char *to_own_tls =
+                        g_strdup_printf("to/https://127.0.0.1:%u/ok", helper_port(&server, "good"));
+        g_autofree char *bare = url("http", "localhost", "http", "ok"),
+                        *to_bare = g_strconcat("to/", bare, NULL);
+        g_autofree char *www = url("http", "www.localhost", "http", to_bare);
+        g_autofree char *by_bare =
+                        g_strdup_printf("redirected to http://localhost:%u", helper_port(&server, "http"));
         g_autofree char *itself = url("http", "127.0.0.1", "http", "redirect/1");
         Check check = make_check(CHECK_HTTP, itself);
         Fixture f;
@@ -160,8 +173,10 @@ static void test_redirects(void) {
         expect_path(&f, "redirect/11", OBSERVATION_ABSTAINED,
                         "too many redirects: quptime follows at most 10");
         expect_path(&f, "loop/", OBSERVATION_FAILED, "too many redirects: they form a loop");
-        expect_path(&f, to_other, OBSERVATION_OK, "");
-        expect_path(&f, to_tls, OBSERVATION_OK, "");
+        expect_path(&f, to_other, OBSERVATION_OK, by_other);
+        expect_path(&f, to_tls, OBSERVATION_OK, by_tls);
+        expect_url(&f, www, OBSERVATION_OK, by_bare);
+        expect_path(&f, to_own_tls, OBSERVATION_OK, "");
         expect_path(&f, "to/ftp://127.0.0.1/x", OBSERVATION_FAILED, "redirect to a non-HTTP URL");
         expect_path(&f, "to/http://nowhere.test/", OBSERVATION_FAILED,
                         "resolve: no such host (after a redirect to http://nowhere.test)");
@@ -525,11 +540,13 @@ static void test_time_of_repeat(void) {
 
 static void expect_cookies(Fixture *f, const char *path, const char *secret_headers, const char *cookies) {
         g_autofree char *target = url("http", "127.0.0.1", "http", path);
+        const char *answerer = strstr(path, ".shop.test") ? "redirected to http://four.www.shop.test:*" : "";
         Check check = make_check(CHECK_HTTP, target);
 
         check.secret_headers = (char *) secret_headers;
         check.body_match = (char *) cookies;
-        expect_like(f, &check, OBSERVATION_OK, secret_headers && strstr(path, "://") ? WITHHELD "*" : "");
+        expect_like(f, &check, OBSERVATION_OK,
+                        secret_headers && strstr(path, "://") ? WITHHELD "*" : answerer);
 }
 
 static void test_cookies(void) {
@@ -760,7 +777,7 @@ static void test_moved_with_secret(void) {
         Fixture f;
 
         fixture_open(&f, &options);
-        expect(&f, &check, OBSERVATION_OK, "");
+        expect_like(&f, &check, OBSERVATION_OK, "redirected to http://four.test:*, where any page passes");
         check.bearer = (char *) "secret";
         expect_like(&f, &check, OBSERVATION_ABSTAINED, advice);
         check.headers = (char *[]){ (char *) "X-Append: /", NULL };
