@@ -148,7 +148,7 @@ def test_a_failing_check_by_keyboard():
 
 def test_a_pasted_url_gets_the_name_that_quctl_gives():
     page = visit("checks")
-    url, name = f"http://ann:hush@{bed.WORLD}:8080/hook/Ab12cd34?key=1", f"{bed.WORLD}:8080/hook"
+    url, name = f"http://ann:hush@{bed.WORLD}:8080/hook/Ab12cd34?key=1", f"{bed.WORLD}:8080/hook~d677c5b7"
     page.click("Add check")
     page.save_despite_warnings("Add", target=f" {url} ")
     assert f'named "{name}"' in world.node.quctl("check", "add", "--yes", url, check=False).stderr

@@ -60,3 +60,8 @@ def numbered(cases):
 
 def about_the_file(done):
     return "\n".join(line for line in done.stderr.splitlines() if line.startswith("the file: "))
+
+
+def pinned_names():
+    """Pairs of a target and its name."""
+    return [line.split() for line in (DATA / "names.txt").read_text(encoding="utf-8").splitlines() if line[0] != "#"]

@@ -4,7 +4,7 @@
 import json
 
 from harness import main
-from importing import NOT_REDIRECTS, about_the_file, convert, expect, folder, numbered, run
+from importing import DATA, NOT_REDIRECTS, about_the_file, convert, expect, folder, numbered, pinned_names, run
 
 import yaml
 
@@ -143,11 +143,45 @@ def test_further_columns():
            {"a.test": ({"interval": "5m"}, "as seconds"), "b.test": ({"interval": "5m"}, "as minutes")})
 
 
-def test_names_end_before_a_token():
-    paths = "v1/hush4711/status", "v1/hushHush", "v2/hush-hush-hush-hush", "v3/healthcheck"
-    done = convert("csv", "".join(f"https://a.test/{path}\n" for path in paths))
-    assert [check["name"] for check in yaml.safe_load(done.stdout)["checks"]] == [
-        "a.test/v1", "a.test/v1 (2)", "a.test/v2", "a.test/v3/healthcheck"]
+def names_of(kind, content):
+    done = convert(kind, content)
+    assert done.returncode == 0, done.stderr
+    return [check["name"] for check in yaml.safe_load(done.stdout)["checks"]]
+
+
+def test_names_keep_words_and_hide_tokens():
+    targets, names = zip(*pinned_names())
+    assert names_of("csv", "\n".join(targets)) == list(names)
+    assert names_of("upptime", {"sites": [{"url": url} for url in targets]}) == list(names)
+
+
+def test_names_of_gatus_are_those_of_the_first_stable_release():
+    found = yaml.safe_load(run("gatus", DATA / "gatus-names.yaml").stdout)
+    assert {kind: [entry["name"] for entry in entries] for kind, entries in found.items()} == {
+        "checks": ["core/Customers", "edge/Customers", "example.com/Default.aspx", "example.com/Default.aspx (domain)",
+                   "calendar", "db", "nightly-backup-2024"],
+        "alerts": ["slack", "slack (core)", "slack (calendar)", "slack (calendar) (own text)"],
+        "maintenance": ["example.com/Default.aspx"]}
+
+
+def test_no_name_depends_on_a_position():
+    long = "https://a.test/" + "many-words/" * 12
+    rows = ["https://a.test/s?id=1,", "http://a.test/s,", "https://a.test/s,", "https://a.test/s?id=2,", "db.test,22",
+            "db.test,5432", f"{long}one,", f"{long}two,", "https://a.test/push/aB3dE9xQ7z,"]
+    names = names_of("csv", "\n".join(["URL,Port", *rows]))
+    assert names[2] == "a.test/s" and len(set(names)) == len(rows) and "(2)" not in "".join(names), names
+    assert names_of("csv", "\n".join(["URL,Port", *reversed(rows)])) == names[::-1]
+    assert names_of("csv", "\n".join(["URL,Port", "https://a.test/s?id=0,", *rows]))[1:] == names
+    assert names_of("csv", "https://ann:hunter@a.test/push/aB3dE9xQ7z") == names[-1:]
+
+
+def test_no_name_comes_from_a_login():
+    for header in "url,username,password", "url,User", "url,Customer,Password", "url,API key", "url,E-Mail,Password":
+        assert names_of("csv", f"{header}\nhttps://a.test,joe{',hunter' * (header.count(',') - 1)}") == ["a.test"], header
+    for header in "User name,URL", "user_id,URL", "Benutzername,URL", "Login,URL":
+        assert names_of("csv", f"{header}\njoe,https://a.test") == ["a.test"], header
+    for header in "Customer,URL", "Author,URL", "Key account,URL", "Account,URL":
+        assert names_of("csv", f"{header}\njoe,https://a.test") == ["joe"], header
 
 
 if __name__ == "__main__":

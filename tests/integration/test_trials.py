@@ -147,10 +147,30 @@ def test_the_short_form_and_several_names():
         assert saved("disabled") == {"login": False}
         assert "Did you mean --target?" in refusal(node, "edit", "login", "--url", web.url)
 
-        for path in "v1/hush4711/status", "v2/hushHush", "v3/hush-hush-hush-hush", "v4/healthcheck":
-            node.quctl("check", "add", "--yes", f"http://{address}/{path}")
-        assert set(saved("type")) == {"login", *(f"{address}/{path}" for path in ("v1", "v2", "v3", "v4/healthcheck"))}
-        assert "--name" in refusal(node, "add", "--yes", f"http://{address}/v1/hush4712")
+        push = f"http://{address}/push/aB3dE9xQ7z"
+        node.quctl("check", "add", "--user", "ann", "--password", "hush", "--yes", push)
+        assert "--name" in refusal(node, "add", "--yes", push)
+        assert [name.partition("~")[:2] for name in sorted(saved("type"))] == [(f"{address}/push", "~"), ("login", "")]
+        node.stop()
+
+
+def test_the_trial_says_who_answered():
+    with Cluster(1) as cluster:
+        node, login, gate = cluster.up().nodes[0], start(cluster, HttpTarget()), start(cluster, HttpTarget())
+        said = f"redirected to http://127.0.0.1:{login.port}"
+        gate.status, gate.location = 302, login.url
+
+        done = node.quctl("check", "add", gate.url, "--dry-run")
+        assert said in done.stdout and done.stderr.count("--body-match") == 1, done
+        done = node.quctl("check", "add", gate.url, "--dry-run", "--body-match", "hello")
+        assert said in done.stdout and "login page" not in done.stderr, done
+        assert node.quctl("check", "add", gate.url, "--name", "wiki").stderr.count("--body-match") == 1
+        wait_for("why", lambda: said in node.quctl("why", "wiki", check=False).stdout)
+
+        login.status, login.body = 500, b"mysql://shop:hush".rjust(197, b"x") + b"@db/orders"
+        for more in [], ["--all-addresses"]:
+            vote, = tried(node, "add", f"http://localhost:{login.port}", "--ip", "4", "--quote-body", *more)[1].values()
+            assert "; body: xxx" in vote and "mysql://***" in vote and "hush" not in vote, vote
         node.stop()
 
 

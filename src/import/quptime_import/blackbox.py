@@ -6,7 +6,7 @@ import pathlib
 import re
 from typing import Any
 
-from . import files, hosts, prometheus, regexes
+from . import files, hosts, names, prometheus, regexes
 from .fields import Entry, comparison, dns_text, escaped, expect_body, headers, host_header, tag
 from .notices import Rank
 from .result import Result
@@ -89,7 +89,7 @@ def http(result: Result, source: Source, target: prometheus.Target) -> Entry:
     tls = tls_settings(result, source)
     # The exporter asks for the certificate of the name in the Host header. But server_name does not change that header.
     name = url.lower().startswith("https:") and (tls["server_name"] or host_header(sent))
-    defaults = {"Host": re.split("[/?#]", hosts.short_name(url))[0]} if name and name != hosts.host_of(url) else {}
+    defaults = {"Host": names.host_and_path(url).partition("/")[0]} if name and name != hosts.host_of(url) else {}
     del tls["server_name"]
     check: Entry = {
         "type": "http", "target": url, "method": method, "follow": stays and "off", "secret_data": body,
@@ -239,19 +239,19 @@ def names_of(targets: list[prometheus.Target], modules: dict[str, Any]) -> list[
         for key in "dns", "query_name":
             query = query.get(key) if isinstance(query, dict) else None
         return [query if isinstance(query, str) else "", target.module, target.hostname,
-                hosts.short_name(target.target), target.target.partition("://")[0] if "://" in target.target else ""]
+                names.of_target(target.target), target.target.partition("://")[0] if "://" in target.target else ""]
 
-    names = [hosts.short_name(target.instance if target.instance not in ("", target.exporter) else target.target)
+    found = [names.of_target(target.instance if target.instance not in ("", target.exporter) else target.target)
              for target in targets]
     for which in range(5):
         groups = collections.defaultdict(list)
-        for index, name in enumerate(names):
+        for index, name in enumerate(found):
             groups[name].append(index)
         for indexes in groups.values():
             values = [properties(targets[index])[which] for index in indexes]
             for index, value in zip(indexes, values if len(set(values)) > 1 else []):
-                names[index] += f" ({value})" if value else ""
-    return names
+                found[index] += f" ({value})" if value else ""
+    return names.told_apart([(name, target.target) for name, target in zip(found, targets)])
 
 
 def convert(result: Result, path: pathlib.Path, named: pathlib.Path | None) -> None:

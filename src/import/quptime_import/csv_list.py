@@ -4,7 +4,7 @@
 import pathlib
 import re
 
-from . import csv_table, hosts
+from . import csv_table, hosts, names
 from .fields import Entry, address, duration, expect_body, tag
 from .notices import Rank
 from .result import REDIRECTS, Result
@@ -123,17 +123,31 @@ def is_paused(result: Result, row: Source) -> bool:
         bool(word_of(row.text("status"), {"paused": "paused|disabled|inactive|0"}))
 
 
+def values_of(table: csv_table.Table, cells: list[str]) -> dict[str, str]:
+    values = {key: csv_table.cell_at(cells, index) for key, index in table.columns.items()}
+    return {key: value for key, value in values.items() if key == "name" or value.lower() not in EMPTY or
+            (key == "keyword" and word_of(values.get("type", ""), TYPES) == "keyword")}
+
+
+def name_of(values: dict[str, str], line: int) -> tuple[str, str]:
+    """For names.told_apart()."""
+    name, target = " ".join(values.get("name", "").split()), values.get("target", "")
+    if name and csv_table.likeness(name) < 2:
+        return name, ""
+    if not name and not csv_table.likeness(target):
+        return f"line {line}", ""
+    more = [values[key] for key in ("port", "keyword") if values.get(key)]
+    kind = word_of(values.get("type", ""), TYPES)
+    return names.of_target(name or target), " ".join([target, *more, *(["icmp"] if kind == "icmp" else [])])
+
+
 def convert(result: Result, path: pathlib.Path) -> None:
     table = csv_table.read(result, path)
     is_robot = "type" in table.columns and any("friendly" in heading.lower() for heading in table.headings)
     interval_heading = table.headings[table.columns["interval"]] if "interval" in table.columns else ""
-    for line, cells in table.rows:
-        values = {key: csv_table.cell_at(cells, index) for key, index in table.columns.items()}
-        row = Source({key: value for key, value in values.items() if key == "name" or value.lower() not in EMPTY or
-                      (key == "keyword" and word_of(values.get("type", ""), TYPES) == "keyword")})
-        name, target = " ".join(row.text("name").split()), row.values.get("target", "")
-        if not name or csv_table.likeness(name) == 2:
-            name = hosts.short_name(name or target) if name or csv_table.likeness(target) else f"line {line}"
+    found = names.told_apart([name_of(values_of(table, cells), line) for line, cells in table.rows])
+    for (line, cells), name in zip(table.rows, found):
+        row = Source(values_of(table, cells))
         with result.converting(name):
             if table.headings and any(cells[len(table.headings):]):
                 raise Skip(f"line {line} has more cells than the header; put a cell with a separator in quotes")

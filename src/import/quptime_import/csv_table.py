@@ -36,8 +36,13 @@ HEADINGS = {
 }
 
 # Names and tags are public, so such a column is never read.
-SECRET_HEADING = re.compile(r"pass|\bpwd?\b|secret|token|key(?!\W?word)|credential|\bauth|login|bearer|cookie|\bpin\b|"
+SECRET_HEADING = re.compile(r"pass(?!enger|port)|\bpwd?\b|secret|token|key(?!\W?(word|account))|credential|"
+                            r"\bauth(?!ors?\b|ority)|login(?!\W?(page|portal))|bearer|cookie|\bpin\b|"
                             "kennwort|contraseña|senha|wachtwoord", re.I)
+# Neither is the user of a login. The second kind of heading means a user only beside a secret.
+USER_HEADING = re.compile(r"(user|\busr|\buid|benutzer|usu[aá]rio|utilisateur|utente|gebruiker)s?\W?"
+                          r"(name|naam|id)?s?\W*(\(.*\))?$", re.I)
+ACCOUNT_HEADING = re.compile(r"account|e?\W?mail", re.I)
 Row = tuple[int, list[str]]  # the number of its last line, and its cells
 
 
@@ -51,11 +56,16 @@ class Table:
 def meaning(heading: str) -> str | None:
     text = re.sub(r"\(.*\)|\[.*\]|[\W_]", "", heading[:HEADING_MAX].lower())
     found = next((key for key, regex in HEADINGS.items() if re.fullmatch(regex, text)), None)
-    return None if found == "name" and is_secret(heading) else found
+    return None if found == "name" and is_login(heading, []) else found
 
 
 def is_secret(heading: str) -> bool:
     return bool(SECRET_HEADING.search(heading[:HEADING_MAX].replace("_", " ")))
+
+
+def is_login(heading: str, headings: list[str]) -> bool:
+    return is_secret(heading) or bool(USER_HEADING.search(heading[:HEADING_MAX].replace("_", " "))) or \
+        (bool(ACCOUNT_HEADING.fullmatch(heading)) and any(map(is_secret, headings)))
 
 
 def likeness(cell: str) -> int:
@@ -134,13 +144,14 @@ def with_header(notices: Notices, rows: list[Row], at: int) -> Table:
     columns["target"] = best_column(rows, candidates)
     # as in "Site, URL" or "Customer, URL"
     others = [index for index in candidates + [index for index, key in enumerate(meanings) if not key]
-              if index != columns["target"] and headings[index] and not is_secret(headings[index]) and
+              if index != columns["target"] and headings[index] and
               not any(likeness(cell_at(cells, index)) == 2 for _, cells in rows)]
-    if others and "name" not in columns and \
-            (others[0] in candidates or others[0] < columns["target"] or len(others) == 1):
-        columns["name"] = others[0]
-        if others[0] not in candidates:
-            note_guessed_names(notices, f'the column "{headings[others[0]]}"')
+    name = next((index for index in others if not is_login(headings[index], headings)), None)
+    if name is not None and "name" not in columns and \
+            (name in candidates or name < columns["target"] or len(others) == 1):
+        columns["name"] = name
+        if name not in candidates:
+            note_guessed_names(notices, f'the column "{headings[name]}"')
     for index, heading in enumerate(headings):
         if index not in columns.values() and (values := [cell for _, cells in rows if (cell := cell_at(cells, index))]):
             notices.note_keys([f'the column "{heading}"' if heading else f"column {index + 1}"],

@@ -160,7 +160,7 @@ class Alerts:
                 "description": "\n".join(dict.fromkeys(filter(None, descriptions)))}
 
     def variant(self, base: str, endpoint: str, fields: Entry, after: float) -> str:
-        suffix = "own reminder" if base.endswith(f" ({endpoint})") else endpoint
+        suffix = "own text" if base.endswith(f" ({endpoint})") else endpoint  # "config apply" matches by name
         if after:
             suffix, fields = f"after {duration(after)}", {**fields, "after": duration(after)}
         return self.result.alert_variant(base, suffix, fields)

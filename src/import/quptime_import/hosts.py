@@ -12,8 +12,6 @@ PRIVATE_ENDINGS = "arpa corp home internal intranet lan local localdomain localh
 RESERVED_ENDINGS = "example invalid onion test".split()
 CONTAINER_NAME = re.compile(r"[^.]+|tasks\.[^.]{4,}|.+\.(svc|docker|cluster\.local|(docker|containers)\.internal)|"
                             r".+\.svc\..+\.local")
-# A segment of a path with 16 characters, or 8 with a digit or a capital. "quctl check add URL" has the same rule.
-POSSIBLE_TOKEN = re.compile(r"/([^/]{16}|(?=[^/]{8})[^/]*[0-9A-Z])")
 DOCKER_BRIDGE = ipaddress.ip_network("172.17.0.0/16")
 
 
@@ -32,12 +30,6 @@ def host_of(target: str) -> str:
     except ValueError:
         return ""
     return (host or "").rstrip(".")
-
-
-def short_name(target: str) -> str:
-    """Without the parts that may be secrets."""
-    host_and_path = re.sub(r"^(\w+://)?([^/]*@)?|/?([?#].*)?$", "", target)
-    return POSSIBLE_TOKEN.split(host_and_path)[0]
 
 
 @functools.cache

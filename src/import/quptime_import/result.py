@@ -13,11 +13,11 @@ from typing import Any
 import yaml  # type: ignore[import]
 
 from .fields import Entry, duration, status_ranges
+from .names import NAME_MAX_BYTES
 from .notices import Notices, Rank, Subject
 from .source import Skip, as_text, parse_duration
 
 # as in base/limits.h
-NAME_MAX_BYTES = 128
 ENTRIES_MAX = {"checks": 20000, "alerts": 1000, "maintenance": 128}
 WINDOW_CHECKS_MAX = 64
 VARIANTS_MAX = 500  # leaves room for the other alerts

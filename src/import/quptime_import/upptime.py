@@ -4,8 +4,9 @@
 import os
 import pathlib
 import re
+from typing import Any
 
-from . import files, hosts
+from . import files, hosts, names
 from .fields import Entry, address, duration, expect_body, headers, tag, websocket
 from .notices import Rank
 from .result import TIMEOUT_DEFAULT, Result
@@ -91,8 +92,16 @@ def probe(result: Result, site: Source) -> Entry:
     return {**http(result, site, url), "ip": is_remote and ip}
 
 
-def convert_site(result: Result, site: Source, interval: float) -> None:
-    name = site.text("name") or site.text("slug") or hosts.short_name(str(site.values.get("url", "")))
+def derived_name(site: dict[str, Any]) -> tuple[str, str]:
+    """For names.told_apart()."""
+    if name := site.get("name") or site.get("slug"):
+        return str(name), ""
+    url = str(site.get("url", ""))
+    return names.of_target(url), " ".join([url, *(str(site[key]) for key in ("check", "port") if site.get(key))])
+
+
+def convert_site(result: Result, site: Source, name: str, interval: float) -> None:
+    name = site.text("name") or site.text("slug") or name
     check: Entry = {**probe(result, site), "tags": [tag(text) for text in site.texts("tags")]}
     limit_ms = site.number("maxResponseTime")
     has_time = check["type"] != "tls" and check.get("expect_status") != "101"
@@ -125,9 +134,10 @@ def convert(result: Result, path: pathlib.Path) -> None:
     path = path / ".upptimerc.yml" if path.is_dir() else path
     top = Source(files.top_mapping(files.read_yaml(path), path, "sites", "Upptime"), "notifications")
     interval = interval_of(result, Source(top.mapping("workflowSchedule")).text("uptime", "*/5 * * * *"))
-    for entry in result.each(top.entries("sites")):
+    sites = list(result.each(top.entries("sites")))
+    for entry, name in zip(sites, names.told_apart([derived_name(site) for site in sites])):
         with result.converting(entry.get("name")):
-            convert_site(result, Source(entry), interval)
+            convert_site(result, Source(entry), name, interval)
     if result.lists["checks"]:
         result.note("no check has an alert, because Upptime keeps its notifications in secrets; add an alert",
                     Rank.LOST)

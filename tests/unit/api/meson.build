@@ -4,3 +4,11 @@ unit_tests += [
         ['api-form-fields', files('test-form-fields.c'), ctl_dep],
         ['api-json', files('test-json.c'), ctl_dep],
 ]
+
+test(
+        'api-suggestion',
+        executable('test-api-suggestion', 'test-suggestion.c', dependencies: ctl_dep),
+        args: ['--tap', files('../../data/import/names.txt')],
+        suite: 'unit',
+        protocol: 'tap',
+)
