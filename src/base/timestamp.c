@@ -247,3 +247,43 @@ int timestamp_parse_instant(const char *text, usec_t *ret) {
         *ret = (usec_t) seconds * USEC_PER_SEC;
         return 0;
 }
+
+/* ---- two readings ---- */
+
+static bool is_shown_twice(const char *text, GTimeZone *zone, int64_t instant) {
+        static const int64_t steps[] = { -3600, -1800, 1800, 3600 };
+        g_autofree char *copy = g_strdup(text);
+        g_autoptr(GTimeZone) named = take_zone(copy, zone, instant);
+
+        for (size_t i = 0; strchr(copy, ':') && i < G_N_ELEMENTS(steps); i++)
+                if (zone_local_time(named ?: zone, instant + steps[i]) ==
+                                zone_local_time(named ?: zone, instant))
+                        return true;
+        return false;
+}
+
+static const char *doubt_of_span(const char *text) {
+        if (g_regex_match_simple("[1-9][0-9.]*( ago| left)?$", text, G_REGEX_RAW, 0))
+                return "has a number without a unit, which counts as seconds; add a unit, as in 30min";
+        if (g_regex_match_simple("[0-9] *M(?![a-z])", text, G_REGEX_RAW, 0))
+                return "has the unit M, which means months; write min or months";
+        return NULL;
+}
+
+const char *timestamp_doubt(const char *text, GTimeZone *zone, int64_t instant) {
+        g_autofree char *typed = g_strstrip(g_strdup(text));
+
+        if (*typed == '+' || *typed == '-' || g_str_has_suffix(typed, " ago") ||
+                        g_str_has_suffix(typed, " left"))
+                return doubt_of_span(typed);
+        /* Programs write an offset after a T or after seconds, and without seconds of its own. */
+        if (g_regex_match_simple("(^| )\\d+:\\d+( ?-\\d\\d(:\\d+)?|-\\d{4}|(:\\d+)? ?-\\d+:\\d+:\\d+)$",
+                            typed, G_REGEX_RAW, 0))
+                return "is not a range, because the part after the hyphen is an offset from UTC; enter one "
+                       "time, and the length of a window with --for or duration";
+        if (g_regex_match_simple("(^| )\\d\\d?-\\d+-\\d+", typed, G_REGEX_RAW, 0))
+                return "is read as year-month-day; write the year with four digits";
+        if (is_shown_twice(typed, zone, instant))
+                return "occurs twice, because the clocks go back; add the offset from UTC, as in +01:00";
+        return NULL;
+}

@@ -4,6 +4,7 @@
 #include <errno.h>
 
 #include "base/list.h"
+#include "base/timestamp.h"
 #include "config/replace.h"
 
 #define MISREAD_MAX 20 /* values that are reported for one text */
@@ -64,6 +65,17 @@ static bool is_cut_by_anchor(const Tree *scalar, const Field *field) {
         return is_text && scalar->plain && scalar->has_unused_anchor;
 }
 
+/* A time in a file must name its zone, so neither `zone` nor `instant` matters. */
+static const char *doubt_of_time(const Tree *scalar) {
+        g_autoptr(GTimeZone) utc = g_time_zone_new_utc();
+
+        return timestamp_doubt(scalar->text, utc, /* instant= */ 0);
+}
+
+static bool is_doubtful_time(const Tree *scalar, const Field *field) {
+        return field && field->type == FIELD_TIME && doubt_of_time(scalar);
+}
+
 /* Adds the scalars to `found`, each once. */
 static void find_misread(const Tree *tree, const ObjectType *type, const Field *field,
                 is_misread_t is_misread, GPtrArray *found) {
@@ -102,6 +114,13 @@ void whole_text_warn(const Tree *tree, GPtrArray *warnings) {
                                                 g_strdup("the value ends before the #, which begins a "
                                                          "comment; put the value in quotes if the # is "
                                                          "part of it, or else put a space after the #")));
+
+        g_ptr_array_set_size(found, 0);
+        find_misread(tree, &document_type, /* field= */ NULL, is_doubtful_time, found);
+        FOREACH (const Tree, scalar, found)
+                g_ptr_array_add(warnings,
+                                diagnostic_new(scalar->line, scalar->column, /* field= */ NULL,
+                                                g_strconcat("the time ", doubt_of_time(scalar), NULL)));
 }
 
 /* ---- parsing ---- */

@@ -19,6 +19,14 @@ usec_t history_filter_time(int64_t instant) {
         return (usec_t) MAX(instant, 1) * USEC_PER_SEC;
 }
 
+void warn_of_typed_time(const char *option, const char *text, GTimeZone *zone, usec_t time) {
+        const char *doubt = text ? timestamp_doubt(text, zone, (int64_t) (time / USEC_PER_SEC)) : NULL;
+        g_autofree char *understood = doubt ? text_time(time) : NULL;
+
+        if (doubt)
+                warn("--%s means %s. \"%s\" %s.", option, understood, text, doubt);
+}
+
 static ExitStatus read_time(
                 const Arguments *arguments, const char *option, GTimeZone *zone, int64_t now, usec_t *ret) {
         const char *text = arguments_text(arguments, option);
@@ -133,6 +141,10 @@ ExitStatus history_filter_read(Context *context, const Arguments *arguments, GTi
         status = daemon_node(context, &node);
         if (status == STATUS_DONE)
                 status = read_range(arguments, zone, client_time(context->client), standard_days, filter);
+        if (status == STATUS_DONE) {
+                warn_of_typed_time("since", arguments_text(arguments, "since"), zone, filter->from);
+                warn_of_typed_time("until", arguments_text(arguments, "until"), zone, filter->to);
+        }
 
         filter->tags = g_strdupv((char **) tags);
         filter->checks = g_new0(char *, n + 1);

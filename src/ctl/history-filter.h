@@ -42,3 +42,6 @@ void history_warn_of_tags(Context *context, const HistoryFilter *filter, bool ha
 /* Appends "SUMMARY from … to ….", the line below a table. */
 void history_add_legend(const Context *context, const char *summary, const ReportRange *range,
                 GTimeZone *zone, GPtrArray *lines);
+
+/* Warns if the text has two readings (timestamp_doubt()). time: what was read. text may be NULL. */
+void warn_of_typed_time(const char *option, const char *text, GTimeZone *zone, usec_t time);

@@ -22,6 +22,8 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size) {
                 return 0;
         }
 
+        (void) timestamp_doubt(text, zone, instant);
+
         /* quctl sends the instant in this form. */
         PROMISE(instant >= 0 && (usec_t) instant <= RFC3339_LAST_USEC / USEC_PER_SEC);
         exact = usec_to_rfc3339((usec_t) instant * USEC_PER_SEC, /* without_fraction= */ true);

@@ -30,6 +30,7 @@ static ExitStatus call(Context *context, const Arguments *arguments, GTimeZone *
         if (status != STATUS_DONE)
                 return status;
 
+        warn_of_typed_time("outage", arguments_text(arguments, "outage"), zone, request.at);
         append_field(json, "id_or_name", check);
         append_name(json, "outage");
         codec_encode(&outage_request_type, &request, json);

@@ -10,6 +10,7 @@
 #include "ctl/call.h"
 #include "ctl/change.h"
 #include "ctl/confirm.h"
+#include "ctl/history-filter.h"
 #include "ctl/id-prefix.h"
 #include "ctl/json.h"
 #include "ctl/output.h"
@@ -90,7 +91,8 @@ static int parse_start(const char *typed, usec_t now, usec_t *ret) {
 }
 
 static ExitStatus append_start(Context *context, GString *json, const char *at) {
-        g_autofree char *text = NULL;
+        g_autofree char *text = NULL, *usual = spelling_of_schedule(at);
+        g_autoptr(GTimeZone) zone = g_time_zone_new_local();
         ExitStatus status;
         usec_t start;
 
@@ -104,6 +106,7 @@ static ExitStatus append_start(Context *context, GString *json, const char *at) 
         if (start == USEC_INFINITY)
                 return fail(STATUS_USAGE, "--at matches no time in the future. Correct the date.");
 
+        warn_of_typed_time("at", usual, zone, start);
         text = usec_to_rfc3339(start, /* without_fraction= */ false);
         append_field(json, "start", text);
         return STATUS_DONE;

@@ -161,6 +161,7 @@ static ExitStatus select_incidents(Context *context, const char *time, StatusNot
                 return fail(STATUS_USAGE, "--outage needs a time, such as \"2026-11-17 14:09\".");
         filter.from = history_filter_time(instant);
         filter.to = filter.from + USEC_PER_MINUTE;
+        warn_of_typed_time("outage", time, zone, filter.from);
         if (client_read_incidents(context->client, &filter, &rows, &range, &error) < 0)
                 return error_print(&error);
 

@@ -62,9 +62,52 @@ static void test_rejected(void) {
                 g_assert_cmpint(timestamp_parse(too_far[i], zone, NOW, &instant), ==, -ERANGE);
 }
 
+static void test_two_readings(void) {
+        static const char *const cases[][2] = {
+                { "tomorrow 08:00-10:00", "range" },
+                { "22:00-02:00", "range" },
+                { "8:00 -10", "range" },
+                { "2026-11-03 08:00-10:00", "range" },
+                { "+30", "seconds" },
+                { "-1h30", "seconds" },
+                { "2 ago", "seconds" },
+                { "+5M", "months" },
+                { "03-11-26 08:00", "four digits" },
+                { "2026-10-25 02:30", "twice" },
+                { "2026-11-01 01:30 America/New_York", "twice" },
+                { "2026-10-25 02:30 CEST" },
+                { "2026-10-25 02:30+01:00" },
+                { "2026-10-25 03:00" },
+                { "2026-11-03T08:00-05:00" },
+                { "2026-11-03 08:00:00-05:00" },
+                { "08:00 -0500" },
+                { "Tue 2026-11-03" },
+                { "+1h30min" },
+                { "+0" },
+                { "3 months ago" },
+                { "@1792888200" },
+                { "now" },
+        };
+        g_autoptr(GTimeZone) zone = zone_from_name("Europe/Berlin");
+
+        for (size_t i = 0; i < G_N_ELEMENTS(cases); i++) {
+                const char *doubt;
+                int64_t instant;
+
+                g_test_message("%s", cases[i][0]);
+                g_assert_cmpint(timestamp_parse(cases[i][0], zone, NOW, &instant), ==, 0);
+                doubt = timestamp_doubt(cases[i][0], zone, instant);
+                if (cases[i][1])
+                        g_assert_nonnull(strstr(doubt ?: "", cases[i][1]));
+                else
+                        g_assert_cmpstr(doubt, ==, NULL);
+        }
+}
+
 int main(int argc, char **argv) {
         g_test_init(&argc, &argv, NULL);
         g_test_add_func("/base/timestamp/accepted", test_accepted);
         g_test_add_func("/base/timestamp/rejected", test_rejected);
+        g_test_add_func("/base/timestamp/two-readings", test_two_readings);
         return g_test_run();
 }
