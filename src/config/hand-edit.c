@@ -104,6 +104,21 @@ static void drop_peers(Document *document) {
         g_clear_pointer(&document->peers, g_ptr_array_unref);
 }
 
+/* "quctl restore --missing" gives references back to checks whose secrets it cannot read. */
+static void keep_secrets_of_relinked(Document *edited, const Document *current) {
+        g_autoptr(GHashTable) present = document_list_index(&document_lists[DOCUMENT_CHECKS], current);
+        static const char *const references[] = { "alert_ids", "suppress_alert_ids", "depends_on" };
+
+        FOREACH (Check, check, edited->checks) {
+                const Check *old = g_hash_table_lookup(present, check->id ?: "");
+                const Field *unresolved;
+
+                for (size_t i = 0; old && i < G_N_ELEMENTS(references); i++)
+                        if (!object_field_equal(object_field(&check_type, references[i]), check, old))
+                                (void) secret_resolve(&check_type, check, old, &unresolved);
+        }
+}
+
 static bool adopt_text(Judge *judge) {
         const HandEditInput *input = judge->input;
         Diagnostic *diagnostic = NULL;
@@ -113,6 +128,7 @@ static bool adopt_text(Judge *judge) {
         diagnostic = newer_find_mistake(edited, input->current, input->current);
         if (diagnostic)
                 return reject_diagnostic(judge, diagnostic);
+        keep_secrets_of_relinked(edited, input->current);
         if (document_resolve_secrets(edited, /* base= */ NULL, &diagnostic) < 0) {
                 g_free(diagnostic->text);
                 diagnostic->text = g_strdup("this file is not a backup, because its secrets are hidden; use "

@@ -21,6 +21,7 @@ room_sources = files(
         'own-host.c',
         'portable.c',
         'preset.c',
+        'relink.c',
         'replace.c',
         'secrets.c',
         'settings.c',

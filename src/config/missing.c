@@ -14,12 +14,21 @@ static bool rename_one(char **id, GHashTable *new_ids) {
         return true;
 }
 
-static bool rename_in_field(const Field *field, void *object, GHashTable *new_ids) {
-        static const char *const references[] = { "check", "checks", "alert_ids", "suppress_alert_ids",
-                "depends_on", NULL };
+/* The type of the objects that the field refers to, or NULL. */
+static const ObjectType *referred_by(const Field *field) {
+        static const char *const to_checks[] = { "check", "checks", "depends_on", NULL };
+        static const char *const to_alerts[] = { "alert_ids", "suppress_alert_ids", NULL };
+
+        if (g_strv_contains(to_checks, field->name))
+                return &check_type;
+        return g_strv_contains(to_alerts, field->name) ? &alert_type : NULL;
+}
+
+static bool rename_in_field(const Field *field, void *object, const ObjectType *only, GHashTable *new_ids) {
+        const ObjectType *referred = referred_by(field);
         bool found = false;
 
-        if (!g_strv_contains(references, field->name))
+        if (!referred || (only && referred != only))
                 return false;
         if (field->type == FIELD_STRING)
                 return rename_one(FIELD_AT(char *, field, object), new_ids);
@@ -28,8 +37,9 @@ static bool rename_in_field(const Field *field, void *object, GHashTable *new_id
         return found;
 }
 
+/* only: NULL for the references to both checks and alerts. */
 /* NOLINTNEXTLINE(misc-no-recursion): only as deep as the tables of fields */
-bool references_rename(const ObjectType *type, void *object, GHashTable *new_ids) {
+static bool rename_in(const ObjectType *type, void *object, const ObjectType *only, GHashTable *new_ids) {
         bool found = false;
 
         if (!object || g_hash_table_size(new_ids) == 0)
@@ -39,13 +49,33 @@ bool references_rename(const ObjectType *type, void *object, GHashTable *new_ids
                                 field->type == FIELD_LIST ? *FIELD_AT(GPtrArray *, field, object) : NULL;
 
                 FOREACH (void, item, items)
-                        found |= references_rename(field->object, item, new_ids);
+                        found |= rename_in(field->object, item, only, new_ids);
                 if (field->type == FIELD_OBJECT)
-                        found |= references_rename(field->object, *FIELD_AT(void *, field, object), new_ids);
+                        found |= rename_in(field->object, *FIELD_AT(void *, field, object), only, new_ids);
                 if (field->type == FIELD_STRING || field->type == FIELD_STRV)
-                        found |= rename_in_field(field, object, new_ids);
+                        found |= rename_in_field(field, object, only, new_ids);
         }
         return found;
+}
+
+bool references_rename(const ObjectType *type, void *object, GHashTable *new_ids) {
+        return rename_in(type, object, /* only= */ NULL, new_ids);
+}
+
+/* An entry that returns may refer to another one by a name that has changed since. */
+static void follow_renames(const DocumentList *list, Document *backup, const Document *current) {
+        g_autoptr(GHashTable) by_id = document_list_index(list, current);
+        g_autoptr(GHashTable) new_names = g_hash_table_new(g_str_hash, g_str_equal);
+        const GPtrArray *objects = document_list_get(list, backup);
+
+        FOREACH (const void, saved, objects) {
+                const void *present = g_hash_table_lookup(by_id, document_list_id(list, saved));
+
+                if (present)
+                        (void) g_hash_table_insert(new_names, (char *) document_list_label(list, saved),
+                                        (char *) document_list_label(list, present));
+        }
+        (void) rename_in(&document_type, backup, list->type, new_names);
 }
 
 static void drop_present(
@@ -82,40 +112,9 @@ void document_keep_missing(Document *backup, const Document *current, GHashTable
         for (size_t i = 0; i < document_type.n_fields; i++)
                 if (document_type.fields[i].help)
                         object_clear_field(&document_type.fields[i], backup);
+        follow_renames(&document_lists[DOCUMENT_CHECKS], backup, current);
+        follow_renames(&document_lists[DOCUMENT_ALERTS], backup, current);
         for (size_t i = DOCUMENT_CHECKS; i < DOCUMENT_N_LISTS; i++)
                 drop_present(&document_lists[i], backup, current, new_ids);
         (void) references_rename(&document_type, backup, new_ids);
-}
-
-static void add_ids_and_names(GHashTable *set, const DocumentList *list, const Document *document) {
-        const GPtrArray *objects = document_list_get(list, document);
-
-        FOREACH (const void, object, objects) {
-                (void) g_hash_table_add(set, (char *) document_list_id(list, object));
-                (void) g_hash_table_add(set, (char *) document_list_label(list, object));
-        }
-}
-
-GPtrArray *document_find_unlinked(const Document *backup, const Document *missing) {
-        g_autoptr(GHashTable) added = g_hash_table_new(g_str_hash, g_str_equal);
-        _cleanup_(document_freep) Document *copy = document_copy(backup);
-        GPtrArray *unlinked = g_ptr_array_new_with_free_func(g_free);
-
-        add_ids_and_names(added, &document_lists[DOCUMENT_CHECKS], missing);
-        add_ids_and_names(added, &document_lists[DOCUMENT_ALERTS], missing);
-
-        for (size_t i = DOCUMENT_CHECKS; i < DOCUMENT_N_LISTS; i++) {
-                const DocumentList *list = &document_lists[i];
-                const GPtrArray *objects = document_list_get(list, copy);
-                g_autoptr(GHashTable) restored = document_list_index(list, missing);
-
-                /* A set maps each text to itself, so this only searches. */
-                FOREACH (void, object, objects)
-                        if (!g_hash_table_contains(restored, document_list_id(list, object)) &&
-                                        references_rename(list->type, object, added))
-                                g_ptr_array_add(unlinked,
-                                                g_strdup_printf("%s %s", list->type->name,
-                                                                document_list_label(list, object)));
-        }
-        return unlinked;
 }

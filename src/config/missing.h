@@ -9,10 +9,6 @@
  * the others then refer to its successor. new_ids gets copies of the old and the new ID. */
 void document_keep_missing(Document *backup, const Document *current, GHashTable *new_ids);
 
-/* The entries of the backup that stay as they are, and so lack their references to those in `missing`. The
- * caller frees the list, whose texts are like "page shop". */
-GPtrArray *document_find_unlinked(const Document *backup, const Document *missing);
-
 /* Replaces IDs in the references to checks and alerts, also in nested objects. Returns whether it found
  * one. */
 bool references_rename(const ObjectType *type, void *object, GHashTable *new_ids);

@@ -117,21 +117,38 @@ def test_missing_and_windows() -> None:
         assert shell(node, end).returncode == 0
 
 
-def test_missing_names_what_it_leaves_out() -> None:
-    with Cluster(1) as cluster:
+def test_missing_undoes_a_removal() -> None:
+    with Cluster(2) as cluster:
         node = cluster.up().nodes[0]
-        for name in "gone", "app", "other":
+
+        def configuration() -> list[str]:
+            return sorted(node.quctl("config", "show", "--portable").stdout.splitlines())
+
+        node.quctl("alert", "add", "webhook", "pager", "--url", "http://127.0.0.1:1/")
+        for name in "gone", "other":
             node.quctl("check", "add", "beat", name, "--every", "1d")
-        node.quctl("check", "edit", "app", "--depends-on", "gone")
-        node.quctl("page", "add", "shop", "--checks", "gone,app")
+        node.quctl("check", "add", "http", "app", "http://ann:hush@127.0.0.1:1/", "--depends-on", "gone")
+        node.quctl("check", "edit", "gone", "--depends-on", "other")
+        for name in "app", node.name:
+            node.quctl("check", "edit", name, "--alerts", "pager")
+        node.quctl("page", "add", "shop", "--checks", "other,gone,app", "--label", "gone=Database")
+        node.quctl("maintenance", "start", "gone", "--for", "1d")
         node.quctl("cluster", "edit", "--beat-url", "https://old.example.com")
-        text = backup(node)
+        text, before = backup(node), configuration()
         assert "left out" not in node.quctl("restore", "--missing", "-", input=text).stderr
         node.quctl("check", "remove", "gone")
+        node.quctl("alert", "remove", "pager")
+        plan = node.quctl("restore", "--missing", "-", input=text).stdout
+        assert all(part in plan for part in ('check "app"', "depends_on", "alert_ids", 'page "shop"', "labels")), plan
+        assert configuration() == before and "ann:hush@" in backup(node)
+        assert [window["active"] for window in rows(node, "maintenance", "list")] == [True]
+
+        node.quctl("check", "remove", "gone")
+        node.quctl("check", "add", "beat", "gone", "--every", "1d")
         node.quctl("cluster", "edit", "--beat-url", "", "--election-timeout", "3s")
-        said = node.quctl("restore", "--missing", "--dry-run", "-", input=text, check=False).stderr
-        assert said.count("left out") == 3, said
-        assert all(part in said for part in ("beat_url", "check app", "page shop")), said
+        done = node.quctl("restore", "--missing", "-", input=text)
+        assert "beat_url is left out" in done.stderr and "gone was created again" in done.stderr, done
+        assert "but not for" in done.stdout and "Database" in node.quctl("config", "show").stdout
 
         node.quctl("config", "apply", "--adopt", "-", input="checks: []\n")
         assert "election_timeout: 3s" in node.quctl("config", "show").stdout

@@ -6,6 +6,7 @@
 #include "base/calendar.h"
 #include "base/text.h"
 #include "config/missing.h"
+#include "config/relink.h"
 #include "config/yaml.h"
 #include "ctl/ask.h"
 #include "ctl/backup-host.h"
@@ -19,7 +20,7 @@
 #include "model/phrases.h"
 #include "wire/codec.h"
 
-#define UNLINKED_SHOWN 10U
+#define WARNINGS_SHOWN 10U /* of one kind */
 
 typedef struct Restore {
         Context *context;
@@ -29,6 +30,7 @@ typedef struct Restore {
         Document *saved; /* its configuration */
         Document *current;
         GHashTable *new_ids; /* of the entries that were created again */
+        unsigned n_relinked; /* entries that get references back */
 } Restore;
 
 static void restore_done(Restore *restore) {
@@ -53,6 +55,17 @@ static usec_t active_until(const Maintenance *window, usec_t now) {
         return present.start > window->ended && present.start <= now ? present.end : 0;
 }
 
+/* The removal of its last check also removes a window. */
+static bool left_with_its_checks(const Restore *restore, const Maintenance *window) {
+        if (window->all || (window->tags && *window->tags))
+                return false;
+        for (char **p = window->checks; p && *p; p++)
+                if (!document_check(restore->saved, *p) ||
+                                document_check(restore->current, document_check(restore->saved, *p)->id))
+                        return false;
+        return true;
+}
+
 static void review_windows(const Restore *restore, GPtrArray *windows) {
         g_autoptr(GHashTable) present =
                         document_list_index(&document_lists[DOCUMENT_WINDOWS], restore->current);
@@ -65,7 +78,8 @@ static void review_windows(const Restore *restore, GPtrArray *windows) {
 
                 if (end <= active_until(g_hash_table_lookup(present, window->id ?: ""), now))
                         continue;
-                if (restore->only_missing && restore->is_own && window->start > 0) {
+                if (restore->only_missing && restore->is_own && window->start > 0 &&
+                                !left_with_its_checks(restore, window)) {
                         warn("Window %s is left out, because it has ended early.", word);
                         (void) maintenance_free(g_ptr_array_steal_index(windows, i));
                 } else
@@ -75,9 +89,19 @@ static void review_windows(const Restore *restore, GPtrArray *windows) {
         }
 }
 
-static void review_missing(const Restore *restore, const Document *missing) {
-        g_autoptr(GPtrArray) unlinked = document_find_unlinked(restore->saved, missing);
+static void warn_of_some(const GPtrArray *sentences) {
+        for (unsigned i = 0; i < MIN(sentences->len, WARNINGS_SHOWN); i++)
+                warn("%s", (const char *) sentences->pdata[i]);
+        if (sentences->len > WARNINGS_SHOWN)
+                warn("The same applies to %u more.", sentences->len - WARNINGS_SHOWN);
+}
 
+static void choose_missing(Restore *restore, Document *chosen) {
+        g_autoptr(GPtrArray) left_out = g_ptr_array_new_with_free_func(g_free);
+
+        document_keep_missing(chosen, restore->current, restore->new_ids);
+        restore->n_relinked = document_relink(
+                        chosen, restore->saved, restore->current, restore->new_ids, left_out);
         for (size_t i = 0; i < document_type.n_fields; i++) {
                 const Field *field = &document_type.fields[i];
 
@@ -85,21 +109,14 @@ static void review_missing(const Restore *restore, const Document *missing) {
                                 object_field_is_empty(field, restore->current))
                         warn("The setting %s is left out. See \"quctl cluster edit --help\".", field->name);
         }
-        for (unsigned i = 0; i < MIN(unlinked->len, UNLINKED_SHOWN); i++)
-                warn("In the backup, %s refers to a check or alert that comes back. That reference is left "
-                     "out, so add it again.",
-                                (const char *) unlinked->pdata[i]);
-        if (unlinked->len > UNLINKED_SHOWN)
-                warn("The same applies to %u more.", unlinked->len - UNLINKED_SHOWN);
+        warn_of_some(left_out);
 }
 
-static char *choose_configuration(const Restore *restore) {
+static char *choose_configuration(Restore *restore) {
         _cleanup_(document_freep) Document *chosen = document_copy(restore->saved);
 
-        if (restore->only_missing) {
-                document_keep_missing(chosen, restore->current, restore->new_ids);
-                review_missing(restore, chosen);
-        }
+        if (restore->only_missing)
+                choose_missing(restore, chosen);
         review_windows(restore, chosen->maintenance);
         /* In another cluster, feed readers would otherwise show all entries again. */
         FOREACH (Page, page, chosen->pages)
@@ -156,13 +173,36 @@ static bool shares_a_check(const Restore *restore) {
         return false;
 }
 
+/* The cluster's own entries keep their bytes, and with them the ID of the removed check. */
+static GPtrArray *checks_without_past(const Restore *restore) {
+        GPtrArray *sentences = g_ptr_array_new_with_free_func(g_free);
+
+        FOREACH (const Check, check, restore->saved->checks) {
+                g_autofree char *word = NULL;
+
+                if (!restore->is_own || !g_hash_table_contains(restore->new_ids, check->id ?: ""))
+                        continue;
+                word = text_shell_word(check->name);
+                g_ptr_array_add(sentences,
+                                g_strdup_printf("Check %s was created again, and does not get the history "
+                                                "of the "
+                                                "removed check. To get the removed check back with its "
+                                                "history, "
+                                                "run \"quctl check remove %s\", and restore again.",
+                                                check->name, word));
+        }
+        return sentences;
+}
+
 static ExitStatus review_history(const Restore *restore) {
         const Backup *backup = &restore->backup;
         g_autofree char *json = g_strdup_printf(
                         "{\"cursor\":\"%" G_GUINT64_FORMAT "\"}", backup->newest->number + 1);
         _cleanup_(answer_freep) Answer *own = NULL;
         const ExitStatus status = daemon_call(restore->context, "ExportHistory", json, &own);
+        g_autoptr(GPtrArray) without_past = checks_without_past(restore);
 
+        warn_of_some(without_past);
         if (status != STATUS_DONE || !own->range ||
                         backup->header->until <= own->range->since / USEC_PER_SEC)
                 return status;
@@ -213,6 +253,26 @@ static ExitStatus fail_restore(ExitStatus status, const Draft *draft, const Clie
                         error->field ? ": " : "", error->problem);
 }
 
+/* The draft has whole copies of the entries that get references back, and the question may take long. */
+static ExitStatus verify_unchanged(const Restore *restore) {
+        _cleanup_(document_freep) Document *now = NULL;
+        const ExitStatus status = draft_get_document(restore->context, &now);
+
+        if (status == STATUS_DONE && !document_equal(now, restore->current))
+                return fail(STATUS_FAILED, "The configuration has changed meanwhile. Nothing was restored. "
+                                           "Run the command again.");
+        return status;
+}
+
+static const char *history_outcome(const Restore *restore) {
+        g_autoptr(GPtrArray) without_past = checks_without_past(restore);
+
+        if (!restore->backup.history)
+                return "left out the history";
+        return without_past->len > 0 ? "restored the history, but not for the checks that were created again"
+                                     : "restored the history";
+}
+
 static ExitStatus carry_out(const Restore *restore, const Draft *draft, bool differs) {
         _cleanup_(client_error_done) ClientError error = {};
         const Backup *backup = &restore->backup;
@@ -232,8 +292,7 @@ static ExitStatus carry_out(const Restore *restore, const Draft *draft, bool dif
                 status = transfer_import(context, backup->history, /* n_read= */ 1, backup->label)
                                          ?: of_jobs;
         }
-        status = transfer_done(
-                        context, status, backup->history ? "restored the history" : "left out the history");
+        status = transfer_done(context, status, history_outcome(restore));
         backup_name_units(context, backup->head, restore->saved);
         return status;
 }
@@ -257,10 +316,13 @@ static ExitStatus propose(const Restore *restore, const Arguments *arguments, co
                         json_print_list(&document_change_type, differences, context->json);
                 return differences->len > 0 ? STATUS_DIFFERENT : STATUS_DONE;
         }
-        if (!arguments_bool(arguments, "yes") && ask_possible() && !ask_yes("Restore this backup?"))
-                return fail(STATUS_FAILED, ABORTED_TEXT);
-
-        return carry_out(restore, &draft, differences->len > 0);
+        if (!arguments_bool(arguments, "yes") && ask_possible()) {
+                if (!ask_yes("Restore this backup?"))
+                        return fail(STATUS_FAILED, ABORTED_TEXT);
+                if (restore->n_relinked > 0)
+                        status = verify_unchanged(restore);
+        }
+        return status ?: carry_out(restore, &draft, differences->len > 0);
 }
 
 static ExitStatus read_rest(Restore *restore, FILE *file) {
@@ -309,7 +371,7 @@ static const Flag restore_flags[] = {
         { .name = "dry-run", .type = FLAG_BOOL, .help = "Only show what would change" },
         { .name = "missing",
                         .type = FLAG_BOOL,
-                        .help = "Only add the checks, alerts, windows and pages that are gone" },
+                        .help = "Only add the entries that are gone, and the references to them" },
         { .name = "no-history", .type = FLAG_BOOL, .help = "Restore only the configuration" },
         {},
 };
