@@ -177,7 +177,8 @@ def test_no_name_depends_on_a_position():
 
 def test_no_name_comes_from_a_login():
     for header in "url,username,password", "url,User", "url,Customer,Password", "url,API key", "url,E-Mail,Password":
-        assert names_of("csv", f"{header}\nhttps://a.test,joe{',hunter' * (header.count(',') - 1)}") == ["a.test"], header
+        row = "https://a.test,joe" + ",hunter" * (header.count(",") - 1)
+        assert names_of("csv", f"{header}\n{row}") == ["a.test"], header
     for header in "User name,URL", "user_id,URL", "Benutzername,URL", "Login,URL":
         assert names_of("csv", f"{header}\njoe,https://a.test") == ["a.test"], header
     for header in "Customer,URL", "Author,URL", "Key account,URL", "Account,URL":
