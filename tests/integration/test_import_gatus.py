@@ -148,6 +148,7 @@ def test_secrets_in_public_settings():
                   "regex": ({}, "$KEY in body_regex"), "hidden": ({}, None)})
     expect(done, {"slack": ({}, None), "mattermost": ({}, "$KEY in channel")}, "alerts")
     assert done.stderr.startswith('"send": all local users can read'), done.stderr
+    assert done.stderr.count("the value of $") == 1, done.stderr
 
 
 def test_gatus_directory():

@@ -6,7 +6,7 @@ from collections.abc import Iterator
 
 from .fields import Entry
 from .kuma_checks import NTP_REQUEST
-from .notices import Rank
+from .notices import Rank, listed
 from .result import SECRETS, Result
 
 KEY_IN_QUERY = re.compile(r"[?&][^=&?]*(key|token|secret|pass|passwd|password|pwd|auth|sig|signature)=[^&]", re.I)
@@ -18,25 +18,44 @@ def letters(text: str) -> str:
     return re.sub(r"^\w+://([^/]*@)?|%20|\W", "", text)
 
 
-def suspects(kind: str, entry: Entry, variables: dict[str, str]) -> Iterator[str]:
+def suspects(entry: Entry) -> Iterator[str]:
     if entry.get("send", NTP_REQUEST) != NTP_REQUEST:
         yield "the text in send"
     if KEY_IN_QUERY.search(entry.get("target", "")):
         yield "the key in the query of the URL"
+
+
+def uses_of_variables(kind: str, entry: Entry, variables: dict[str, str]) -> Iterator[str]:
     for field in entry if variables else ():
         if field not in SECRETS[kind] and field != "type":
             text = letters(str(entry[field]))
-            yield from (f"the value of ${name} in {field}" for name, value in variables.items() if value in text)
+            yield from (f"${name} in {field}" for name, value in variables.items() if value in text)
+
+
+def note(result: Result, entry: Entry, text: str) -> None:
+    with result.about_entry(entry):
+        result.note(f"all local users can read {text}; if it is a secret, remove it from the result", Rank.EXPOSED)
 
 
 def review(result: Result) -> None:
     variables = {name: letters(value) for name, value in result.variables.items()
                  if len(letters(value)) >= VALUE_MIN_LETTERS}
+    all_uses: dict[str, None] = {}
+    users = []
     for kind in SECRETS:
         for entry in result.lists[kind]:
-            with result.about_entry(entry):
-                for suspect in suspects(kind, entry, variables):
-                    is_sent = suspect.endswith(("the URL", "in target"))
-                    result.note(f"all local users can read {suspect}, even with --secrets"
-                                f"{', and each DOWN shows it' * is_sent}; if it is a secret, remove it from the result",
-                                Rank.EXPOSED)
+            for suspect in suspects(entry):
+                is_sent = suspect.endswith("the URL")
+                note(result, entry, f"{suspect}, even with --secrets{', and each DOWN shows it' * is_sent}")
+            uses = dict.fromkeys(uses_of_variables(kind, entry, variables))
+            all_uses |= uses
+            if uses:
+                users.append(entry)
+    if not users:
+        return
+
+    # A variable is mostly a host name that many entries use. With the same text, they share one line.
+    is_sent = any(use.endswith(" in target") for use in all_uses)
+    text = f"the value of {listed(list(all_uses))}, even with --secrets{', and each DOWN shows the target' * is_sent}"
+    for entry in users:
+        note(result, entry, text)
