@@ -241,6 +241,9 @@ def test_beats_need_the_action_or_the_token():
     node.sh("cat >/run/systemd/system/backup.service; systemctl start backup",
             input=unit.replace("/usr/local/bin/backup", "true"))
     assert "ago, took " in bob.quctl("why", "backup").stdout, node.sh("journalctl -u backup")
+    node.sh("cat >/run/systemd/system/backup.service; systemctl daemon-reload; ! systemctl start backup",
+            input=unit.replace("/usr/local/bin/backup", "false"))
+    assert "exit-code, status 1 on " in node.sh("quctl why backup || true"), node.sh("journalctl -u backup")
     node.quctl("check", "remove", "backup")
 
 
