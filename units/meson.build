@@ -21,12 +21,14 @@ unit_words = {
         'bindir': get_option('prefix') / get_option('bindir'),
         'libexecdir': get_option('prefix') / get_option('libexecdir'),
 }
+licence_line = '# SPDX-License-Identifier: LGPL-2.1-or-later'
+daemon_words = unit_words + { 'sandbox': import('fs').read('sandbox.conf').replace(licence_line, '').strip() }
 systemunitdir = unit_dirs['systemdsystemunitdir']
 
 configure_file(
         input: 'quptime.service.in',
         output: 'quptime.service',
-        configuration: unit_words,
+        configuration: daemon_words,
         install_dir: systemunitdir,
 )
 install_data('quptime.socket', 'quptime-control.socket', 'quptime-running.target', install_dir: systemunitdir)

@@ -124,6 +124,17 @@ def test_units_agree_with_the_daemon():
             assert socket["SocketMode"] == "0600" and socket["RemoveOnStop"] == "yes"
 
 
+def test_both_daemons_have_the_same_sandbox():
+    """The user service lacks only what needs namespaces, capabilities or another user."""
+    needs_privileges = ("Protect", "Private", "Proc", "ReadWritePaths", "DevicePolicy", "CapabilityBoundingSet",
+                        "RemoveIPC", "User", "Group", "StateDirectory")
+    with installed() as place:
+        system, user = ([line for line in unit(only(place, f"**/systemd/{scope}/quptime.service"))["Service"]
+                         if line[0] != "ExecStart"] for scope in ("system", "user"))
+    assert user == [line for line in system if not line[0].startswith(needs_privileges)], (user, system)
+    assert "AF_NETLINK" in dict(user)["RestrictAddressFamilies"].split()
+
+
 def test_bus_files_agree_with_the_daemon():
     with installed() as place:
         user = dict(unit(only(place, "**/systemd/system/quptime.service"))["Service"])["User"]

@@ -5,7 +5,7 @@ userunitdir = unit_dirs['systemduserunitdir']
 configure_file(
         input: 'quptime.service.in',
         output: 'quptime.service',
-        configuration: unit_words,
+        configuration: daemon_words,
         install_dir: userunitdir,
 )
 install_data('../preset', rename: '80-quptime.preset', install_dir: userunitdir + '-preset')
