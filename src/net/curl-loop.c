@@ -303,6 +303,10 @@ bool transfer_rejects_header(const Transfer *transfer, CURLcode code, const Http
                                code == CURLE_BAD_FUNCTION_ARGUMENT);
 }
 
+bool transfer_rejects_location(const Transfer *transfer, CURLcode code) {
+        return code == CURLE_WEIRD_SERVER_REPLY && strstr(transfer->error, "Multiple Location");
+}
+
 void transfer_connect_only(Transfer *transfer) {
         assert(transfer);
 

@@ -58,6 +58,8 @@ bool transfer_wants_another_connection(const Transfer *transfer);
 bool transfer_rejects_http2(const Transfer *transfer, CURLcode code);
 /* Likewise: the status line of the head is valid, and libcurl cannot read a header after it. */
 bool transfer_rejects_header(const Transfer *transfer, CURLcode code, const HttpHead *head);
+/* Likewise: that header is a second Location with another value. Older versions of libcurl pass it on. */
+bool transfer_rejects_location(const Transfer *transfer, CURLcode code);
 
 /* Within the done function: what TLS reported, and the error for users. The caller frees the text. */
 const TlsFault *transfer_tls_fault(const Transfer *transfer);

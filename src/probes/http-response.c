@@ -43,6 +43,7 @@ struct HttpResponse {
         bool lacks_memory;
         StreamSearch *refusal; /* only over TLS 1.3 */
         bool is_refused;
+        bool has_second_location;
         ChallengePage *challenge; /* NULL: the body cannot be one */
 };
 
@@ -427,6 +428,12 @@ bool http_response_body(HttpResponse *response, const char *piece, size_t n) {
                (response->is_short || !http_response_is_settled(response));
 }
 
+void http_response_note_second_location(HttpResponse *response) {
+        assert(response);
+
+        response->has_second_location = true;
+}
+
 /* ---- the verdict ---- */
 
 static ResponseVerdict because(ResponseVerdict verdict, const char *detail, char **ret_detail) {
@@ -499,7 +506,7 @@ ResponseVerdict http_response_judge(HttpResponse *response, bool whole, char **r
         if (response->head.is_too_large)
                 return because(RESPONSE_FAILED, "headers are too large; the limit is 300 KiB", ret_detail);
         /* Browsers refuse that, and so do some versions of libcurl. */
-        if (http_head_contradicts(&response->head, "location"))
+        if (response->has_second_location || http_head_contradicts(&response->head, "location"))
                 return because(RESPONSE_FAILED, "invalid response (multiple Location headers)", ret_detail);
         if (!response->head.is_complete)
                 return RESPONSE_BROKEN;

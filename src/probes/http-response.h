@@ -34,6 +34,9 @@ typedef enum ResponseVerdict {
         RESPONSE_BROKEN      /* incomplete; libcurl has the reason */
 } ResponseVerdict;
 
+/* libcurl has withheld a second Location header that contradicts the first. */
+void http_response_note_second_location(HttpResponse *response);
+
 /* After the last piece. whole: the transfer completed. The caller frees *ret_detail, which may be NULL. */
 ResponseVerdict http_response_judge(HttpResponse *response, bool whole, char **ret_detail);
 unsigned http_response_status(const HttpResponse *response);

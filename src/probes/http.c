@@ -407,6 +407,8 @@ static void on_transferred(void *userdata, CURL *easy, CURLcode code, const char
                 http->unable = key_problem(http, code, error);
         if (!http->unable && http->avoids_decoding && http_response_is_compressed(http->response))
                 http->unable = http_response_coding_problem(http->response);
+        if (transfer_rejects_location(transfer, code))
+                http_response_note_second_location(http->response);
         if (head->status >= 300) /* another request may follow */
                 probe_request_keep_cookies(http->request, easy);
 
