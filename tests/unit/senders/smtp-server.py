@@ -90,6 +90,11 @@ def authenticate(server, session, envelope, mechanism, data):
     return AuthResult(success=good, handled=True) if good else AuthResult(success=False, handled=False)
 
 
+def steal_without_tls(server, session, envelope, mechanism, data):
+    """A password that came over TLS is not stolen."""
+    return AuthResult(success=True) if session.ssl else steal(server, session, envelope, mechanism, data)
+
+
 def steal(server, session, envelope, mechanism, data):
     with open(f"{folder}/stolen", "w", encoding="utf-8"):
         return AuthResult(success=True)
@@ -227,7 +232,7 @@ async def main():
 
     auth = {"authenticator": authenticate, "auth_required": True, "auth_require_tls": True}
     anywhere = dict(auth, auth_require_tls=False)
-    exposed = {"tls_context": context("good"), "authenticator": steal, "auth_require_tls": False}
+    exposed = {"tls_context": context("good"), "authenticator": steal_without_tls, "auth_require_tls": False}
     broken = {"refuses": RefusesTls, "breaks": BreaksTls, "stalls": StallsTls}
     issuers = {name: await asyncio.start_server(issue_token, "127.0.0.1", 0, ssl=context(name))
                for name in ("good", "foreign")}
