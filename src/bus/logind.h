@@ -2,7 +2,7 @@
 #pragma once
 
 /* Reports a shutdown of the host to the manager, with a delay inhibitor: see org.freedesktop.login1(5).
- * Without logind it does nothing. */
+ * It retries until it has the inhibitor. Without logind it logs nothing. */
 
 #include <systemd/sd-bus.h>
 
@@ -12,3 +12,6 @@ typedef struct Logind Logind;
 
 Logind *logind_new(sd_bus *system_bus, Manager *manager);
 Logind *logind_free(Logind *logind);
+
+/* Asks for the inhibitor if that is due. Call it when the node may have been initialized. */
+void logind_update(Logind *logind);

@@ -186,6 +186,11 @@ bool shared_bus_is_settled(const SharedBus *shared) {
         return shared->settled;
 }
 
+void shared_bus_node_changed(SharedBus *shared) {
+        if (shared && shared->logind)
+                logind_update(shared->logind);
+}
+
 void shared_bus_lost(SharedBus *shared, const Connection *connection) {
         if (connection != shared->connection)
                 return; /* closed on purpose */

@@ -9,6 +9,7 @@
 #include "base/list.h"
 #include "bus/internal.h"
 #include "bus/objects.h"
+#include "bus/shared-bus.h"
 
 static Connection *connection_at(const Bus *bus, unsigned i) {
         return g_ptr_array_index(bus->connections, i);
@@ -128,7 +129,10 @@ void bus_signal_node(Bus *bus) {
 }
 
 static void on_node_changed(void *userdata) {
-        bus_signal_node(userdata);
+        Bus *bus = userdata;
+
+        bus_signal_node(bus);
+        shared_bus_node_changed(bus->shared);
 }
 
 static void on_committed(void *userdata) {

@@ -31,6 +31,7 @@ typedef struct Doctor {
         GPtrArray *findings; /* of Finding */
         sd_bus *system;      /* the bus of the daemon's machine, or NULL */
         bool answered;       /* the daemon replied */
+        bool is_initialized;
 } Doctor;
 
 static void doctor_done(Doctor *doctor) {
@@ -81,6 +82,7 @@ static int ask_daemon(Doctor *doctor, ClientError *reterr) {
                 return r;
 
         doctor->answered = true;
+        doctor->is_initialized = node->initialized;
         found(doctor, "daemon", "ok", "", "version %s is running", node->version);
         enable = service_enable_command(*client);
         if (enable)
@@ -153,6 +155,42 @@ static void test_polkit(Doctor *doctor) {
                                 "the polkit actions of quptime are not installed, so polkit denies them");
         else
                 found(doctor, "polkit", "ok", "", "polkit is available");
+}
+
+/* Returns 1 if the daemon delays shutdowns, 0 if not, or a negative errno if logind does not say. */
+static int has_inhibitor(sd_bus *bus) {
+        _cleanup_(sd_bus_message_unrefp) sd_bus_message *reply = NULL;
+        const char *who;
+        int r;
+
+        r = sd_bus_call_method(
+                        bus, LOGIND_NAME, LOGIND_PATH, LOGIND_INTERFACE, "ListInhibitors", NULL, &reply, "");
+        if (r >= 0)
+                r = sd_bus_message_enter_container(reply, 'a', "(ssssuu)");
+        if (r < 0)
+                return r;
+        while ((r = sd_bus_message_read(reply, "(ssssuu)", NULL, &who, NULL, NULL, NULL, NULL)) > 0)
+                if (g_str_equal(who, "quptime"))
+                        return 1;
+        return r;
+}
+
+static void test_inhibitor(Doctor *doctor) {
+        int r;
+
+        if (!doctor->is_initialized || !doctor->system ||
+                        client_bus_has_owner(doctor->system, BUS_NAME) <= 0)
+                return;
+        r = has_inhibitor(doctor->system);
+        if (r > 0)
+                found(doctor, "reboots", "ok", "", "a shutdown waits until the cluster knows");
+        else if (r == 0)
+                found(doctor, "reboots", "warn",
+                                "check \"systemctl status polkit\"; \"journalctl -u quptime\" has the "
+                                "reason",
+                                "the daemon cannot delay shutdowns, so a reboot may be reported as DOWN");
+        else
+                found(doctor, "reboots", "ok", "", "logind is not available, so reboots are not announced");
 }
 
 /* ---- the clock, if the daemon's sandbox hides its status ---- */
@@ -309,6 +347,7 @@ static ExitStatus run_doctor(Context *context, const Arguments *arguments) {
         open_system_bus(&doctor);
         test_bus(&doctor);
         test_polkit(&doctor);
+        test_inhibitor(&doctor);
         test_clock(&doctor);
         if (doctor.system)
                 units_diagnose(doctor.system, is_here(context), doctor.findings);
