@@ -33,6 +33,7 @@
 #include "node/identity-files.h"
 #include "probes/converters.h"
 #include "store/file.h"
+#include "store/schema.h"
 
 #define PEER_FDS_MAX 16
 #define EXIT_CONFIG 78 /* systemd.exec(5): CONFIG; the unit does not try again */
@@ -120,6 +121,25 @@ static void limit_heap(void) {
         (void) mallopt(M_MXFAST, 0);
         (void) mallopt(M_MMAP_THRESHOLD, 256 * 1024);
         (void) mallopt(M_TRIM_THRESHOLD, 1024 * 1024);
+}
+
+/* Each probe needs a descriptor. The usual soft limit of 1024 only protects programs that call select().
+ * The daemon and its libraries use poll and epoll, and it starts no other program. */
+static void raise_descriptor_limit(void) {
+        struct rlimit limit;
+
+        if (getrlimit(RLIMIT_NOFILE, &limit) < 0 || limit.rlim_cur == limit.rlim_max)
+                return;
+        limit.rlim_cur = limit.rlim_max;
+        (void) setrlimit(RLIMIT_NOFILE, &limit);
+}
+
+/* The daemon writes only below its own directories. Invalid paths are reported later. */
+static void place_temporary_files(void) {
+        _cleanup_(paths_freep) Paths *paths = NULL;
+
+        if (paths_new(&paths) >= 0)
+                schema_keep_temporary_files_in(paths->state_dir);
 }
 
 static int on_signal(sd_event_source *source, const struct signalfd_siginfo *info, void *userdata) {
@@ -427,6 +447,8 @@ int main(int argc, char **argv) {
                 return code;
         keep_secrets();
         limit_heap();
+        raise_descriptor_limit();
+        place_temporary_files();
         converters_use_bundled();
         code = arguments.recover ? recover() : arguments.reset ? reset() : run(&arguments);
         (void) sd_notify(0, "STOPPING=1");

@@ -254,8 +254,7 @@ static int delete_from(HistoryDb *db, uint64_t number) {
         keep_numbers(db, 0, number - 1);
         db->renewed = true;
         /* Otherwise a repair could find the deleted entries in unused space. */
-        (void) history_db_run(db, NULL, "VACUUM", "");
-        return 0;
+        return history_db_run(db, NULL, "VACUUM", "");
 }
 
 int entry_table_store(HistoryDb *db, const GPtrArray *records) {

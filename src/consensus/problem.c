@@ -27,8 +27,8 @@ void peer_problem_explain(PeerProblem problem, const Peer *peer, const char *hos
         case PEER_PROBLEM_DISK:
                 *ret_text = g_strdup("its disk is full or failing, so it cannot confirm changes or become "
                                      "master");
-                *ret_remedy = g_strdup_printf(
-                                "free space on %s or replace its disk; the node then votes again",
+                *ret_remedy = g_strdup_printf("free space on %s, or look up the reason in its log; the node "
+                                              "then votes again",
                                 peer_address_or_name(peer));
                 break;
         case PEER_PROBLEM_ROLLED_BACK:

@@ -131,18 +131,23 @@ static unsigned count_descriptors(void) {
 }
 
 static void check_limits(const LocalNode *local, GPtrArray *findings) {
+        const uint64_t used = count_descriptors(), wanted = local_count(local, RECORD_CHECK) +
+                                                            4 * local_count(local, RECORD_PEER) +
+                                                            DESCRIPTORS_SPARE;
         struct rlimit limit = { 0 };
-        uint64_t wanted;
+        bool is_scarce;
 
         if (getrlimit(RLIMIT_NOFILE, &limit) < 0)
                 return;
-        wanted = local_count(local, RECORD_CHECK) + 4 * local_count(local, RECORD_PEER) + DESCRIPTORS_SPARE;
-        finding_add(findings, "files", limit.rlim_cur < wanted ? GRADE_WARN : GRADE_OK,
-                        limit.rlim_cur < wanted ? "raise LimitNOFILE= of quptime.service, or ulimit -n"
-                                                : NULL,
-                        "%u of %" G_GUINT64_FORMAT " file descriptors in use; up to %" G_GUINT64_FORMAT
-                        " may be needed",
-                        count_descriptors(), (uint64_t) limit.rlim_cur, wanted);
+        /* One probe can need many. Above three quarters, net/dns-query.c refuses to ask. */
+        is_scarce = limit.rlim_cur < wanted || used > limit.rlim_cur / 4 * 3;
+        finding_add(findings, "files", is_scarce ? GRADE_WARN : GRADE_OK,
+                        is_scarce ? "raise LimitNOFILE= of quptime.service, or the hard limit of the "
+                                    "container or shell"
+                                  : NULL,
+                        "%" G_GUINT64_FORMAT " of %" G_GUINT64_FORMAT
+                        " file descriptors in use; up to %" G_GUINT64_FORMAT " may be needed",
+                        used, (uint64_t) limit.rlim_cur, MAX(wanted, used));
 }
 
 static void check_load(const Prober *prober, GPtrArray *findings) {
@@ -175,8 +180,8 @@ static void check_abstentions(const LocalNode *local, const Prober *prober, Chec
 static void check_targets(const Targets *targets, GPtrArray *findings) {
         if (targets_problem(targets))
                 finding_add(findings, "targets", GRADE_FAIL,
-                                "the targets need the system service, the system bus and polkit: see \"man "
-                                "quptime-targets\"",
+                                "the targets need the system service, the system bus and polkit 0.106 or "
+                                "later: see \"man quptime-targets\"",
                                 "%s", targets_problem(targets));
         else if (targets)
                 finding_add(findings, "targets", GRADE_OK, NULL, "the systemd targets are enabled");

@@ -9,6 +9,21 @@
 #include "config/diagnostic.h"
 #include "delivery/notices.h"
 #include "loop/journal.h"
+#include "store/store.h"
+
+static void log_disk(const LocalNode *local, bool is_writable) {
+        const char *reason = local->store ? store_failure(local->store) : NULL;
+
+        if (is_writable)
+                journal_event(EVENT_DISK_RECOVERED, NULL,
+                                "The database is writable again. This node counts towards the quorum "
+                                "again.");
+        else
+                journal_event(EVENT_DISK_FAILED, NULL,
+                                "Cannot write the database: %s. This node keeps probing, but does not count "
+                                "towards the quorum. Check the disk with \"quctl doctor\".",
+                                reason ?: "unknown error");
+}
 
 /* ---- leader and lease ---- */
 
@@ -173,13 +188,7 @@ void node_journal_effect(const LocalNode *local, const CoreEffect *effect) {
                         journal_event(EVENT_WARNING, NULL, "Wrong time: %s.", effect->clock_problem);
                 break;
         case CORE_DISK:
-                journal_event(effect->disk.writable ? EVENT_DISK_RECOVERED : EVENT_DISK_FAILED, NULL,
-                                effect->disk.writable
-                                                ? "The database is writable again. This node counts towards "
-                                                  "the quorum again."
-                                                : "Cannot write the database. This node keeps probing, but "
-                                                  "does not count towards the quorum. Check the disk with "
-                                                  "\"quctl doctor\".");
+                log_disk(local, effect->disk.writable);
                 break;
         case CORE_LOST_STATE:
                 name = value_node_name(local->value, effect->lost_state.node);

@@ -38,7 +38,8 @@ struct Database {
         GTree *touched;   /* keys in which accepted may differ from committed … */
         bool all_touched; /* … or any may */
 
-        bool lost; /* the file was replaced */
+        bool lost;     /* the file was replaced */
+        char *failure; /* what SQLite said about the last transaction; NULL: nothing */
 };
 
 /* connection */
@@ -276,11 +277,24 @@ Database *database_free(Database *database) {
         meta_done(&database->next);
         g_tree_unref(database->touched);
         g_free(database->path);
+        g_free(database->failure);
         g_free(database);
         return NULL;
 }
 
 /* failures */
+
+/* "disk I/O error (Read-only file system)". NULL: the last call has not failed. */
+static char *describe_failure(sqlite3 *db) {
+        const int code = sqlite3_errcode(db) & 0xff, error = sqlite3_system_errno(db);
+
+        if (schema_errno(db, code) == 0)
+                return NULL;
+        /* SQLite sets the system's error only for these codes. */
+        if ((code == SQLITE_IOERR || code == SQLITE_CANTOPEN) && error != 0)
+                return g_strdup_printf("%s (%s)", sqlite3_errmsg(db), g_strerror(error));
+        return g_strdup(sqlite3_errmsg(db));
+}
 
 /* Reopens the database after a failure. SQLite's rollback is not enough: after a failed fsync, the commit
  * may be in the log and reappear after a crash. If so, it is checkpointed, because a second fsync of the log
@@ -293,8 +307,11 @@ static int recover(Database *database) {
         Meta found = {};
         int r;
 
-        if (database->db)
+        if (database->db) {
+                g_free(database->failure);
+                database->failure = describe_failure(database->db);
                 (void) sqlite3_db_config(database->db, SQLITE_DBCONFIG_NO_CKPT_ON_CLOSE, 1, NULL);
+        }
         database->db = disconnect(database);
         database->all_touched = true;
 
@@ -342,6 +359,7 @@ int database_begin(Database *database) {
 
         assert(database);
 
+        g_clear_pointer(&database->failure, g_free);
         r = reconnect(database);
         if (r < 0)
                 return r;
@@ -564,6 +582,11 @@ int database_write_batch(Database *database, const ConsensusWrite *batch) {
 const Meta *database_meta(const Database *database) {
         assert(database);
         return &database->durable;
+}
+
+const char *database_failure(const Database *database) {
+        assert(database);
+        return database->failure;
 }
 
 /* documents */

@@ -25,4 +25,6 @@ void database_rollback(Database *database);
 
 /* questions, outside a transaction */
 const Meta *database_meta(const Database *database); /* as on disk */
+/* Why the last transaction failed, in the words of SQLite; or NULL. Borrowed until the next one. */
+const char *database_failure(const Database *database);
 int database_read_document(Database *database, uint64_t version, char **ret);

@@ -74,11 +74,20 @@ int schema_errno(sqlite3 *db, int code) {
         case SQLITE_CANTOPEN: {
                 int error = db ? sqlite3_system_errno(db) : 0;
 
+                if (error == EROFS || error == EMFILE || error == ENFILE)
+                        return -error;
                 return error == ENOSPC || error == EDQUOT ? -ENOSPC : -EIO;
         }
         default:
                 return -EIO;
         }
+}
+
+void schema_keep_temporary_files_in(const char *directory) {
+        assert(directory);
+
+        sqlite3_free(sqlite3_temp_directory);
+        sqlite3_temp_directory = sqlite3_mprintf("%s", directory);
 }
 
 int schema_execute(sqlite3 *db, const char *sql) {

@@ -14,6 +14,11 @@
 /* 0 or -errno for an SQLite result code; the connection (may be NULL) knows the errno of an I/O error */
 int schema_errno(sqlite3 *db, int code);
 
+/* SQLite needs temporary files for a statement that changes many rows, and for VACUUM. By default it tries
+ * /var/tmp and /tmp, which a container may have read-only. Call this before any thread starts. The directory
+ * need not exist yet. */
+void schema_keep_temporary_files_in(const char *directory);
+
 #define REGISTER_PAGE_BYTES 2048 /* older files have a multiple of it */
 
 /* Opens (the file must exist) and sets up: WAL, synchronous=FULL, held exclusively until closed. */

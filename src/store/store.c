@@ -40,7 +40,7 @@ typedef struct Job {
         ConsensusWrite *batch;
         uint64_t epoch;   /* see Store.epoch */
         uint64_t version; /* of a document */
-        char *text;       /* of a document, in or out; JOB_KEEP_MARK: the path */
+        char *text;       /* of a document, in or out; JOB_KEEP_MARK: the path; JOB_BATCH: why it failed */
         void (*work)(void *userdata);
         bool answered; /* for JOB_GET_DOCUMENT, whose caller blocks */
 } Job;
@@ -64,6 +64,7 @@ struct Store {
         /* An epoch ends when the loop sees a failed batch. Later batches of that epoch depend on it, and
          * fail too. */
         uint64_t epoch; /* used only by the loop */
+        char *failure;  /* likewise; see store_failure() */
 
         /* used only by the storage thread */
         Database *database;
@@ -144,6 +145,7 @@ static void write_alone(Store *store, Job *job) {
         if (job->error < 0 && job->kind == JOB_BATCH) {
                 store->failed_epoch = job->epoch;
                 store->failed_error = job->error;
+                job->text = g_strdup(database_failure(store->database) ?: g_strerror(-job->error));
         }
         store->replaced = job->error >= 0 && is_new_state(job);
 }
@@ -354,6 +356,10 @@ static void dispatch_finished(Store *store) {
         while ((job = pop_finished(store))) {
                 if (job->kind == JOB_BATCH && job->error < 0 && job->epoch == store->epoch)
                         store->epoch++;
+                if (job->kind == JOB_BATCH && job->text) {
+                        g_free(store->failure);
+                        store->failure = TAKE_PTR(job->text);
+                }
                 if (job->done)
                         job->done(job->userdata, job->error);
                 job_free(job);
@@ -427,6 +433,7 @@ Store *store_free(Store *store) {
         (void) database_free(store->database);
         meta_done(&store->marked);
         g_free(store->mark_path);
+        g_free(store->failure);
         (void) sd_event_source_disable_unref(store->finished_source);
         (void) close_fd(store->finished_fd);
         /* what a done function submitted while the store was closing */
@@ -480,6 +487,12 @@ int store_archive_as(const char *path, char **ret_moved_to) {
         }
         *ret_moved_to = g_steal_pointer(&moved_to);
         return 0;
+}
+
+const char *store_failure(const Store *store) {
+        assert(store);
+
+        return store->failure;
 }
 
 void store_submit(Store *store, ConsensusWrite *batch_consumed, store_done_t done, void *userdata) {

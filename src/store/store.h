@@ -16,9 +16,9 @@ typedef struct Store Store;
 
 /* After an error, the batch must not be acknowledged to other nodes.
  *
- * -ENOSPC, -EIO: Retry with the whole state, term and vote, because the batch may be on disk anyway.
- * -ENOTRECOVERABLE: The file was replaced. Restart the daemon.
- * -ESTALE: An earlier batch replaced the state. Reopen the store. */
+ * -ENOSPC, -EIO and others: Retry with the whole state, term and vote, because the batch may be on disk
+ * anyway. -ENOTRECOVERABLE: The file was replaced. Restart the daemon. -ESTALE: An earlier batch replaced
+ * the state. Reopen the store. */
 typedef void (*store_done_t)(void *userdata, int error);
 
 /* lifecycle */
@@ -43,6 +43,10 @@ int store_archive_as(const char *path, char **ret_moved_to); /* unchanged if the
 /* steps */
 
 void store_submit(Store *store, ConsensusWrite *batch_consumed, store_done_t done, void *userdata);
+
+/* Why the last failed batch failed, such as "database or disk is full"; or NULL. Borrowed until the next
+ * callback. */
+const char *store_failure(const Store *store);
 
 /* texts of cluster.yaml by version: the last DOCUMENTS_KEPT, at most DOCUMENTS_KEPT_BYTES when packed */
 void store_put_document(Store *store, uint64_t version, const char *text, store_done_t done, void *userdata);

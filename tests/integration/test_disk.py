@@ -13,6 +13,8 @@ import contextlib
 import ctypes
 import json
 import os
+import re
+import resource
 import shutil
 import subprocess
 import time
@@ -163,7 +165,7 @@ def gives_up_the_lead(cluster, ill, spoil, mend):
     assert took < 10 * harness.PATIENCE, took
     wait_for("another leads", lambda: all(
         n.status()["master"] in {o.node_id for o in others} for n in others), 20)
-    assert SAID in ill.text(), ill.text()
+    assert re.search(f"{SAID}: (database or disk is full|disk I/O error)", ill.text()), ill.text()
     wait_for("status says so", lambda: HINT in hint(ill))
     wait_for("the bus says so", lambda: HINT in hint_on_the_bus(ill) and HINT in signalled())
     assert all(HINT not in hint(n) for n in others)
@@ -503,6 +505,54 @@ def test_an_old_text_put_back_before_the_new_one_is_synced():
         assert "unchanged copy of version" in rejected.read_text().splitlines()[0], rejected.read_text()
         wait_for("the file is right again", lambda: "name: two" in path.read_text())
         assert names(node) == {"one", "two"}
+
+
+def confine(cluster, node):
+    """As in a container: the daemon can write only its own directory, and has a soft limit of 1024 descriptors."""
+    node.programs = cluster.base / "confined"
+    node.programs.mkdir()
+    (node.programs / "quctl").symlink_to(harness.QUCTL)
+    (node.programs / "quptimed").write_text(f"""#!/usr/bin/env -S unshare --mount sh -e
+        mount --bind "$QUPTIME_DIR" "$QUPTIME_DIR"
+        for place in / /dev/shm /run /tmp /var/tmp /usr/tmp; do
+                ! mountpoint -q $place 2>/dev/null || mount -o remount,bind,ro $place
+        done
+        test ! -w /tmp -a ! -w /var/tmp -a ! -w /
+        ulimit -Sn 1024
+        exec env -C / -u TMPDIR -u SQLITE_TMPDIR {harness.QUPTIMED} "$@"
+        """)
+    (node.programs / "quptimed").chmod(0o755)
+
+
+def test_a_large_catch_up_with_all_else_read_only():
+    """SQLite needs a temporary file for a statement that changes hundreds of rows."""
+    def apply(interval):
+        checks = [{"name": f"c{i}", "type": "tcp", "target": "127.0.0.1:1", "interval": interval, "disabled": True,
+                   "description": "x" * 200} for i in range(400)]
+        (cluster.base / "checks.yaml").write_text(json.dumps({"checks": checks}))
+        assert first.quctl("config", "apply", "--replace", cluster.base / "checks.yaml", check=False).returncode == 5
+
+    def has_caught_up():
+        return SAID in confined.text() or confined.status()["version"] == first.status()["version"]
+
+    if NO_MOUNTS:
+        return NO_MOUNTS
+    with Cluster(3) as cluster:
+        first, second, confined = cluster.up().nodes
+        apply("1h")
+        wait_for("the checks", has_caught_up)
+        confined.stop()
+        apply("2h")
+        confine(cluster, confined)
+        confined.start()
+        wait_for("the edits", has_caught_up, 40)
+        second.stop()
+        wait_for("a change by the two", lambda: SAID in confined.text() or first.quctl(
+            "check", "edit", "c0", "--interval", "3h", check=False).returncode == 0, 40)
+        assert "Cannot " not in confined.text(), confined.text()
+        soft, hard = resource.prlimit(confined.process.pid, resource.RLIMIT_NOFILE)
+        assert soft == hard, (soft, hard)
+    return None
 
 
 if __name__ == "__main__":
