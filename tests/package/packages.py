@@ -77,8 +77,11 @@ def bare_system(suite):
 
 @contextlib.contextmanager
 def booted(suite, n, *folders, **environment):
-    """Bare nodes with these folders in /srv. They reach no mirror, so the dependencies are in the cache of apt."""
+    """Bare nodes with these folders in /srv. They reach no mirror, so the dependencies are in the cache of apt.
+
+    As on a user's host, apt also installs the recommended packages."""
     with bare_system(suite) as root:
+        (root / "etc/apt/apt.conf.d/zz-defaults").write_text('APT::Install-Recommends "true";\n')
         run("cp", "-r", *folders, root / "srv")
         for folder in folders:
             run(DEBIAN_ROOT, root, folder, "sh", "-ec",

@@ -60,6 +60,32 @@ def lifecycle(suite):
         assert node.sh("systemctl is-system-running") == "running"
 
 
+def beside_a_new_polkit(suite):
+    """apt may configure the recommended polkitd after quptime has started."""
+    def wait_for_the_inhibitor():
+        wait_for("the inhibitor", lambda: re.search("(?m)^ok +reboots +a shutdown waits", doctor()), 120, every=1)
+        assert node.sh("systemctl is-system-running") == "running"
+
+    def doctor():
+        return node.quctl("doctor", check=False).stdout
+
+    with booted(suite, 1, build(suite, NEW)) as bed:
+        node = bed.nodes[0]
+        assert not node.sh("find /usr -name polkitd")
+        install(node, NEW)
+        assert node.is_active() and not node.sh("systemctl --failed --no-legend")
+        node.init()
+        wait_for_the_inhibitor()
+        assert "Cannot delay" not in node.log(100, "-u", "quptime")
+
+        apt(node, "purge polkitd")
+        node.sh("userdel -f polkitd; systemctl restart quptime")
+        wait_for("the warning", lambda: "Cannot delay shutdowns" in node.log(100, "-u", "quptime"), 60)
+        assert re.search("(?m)^warn +reboots ", doctor())
+        apt(node, "install polkitd")
+        wait_for_the_inhibitor()
+
+
 def rolling_upgrade(suite):
     """One target is down throughout, and another fails at the moment at which each daemon restarts."""
     with booted(suite, 3, build(suite, OLD), build(suite, NEW)) as bed:
@@ -175,4 +201,5 @@ def autopkgtest(suite):
 
 
 if __name__ == "__main__":
-    harness.main(globals() | for_each_suite(rolling_upgrade, lifecycle, cockpit, lintian, autopkgtest))
+    harness.main(globals() | for_each_suite(
+        rolling_upgrade, lifecycle, beside_a_new_polkit, cockpit, lintian, autopkgtest))
