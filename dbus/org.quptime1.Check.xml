@@ -178,6 +178,9 @@
       For a domain check, when the registration ends. -->
     <property name="CertificateExpires" type="s" access="read"/>
 
+    <!-- CertificateWarning: When the first EXPIRING about that end is due, or empty. -->
+    <property name="CertificateWarning" type="s" access="read"/>
+
     <!-- LastBeat: The time of the last beat, or empty. -->
     <property name="LastBeat" type="s" access="read"/>
 

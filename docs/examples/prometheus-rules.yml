@@ -44,13 +44,14 @@ groups:
           summary: "Too few nodes can probe {{ $labels.name }}"
           description: 'An outage would not be reported. Run "quctl why" with the name of the check.'
 
+      # It begins with the first EXPIRING, so a short-lived certificate is quiet while its renewal works.
       - alert: QuptimeCertificateExpiresSoon
-        expr: max by (job, name) (quptime_check_certificate_expiry_timestamp_seconds) - time() < 7 * 86400
+        expr: max by (job, name) (quptime_check_certificate_warning_timestamp_seconds) < time()
         for: 1h
         labels:
           severity: warning
         annotations:
-          summary: "The certificate or registration of {{ $labels.name }} expires in less than 7 days"
+          summary: "The certificate or registration of {{ $labels.name }} expires soon"
 
       - alert: QuptimeNoQuorum
         expr: max by (job) (quptime_quorum) == 0

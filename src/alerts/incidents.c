@@ -423,13 +423,25 @@ static void put_as(const Incident *old, IncidentPhase phase, usec_t expires, con
         delta_put_object(delta, RECORD_INCIDENT, incident);
 }
 
+#define FIRST_WARNING_DAYS 14
+
 /* ACME clients renew when a third of the lifetime is left. So the warnings begin in the last fifth. */
+static usec_t warning_due(const Certificate *certificate, usec_t days_left) {
+        const usec_t day =
+                        MIN(USEC_PER_DAY, (certificate->lifetime ?: USEC_INFINITY) / 5 / FIRST_WARNING_DAYS);
+
+        return usec_sub(certificate->expires, days_left * day);
+}
+
+usec_t certificate_first_warning(const Certificate *certificate) {
+        return warning_due(certificate, FIRST_WARNING_DAYS);
+}
+
 usec_t certificate_warning(Holds *holds, const Certificate *certificate) {
-        static const usec_t days[] = { 1, 3, 7, 14 };
+        static const usec_t days[] = { 1, 3, 7, FIRST_WARNING_DAYS };
 
         for (size_t i = 0; certificate && i < G_N_ELEMENTS(days); i++) {
-                usec_t day = MIN(USEC_PER_DAY, (certificate->lifetime ?: USEC_INFINITY) / 5 / 14);
-                usec_t due = usec_sub(certificate->expires, days[i] * day);
+                const usec_t due = warning_due(certificate, days[i]);
 
                 if (!holds_before(holds, due))
                         return due;

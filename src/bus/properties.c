@@ -6,6 +6,7 @@
 #include <string.h>
 #include <time.h>
 
+#include "alerts/incidents.h"
 #include "api/json.h"
 #include "base/names.h"
 #include "base/text.h"
@@ -124,6 +125,7 @@ void *show_check(Bus *bus, const void *object) {
         g_strfreev(info->check.json);
         info->check.json = json_entries_join(check);
         info->certificate_expires = certificate ? certificate->expires : 0;
+        info->certificate_warning = certificate ? certificate_first_warning(certificate) : 0;
         info->alerts = notified_alerts(bus, check);
         info->holds = manager_check_holds(bus->manager, check);
         info->performance = manager_check_readings(bus->manager, check->id);

@@ -118,6 +118,10 @@ static void check_certificate(GString *text, Series series, const void *object) 
         exposition_instant(text, series, ((const CheckInfo *) object)->certificate_expires);
 }
 
+static void check_certificate_warning(GString *text, Series series, const void *object) {
+        exposition_instant(text, series, ((const CheckInfo *) object)->certificate_warning);
+}
+
 static void check_last_beat(GString *text, Series series, const void *object) {
         exposition_instant(text, series, ((const CheckInfo *) object)->last_beat);
 }
@@ -152,6 +156,8 @@ static const ObjectMetric check_metrics[] = {
                         check_since },
         { "quptime_check_certificate_expiry_timestamp_seconds", "When the certificate expires.",
                         check_certificate },
+        { "quptime_check_certificate_warning_timestamp_seconds",
+                        "When the first warning about its end is due.", check_certificate_warning },
         { "quptime_check_last_beat_timestamp_seconds", "When the job last reported.", check_last_beat },
         { "quptime_check_beat_duration_seconds", "How long the last run of the job took.",
                         check_beat_duration },

@@ -130,5 +130,14 @@ def test_unstable_yields_to_an_outage_and_to_maintenance():
     return None
 
 
+def test_certificate_rule_follows_the_first_warning():
+    """The certificate ends in a day, and its first warning is due in minute 10. The rule waits an hour."""
+    labels = 'job="q",instance="a",name="web",type="tls"'
+    assert_fires([{"series": f"quptime_check_certificate_expiry_timestamp_seconds{{{labels}}}", "values": "86400+0x80"},
+                  {"series": f"quptime_check_certificate_warning_timestamp_seconds{{{labels}}}", "values": "570+0x80"}],
+                 [False] * 70 + [True] * 5, "QuptimeCertificateExpiresSoon", "name")
+    return None
+
+
 if __name__ == "__main__":
     harness.main(globals())

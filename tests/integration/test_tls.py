@@ -100,6 +100,8 @@ def test_certificates():
         assert f"90 days left, valid until {good.end.astimezone():%F %T %Z}" in node.quctl("why", "tls-good").stdout
         assert f"expired, valid until {expired.end.astimezone():%F %T %Z}" in node.quctl("why", "tls-expired").stdout
         assert_metric(node, "quptime_check_certificate_expiry_timestamp_seconds", "tls-good", int(good.end.timestamp()))
+        assert_metric(node, "quptime_check_certificate_warning_timestamp_seconds", "tls-good",
+                      int(good.end.timestamp()) - 14 * 86400)
 
         node.quctl("check", "edit", "https-good", "--ignore-expiry")
         add("ignored", "expired", "--ca", servers.ca, "--ignore-expiry")
