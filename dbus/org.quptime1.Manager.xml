@@ -681,7 +681,7 @@
       history, and needs no quorum. See quptime-history(7). All keys of the filter are optional:
       - checks (as): IDs or names, also of removed checks; a name means the newest check that has had it
       - tags (as): selects by the newest tags of a check; without checks and tags, all checks are selected
-      - from, to (s): the range in RFC 3339, without its end; "to" defaults to the end of recorded time, and "from"
+      - from, to (s): the range in RFC 3339, without its end; "to" defaults to "until" of the answer, and "from"
         to seven days before "to"
       - days, hours (b): also return the figures of each day, or of each hour
       - structured (b): return these figures as dictionaries, in day_figures and hour_figures
@@ -710,7 +710,7 @@
       days or hours, and may have none. The rows are sorted by ID. range has:
       - from, to (s): the range that was used
       - since (s): the start of recorded time; earlier seconds are absent
-      - until (s): the end of recorded time, usually less than a minute ago; later seconds are absent
+      - until (s): now, or the end of recorded time if this node is not current; later seconds are absent
       - complete (b): false if this node lacks a part of the history, which then counts as not observed
 
       If 16 requests to the history already wait, the error is org.quptime1.Error.Refused.

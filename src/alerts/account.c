@@ -47,8 +47,9 @@ static usec_t stretch_start(const Account *account, const Skipped *skipped) {
         return usec_sub(since, usec_sub(skipped->repeated, account->repeated));
 }
 
+/* The history counts whole seconds. Time that begins and ends within one is no reason for a doubt there. */
 static void add_unobserved(Unwatched *sum, usec_t from, usec_t to, usec_t length) {
-        if (length == 0)
+        if (length == 0 || (length < USEC_PER_SEC && from / USEC_PER_SEC == to / USEC_PER_SEC))
                 return;
         sum->from = sum->total > 0 ? MIN(sum->from, from) : from;
         sum->to = to;
@@ -147,11 +148,25 @@ static usec_t blind_since(const Value *value, const Blind *blind, usec_t now) {
         return MIN(usec_sub(blind->since * USEC_PER_SEC, ahead), now);
 }
 
+/* A restored check has been unknown since a date, but has had no state in this cluster. Nothing says since
+ * when it was not observed. before: may be NULL. */
+static Onset find_onset(const Incident *incident, const CheckStatus *before, const Transition *down) {
+        const bool reopens = incident->transition;
+
+        if (before && !before->was_known && before->state == CHECK_UNKNOWN && before->since > 0)
+                return ONSET_UNKNOWN;
+        if (reopens && incident->account->onset != ONSET_CONTACT)
+                return incident->account->onset;
+        return down->from_contact ? ONSET_CONTACT : ONSET_PROBE;
+}
+
 /* The time down begins with the failed probe. If the check was not observed just before that probe, the
  * outage may have begun earlier, and messages must say so. So the account gains that time as not observed:
- * a long wait for the first verdict, the check's blind time, and a gap that ends where these begin. */
+ * the time since it was disabled, a long wait for the first verdict, the check's blind time, and
+ * a gap that ends where these begin. */
 void account_open(Incident *incident, const Value *value, const Transition *down) {
         const Blind *blind = value_object(value, RECORD_BLIND, down->check->id);
+        const CheckStatus *before = value_object(value, RECORD_STATUS, down->check->id);
         const usec_t began = transition_began(down);
         usec_t from = began;
         Unwatched unobserved;
@@ -162,7 +177,10 @@ void account_open(Incident *incident, const Value *value, const Transition *down
         begin_stretch(incident, TIME_DOWN, &down->skipped, began);
         incident->account->number = down->number;
         incident->account->failed_at = usec_sub(began, down->cut_lead);
+        incident->account->onset = find_onset(incident, before, down);
 
+        if (before && before->state == CHECK_UNKNOWN && before->was_known)
+                from = MIN(from, before->since);
         if (down->unknown_for > HISTORY_FIRST_RESULT_SEC * USEC_PER_SEC)
                 from = MIN(from, usec_sub(down->when, down->unknown_for));
         if (blind)
@@ -187,7 +205,8 @@ void account_close(Incident *incident, const Transition *end) {
         *account = (Account){ .number = end->number,
                 .down = account->down,
                 .planned = account->planned,
-                .ladder_from = account->ladder_from };
+                .ladder_from = account->ladder_from,
+                .onset = account->onset };
 }
 
 /* The excuse that applies now. Its period is NULL if there is none. An excuse begins and ends without a
@@ -277,6 +296,15 @@ static void divide_gap(Holds *holds, Incident *incident, const Check *check, con
         set_unobserved(incident, unobserved);
 }
 
+/* Blind time can be dated back into the last gap, or before it. stretch_start() has deducted that gap
+ * already, so its seconds must not be taken from the time down again. With a gap from 14:10 to 14:14, blind
+ * time from 14:13 counts from 14:14, and blind time from 14:09 counts from 14:13. */
+static usec_t skip_gap(const Account *account, const Skipped *gap, usec_t blind_from) {
+        if (gap->total <= account->skipped)
+                return blind_from;
+        return MAX(blind_from, usec_sub(gap->to, usec_sub(gap->from, blind_from)));
+}
+
 void account_update(Holds *holds, Incident *incident, const Check *check) {
         const Account account = account_of(incident, &holds->skipped);
         usec_t since;
@@ -284,6 +312,8 @@ void account_update(Holds *holds, Incident *incident, const Check *check) {
 
         assert(is_open_outage(incident));
 
+        if (kind == TIME_BLIND)
+                since = skip_gap(&account, &holds->skipped, since);
         /* The new stretch begins neither before the one that it ends, nor in the future. */
         since = MIN(MAX(since, stretch_start(&account, &holds->skipped)), holds->now);
         begin_stretch(incident, kind, &holds->skipped, since);

@@ -137,6 +137,7 @@ static void describe_outages(const Holds *holds, NoticeItem *item, const Inciden
 
         item->changed = changed != item->since ? changed : 0;
         item->down = MAX(balance.down, 1);
+        item->onset = incident_account(incident) ? incident->account->onset : ONSET_PROBE;
         item->unwatched = balance.unobserved.total > 0 ? unwatched_copy(&balance.unobserved) : NULL;
         if (item->event == NOTICE_RECOVERED && balance.planned >= USEC_PER_MINUTE) {
                 g_autofree char *planned = full_span_text(balance.planned);

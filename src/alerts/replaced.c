@@ -31,6 +31,8 @@ static void end(const Value *value, const Incident *open, const Peer *successor,
         transition.total = open->transition->total;
         transition.skipped = history_skipped(value_history(value));
         account_close(incident, &transition);
+        /* The history has lost the check with its node, and calls the outage a lower bound. */
+        incident->account->onset = ONSET_PROBE;
         (void) transition_free(incident->transition);
         incident->transition = transition_copy(&transition);
         incident->phase = successor ? INCIDENT_RECOVERED : INCIDENT_CLOSED;

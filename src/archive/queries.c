@@ -11,6 +11,7 @@
 #include "archive/rows.h"
 #include "base/text.h"
 #include "base/zone.h"
+#include "core/history.h"
 #include "wire/codec.h"
 
 #define DEFAULT_RANGE (7 * SECONDS_PER_DAY)
@@ -30,6 +31,7 @@ typedef struct Query {
         bool lists_incidents;
         HistoryFilter *filter;
         GTimeZone *zone;
+        Present *present;
         Cursor cursor;
         uint64_t limit;
         GPtrArray *rows; /* of the check at the cursor, and then at the next cursor; may be NULL */
@@ -54,6 +56,7 @@ static Query *query_free(Query *query) {
 
         (void) history_filter_free(query->filter);
         g_clear_pointer(&query->zone, g_time_zone_unref);
+        (void) present_free(query->present);
         g_free(query->cursor.check_id);
         g_clear_pointer(&query->rows, g_ptr_array_unref);
         (void) answer_free(query->answer);
@@ -134,6 +137,7 @@ static int fill_report(Part *part) {
                 r = history_reader_check(part->reader, subject->check_id, &past);
                 if (r < 0)
                         return r;
+                present_complete(part->query->present, subject->check_id, past);
                 row = report_row_of(subject, past, &part->range, &days, &hours);
                 if (filter->structured)
                         report_row_structure(row);
@@ -190,6 +194,7 @@ static int fill_incidents(Part *part) {
                 r = history_reader_check_whole(part->reader, subject->check_id, &past);
                 if (r < 0)
                         return r;
+                present_complete(part->query->present, subject->check_id, past);
                 if (!add_incident_rows(part, subject->check_id, rows_of_check(part, subject, past)))
                         break;
         }
@@ -206,7 +211,9 @@ static Interval range_of(const HistoryFilter *filter, uint64_t until) {
 
 static int run_query(HistoryDb *db, const History *history, void *userdata) {
         Query *query = userdata;
-        _cleanup_(part_done) Part part = { .query = query, .history = *history, .answer = answer_new() };
+        _cleanup_(part_done) Part part = {
+                .query = query, .history = present_history(query->present, history), .answer = answer_new()
+        };
         usec_t since = 0;
         int r;
 
@@ -298,6 +305,8 @@ static char *read_request(Query *query, const HistoryRequest *request) {
 }
 
 static void ask(Archive *archive, const HistoryRequest *request, Call *call, bool lists_incidents) {
+        const LocalNode *local = archive_local(archive);
+        const KnowledgeNow now = local_knowledge(local);
         Query *query = g_new(Query, 1);
         g_autofree char *error = NULL;
         int r;
@@ -309,6 +318,7 @@ static void ask(Archive *archive, const HistoryRequest *request, Call *call, boo
                 (void) query_free(query);
                 return;
         }
+        query->present = core_history_present(local->core, &now);
         if (lists_incidents) {
                 g_autofree char *key = listing_key(query, request->cursor);
 

@@ -37,6 +37,7 @@ static const Field change_fields[] = {
         FIELD(Change, origin, FIELD_STRING, .max = NAME_MAX_BYTES),
         FIELD(Change, cause, FIELD_STRING, .max = DETAIL_MAX_BYTES),
         FIELD(Change, asked_at, FIELD_USEC),
+        FIELD(Change, restores, FIELD_BOOL),
         FIELD(Change, planned, FIELD_STRING, .max = RECORD_BODY_MAX_BYTES),
 };
 const ObjectType change_type = OBJECT_TYPE(Change, "change", change_fields);

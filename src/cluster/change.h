@@ -73,6 +73,7 @@ typedef struct Change {
         char *planned;
         char *invitation; /* the ID of the invitation that a new peer uses up */
         char *secret;
+        bool restores; /* DOCUMENT: it is from a backup */
 } Change;
 DECLARE_OBJECT(Change, change);
 

@@ -86,6 +86,17 @@ static void put_list(Plan *plan, const DocumentList *list, GPtrArray *objects) {
         }
 }
 
+/* A check from a backup has a past, like one that was disabled. If it is found down, its outage may be older
+ * than the restore: see alerts/account.c. */
+static void date_restored_checks(Plan *plan, const GPtrArray *checks) {
+        FOREACH (const Check, check, checks) {
+                const CheckStatus unknown = { .check_id = check->id, .since = plan->change->asked_at };
+
+                if (!value_find(plan->value, RECORD_CHECK, check->id))
+                        delta_put_object(plan->delta, RECORD_STATUS, check_status_copy(&unknown));
+        }
+}
+
 static GHashTable *ids_of(const DocumentList *list, const GPtrArray *objects) {
         GHashTable *ids = g_hash_table_new(g_str_hash, g_str_equal);
 
@@ -182,6 +193,8 @@ static bool plan_lists(Plan *plan) {
         number_list(plan, alerts, document->alerts);
         number_list(plan, checks, document->checks);
         number_list(plan, windows, document->maintenance);
+        if (plan->change->restores)
+                date_restored_checks(plan, document->checks);
         put_list(plan, peers, document->peers);
         put_list(plan, alerts, document->alerts);
         put_list(plan, checks, document->checks);

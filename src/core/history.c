@@ -101,6 +101,12 @@ Skipped history_skipped_until(const Core *core, Instant now) {
         return recorder_skipped(core->history.recorder, &instant);
 }
 
+Present *core_history_present(const Core *core, const KnowledgeNow *now) {
+        const Skipped skipped = history_skipped_until(core, (Instant){ .boottime = now->boottime });
+
+        return present_new(now, &skipped);
+}
+
 /* ---- the end of a turn ---- */
 
 bool history_decide(Core *core, Instant now) {

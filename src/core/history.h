@@ -13,6 +13,7 @@
  * rewind or import, submit a CHANGE_HISTORY: see HistoryChange. */
 
 #include "core/core.h"
+#include "history/present.h"
 
 /* The file is ready and holds these numbers, in ascending order. No effect comes before the first call. Call
  * it again whenever the file was replaced or has received an import. Numbers outside the history are
@@ -26,6 +27,9 @@ void core_history_read(Core *core, Instant now, const HistoryRead *read, const G
 /* The daemon is about to stop. Keep this text for CoreSetup.watched, and free it. Without it, up to a minute
  * before the stop may count as blind. */
 char *core_history_watched(Core *core, Instant now);
+
+/* For each query of the history. The caller frees it. */
+Present *core_history_present(const Core *core, const KnowledgeNow *now);
 
 /* For `quctl doctor`. */
 typedef enum HistoryCopy {

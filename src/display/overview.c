@@ -115,17 +115,27 @@ static bool is_of_lost_node(const Check *check, const GPtrArray *peers) {
         return false;
 }
 
+/* A check stays down while no node can probe it, as behind a challenge for bots. */
+static bool sees_an_outage(const Overview *overview) {
+        for (unsigned i = 0; i < overview->counts[GROUP_DOWN]; i++)
+                if (((const CheckInfo *) overview->checks->pdata[i])->stale_since == 0)
+                        return true;
+        return false;
+}
+
 static void say_outages(Overview *overview, const ClusterReading *reading, bool is_blind) {
         const unsigned n = overview->counts[GROUP_DOWN];
         const Check *first = n > 0 ? overview->checks->pdata[0] : NULL;
+        const bool is_past = is_blind || !sees_an_outage(overview);
+        const char *down = is_past && !is_blind ? "last seen down" : "down";
 
         if (n > 1)
                 say(overview, CHECK_DOWN,
-                                g_strdup_printf("%u of %u checks %s down", n, overview->checks->len,
-                                                is_blind ? "were" : "are"));
+                                g_strdup_printf("%u of %u checks %s %s", n, overview->checks->len,
+                                                is_past ? "were" : "are", down));
         else if (first && !is_of_lost_node(first, reading->peers)) /* that gets its own statement */
                 say(overview, CHECK_DOWN,
-                                g_strdup_printf("%s %s down", first->name ?: "", is_blind ? "was" : "is"));
+                                g_strdup_printf("%s %s %s", first->name ?: "", is_past ? "was" : "is", down));
 }
 
 static void say_nodes(Overview *overview, const ClusterReading *reading) {

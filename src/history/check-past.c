@@ -122,6 +122,8 @@ static void read_state(Reader *reader, const HistoryEvent *event) {
                 reader->now.incident = add_incident(reader, event);
         else
                 add_cause(incident_at(reader, reader->now.incident), event->detail);
+        incident_at(reader, reader->now.incident)->found_late =
+                        onset_is_late(event->onset, reader->past->is_node);
 }
 
 static void read_response(Reader *reader, const HistoryEvent *event) {

@@ -15,6 +15,7 @@ typedef struct PastIncident {
         bool began_earlier;   /* than the entries that were read */
         bool has_recovered;   /* it ended because the check was up, not because the monitoring ended */
         bool keeps_ids;       /* as in HistoryEvent */
+        bool found_late;      /* onset_is_late() */
         uint64_t outages;
         char *cause;         /* of its first outage */
         char **later_causes; /* the other causes of its later outages: the first PAST_LATER_CAUSES_MAX */
@@ -31,7 +32,8 @@ typedef struct CheckPast {
         GArray *blind;        /* of Interval: no verdict for this check; without ClusterPast.gaps */
         GPtrArray *marks;     /* of PastMark */
         bool is_node;
-        bool exists; /* after the last entry that was read */
+        bool exists;      /* after the last entry that was read */
+        bool is_outdated; /* it ends before now: history/present.h */
 } CheckPast;
 
 /* events: of DatedEvent, those of this check within ClusterPast.numbers. Nothing stays borrowed. */

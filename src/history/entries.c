@@ -126,6 +126,16 @@ static uint64_t lead_of(const Entries *entries, const Value *value, const char *
                         down->lead / USEC_PER_SEC + 2);
 }
 
+/* The timeline cannot show that time before the outage was not observed if the check was disabled then. */
+static Onset onset_of(const Incident *incident) {
+        const Account *account = incident ? incident_account(incident) : NULL;
+
+        if (!account)
+                return ONSET_PROBE;
+        return incident->unwatched && incident->unwatched->from < incident->since ? ONSET_UNKNOWN
+                                                                                  : account->onset;
+}
+
 /* excused_from: an excuse covers no earlier second, apart from the lead */
 static void add_state(Entries *entries, const Value *value, const char *check_id, uint64_t excused_from,
                 uint64_t lead) {
@@ -144,6 +154,7 @@ static void add_state(Entries *entries, const Value *value, const char *check_id
                 event.detail = status->detail;
                 event.keeps_ids = true;
                 event.lead = lead;
+                event.onset = onset_of(incident);
                 event.since = excuse.period ? MAX((uint64_t) excuse.time.start, excused_from - lead) : 0;
                 event.until = (uint64_t) excuse.time.end;
         }

@@ -67,12 +67,17 @@ static bool touches_blind_time(const GArray *segments, unsigned *next, const Int
         return false;
 }
 
+bool figures_lack_an_end(const CheckPast *past, const PastIncident *incident) {
+        return incident->found_late || (incident->time.end == TIME_OPEN && past->is_outdated);
+}
+
 bool figures_is_lower_bound(const CheckPast *past, const PastIncident *incident, const GArray *segments,
                 unsigned *next) {
         const int64_t end = g_array_index(segments, Segment, segments->len - 1).end;
         const bool was_left_down = incident->time.end < end && !incident->has_recovered;
 
-        return touches_blind_time(segments, next, &incident->time) || was_left_down || past->is_node;
+        return touches_blind_time(segments, next, &incident->time) || was_left_down ||
+               figures_lack_an_end(past, incident);
 }
 
 bool figures_have_lower_bound(const CheckPast *past, const GArray *segments) {

@@ -18,6 +18,8 @@ GArray *figures_down_seconds(const GArray *segments);
 GArray *figures_withdrawn_seconds(const GArray *segments); /* likewise */
 
 bool segment_is_unobserved(const Segment *segment); /* and not withdrawn */
+/* Whether the incident may have begun before its first second, or has lasted beyond the timeline. */
+bool figures_lack_an_end(const CheckPast *past, const PastIncident *incident);
 /* Whether the incident may have been longer than its seconds. Ask oldest first, beginning with *next = 0.
  * *next becomes the first segment that may touch the incident. There must be a segment. */
 bool figures_is_lower_bound(

@@ -7,6 +7,7 @@ room_sources = files(
         'figures.c',
         'numbers.c',
         'past-marks.c',
+        'present.c',
         'recorder.c',
         'retention.c',
         'timeline.c',

@@ -39,5 +39,5 @@ Delta *recorder_complete(
 /* questions */
 usec_t recorder_deadline(const Recorder *recorder);                      /* of recorder_look() */
 void recorder_tell(const Recorder *recorder, HistoryStanding *standing); /* fills in until and watched */
-/* On the master: History.skipped, with what is not committed yet. */
+/* History.skipped, with what is not committed yet. A follower knows that from the heartbeats. */
 Skipped recorder_skipped(const Recorder *recorder, const RecorderNow *now);

@@ -6,6 +6,7 @@
 #include "api/answer.h"
 #include "archive/reader.h"
 #include "archive/response-table.h"
+#include "core/history.h"
 #include "page/builder.h"
 #include "page/notes.h"
 
@@ -36,6 +37,7 @@ static Knowledge know(const char *check_id, const void *userdata) {
 typedef struct Query {
         Call *call;
         PageBuilder *builder; /* NULL: only the notes are wanted */
+        Present *present;     /* of the builder */
         GPtrArray *notes;
         PageData *page; /* once the builder has finished */
 } Query;
@@ -58,8 +60,8 @@ static int read_hours(HistoryDb *db, PageBuilder *builder, unsigned index) {
         return 0;
 }
 
-static int read_services(
-                HistoryDb *db, HistoryReader *reader, const History *history, PageBuilder *builder) {
+static int read_services(HistoryDb *db, HistoryReader *reader, const History *history, const Query *query) {
+        PageBuilder *builder = query->builder;
         const char *id;
 
         for (unsigned i = 0; (id = page_builder_check(builder, i)); i++) {
@@ -69,6 +71,7 @@ static int read_services(
                 r = history_reader_check(reader, id, &past);
                 if (r < 0)
                         return r;
+                present_complete(query->present, id, past);
                 page_builder_set_past(builder, i, past, (int64_t) history->until);
                 r = read_hours(db, builder, i);
                 if (r < 0)
@@ -93,25 +96,27 @@ static int read_notes(HistoryDb *db, const History *history, Query *query) {
         return 0;
 }
 
-static int read_past(HistoryDb *db, const History *history, Query *query) {
+static int read_past(HistoryDb *db, const History *recorded, Query *query) {
         _cleanup_(history_reader_freep) HistoryReader *reader = NULL;
+        History history;
         Interval range;
         int r;
 
-        if (history->first == history->next)
+        if (recorded->first == recorded->next)
                 return 0;
-        r = read_notes(db, history, query);
+        r = read_notes(db, recorded, query);
         if (r < 0 || !query->builder)
                 return r;
 
         page_builder_set_notes(query->builder, TAKE_PTR(query->notes));
         range = page_builder_range(query->builder);
-        r = history_reader_new(db, history, range.start, range.end, &reader);
+        history = present_history(query->present, recorded);
+        r = history_reader_new(db, &history, range.start, range.end, &reader);
         if (r < 0)
                 return r;
         page_builder_set_announcements(query->builder, history_reader_cluster(reader));
-        r = read_services(db, reader, history, query->builder);
-        page_builder_set_history(query->builder, (int64_t) history->since,
+        r = read_services(db, reader, &history, query);
+        page_builder_set_history(query->builder, (int64_t) history.since,
                         r >= 0 && history_reader_cluster(reader)->complete);
         return r;
 }
@@ -150,15 +155,16 @@ static void on_query_done(void *userdata, int r) {
                 archive_fail_call(query->call, r);
         (void) page_data_free(query->page);
         (void) page_builder_free(query->builder);
+        (void) present_free(query->present);
         g_clear_pointer(&query->notes, g_ptr_array_unref);
         g_free(query);
 }
 
-static void ask(Pages *pages, PageBuilder *builder_consumed, Call *call) {
+static void ask(Pages *pages, PageBuilder *builder_consumed, Present *present_consumed, Call *call) {
         Query *query = g_new(Query, 1);
         int r;
 
-        *query = (Query){ .call = call, .builder = builder_consumed };
+        *query = (Query){ .call = call, .builder = builder_consumed, .present = present_consumed };
         r = archive_query(pages->archive, builder_consumed ? WORKER_PAGES : WORKER_NOTES, run_query,
                         on_query_done, query);
         if (r < 0)
@@ -177,11 +183,12 @@ void pages_get(Pages *pages, const char *id_or_name, Call *call) {
         };
 
         if (page)
-                ask(pages, page_builder_new(page, &present), call);
+                ask(pages, page_builder_new(page, &present), core_history_present(pages->local->core, &now),
+                                call);
         else
                 call_fail(call, CHANGE_NOT_FOUND, "There is no page \"%s\".", id_or_name);
 }
 
 void pages_list_notes(Pages *pages, Call *call) {
-        ask(pages, /* builder_consumed= */ NULL, call);
+        ask(pages, /* builder_consumed= */ NULL, /* present_consumed= */ NULL, call);
 }

@@ -7,6 +7,7 @@
 
 #include "base/limits.h"
 
+DEFINE_STRTAB(onset, Onset, "probe", "contact", "unknown");
 DEFINE_STRTAB(history_event_kind, HistoryEventKind, "check", "state", "period", "blind", "gap", "notified",
                 "acknowledged", "note", "snapshot", "rewind", "withdrawn");
 
@@ -33,6 +34,7 @@ static const Field history_event_fields[] = {
         FIELD(HistoryEvent, unstable_since, FIELD_USEC),
         FIELD(HistoryEvent, uplink, FIELD_BOOL),
         FIELD(HistoryEvent, lead, FIELD_UINT),
+        FIELD(HistoryEvent, onset, FIELD_ENUM, .names = &onset_table),
         FIELD(HistoryEvent, removed, FIELD_BOOL),
         FIELD(HistoryEvent, state, FIELD_ENUM, .names = &check_state_table),
         FIELD(HistoryEvent, incident, FIELD_OBJECT, .object = &history_incident_type),

@@ -27,15 +27,30 @@ typedef struct HistoryIncident {
 } HistoryIncident;
 DECLARE_OBJECT(HistoryIncident, history_incident);
 
+/* What is known about the start of an outage. */
+typedef enum Onset {
+        ONSET_PROBE,   /* it is the failed probe; a node has failed a minute before that */
+        ONSET_CONTACT, /* it is the last contact with the node */
+        ONSET_UNKNOWN, /* the check was found down, and had not been observed before */
+        _ONSET_MAX
+} Onset;
+DECLARE_STRTAB(onset, Onset);
+
+/* Whether the outage may have begun before its date. */
+static inline bool onset_is_late(Onset onset, bool is_node) {
+        return onset == ONSET_UNKNOWN || (is_node && onset == ONSET_PROBE);
+}
+
 /* Each kind lists the members of HistoryEvent that it uses. */
 typedef enum HistoryEventKind {
         /* check, name, tags, disabled, is_node, is_beat, waits, unstable_since, uplink: it was added, or one
          * of these has changed. In a snapshot also state, if up.
          * check, removed: it was removed. If it returns, it is unknown and not blind. */
         HISTORY_CHECK,
-        /* check, state; if it is down also incident, detail and keeps_ids. A check is unknown before its
-         * first one. An outage began `lead` seconds before the entry, but not before the previous
-         * state. With since and until, an excuse covers that time, up to the next such event. */
+        /* check, state; if it is down also incident, detail, keeps_ids and onset. A check
+         * is unknown before its first one. An outage began `lead` seconds before the entry, but not before
+         * the previous state. With since and until, an excuse covers that time, up to the next such
+         * event. */
         HISTORY_STATE,
         /* period, name (of its window), checks, tags, all, since, until, detail (the reason), announced,
          * changed, first_start: it replaces the period with that ID. Seconds before the entry stay as they
@@ -83,6 +98,7 @@ typedef struct HistoryEvent {
         /* CheckStatus.unstable_since, in microseconds: the key of its mark "unstable"; 0: it has none */
         usec_t unstable_since;
         bool uplink; /* that mark is INSTABILITY_UPLINK */
+        Onset onset; /* of its incident; the newest event counts */
         bool removed;
         CheckState state;
         HistoryIncident *incident;
@@ -156,7 +172,7 @@ typedef struct History {
         uint64_t first;
         uint64_t next;
         uint64_t since;    /* when the history began, even if those entries have expired */
-        uint64_t until;    /* the end of recorded time; reports end here */
+        uint64_t until;    /* the end of recorded time; see history/present.h */
         char *sum;         /* of the records that the entries describe */
         uint64_t snapshot; /* the first entry of the newest snapshot */
         uint64_t snapshot_at;

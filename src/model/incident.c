@@ -47,6 +47,7 @@ static const Field account_fields[] = {
         FIELD(Account, skipped, FIELD_USEC),
         FIELD(Account, repeated, FIELD_USEC),
         FIELD(Account, failed_at, FIELD_USEC),
+        FIELD(Account, onset, FIELD_ENUM, .names = &onset_table),
 };
 const ObjectType account_type = OBJECT_TYPE(Account, "account", account_fields);
 

@@ -63,6 +63,7 @@ typedef struct Account {
         uint64_t number;      /* of the last transition that it includes */
         usec_t down, planned; /* before the present stretch */
         usec_t ladder_from;   /* the time down from which the delays count */
+        Onset onset;          /* the least certain one of its outages */
         /* The present stretch. TIME_UP: the outage has ended. */
         TimeClass kind;
         usec_t since;

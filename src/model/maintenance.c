@@ -63,6 +63,17 @@ Occurrence maintenance_at(const Maintenance *window, const Calendar *calendar, u
         return recurrence_at(&recurrence, instant);
 }
 
+/* A calendar only looks forward, so the search begins ever further back. */
+Occurrence maintenance_before(const Maintenance *window, const Calendar *calendar, usec_t start) {
+        Occurrence last = {};
+
+        for (usec_t back = maintenance_duration(window); last.end == 0 && back < start; back *= 2)
+                for (Occurrence next = maintenance_at(window, calendar, start - back); next.end <= start;
+                                next = maintenance_at(window, calendar, next.end))
+                        last = next;
+        return last;
+}
+
 bool maintenance_is_over(const Maintenance *window, const Calendar *calendar, usec_t now) {
         return (calendar || window->start > 0) && !occurrence_exists(maintenance_at(window, calendar, now));
 }

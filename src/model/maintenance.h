@@ -29,6 +29,8 @@ usec_t maintenance_duration(const Maintenance *window); /* effective */
 /* The window's first occurrence that has not ended at the instant. calendar: of its schedule, or NULL for a
  * one-off window. */
 Occurrence maintenance_at(const Maintenance *window, const Calendar *calendar, usec_t instant);
+/* The last occurrence that has ended by `start`. Its end is 0 if there is none. */
+Occurrence maintenance_before(const Maintenance *window, const Calendar *calendar, usec_t start);
 /* Whether all its occurrences have ended. False if it has neither a calendar nor a start. */
 bool maintenance_is_over(const Maintenance *window, const Calendar *calendar, usec_t now);
 

@@ -74,6 +74,7 @@ static const Field notice_item_fields[] = {
         FIELD(NoticeItem, opening, FIELD_OBJECT, .object = &opening_type),
         FIELD(NoticeItem, down, FIELD_USEC),
         FIELD(NoticeItem, voter, FIELD_STRING, .max = NAME_MAX_BYTES),
+        FIELD(NoticeItem, onset, FIELD_ENUM, .names = &onset_table),
         FIELD(NoticeItem, extra, FIELD_EXTRA, .max = STATE_EXTRA_MAX_BYTES),
 };
 const ObjectType notice_item_type = OBJECT_TYPE(NoticeItem, "item", notice_item_fields);

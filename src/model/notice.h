@@ -60,6 +60,7 @@ typedef struct Transition {
         Skipped skipped;    /* until `when` */
         usec_t cut_lead;    /* the part of the lead that lay before a step of the clock */
         usec_t unknown_for; /* from the state unknown: how long the check has had no verdict */
+        bool from_contact;  /* of a node: the lead begins at the last contact */
 } Transition;
 DECLARE_OBJECT(Transition, transition);
 
@@ -110,6 +111,7 @@ typedef struct NoticeItem {
         usec_t down;       /* by the incident's account; 0: the other fields give it */
         bool is_uncounted; /* it went down several times, and outages and time_up are unknown */
         Unwatched *unwatched; /* may be NULL */
+        Onset onset;          /* as in Account */
         bool is_corrected;    /* it is sent with the corrected text of a built-in preset */
         Opening *opening;     /* only if the preset needs it */
         char *newer_event;    /* Field.newer */

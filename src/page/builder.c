@@ -10,9 +10,6 @@
 #include "history/figures.h"
 #include "page/sources.h"
 
-/* The master advances the end of recorded time each minute. */
-#define UNRECORDED_MAX_SEC 120
-
 char *public_id(const char *format, ...) {
         g_autofree char *text = NULL, *digest = NULL;
         va_list args;
@@ -42,6 +39,13 @@ static void source_free(void *p) {
         g_free(source);
 }
 
+static void announcement_free(void *p) {
+        Announcement *announcement = p;
+
+        (void) period_free(announcement->period);
+        g_free(announcement);
+}
+
 /* ---- the present ---- */
 
 static int64_t seconds_of(usec_t instant) {
@@ -59,16 +63,6 @@ static int64_t covered_since(Holds *holds, const Check *check, const Knowledge *
         if (known->state == CHECK_DOWN)
                 excuse = excuse_find(holds->value, check, now);
         return excuse.period && excuse.time.start <= now ? seconds_of(excuse.period->start) : TIME_OPEN;
-}
-
-/* A window ends without a commit, so the history may lack its last minute. */
-static Interval ended_window(Holds *holds, const Check *check) {
-        const Period *period = holds_period(holds, check, UNRECORDED_MAX_SEC * USEC_PER_SEC);
-        const History *history = value_history(holds->value);
-
-        if (period)
-                return (Interval){ seconds_of(period->start), seconds_of(period->end) };
-        return history ? excuse_find(holds->value, check, (int64_t) history->until).time : (Interval){};
 }
 
 /* In the order of the classes of time, so the state and today's bar agree. */
@@ -106,8 +100,6 @@ static void add_service(
         source->service = service;
         source->outages = g_ptr_array_new_with_free_func(outage_free);
         source->covered_since = covered;
-        if (service->state == SERVICE_DOWN)
-                source->was_covered = ended_window(holds, check);
         if (status && status->state == CHECK_DOWN && service->state != SERVICE_PAUSED)
                 source->open = history_incident_copy(&(HistoryIncident){ .id = status->incident,
                                 .since = incident ? incident->since : status->since });
@@ -153,6 +145,19 @@ static void name_announcement(
         work->id = public_id("%s %s %" G_GUINT64_FORMAT, data->id, window_id, first_start);
 }
 
+/* A page announces only the next occurrence of a recurring window, so that appears when the previous one
+ * ends. 0: there is none. */
+static usec_t previous_end(const Maintenance *window, usec_t start) {
+        _cleanup_(calendar_freep) Calendar *calendar = NULL;
+        Occurrence previous;
+
+        if (!text_is_set(window->schedule) ||
+                        calendar_new(window->schedule, &calendar, /* reterr_message= */ NULL) < 0)
+                return 0;
+        previous = maintenance_before(window, calendar, start);
+        return window->ended >= previous.start ? MIN(window->ended, previous.end) : previous.end;
+}
+
 /* An older master rebuilds periods without new fields. So the text comes from the window, and a missing date
  * is replaced by one that never changes. */
 static void add_maintenance(PageBuilder *builder, const Value *value, const GArray *shown,
@@ -161,6 +166,7 @@ static void add_maintenance(PageBuilder *builder, const Value *value, const GArr
         const History *history = value_history(value);
         g_autoptr(GStrvBuilder) services = g_strv_builder_new();
         _cleanup_(page_maintenance_freep) PageMaintenance *work = page_maintenance_new();
+        Announcement *announcement;
 
         for (unsigned i = 0; i < shown->len; i++)
                 if (may_affect(value, period, g_array_index(shown, PageCheck, i).check))
@@ -174,7 +180,10 @@ static void add_maintenance(PageBuilder *builder, const Value *value, const GArr
         work->until = info->until;
         if (!*work->services)
                 return;
-        g_hash_table_insert(builder->announcements, work, period_copy(period));
+        announcement = g_new(Announcement, 1);
+        *announcement = (Announcement){ work, period_copy(period),
+                previous_end(&info->window, period->start) };
+        g_ptr_array_add(builder->announcements, announcement);
         g_ptr_array_add(data->maintenance, TAKE_PTR(work));
 }
 
@@ -233,7 +242,7 @@ PageBuilder *page_builder_new(const Page *page, const PagePresent *present) {
         builder->range = (Interval){ zone_day_start(builder->zone, builder->first_day), now + 1 };
         builder->outages_from = builder->range.start;
         builder->sources = g_ptr_array_new_with_free_func(source_free);
-        builder->announcements = g_hash_table_new_full(NULL, NULL, NULL, period_free_item);
+        builder->announcements = g_ptr_array_new_with_free_func(announcement_free);
 
         for (unsigned i = 0; i < shown->len; i++)
                 add_service(builder, present, holds, &g_array_index(shown, PageCheck, i));
@@ -249,7 +258,7 @@ PageBuilder *page_builder_free(PageBuilder *builder) {
         (void) page_data_free(builder->data);
         g_time_zone_unref(builder->zone);
         g_ptr_array_unref(builder->sources);
-        g_hash_table_unref(builder->announcements);
+        g_ptr_array_unref(builder->announcements);
         g_clear_pointer(&builder->notes, g_ptr_array_unref);
         g_free(builder);
         return NULL;
@@ -271,38 +280,18 @@ static bool is_open(const Source *source, const PastIncident *incident) {
                (!incident->key || g_strcmp0(incident->key->id, source->open->id) == 0);
 }
 
-/* The time after the end of the history. An outage shows at once, but no second counts as up before it is
- * recorded. */
-static Segment unrecorded(
-                const PageBuilder *builder, const Source *source, const CheckPast *past, int64_t start) {
-        const unsigned n = list_length(past->incidents);
-        Segment tail = { .start = start, .end = builder->range.end, .kind = TIME_ABSENT };
+/* The history reaches to now if this node is current. Otherwise the time since its end was not observed. */
+static GArray *segments_until_now(
+                const PageBuilder *builder, const Source *source, const CheckPast *past, Interval recorded) {
+        GArray *segments = timeline_segments(past->timeline, recorded.start, recorded.end);
+        const bool is_unobserved = past->is_outdated && source->service->state != SERVICE_PAUSED;
+        const Segment rest = { .start = recorded.end,
+                .end = builder->range.end,
+                .kind = is_unobserved ? TIME_BLIND : TIME_ABSENT };
 
-        if (source->service->state == SERVICE_PAUSED || source->service->waiting)
-                return tail;
-        if (source->service->state == SERVICE_UNKNOWN || tail.end - start > UNRECORDED_MAX_SEC)
-                tail.kind = TIME_BLIND;
-        else if (n > 0 && is_open(source, past->incidents->pdata[n - 1])) {
-                tail.kind = TIME_DOWN;
-                tail.incident = n - 1;
-                tail.end = MIN(tail.end, source->covered_since);
-        }
-        return tail;
-}
-
-static void add_unrecorded(GArray *segments, const Source *source, Segment tail) {
-        const Interval *window = &source->was_covered;
-
-        if (tail.kind == TIME_DOWN && window->start <= tail.start && tail.start < window->end) {
-                const Segment covered = {
-                        .start = tail.start, .end = MIN(window->end, tail.end), .kind = TIME_MAINTENANCE
-                };
-
-                g_array_append_val(segments, covered);
-                tail.start = covered.end;
-        }
-        if (tail.start < tail.end)
-                g_array_append_val(segments, tail);
+        if (rest.start < rest.end)
+                g_array_append_val(segments, rest);
+        return segments;
 }
 
 static void set_days(const PageBuilder *builder, PageService *service, const GArray *segments) {
@@ -424,7 +413,7 @@ static void set_outages(
                                 outage->lead = outage->time.start - segment->start;
                         }
                 }
-                outage->at_least |= past->is_node ||
+                outage->at_least |= figures_lack_an_end(past, current) ||
                                     (i > 0 && segment[-1].kind == TIME_BLIND && !segment[-1].is_withdrawn);
                 add_down_time(outage, current, segment);
         }
@@ -460,24 +449,18 @@ static void recall_announcement(
 }
 
 void page_builder_set_announcements(PageBuilder *builder, const ClusterPast *past) {
-        GHashTableIter iter;
-        void *work, *period;
-
-        g_hash_table_iter_init(&iter, builder->announcements);
-        while (g_hash_table_iter_next(&iter, &work, &period))
-                recall_announcement(builder->data, work, period, past->events);
+        FOREACH (const Announcement, announcement, builder->announcements)
+                recall_announcement(builder->data, announcement->work, announcement->period, past->events);
 }
 
 void page_builder_set_past(PageBuilder *builder, unsigned index, const CheckPast *past, int64_t until) {
         const int64_t end = CLAMP(until, builder->range.start, builder->range.end);
-        g_autoptr(GArray) segments = timeline_segments(past->timeline, builder->range.start, end);
         Source *source = builder->sources->pdata[index];
         PageService *service = source->service;
-        const Segment tail = unrecorded(builder, source, past, end);
-        Figures figures;
+        g_autoptr(GArray) segments =
+                        segments_until_now(builder, source, past, (Interval){ builder->range.start, end });
+        const Figures figures = figures_of(segments);
 
-        add_unrecorded(segments, source, tail);
-        figures = figures_of(segments);
         service->up = figures.seconds.of[TIME_UP];
         service->down = figures.seconds.of[TIME_DOWN];
         service->maintenance = figures.seconds.of[TIME_MAINTENANCE];
@@ -488,8 +471,8 @@ void page_builder_set_past(PageBuilder *builder, unsigned index, const CheckPast
         set_days(builder, service, segments);
         if (builder->outages_from < builder->range.start) {
                 g_array_unref(segments);
-                segments = timeline_segments(past->timeline, builder->outages_from, end);
-                add_unrecorded(segments, source, tail);
+                segments = segments_until_now(
+                                builder, source, past, (Interval){ builder->outages_from, end });
         }
         set_outages(builder, source, past, segments);
 }
@@ -526,6 +509,9 @@ PageData *page_builder_finish(PageBuilder *builder) {
         FOREACH (Source, source, builder->sources)
                 if (source->open)
                         follow_present(source, seconds_of(builder->data->at));
+        FOREACH (const Announcement, announcement, builder->announcements)
+                announcement->work->announced =
+                                MAX(announcement->work->announced, announcement->previous_end);
         builder->data->incidents = incidents_assemble(builder);
         return TAKE_PTR(builder->data);
 }

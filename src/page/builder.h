@@ -28,7 +28,7 @@ DEFINE_CLEANUP(PageBuilder, page_builder_free);
 Interval page_builder_range(const PageBuilder *builder);
 const char *page_builder_check(const PageBuilder *builder, unsigned index); /* its ID; NULL after the last */
 
-/* Each of these replaces what an earlier call has set. until: the end of recorded time. */
+/* Each of these replaces what an earlier call has set. until: that of present_history(). */
 void page_builder_set_history(PageBuilder *builder, int64_t since, bool complete);
 /* A restored window is new to its cluster, but the history has the ID and dates that readers have seen. */
 void page_builder_set_announcements(PageBuilder *builder, const ClusterPast *past);

@@ -31,21 +31,26 @@ typedef struct Source {
         PageService *service;  /* borrowed from the data */
         HistoryIncident *open; /* NULL: its last state is not down */
         int64_t covered_since; /* by its own window or that of a dependency; TIME_OPEN: there is none */
-        Interval was_covered;  /* by a window that has ended after the recorded time */
         uint64_t confirmed;
         uint64_t locations;
         GPtrArray *outages; /* of Outage */
 } Source;
+
+typedef struct Announcement {
+        PageMaintenance *work; /* borrowed from the data */
+        Period *period;
+        usec_t previous_end; /* of a recurring window: the page has not shown it before then */
+} Announcement;
 
 struct PageBuilder {
         PageData *data;
         GTimeZone *zone;
         int64_t first_day;
         Interval range;
-        int64_t outages_from;      /* before the range if an older thread is open */
-        GPtrArray *sources;        /* of Source */
-        GPtrArray *notes;          /* of NoteInfo, oldest first; may be NULL */
-        GHashTable *announcements; /* PageMaintenance of the data -> a copy of its Period */
+        int64_t outages_from;     /* before the range if an older thread is open */
+        GPtrArray *sources;       /* of Source */
+        GPtrArray *notes;         /* of NoteInfo, oldest first; may be NULL */
+        GPtrArray *announcements; /* of Announcement */
 };
 
 /* A digest that reveals nothing about the text. The caller frees it. */

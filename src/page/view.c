@@ -221,7 +221,8 @@ usec_t incident_updated(const PageIncident *incident) {
         FOREACH (const PageUpdate, update, incident->updates)
                 updated = MAX(updated, MAX(update->at, update->edited));
         FOREACH (const PageOutage, outage, incident->outages)
-                updated = MAX(updated, MAX(MAX(outage->since, outage->again), outage->until));
+                updated = MAX(updated,
+                                MAX(MAX(outage->since, outage->again), outage->seen_up ?: outage->until));
         return updated;
 }
 
@@ -231,7 +232,8 @@ typedef enum Outages {
         OUTAGES_OPEN,
         OUTAGES_AGAIN,
         OUTAGES_RECOVERED,
-        OUTAGES_UNOBSERVED
+        OUTAGES_UNOBSERVED, /* the monitoring stopped while the service was down */
+        OUTAGES_LEFT_DOWN   /* the same, and it has not been found up since */
 } Outages;
 
 static bool is_first(const PageIncident *incident, const PageOutage *outage) {
@@ -239,6 +241,14 @@ static bool is_first(const PageIncident *incident, const PageOutage *outage) {
                 if (other->since < outage->since && g_strcmp0(other->service, outage->service) == 0)
                         return false;
         return true;
+}
+
+static bool has_ended_as(const PageOutage *outage, Outages which) {
+        const bool is_left_down = outage->unobserved && outage->seen_up == 0;
+
+        if (which == OUTAGES_UNOBSERVED)
+                return outage->unobserved;
+        return which == (is_left_down ? OUTAGES_LEFT_DOWN : OUTAGES_RECOVERED);
 }
 
 /* The last outage of a service says how the incident stands for it. */
@@ -250,7 +260,7 @@ static bool is_selected(const PageIncident *incident, const PageOutage *outage, 
         if (outage->until == 0)
                 return which == OUTAGES_OPEN ||
                        (which == OUTAGES_AGAIN && (outage->again > 0 || !is_first(incident, outage)));
-        if (which != (outage->unobserved ? OUTAGES_UNOBSERVED : OUTAGES_RECOVERED))
+        if (!has_ended_as(outage, which))
                 return false;
         FOREACH (const PageOutage, other, incident->outages)
                 if ((other->until == 0 || other->until > outage->until) &&
@@ -261,7 +271,7 @@ static bool is_selected(const PageIncident *incident, const PageOutage *outage, 
 
 static bool ends_unobserved(const PageIncident *incident) {
         FOREACH (const PageOutage, outage, incident->outages)
-                if (is_selected(incident, outage, OUTAGES_UNOBSERVED))
+                if (is_selected(incident, outage, OUTAGES_LEFT_DOWN))
                         return true;
         return false;
 }
@@ -283,7 +293,9 @@ static GArray *sightings_of(const PageIncident *incident, Outages which) {
         FOREACH (const PageOutage, outage, incident->outages) {
                 Sighting sighting = { outage, outage->since };
 
-                if (which != OUTAGES_FIRST)
+                if (which == OUTAGES_RECOVERED && outage->seen_up > 0)
+                        sighting.at = outage->seen_up;
+                else if (which != OUTAGES_FIRST)
                         sighting.at = outage->until ?: outage->again ?: outage->since;
                 if (is_selected(incident, outage, which))
                         g_array_append_val(sightings, sighting);
@@ -312,11 +324,48 @@ static const char *describe(
 }
 
 /* A note may also name services that never were down. */
-static const char *describe_outages(
-                View *view, const PageIncident *incident, Outages which, bool past, const char *state) {
-        g_autoptr(GArray) sightings = sightings_of(incident, which);
+static const char *describe_past(View *view, const PageIncident *incident) {
+        g_autoptr(GArray) sightings = sightings_of(incident, OUTAGES_ALL);
 
-        return describe(view, (const Sighting *) sightings->data, sightings->len, past, state);
+        return describe(view, (const Sighting *) sightings->data, sightings->len, /* past= */ true, "down");
+}
+
+/* "A is down, and B was last seen down". past: the verb of the first part. */
+static const char *describe_both(View *view, const GArray *observed, bool past, const GArray *last_seen) {
+        const char *first = describe(view, (const Sighting *) observed->data, observed->len, past, "down");
+        const char *second = describe(view, (const Sighting *) last_seen->data, last_seen->len,
+                        /* past= */ true, "last seen down");
+
+        if (observed->len == 0 || last_seen->len == 0)
+                return observed->len > 0 ? first : second;
+        return view_text(view, "%s, and %s", first, second);
+}
+
+/* An outage stays open while no location can probe, as behind a challenge for bots. */
+static const char *describe_open(View *view, const PageIncident *incident) {
+        g_autoptr(GArray) observed = sightings_of(incident, OUTAGES_OPEN);
+        g_autoptr(GArray) last_seen =
+                        g_array_new(/* zero_terminated= */ FALSE, /* clear_= */ FALSE, sizeof(Sighting));
+
+        for (unsigned i = observed->len; i-- > 0;) {
+                const Sighting sighting = g_array_index(observed, Sighting, i);
+                const PageService *service =
+                                g_hash_table_lookup(view->services, sighting.outage->service ?: "");
+
+                if (service && view_state(view, service) == SERVICE_UNKNOWN) {
+                        g_array_prepend_val(last_seen, sighting);
+                        g_array_remove_index(observed, i);
+                }
+        }
+        return describe_both(view, observed, /* past= */ false, last_seen);
+}
+
+/* The duration beside the title is the longest of all services, so the title names them all. */
+static const char *describe_left_down(View *view, const PageIncident *incident) {
+        g_autoptr(GArray) recovered = sightings_of(incident, OUTAGES_RECOVERED),
+                          last_seen = sightings_of(incident, OUTAGES_LEFT_DOWN);
+
+        return describe_both(view, recovered, /* past= */ true, last_seen);
 }
 
 const char *view_incident_title(View *view, const PageIncident *incident) {
@@ -333,12 +382,10 @@ const char *view_incident_title(View *view, const PageIncident *incident) {
                 return incident->title;
         if (!is_down && !most_impaired(incident) && ends_unobserved(incident) &&
                         !incident_is_monitoring(incident))
-                return describe_outages(
-                                view, incident, OUTAGES_UNOBSERVED, /* past= */ true, "last seen down");
+                return describe_left_down(view, incident);
         if (list_length(incident->outages) > 0 && (is_down || !is_impaired(incident)) &&
                         (impact == IMPACT_MAJOR || incident_is_monitoring(incident)))
-                return describe_outages(view, incident, is_down ? OUTAGES_OPEN : OUTAGES_ALL,
-                                /* past= */ !is_down, "down");
+                return is_down ? describe_open(view, incident) : describe_past(view, incident);
         if (incident->all || count(services) == 0)
                 return words[impact][0];
         return view_text(view, "%s %s", words[impact][1], view_names(view, services));
@@ -406,7 +453,7 @@ static void add_observations(View *view, const PageIncident *incident, const Ste
                                         view, "%s-%" G_GUINT64_FORMAT, step.id, first->at / USEC_PER_SEC);
                 if (is_start)
                         step.status = note_status_to_string(NOTE_INVESTIGATING);
-                else if (is_over && i + n == sightings->len)
+                else if (is_over && kind->which == OUTAGES_RECOVERED && i + n == sightings->len)
                         step.status = note_status_to_string(
                                         incident->until > 0 ? NOTE_RESOLVED : NOTE_MONITORING);
                 else

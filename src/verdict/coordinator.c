@@ -248,6 +248,22 @@ static void ask_round(Coordinator *coordinator, const VerdictEffect *effect, con
 
 /* ---- decisions ---- */
 
+/* Voters fail a node only after a minute of silence, and at their next probe. Its outage began with that
+ * silence. If the master has missed the node for even longer, other voters still heard it. Then only the
+ * minute is certain. */
+static void date_from_last_contact(Transition *down, const CoordinatorNow *now) {
+        const usec_t longest = now->node_silent + check_interval(down->check) + down->lead;
+        usec_t silence;
+        PeerLife life;
+
+        consensus_peer_life(now->consensus, now->now_usec, down->check->id, &life);
+        silence = life.last_message > 0 ? usec_sub(now->now_usec, life.last_message) : 0;
+        if (silence < now->node_silent) /* it is down for another reason */
+                return;
+        down->from_contact = silence <= longest;
+        down->lead = down->from_contact ? silence : now->node_silent;
+}
+
 static void decide(Coordinator *coordinator, VerdictEffect *effect, const CoordinatorNow *now) {
         Transition *transition = TAKE_PTR(effect->transition);
 
@@ -258,6 +274,8 @@ static void decide(Coordinator *coordinator, VerdictEffect *effect, const Coordi
         transition->skipped = now->skipped;
         if (!now->dates_back)
                 transition->lead = 0;
+        else if (transition->to == CHECK_DOWN && transition->check->type == CHECK_NODE)
+                date_from_last_contact(transition, now);
         g_ptr_array_add(coordinator->decided, transition);
 }
 

@@ -12,6 +12,7 @@
  * new rounds. */
 
 #include "cluster/change.h"
+#include "consensus/consensus.h"
 #include "consensus/effect.h"
 #include "verdict/verdict.h"
 
@@ -28,6 +29,8 @@ typedef struct CoordinatorNow {
         usec_t lateness; /* consensus_lateness() */
         Skipped skipped;
         bool dates_back; /* every node understands Transition.lead */
+        const Consensus *consensus;
+        usec_t node_silent; /* as in RuleTiming */
 } CoordinatorNow;
 
 typedef enum CoordinatorEffectKind {

@@ -93,7 +93,7 @@ static usec_t time_until_event(const NoticeItem *item, usec_t from) {
 }
 
 bool outage_was_found_late(const NoticeItem *item) {
-        if (item->wording > 0 && item->transition->check->type == CHECK_NODE)
+        if (item->wording > 0 && onset_is_late(item->onset, item->transition->check->type == CHECK_NODE))
                 return true;
         if (!item->unwatched)
                 return false;

@@ -2,6 +2,7 @@
 #include "everyday.h"
 
 #include "archive/rows.h"
+#include "core/history.h"
 #include "page/builder.h"
 #include "page/view.h"
 
@@ -86,13 +87,35 @@ void outputs_read_present(const Host *host, const Day *day, Evidence *evidence, 
         }
 }
 
-static Replay *replay_of(const Host *host) {
+/* A query of the history, as the daemon makes it. */
+typedef struct Query {
+        Present *present;
+        History history;
+        Replay *replay;
+} Query;
+
+static void query_init(Query *query, const Host *host) {
+        const KnowledgeNow now = now_of(host);
         g_autoptr(GPtrArray) entries = g_ptr_array_new();
 
         for (GTreeNode *node = g_tree_node_first(archives[host - cluster.hosts].file); node;
                         node = g_tree_node_next(node))
                 g_ptr_array_add(entries, ((const Record *) g_tree_node_value(node))->object);
-        return replay_new(value_history(core_value(host->core)), entries);
+        query->present = core_history_present(host->core, &now);
+        query->history = present_history(query->present, value_history(core_value(host->core)));
+        query->replay = replay_new(&query->history, entries);
+}
+
+static void query_done(Query *query) {
+        (void) replay_free(query->replay);
+        (void) present_free(query->present);
+}
+
+static CheckPast *query_check(const Query *query, const char *check_id) {
+        CheckPast *past = replay_check(query->replay, check_id);
+
+        present_complete(query->present, check_id, past);
+        return past;
 }
 
 static void add_duration(Duration *sum, Duration more) {
@@ -101,10 +124,11 @@ static void add_duration(Duration *sum, Duration more) {
 }
 
 void outputs_read_history(const Host *host, Evidence *evidence) {
-        _cleanup_(replay_freep) Replay *replay = replay_of(host);
+        _cleanup_(query_done) Query query = {};
 
+        query_init(&query, host);
         for (Watched what = next_check(host, 0); what < FIRST_ALERT; what = next_check(host, what + 1)) {
-                _cleanup_(check_past_freep) CheckPast *past = replay_check(replay, id_of(host, what));
+                _cleanup_(check_past_freep) CheckPast *past = query_check(&query, id_of(host, what));
                 g_autoptr(GPtrArray) rows =
                                 incident_rows_of_check(/* reader= */ NULL, /* subject= */ NULL, past);
 
@@ -134,8 +158,8 @@ static int total_of_report(const History *history, const CheckPast *past) {
         return (int) report->seconds.of[TIME_DOWN];
 }
 
-static Duration total_of_page(const Host *host, Watched what, const CheckPast *past) {
-        const History *history = value_history(core_value(host->core));
+static Duration total_of_page(
+                const Host *host, Watched what, const History *history, const CheckPast *past) {
         _cleanup_(page_builder_freep) PageBuilder *builder = begin_page(host, what);
         _cleanup_(page_data_freep) PageData *page = NULL;
         Duration total = {};
@@ -149,17 +173,17 @@ static Duration total_of_page(const Host *host, Watched what, const CheckPast *p
 }
 
 Totals outputs_read_totals(const Host *host, Watched what) {
-        _cleanup_(replay_freep) Replay *replay = NULL;
+        _cleanup_(query_done) Query query = {};
         _cleanup_(check_past_freep) CheckPast *past = NULL;
 
         if (!id_of(host, what))
                 return (Totals){};
-        replay = replay_of(host);
-        past = replay_check(replay, id_of(host, what));
+        query_init(&query, host);
+        past = query_check(&query, id_of(host, what));
         return (Totals){
                 .is_read = true,
                 .history = total_of_history(past),
-                .page = total_of_page(host, what, past),
-                .report = total_of_report(value_history(core_value(host->core)), past),
+                .page = total_of_page(host, what, &query.history, past),
+                .report = total_of_report(&query.history, past),
         };
 }

@@ -620,7 +620,25 @@ MUTANTS = {
     "a page without a master is current": (
         "page/builder.c", ".unknown_since = present->unknown_since,", ""),
     "a page counts unrecorded time as up": (
-        "page/builder.c", ".end = builder->range.end, .kind = TIME_ABSENT", ".end = builder->range.end, .kind = TIME_UP"),
+        "page/builder.c", "is_unobserved ? TIME_BLIND : TIME_ABSENT", "is_unobserved ? TIME_UP : TIME_ABSENT"),
+    "the history ends with its record": ("history/present.c", "if (!present->is_current) return present;", "return present;"),
+    "a node without a master continues the history": (
+        "history/present.c", "history && !has_unrecorded_gap && knowledge_of_cluster(now).doubt == DOUBT_NONE", "history"),
+    "the history is continued across an unrecorded gap": ("history/present.c", "!has_unrecorded_gap &&", ""),
+    "a stale state is continued": ("history/present.c", "if (stale_since)", "if (false)"),
+    "an outage is exact on a node that is not current": ("history/present.c", "= !present->is_current;", "= false;"),
+    "an outage is exact after enable": ("alerts/account.c", "from = MIN(from, before->since);", ";"),
+    "an outage is exact after a restore": ("cluster/plan-document.c", "if (plan->change->restores)", "if (false)"),
+    "the history forgets that an outage was found late": ("history/entries.c", "event.onset = onset_of(incident);", ""),
+    "a gap within blind time is deducted twice": ("alerts/account.c", "since = skip_gap(&account, &holds->skipped, since);", ";"),
+    "a part of a second makes a lower bound": ("alerts/account.c", "length < USEC_PER_SEC &&", "false &&"),
+    "a node's outage begins with its verdict": ("verdict/coordinator.c", "date_from_last_contact(transition, now);", ";"),
+    "the master alone dates a node's outage": (
+        "verdict/coordinator.c", "silence <= longest", "true"),
+    "the next occurrence has the date of its planning": ("page/builder.c", "announcement->previous_end);", "0);"),
+    "a service that is not observed is down": (
+        "page/view.c", "service && view_state(view, service) == SERVICE_UNKNOWN", "false"),
+    "a service that is up again was last seen down": ("page/view.c", "&& outage->seen_up == 0;", ";"),
     "every end of an incident is a recovery": (
         "history/check-past.c", "has_recovered = reader->now.state == CHECK_UP;", "has_recovered = true;"),
     "a lower bound is exact": (

@@ -4,6 +4,7 @@
  * is asked for a page and a report. None of them may say up, recovered or observed against what really
  * happened. */
 
+#include "core/history.h"
 #include "history-file.h"
 #include "history/figures.h"
 #include "oracle.h"
@@ -209,21 +210,43 @@ static GPtrArray *notes_of(const GPtrArray *entries) {
         return notes_current(events);
 }
 
+/* The time after the record has no commit to compare with. It must have a state that may be shown now, and
+ * lie after the last time without a master. */
+static void judge_unrecorded(const Question *question, const char *check_id, const GArray *segments) {
+        const Check *check = value_object(core_value(question->node->core), RECORD_CHECK, check_id);
+        const Segment *last =
+                        segments->len > 0 ? &g_array_index(segments, Segment, segments->len - 1) : NULL;
+
+        if (last && (last->kind == TIME_UP || last->kind == TIME_DOWN) &&
+                        last->end == (int64_t) (question->now.realtime / USEC_PER_SEC))
+                judge_state(question, "the report", check, last->kind == TIME_UP ? CHECK_UP : CHECK_DOWN);
+        blindness_judge(question->sim, check_id, segments);
+}
+
 /* Also asks for the report of each check, which has the same past. seconds_up: of each report. */
-static void set_pasts(const Question *question, PageBuilder *builder, const History *history,
+static void set_pasts(const Question *question, PageBuilder *builder, const History *recorded,
                 uint64_t *seconds_up) {
+        _cleanup_(present_freep) Present *present =
+                        core_history_present(question->node->core, &question->now);
+        const History history = present_history(present, recorded);
         g_autoptr(GPtrArray) entries = entries_of(question->node);
-        _cleanup_(replay_freep) Replay *replay = replay_new(history, entries);
+        _cleanup_(replay_freep) Replay *replay = replay_new(&history, entries);
         const char *id;
 
         for (unsigned i = 0; (id = page_builder_check(builder, i)); i++) {
                 _cleanup_(check_past_freep) CheckPast *past = replay_check(replay, id);
-                g_autoptr(GArray) segments = timeline_segments(
-                                past->timeline, (int64_t) history->since, (int64_t) history->until);
+                g_autoptr(GArray) segments = NULL, unrecorded = NULL;
 
+                present_complete(present, id, past);
+                segments = timeline_segments(
+                                past->timeline, (int64_t) history.since, (int64_t) recorded->until);
+                unrecorded = timeline_segments(
+                                past->timeline, (int64_t) recorded->until, (int64_t) history.until);
                 judge_report(question, id, segments);
-                seconds_up[i] = figures_of(segments).seconds.of[TIME_UP];
-                page_builder_set_past(builder, i, past, (int64_t) history->until);
+                judge_unrecorded(question, id, unrecorded);
+                seconds_up[i] = figures_of(segments).seconds.of[TIME_UP] +
+                                figures_of(unrecorded).seconds.of[TIME_UP];
+                page_builder_set_past(builder, i, past, (int64_t) history.until);
         }
         page_builder_set_notes(builder, notes_of(entries));
 }

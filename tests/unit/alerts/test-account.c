@@ -138,6 +138,29 @@ static void test_gap_outlasts_window(void) {
         expect_row(&o, 30, TIME_DOWN, 3, 2, 21);
 }
 
+static void test_blind_time_overlaps_a_gap(void) {
+        for (unsigned blind_from = 9; blind_from <= 13; blind_from += 4) {
+                _cleanup_(outage_done) Outage o = { .value = fixture_value(3, 1, MINUTE) };
+                const unsigned down = MIN(blind_from, 10);
+
+                change_state(&o, CHECK, CHECK_DOWN, 0);
+                add_gap(&o, 10, 14);
+                fixture_put(&o.value, RECORD_BLIND, blind_copy(&(Blind){ CHECK, AT(blind_from) / SEC }));
+                expect_row(&o, 15, TIME_BLIND, down, 0, 15 - down);
+        }
+}
+
+/* A blind record is dated in whole seconds, so it can precede the failed probe by a part of one. */
+static void test_part_of_a_second(void) {
+        _cleanup_(outage_done) Outage o = { .value = fixture_value(3, 1, MINUTE) };
+        _cleanup_(transition_freep) Transition *down =
+                        fixture_transition(o.value, CHECK, CHECK_DOWN, AT(1) + (SEC / 2));
+
+        fixture_put(&o.value, RECORD_BLIND, blind_copy(&(Blind){ CHECK, AT(1) / SEC }));
+        fixture_apply(&o.value, incidents_on_transitions(o.value, &down, 1, &rule_timing_default, NULL));
+        g_assert_cmpuint(account_balance(holds_at(&o, 2), incident_of(&o)).unobserved.total, ==, 0);
+}
+
 static usec_t end_of_excuse(const Outage *o, unsigned minute) {
         return (usec_t) excuse_find(o->value, check_of(o), (int64_t) (AT(minute) / SEC)).time.end * SEC;
 }
@@ -223,5 +246,7 @@ int main(int argc, char **argv) {
         g_test_add_func("/account/gap-outlasts-window", test_gap_outlasts_window);
         g_test_add_func("/account/excuse", test_excuse);
         g_test_add_func("/account/ladder", test_ladder);
+        g_test_add_func("/account/part-of-a-second", test_part_of_a_second);
+        g_test_add_func("/account/blind-time-overlaps-a-gap", test_blind_time_overlaps_a_gap);
         return g_test_run();
 }

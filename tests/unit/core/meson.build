@@ -17,6 +17,7 @@ unit_tests += [
         ['core-nodes', files('test-nodes.c'), cluster_dep],
         ['core-outage', files('test-outage.c'), cluster_dep],
         ['core-pace', files('test-pace.c'), cluster_dep],
+        ['core-present', files('test-present.c', 'archives.c', '../../sim/history-file.c', '../../sim/history-replay.c'), cluster_dep],
         ['core-probers', files('test-probers.c'), cluster_dep],
         ['core-probing', files('test-probing.c'), cluster_dep],
         ['core-self-watch', files('test-self-watch.c'), cluster_dep],

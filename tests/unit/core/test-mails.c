@@ -219,15 +219,15 @@ static void test_an_outage_behind_a_cut_link(void) {
         cluster_end();
 }
 
-/* Its first minute of silence is not counted. */
+/* It begins with the last contact. */
 static void test_the_outage_of_a_node(void) {
         begin(3);
         host_stop(2);
         cluster_play(90 * SEC);
-        assert_matches(mail_with("DOWN c")->body, "\ndown since " MOMENT " or earlier\n");
+        assert_matches(mail_with("DOWN c")->body, "\ndown since " MOMENT "\n");
         host_start(2);
         cluster_play(MINUTE);
-        assert_matches(mail_with("RECOVERED c")->body, "^was down for \\d+ s or more\n");
+        assert_matches(mail_with("RECOVERED c")->body, "^was down for 9\\d s\n");
         cluster_end();
 }
 

@@ -187,7 +187,7 @@ static void test_replacement_recovers(void) {
         cluster_play(5 * MINUTE);
         g_assert_cmpuint(cluster.mails->len, ==, 2);
         g_assert_cmpstr(((const Message *) cluster.mails->pdata[1])->subject, ==, "RECOVERED c");
-        assert_mail_says(1, "was down for 9 min ");
+        assert_mail_says(1, "was down for 10 min ");
         assert_mail_says(1, " or more\n192.0.2.4:9901\n");
         cluster_end();
 }

@@ -205,18 +205,21 @@ static void test_days(Scene *scene, const void *unused) {
         g_assert_true(days[1]->count == 1 && days[1]->down == 7200);
 }
 
-/* Time that is not recorded yet is never up. */
+/* A node that is not current has not observed the time since its history ends. */
 static void test_unrecorded_time(Scene *scene, const void *unused) {
         const uint64_t up = service(scene, A)->up;
 
+        outage(scene, B, -5, OPEN);
+        g_assert_true(service(scene, B)->down == 300 && !service(scene, B)->at_least);
+        g_assert_cmpuint(service(scene, A)->blind, ==, 0);
+
+        scene->pasts[A].is_outdated = scene->pasts[B].is_outdated = true;
         scene->until = AT(-1);
         g_assert_cmpuint(service(scene, A)->up, ==, up - 60);
-        g_assert_cmpuint(service(scene, A)->blind, ==, 0);
-        outage(scene, B, -5, OPEN);
-        g_assert_cmpuint(service(scene, B)->down, ==, 5 * 60 + 1);
+        g_assert_cmpuint(service(scene, A)->blind, ==, 60 + 1);
+        g_assert_true(service(scene, B)->down == 240 && service(scene, B)->at_least);
 
         scene->until = AT(-10);
-        g_assert_cmpuint(service(scene, A)->blind, ==, 10 * 60 + 1);
         assert_incidents(scene, "-5.. B");
         scene->until = 0;
         assert_incidents(scene, "-5.. B");
@@ -235,18 +238,6 @@ static void test_maintenance(Scene *scene, const void *unused) {
         g_assert_cmpint(service(scene, B)->state, ==, SERVICE_MAINTENANCE);
         g_assert_cmpuint(scene->data->maintenance->len, ==, 0);
         assert_incidents(scene, "-50..-40 A");
-}
-
-static void test_end_of_a_window_is_not_recorded_yet(Scene *scene, const void *unused) {
-        scene->planner.now = USEC_AT(-11);
-        assert_done(planner_ask(&scene->planner, CHANGE_ADD, "window", NULL,
-                        "{'name':'w','checks':['name-0'],'duration':'10m30s'}"));
-        outage(scene, A, -5, OPEN);
-        timeline_cover(scene->pasts[A].timeline, TIME_MAINTENANCE, AT(-11), AT(-1));
-        scene->until = AT(-1);
-        g_assert_cmpuint(service(scene, A)->down, ==, 31);
-        g_assert_cmpuint(((const PageIncident *) scene->data->incidents->pdata[0])->since, ==,
-                        USEC_AT(0) - 30 * USEC_PER_SEC);
 }
 
 static const PageIncident *newest(Scene *scene) {
@@ -407,6 +398,31 @@ static void test_dates_of_maintenance(Scene *scene, const void *unused) {
         assert_done(planner_ask(&scene->planner, CHANGE_EDIT, "window", "w", "{'announce':'Two'}"));
         work = build(scene)->maintenance->pdata[0];
         g_assert_true(work->announced == USEC_AT(-60) && work->changed == USEC_AT(-30));
+}
+
+/* The occurrences begin at 10:00 and last an hour. The next one was planned two days ago. */
+static void test_next_occurrence(Scene *scene, const void *unused) {
+        Maintenance window = {
+                .id = "w", .name = "w", .all = true, .schedule = "10:00 UTC", .announce = "Patches"
+        };
+        const Period next = { .id = "next",
+                .window_id = "w",
+                .all = true,
+                .start = USEC_AT(22 * 60),
+                .end = USEC_AT(23 * 60),
+                .announced = USEC_AT(-50 * 60) };
+
+        fixture_put(&scene->planner.value, RECORD_WINDOW, maintenance_copy(&window));
+        fixture_put(&scene->planner.value, RECORD_PERIOD, period_copy(&next));
+        g_assert_cmpint(minute_of(((const PageMaintenance *) build(scene)->maintenance->pdata[0])
+                                                        ->announced),
+                        ==, -60);
+
+        window.ended = USEC_AT(-100);
+        fixture_put(&scene->planner.value, RECORD_WINDOW, maintenance_copy(&window));
+        g_assert_cmpint(minute_of(((const PageMaintenance *) build(scene)->maintenance->pdata[0])
+                                                        ->announced),
+                        ==, -100);
 }
 
 static void test_moved_announcement(Scene *scene, const void *unused) {
@@ -815,7 +831,7 @@ static void test_after(Scene *scene, const void *unused) {
         assert_incidents(scene, "-200..-195 A B");
         g_assert_cmpstr(newest(scene)->id, ==, id);
         g_assert_cmpint(service(scene, A)->state, ==, SERVICE_DOWN);
-        g_assert_cmpuint(service(scene, A)->down, ==, 5 * 60 + 1);
+        g_assert_cmpuint(service(scene, A)->down, ==, 5 * 60);
         g_assert_cmpuint(service(scene, A)->incidents, ==, 3);
 
         set_after(scene, "3m");
@@ -1326,6 +1342,60 @@ static void test_up_after_an_unobserved_end(void) {
                 assert_up_after_disabling_calms(i % 2 ? "major" : NULL, /* is_withdrawn= */ i >= 2);
 }
 
+static const char *newest_title(Scene *scene) {
+        const PageIncident *incident = newest(scene);
+        const char *text;
+        View view;
+
+        view_init(&view, scene->data);
+        text = g_intern_string(view_incident_title(&view, incident));
+        view_done(&view);
+        return text;
+}
+
+static void test_title_after_a_disable(Scene *scene, const void *unused) {
+        g_autoptr(GArray) steps = NULL;
+        View view;
+
+        scene->minute = -100;
+        outage(scene, A, -100, OPEN);
+        outage(scene, B, -100, OPEN);
+        pass_minutes(scene, 1);
+        toggle_disabled(scene, A);
+        pass_minutes(scene, 2);
+        enter_state(scene, B, CHECK_UP);
+        pass_minutes(scene, 10);
+        g_assert_cmpstr(newest_title(scene), ==, "B was down, and A was last seen down");
+        g_assert_false(incident_is_resolved(newest(scene)));
+
+        toggle_disabled(scene, A);
+        pass_minutes(scene, 1);
+        g_assert_cmpstr(newest_title(scene), ==, "A and B were down");
+        g_assert_true(incident_is_resolved(newest(scene)) && newest(scene)->at_least);
+        view_init(&view, build(scene));
+        steps = view_steps(&view, scene->data->incidents->pdata[0]);
+        g_assert_cmpstr(g_array_index(steps, Step, 0).text, ==, "A is no longer down.");
+        g_assert_cmpstr(g_array_index(steps, Step, 0).status, ==, "resolved");
+        g_assert_cmpint(minute_of(g_array_index(steps, Step, 0).at), ==, -87);
+        g_assert_cmpstr(g_array_index(steps, Step, 2).status, ==, "investigating");
+        view_done(&view);
+}
+
+static void test_open_outage_that_is_not_observed(Scene *scene, const void *unused) {
+        outage(scene, A, -10, OPEN);
+        g_assert_cmpstr(headline(scene), ==, "A is down");
+        scene->known.doubt = DOUBT_FEW_VOTES;
+        g_assert_cmpstr(headline(scene), ==, "A was last seen down");
+        g_assert_true(incident_is_down(newest(scene)));
+}
+
+static void test_outage_that_was_found_late(Scene *scene, const void *unused) {
+        outage(scene, A, -60, -20);
+        g_assert_false(newest(scene)->at_least || service(scene, A)->at_least);
+        last_incident(scene, A)->found_late = true;
+        g_assert_true(newest(scene)->at_least && service(scene, A)->at_least);
+}
+
 /* It ends between two events, so that each outage has at least one second. */
 static void begin_window(Scene *scene, unsigned check, int minutes) {
         g_autofree char *json = g_strdup_printf("{'name':'w%d','checks':['name-%u'],'duration':'%dm30s'}",
@@ -1473,7 +1543,6 @@ int main(int argc, char **argv) {
         ADD("/page/builder/days", test_days);
         ADD("/page/builder/unrecorded-time", test_unrecorded_time);
         ADD("/page/builder/maintenance", test_maintenance);
-        ADD("/page/builder/unrecorded-end-of-a-window", test_end_of_a_window_is_not_recorded_yet);
         ADD("/page/builder/window-is-no-recovery", test_window_is_no_recovery);
         ADD("/page/builder/end-of-an-outage", test_end_of_an_outage);
         ADD("/page/builder/ends-in-a-gap", test_outage_that_ends_in_a_gap);
@@ -1488,6 +1557,10 @@ int main(int argc, char **argv) {
         ADD("/page/builder/relapse-after-a-withdrawal", test_relapse_after_a_withdrawal);
         ADD("/page/builder/dates-of-maintenance", test_dates_of_maintenance);
         ADD("/page/builder/moved-announcement", test_moved_announcement);
+        ADD("/page/builder/next-occurrence", test_next_occurrence);
+        ADD("/page/builder/found-late", test_outage_that_was_found_late);
+        ADD("/page/incidents/title-after-a-disable", test_title_after_a_disable);
+        ADD("/page/incidents/open-and-not-observed", test_open_outage_that_is_not_observed);
         ADD("/page/builder/waiting", test_waiting);
         ADD("/page/builder/badges", test_badges);
         ADD("/page/builder/privacy", test_privacy);

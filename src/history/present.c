@@ -1,0 +1,60 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "history/present.h"
+
+/* The master records some seconds later that a check has no verdict. The state "unknown" needs no record. */
+static void find_stale(Present *present, const KnowledgeNow *now, int64_t recorded_until) {
+        g_autoptr(GArray) list = verdict_unprobed(now->verdict, now->boottime);
+
+        for (unsigned i = 0; i < list->len; i++) {
+                const char *id = g_array_index(list, Unprobed, i).check->id;
+                const Knowledge known = knowledge_of_check(now, id, /* ret_view= */ NULL);
+                const int64_t since = MAX((int64_t) (known.stale_since / USEC_PER_SEC), recorded_until);
+
+                if (doubt_is_stale(known.doubt) && known.state != CHECK_UNKNOWN)
+                        g_hash_table_insert(present->stale, g_strdup(id), g_memdup2(&since, sizeof since));
+        }
+}
+
+Present *present_new(const KnowledgeNow *now, const Skipped *skipped) {
+        const History *history = value_history(consensus_committed(now->consensus));
+        /* A node that has just woken up may get a question before it has recorded its sleep. */
+        const bool has_unrecorded_gap = skipped->total > history_skipped(history).total;
+        Present *present = g_new(Present, 1);
+
+        *present = (Present){
+                .is_current = history && !has_unrecorded_gap &&
+                              knowledge_of_cluster(now).doubt == DOUBT_NONE,
+                .until = history ? (int64_t) history->until : 0,
+                .stale = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, g_free),
+        };
+        if (!present->is_current)
+                return present;
+
+        find_stale(present, now, present->until);
+        present->until = MAX(present->until, (int64_t) (now->realtime / USEC_PER_SEC));
+        return present;
+}
+
+Present *present_free(Present *present) {
+        if (!present)
+                return NULL;
+
+        g_hash_table_unref(present->stale);
+        g_free(present);
+        return NULL;
+}
+
+History present_history(const Present *present, const History *recorded) {
+        History history = *recorded;
+
+        history.until = MAX(history.until, (uint64_t) present->until);
+        return history;
+}
+
+void present_complete(const Present *present, const char *check_id, CheckPast *past) {
+        const int64_t *stale_since = g_hash_table_lookup(present->stale, check_id);
+
+        past->is_outdated = !present->is_current;
+        if (stale_since)
+                timeline_cover(past->timeline, TIME_BLIND, *stale_since, TIME_OPEN);
+}
