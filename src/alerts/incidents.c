@@ -437,6 +437,10 @@ usec_t certificate_first_warning(const Certificate *certificate) {
         return warning_due(certificate, FIRST_WARNING_DAYS);
 }
 
+usec_t certificate_last_warning(const Certificate *certificate) {
+        return warning_due(certificate, 1);
+}
+
 usec_t certificate_warning(Holds *holds, const Certificate *certificate) {
         static const usec_t days[] = { 1, 3, 7, FIRST_WARNING_DAYS };
 

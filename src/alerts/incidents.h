@@ -29,8 +29,9 @@ void incidents_update(Holds *holds, const Transition *by, Delta *delta);
 
 /* When the latest of the warnings at 14, 7, 3 and 1 days became due. 0: none has, or certificate is NULL. */
 usec_t certificate_warning(Holds *holds, const Certificate *certificate);
-/* When the first one is due. */
+/* When the first one and the last one are due. */
 usec_t certificate_first_warning(const Certificate *certificate);
+usec_t certificate_last_warning(const Certificate *certificate);
 
 /* A copy with only the fields that messages show. It has no secrets. */
 Check *check_for_message(const Check *check);

@@ -46,6 +46,24 @@ static usec_t last_warning(Holds *holds, const Check *check) {
         return certificate_warning(holds, value_object(holds->value, RECORD_CERTIFICATE, check->id));
 }
 
+/* Whether EXPIRING is left to an earlier level. The early warnings are no reason to escalate, but the last
+ * one is: a later level gets it after its delay, unless the certificate is renewed by then.
+ *
+ * A warning can wait for the morning. So an earlier level counts even while it is off duty, if its hours
+ * begin before the last warning. Otherwise the night shift would get each warning at the end of the day. */
+static bool leaves_warning_to_earlier_level(
+                Holds *holds, const Incident *incident, const Check *check, const Alert *alert) {
+        const Certificate *certificate = value_object(holds->value, RECORD_CERTIFICATE, check->id);
+        const GPtrArray *others = holds_alerts_of(holds, check);
+        const usec_t last = certificate ? MAX(certificate_last_warning(certificate), incident->since) : 0;
+
+        FOREACH (const Alert, other, others)
+                if (down_delay(check, other) < down_delay(check, alert) &&
+                                holds_hours_start(holds, other, holds->now) <= last)
+                        return holds_before(holds, usec_add(last, down_delay(check, alert)));
+        return false;
+}
+
 /* 0: a DOWN that leaves now has not waited since the check went down. */
 static usec_t waited_until(Holds *holds, const Incident *incident, const Alert *alert, const Wait *wait) {
         const usec_t down = incident->transition->when;
@@ -125,6 +143,9 @@ static RuleResult apply_open(Holds *holds, const Incident *incident, const Check
                 return knows ? (RuleResult){} : apply_unstable(holds, incident, check, alert, sent);
         if (knows && incident->kind == INCIDENT_OUTAGE)
                 return send_if(is_reminder_due(holds, incident, check, alert, sent), NOTICE_REMINDER);
+        if (incident->kind == INCIDENT_CERTIFICATE &&
+                        leaves_warning_to_earlier_level(holds, incident, check, alert))
+                return (RuleResult){};
         /* The master that sent the warning may have had a slower clock than the one that found it due. */
         if (knows && MAX(sent->down_at, incident->since) >= last_warning(holds, check))
                 return (RuleResult){};

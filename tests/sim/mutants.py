@@ -712,6 +712,10 @@ MUTANTS = {
         "alerts/rules.c", "if (!text_is_set(alert->hours)) return true;", "return true;"),
     "ALERT FAILING waits for the hours": (
         "alerts/rules.c", "incident->kind == INCIDENT_ALERT || !holds_is_off_duty", "!holds_is_off_duty"),
+    "EXPIRING goes to all levels": (
+        "alerts/rules.c", "down_delay(check, other) < down_delay(check, alert)", "false"),
+    "the last EXPIRING does not escalate": (
+        "alerts/rules.c", "holds_before(holds, usec_add(last, down_delay(check, alert)))", "true"),
     "NO QUORUM skips an alert with hours": (
         "core/quorum-ladder.c", "return alert->is_default;", "return alert->is_default && !alert->hours;"),
     "one node's NO QUORUM wakes all levels": (

@@ -80,6 +80,60 @@ static void test_certificate(void) {
         g_assert_cmpuint(fixture_n(value, RECORD_INCIDENT), ==, 0);
 }
 
+/* "oncall" has a delay of 30 minutes. hours: of the alert before it, which has no delay; may be NULL. */
+static void start_with_later_level(const char *hours) {
+        Alert *first = fixture_discord("first", true), *later = fixture_discord("oncall", true);
+
+        start(1);
+        first->hours = g_strdup(hours);
+        first->hours_for_usec = hours ? MINUTE : 0;
+        later->after_usec = 30 * MINUTE;
+        fixture_put(&value, RECORD_ALERT, first);
+        fixture_put(&value, RECORD_ALERT, later);
+}
+
+static void test_certificate_and_later_level(void) {
+        const usec_t end = WALL + 14 * DAY;
+
+        start_with_later_level(NULL);
+        serve(end);
+        expect(WALL, "");
+        g_assert_nonnull(fixture_find(value, "first", NOTICE_EXPIRING));
+        expect(end - 3 * DAY + 30 * MINUTE, "");
+        expect(end - DAY + 30 * MINUTE - SEC, "");
+        expect(end - DAY + 30 * MINUTE, "EXPIRING name-0");
+        serve(end + 90 * DAY);
+        expect(end, "RENEWED name-0");
+
+        start_with_later_level(NULL);
+        serve(end);
+        expect(WALL, "");
+        serve(end + 90 * DAY);
+        expect(WALL + DAY, "");
+        g_assert_nonnull(fixture_find(value, "first", NOTICE_RENEWED));
+
+        /* The delay counts from the first warning, if the certificate is found on its last day. */
+        start_with_later_level(NULL);
+        serve(WALL + DAY / 2);
+        expect(WALL, "");
+        expect(WALL + 30 * MINUTE, "EXPIRING name-0");
+}
+
+static void test_certificate_without_earlier_level(void) {
+        start_with_later_level(NULL);
+        fixture_delete(&value, RECORD_ALERT, "first");
+        serve(WALL + 14 * DAY);
+        expect(WALL, "EXPIRING name-0");
+
+        start_with_later_level("03:33 UTC");
+        serve(WALL + 14 * DAY);
+        expect(WALL, "");
+
+        start_with_later_level("2099-01-01 03:33 UTC");
+        serve(WALL + 14 * DAY);
+        expect(WALL, "EXPIRING name-0");
+}
+
 static void put_json(RecordKind kind, const char *quoted) {
         g_autofree char *json = g_strdelimit(g_strdup(quoted), "'", '"');
         void *object;
@@ -812,5 +866,8 @@ int main(int argc, char **argv) {
         g_test_add_func("/notifier/outages-under-an-older-master", test_outages_under_an_older_master);
         g_test_add_func("/alerts/notifier/slow-pager", test_slow_pager);
         g_test_add_func("/alerts/notifier/waiting", test_waiting_needs_no_commit);
+        g_test_add_func("/alerts/notifier/certificate-later-level", test_certificate_and_later_level);
+        g_test_add_func("/alerts/notifier/certificate-no-earlier-level",
+                        test_certificate_without_earlier_level);
         return g_test_run();
 }
