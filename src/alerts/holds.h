@@ -32,6 +32,11 @@ static inline usec_t rule_timing_spread(const RuleTiming *timing) {
         return timing->cannot_probe / 15;
 }
 
+/* A time in which no node could take a beat, by the cluster's clock. */
+typedef struct Absence {
+        usec_t from, to;
+} Absence;
+
 typedef struct Holds {
         const Value *value;
         const RuleTiming *timing;
@@ -39,6 +44,8 @@ typedef struct Holds {
         usec_t now;                  /* the cluster's time */
         usec_t boottime;             /* the same instant; only the notifier sets it */
         Skipped skipped;             /* until now */
+        Absence offline;             /* see notifier_set_offline() */
+        bool lacks_uplink;           /* see notifier_set_lacks_uplink() */
         usec_t behind, ahead;        /* see holds_doubt_clock() */
         bool is_disputed;            /* likewise */
         bool has_older_nodes;        /* see opening_apply() */

@@ -486,6 +486,14 @@ static void update_certificates(Holds *holds, GHashTable *open, const Transition
         }
 }
 
+/* A dead uplink of the only node is not the alert's fault. ALERT FAILING could not leave either, and would
+ * arrive seconds before ALERT WORKING. So the alert gets another attempt once the uplink is back. */
+static bool is_fault_of_uplink(const Holds *holds, const AlertFailure *failure) {
+        const bool was_offline = holds->offline.from <= failure->at && failure->at < holds->offline.to;
+
+        return failure->is_retrying && (holds->lacks_uplink || was_offline);
+}
+
 /* Notifications about alerts open no incident, or two alerts could report each other without end. And an
  * incident lasts until the alert has caught up, or each late notification could open another. */
 static void update_alerts(Holds *holds, GHashTable *open, const Transition *by, Delta *delta) {
@@ -506,7 +514,7 @@ static void update_alerts(Holds *holds, GHashTable *open, const Transition *by, 
 
                         if (!fails && !failure.is_retrying && !is_late)
                                 put_as(old, INCIDENT_RECOVERED, /* expires= */ 0, by, delta);
-                } else if (failure.checks_since > 0 &&
+                } else if (failure.checks_since > 0 && !is_fault_of_uplink(holds, &failure) &&
                                 !holds_before(holds, usec_add(failure.checks_since, patience))) {
                         const Check subject = { .id = alert->id, .name = alert->name };
                         Incident *incident = open_incident(holds->value, INCIDENT_ALERT, &subject, by,

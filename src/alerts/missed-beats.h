@@ -19,11 +19,6 @@
 
 #include "alerts/holds.h"
 
-/* A time in which no node could take a beat, by the cluster's clock. */
-typedef struct Absence {
-        usec_t from, to;
-} Absence;
-
 /* These add the excused beats to the delta, for what has ended within RuleTiming.grace. */
 void missed_beats_excuse(Holds *holds, Delta *delta); /* by windows */
 void missed_beats_excuse_absence(Holds *holds, Absence absence, Delta *delta);

@@ -51,6 +51,7 @@ struct Notifier {
         usec_t resumed; /* CLOCK_REALTIME: the end of the last time without a master */
         Skipped skipped;
         Absence offline;
+        bool lacks_uplink;
         bool doubts_clock;
         usec_t behind, ahead; /* see notifier_set_clock() */
 
@@ -720,6 +721,8 @@ Delta *notifier_plan(Notifier *notifier, const Value *value, uint64_t term, usec
         holds = holds_new(value, notifier->timing, notifier->verdict, realtime_usec);
         holds->boottime = now_usec;
         holds->skipped = notifier->skipped;
+        holds->offline = notifier->offline;
+        holds->lacks_uplink = notifier->lacks_uplink;
         holds->open_notes = notifier->open_notes;
         if (notifier->doubts_clock)
                 holds_doubt_clock(holds, notifier->behind, notifier->ahead);
@@ -763,6 +766,10 @@ void notifier_set_offline(Notifier *notifier, usec_t from, usec_t to) {
 
 void notifier_set_older_texts(Notifier *notifier, bool needs_older_texts) {
         notifier->needs_older_texts = needs_older_texts;
+}
+
+void notifier_set_lacks_uplink(Notifier *notifier, bool lacks_uplink) {
+        notifier->lacks_uplink = lacks_uplink;
 }
 
 void notifier_set_older_nodes(Notifier *notifier, bool has_older_nodes) {

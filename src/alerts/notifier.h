@@ -32,6 +32,7 @@ void notifier_set_resumed(Notifier *notifier, usec_t resumed);
 void notifier_set_skipped(Notifier *notifier, Skipped skipped); /* until now; before each notifier_plan() */
 /* The only node had no uplink between these instants of CLOCK_REALTIME. */
 void notifier_set_offline(Notifier *notifier, usec_t from, usec_t to);
+void notifier_set_lacks_uplink(Notifier *notifier, bool lacks_uplink); /* before each notifier_plan() */
 /* Whether a node lacks the corrected presets. It counts for the incidents that alerts learn of from now
  * on. */
 void notifier_set_older_nodes(Notifier *notifier, bool has_older_nodes);

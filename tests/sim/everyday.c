@@ -5,6 +5,7 @@
 #include "everyday.h"
 
 #include "model/beat.h"
+#include "model/phrases.h"
 #include "verdict/lookup.h"
 #include "wire/codec.h"
 
@@ -112,10 +113,12 @@ static bool answer(const Probe *probe, ObservationResult result, const char *det
                 .certificate_end =
                                 probe->what == WEBSITE && result == OBSERVATION_OK ? certificate_end() : 0,
         };
+        Observation *copy = observation_copy(&observation);
 
         if (result == OBSERVATION_FAILED && (!is_public || is_online(probe->host, world.t)))
                 world.evidence->of[probe->what].probe_failed[probe->began] = true;
-        core_probed(probe->host->core, host_now(probe->host), probe->number, observation_copy(&observation));
+        copy->is_public = is_public && probe->is_lone_voter && result != OBSERVATION_ABSTAINED;
+        core_probed(probe->host->core, host_now(probe->host), probe->number, copy);
         return true;
 }
 
@@ -133,9 +136,9 @@ static bool finish(const Probe *probe) {
         if ((is_cut_off || hangs) && world.t < probe->deadline)
                 return false;
         if (is_cut_off && !is_online(probe->host, world.t - NAME_CACHED))
-                return answer(probe, OBSERVATION_ABSTAINED, "this node's resolver fails");
+                return answer(probe, OBSERVATION_ABSTAINED, PHRASE_RESOLVER_FAILS);
         if (is_cut_off && probe->is_lone_voter && finds_uplink_dead(probe->host))
-                return answer(probe, OBSERVATION_ABSTAINED, "this node's uplink fails");
+                return answer(probe, OBSERVATION_ABSTAINED, PHRASE_NO_INTERNET);
         if (is_cut_off || hangs)
                 return answer(probe, OBSERVATION_FAILED, "timeout");
         if (day_is_down(world.day, probe->what, world.t))

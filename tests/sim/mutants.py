@@ -716,6 +716,10 @@ MUTANTS = {
         "alerts/rules.c", "down_delay(check, other) < down_delay(check, alert)", "false"),
     "the last EXPIRING does not escalate": (
         "alerts/rules.c", "holds_before(holds, usec_add(last, down_delay(check, alert)))", "true"),
+    "a dead uplink is the alert's fault": (
+        "alerts/incidents.c", "holds->lacks_uplink || was_offline", "was_offline"),
+    "no new attempt after a dead uplink": (
+        "alerts/incidents.c", "holds->lacks_uplink || was_offline", "holds->lacks_uplink"),
     "NO QUORUM skips an alert with hours": (
         "core/quorum-ladder.c", "return alert->is_default;", "return alert->is_default && !alert->hours;"),
     "one node's NO QUORUM wakes all levels": (

@@ -274,6 +274,39 @@ static void test_reboot_in_window(void) {
         cluster_end();
 }
 
+static unsigned count_failing_alerts(void) {
+        size_t n;
+        Record *const *records = value_slice(cluster_value(), RECORD_INCIDENT, &n);
+        unsigned n_failing = 0;
+
+        for (size_t i = 0; i < n; i++)
+                n_failing += ((const Incident *) records[i]->object)->kind == INCIDENT_ALERT;
+        return n_failing;
+}
+
+/* A local job fails as the uplink dies, so its DOWN is pending for 15 minutes. */
+static void test_alerts_without_uplink(void) {
+        for (int is_broken = 0; is_broken <= 1; is_broken++) {
+                begin(1, DAILY);
+                assert_done(cluster_change(CHANGE_ADD, "alert", NULL,
+                                "{'name':'boss','type':'smtp','default':true,'after':'2h','smtp_host':'mail'"
+                                ","
+                                "'smtp_from':'q@example.com','smtp_to':['boss@example.com']}"));
+                add_website();
+                cluster.hosts[0].sending_fails = true;
+                submit((Beat){ .at = cluster_now().realtime, .failed = true });
+                lose_uplink(15 * MINUTE);
+                g_assert_cmpuint(count_failing_alerts(), ==, 0);
+                cluster.hosts[0].sending_fails = is_broken;
+                if (is_broken) {
+                        cluster_play(6 * MINUTE);
+                        g_assert_cmpuint(count_failing_alerts(), ==, 1);
+                } else
+                        assert_mails(20 * MINUTE, "CANNOT PROBE web; PROBED AGAIN web; DOWN job");
+                cluster_end();
+        }
+}
+
 int main(int argc, char **argv) {
         g_test_init(&argc, &argv, NULL);
         g_test_add_func("/absences/frequent-job", test_frequent_job);
@@ -286,5 +319,6 @@ int main(int argc, char **argv) {
         g_test_add_func("/absences/no-excuse", test_no_excuse);
         g_test_add_func("/absences/beat-without-quorum", test_beat_without_quorum);
         g_test_add_func("/absences/reboot-in-window", test_reboot_in_window);
+        g_test_add_func("/absences/alerts-without-uplink", test_alerts_without_uplink);
         return g_test_run();
 }
