@@ -54,7 +54,14 @@ void uplink_note_probe(Uplink *uplink, const Value *value, const Observation *ob
         const char *id = observation->check_id;
 
         if (observation->result == OBSERVATION_ABSTAINED && !observation->keeps_pace) {
-                if (lacks_network(observation) && g_hash_table_remove(uplink->reached, id)) {
+                /* If the daemon has started without an uplink, only the test of the uplink can tell. */
+                const bool has_never_worked = uplink->worked_at == 0 &&
+                                              strstr(observation->detail ?: "", PHRASE_NO_INTERNET);
+
+                if (has_never_worked)
+                        uplink->worked_at = now_usec;
+                if (has_never_worked ||
+                                (lacks_network(observation) && g_hash_table_remove(uplink->reached, id))) {
                         g_free(uplink->witness);
                         uplink->witness = g_strdup(id);
                 }

@@ -5,7 +5,8 @@
  *
  * The node learns that from its probes. The uplink is lost when a check that has reached a public address
  * abstains for lack of a network. It is back when any probe of a public address gets a result. A check that
- * has never worked says nothing, such as one of an IPv6 address on a host without IPv6. */
+ * has never worked says nothing, such as one of an IPv6 address on a host without IPv6. But until any
+ * check has worked, a failed test of the uplink is enough (probes/uplink-control.h). */
 
 #include "cluster/value.h"
 #include "model/observation.h"

@@ -13,6 +13,7 @@ room_sources = files(
         'prober.c',
         'quorum-file.c',
         'quota.c',
+        'resolvers-file.c',
         'targets.c',
         'test-messages.c',
         'watched-file.c',

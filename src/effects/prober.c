@@ -4,6 +4,7 @@
 #include <assert.h>
 
 #include "effects/node-journal.h"
+#include "effects/resolvers-file.h"
 #include "probes/probe.h"
 
 #define OVERLOAD_USEC USEC_PER_MINUTE /* after the last probe that began late */
@@ -20,6 +21,7 @@ struct Prober {
         Measurements *measurements;
         prober_probed_t probed;
         void *userdata;
+        DnsMemory dns_memory;
         Network *network;
         ProbeContext *context;
         GHashTable *running;   /* number -> Running */
@@ -47,6 +49,12 @@ static void on_hasten(void *userdata, const char *check_id) {
         local_defer(local);
 }
 
+static void on_dns_memory_changed(void *userdata) {
+        const Prober *prober = userdata;
+
+        resolvers_file_write(prober->local, prober->dns_memory.servers);
+}
+
 int prober_new(LocalNode *local, Measurements *measurements, prober_probed_t probed, void *userdata,
                 Prober **ret) {
         _cleanup_(prober_freep) Prober *prober = NULL;
@@ -62,8 +70,10 @@ int prober_new(LocalNode *local, Measurements *measurements, prober_probed_t pro
         prober->userdata = userdata;
         prober->running = g_hash_table_new_full(g_int64_hash, g_int64_equal, NULL, running_free);
         prober->abstained = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, g_free);
+        prober->dns_memory = (DnsMemory){ resolvers_file_read(local), on_dns_memory_changed, prober };
 
-        r = network_new(loop_probe_event(local->loop), /* options= */ NULL, &prober->network);
+        r = network_new(loop_probe_event(local->loop),
+                        &(NetworkOptions){ .dns_memory = &prober->dns_memory }, &prober->network);
         if (r < 0)
                 return r;
         r = probe_context_new(prober->network, loop_stalled, prober, &prober->context);
@@ -83,6 +93,7 @@ Prober *prober_free(Prober *prober) {
         g_hash_table_unref(prober->abstained);
         (void) probe_context_free(prober->context);
         (void) network_free(prober->network);
+        g_strfreev(prober->dns_memory.servers);
         g_free(prober);
         return NULL;
 }

@@ -24,6 +24,7 @@
 
 struct DnsControls {
         const DnsClient *client;
+        DnsMemory *memory; /* may be NULL */
 
         Address servers[RESOLVERS_MAX];
         LookupReach reach[RESOLVERS_MAX];
@@ -33,6 +34,7 @@ struct DnsControls {
 
         DnsControl *survey;   /* learns `reach` while the servers work */
         usec_t surveyed_usec; /* 0: never */
+        bool is_online;       /* a public target has answered since just before that survey */
 
         DnsControl *uplink;        /* the test that runs */
         usec_t uplink_tested_usec; /* when the last one ended */
@@ -177,6 +179,11 @@ static bool is_same_server(const Address *a, const Address *b) {
         return address_is_same_host(a, b) && address_port(a) == address_port(b);
 }
 
+static void learn_reach(DnsControls *controls, size_t i, LookupReach reach) {
+        controls->reach[i] = reach;
+        dns_memory_set(controls->memory, &controls->servers[i], reach == LOOKUP_REACH_INTERNET);
+}
+
 static void server_take(Server *server, const uint8_t *packet, size_t n) {
         DnsControl *control = server->control;
         DnsControls *controls = control->controls;
@@ -189,7 +196,7 @@ static void server_take(Server *server, const uint8_t *packet, size_t n) {
         evidence->replies[question] = read_reply(control, question, packet, n);
         if (lookup_server_reach(evidence) != evidence->reach &&
                         is_same_server(&controls->servers[i], &server->address))
-                controls->reach[i] = lookup_server_reach(evidence);
+                learn_reach(controls, i, lookup_server_reach(evidence));
 }
 
 /* ---- steps ---- */
@@ -262,10 +269,14 @@ static void follow_servers(DnsControls *controls) {
         if (!changed)
                 return;
         for (size_t i = 0; i < RESOLVERS_MAX; i++) {
+                const bool is_remembered =
+                                i < controls->n_servers && dns_memory_has(controls->memory, &servers[i]);
+
                 controls->servers[i] = servers[i];
-                controls->reach[i] = LOOKUP_REACH_UNKNOWN;
+                controls->reach[i] = is_remembered ? LOOKUP_REACH_REMEMBERED : LOOKUP_REACH_UNKNOWN;
         }
         controls->surveyed_usec = 0;
+        controls->is_online = false;
         g_hash_table_remove_all(controls->shared);
 }
 
@@ -393,10 +404,11 @@ usec_t dns_control_own_delay(const DnsControl *control) {
 
 /* ---- the servers of a client ---- */
 
-DnsControls *dns_controls_new(const DnsClient *client) {
+DnsControls *dns_controls_new(const DnsClient *client, DnsMemory *memory) {
         DnsControls *controls = g_new0(DnsControls, 1);
 
         controls->client = client;
+        controls->memory = memory;
         controls->shared = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
         return controls;
 }
@@ -414,14 +426,20 @@ DnsControls *dns_controls_free(DnsControls *controls) {
         return NULL;
 }
 
+/* If a resolver does not reach the internet although the uplink works, the host is in another network now.
+ * The test of the uplink cannot work there, and would turn each outage into an abstention. */
 static void on_surveyed(void *userdata, LookupBlame blame) {
         DnsControls *controls = userdata;
 
+        for (size_t i = 0; controls->is_online && i < controls->n_servers; i++)
+                if (controls->reach[i] == LOOKUP_REACH_REMEMBERED)
+                        learn_reach(controls, i, LOOKUP_REACH_UNKNOWN);
+        controls->is_online = false;
         controls->survey = dns_control_free(controls->survey);
 }
 
-static void survey(DnsControls *controls, const DnsMessage *found) {
-        DnsControl *control = dns_control_new(controls, found->name, found->type, RESOLVER_TRY_USEC);
+static void survey(DnsControls *controls, const char *found, unsigned type) {
+        DnsControl *control = dns_control_new(controls, found, type, RESOLVER_TRY_USEC);
 
         open_servers(control);
         add_question(control, LOOKUP_KNOWN, g_strdup(KNOWN_NAME));
@@ -438,7 +456,7 @@ static bool needs_survey(const DnsControls *controls) {
         if (controls->surveyed_usec == 0)
                 return true;
         for (size_t i = 0; i < controls->n_servers; i++)
-                if (controls->reach[i] == LOOKUP_REACH_UNKNOWN)
+                if (!lookup_reach_is_known(controls->reach[i]))
                         return now_boottime() >= controls->surveyed_usec + SURVEY_PAUSE_USEC;
         return false;
 }
@@ -451,12 +469,30 @@ void dns_controls_note(DnsControls *controls, const DnsMessage *message) {
                 return;
         follow_servers(controls);
         if (!controls->survey && needs_survey(controls))
-                survey(controls, message);
+                survey(controls, message->name, message->type);
         if (message->type != DNS_TYPE_A || g_strcmp0(controls->found[0], message->name) == 0)
                 return;
         g_free(controls->found[1]);
         controls->found[1] = controls->found[0];
         controls->found[0] = g_strdup(message->name);
+}
+
+static bool has_remembered(const DnsControls *controls) {
+        for (size_t i = 0; i < controls->n_servers; i++)
+                if (controls->reach[i] == LOOKUP_REACH_REMEMBERED)
+                        return true;
+        return false;
+}
+
+void dns_controls_note_online(DnsControls *controls) {
+        assert(controls);
+
+        if (controls->is_online || !has_remembered(controls))
+                return;
+        /* A survey that runs may have begun before the uplink returned. */
+        (void) dns_control_free(controls->survey);
+        survey(controls, controls->found[0] ?: KNOWN_NAME, DNS_TYPE_A);
+        controls->is_online = true;
 }
 
 static void start_uplink_test(DnsControls *controls) {

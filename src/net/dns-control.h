@@ -8,6 +8,7 @@
  * lookup causes at most _LOOKUP_QUESTION_MAX questions to each server, each sent at most six times. */
 
 #include "base/usec.h"
+#include "net/dns-memory.h"
 #include "net/dns-query.h"
 #include "verdict/lookup.h"
 
@@ -15,10 +16,12 @@
 typedef struct DnsControls DnsControls;
 typedef struct DnsControl DnsControl;
 
-DnsControls *dns_controls_new(const DnsClient *client); /* borrowed */
-DnsControls *dns_controls_free(DnsControls *controls);  /* after all its DnsControl objects */
+DnsControls *dns_controls_new(const DnsClient *client, DnsMemory *memory); /* borrowed; memory may be NULL */
+DnsControls *dns_controls_free(DnsControls *controls); /* after all its DnsControl objects */
 /* One of the servers has sent this reply to a probe. */
 void dns_controls_note(DnsControls *controls, const DnsMessage *message);
+/* A target on the internet has answered a probe. */
+void dns_controls_note_online(DnsControls *controls);
 /* The result of a test of the uplink that has ended after since_usec. LOOKUP_BLAME_RESOLVER: it is dead.
  * LOOKUP_BLAME_OPEN: a test runs now, so ask again; with is_final, its replies so far decide instead.
  * All callers share one test, because a flood of questions would make a working resolver fail. */

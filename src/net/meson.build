@@ -12,6 +12,7 @@ room_sources = files(
         'dial.c',
         'dns-config.c',
         'dns-control.c',
+        'dns-memory.c',
         'dns-message.c',
         'dns-name.c',
         'dns-query.c',

@@ -25,9 +25,12 @@ int network_new(sd_event *event, const NetworkOptions *options, Network **ret) {
         network = g_new0(Network, 1);
         network->event = sd_event_ref(event);
         network->dns_servers = g_strdup(options->dns_servers);
+        network->dns_memory = options->dns_memory;
         network->other_resolvers = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, free_resolver);
         r = resolver_new(event,
-                        &(ResolverOptions){ .servers = options->dns_servers, .make_socket = make_socket },
+                        &(ResolverOptions){ .servers = options->dns_servers,
+                                        .make_socket = make_socket,
+                                        .memory = network->dns_memory },
                         &network->resolver);
         if (r < 0)
                 return r;
@@ -72,7 +75,8 @@ int network_resolver(Network *network, const char *servers, Resolver **ret) {
         if (!resolver) {
                 r = resolver_new(network->event,
                                 &(ResolverOptions){ .servers = servers,
-                                                .make_socket = network->dial.make_socket },
+                                                .make_socket = network->dial.make_socket,
+                                                .memory = network->dns_memory },
                                 &resolver);
                 if (r < 0)
                         return r;

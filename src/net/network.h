@@ -11,7 +11,8 @@
 #include "net/dial.h"
 
 typedef struct NetworkOptions {
-        const char *ca_file; /* PEM; NULL: the system's */
+        const char *ca_file;   /* PEM; NULL: the system's */
+        DnsMemory *dns_memory; /* borrowed, for all resolvers; may be NULL */
 
         /* for tests */
         const char *dns_servers; /* instead of resolv.conf's, as "127.0.0.1:5353" */
@@ -24,6 +25,7 @@ typedef struct Network {
         Resolver *resolver;
         char *dns_servers;           /* of that resolver; NULL: those of resolv.conf */
         GHashTable *other_resolvers; /* by their servers */
+        DnsMemory *dns_memory;
         DialOptions dial;
         CurlLoop *curl;
         Authorities *authorities;

@@ -610,7 +610,7 @@ int resolver_new(sd_event *event, const ResolverOptions *options, Resolver **ret
                         &resolver->client.config);
         if (r < 0)
                 return r;
-        resolver->controls = dns_controls_new(&resolver->client);
+        resolver->controls = dns_controls_new(&resolver->client, options->memory);
         resolver->nss = nss_new(event);
         resolver->hosts = g_strdup(options->hosts ?: FILE_HOSTS);
 

@@ -35,6 +35,7 @@ typedef struct ResolverOptions {
         const char *resolv_conf; /* NULL: FILE_RESOLV_CONF */
         const char *hosts;       /* NULL: FILE_HOSTS */
         int (*make_socket)(int family, int type, int protocol); /* NULL: socket(2) */
+        DnsMemory *memory;                                      /* borrowed; may be NULL */
 } ResolverOptions;
 
 int resolver_new(sd_event *event, const ResolverOptions *options, Resolver **ret);

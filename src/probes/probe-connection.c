@@ -29,7 +29,7 @@ void probe_note_rejection(Probe *probe) {
 
 void probe_note_reached(Probe *probe) {
         probe->has_reached = true;
-        probe->uplink = uplink_control_free(probe->uplink);
+        probe->uplink = uplink_control_answered(probe->uplink);
 }
 
 static void on_resolved(void *userdata, const ResolveAnswer *answer) {

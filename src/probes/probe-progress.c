@@ -162,6 +162,8 @@ void probe_finish(Probe *probe, ObservationResult result, const char *detail) {
         observation->keeps_pace =
                         (result == OBSERVATION_ABSTAINED && probe->has_reached) || probe->spares_target;
 
+        if (result == OBSERVATION_OK)
+                probe->uplink = uplink_control_answered(probe->uplink);
         context->n_late += probe->late;
         probe_release(probe);
         probe->finished = true;

@@ -68,6 +68,12 @@ UplinkControl *uplink_control_free(UplinkControl *control) {
         return NULL;
 }
 
+UplinkControl *uplink_control_answered(UplinkControl *control) {
+        if (control)
+                dns_controls_note_online(resolver_controls(control->resolver));
+        return uplink_control_free(control);
+}
+
 void uplink_control_judge(UplinkControl *control, uplink_control_done_t done, void *userdata) {
         control->done = done;
         control->userdata = userdata;

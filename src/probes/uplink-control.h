@@ -18,6 +18,9 @@ int uplink_control_new(sd_event *event, Resolver *resolver, usec_t deadline_usec
 UplinkControl *uplink_control_free(UplinkControl *control);
 DEFINE_CLEANUP(UplinkControl, uplink_control_free);
 
+/* The target has answered, so the uplink works. Frees the control, which may be NULL. */
+UplinkControl *uplink_control_answered(UplinkControl *control);
+
 /* The probe has failed. done is called once, at most half a second after the deadline, and never from
  * within. */
 void uplink_control_judge(UplinkControl *control, uplink_control_done_t done, void *userdata);

@@ -19,12 +19,16 @@ static bool awaits_reply(const LookupEvidence *evidence) {
         return false;
 }
 
+bool lookup_reach_is_known(LookupReach reach) {
+        return reach == LOOKUP_REACH_INTERNET || reach == LOOKUP_REACH_CLOSED;
+}
+
 LookupReach lookup_server_reach(const LookupServer *server) {
         assert(server);
 
         if (server->replies[LOOKUP_KNOWN] == LOOKUP_FOUND)
                 return LOOKUP_REACH_INTERNET;
-        if (server->reach == LOOKUP_REACH_UNKNOWN && server->replies[LOOKUP_NAME] == LOOKUP_FOUND &&
+        if (!lookup_reach_is_known(server->reach) && server->replies[LOOKUP_NAME] == LOOKUP_FOUND &&
                         is_denial(server->replies[LOOKUP_KNOWN]))
                 return LOOKUP_REACH_CLOSED;
         return server->reach;
@@ -58,13 +62,14 @@ bool lookup_uplink_is_dead(const LookupEvidence *evidence) {
 
         for (size_t i = 0; i < evidence->n_servers; i++) {
                 const LookupServer *server = &evidence->servers[i];
+                const bool had_internet = server->reach == LOOKUP_REACH_INTERNET ||
+                                          server->reach == LOOKUP_REACH_REMEMBERED;
                 LookupReply fresh = server->replies[LOOKUP_FRESH];
 
                 if (server->reach != LOOKUP_REACH_CLOSED && is_answer(fresh))
                         return false;
-                if (server->reach == LOOKUP_REACH_INTERNET &&
-                                (fresh == LOOKUP_SILENT || fresh == LOOKUP_SERVFAIL ||
-                                                fresh == LOOKUP_REFUSED))
+                if (had_internet && (fresh == LOOKUP_SILENT || fresh == LOOKUP_SERVFAIL ||
+                                                    fresh == LOOKUP_REFUSED))
                         is_dead = true;
         }
         return is_dead;

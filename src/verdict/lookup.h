@@ -38,6 +38,8 @@ typedef enum LookupReply {
 /* What a resolver did with names on the internet while it worked. */
 typedef enum LookupReach {
         LOOKUP_REACH_UNKNOWN,
+        /* it reached the internet before a restart, but the network may have changed */
+        LOOKUP_REACH_REMEMBERED,
         LOOKUP_REACH_INTERNET,
         LOOKUP_REACH_CLOSED /* it denies all names but its own */
 } LookupReach;
@@ -68,5 +70,7 @@ bool lookup_server_is_unheard(const LookupServer *server);
 bool lookup_server_works(const LookupServer *server);
 /* Whether the replies to LOOKUP_FRESH prove that this node has lost the internet. Silence is final. */
 bool lookup_uplink_is_dead(const LookupEvidence *evidence);
+/* Whether this process has seen for itself what the resolver does. */
+bool lookup_reach_is_known(LookupReach reach);
 /* server->reach, updated by the replies */
 LookupReach lookup_server_reach(const LookupServer *server);

@@ -39,7 +39,7 @@ class Bed(contextlib.ExitStack):
         records = [f"--host-record=web.example.org,{world},2001:db8::1,3600",
                    "--host-record=nas.example.org,10.0.0.1,fd00::1,3600"]
         self.dnsmasq(network.world, world, "--local=/#/", f"--host-record=a.root-servers.net,{world},3600", *records)
-        self.dnsmasq(host, "127.0.0.1", f"--server={world}")
+        self.forwarder = self.dnsmasq(host, "127.0.0.1", f"--server={world}")
         self.dnsmasq(host, "127.0.0.2", *records)
         self.node = self.enter_context(Cluster(1, namespaces=[host])).up().nodes[0]
         self.node.quctl("cluster", "edit", "--resolver", "127.0.0.1")
@@ -52,6 +52,7 @@ class Bed(contextlib.ExitStack):
             stderr=subprocess.PIPE, text=True, preexec_fn=harness.die_with_parent))
         self.callback(process.kill)
         assert "started" in process.stderr.readline()
+        return process
 
     def filter(self, rule):
         netns.run("ip", "netns", "exec", self.router, "nft", "-f", "-", input=f"""
@@ -98,6 +99,31 @@ def test_cached_name():
         # The uplink works, and the target is silent.
         bed.filter("meta l4proto != udp drop")
         bed.expect(["http", "tcp", "icmp"], "failed*", "down")
+
+
+def test_restart():
+    """The daemon starts without an uplink. Later the host is in a network whose resolver has no internet."""
+    with Bed() as bed:
+        bed.up()
+        memory = bed.node.dir / "state" / "resolvers.json"
+        bed.node.quctl("check", "add", "tcp", "tcp", "web.example.org:80", "--interval", "3s", "--timeout", "2s")
+        bed.expect(["tcp"], "ok*", "up")
+        wait_until("the resolver is stored", lambda: memory.exists() and "127.0.0.1" in memory.read_text())
+
+        # From now on, the resolver has only the name of the target.
+        bed.forwarder.kill()
+        bed.forwarder.wait()
+        bed.dnsmasq(bed.network.names[0], "127.0.0.1", "--host-record=web.example.org,192.0.2.100,3600")
+        bed.filter("drop")
+        bed.node.stop()
+        bed.node.start()
+        bed.expect(["tcp"], DEAD, "up")
+
+        bed.filter("")
+        bed.expect(["tcp"], "ok*", "up")
+        wait_until("the resolver is forgotten", lambda: "127.0.0.1" not in memory.read_text())
+        bed.filter("drop")
+        bed.expect(["tcp"], "failed*", "down")
 
 
 if __name__ == "__main__":

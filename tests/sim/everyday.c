@@ -343,8 +343,9 @@ static void follow_host(unsigned i) {
         if (holds(CLOCKS_JUMP))
                 host->clock_error += (int64_t) USEC_PER_HOUR;
         host->is_cut_off = !is_linked(host, world.t) || !is_linked(host, world.t - CONNECTING);
-        if (!host->core && !world.paused)
-                world.reach[i] = LOOKUP_REACH_UNKNOWN;
+        /* As net/dns-memory.h does it, which tests/integration/test_uplink.py shows. */
+        if (!host->core && !world.paused && world.reach[i] == LOOKUP_REACH_INTERNET)
+                world.reach[i] = LOOKUP_REACH_REMEMBERED;
         if (host->core && !runs && holds(POWER_FAILS))
                 host_stop(i);
         else if (host->core && !runs)

@@ -720,6 +720,10 @@ MUTANTS = {
         "alerts/incidents.c", "holds->lacks_uplink || was_offline", "was_offline"),
     "no new attempt after a dead uplink": (
         "alerts/incidents.c", "holds->lacks_uplink || was_offline", "holds->lacks_uplink"),
+    "a restart ends the test of the uplink": (
+        "verdict/lookup.c", "|| server->reach == LOOKUP_REACH_REMEMBERED", ""),
+    "a start without an uplink excuses no beat": (
+        "core/uplink.c", "uplink->worked_at == 0 &&", "false &&"),
     "NO QUORUM skips an alert with hours": (
         "core/quorum-ladder.c", "return alert->is_default;", "return alert->is_default && !alert->hours;"),
     "one node's NO QUORUM wakes all levels": (

@@ -90,6 +90,11 @@ static void lose_uplink(usec_t lasts) {
         uplink_fault = NULL;
 }
 
+static void start_without_uplink(usec_t lasts) {
+        reboot(SEC);
+        lose_uplink(lasts);
+}
+
 static void add_website(void) {
         assert_done(cluster_change(CHANGE_ADD, "check", NULL,
                         "{'name':'web','type':'tcp','target':'example.org:443'}"));
@@ -106,8 +111,8 @@ static void test_frequent_job(void) {
         static const struct {
                 unsigned n_nodes;
                 void (*be_absent)(usec_t lasts);
-        } cases[] = { { 1, reboot }, { 1, pause_host }, { 1, lose_uplink }, { 3, cut_power },
-                { 3, lose_quorum } };
+        } cases[] = { { 1, reboot }, { 1, pause_host }, { 1, lose_uplink }, { 1, start_without_uplink },
+                { 3, cut_power }, { 3, lose_quorum } };
 
         for (size_t i = 0; i < 2 * G_N_ELEMENTS(cases); i++) {
                 const bool is_dead = i % 2;

@@ -17,6 +17,8 @@ static void test_uplink(void) {
                 { SERVER(INTERNET, NO_NAME), {}, false },
                 { SERVER(INTERNET, FOUND), {}, false },
                 { SERVER(INTERNET, GARBAGE), {}, false },
+                { SERVER(REMEMBERED, SILENT), {}, true },
+                { SERVER(REMEMBERED, NO_NAME), {}, false },
                 { SERVER(UNKNOWN, SILENT), SERVER(CLOSED, SERVFAIL), false },
                 { SERVER(INTERNET, SILENT), SERVER(INTERNET, NO_NAME), false },
                 { SERVER(INTERNET, SILENT), SERVER(UNKNOWN, NO_NAME), false },
@@ -31,8 +33,20 @@ static void test_uplink(void) {
         }
 }
 
+static void test_remembered_reach(void) {
+        LookupServer server = { LOOKUP_REACH_REMEMBERED, { [LOOKUP_NAME] = LOOKUP_FOUND } };
+
+        server.replies[LOOKUP_KNOWN] = LOOKUP_SERVFAIL;
+        g_assert_cmpint(lookup_server_reach(&server), ==, LOOKUP_REACH_REMEMBERED);
+        server.replies[LOOKUP_KNOWN] = LOOKUP_FOUND;
+        g_assert_cmpint(lookup_server_reach(&server), ==, LOOKUP_REACH_INTERNET);
+        server.replies[LOOKUP_KNOWN] = LOOKUP_NO_NAME;
+        g_assert_cmpint(lookup_server_reach(&server), ==, LOOKUP_REACH_CLOSED);
+}
+
 int main(int argc, char **argv) {
         g_test_init(&argc, &argv, NULL);
         g_test_add_func("/verdict/lookup/uplink", test_uplink);
+        g_test_add_func("/verdict/lookup/remembered-reach", test_remembered_reach);
         return g_test_run();
 }
