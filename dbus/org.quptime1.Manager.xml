@@ -229,7 +229,8 @@
       - alert, event (s): the name of the alert, and the event as in AlertDelivered
       - reason (s): "down unconfirmed" for DOWN; "up unconfirmed" or "down again" for RECOVERED;
         "end unconfirmed" or "renewing" for EXPIRING; "awaits votes" or
-        "nodes down" for CANNOT PROBE; "other checks" for PROBED AGAIN; empty if this node does not know the reason
+        "nodes down" for CANNOT PROBE; "other checks" for DOWN, RECOVERED and PROBED AGAIN;
+        empty if this node does not know the reason
 
       The source of the explanation:
       - node_id, master, master_name (s), term (t), quorum (b): the status of this node

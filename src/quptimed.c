@@ -389,6 +389,8 @@ static int recover_files(const Paths *paths, const char *damage, int damage_code
         if (remains_n_nodes(remains) != 1)
                 return refuse_files(paths, damage, damage_code);
         r = rebuild_node(paths, remains, &error);
+        FOREACH (const char, sentence, remains->passed_over)
+                (void) puts(sentence);
         if (r < 0)
                 return refuse(error, r);
 
@@ -398,6 +400,11 @@ static int recover_files(const Paths *paths, const char *damage, int damage_code
         if (!remains->is_current)
                 (void) puts("The states of checks and jobs, and pending notifications, are lost.\n"
                             "A check that is still down is reported again.");
+        if (remains->n_unended > 0)
+                (void) printf("Outages that were reported and have not ended: %zu. Each gets RECOVERED once "
+                              "its "
+                              "check is up.\n",
+                                remains->n_unended);
         if (!remains->config || !remains->config->state_id)
                 (void) printf("Review the address and port in the new %s/" FILE_NODE ".\n",
                                 paths->config_dir);

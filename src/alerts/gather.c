@@ -113,7 +113,8 @@ static NoticeItem *take_up(Holds *holds, const Alert *alert, const Due *due, Dra
         item->is_corrected = true;
         item->wording = NOTICE_WORDING;
         item->since = status->first_up;
-        item->incident = g_strdup_printf("%s-1", status->check_id);
+        item->incident = g_strdup_printf(
+                        "%s-%" G_GUINT64_FORMAT, status->check_id, status->first_up / USEC_PER_MSEC);
         item->transition = transition_from_status(holds->value, due->check, status);
         return item;
 }

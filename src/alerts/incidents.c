@@ -114,7 +114,7 @@ static Incident *open_incident(const Value *value, IncidentKind kind, const Chec
                 const Transition *transition, uint64_t number) {
         Incident *incident = incident_new();
 
-        /* A check that was removed and restored counts its transitions from 1 again. */
+        /* An earlier incident with that number may still wait for its last message. */
         do {
                 g_free(incident->id);
                 incident->id = make_id(check->id, phrase_of_incident(kind), number++);
@@ -152,22 +152,33 @@ static void count_outage(Incident *incident, const Transition *down) {
         incident->counted = down->number;
 }
 
-/* An alert with hours does not count. Otherwise it would join all outages of a night, for all alerts. */
+/* An alert with hours does not count. Otherwise it would join all outages of a night, for all alerts. Nor
+ * does a disabled one. */
 static bool awaits_recovered(const Value *value, const Incident *incident) {
         FOREACH (const IncidentAlert, sent, incident->alerts) {
                 const Alert *alert = value_object(value, RECORD_ALERT, sent->alert_id);
 
                 if ((sent->knows || incident_needs_late_down(incident, sent)) &&
-                                !(alert && text_is_set(alert->hours)))
+                                !(alert && (text_is_set(alert->hours) || alert->disabled)))
                         return true;
         }
         return false;
 }
 
-/* A new incident would send the waiting RECOVERED of the old one, for a check that is down. */
+/* The history counts whole seconds, and a probe may have begun just before the window. */
+static bool was_planned(const Incident *incident) {
+        const Account *account = incident_account(incident);
+
+        return account && account->planned > 0 && account->down < USEC_PER_SEC;
+}
+
+/* A new incident would send the waiting RECOVERED of the old one, for a check that is down. Planned work is
+ * no sign of flapping, so the next outage is a first one, with its own start and cause. */
 static bool continues(const Value *value, const Incident *incident, const RuleTiming *timing,
                 const Transition *down) {
-        return awaits_recovered(value, incident) ||
+        if (awaits_recovered(value, incident))
+                return true;
+        return !was_planned(incident) &&
                usec_sub(transition_began(down), incident_up_since(incident)) < timing->calm;
 }
 
@@ -206,7 +217,10 @@ static void went_down(const Value *value, const RuleTiming *timing, const Check 
                         incident->phase = INCIDENT_RECOVERED;
                         delta_put_object(delta, RECORD_INCIDENT, incident);
                 }
-                incident = open_incident(value, INCIDENT_OUTAGE, check, transition, transition->number);
+                /* Services close an incident by its ID. A count would begin again after a restore or a
+                 * recovery, and the time does not. */
+                incident = open_incident(
+                                value, INCIDENT_OUTAGE, check, transition, transition->when / USEC_PER_MSEC);
                 set_text(&status->incident, incident->id);
         }
         delta_put_object(delta, RECORD_INCIDENT, incident);

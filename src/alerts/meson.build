@@ -10,6 +10,7 @@ room_sources = files(
         'holds.c',
         'hours.c',
         'incidents.c',
+        'inherited.c',
         'instability.c',
         'items.c',
         'ladder.c',
@@ -18,5 +19,6 @@ room_sources = files(
         'open-notes.c',
         'replaced.c',
         'rules.c',
+        'together.c',
         'waits.c',
 )

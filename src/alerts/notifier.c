@@ -8,8 +8,10 @@
 #include "alerts/causes.h"
 #include "alerts/gather.h"
 #include "alerts/incidents.h"
+#include "alerts/inherited.h"
 #include "alerts/missed-beats.h"
 #include "alerts/rules.h"
+#include "alerts/together.h"
 #include "base/limits.h"
 #include "base/text.h"
 #include "model/withheld.h"
@@ -73,6 +75,13 @@ struct Notifier {
         unsigned first_alert; /* the first one for which the last change had no room */
 };
 
+/* An event that is due, but may wait for those of other checks. */
+typedef struct Deferred {
+        const Record *record;
+        const Check *check;
+        RuleResult result;
+} Deferred;
+
 /* What is due for one alert. */
 typedef struct Batch {
         const Alert *alert;
@@ -80,6 +89,8 @@ typedef struct Batch {
         bool is_incomplete; /* an event waits for its confirming round */
         const Record *seen; /* the last incident that was collected */
         AlertFailure failure;
+        Together together;
+        GArray *deferred; /* of Deferred */
 } Batch;
 
 /* One pass over the value. */
@@ -135,6 +146,8 @@ Notifier *notifier_free(Notifier *notifier) {
 
 static void batch_free(void *batch) {
         g_array_unref(((Batch *) batch)->due);
+        g_array_unref(((Batch *) batch)->deferred);
+        together_done(&((Batch *) batch)->together);
         g_free(batch);
 }
 
@@ -375,11 +388,39 @@ static void forget_withheld(Notifier *notifier) {
         notifier->withheld_in = value_unref(notifier->withheld_in);
 }
 
+static void collect_due(Pass *pass, const Record *record, const Check *check, Batch *batch,
+                const IncidentAlert *sent, const RuleResult *result) {
+        const Incident *incident = draft_get(pass->draft, record);
+        const WithholdReason reason =
+                        find_withhold_reason(pass, incident, check, batch->alert, sent, result);
+
+        if (reason != WITHHOLD_NONE)
+                withhold(pass, batch, check, result->event, reason);
+        else if (result->event == NOTICE_DOWN && incident->phase != INCIDENT_OPEN)
+                collect_late_down(record, check, batch);
+        else
+                g_array_append_val(batch->due, ((Due){ result->event, record, check }));
+}
+
+/* The wait for other checks comes before the confirming rounds, so that these are recent and end
+ * together. */
+static void collect_deferred(Pass *pass, Batch *batch) {
+        for (unsigned i = 0; i < batch->deferred->len; i++) {
+                const Deferred *due = &g_array_index(batch->deferred, Deferred, i);
+                const IncidentAlert *sent =
+                                incident_find_alert(draft_get(pass->draft, due->record), batch->alert->id);
+
+                if (together_waits(&batch->together, pass->holds, sent, due->result.event))
+                        withhold(pass, batch, due->check, due->result.event, WITHHOLD_OTHER_CHECKS);
+                else
+                        collect_due(pass, due->record, due->check, batch, sent, &due->result);
+        }
+}
+
 /* Only the first call for an incident and a batch counts. batch may be NULL. */
 static void collect_for_alert(Pass *pass, const Record *record, const Check *check, Batch *batch,
                 const IncidentAlert *sent) {
         const Incident *incident = draft_get(pass->draft, record);
-        WithholdReason reason;
         RuleResult result;
 
         if (!batch || batch->seen == record)
@@ -400,16 +441,10 @@ static void collect_for_alert(Pass *pass, const Record *record, const Check *che
                 note_hold(pass, record, batch->alert, sent, &result.hold);
                 note_pause(pass, record, batch->alert, sent, &result);
         }
-        if (result.action != RULE_SEND)
-                return;
-
-        reason = find_withhold_reason(pass, incident, check, batch->alert, sent, &result);
-        if (reason != WITHHOLD_NONE)
-                withhold(pass, batch, check, result.event, reason);
-        else if (result.event == NOTICE_DOWN && incident->phase != INCIDENT_OPEN)
-                collect_late_down(record, check, batch);
-        else
-                g_array_append_val(batch->due, ((Due){ result.event, record, check }));
+        if (together_note(&batch->together, pass->holds, incident, check, batch->alert, sent, &result))
+                g_array_append_val(batch->deferred, ((Deferred){ record, check, result }));
+        else if (result.action == RULE_SEND)
+                collect_due(pass, record, check, batch, sent, &result);
 }
 
 /* An incident of an unknown kind waits for a master that knows its rules. */
@@ -518,6 +553,8 @@ static void collect(Pass *pass) {
         for (size_t i = 0; i < n && draft_length(pass->draft) < 2 * TRANSITION_OPS_MAX; i++)
                 if (!is_newer(records[i]))
                         collect_incident(pass, records[i]);
+        FOREACH (Batch, batch, pass->batches)
+                collect_deferred(pass, batch);
 
         records = value_slice(value, RECORD_STATUS, &n);
         for (size_t i = 0; i < n; i++) {
@@ -572,7 +609,11 @@ static void delete_finished(Pass *pass) {
 static void add_batch(Pass *pass, const Alert *alert) {
         Batch *batch = g_new(Batch, 1);
 
-        *batch = (Batch){ .alert = alert, .due = g_array_new(FALSE, FALSE, sizeof(Due)) };
+        *batch = (Batch){
+                .alert = alert,
+                .due = g_array_new(FALSE, FALSE, sizeof(Due)),
+                .deferred = g_array_new(FALSE, FALSE, sizeof(Deferred)),
+        };
         (void) alert_failure(pass->holds->value, alert, &batch->failure);
         g_ptr_array_add(pass->batches, batch);
         if (alert->is_default)
@@ -652,6 +693,7 @@ static void run_pass(Pass *pass) {
         missed_beats_excuse_gap(pass->holds, pass->notifier->resumed, pass->delta);
         missed_beats_excuse_absence(pass->holds, pass->notifier->offline, pass->delta);
         incidents_update(pass->holds, &by, pass->delta);
+        inherited_update(pass->holds, &by, pass->delta);
         if (!delta_is_empty(pass->delta))
                 return; /* the next pass sees these records */
 

@@ -194,7 +194,7 @@ usec_t rules_held_recovery(Holds *holds, const Check *check) {
         FOREACH (const IncidentAlert, sent, incident->alerts) {
                 const Alert *alert = value_object(holds->value, RECORD_ALERT, sent->alert_id);
 
-                if (sent->knows && alert && !holds_is_off_duty(holds, alert))
+                if (sent->knows && alert && !alert->disabled && !holds_is_off_duty(holds, alert))
                         latest = MAX(latest, rules_recovery_time(holds, incident, check, alert, sent));
         }
         return latest;
@@ -272,6 +272,22 @@ static RuleResult apply_end(Holds *holds, const Incident *incident, const Check 
         };
 }
 
+/* An alert that is disabled only for a moment, as for an edit, must not lose the end of its DOWN. */
+static bool keeps_end(Holds *holds, const Incident *incident, const Check *check, const Alert *alert,
+                const IncidentAlert *sent) {
+        const usec_t on_duty = holds_hours_start(holds, alert, holds->now);
+        const usec_t up = incident_up_since(incident);
+        const usec_t wait = recovery_delay(holds, incident, check, alert, sent);
+
+        if (on_duty > up && on_duty != USEC_INFINITY &&
+                        holds_before(holds, usec_add(on_duty, holds->timing->grace)))
+                return true;
+        /* The check is down again, and its RECOVERED would be false by now. */
+        if (is_past_outage(incident) && present_state(holds->value, check) == CHECK_DOWN)
+                return false;
+        return holds_within(holds, up, wait + holds->timing->grace);
+}
+
 static RuleResult apply_on_duty(Holds *holds, const Incident *incident, const Check *check,
                 const Alert *alert, const IncidentAlert *sent) {
         const Notice *down;
@@ -280,10 +296,12 @@ static RuleResult apply_on_duty(Holds *holds, const Incident *incident, const Ch
                 return alert->disabled ? (RuleResult){} : apply_open(holds, incident, check, alert, sent);
         if (sent && incident_needs_late_down(incident, sent))
                 return apply_late(check, alert);
-        if (!sent || !sent->knows)
+        if (!sent || !sent->knows || incident->is_inherited)
                 return (RuleResult){};
 
         down = value_object(holds->value, RECORD_NOTICE, sent->notice_id);
+        if (alert->disabled && keeps_end(holds, incident, check, alert, sent))
+                return (RuleResult){};
         if (alert->disabled || (down && !notice_may_be_known(down)))
                 return (RuleResult){ .action = RULE_FORGET };
         return apply_end(holds, incident, check, alert, sent);

@@ -3,6 +3,7 @@
 
 #include "archive/entry-table.h"
 #include "archive/repair.h"
+#include "archive/unended.h"
 #include "history/numbers.h"
 #include "store/schema.h"
 
@@ -69,7 +70,7 @@ static int read_snapshots(HistoryDb *db, History *history) {
 
 typedef struct Reading {
         HistoryDb *db;
-        History *history;
+        Extent extent;
 } Reading;
 
 static int read_history(void *userdata) {
@@ -86,18 +87,28 @@ static int read_history(void *userdata) {
         if (r >= 0)
                 r = read_snapshots(reading->db, history);
         if (r >= 0)
-                reading->history = TAKE_PTR(history);
+                r = unended_find(reading->db, history, &reading->extent.unended);
+        if (r >= 0)
+                reading->extent.history = TAKE_PTR(history);
         return r;
 }
 
-int extent_read(const char *path, const char *cluster_id, History **ret) {
+void extent_done(Extent *extent) {
+        (void) history_free(extent->history);
+        g_clear_pointer(&extent->unended, g_ptr_array_unref);
+        g_free(extent->moved_to);
+}
+
+int extent_read(const char *path, const char *cluster_id, Extent *ret) {
         _cleanup_(history_db_freep) HistoryDb *db = history_db_new(path, cluster_id);
         Reading reading = { .db = db };
         Repair repair = {};
         const int r = repair_and_run(db, read_history, &reading, &repair);
 
-        g_free(repair.moved_to);
+        reading.extent.moved_to = repair.moved_to;
         if (r >= 0)
-                *ret = reading.history;
+                *ret = reading.extent;
+        else
+                extent_done(&reading.extent);
         return r;
 }

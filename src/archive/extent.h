@@ -10,5 +10,13 @@
 int extent_save(HistoryDb *db, const History *history);
 
 char *extent_cluster_id(const char *path); /* NULL: unreadable. The caller frees it. */
-/* Repairs the file if necessary. *ret is NULL if it has no entries. */
-int extent_read(const char *path, const char *cluster_id, History **ret);
+
+typedef struct Extent {
+        History *history;   /* NULL: the file has no entries */
+        GPtrArray *unended; /* see unended_find(); likewise */
+        char *moved_to;     /* Repair.moved_to */
+} Extent;
+void extent_done(Extent *extent);
+
+/* Repairs the file if necessary. */
+int extent_read(const char *path, const char *cluster_id, Extent *ret);

@@ -339,6 +339,10 @@ HistoryRange import_numbers(const Import *import) {
         return import->numbers;
 }
 
+uint64_t import_until(const Import *import) {
+        return import->header ? import->header->until : 0;
+}
+
 char *import_omission(const Import *import) {
         const uint64_t since = import->refill ? refill_omitted_since(import->refill) : 0;
         g_autofree char *time = usec_to_rfc3339(since * USEC_PER_SEC, /* without_fraction= */ true);

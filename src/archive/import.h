@@ -34,6 +34,7 @@ int import_read(Import *import, HistoryDb *db, const char *text, HistoryChange *
  * replaced. */
 int import_store(Import *import, HistoryDb *db, const History *history);
 HistoryRange import_numbers(const Import *import); /* from the oldest to the newest that it covers */
+uint64_t import_until(const Import *import);       /* the end of the export's recorded time */
 /* After the last line: sentences about missing entries that it cannot add, or NULL. The caller frees
  * them. */
 char *import_omission(const Import *import);

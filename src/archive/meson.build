@@ -22,6 +22,7 @@ room_sources = files(
         'salvage.c',
         'subjects.c',
         'transfer.c',
+        'unended.c',
         'unsaved-times.c',
         'withdrawals.c',
         'worker.c',

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "api/answer.h"
+#include "archive/unended.h"
 #include "history/numbers.h"
 #include "store/error.h"
 #include "transport/identity.h"
@@ -80,7 +81,9 @@ typedef struct Importing {
         char *error;
         char *omission;       /* why the import cannot take all that the history lacks, or NULL */
         HistoryRange numbers; /* that the import covers */
+        uint64_t until;       /* import_until() */
         bool is_stored;
+        GPtrArray *unended; /* of UnendedOutage: those that are not committed yet; NULL: not searched */
         HistoryStanding own;
 } Importing;
 
@@ -94,6 +97,7 @@ static void finish(Importing *importing) {
         (void) history_change_free(importing->change);
         g_free(importing->error);
         g_free(importing->omission);
+        g_clear_pointer(&importing->unended, g_ptr_array_unref);
         g_free(importing);
 }
 
@@ -145,6 +149,23 @@ static Copies count_copies(const Importing *importing) {
         return copies;
 }
 
+/* Only the first import is the direct past of this cluster. A later one ends before it, so the old cluster
+ * has ended those outages itself. */
+static int find_unended(Importing *importing, HistoryDb *db) {
+        const HistoryChange *change = importing->change;
+        History imported;
+
+        if (!importing->is_stored || importing->unended || !change || change->next != HISTORY_FIRST_NUMBER)
+                return 0;
+        imported = (History){
+                .first = change->first,
+                .next = change->next - 1, /* the last entry leads over to this cluster */
+                .since = change->since,
+                .until = importing->until,
+        };
+        return unended_find(db, &imported, &importing->unended);
+}
+
 static int run_store(HistoryDb *db, const History *history, void *userdata) {
         Importing *importing = userdata;
         Upload *upload = importing->upload;
@@ -164,10 +185,36 @@ static int run_store(HistoryDb *db, const History *history, void *userdata) {
         }
         importing->numbers.first = MAX(importing->numbers.first, history->first);
         numbers_describe(db->held, (HistoryRange){ history->first, history->next - 1 }, &importing->own);
-        return 0;
+        return find_unended(importing, db);
 }
 
 static int on_look(sd_event_source *source, uint64_t usec, void *userdata);
+static void on_stored(void *userdata, int r);
+
+static void on_unended_committed(void *userdata, const ManagerAnswer *answer) {
+        Importing *importing = userdata;
+
+        if (answer->outcome != CHANGE_DONE) {
+                g_ptr_array_set_size(importing->unended, 0);
+                importing->omission =
+                                importing->omission
+                                                ?: g_strdup("The history was imported, but its open outages "
+                                                            "may get no RECOVERED. The master "
+                                                            "runs an older version, or did not answer. Find "
+                                                            "them with \"quctl history\", "
+                                                            "and close them in your services.");
+        }
+        archive_write(importing->archive, run_store, on_stored, importing);
+}
+
+static void commit_unended(Importing *importing) {
+        Change *change = change_new();
+
+        change->kind = CHANGE_HISTORY;
+        change->body = unended_take_request(importing->unended);
+        local_change(archive_local(importing->archive), change, /* deadline_usec= */ 0, on_unended_committed,
+                        importing);
+}
 
 static void on_stored(void *userdata, int r) {
         Importing *importing = userdata;
@@ -176,6 +223,10 @@ static void on_stored(void *userdata, int r) {
 
         if (r < 0) {
                 fail_with(importing, r);
+                return;
+        }
+        if (list_length(importing->unended) > 0) {
+                commit_unended(importing);
                 return;
         }
         copies = count_copies(importing);
@@ -242,6 +293,7 @@ static int run_import(HistoryDb *db, const History *history, void *userdata) {
                 return r;
         }
         importing->numbers = import_numbers(upload->import);
+        importing->until = import_until(upload->import);
         importing->omission = import_omission(upload->import);
         g_free(upload->cursor);
         upload->cursor = g_strdup(importing->next_cursor); /* the client does not learn the last one */

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-/* Plans a rewind, an accepted loss, a withdrawal or an import of the history. */
+/* Plans a rewind, an accepted loss, a withdrawal or an import of the history, and its unended outages. */
 
 #include <string.h>
 
@@ -81,6 +81,48 @@ static bool plan_withdrawal(Plan *plan, const HistoryEvent *event, History *hist
         return true;
 }
 
+/* ---- unended outages ---- */
+
+static GPtrArray *find_notified(const Value *value, const UnendedOutage *outage) {
+        GPtrArray *list = object_list_new(&incident_alert_type);
+        size_t n;
+        Record *const *alerts = value_slice(value, RECORD_ALERT, &n);
+
+        for (size_t i = 0; i < n; i++) {
+                const Alert *alert = alerts[i]->object;
+
+                if (strv_has(outage->notified, alert->name))
+                        g_ptr_array_add(list, incident_alert_copy(&(IncidentAlert){
+                                                              .alert_id = alert->id, .knows = true }));
+        }
+        return list;
+}
+
+static void plan_unended(Plan *plan, const UnendedOutage *outage) {
+        const usec_t until = MIN(outage->until, RFC3339_LAST_USEC / USEC_PER_SEC) * USEC_PER_SEC;
+        Check check = {
+                .id = outage->check, .name = outage->name, .type = outage->is_node ? CHECK_NODE : CHECK_HTTP
+        };
+        Transition end = { .check = &check, .from = CHECK_DOWN, .detail = outage->detail, .when = until };
+        Account account = { .down = MIN(outage->down, until / USEC_PER_SEC) * USEC_PER_SEC };
+        _cleanup_(incident_freep) Incident *incident = incident_copy(&(Incident){
+                        .id = outage->incident->id,
+                        .phase = INCIDENT_CLOSED,
+                        .is_inherited = true,
+                        .since = outage->incident->since,
+                        .transition = &end,
+                        .account = &account,
+                        .unwatched = outage->has_recovered ? NULL : &(Unwatched){ until, until, 1 },
+        });
+
+        incident->alerts = find_notified(plan->value, outage);
+        if (incident->alerts->len > 0 && text_is_set(incident->id) &&
+                        !value_find(plan->value, RECORD_INCIDENT, incident->id))
+                delta_put_object(plan->delta, RECORD_INCIDENT, TAKE_PTR(incident));
+}
+
+/* ---- the request ---- */
+
 static bool plan_request(Plan *plan, const HistoryChange *request, History *history) {
         if (request->rewind)
                 return plan_rewind(plan, history);
@@ -99,6 +141,10 @@ bool plan_history(Plan *plan) {
 
         if (codec_decode(&history_change_type, body, strlen(body), (void **) &request, &error) < 0)
                 return plan_refuse(plan, CHANGE_INVALID, "%s", error);
+        FOREACH (const UnendedOutage, outage, request->unended)
+                plan_unended(plan, outage);
+        if (list_length(request->unended) > 0)
+                return true;
         if (!history)
                 return plan_refuse(
                                 plan, CHANGE_REFUSED, "The history has not begun yet. Try again shortly.");

@@ -1,16 +1,19 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "manager/rebuild.h"
 
+#include <assert.h>
 #include <errno.h>
 #include <stdio.h>
 #include <unistd.h>
 
 #include "archive/extent.h"
+#include "archive/unended.h"
 #include "base/names.h"
 #include "base/secret.h"
 #include "base/text.h"
 #include "cluster/change.h"
 #include "config/host.h"
+#include "config/yaml.h"
 #include "loop/timer.h"
 #include "membership/first-state.h"
 #include "store/database.h"
@@ -19,6 +22,67 @@
 #include "store/nodefile.h"
 #include "store/presets.h"
 #include "wire/codec.h"
+
+/* ---- files that are passed over ---- */
+
+/* kept_as: NULL if there was no such file. */
+static void note_passed_over(Remains *remains, const char *path, const char *why, const char *kept_as) {
+        if (kept_as)
+                g_ptr_array_add(remains->passed_over,
+                                g_strdup_printf("%s %s. It is kept as %s.", path, why, kept_as));
+}
+
+/* A file that cannot be copied is moved. */
+static int keep_file(const Paths *paths, Remains *remains, const char *name, const char *why) {
+        g_autofree char *path = paths_config(paths, name), *kept_as = NULL;
+        int r;
+
+        r = file_keep(path, ".old", &kept_as);
+        if (r < 0)
+                r = file_archive(path, ".old", &kept_as);
+        note_passed_over(remains, path, why, kept_as);
+        return r == -ENOENT ? 0 : r;
+}
+
+static bool is_same_configuration(const Document *file, const Value *value) {
+        _cleanup_(document_freep) Document *stored = value_document(value);
+        _cleanup_(secret_freep) char *one = yaml_emit(&document_type, file, /* comment= */ NULL, 0);
+        _cleanup_(secret_freep) char *other = yaml_emit(&document_type, stored, /* comment= */ NULL, 0);
+
+        return g_str_equal(one, other);
+}
+
+static bool is_file_newest(const Remains *remains) {
+        const Value *stored = remains->durable ? remains->durable->accepted : NULL;
+        const Document *file = remains->document;
+
+        return file && list_length(file->peers) == 1 &&
+               (!stored || file->version > value_meta(stored)->version);
+}
+
+/* The next start writes cluster.yaml again, and the file may have the only copy of later changes. */
+static int keep_document(const Paths *paths, Remains *remains) {
+        g_autofree char *why = NULL;
+
+        if (!remains->document)
+                why = g_strdup_printf(
+                                "was not used, and may have newer changes: %s", remains->document_error);
+        else if (!is_file_newest(remains) &&
+                        !is_same_configuration(remains->document, remains->durable->accepted))
+                why = g_strdup("was not used, because it is not newer than " FILE_REGISTER);
+        return why ? keep_file(paths, remains, FILE_CLUSTER, why) : 0;
+}
+
+static int keep_unused_files(const Paths *paths, Remains *remains) {
+        int r;
+
+        r = keep_document(paths, remains);
+        if (r >= 0 && (!remains->config || !text_is_set(remains->config->state_id)))
+                r = keep_file(paths, remains, FILE_NODE, "is damaged, and was replaced");
+        if (r >= 0 && !remains->trust)
+                r = keep_file(paths, remains, FILE_TRUST, "is damaged, and was replaced");
+        return r;
+}
 
 /* ---- the cluster state ---- */
 
@@ -34,38 +98,56 @@ static char *next_id(void *userdata) {
         return random_id();
 }
 
-static int configure(const Paths *paths, const Document *document, Value **value, char **reterr_text) {
+/* *reterr_why: the refusal. */
+static int apply(Change change, Value **value, char **reterr_why) {
         _cleanup_(change_answer_freep) ChangeAnswer *answer = NULL;
-        _cleanup_(secret_freep) char *body =
-                        codec_encode_text_as(&document_type, document, CODEC_PEOPLE | CODEC_FOR_MASTER);
-        g_autoptr(GPtrArray) presets = presets_load(paths, *value);
         _cleanup_(delta_freep) Delta *delta = NULL;
         _cleanup_(value_unrefp) Value *before = NULL;
         g_autofree char *id = random_id();
-        const Change change = { .id = id,
-                .kind = CHANGE_DOCUMENT_WITH_PAGES,
-                .body = body,
-                .presets = presets,
-                .origin = (char *) value_voter(*value, 0),
-                .asked_at = now_realtime() };
 
+        change.id = id;
+        change.origin = (char *) value_voter(*value, 0);
+        change.asked_at = now_realtime();
         change_plan(*value, &change, change.asked_at, change.origin, next_id, NULL, &delta, &answer);
         if (!delta)
-                return FAIL(-EINVAL, reterr_text, "Correct %s/" FILE_CLUSTER ", and repeat the command: %s",
-                                paths->config_dir, answer->text);
+                return FAIL(-EINVAL, reterr_why, "%s", answer->text);
         before = *value;
         *value = value_apply(before, delta);
         return 0;
 }
 
-static Document *newest_document(const Remains *remains) {
-        const Value *stored = remains->durable ? remains->durable->accepted : NULL;
-        const Document *file = remains->document;
+static int configure(const Paths *paths, const Document *document, Value **value, char **reterr_text) {
+        _cleanup_(secret_freep) char *body =
+                        codec_encode_text_as(&document_type, document, CODEC_PEOPLE | CODEC_FOR_MASTER);
+        g_autoptr(GPtrArray) presets = presets_load(paths, *value);
+        const Change change = { .kind = CHANGE_DOCUMENT_WITH_PAGES, .body = body, .presets = presets };
+        g_autofree char *why = NULL;
 
-        if (file && list_length(file->peers) == 1 &&
-                        (!stored || file->version > value_meta(stored)->version))
-                return document_copy(file);
-        return value_document(stored);
+        if (apply(change, value, &why) < 0)
+                return FAIL(-EINVAL, reterr_text, "Correct %s/" FILE_CLUSTER ", and repeat the command: %s",
+                                paths->config_dir, why);
+        return 0;
+}
+
+/* Returns how many of the outages have an alert that is left to notify. */
+static size_t inherit_outages(GPtrArray *unended, Value **value) {
+        size_t n;
+
+        while (list_length(unended) > 0) {
+                g_autofree char *body = unended_take_request(unended), *why = NULL;
+
+                /* A damaged entry of the history must not prevent the recovery. */
+                (void) apply((Change){ .kind = CHANGE_HISTORY, .body = body }, value, &why);
+        }
+        (void) value_slice(*value, RECORD_INCIDENT, &n);
+        return n;
+}
+
+static Document *newest_document(const Remains *remains) {
+        assert(is_file_newest(remains) || remains->durable); /* one of them lists the only node */
+
+        return is_file_newest(remains) ? document_copy(remains->document)
+                                       : value_document(remains->durable->accepted);
 }
 
 /* The states, beats and pending notifications of an old database would cause false messages. */
@@ -85,18 +167,36 @@ static int make_state(const Paths *paths, const Remains *remains, const char *cl
         return r;
 }
 
+static int read_history(const char *path, const char *cluster_id, Remains *remains, Extent *ret) {
+        g_autofree char *owner = extent_cluster_id(path), *kept_as = NULL;
+        int r;
+
+        r = owner && !g_str_equal(owner, cluster_id) ? store_archive_as(path, &kept_as) : 0;
+        if (r < 0)
+                return r;
+        note_passed_over(remains, path, "was not used, because it belongs to another cluster", kept_as);
+
+        r = extent_read(path, cluster_id, ret);
+        if (r < 0)
+                return r;
+        note_passed_over(remains, path, "is damaged, and only its intact part was used", ret->moved_to);
+        return 0;
+}
+
 static int find_state(const Paths *paths, Remains *remains, Value **ret, char **reterr_text) {
         g_autofree char *path = g_build_filename(paths->state_dir, FILE_HISTORY, NULL), *cluster_id = NULL;
         Value *stored = remains->durable ? remains->durable->accepted : NULL;
         const History *known = stored ? value_history(stored) : NULL;
-        _cleanup_(history_freep) History *history = NULL;
+        _cleanup_(extent_done) Extent extent = {};
+        History *history;
         int r;
 
         cluster_id = stored ? g_strdup(value_meta(stored)->cluster_id) : extent_cluster_id(path);
         cluster_id = cluster_id ?: random_id();
-        r = extent_read(path, cluster_id, &history);
+        r = read_history(path, cluster_id, remains, &extent);
         if (r < 0)
                 return FAIL(r, reterr_text, "Cannot read %s: %s.", path, g_strerror(-r));
+        history = extent.history;
         remains->has_history = history != NULL;
         if (history && (!known || known->next < history->next))
                 remains->is_current = false;
@@ -108,9 +208,11 @@ static int find_state(const Paths *paths, Remains *remains, Value **ret, char **
         if (history && known && known->next == history->next)
                 history->until = MAX(history->until, known->until);
         r = make_state(paths, remains, cluster_id, ret, reterr_text);
-        if (r >= 0 && history)
-                put(ret, RECORD_HISTORY, TAKE_PTR(history));
-        return r;
+        if (r < 0 || !history)
+                return r;
+        put(ret, RECORD_HISTORY, history_copy(history));
+        remains->n_unended = inherit_outages(extent.unended, ret);
+        return 0;
 }
 
 /* ---- the files ---- */
@@ -128,8 +230,20 @@ static int write_database(const char *path, const char *state_id, const Consensu
         return r < 0 ? r : database_commit(database);
 }
 
-static int replace_database(
-                const Paths *paths, const Durable *old, const char *state_id, const Value *value) {
+static int archive_database(const Paths *paths, Remains *remains) {
+        g_autofree char *kept_as = NULL;
+        const int r = store_archive_as(paths->database, &kept_as);
+
+        if (!remains->is_current)
+                note_passed_over(remains, paths->database,
+                                remains->durable ? "is older than the other files"
+                                                 : "is damaged, or belongs to another node",
+                                kept_as);
+        return r;
+}
+
+static int replace_database(const Paths *paths, Remains *remains, const char *state_id, const Value *value) {
+        const Durable *old = remains->durable;
         _cleanup_(consensus_write_freep) ConsensusWrite *batch =
                         state_batch(value, old ? old->term + 1 : 1, old ? old->accepted_seq + 1 : 1);
         g_autofree char *draft = g_strconcat(paths->database, ".new", NULL);
@@ -144,7 +258,7 @@ static int replace_database(
                 return r;
         if (access(log, F_OK) >= 0) /* closing has failed to move the log into the file */
                 return -EIO;
-        r = store_archive(paths->database);
+        r = archive_database(paths, remains);
         if (r >= 0 && access(old_log, F_OK) >=
                                         0) /* of a deleted database; SQLite would apply it to the new one */
                 r = file_archive(old_log, ".old", /* ret_moved_to= */ NULL);
@@ -175,13 +289,14 @@ static NodeConfig *make_config(const NodeConfig *old, const Peer *self, const ch
 }
 
 /* node.yaml comes last. Until then, its state ID keeps the daemon from starting. */
-static int write_files(
-                const Paths *paths, const Remains *remains, const Value *value, const NewIdentity *keys) {
+static int write_files(const Paths *paths, Remains *remains, const Value *value, const NewIdentity *keys) {
         _cleanup_(node_config_freep) NodeConfig *config = make_config(remains->config,
                         value_peer(value, value_voter(value, 0)), value_meta(value)->secret);
         int r;
 
-        r = replace_database(paths, remains->durable, config->state_id, value);
+        r = keep_unused_files(paths, remains);
+        if (r >= 0)
+                r = replace_database(paths, remains, config->state_id, value);
         if (r >= 0)
                 r = keys_replace(paths, keys->key_pem, keys->public_pem, keys->cert_pem);
         if (r >= 0)

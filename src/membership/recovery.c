@@ -2,6 +2,7 @@
 #include "membership/recovery.h"
 
 #include <errno.h>
+#include <fcntl.h>
 #include <grp.h>
 #include <sys/prctl.h>
 #include <sys/stat.h>
@@ -29,6 +30,16 @@ const Peer *recovery_survivor(const Recovery *recovery) {
         return value_peer(recovery_value(recovery), recovery->files->config->node_id);
 }
 
+/* Usually systemd creates the directory, and only root can. A failure shows when the directory is used. */
+static void make_directory(const char *path, const struct stat *owner) {
+        _cleanup_(closep) int fd = -1;
+
+        if (mkdir(path, 0700) >= 0)
+                fd = open(path, O_RDONLY | O_DIRECTORY | O_NOFOLLOW | O_CLOEXEC);
+        if (fd >= 0 && fchown(fd, owner->st_uid, owner->st_gid) < 0)
+                (void) rmdir(path);
+}
+
 static int become_owner(const Paths *paths, char **reterr_text) {
         struct stat owner, directory;
 
@@ -39,6 +50,12 @@ static int become_owner(const Paths *paths, char **reterr_text) {
         /* The owner of the directory could link the database to a file of root. */
         if (stat(paths->state_dir, &directory) >= 0 && directory.st_uid != 0)
                 owner = directory;
+        if (geteuid() == 0 && owner.st_uid != 0) {
+                g_autofree char *mark_directory = g_path_get_dirname(paths->mark);
+
+                make_directory(paths->state_dir, &owner);
+                make_directory(mark_directory, &owner);
+        }
         if (geteuid() == 0 && owner.st_uid != 0 &&
                         (setgroups(0, NULL) < 0 || setgid(owner.st_gid) < 0 || setuid(owner.st_uid) < 0 ||
                                         prctl(PR_SET_DUMPABLE, 0) < 0))

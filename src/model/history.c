@@ -125,6 +125,20 @@ static const Field blind_fields[] = {
 };
 const ObjectType blind_type = OBJECT_TYPE(Blind, "blind", blind_fields);
 
+static const Field unended_outage_fields[] = {
+        FIELD(UnendedOutage, check, FIELD_STRING, .max = NAME_MAX_BYTES, .flags = FIELD_REQUIRED),
+        FIELD(UnendedOutage, name, FIELD_STRING, .max = NAME_MAX_BYTES),
+        FIELD(UnendedOutage, is_node, FIELD_BOOL),
+        FIELD(UnendedOutage, incident, FIELD_OBJECT, .object = &history_incident_type,
+                        .flags = FIELD_REQUIRED),
+        FIELD(UnendedOutage, detail, FIELD_STRING, .max = DETAIL_MAX_BYTES),
+        FIELD(UnendedOutage, notified, FIELD_STRV, .max = ALERTS_MAX),
+        FIELD(UnendedOutage, down, FIELD_UINT),
+        FIELD(UnendedOutage, until, FIELD_UINT),
+        FIELD(UnendedOutage, has_recovered, FIELD_BOOL),
+};
+const ObjectType unended_outage_type = OBJECT_TYPE(UnendedOutage, "outage", unended_outage_fields);
+
 static const Field history_change_fields[] = {
         FIELD(HistoryChange, rewind, FIELD_BOOL),
         FIELD(HistoryChange, first, FIELD_UINT),
@@ -136,6 +150,9 @@ static const Field history_change_fields[] = {
                         .gate = { LEVEL_FOURTH_RELEASE, "A loss of history can be accepted" }),
         FIELD(HistoryChange, withdrawal, FIELD_OBJECT, .object = &history_event_type,
                         .gate = { LEVEL_FOURTH_RELEASE, "An outage can be withdrawn or reinstated" }),
+        /* An older master rejects this as an outdated import. */
+        FIELD(HistoryChange, unended, FIELD_LIST, .object = &unended_outage_type,
+                        .max = HISTORY_UNENDED_MAX),
 };
 const ObjectType history_change_type = OBJECT_TYPE(HistoryChange, "change", history_change_fields);
 

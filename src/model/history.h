@@ -19,8 +19,9 @@
 #define HISTORY_ENTRY_BYTES (256 * 1024) /* about; further events go into the next entry */
 #define HISTORY_EVENTS_MAX 8192          /* of one entry */
 #define HISTORY_WITHDRAWALS_MAX 256      /* of one commit */
+#define HISTORY_UNENDED_MAX 256          /* likewise */
 
-/* Names an incident. Its ID alone repeats after a check is restored. */
+/* Names an incident. The IDs of older versions repeat after a check is restored. */
 typedef struct HistoryIncident {
         char *id;
         usec_t since; /* Incident.since, in microseconds: a part of the key, not a date */
@@ -209,7 +210,22 @@ typedef struct Blind {
 } Blind;
 DECLARE_OBJECT(Blind, blind);
 
-/* The body of CHANGE_HISTORY: a rewind, an accepted loss, a withdrawal or an import.
+/* An outage whose DOWN had no end when a history stopped: alerts/inherited.h. */
+typedef struct UnendedOutage {
+        char *check; /* ID */
+        char *name;
+        bool is_node;
+        HistoryIncident *incident;
+        char *detail;
+        char **notified; /* names of alerts */
+        uint64_t down;   /* seconds */
+        uint64_t until;  /* when the check was last known to be down */
+        bool has_recovered;
+} UnendedOutage;
+DECLARE_OBJECT(UnendedOutage, unended_outage);
+
+/* The body of CHANGE_HISTORY: a rewind, an accepted loss, a withdrawal, an import, or the unended outages of
+ * an import.
  *
  * An import reserves the numbers before History.first. After CHANGE_DONE, the requesting node stores its
  * entries under these numbers, and the other nodes fetch them. The entries must begin with a snapshot, and
@@ -223,5 +239,6 @@ typedef struct HistoryChange {
         GPtrArray *months; /* of HistoryMonth: their newest HISTORY_MONTHS monthly snapshots, oldest first */
         HistoryLoss *accepted_loss;
         HistoryEvent *withdrawal; /* a HISTORY_WITHDRAWN */
+        GPtrArray *unended;       /* of UnendedOutage */
 } HistoryChange;
 DECLARE_OBJECT(HistoryChange, history_change);

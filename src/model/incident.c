@@ -70,6 +70,7 @@ static const Field incident_fields[] = {
         FIELD(Incident, resumed, FIELD_TIME),
         FIELD(Incident, past_down, FIELD_OBJECT, .object = &past_down_type),
         FIELD(Incident, account, FIELD_OBJECT, .object = &account_type),
+        FIELD_AS("inherited", Incident, is_inherited, FIELD_BOOL),
         FIELD(Incident, extra, FIELD_EXTRA, .max = STATE_EXTRA_MAX_BYTES),
 };
 const ObjectType incident_type = OBJECT_TYPE(Incident, "incident", incident_fields);

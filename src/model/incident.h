@@ -73,7 +73,7 @@ typedef struct Account {
 DECLARE_OBJECT(Account, account);
 
 typedef struct Incident {
-        char *id; /* of an outage: the check's ID, "-", and the number of its first transition */
+        char *id; /* of an outage: the check's ID, "-", and a number; see went_down() */
         IncidentKind kind;
         IncidentPhase phase;
         usec_t since;
@@ -88,6 +88,7 @@ typedef struct Incident {
         Unwatched *unwatched; /* may be NULL */
         usec_t resumed;       /* the end of the last time without a master while the check was up, or 0 */
         PastDown *past_down;  /* if the outage ended while a DOWN was queued; otherwise NULL */
+        bool is_inherited;    /* its end waits for the check's state: alerts/inherited.h */
         usec_t ack_until;     /* 0: not acknowledged */
         char *ack_by;
         char *ack_reason;

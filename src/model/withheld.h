@@ -12,7 +12,7 @@ typedef enum WithholdReason {
         WITHHOLD_DEFAULT_ALERT_WORKS, /* ALERT FAILING needs no stand-in; this concerns no check */
         WITHHOLD_AWAITS_VOTES,        /* CANNOT PROBE: the check may have a verdict again */
         WITHHOLD_NODES_DOWN,          /* CANNOT PROBE: the DOWN of the check's voters explains it */
-        WITHHOLD_OTHER_CHECKS,        /* PROBED AGAIN waits for those of other checks */
+        WITHHOLD_OTHER_CHECKS,        /* DOWN, RECOVERED or PROBED AGAIN waits for those of other checks */
         WITHHOLD_UP_UNCONFIRMED,      /* RECOVERED was held back, and needs new votes */
         WITHHOLD_DOWN_AGAIN,          /* RECOVERED waits for the DOWN of the check's next incident */
         WITHHOLD_DOWN_UNCONFIRMED,    /* DOWN waits for its confirming round */

@@ -15,6 +15,13 @@
 #include "store/mark.h"
 #include "store/nodefile.h"
 
+/* Without its last line, the file may end within any value. Comments may follow that line. */
+static bool has_end_mark(const char *text) {
+        const char *mark = g_strrstr(text, "\n...");
+
+        return mark && g_regex_match_simple("\\A(\\s|#\\N*+)*+\\z", mark + strlen("\n..."), G_REGEX_RAW, 0);
+}
+
 /* Returns why the file is unusable, or NULL. */
 static char *read_document(const Paths *paths, Document **ret) {
         _cleanup_(diagnostic_freep) Diagnostic *diagnostic = NULL;
@@ -25,7 +32,7 @@ static char *read_document(const Paths *paths, Document **ret) {
         r = file_read(path, (size_t) DOCUMENT_MAX_BYTES, &text, /* ret_size= */ NULL);
         if (r < 0)
                 return g_strdup_printf("%s: %s", path, g_strerror(-r));
-        if (!g_str_has_suffix(g_strchomp(text), "\n..."))
+        if (!has_end_mark(text))
                 return g_strdup_printf("%s does not end with the line \"...\"", path);
         if (yaml_parse(&document_type, text, strlen(text), YAML_KEEP_UNKNOWN, (void **) ret, &diagnostic) <
                         0)
@@ -61,6 +68,7 @@ static void read_database(const Paths *paths, Remains *remains) {
 Remains *remains_read(const Paths *paths) {
         Remains *remains = g_new0(Remains, 1);
 
+        remains->passed_over = g_ptr_array_new_with_free_func(g_free);
         (void) node_load(paths, &remains->config, /* reterr_text= */ NULL);
         (void) trust_load(paths, &remains->trust, /* reterr_text= */ NULL);
         remains->document_error = read_document(paths, &remains->document);
@@ -77,6 +85,7 @@ Remains *remains_free(Remains *remains) {
         (void) document_free(remains->document);
         (void) durable_free(remains->durable);
         g_free(remains->document_error);
+        g_ptr_array_unref(remains->passed_over);
         g_free(remains);
         return NULL;
 }

@@ -15,8 +15,12 @@ typedef struct Remains {
         char *document_error; /* why that is NULL */
         Durable *durable;
         int database_error;
-        bool is_current;  /* no other file is ahead of the database */
-        bool has_history; /* set by a rebuild */
+        bool is_current; /* no other file is ahead of the database */
+
+        /* set by a rebuild */
+        bool has_history;
+        size_t n_unended;       /* outages whose DOWN still gets its end */
+        GPtrArray *passed_over; /* sentences about the files that it has not used, and where they are now */
 } Remains;
 
 /* The daemon must not have the database open. */

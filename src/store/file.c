@@ -16,6 +16,8 @@
 #include <unistd.h>
 
 #include "base/cleanup.h"
+#include "base/limits.h"
+#include "base/secret.h"
 
 #define ARCHIVED_MAX 100 /* copies of one name */
 
@@ -218,23 +220,45 @@ int file_exchange(const char *path, const char *text, size_t size, mode_t mode, 
 
 /* rejected files */
 
-int file_archive(const char *path, const char *suffix, char **ret_moved_to) {
+static int give_free_name(
+                const char *path, const char *suffix, int (*give)(const char *, const char *), char **ret) {
         assert(path);
         assert(suffix);
 
         for (unsigned i = 0; i < ARCHIVED_MAX; i++) {
                 g_autofree char *to = i == 0 ? g_strdup_printf("%s%s", path, suffix)
                                              : g_strdup_printf("%s%s.%u", path, suffix, i);
+                int r;
 
                 if (access(to, F_OK) >= 0)
                         continue;
-                if (rename(path, to) < 0)
-                        return -errno;
-                if (ret_moved_to)
-                        *ret_moved_to = g_steal_pointer(&to);
-                return 0;
+                r = give(path, to);
+                if (r >= 0 && ret)
+                        *ret = g_steal_pointer(&to);
+                return r;
         }
         return -EEXIST;
+}
+
+static int move(const char *from, const char *to) {
+        return rename(from, to) < 0 ? -errno : 0;
+}
+
+/* A hard link would change with an edit in place. The file may have secrets. */
+static int copy(const char *from, const char *to) {
+        _cleanup_(secret_freep) char *text = NULL;
+        size_t size;
+        const int r = file_read(from, (size_t) DOCUMENT_MAX_BYTES, &text, &size);
+
+        return r < 0 ? r : file_replace(to, text, size, 0600);
+}
+
+int file_archive(const char *path, const char *suffix, char **ret_moved_to) {
+        return give_free_name(path, suffix, move, ret_moved_to);
+}
+
+int file_keep(const char *path, const char *suffix, char **ret_kept_as) {
+        return give_free_name(path, suffix, copy, ret_kept_as);
 }
 
 char *file_describe(const char *path) {

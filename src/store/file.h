@@ -19,6 +19,8 @@ int file_exchange(const char *path, const char *text, size_t size, mode_t mode, 
 
 /* Renames path to path + suffix. If that exists, appends ".1", ".2" and so on. */
 int file_archive(const char *path, const char *suffix, char **ret_moved_to);
+/* The same, but the file also keeps its name. */
+int file_keep(const char *path, const char *suffix, char **ret_kept_as);
 /* Returns "owner root, group adm, mode 0644", for error messages. */
 char *file_describe(const char *path);
 

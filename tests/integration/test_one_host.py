@@ -4,10 +4,13 @@ import os
 import pathlib
 import shutil
 import signal
+import subprocess
+import tempfile
+import time
 
 import harness
 from harness import Cluster, Node, wait_until
-from one_host import TIMING, commands, findings, outage, outages, shell, watch
+from one_host import TIMING, becomes, commands, findings, outage, outages, shell, watch
 
 
 def refusal(node: Node) -> str:
@@ -128,6 +131,95 @@ def test_a_recovery_says_what_it_cannot_know() -> None:
         shutil.rmtree(node.dir / "state")
         said = shell(node, "quptimed --recover").stdout
         assert "no history" in said and "two clusters" in said, said
+
+
+def test_a_recovery_keeps_the_files_that_it_does_not_use() -> None:
+    with Cluster(1) as cluster:
+        node = cluster.up().nodes[0]
+        older = save(node, "older")
+        configuration(node.start())
+        node.quctl("check", "add", "beat", "later", "--every", "1d")
+        wait_until("the file", lambda: "later" in (node.dir / "cluster.yaml").read_text())
+        newer = save(node, "newer")
+        text = (newer / "cluster.yaml").read_text()
+
+        def recover(state: pathlib.Path, document: str) -> str:
+            shutil.rmtree(node.dir)
+            shutil.copytree(newer, node.dir, ignore=shutil.ignore_patterns("state"))
+            shutil.copytree(state / "state", node.dir / "state")
+            (node.dir / "cluster.yaml").write_text(document)
+            damage(node.dir / "node.yaml", "halved", older)
+            said = shell(node, "quptimed --recover").stdout
+            assert "Recovered" in said and "node.yaml.old" in said and (node.dir / "node.yaml.old").exists(), said
+            return said
+
+        assert "cluster.yaml" not in recover(newer, text)
+        for state, document in (older, text.replace("checks:", "checks")), (newer, text.replace("later", "by-hand")):
+            assert "cluster.yaml.old" in recover(state, document)
+            assert (node.dir / "cluster.yaml.old").read_text() == document
+        said = recover(older, text + "# checked\n")
+        assert "register.db.old" in said and "cluster.yaml" not in said, said
+        assert "later" in configuration(node.start())
+
+
+def test_a_recovery_as_root_creates_the_state_directory() -> str | None:
+    if os.geteuid() != 0:
+        return "needs root"
+    with Cluster(1) as cluster, tempfile.TemporaryDirectory() as parent:
+        node, config, state = cluster.up().nodes[0], pathlib.Path(parent, "etc"), pathlib.Path(parent, "state")
+        os.chmod(parent, 0o755)
+        shutil.copytree(save(node, "saved"), config, ignore=shutil.ignore_patterns("state"))
+        for path in config, *config.rglob("*"):
+            os.chown(path, 65534, 65534)
+        done = subprocess.run([harness.QUPTIMED, "--recover"], capture_output=True, text=True,
+                              env={"CONFIGURATION_DIRECTORY": str(config), "STATE_DIRECTORY": str(state)})
+        assert done.returncode == 0 and (state / "register.db").stat().st_uid == 65534, done
+    return None
+
+
+def test_each_down_gets_its_end_after_a_recovery_and_a_move() -> None:
+    with Cluster(1, timing=TIMING + ",gather=0,calm=0") as cluster:
+        node, target, hook = cluster.up().nodes[0], harness.HttpTarget().start(), harness.Webhook().start()
+
+        def incidents(event: str) -> list[str]:
+            return [body["incident"] for _, _, body, _ in hook.requests if body["event"] == event]
+
+        def fail(n_downs: int) -> None:
+            target.status = 500
+            wait_until("DOWN", lambda: len(incidents("down")) == n_downs)
+
+        def assert_all_ended() -> None:
+            wait_until("each end", lambda: sorted(incidents("recovered")) == sorted(incidents("down")))
+            assert len(set(incidents("down"))) == len(incidents("down")), hook.requests
+
+        watch(node, target)
+        node.quctl("alert", "add", "webhook", "ops", "--url", hook.url, "--default")
+        fail(1)
+        node.quctl("backup", "-")  # waits for the history file
+        node.stop()
+        (node.dir / "state/register.db").unlink()
+        assert "RECOVERED" in shell(node, "quptimed --recover").stdout
+        node.start()
+        fail(2)
+        assert not incidents("recovered")
+        target.status = 200
+        assert_all_ended()
+
+        fail(3)
+        backup = node.quctl("backup", "-").stdout
+        ended = int(time.time())
+        node.stop()
+        target.status = 200
+        wait_until("a later second", lambda: time.time() > ended + 1)
+        with Cluster(1, timing=TIMING + ",gather=0,calm=0") as other:
+            new = other.up().nodes[0]
+            for _ in range(2):
+                new.quctl("restore", "--yes", "-", input=backup)
+                assert_all_ended()
+            becomes(new, "web", "up")
+            fail(4)
+            target.status = 200
+            assert_all_ended()
 
 
 def test_a_file_backup_of_the_state() -> None:

@@ -183,7 +183,7 @@ MUTANTS = {
         "verdict/verdict.c", "voters.n > 0 ? ballot_majority_at(&votes->ballot) : 0", "0"),
     # alerts: transitions
     "no RECOVERED": (
-        "alerts/rules.c", "if (!sent || !sent->knows)", "if (!sent || !sent->knows || incident->phase != INCIDENT_CLOSED)"),
+        "alerts/rules.c", "|| incident->is_inherited)", "|| incident->phase != INCIDENT_CLOSED)"),
     "RECOVERED only where DOWN was delivered": (
         "model/notice.c", "recipient->state == DELIVERY_OWED || recipient->state == DELIVERY_DELIVERED",
         "recipient->state == DELIVERY_DELIVERED"),
@@ -204,10 +204,11 @@ MUTANTS = {
         "alerts/incidents.c", "transition->from != (old ? old->state : CHECK_UNKNOWN)", "false",
         "verdict/coordinator.c", "if (coordinator->n_committing == 0) drop_overtaken(coordinator);", ""),
     "RECOVERED dropped after a failover": (
-        "alerts/notifier.c", "if (result.action != RULE_SEND)",
-        "if (result.action != RULE_SEND || (result.event == NOTICE_RECOVERED && incident->transition->term != pass->term))"),
+        "alerts/notifier.c", "else if (result.action == RULE_SEND)",
+        "else if (result.action == RULE_SEND && (result.event != NOTICE_RECOVERED || incident->transition->term == pass->term))"),
     "RECOVERED to everyone": (
-        "alerts/rules.c", "if (!sent || !sent->knows)", "if (!sent) return send_if(true, NOTICE_RECOVERED); if (!sent->knows)"),
+        "alerts/rules.c", "if (!sent || !sent->knows || incident->is_inherited)",
+        "if (!sent) return send_if(true, NOTICE_RECOVERED); if (!sent->knows)"),
     "RECOVERED where DOWN was refused for certain": (
         "alerts/rules.c", "|| (down && !notice_may_be_known(down))", ""),
     "DOWN to the default alerts alone": (
@@ -303,7 +304,7 @@ MUTANTS = {
     "time without a master is time up": (
         "alerts/incidents.c", "incident->resumed = end;", ";"),
     "a new outage sends the waiting RECOVERED": (
-        "alerts/incidents.c", "return awaits_recovered(value, incident) ||", "return false ||"),
+        "alerts/incidents.c", "if (awaits_recovered(value, incident))", "if (false)"),
     "only a default alert reports a failing alert": (
         "alerts/notifier.c", "g_ptr_array_add(pass->stand_ins, batch);", ";"),
     "a failing default alert rules out the stand-ins": (
@@ -737,7 +738,7 @@ MUTANTS = {
     "a new node forgets the levels of its peers": (
         "core/levels.c", "&& may_be_member(core, member->node_id)", "&& value_peer(core->value, member->node_id)"),
     "hours join the outages of a night": (
-        "alerts/incidents.c", "!(alert && text_is_set(alert->hours))", "true"),
+        "alerts/incidents.c", "text_is_set(alert->hours) || alert->disabled", "alert->disabled"),
     "RECOVERED while the next DOWN waits": (
         "alerts/notifier.c", "if (down.action == RULE_HOLD)", "if (false)"),
     "RECOVERED while the next DOWN awaits its round": (
@@ -804,6 +805,22 @@ MUTANTS = {
         "verdict/recent.c", "recent->n_good >= STEADY_PROBES &&", "recent->n_good >= STEADY_PROBES / 2 &&"),
     "a mark begins with an older node": (
         "alerts/instability.c", "holds->may_mark &&", ""),
+    "no wait for other checks": (
+        "alerts/together.c", "return group->next <= group->until &&", "return false &&"),
+    "a lone outage waits": (
+        "alerts/together.c", "return group->next <= group->until &&", "return"),
+    "RECOVERED does not wait for the checks of its DOWN": (
+        "alerts/together.c", "expect(together, sent->down_at, AT_ANY_MOMENT);", ""),
+    "the next level overtakes a DOWN that waits": (
+        "alerts/together.c", "if (down_delay(check, other) > down_delay(check, alert))", "if (false)"),
+    "planned work is a first outage": (
+        "alerts/incidents.c", "!was_planned(incident) &&", ""),
+    "incidents are numbered by their transitions": (
+        "alerts/incidents.c", "transition->when / USEC_PER_MSEC", "transition->number"),
+    "a disabled alert loses its RECOVERED at once": (
+        "alerts/rules.c", "alert->disabled && keeps_end(", "false && keeps_end("),
+    "an inherited outage ends while its check is down": (
+        "alerts/inherited.c", "status && status->state == CHECK_UP", "status"),
     "UNSTABLE goes to all levels": (
         "alerts/instability.c", "if (!alert_is_first_level(holds, check, alert))", "if (false)"),
     "UNSTABLE during an outage": (

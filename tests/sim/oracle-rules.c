@@ -2,7 +2,8 @@
 
 /* The notification rules (docs/notifications.md), written a second time: which notifications the master may
  * make, and which it must make. This file follows outages and what each alert knows by itself. From an
- * Incident record it reads only the end of the acknowledgement, and of the last time without a master. */
+ * Incident record it reads only the end of the acknowledgement and of the last time without a master, and
+ * whether the outage counts as planned. */
 
 #include <string.h>
 
@@ -28,6 +29,7 @@ typedef struct Pair {
         usec_t ack_told;    /* the end of the acknowledgement that it knows of */
         bool ack_ended;
         usec_t held, overdue; /* for how long, while a master had nothing else to do */
+        usec_t gathered;      /* likewise, it was due and may have waited for other checks */
         usec_t queued;        /* likewise, its DOWN was due and the alert's queue was long */
         bool may_be_late;     /* the queue was long at some time while it lacked the DOWN */
         bool again;           /* it was sent the end of an earlier outage */
@@ -48,6 +50,7 @@ typedef struct Outage {
         usec_t resumed;      /* the time up counts from here, if that is later than up_at */
         usec_t committed_at; /* true time */
         bool reopened;
+        bool may_be_planned; /* then the next outage is a first one */
         bool ended_up;       /* it is over, and the check was up until then */
         bool is_unconfirmed; /* the check was disabled or removed while RECOVERED waited */
         GPtrArray *pairs;
@@ -396,7 +399,7 @@ void outages_note(Sim *sim, const Made *made, const char *alert_id, const Notice
         if (outage->ack_until <= made->created + made->ahead)
                 set_acknowledgement(outage, 0);
         pair->is_down_alone = !pair->knows;
-        pair->held = pair->overdue = pair->waited_at = 0;
+        pair->held = pair->overdue = pair->gathered = pair->waited_at = 0;
         pair->ack_told = item->until;
         pair->ack_ended |= item->until == 0; /* one commit can begin and end an acknowledgement */
         if (item->event == NOTICE_ACKNOWLEDGED)
@@ -461,7 +464,8 @@ static void count_anew(const Sim *sim, Outage *outage) {
 static void goes_down_again(Sim *sim, Outage *outage, const CheckStatus *status, const Value *after) {
         usec_t calm_at = MAX(outage->up_at, outage->resumed) + sim->rules.calm;
         bool may_reopen = status->since < calm_at;
-        bool must_reopen = WALL_USEC + sim->now + sim->skew < calm_at && sim->skew < USEC_PER_MINUTE;
+        bool must_reopen = WALL_USEC + sim->now + sim->skew < calm_at && sim->skew < USEC_PER_MINUTE &&
+                           !outage->may_be_planned;
 
         FOREACH (Pair, pair, outage->pairs) {
                 const bool had_hours = has_hours(sim->oracle->newest, pair), has = has_hours(after, pair);
@@ -595,6 +599,8 @@ static void follow_outage(Sim *sim, Outage *outage, const Value *after) {
         const CheckStatus *status = value_object(after, RECORD_STATUS, outage->check_id);
         const Incident *incident = value_object(after, RECORD_INCIDENT, outage->id);
 
+        if (outage->phase == OUTAGE_DOWN && incident && incident->account)
+                outage->may_be_planned |= incident->account->kind == TIME_MAINTENANCE;
         /* Neither value shows an acknowledgement that one commit begins and ends. */
         if (outage->phase == OUTAGE_DOWN && changes_acknowledgement(sim, after, outage->check_id))
                 set_acknowledgement(outage, USEC_INFINITY);
@@ -709,6 +715,26 @@ static bool is_postponed(Sim *sim, const Moment *at, const Outage *outage, const
         return moment_is_off_duty(at, alert);
 }
 
+/* A delayed DOWN may wait for another outage that the alert does not know, and RECOVERED for one that it
+ * knows. */
+static bool may_wait_for_others(const Sim *sim, const Outage *outage, const Pair *pair, const Check *check,
+                const Alert *alert) {
+        if (!check || alert->per_incident || delay_of(check, alert) == 0 || outage->phase == OUTAGE_OVER ||
+                        pair->gathered >= 3 * sim->rules.gather)
+                return false;
+        FOREACH (Outage, other, sim->oracle->outages) {
+                const Pair *its = pair_of(other, alert->id);
+
+                if (other == outage || other->phase == OUTAGE_OVER)
+                        continue;
+                if (outage->phase == OUTAGE_UP ? its->knows
+                                               : other->phase == OUTAGE_DOWN &&
+                                                                 (!its->knows || its->may_forget))
+                        return true;
+        }
+        return false;
+}
+
 /* at: with the rounds; surely: without them */
 static DelayState delay_state(const Sim *sim, const Moment *at, const Moment *surely, const Outage *outage,
                 const Pair *pair, const Check *check, const Alert *alert) {
@@ -776,6 +802,12 @@ static void watch_outage(Sim *sim, const SimNode *master, Outage *outage, usec_t
                         due = NULL;
                 if (due && oracle_is_queue_long(sim, at.value, alert)) {
                         pair->queued += sim->skew == 0 && strcmp(due, "DOWN") == 0 ? passed : 0;
+                        due = NULL;
+                }
+                if (!due)
+                        pair->gathered = 0;
+                else if (may_wait_for_others(sim, outage, pair, check, alert)) {
+                        pair->gathered += passed;
                         due = NULL;
                 }
                 pair->overdue = due && passed > 0 ? pair->overdue + passed : 0;

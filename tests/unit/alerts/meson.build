@@ -4,8 +4,10 @@ unit_tests += [
         ['alerts-alerts', files('test-alerts.c'), pure_dep],
         ['alerts-corrections', files('test-corrections.c'), cluster_dep],
         ['alerts-explanation', files('test-explanation.c'), pure_dep],
+        ['alerts-incidents', files('test-incidents.c'), pure_dep],
         ['alerts-notifier', files('test-notifier.c'), pure_dep],
         ['alerts-property', files('test-property.c'), pure_dep],
+        ['alerts-together', files('test-together.c'), pure_dep],
         ['alerts-wake-ups', files('test-wake-ups.c'), pure_dep],
         ['alerts-withheld', files('test-withheld.c'), pure_dep],
 ]

@@ -600,7 +600,7 @@ static void test_longest_target(void) {
                         "http://a@b/%0*d", TARGET_MAX_BYTES - (int) strlen("http://a@b/"), 0);
         fixture_put(&value, RECORD_CHECK, check);
         flip(0, CHECK_DOWN, WALL);
-        record = value_find(value, RECORD_INCIDENT, CHECK "-1");
+        record = value_find(value, RECORD_INCIDENT, value_incident(value, CHECK)->id);
         g_assert_cmpint(record_decode(RECORD_INCIDENT, record->id, record->body, record->body_size, &decoded,
                                         NULL),
                         ==, 0);

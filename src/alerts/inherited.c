@@ -1,0 +1,68 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "alerts/inherited.h"
+
+#include "alerts/incidents.h"
+#include "base/limits.h"
+#include "wording/opening.h"
+
+/* Alertmanager ends an incident only if it gets the labels of the DOWN again. */
+static void restore_openings(const Holds *holds, Incident *incident) {
+        FOREACH (IncidentAlert, sent, incident->alerts) {
+                const Alert *alert = value_object(holds->value, RECORD_ALERT, sent->alert_id);
+                NoticeItem down = { .event = NOTICE_DOWN, .transition = incident->transition };
+
+                if (!alert)
+                        continue;
+                opening_apply(alert, sent, &down, /* is_first= */ true, holds->has_older_nodes);
+                (void) opening_free(down.opening);
+        }
+}
+
+/* check: NULL if it is gone. up: its status, or NULL if it is no longer watched. */
+static Incident *end(const Holds *holds, const Incident *old, const Check *check, const CheckStatus *up,
+                const Transition *by) {
+        Incident *incident = incident_copy(old);
+        Transition *transition = up ? transition_from_status(holds->value, check, up)
+                                    : transition_copy(old->transition);
+
+        if (!up && check) {
+                (void) check_free(transition->check);
+                transition->check = check_for_message(check);
+        }
+        transition->from = CHECK_DOWN;
+        transition->term = by->term;
+        transition->node_id = transition->node_id ?: g_strdup(by->node_id);
+        transition->when = by->when;
+        (void) transition_free(incident->transition);
+        incident->transition = transition;
+        incident->phase = up ? INCIDENT_RECOVERED : INCIDENT_CLOSED;
+        incident->is_inherited = false;
+        if (incident->account)
+                incident->account->number = transition->number;
+        if (incident->unwatched) {
+                incident->unwatched->to = MAX(by->when, incident->unwatched->from);
+                incident->unwatched->total = MAX(incident->unwatched->to - incident->unwatched->from, 1);
+        }
+        restore_openings(holds, incident);
+        return incident;
+}
+
+void inherited_update(Holds *holds, const Transition *by, Delta *delta) {
+        size_t n;
+        Record *const *records = value_slice(holds->value, RECORD_INCIDENT, &n);
+
+        for (size_t i = 0; i < n && delta->ops->len < TRANSITION_OPS_MAX; i++) {
+                const Incident *old = records[i]->object;
+                const CheckStatus *status;
+                const Check *check;
+
+                if (!old->is_inherited)
+                        continue;
+                check = value_object(holds->value, RECORD_CHECK, old->transition->check->id);
+                status = value_object(holds->value, RECORD_STATUS, old->transition->check->id);
+                if (!check || check->disabled)
+                        delta_put_object(delta, RECORD_INCIDENT, end(holds, old, check, /* up= */ NULL, by));
+                else if (status && status->state == CHECK_UP)
+                        delta_put_object(delta, RECORD_INCIDENT, end(holds, old, check, status, by));
+        }
+}
