@@ -109,6 +109,13 @@ static void add_parts(Span *span, const char *text) {
         }
 }
 
+/* "has not reported within 8 min" names a limit, and not how long something has lasted. */
+static bool is_limit(const char *text, const Span *span) {
+        g_autofree char *before = g_strndup(text, span->from);
+
+        return g_str_has_suffix(before, "within ");
+}
+
 GArray *text_spans(const char *text) {
         static GRegex *regex;
         g_autoptr(GMatchInfo) match = search(&regex,
@@ -123,7 +130,8 @@ GArray *text_spans(const char *text) {
 
                 (void) g_match_info_fetch_pos(match, 2, &span.from, &span.to);
                 add_parts(&span, parts);
-                g_array_append_val(spans, span);
+                if (!is_limit(text, &span))
+                        g_array_append_val(spans, span);
         }
         return spans;
 }
