@@ -287,6 +287,7 @@ static struct {
         GString *sent;       /* by the third node */
         const char *failing; /* the name of an alert */
         AttemptResult result;
+        usec_t retry_after;
 } third;
 
 /* "NO QUORUM ops; QUORUM ops": what the third node delivers in this time. */
@@ -304,9 +305,10 @@ static bool deliver_for_third(Host *host, const CoreEffect *effect) {
         if (effect->kind != CORE_DELIVER || host != &cluster.hosts[2])
                 return false;
         notice = effect->deliver.message->notice;
-        if (g_strcmp0(notice->alert_name, third.failing) == 0)
+        if (g_strcmp0(notice->alert_name, third.failing) == 0) {
                 outcome.result = third.result;
-        else if (!host->sending_fails && core_may_deliver(host->core, host_now(host), effect->number)) {
+                outcome.retry_after_usec = third.retry_after;
+        } else if (!host->sending_fails && core_may_deliver(host->core, host_now(host), effect->number)) {
                 outcome.result = ATTEMPT_DELIVERED;
                 if (notice_first(notice)->event == NOTICE_NO_QUORUM ||
                                 notice_first(notice)->event == NOTICE_QUORUM)
@@ -455,6 +457,21 @@ static void test_ladder_after_being_offline(void) {
         }
 }
 
+/* The retries of the later levels are due long before that of the first. */
+static void test_ladder_retries_in_order(void) {
+        begin_ladder(3, NULL);
+        third.failing = "ops";
+        third.result = ATTEMPT_RETRY;
+        third.retry_after = 2 * MINUTE;
+        cluster.hosts[2].sending_fails = true;
+        cut_tunnel();
+        cluster_play(7 * MINUTE + 30 * SEC);
+        third.failing = NULL;
+        cluster.hosts[2].sending_fails = false;
+        assert_third_sends(2 * MINUTE + 20 * SEC, "NO QUORUM ops");
+        end_ladder();
+}
+
 static void test_ladder_and_hours(void) {
         begin_ladder(3, "{" OFF_DUTY "}");
         cut_tunnel();
@@ -523,6 +540,7 @@ int main(int argc, char **argv) {
         g_test_add_func("/core/no-quorum/ladder/certain", test_certain_loss_skips_the_ladder);
         g_test_add_func("/core/no-quorum/ladder/skips", test_ladder_skips_a_level);
         g_test_add_func("/core/no-quorum/ladder/offline", test_ladder_after_being_offline);
+        g_test_add_func("/core/no-quorum/ladder/retries", test_ladder_retries_in_order);
         g_test_add_func("/core/no-quorum/ladder/hours", test_ladder_and_hours);
         g_test_add_func("/core/no-quorum/ladder/window", test_ladder_in_a_window);
         g_test_add_func("/core/no-quorum/ladder/alert-of-a-check", test_ladder_of_a_check);
