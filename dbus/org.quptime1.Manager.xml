@@ -877,6 +877,18 @@
     </method>
 
     <!--
+      ExplainError: Returns the parts of an error about a change, for a form. text is the whole message of the error.
+      The node keeps its last 64 errors. For any other text, and if the master is older, the parts are empty.
+      - field (s): the field of the object, if the error concerns one
+      - fact (s): the message without the field, and without commands and options of quctl
+      - remedy (a{sv}): optional; as in CheckDocument()
+    -->
+    <method name="ExplainError">
+      <arg type="s" name="text" direction="in"/>
+      <arg type="a{sv}" name="error" direction="out"/>
+    </method>
+
+    <!--
       CheckDocument: Previews ApplyDocument(), with the same options and errors. It changes nothing and needs no
       quorum. Each row of differences has:
       - kind (s): "added", "removed" or "changed"
@@ -886,8 +898,15 @@
       - dropped_notifications (t): how many pending notifications of this alert are dropped
 
       The warnings are those of ListWarnings(). Unencrypted mail and the option adopt also cause warnings.
-      Each has line (t), column (t), field (s) and text (s). The call needs
-      authorization because it reveals whether a guessed secret is correct.
+      Each has line (t), column (t), field (s), text (s), and fact (s): the text without commands and options of quctl.
+      If one action helps, remedy (a{sv}) has:
+      - action (s): such as "add-alert", "edit-check" or "enable-check"; later versions may add others
+      - subject (s): the name of the object; if it is empty, the user chooses one
+      - field, value (s): what to edit; if value is empty, the user enters one
+      - clears (b): the field is to be emptied
+      - secret (b): the field is a secret
+
+      The call needs authorization because it reveals whether a guessed secret is correct.
 
       Requires the polkit action org.quptime1.configure.
     -->

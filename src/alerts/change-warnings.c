@@ -7,6 +7,7 @@
 #include "cluster/warning-scope.h"
 #include "config/warnings.h"
 #include "delivery/notices.h"
+#include "model/remedy.h"
 
 Document configuration_borrow(const Value *value) {
         const ClusterMeta *meta = value_meta(value);
@@ -60,14 +61,16 @@ static char *dropped_text(const Alert *old, const Alert *alert, size_t n) {
 
 static void warn_of_election_timeout(usec_t before, usec_t after, GPtrArray *warnings) {
         g_autofree char *was = usec_to_duration(before);
-        char *text;
+        g_autofree char *advice = g_strdup_printf("to keep it, set \"election_timeout: %s\"", was);
 
         if (before <= ELECTION_DEFAULT_USEC || after > 0)
                 return;
-        text = g_strdup_printf("election_timeout falls back to 1s, which suits only a local network; to "
-                               "keep it, set \"election_timeout: %s\"",
-                        was);
-        g_ptr_array_add(warnings, diagnostic_new(0, 0, /* field= */ NULL, text));
+        g_ptr_array_add(warnings, diagnostic_new_advised(/* field= */ NULL,
+                                                  "election_timeout falls back to 1s, which suits only a "
+                                                  "local network",
+                                                  advice,
+                                                  remedy_of_edit(REMEDY_EDIT_CLUSTER, /* subject= */ NULL,
+                                                                  "election_timeout", was)));
 }
 
 static void warn_of_losses(

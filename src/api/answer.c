@@ -3,6 +3,9 @@
 
 #include <assert.h>
 
+#include "model/error-parts.h"
+#include "model/remedy.h"
+
 static const Field trust_info_fields[] = {
         FIELD(TrustInfo, node_id, FIELD_STRING),
         FIELD(TrustInfo, address, FIELD_STRING),
@@ -28,8 +31,21 @@ static const Field document_warning_fields[] = {
         FIELD(DocumentWarning, column, FIELD_UINT),
         FIELD(DocumentWarning, field, FIELD_STRING),
         FIELD(DocumentWarning, text, FIELD_STRING),
+        FIELD(DocumentWarning, fact, FIELD_STRING),
+        FIELD(DocumentWarning, remedy, FIELD_OBJECT, .object = &remedy_type),
 };
 const ObjectType document_warning_type = OBJECT_TYPE(DocumentWarning, "warning", document_warning_fields);
+
+DocumentWarning *document_warning_of(const Diagnostic *diagnostic) {
+        return document_warning_copy(&(DocumentWarning){
+                        .line = diagnostic->line,
+                        .column = diagnostic->column,
+                        .field = diagnostic->field,
+                        .text = diagnostic->text,
+                        .fact = (char *) diagnostic_fact(diagnostic),
+                        .remedy = diagnostic->remedy,
+        });
+}
 
 static const Field answer_fields[] = {
         FIELD(Answer, id, FIELD_STRING),
@@ -59,6 +75,7 @@ static const Field answer_fields[] = {
         FIELD(Answer, results, FIELD_LIST, .object = &test_result_type),
         FIELD(Answer, differences, FIELD_LIST, .object = &document_change_type),
         FIELD(Answer, warnings, FIELD_LIST, .object = &document_warning_type),
+        FIELD(Answer, error, FIELD_OBJECT, .object = &error_parts_type),
         FIELD(Answer, explanation, FIELD_OBJECT, .object = &explanation_type),
         FIELD_AS("dry_run", Answer, trial, FIELD_OBJECT, .object = &trial_type),
         FIELD(Answer, report, FIELD_LIST, .object = &report_row_type),

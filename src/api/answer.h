@@ -42,8 +42,12 @@ typedef struct DocumentWarning {
         uint64_t column;
         char *field;
         char *text;
+        char *fact;            /* the text without commands and options; an older daemon sends none */
+        struct Remedy *remedy; /* or NULL */
 } DocumentWarning;
 DECLARE_OBJECT(DocumentWarning, document_warning);
+struct Diagnostic;
+DocumentWarning *document_warning_of(const struct Diagnostic *diagnostic);
 
 typedef struct Answer {
         char *id;
@@ -75,6 +79,7 @@ typedef struct Answer {
         GPtrArray *results;     /* of TestResult */
         GPtrArray *differences; /* of DocumentChange */
         GPtrArray *warnings;
+        struct ErrorParts *error;
         Explanation *explanation;
         Trial *trial;
         /* of the history */

@@ -10,6 +10,7 @@
 #include "bus/internal.h"
 #include "bus/long-reply.h"
 #include "bus/private-socket.h"
+#include "bus/recent-errors.h"
 #include "bus/shared-bus.h"
 
 #define LATER_USEC (20 * USEC_PER_MSEC) /* retry interval for slow readers */
@@ -186,6 +187,7 @@ Bus *bus_free(Bus *bus) {
                 (void) connection_free(g_ptr_array_steal_index_fast(bus->connections, 0));
         g_ptr_array_unref(bus->connections);
         bus->shared = shared_bus_free(bus->shared);
+        recent_errors_clear(bus);
         shown_done(&bus->shown);
         bus->snapshot = snapshot_free(bus->snapshot);
         bus->health = health_free(bus->health);

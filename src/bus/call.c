@@ -13,6 +13,7 @@
 #include "bus/error.h"
 #include "bus/internal.h"
 #include "bus/note-references.h"
+#include "bus/recent-errors.h"
 #include "bus/results.h"
 #include "config/diagnostic.h"
 #include "config/merge.h"
@@ -163,16 +164,6 @@ static DocumentChange *new_difference(const Difference *difference) {
         return change;
 }
 
-static DocumentWarning *new_warning(const Diagnostic *diagnostic) {
-        DocumentWarning *warning = document_warning_new();
-
-        warning->line = diagnostic->line;
-        warning->column = diagnostic->column;
-        warning->field = g_strdup(diagnostic->field);
-        warning->text = g_strdup(diagnostic->text);
-        return warning;
-}
-
 /* Maps the answer to all result names in api/methods.c. Only differences and warnings must be freed. */
 static Answer results_of(const ManagerAnswer *answer, const ManagerStatus *status) {
         Answer results = {
@@ -201,7 +192,8 @@ static Answer results_of(const ManagerAnswer *answer, const ManagerStatus *statu
                 g_ptr_array_add(results.differences,
                                 new_difference(g_ptr_array_index(answer->differences, i)));
         for (unsigned i = 0; answer->warnings && i < answer->warnings->len; i++)
-                g_ptr_array_add(results.warnings, new_warning(g_ptr_array_index(answer->warnings, i)));
+                g_ptr_array_add(results.warnings,
+                                document_warning_of(g_ptr_array_index(answer->warnings, i)));
         return results;
 }
 
@@ -255,6 +247,8 @@ static int make_reply(BusCall *call, const ManagerAnswer *answer, sd_bus_message
                 (void) bus_error_setf(&error, error_name(answer->outcome), "%s",
                                 answer->text && *answer->text ? answer->text
                                                               : change_outcome_to_string(answer->outcome));
+                if (answer->error)
+                        recent_errors_add(call->connection->bus, error.message, answer->error);
                 return sd_bus_message_new_method_error(call->message, ret, &error);
         }
         r = make_answer(call, answer, ret);

@@ -14,6 +14,7 @@
 #include "bus/audit.h"
 #include "bus/error.h"
 #include "bus/internal.h"
+#include "bus/recent-errors.h"
 #include "bus/user-name.h"
 #include "cluster/beat-url.h"
 #include "loop/journal.h"
@@ -52,7 +53,8 @@ int read_add(const ChangeArguments *arguments, Change **ret, sd_bus_error *reter
         void *object;
 
         if (codec_decode_as(arguments->type, json, strlen(json), CODEC_PEOPLE, &object, &text) < 0)
-                return bus_error_setf(reterr, BUS_ERROR_INVALID, "%s", text);
+                return bus_error_undecodable(
+                                arguments->connection->bus, reterr, text, arguments->type, json);
         (void) object_free(arguments->type, object);
         *ret = new_change(arguments, CHANGE_ADD);
         (*ret)->body = g_strdup(json);
@@ -76,7 +78,7 @@ static int read_fields(const ChangeArguments *a, const char *json, Change **ret,
         r = codec_update(a->type, json, strlen(json), object, /* ret_named= */ NULL, &text);
         (void) object_free(a->type, object);
         if (r < 0)
-                return bus_error_setf(reterr, BUS_ERROR_INVALID, "%s", text);
+                return bus_error_undecodable(a->connection->bus, reterr, text, a->type, json);
         r = check_target(a, reterr);
         if (r < 0)
                 return r;
@@ -147,7 +149,7 @@ static int read_acknowledgement(const ChangeArguments *a, bool begins, Change **
 
         if (codec_decode_as(&request_type, a->json, strlen(a->json), CODEC_PEOPLE, (void **) &request,
                             &text) < 0)
-                return bus_error_setf(reterr, BUS_ERROR_INVALID, "%s", text);
+                return bus_error_undecodable(a->connection->bus, reterr, text, &request_type, a->json);
         if (request->all == ((request->checks && *request->checks) || (request->tags && *request->tags)))
                 return sd_bus_error_set(reterr, BUS_ERROR_INVALID,
                                 "Either name checks or tags, or select all checks.");
@@ -156,7 +158,8 @@ static int read_acknowledgement(const ChangeArguments *a, bool begins, Change **
         if (request->by && !*request->by)
                 return sd_bus_error_set(reterr, BUS_ERROR_INVALID, "user: must not be empty");
         if (request->until > HOLD_MAX_USEC)
-                return sd_bus_error_set(reterr, BUS_ERROR_INVALID, "duration: too long; use at most 365d");
+                return bus_error_of_field(
+                                a->connection->bus, reterr, "duration", "too long; use at most 365d");
 
         request->until = begins ? manager_time(a->connection->bus->manager) +
                                                          (request->until ?: ACKNOWLEDGE_DEFAULT_USEC)

@@ -44,6 +44,7 @@ struct Bus {
         sd_event_source *health_timer;
         size_t health_positions[_RECORD_KIND_MAX]; /* of the next portion */
         GQueue long_replies;                       /* of long-reply.c, in the order of their turns */
+        GQueue recent_errors;                      /* of recent-errors.c, the newest first */
         void (*ready)(void *userdata);
         void *userdata;
         sd_event_source *ready_source;

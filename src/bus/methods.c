@@ -18,6 +18,7 @@
 #include "bus/error.h"
 #include "bus/internal.h"
 #include "bus/lists.h"
+#include "bus/recent-errors.h"
 #include "bus/request.h"
 #include "bus/user-name.h"
 #include "wire/codec.h"
@@ -172,7 +173,7 @@ static int read_dictionary(const Request *r, const ObjectType *type, void **ret,
         g_autofree char *text = NULL;
 
         if (codec_decode_as(type, r->dictionary->str, r->dictionary->len, CODEC_PEOPLE, ret, &text) < 0)
-                return bus_error_setf(reterr, BUS_ERROR_INVALID, "%s", text);
+                return bus_error_undecodable(r->connection->bus, reterr, text, type, r->dictionary->str);
         return 0;
 }
 
@@ -341,7 +342,7 @@ static int suggest_check(const Request *request, sd_bus_error *reterr) {
         g_autofree char *name = NULL;
 
         if (strlen(request->text) > TARGET_MAX_BYTES)
-                return sd_bus_error_set(reterr, BUS_ERROR_INVALID, "target: too long");
+                return bus_error_of_field(request->connection->bus, reterr, "target", "too long");
         name = suggestion_name(request->text);
         return sd_bus_reply_method_return(
                         request->message, "ss", suggestion_kind(request->text) ?: "", name);
@@ -410,6 +411,7 @@ static const Verb verbs[] = {
         { "AddNote", change_object, .read_change = read_note, .type = &status_note_type },
         { "EditCluster", change_object, .read_change = read_edit, .type = &document_type },
         { "ListWarnings", call_manager, .question = ASK_LIST_WARNINGS },
+        { "ExplainError", explain_error },
         { "GetDocument", call_manager, .question = ASK_GET_DOCUMENT },
         { "CheckDocument", check_document },
         { "ApplyDocument", apply_document },

@@ -4,6 +4,7 @@
 
 #include "base/limits.h"
 #include "cluster/change.h"
+#include "model/error-parts.h"
 
 DEFINE_STRTAB(change_outcome, ChangeOutcome, "done", "invalid", "exists", "not-found", "conflict", "refused",
                 "no-quorum", "unknown-outcome");
@@ -19,5 +20,6 @@ static const Field change_answer_fields[] = {
         FIELD(ChangeAnswer, object_name, FIELD_STRING, .max = NAME_MAX_BYTES),
         FIELD(ChangeAnswer, origin, FIELD_STRING, .max = 3 * NAME_MAX_BYTES),
         FIELD(ChangeAnswer, affected, FIELD_STRV, .max = CHANGE_AFFECTED_MAX),
+        FIELD(ChangeAnswer, error, FIELD_OBJECT, .object = &error_parts_type),
 };
 const ObjectType change_answer_type = OBJECT_TYPE(ChangeAnswer, "answer", change_answer_fields);

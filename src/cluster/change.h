@@ -98,8 +98,9 @@ typedef struct ChangeAnswer {
         uint64_t version; /* of the configuration after the change */
         char *object_id;  /* of the added, edited or removed object */
         char *object_name;
-        char *origin;    /* ID of the requesting node; "A via B" if node B forwarded the change */
-        char **affected; /* e.g. the checks a removed alert was detached from */
+        char *origin;             /* ID of the requesting node; "A via B" if node B forwarded the change */
+        char **affected;          /* e.g. the checks a removed alert was detached from */
+        struct ErrorParts *error; /* the text in parts, or NULL */
 } ChangeAnswer;
 DECLARE_OBJECT(ChangeAnswer, change_answer);
 

@@ -273,10 +273,8 @@ bool plan_settings(Plan *plan) {
                                         field->name);
         }
         if (document_resolve_secrets(edited, current, &diagnostic) < 0 ||
-                        document_validate(edited, &diagnostic) < 0) {
-                error = diagnostic_to_string(diagnostic, NULL);
-                return plan_refuse(plan, CHANGE_INVALID, "%s", error);
-        }
+                        document_validate(edited, &diagnostic) < 0)
+                return plan_refuse_diagnostic(plan, diagnostic);
         plan_top(plan, edited);
         return true;
 }

@@ -67,9 +67,9 @@ static bool plan_withdrawal(Plan *plan, const HistoryEvent *event, History *hist
         if (event->kind != HISTORY_WITHDRAWN || !text_is_set(event->check) || event->since > event->until)
                 return plan_refuse(plan, CHANGE_INVALID, "The withdrawal names no outage.");
         if (validate_texts(&history_event_type, event, &diagnostic) < 0)
-                return plan_refuse(plan, CHANGE_INVALID, "reason: %s", diagnostic->text);
+                return plan_refuse_field(plan, "reason", diagnostic->text);
         if (!event->removed && !*g_strstrip(reason))
-                return plan_refuse(plan, CHANGE_INVALID, "reason: missing; say why it was a false alarm");
+                return plan_refuse_field(plan, "reason", "missing; say why it was a false alarm");
         if (event->until > history->until)
                 return plan_refuse(plan, CHANGE_CONFLICT, "The history was changed in the meantime.");
         if (list_length(history->withdrawals) >= HISTORY_WITHDRAWALS_MAX)

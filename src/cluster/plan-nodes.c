@@ -83,15 +83,15 @@ bool plan_respects_node_check(Plan *plan, const Check *base, const Check *check)
                 return true;
         if (!base)
                 return plan_refuse(plan, CHANGE_INVALID,
-                                "Checks of type node are built in. To list them, run \"quctl check list "
-                                "--all\".");
+                                "Checks of type node are built in." SHELL_ONLY(
+                                                " To list them, run \"quctl check list --all\"."));
         if (!check)
                 return plan_refuse(plan, CHANGE_REFUSED,
-                                "The check of a node cannot be removed. To turn it off, run \"quctl check "
-                                "disable %s\".",
+                                "The check of a node cannot be removed." SHELL_ONLY(
+                                                " To turn it off, run \"quctl check disable %s\"."),
                                 base->name ?: "");
         field = node_check_fixed_difference(base, check);
-        return !field || plan_refuse(plan, CHANGE_INVALID, "%s: " NODE_CHECK_FIXED_TEXT, field->name);
+        return !field || plan_refuse_field(plan, field->name, NODE_CHECK_FIXED_TEXT);
 }
 
 /* A reference to the name would silently mean the other check. */

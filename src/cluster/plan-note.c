@@ -17,14 +17,14 @@ static bool is_acceptable(Plan *plan, const StatusNote *note) {
         g_autofree char *text = g_strdup(note->text ?: "");
 
         if (validate_texts(&status_note_type, note, &diagnostic) < 0)
-                return plan_refuse(plan, CHANGE_INVALID, "%s: %s", diagnostic->field, diagnostic->text);
+                return plan_refuse_diagnostic(plan, diagnostic);
         if (note->newer_status)
-                return plan_refuse(plan, CHANGE_INVALID,
-                                "status: use investigating, identified, monitoring or resolved");
+                return plan_refuse_field(
+                                plan, "status", "use investigating, identified, monitoring or resolved");
         if (!*text && text_is_set(note->id))
                 return true; /* a withdrawal */
         if (text_is_set(note->impact) && note_impact_from_string(note->impact) < 0)
-                return plan_refuse(plan, CHANGE_INVALID, "impact: use none, minor or major");
+                return plan_refuse_field(plan, "impact", "use none, minor or major");
         if (!*g_strstrip(text))
                 return plan_refuse(plan, CHANGE_INVALID, "The note is empty. Enter a text.");
         if (note->all == (note->checks && *note->checks))

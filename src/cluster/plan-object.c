@@ -14,10 +14,21 @@
 #include "config/secrets.h"
 #include "config/settings.h"
 #include "config/validate.h"
+#include "model/remedy.h"
 #include "wire/codec.h"
 
 const void *plan_find(const Plan *plan, const DocumentList *list, const char *id_or_name) {
         return id_or_name && *id_or_name ? value_listed(plan->value, list, id_or_name) : NULL;
+}
+
+static bool refuse_taken_name(Plan *plan, const DocumentList *list, const void *other) {
+        const char *name = document_list_label(list, other);
+
+        (void) plan_refuse(plan, CHANGE_EXISTS,
+                        "There is already %s %s named \"%s\"" SHELL_ONLY(" (%s)") ".",
+                        list->type == &alert_type ? "an" : "a", list->type->name, name,
+                        document_list_id(list, other));
+        return plan_blame(plan, "name", remedy_of(remedy_action_to_edit(list->type->name), name));
 }
 
 /* Lookups accept IDs and names alike, so neither may match the ID or name of another object. */
@@ -30,19 +41,19 @@ static bool plan_may_be_named(Plan *plan, const DocumentList *list, const void *
                 if (other && list->type == &check_type && plan_yields_name(plan, other, texts[i]))
                         continue;
                 if (other && g_strcmp0(document_list_id(list, other), own_id) != 0)
-                        return plan_refuse(plan, CHANGE_EXISTS, "There is already %s %s named \"%s\" (%s).",
-                                        list->type == &alert_type ? "an" : "a", list->type->name,
-                                        document_list_label(list, other), document_list_id(list, other));
+                        return refuse_taken_name(plan, list, other);
         }
         return true;
 }
 
 static bool references_exist(Plan *plan, const Check *check, char **references, const char *field) {
         for (char **p = references; p && *p; p++)
-                if (!value_alert(plan->value, *p))
-                        return plan_refuse(plan, CHANGE_INVALID,
-                                        "%s of check \"%s\": there is no alert \"%s\"", field,
+                if (!value_alert(plan->value, *p)) {
+                        (void) plan_refuse(plan, CHANGE_INVALID,
+                                        SHELL_ONLY("%s of check \"%s\": ") "there is no alert \"%s\"", field,
                                         check->name ?: "", *p);
+                        return plan_blame(plan, field, /* remedy_consumed= */ NULL);
+                }
         return true;
 }
 
@@ -54,12 +65,10 @@ static bool plan_references(Plan *plan, const Check *check) {
 
 bool plan_is_valid(Plan *plan, const ObjectType *type, const void *object) {
         _cleanup_(diagnostic_freep) Diagnostic *diagnostic = NULL;
-        g_autofree char *text = NULL;
 
         if (object_validate(type, object, &diagnostic) >= 0)
                 return true;
-        text = diagnostic_to_string(diagnostic, NULL);
-        return plan_refuse(plan, CHANGE_INVALID, "%s", text);
+        return plan_refuse_diagnostic(plan, diagnostic);
 }
 
 static bool nodes_exist(Plan *plan, const DocumentList *list, const void *object, const char *own_id) {
@@ -69,7 +78,7 @@ static bool nodes_exist(Plan *plan, const DocumentList *list, const void *object
         if (object_validate_nodes(list->type, object, plan_find(plan, list, own_id), peers, &diagnostic) >=
                         0)
                 return true;
-        return plan_refuse(plan, CHANGE_INVALID, "%s: %s", diagnostic->field, diagnostic->text);
+        return plan_refuse_diagnostic(plan, diagnostic);
 }
 
 static bool can_be_up(Plan *plan, const Check *check, const Check *base) {
@@ -78,7 +87,7 @@ static bool can_be_up(Plan *plan, const Check *check, const Check *base) {
         if (beat_schedule_validate(check, base, plan->change->asked_at, &diagnostic) >= 0 &&
                         check_validate_possible(check, base, &diagnostic) >= 0)
                 return true;
-        return plan_refuse(plan, CHANGE_INVALID, "%s: %s", diagnostic->field, diagnostic->text);
+        return plan_refuse_diagnostic(plan, diagnostic);
 }
 
 static bool is_usable(Plan *plan, const DocumentList *list, const void *object, const char *own_id) {
@@ -86,7 +95,7 @@ static bool is_usable(Plan *plan, const DocumentList *list, const void *object, 
 
         if (object_validate_usable(list->type, object, plan_find(plan, list, own_id), &diagnostic) >= 0)
                 return true;
-        return plan_refuse(plan, CHANGE_INVALID, "%s: %s", diagnostic->field, diagnostic->text);
+        return plan_refuse_diagnostic(plan, diagnostic);
 }
 
 static bool page_checks_exist(Plan *plan, const Page *page, const Page *base) {
@@ -95,7 +104,7 @@ static bool page_checks_exist(Plan *plan, const Page *page, const Page *base) {
 
         if (page_validate_references(page, base, checks, &diagnostic) >= 0)
                 return true;
-        return plan_refuse(plan, CHANGE_INVALID, "%s: %s", diagnostic->field, diagnostic->text);
+        return plan_refuse_diagnostic(plan, diagnostic);
 }
 
 static bool is_acceptable(Plan *plan, const DocumentList *list, const void *object, const char *own_id) {
@@ -157,11 +166,13 @@ bool plan_keeps_fixed(Plan *plan, const DocumentList *list, const void *now, con
 }
 
 static bool keep_secrets(Plan *plan, const DocumentList *list, void *object, const void *base) {
+        _cleanup_(diagnostic_freep) Diagnostic *diagnostic = NULL;
         const Field *field;
 
         if (secret_resolve(list->type, object, base, &field) >= 0)
                 return true;
-        return plan_refuse(plan, CHANGE_INVALID, "%s: %s", field->name, secret_nothing_kept(field));
+        diagnostic = secret_nothing_kept_in(field, field->name);
+        return plan_refuse_diagnostic(plan, diagnostic);
 }
 
 bool plan_take_own(Plan *plan, const ObjectType *type, void *object, const void *base, bool reloads_preset) {
@@ -171,12 +182,11 @@ bool plan_take_own(Plan *plan, const ObjectType *type, void *object, const void 
                         settings_take_own(object, base, plan->change->presets,
                                         reloads_preset ? SETTINGS_RELOAD_PRESET : 0, &diagnostic) >= 0)
                 return true;
-        return plan_refuse(plan, CHANGE_INVALID, "%s: %s", diagnostic->field, diagnostic->text);
+        return plan_refuse_diagnostic(plan, diagnostic);
 }
 
 bool plan_bind(Plan *plan, const ObjectType *type, void *object, const void *base, bool reloads_preset) {
         _cleanup_(diagnostic_freep) Diagnostic *diagnostic = NULL;
-        g_autofree char *text = NULL;
         int r;
 
         if (type != &alert_type)
@@ -193,8 +203,7 @@ bool plan_bind(Plan *plan, const ObjectType *type, void *object, const void *bas
                         r = 0;
                 }
         }
-        text = diagnostic_to_string(diagnostic, NULL);
-        return plan_refuse(plan, CHANGE_INVALID, "%s", text);
+        return plan_refuse_diagnostic(plan, diagnostic);
 }
 
 /* Returns Change.planned if that or the base needs a newer version. Otherwise NULL. */
@@ -301,7 +310,7 @@ static void replace_references(Plan *plan, const char *const *from, const char *
 
 static bool peer_keeps_name(Plan *plan, const Peer *base, const Peer *peer) {
         if (text_is_set(base->name) && !text_is_set(peer->name))
-                return plan_refuse(plan, CHANGE_INVALID, "name: missing; enter a name");
+                return plan_refuse_field(plan, "name", "missing; enter a name");
         return true;
 }
 

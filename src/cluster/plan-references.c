@@ -38,7 +38,7 @@ bool plan_dependencies(Plan *plan, const Check *check) {
         g_ptr_array_add(checks, &edited);
         add_dependencies(plan->value, checks, old);
         return dependencies_validate(checks, /* n_first= */ 1, &index, &text) >= 0 ||
-               plan_refuse(plan, CHANGE_INVALID, "depends_on: %s", text);
+               plan_refuse_field(plan, "depends_on", text);
 }
 
 typedef struct Renaming {

@@ -88,7 +88,8 @@ static bool change_occurrence(Plan *plan, Maintenance window, usec_t more) {
                 }
         if (!last)
                 return plan_refuse(plan, CHANGE_REFUSED,
-                                "The recurring window \"%s\" is not active now. To %s.", window.name,
+                                "The recurring window \"%s\" is not active now." SHELL_ONLY(" To %s."),
+                                window.name,
                                 more > 0 ? "change its duration, run \"quctl maintenance edit\""
                                          : "delete it, run \"quctl maintenance remove\"");
         return more > 0 ? change_period(plan, *last, more) : put_window(plan, &window);
@@ -133,8 +134,9 @@ static bool prefer_active(Plan *plan, const Maintenance **window) {
                         named->start > usec_add(plan->change->asked_at, CLOCKS_DIFFER_USEC) &&
                         g_str_equal(covered_name(plan, named), target))
                 return plan_refuse(plan, CHANGE_REFUSED,
-                                "No window for \"%s\" is active. To delete the planned window, run \"quctl "
-                                "maintenance remove\".",
+                                "No window for \"%s\" is active." SHELL_ONLY(
+                                                " To delete the planned window, run \"quctl maintenance "
+                                                "remove\"."),
                                 target);
         return true;
 }
@@ -157,7 +159,8 @@ bool plan_window_end(Plan *plan) {
         if (period && !text_is_set(period->window_id))
                 return change_period(plan, *period, more);
         return plan_refuse(plan, CHANGE_NOT_FOUND,
-                        "There is no window \"%s\". Run \"quctl maintenance list\" to list the windows.",
+                        "There is no window \"%s\"." SHELL_ONLY(
+                                        " Run \"quctl maintenance list\" to list the windows."),
                         change->target ?: "");
 }
 

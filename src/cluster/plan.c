@@ -4,23 +4,57 @@
 
 #include "cluster/plan.h"
 
+#include <assert.h>
 #include <stdarg.h>
 #include <string.h>
 
 #include "base/limits.h"
+#include "config/diagnostic.h"
+#include "model/error-parts.h"
+#include "model/remedy.h"
 
-bool plan_refuse(Plan *plan, ChangeOutcome outcome, const char *format, ...) {
-        g_autofree char *text = NULL;
-        va_list args;
-
+/* text: the whole error. parts: the same, with its field. */
+static bool refuse(Plan *plan, ChangeOutcome outcome, const char *text, const Diagnostic *parts) {
         if (plan->answer->outcome != CHANGE_DONE)
                 return false;
 
-        va_start(args, format);
-        text = g_strdup_vprintf(format, args);
-        va_end(args);
         plan->answer->outcome = outcome;
         plan->answer->text = g_utf8_make_valid(text, (gssize) MIN(strlen(text), CHANGE_TEXT_MAX_BYTES / 4));
+        plan->answer->error = error_parts_of(parts);
+        return false;
+}
+
+bool plan_refuse(Plan *plan, ChangeOutcome outcome, const char *format, ...) {
+        _cleanup_(diagnostic_freep) Diagnostic *diagnostic = NULL;
+        va_list args;
+
+        va_start(args, format);
+        diagnostic = diagnostic_new(0, 0, /* field= */ NULL, g_strdup_vprintf(format, args));
+        va_end(args);
+        return refuse(plan, outcome, diagnostic->text, diagnostic);
+}
+
+bool plan_refuse_diagnostic(Plan *plan, const Diagnostic *diagnostic) {
+        g_autofree char *text = diagnostic_to_string(diagnostic, /* file= */ NULL);
+
+        return refuse(plan, CHANGE_INVALID, text, diagnostic);
+}
+
+bool plan_refuse_field(Plan *plan, const char *field, const char *text) {
+        _cleanup_(diagnostic_freep) Diagnostic *diagnostic = diagnostic_new(0, 0, field, g_strdup(text));
+
+        return plan_refuse_diagnostic(plan, diagnostic);
+}
+
+bool plan_blame(Plan *plan, const char *field, Remedy *remedy_consumed) {
+        ErrorParts *parts = plan->answer->error;
+
+        assert(parts);
+
+        remedy_free(parts->remedy);
+        g_free(parts->field);
+        parts->field = g_strdup(field);
+        parts->remedy = remedy_consumed;
         return false;
 }
 

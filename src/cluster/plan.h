@@ -5,6 +5,7 @@
  * discarded. */
 
 #include "cluster/change.h"
+#include "model/diagnostic.h"
 #include "model/document-list.h"
 
 typedef struct Plan {
@@ -28,6 +29,11 @@ const void *plan_find(const Plan *plan, const DocumentList *list, const char *id
 
 /* Keeps the first refusal only. Always returns false, for `return plan_refuse(…)`. */
 bool plan_refuse(Plan *plan, ChangeOutcome outcome, const char *format, ...) G_GNUC_PRINTF(3, 4);
+/* CHANGE_INVALID, as "field: text". */
+bool plan_refuse_diagnostic(Plan *plan, const Diagnostic *diagnostic);
+bool plan_refuse_field(Plan *plan, const char *field, const char *text);
+/* After plan_refuse(), for a sentence that does not begin with its field. The remedy may be NULL. */
+bool plan_blame(Plan *plan, const char *field, struct Remedy *remedy_consumed);
 void plan_name_object(Plan *plan, const DocumentList *list, const void *object);
 void plan_affects(Plan *plan, const char *name);
 /* Compares the fields that users see. */

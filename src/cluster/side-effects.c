@@ -8,11 +8,13 @@
 #include "base/list.h"
 #include "base/short-list.h"
 #include "base/text.h"
+#include "base/url-login.h"
 #include "cluster/beat-url.h"
 #include "cluster/dependencies.h"
 #include "cluster/page-checks.h"
 #include "config/diagnostic.h"
 #include "model/page-css.h"
+#include "model/remedy.h"
 
 #define NAMED_MAX 12 /* in one sentence */
 
@@ -30,6 +32,11 @@ typedef struct Comparison {
 
 static void say(Comparison *c, char *text_consumed) {
         g_ptr_array_add(c->warnings, diagnostic_new(0, 0, /* field= */ NULL, text_consumed));
+}
+
+static void advise(Comparison *c, const char *fact, const char *advice, Remedy *remedy_consumed) {
+        g_ptr_array_add(c->warnings,
+                        diagnostic_new_advised(/* field= */ NULL, fact, advice, remedy_consumed));
 }
 
 /* "page shop no longer shows web, db and 3 more". Says nothing if there are no entries. */
@@ -144,6 +151,52 @@ static void compare_shown(Comparison *c, const char *subject, const Page *old, c
         say_list(c, subject, "no longer shows", removed);
 }
 
+/* As after "quctl check add URL". A check named "db" with the target db:5432 gives little away. */
+static bool shows_target(const PageCheck *shown) {
+        const char *host = url_split(shown->check->target ?: "", LOGIN_LIKELY).host;
+        const size_t n = strcspn(host, ":/?# ");
+
+        if (n == 0 || g_strcmp0(shown->label, shown->check->name) != 0 ||
+                        g_ascii_strncasecmp(shown->label, host, n) != 0)
+                return false;
+        return memchr(host, '.', n) || shown->label[n] == ':' || shown->label[n] == '/';
+}
+
+static bool showed_target(const GArray *was, const char *name) {
+        for (unsigned i = 0; i < was->len; i++)
+                if (g_strcmp0(g_array_index(was, PageCheck, i).label, name) == 0)
+                        return true;
+        return false;
+}
+
+/* A page never shows a target, unless that is the name of the check. */
+static void compare_targets(Comparison *c, const GArray *was, const Page *page, const GArray *is) {
+        g_autoptr(GPtrArray) exposed = g_ptr_array_new();
+        g_autofree char *label = NULL, *command = NULL, *advice = NULL;
+        g_autoptr(GString) fact = NULL;
+        Remedy *remedy;
+
+        for (unsigned i = 0; i < is->len; i++) {
+                const PageCheck *shown = &g_array_index(is, PageCheck, i);
+
+                if (shows_target(shown) && !showed_target(was, shown->label) &&
+                                !has_label(page, shown->label))
+                        g_ptr_array_add(exposed, shown->check->name);
+        }
+        if (exposed->len == 0)
+                return;
+
+        fact = g_string_new(NULL);
+        g_string_printf(fact, "page %s publishes the %s of ", page->name,
+                        exposed->len == 1 ? "target in the name" : "targets in the names");
+        short_list_append(fact, exposed, NAMED_MAX);
+        label = g_strconcat(exposed->pdata[0], "=TEXT", NULL);
+        remedy = remedy_of_edit(REMEDY_EDIT_PAGE, page->name, "labels", label);
+        command = remedy_to_command(remedy);
+        advice = g_strdup_printf("to show another name, run \"%s\"", command);
+        advise(c, fact->str, advice, remedy);
+}
+
 /* A label hides the name of a check. If the check returns by a tag, that name is public. */
 static void compare_labels(Comparison *c, const char *subject, const Page *old, const Page *page) {
         g_autoptr(GPtrArray) dropped = entries_new();
@@ -185,7 +238,8 @@ static void compare_css(Comparison *c, const Page *old, const Page *page) {
                         g_strcmp0(old->css, page->css) != 0 ? page_css_warning(page->name, page->css) : NULL;
 
         if (blocked)
-                say(c, g_strconcat(blocked, "; " PAGE_CSS_REMEDY, NULL));
+                advise(c, blocked, PAGE_CSS_REMEDY,
+                                remedy_of_edit(REMEDY_EDIT_PAGE, page->name, "css", /* value= */ NULL));
 }
 
 char *page_limit_text(const Page *page, size_t n_omitted) {
@@ -202,13 +256,14 @@ static void compare_page(Comparison *c, const Page *old, const Page *page) {
         if (old->name && g_strcmp0(old->name, page->name) != 0)
                 say(c, g_strdup_printf("the address /%s/ of %s stops working", old->name, subject));
         compare_shown(c, subject, old, was, page, is);
+        compare_targets(c, was, page, is);
         compare_labels(c, subject, old, page);
         compare_badges(c, subject, old, was, page, is);
         compare_css(c, old, page);
         if (n_omitted <= n_omitted_before)
                 return;
         limit = page_limit_text(page, n_omitted);
-        say(c, g_strconcat(limit, "; " PAGE_LIMIT_REMEDY, NULL));
+        advise(c, limit, PAGE_LIMIT_REMEDY, remedy_of(REMEDY_EDIT_PAGE, page->name));
 }
 
 static void compare_pages(Comparison *c) {
@@ -387,7 +442,8 @@ static void compare_beats(Comparison *c) {
         }
         say_list(c, "the previous beat URL", "stops working for", all);
         say_list(c, "a beat URL", "stops working if it has the ID of", by_id);
-        say_list(c, "a beat URL or \"quctl beat\"", "stops working if it has the name", by_name);
+        say_list(c, "a beat URL" SHELL_ONLY(" or \"quctl beat\""), "stops working if it has the name",
+                        by_name);
 }
 
 bool side_effects_are_possible(const Value *before) {

@@ -82,6 +82,24 @@ static bool may_exceed_pairs(const Scope *scope) {
         return false;
 }
 
+static bool selects_by_tag(const Page *page) {
+        FOREACH (const PageGroup, group, page->groups)
+                if (group->tags && *group->tags)
+                        return true;
+        return page->tags && *page->tags;
+}
+
+/* A tag of a page may resemble a tag of any check. */
+static bool may_select_other_tags(const Value *before, const Value *after) {
+        RecordWalk walk;
+
+        record_walk_init(&walk, before, after, RECORD_PAGE);
+        while (record_walk_next(&walk))
+                if (walk.new &&selects_by_tag(walk.new->object))
+                        return true;
+        return false;
+}
+
 static bool may_make_windows_endless(const Scope *scope, usec_t now) {
         _cleanup_(endless_windows_freep) EndlessWindows *endless = NULL;
 
@@ -223,7 +241,8 @@ static GPtrArray *find_scope(const Value *before, const Value *after, usec_t now
         size_t n;
         Record *const *nodes = value_index(after, RECORD_CHECK, VALUE_NODE_CHECKS, &n);
 
-        if (value_differs(before, after, RECORD_BIT(RECORD_PEER) | RECORD_BIT(RECORD_ALERT)))
+        if (value_differs(before, after, RECORD_BIT(RECORD_PEER) | RECORD_BIT(RECORD_ALERT)) ||
+                        may_select_other_tags(before, after))
                 return NULL;
         scope.ids = ids = changed_checks(before, after, RECORD_BIT(RECORD_CHECK));
         if (ids->len > CHANGED_MAX || may_exceed_pairs(&scope) || may_make_windows_endless(&scope, now))

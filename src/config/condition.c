@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "config/condition.h"
+#include "model/diagnostic.h"
 
 #include <string.h>
 
@@ -55,7 +56,7 @@ static char *with_examples(const char *problem, CheckKind kind) {
                         separator = " or";
                 }
         if (kind == CHECK_HTTP)
-                g_string_append(text, "; compare JSON values in json (--json)");
+                g_string_append(text, "; compare JSON values in json" SHELL_ONLY(" (--json)"));
         return g_string_free(text, /* free_segment= */ FALSE);
 }
 

@@ -14,10 +14,20 @@ Diagnostic *diagnostic_new(unsigned line, unsigned column, const char *field, ch
         if (text_consumed) {
                 /* a quoted value may be truncated inside a character */
                 g_autofree char *valid = g_utf8_make_valid(text_consumed, -1);
+                g_autofree char *masked = error_text_masked(valid);
 
-                diagnostic->text = error_text_masked(valid);
+                diagnostic_set_text(diagnostic, masked);
                 g_free(text_consumed);
         }
+        return diagnostic;
+}
+
+Diagnostic *diagnostic_new_advised(
+                const char *field, const char *fact, const char *advice, struct Remedy *remedy_consumed) {
+        Diagnostic *diagnostic =
+                        diagnostic_new(0, 0, field, g_strdup_printf("%s" SHELL_ONLY("; %s"), fact, advice));
+
+        diagnostic->remedy = remedy_consumed;
         return diagnostic;
 }
 

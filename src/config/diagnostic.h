@@ -9,6 +9,9 @@
 
 /* lifecycle; text is consumed, field copied (NULL allowed) */
 Diagnostic *diagnostic_new(unsigned line, unsigned column, const char *field, char *text_consumed);
+/* The text is "fact; advice". field and the remedy may be NULL. */
+Diagnostic *diagnostic_new_advised(
+                const char *field, const char *fact, const char *advice, struct Remedy *remedy_consumed);
 /* An unknown key may be the rest of a secret that lacks quotes, so only its position names it. See
  * diagnostic_unknown_text(). */
 Diagnostic *diagnostic_new_unknown(const ObjectType *type, const char *key, const char *advice);

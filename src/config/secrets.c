@@ -257,9 +257,18 @@ int secret_resolve(const ObjectType *type, void *object, const void *base, const
         return 0;
 }
 
+/* The texts for files name fields, which a form calls otherwise. */
+Diagnostic *secret_nothing_kept_in(const Field *field, const char *path) {
+        Diagnostic *diagnostic = diagnostic_new(0, 0, path, g_strdup(secret_nothing_kept(field)));
+
+        if (field->flags & FIELD_SECRET && field == object_field(&alert_type, field->name))
+                diagnostic->fact = g_strdup("enter it again, because a secret is kept only for the same "
+                                            "server and connection settings");
+        return diagnostic;
+}
+
 static Diagnostic *nothing_kept(const Field *field) {
-        return diagnostic_new(0, 0, field->type == FIELD_EXTRA ? NULL : field->name,
-                        g_strdup(secret_nothing_kept(field)));
+        return secret_nothing_kept_in(field, field->type == FIELD_EXTRA ? NULL : field->name);
 }
 
 int document_resolve_secrets(Document *document, const Document *base, Diagnostic **reterr) {

@@ -29,3 +29,4 @@ const Field *secret_of_mail_redirected_by_merge(
 void secret_assume_kept(Check *check);
 void secret_assume_kept_in_alert(Alert *alert);
 const char *secret_nothing_kept(const Field *field); /* the sentence for -ENOKEY; static */
+Diagnostic *secret_nothing_kept_in(const Field *field, const char *path); /* the same, at this path */

@@ -45,7 +45,10 @@ static Diagnostic *other_family(const Check *check) {
         if (!host || check->ip == 0 || check->ip == family ||
                         (family == 4 && !g_hostname_is_ip_address(host)))
                 return NULL;
-        return REFUSE("ip", "the target is an IPv%u address; remove ip (--ip 0), or use a name", family);
+        return REFUSE("ip",
+                        "the target is an IPv%u address; remove ip" SHELL_ONLY(
+                                        " (--ip 0)") ", or use a name",
+                        family);
 }
 
 static Diagnostic *impossible_name(const char *host) {

@@ -48,11 +48,11 @@ static Diagnostic *validate_header(const char *line, bool is_secret) {
         if (g_str_equal(name, "content-length") || g_str_equal(name, "transfer-encoding"))
                 return REFUSE(field, "the probe sets %s itself; remove it", name);
         if (is_secret && g_str_equal(name, "host"))
-                return REFUSE(field, "Host cannot be secret; use headers (--header)");
+                return REFUSE(field, "Host cannot be secret; use headers" SHELL_ONLY(" (--header)"));
         if (!is_secret && looks_secret(name))
                 return REFUSE(field,
-                                "every local user could read the header %.*s; use secret_headers "
-                                "(--secret-header)",
+                                "every local user could read the header %.*s; use secret_headers" SHELL_ONLY(
+                                                " (--secret-header)"),
                                 (int) n, line);
         return NULL;
 }
@@ -91,7 +91,8 @@ static Diagnostic *validate_login(const Check *check) {
         const bool has_user = text_is_set(check->user), has_bearer = text_is_set(check->bearer);
 
         if (has_user && strchr(check->user, ':'))
-                return REFUSE("user", "contains a colon; set the password in password (--password)");
+                return REFUSE("user", "contains a colon; set the password in password" SHELL_ONLY(
+                                                      " (--password)"));
         if (!has_user && text_is_set(check->password))
                 return REFUSE("user", "missing; a password needs a user");
         if (has_user + has_bearer + has_url_login > 1)
@@ -239,7 +240,8 @@ static Diagnostic *validate_connection(const Check *check) {
                 return REFUSE("slower_than", "with invert, a slow target would count as closed; remove one");
         if (check->type == CHECK_UDP && !text_is_set(check->send))
                 return REFUSE("send",
-                                "missing; a UDP service replies only to a request, so set send (--send)");
+                                "missing; a UDP service replies only to a request, so set send" SHELL_ONLY(
+                                                " (--send)"));
         return NULL;
 }
 

@@ -282,7 +282,8 @@ int check_validate(const Check *check, Diagnostic **reterr) {
                 r = probes_validate(check->probes, reterr);
         if (r >= 0 && check->type == CHECK_UNIT && (!check->nodes || g_strv_length(check->nodes) != 1))
                 r = refuse(reterr, "nodes",
-                                "name the one node that runs the unit; \"quctl node list\" shows the names");
+                                "name the one node that runs the unit" SHELL_ONLY(
+                                                "; \"quctl node list\" shows the names"));
         if (r >= 0 && check->type == CHECK_BEAT)
                 r = validate_beat(check, reterr);
         if (r >= 0)
@@ -350,7 +351,8 @@ static int validate_smtp(const Alert *alert, Diagnostic **reterr) {
                 return refuse(reterr, "smtp_host", "missing; enter the name or address of the mail server");
         if (!text_is_host(alert->smtp_host))
                 return refuse(reterr, "smtp_host",
-                                "not a host name or address; set the port in smtp_port (--smtp-port)");
+                                "not a host name or address; set the port in smtp_port" SHELL_ONLY(
+                                                " (--smtp-port)"));
         if (alert->smtp_port > UINT16_MAX)
                 return refuse(reterr, "smtp_port",
                                 "%" G_GUINT64_FORMAT " is not a port; use 1 to 65535 (default: 587)",
@@ -407,7 +409,8 @@ int alert_validate(const Alert *alert, Diagnostic **reterr) {
         assert(alert);
 
         if (is_empty(alert->type_name))
-                return refuse(reterr, "type", "missing; \"quctl alert types\" lists the types");
+                return refuse(reterr, "type",
+                                "missing" SHELL_ONLY("; \"quctl alert types\" lists the types"));
         r = validate_name(alert->name, reterr);
         if (r >= 0)
                 r = validate_texts(&alert_type, alert, reterr);
@@ -515,8 +518,8 @@ int object_validate_nodes(const ObjectType *type, const void *object, const void
                 for (char **p = *FIELD_AT(char **const, field, object); p && *p; p++)
                         if (!is_a_peer(peers, *p) && !(before && g_strv_contains(before, *p)))
                                 return refuse(reterr, field->name,
-                                                "there is no node \"%s\"; use a name from \"quctl node "
-                                                "list\"",
+                                                "there is no node \"%s\"" SHELL_ONLY(
+                                                                "; use a name from \"quctl node list\""),
                                                 *p);
         }
         return 0;

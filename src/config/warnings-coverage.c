@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-/* Warnings about outages that no alert would report, and about alerts and windows that select nothing. */
+/* Warnings about outages that no alert would report, and about alerts, windows and pages that select
+ * nothing. */
 
 #include "base/list.h"
 #include "base/text.h"
@@ -191,7 +192,21 @@ static void report_uncovered_hours(Survey *survey, size_t n_checks, const char *
         warning_set_remedy(warning, remedy_of(REMEDY_ADD_ALERT, /* subject= */ NULL));
 }
 
-static void report_no_alert(Survey *survey, size_t n_checks, const char *example) {
+/* An alert that would apply to the check, if it were enabled. */
+static const Alert *find_disabled_alert(const Document *document, const Check *check) {
+        FOREACH (const Alert, alert, document->alerts) {
+                Alert enabled = *alert;
+
+                enabled.disabled = false;
+                if (alert->disabled && alert_applies(&enabled, check))
+                        return alert;
+        }
+        return NULL;
+}
+
+static void report_no_alert(Survey *survey, size_t n_checks, const Check *check) {
+        const Alert *disabled = find_disabled_alert(survey->document, check);
+        const char *example = check->name;
         const bool has_alerts = survey->document->alerts->len > 0;
         ConfigWarning *warning =
                         survey_report(survey, has_alerts ? WARNING_NO_ALERT : WARNING_NO_ALERT_AT_ALL,
@@ -200,13 +215,16 @@ static void report_no_alert(Survey *survey, size_t n_checks, const char *example
 
         if (!has_alerts)
                 warning_set_remedy(warning, remedy_of(REMEDY_ADD_ALERT, /* subject= */ NULL));
+        else if (disabled)
+                warning_advise_command(warning, "run", remedy_of(REMEDY_ENABLE_ALERT, disabled->name));
 }
 
 /* A default alert is never unused, because it also gets the notifications about nodes. */
 void survey_coverage(Survey *survey) {
         const Document *document = survey->document;
         _cleanup_(coverage_done) Coverage coverage = coverage_of(document);
-        const char *example = NULL, *example_alone = NULL;
+        const char *example_alone = NULL;
+        const Check *example = NULL;
         size_t n_pairs = 0, n_silent = 0, n_alone = 0;
 
         FOREACH (const Check, check, document->checks) {
@@ -220,7 +238,7 @@ void survey_coverage(Survey *survey) {
                         continue;
                 n_pairs += n;
                 if (n == 0 && survey_is_new(survey, WARNING_NO_ALERT, check->id, NULL) && n_silent++ == 0)
-                        example = check->name;
+                        example = check;
                 if (is_alone && survey_is_new(survey, WARNING_UNCOVERED_HOURS, check->id, NULL) &&
                                 n_alone++ == 0)
                         example_alone = check->name;
@@ -346,4 +364,29 @@ void survey_windows(Survey *survey) {
         FOREACH (const Maintenance, window, survey->document->maintenance)
                 survey_window(survey, window);
         survey_endless_windows(survey);
+}
+
+/* ---- pages ---- */
+
+/* A page may wait for future checks. So only the change that gives it the tag gets a warning. */
+static void survey_page_tags(Survey *survey, const Page *page, const char *field, char *const *tags) {
+        for (; tags && *tags; tags++)
+                if (survey_is_new(survey, WARNING_UNUSED_PAGE_TAG, page->id ?: page->name, *tags) &&
+                                !g_hash_table_contains(survey->tags, *tags)) {
+                        ConfigWarning *warning = survey_report(survey, WARNING_UNUSED_PAGE_TAG, "page",
+                                        page->name, "page %s selects the tag %s, which no enabled check has",
+                                        page->name, *tags);
+
+                        warning_set_field(warning, field);
+                }
+}
+
+void survey_pages(Survey *survey) {
+        if (!survey->document->checks)
+                return;
+        FOREACH (const Page, page, survey->document->pages) {
+                survey_page_tags(survey, page, "tags", page->tags);
+                FOREACH (const PageGroup, group, page->groups)
+                        survey_page_tags(survey, page, "groups", group->tags);
+        }
 }

@@ -77,6 +77,8 @@ static const KindInfo kinds[_WARNING_KIND_MAX] = {
                         .advice = "correct --schedule, --every or --grace" },
         [WARNING_UNUSED_TAG] = { .field = "tags",
                         .advice = "correct the tag, or run \"quctl check edit CHECK --tags TAG\"" },
+        [WARNING_UNUSED_PAGE_TAG] = { .is_transient = true,
+                        .advice = "correct the tag, unless it is meant for future checks" },
         [WARNING_IDLE_WINDOW] = { .advice = "enable the checks, or remove the window" },
         [WARNING_PAST_WINDOW] = { .is_transient = true, .advice = "correct its date" },
         [WARNING_ENDLESS_WINDOWS] = { .topic = "maintenance",
@@ -110,8 +112,7 @@ static Remedy *edit_of(WarningKind kind, const char *noun, const char *name) {
         if (g_str_equal(noun, "cluster"))
                 return remedy_of_edit(REMEDY_EDIT_CLUSTER, /* subject= */ NULL, kinds[kind].field,
                                 kinds[kind].value);
-        return remedy_of_edit(g_str_equal(noun, "window") ? REMEDY_EDIT_WINDOW : remedy_action_to_edit(noun),
-                        name, kinds[kind].field, kinds[kind].value);
+        return remedy_of_edit(remedy_action_to_edit(noun), name, kinds[kind].field, kinds[kind].value);
 }
 
 bool survey_is_new(Survey *survey, WarningKind kind, const char *id, const char *detail) {

@@ -72,6 +72,7 @@ void survey_nodes(Survey *survey, WarningKind kind, const char *id, const char *
 void survey_coverage(Survey *survey);
 void survey_node_alerts(Survey *survey);
 void survey_windows(Survey *survey);
+void survey_pages(Survey *survey);
 
 /* warnings-checks.c */
 void survey_checks(Survey *survey);

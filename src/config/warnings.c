@@ -32,6 +32,7 @@ static void survey_document(Survey *survey, const Document *document) {
         survey_checks(survey);
         survey_alerts(survey);
         survey_windows(survey);
+        survey_pages(survey);
         g_clear_pointer(&survey->checks, g_hash_table_unref);
 }
 
@@ -85,7 +86,7 @@ GPtrArray *warnings_find(const Document *document, const Document *before, usec_
 }
 
 Diagnostic *warning_to_diagnostic(const ConfigWarning *warning, const char *field) {
-        return diagnostic_new(0, 0, field, g_strdup_printf("%s; %s", warning->fact, warning->advice));
+        return diagnostic_new_advised(field, warning->fact, warning->advice, remedy_copy(warning->remedy));
 }
 
 void warnings_append(const Document *document, const Document *before, usec_t now, GPtrArray *diagnostics) {

@@ -232,17 +232,32 @@ void warnings_show(const GPtrArray *warnings, const char *label) {
         }
 }
 
-void warnings_show_of_change(Context *context) {
+/* The change is made, so a failure is no error. An older daemon lacks the method. */
+static GPtrArray *list_warnings(Context *context) {
         g_autofree char *json =
                         g_strdup_printf("{\"version\":%" G_GUINT64_FORMAT "}", context->changed_version);
         _cleanup_(client_error_done) ClientError error = {};
         _cleanup_(answer_freep) Answer *answer = NULL;
 
-        /* The change is made, so a failure is no error. An older daemon lacks the method. */
-        if (context->changed_version > 0 &&
-                        client_call(context->client, "ListWarnings", json, &answer, &error) >= 0 &&
-                        answer->warnings)
-                warnings_show(answer->warnings, /* label= */ NULL);
+        if (context->changed_version == 0 ||
+                        client_call(context->client, "ListWarnings", json, &answer, &error) < 0)
+                return g_ptr_array_new();
+        return answer_take(&answer->warnings, document_warning_free_item);
+}
+
+void warnings_show_of_change(Context *context) {
+        g_autoptr(GPtrArray) warnings = list_warnings(context);
+
+        warnings_show(warnings, /* label= */ NULL);
+}
+
+void warnings_show_remediable(Context *context) {
+        g_autoptr(GPtrArray) warnings = list_warnings(context);
+
+        FOREACH (const DocumentWarning, warning, warnings)
+                if (warning->remedy)
+                        warn("%s", warning->text);
+        context->changed_version = 0;
 }
 
 void warnings_show_of_growth(Context *context) {

@@ -170,11 +170,8 @@ static Answer *begin_answer(const LocalNode *local, Value *planned) {
         answer->trial->votes = object_list_new(&explained_vote_type);
         answer->warnings = object_list_new(&document_warning_type);
         change_warn_committed(local->value, planned, local_time(local), warnings);
-        FOREACH (const Diagnostic, warning, warnings) {
-                const DocumentWarning row = { .field = warning->field, .text = warning->text };
-
-                g_ptr_array_add(answer->warnings, document_warning_copy(&row));
-        }
+        FOREACH (const Diagnostic, warning, warnings)
+                g_ptr_array_add(answer->warnings, document_warning_of(warning));
         return answer;
 }
 
@@ -190,7 +187,9 @@ void trials_try(Trials *trials, const char *id_or_name, const char *fields, Call
 
         planned = plan(trials->local, id_or_name, fields, &outcome);
         if (!planned)
-                return call_fail(call, outcome->outcome, "%s", outcome->text);
+                return call_answer(call, &(ManagerAnswer){ .outcome = outcome->outcome,
+                                                         .text = outcome->text,
+                                                         .error = outcome->error });
 
         check = value_object(planned, RECORD_CHECK, outcome->object_id);
         if (!check_has_probe(check))

@@ -78,6 +78,7 @@ void verbs_answered(Manager *m, const ChangeAnswer *answer) {
                 call_answer(call, &(ManagerAnswer){
                                                   .outcome = answer->outcome,
                                                   .text = answer->text,
+                                                  .error = answer->error,
                                                   .version = answer->version,
                                                   .is_foreign = has_foreign_version(m, answer),
                                                   .id = answer->object_id,

@@ -11,6 +11,7 @@ room_sources = files(
         'dns.c',
         'document-list.c',
         'document.c',
+        'error-parts.c',
         'explanation.c',
         'field.c',
         'fingerprint.c',

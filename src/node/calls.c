@@ -7,6 +7,7 @@
 #include "api/answer.h"
 #include "base/secret.h"
 #include "config/error-text.h"
+#include "model/error-parts.h"
 
 struct Call {
         Calls *calls;
@@ -28,6 +29,7 @@ static void call_free(void *p) {
 
         g_free(call->waits_for);
         g_free((char *) call->answer.text);
+        (void) error_parts_free((ErrorParts *) call->answer.error);
         g_free((char *) call->answer.id);
         g_free((char *) call->answer.name);
         g_strfreev((char **) call->answer.affected);
@@ -153,6 +155,7 @@ void call_answer(Call *call, const ManagerAnswer *answer) {
                 .outcome = answer->outcome,
                 .text = answer->outcome == CHANGE_DONE ? g_strdup(answer->text ?: "")
                                                        : error_text_masked(answer->text ?: ""),
+                .error = error_parts_copy(answer->error),
                 .version = answer->version,
                 .is_foreign = answer->is_foreign,
                 .id = call->answer.id ?: g_strdup(answer->id ?: ""),

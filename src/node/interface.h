@@ -60,10 +60,11 @@ typedef struct PeerView {
 
 typedef struct ManagerAnswer {
         ChangeOutcome outcome;
-        const char *text; /* the error message, unless CHANGE_DONE */
-        uint64_t version; /* the resulting configuration version */
-        bool is_foreign;  /* another change made that version */
-        const char *id;   /* of the affected check, alert or node */
+        const char *text;               /* the error message, unless CHANGE_DONE */
+        const struct ErrorParts *error; /* the same in parts, or NULL */
+        uint64_t version;               /* the resulting configuration version */
+        bool is_foreign;                /* another change made that version */
+        const char *id;                 /* of the affected check, alert or node */
         const char *name;
         char *const *affected;          /* checks that a removed alert was detached from; may be NULL */
         const char *fingerprint;        /* node verbs */

@@ -1,9 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "tui/change-report.h"
 
-#include <string.h>
-
 #include "base/list.h"
+#include "base/text.h"
 
 #define FOOTER_CHARS 79 /* a longer report opens a dialog, which would take the user's next key */
 
@@ -13,9 +12,8 @@ typedef struct Request {
 } Request;
 
 static void report_warning(const Request *request, const DocumentWarning *warning) {
-        const char *text = warning->text ?: "";
-        g_autofree char *sentence = g_strdup_printf("%s Warning: %.*s.", request->done_text,
-                        (int) strcspn(text, ";"), text); /* without the remedy */
+        const char *text = text_is_set(warning->fact) ? warning->fact : warning->text ?: "";
+        g_autofree char *sentence = g_strdup_printf("%s Warning: %s.", request->done_text, text);
         g_autofree char *start =
                         g_utf8_substring(sentence, 0, MIN(g_utf8_strlen(sentence, -1), FOOTER_CHARS));
         g_autofree char *shown = g_strconcat(start, g_str_equal(start, sentence) ? "" : "…", NULL);
@@ -23,12 +21,13 @@ static void report_warning(const Request *request, const DocumentWarning *warnin
         request->context->report(request->context->userdata, /* is_good= */ false, shown);
 }
 
-/* No warning may stay hidden, so this report is long enough to open a dialog. */
+/* No warning may stay hidden, so this report has several lines, which opens a dialog. */
 static void report_warnings(const Request *request, const GPtrArray *warnings) {
         g_autoptr(GString) text = g_string_new(request->done_text);
 
+        g_string_append_printf(text, " There are %u warnings.", warnings->len);
         FOREACH (const DocumentWarning, warning, warnings)
-                g_string_append_printf(text, " Warning: %s.", warning->text ?: "");
+                g_string_append_printf(text, "\n\nWarning: %s.", warning->text ?: "");
         request->context->report(request->context->userdata, /* is_good= */ true, text->str);
 }
 

@@ -3,6 +3,9 @@
 
 #include <assert.h>
 
+#include "base/names.h"
+#include "base/text.h"
+#include "model/error-parts.h"
 #include "tui/change-report.h"
 #include "tui/popup.h"
 
@@ -12,6 +15,7 @@ typedef struct Request {
         FormDialog *dialog; /* NULL: closed */
         char *done_text;
         FormAnswered answered;
+        char *error; /* while the daemon is asked for its parts */
 } Request;
 
 /* ---- calls ---- */
@@ -28,9 +32,8 @@ static void answered_plainly(
                 request->context->report(request->context->userdata, /* is_good= */ false, error);
 }
 
-static void on_answer(void *userdata, const ClientError *failure, const Answer *answer) {
-        const char *error = failure ? failure->text : NULL;
-        Request *request = userdata;
+/* parts: of the error, or NULL */
+static void finish(Request *request, const Answer *answer, const ErrorParts *parts) {
         FormDialog *dialog = request->dialog;
         ActionContext *context = request->context;
 
@@ -38,13 +41,38 @@ static void on_answer(void *userdata, const ClientError *failure, const Answer *
                 dialog->request = NULL;
                 form_set_busy(dialog->form, NULL);
         }
-        if (request->answered)
-                request->answered(context, dialog, error, answer);
+        if (dialog && parts && text_is_set(parts->field) && form_input(dialog->form, parts->field))
+                form_set_error(dialog->form, parts->field, parts->fact);
+        else if (request->answered)
+                request->answered(context, dialog, request->error, answer);
         else
-                answered_plainly(request, dialog, error, answer);
+                answered_plainly(request, dialog, request->error, answer);
+        g_free(request->error);
         g_free(request->done_text);
         g_free(request);
         context->redraw(context->userdata);
+}
+
+/* An older daemon lacks the method. The form then shows the whole error. */
+static void on_explained(void *userdata, const ClientError *failure, const Answer *answer) {
+        finish(userdata, /* answer= */ NULL, answer ? answer->error : NULL);
+}
+
+static bool may_concern_a_field(const ClientError *failure) {
+        return g_strcmp0(failure->name, BUS_ERROR_INVALID) == 0 ||
+               g_strcmp0(failure->name, BUS_ERROR_EXISTS) == 0;
+}
+
+static void on_answer(void *userdata, const ClientError *failure, const Answer *answer) {
+        Request *request = userdata;
+
+        request->error = failure ? g_strdup(failure->text) : NULL;
+        if (failure && request->dialog && may_concern_a_field(failure)) {
+                g_autofree char *json = client_arguments("text", failure->text, NULL);
+
+                client_ask(request->context->client, "ExplainError", json, on_explained, request);
+        } else
+                finish(request, answer, /* parts= */ NULL);
 }
 
 void form_dialog_call(FormDialog *dialog, const char *method, const char *json, const char *busy,

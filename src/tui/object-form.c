@@ -387,7 +387,7 @@ char *object_form_validate(const Form *form, const ObjectType *type, const char 
                 text = g_strdup_printf("line %u, column %u: %s", diagnostic->line, diagnostic->column,
                                 diagnostic->text);
         else if (r < 0)
-                text = g_strdup(diagnostic->text);
+                text = g_strdup(diagnostic_fact(diagnostic));
         if (r < 0)
                 text = find_input(form, diagnostic->field, text, ret_name);
         forget_object(type, object);

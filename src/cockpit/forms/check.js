@@ -66,7 +66,7 @@ function requireSecrets(form) {
     const missing = form.controls.find(({ field, input, isEmpty }) =>
         field.secret && field.required && isEmpty && !input?.disabled);
     if (missing)
-        throw new Error(`${missing.field.name}: a secret is not copied; enter it again, or choose None`);
+        throw new Error("a secret is not copied; enter it again, or choose None", { cause: missing.field.name });
 }
 
 /** @param {string} title @param {Field[]} fields @param {Row} initial */

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
 // A form in a dialog. After an error, it stays open with all that was typed.
 
+import { call } from "../host.js";
 import { el, update } from "../ui/dom.js";
 import { clearMessages, showMessage } from "../ui/messages.js";
 import { actions, button, callout, whileBusy } from "../ui/parts.js";
@@ -16,6 +17,18 @@ import { Control, isSame } from "./control.js";
  * @property {boolean} [isDangerous]
  * @property {(values: Row, form: Form) => Promise<unknown>} [submit] returns false to keep the form open
  */
+
+/**
+ * An error of the page has its field as its cause. The daemon knows the parts of its own errors.
+ * @param {Error} error
+ * @returns {Promise<Row>}
+ */
+async function partsOf({ name, message, cause }) {
+    if (!name?.startsWith("org.quptime1.Error."))
+        return { field: cause, fact: message };
+    const [parts] = await call("ExplainError", message).catch(() => [{}]);
+    return parts;
+}
 
 export class Form {
     /** @param {FormSpec} spec */
@@ -116,21 +129,19 @@ export class Form {
         this.dialog.querySelector(".field:has(.callout)")?.scrollIntoView({ block: "nearest" });
     }
 
-    /**
-     * The daemon begins an error with the name of the field.
-     * @param {Error} error
-     */
-    showError({ name: kind, message }) {
-        const [, name, text = message] = message.match(/^(\w+)\S*[:,] (.*)/s) ?? [];
-        const control = this.control(kind === "org.quptime1.Error.Exists" ? "name" : name);
+    /** @param {Error} error */
+    async showError(error) {
+        const { field, fact } = await partsOf(error);
+        const message = error.message;
+        const control = this.control(field);
         if (!this.dialog.open) {
             showMessage(message, "bad");
         } else if (control) {
-            control.showProblem(text);
+            control.showProblem(fact);
             control.input?.focus();
             control.element.scrollIntoView({ block: "nearest" });
         } else {
-            update(this.outcome, callout("bad", message));
+            update(this.outcome, callout("bad", field || !fact ? message : fact));
         }
     }
 }

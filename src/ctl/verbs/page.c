@@ -11,6 +11,7 @@
 #include "ctl/call.h"
 #include "ctl/change.h"
 #include "ctl/confirm.h"
+#include "ctl/document.h"
 #include "ctl/id-prefix.h"
 #include "ctl/json.h"
 #include "ctl/output.h"
@@ -170,7 +171,7 @@ static void print_services(Context *context, const char *id) {
         /* The daemon's warnings about a new page would mostly repeat this list. */
         blocked = page_css_warning(answer->page->name, answer->page->css);
         if (g_str_equal(context->verb->method, "AddPage") && answer->page->omitted == 0 && !blocked)
-                context->changed_version = 0;
+                warnings_show_remediable(context);
 }
 
 static void print_address(Context *context, const char *name) {

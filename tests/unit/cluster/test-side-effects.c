@@ -54,6 +54,29 @@ static void test_pages(void) {
         g_assert_cmpstr(said(&p, CHANGE_EDIT_PAGE, "page", "store", "{'title':'Store'}"), ==, "");
 }
 
+#define TARGET_WARNING(name)                                                                                \
+        "page a publishes the target in the name of " name                                                  \
+        "; to show another name, run \"quctl page edit a --label '" name "=TEXT'\""
+
+static void test_names_that_are_targets(void) {
+        PLANNER(p, 0);
+
+        assert_done(planner_ask(&p, CHANGE_ADD, "check", NULL,
+                        "{'name':'intra.example.com/health','type':'http','target':'https://"
+                        "u:p@intra.example.com/health'}"));
+        assert_done(planner_ask(
+                        &p, CHANGE_ADD, "check", NULL, "{'name':'db','type':'tcp','target':'db:5432'}"));
+        g_assert_cmpstr(said(&p, CHANGE_ADD_PAGE, "page", NULL,
+                                        "{'name':'a','checks':['db','intra.example.com/health']}"),
+                        ==, TARGET_WARNING("intra.example.com/health"));
+        g_assert_cmpstr(said(&p, CHANGE_EDIT_PAGE, "page", "a", "{'title':'A'}"), ==, "");
+        assert_edit(&p, "db", "{'name':'db:5432'}",
+                        "page a now shows \"db\" as \"db:5432\"\n" TARGET_WARNING("db:5432"));
+        g_assert_cmpstr(said(&p, CHANGE_EDIT_PAGE, "page", "a",
+                                        "{'labels':[{'check':'db:5432','label':'Database'}]}"),
+                        ==, "");
+}
+
 static void test_alerts(void) {
         PLANNER(p, 2);
 
@@ -169,5 +192,6 @@ int main(int argc, char **argv) {
         g_test_add_func("/side-effects/beats", test_beats);
         g_test_add_func("/side-effects/url-with-a-lost-id", test_url_with_a_lost_id);
         g_test_add_func("/side-effects/alerts", test_alerts);
+        g_test_add_func("/side-effects/names-that-are-targets", test_names_that_are_targets);
         return g_test_run();
 }

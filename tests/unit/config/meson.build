@@ -20,3 +20,5 @@ test(
         suite: 'unit',
         protocol: 'tap',
 )
+
+test('config-facts', python, args: ['-B', files('test_facts.py')], suite: ['unit', 'plain'], protocol: 'tap')

@@ -4,6 +4,7 @@
 #include "config/validate.h"
 #include "config/warnings.h"
 #include "config/yaml.h"
+#include "model/remedy.h"
 
 #define NOW (1798761600 * USEC_PER_SEC) /* 2027-01-01 */
 
@@ -29,8 +30,15 @@ static void assert_warnings_at(const char *before_text, const char *text, usec_t
         g_autoptr(GPtrArray) warnings = warnings_find(document, before, now);
         g_autoptr(GString) all = g_string_new(NULL);
 
-        FOREACH (const ConfigWarning, warning, warnings)
+        FOREACH (const ConfigWarning, warning, warnings) {
+                _cleanup_(diagnostic_freep) Diagnostic *shown = warning_to_diagnostic(warning, NULL);
+                g_autofree char *whole = g_strconcat(warning->fact, "; ", warning->advice, NULL);
+
+                g_assert_cmpstr(diagnostic_fact(shown), ==, warning->fact);
+                g_assert_cmpstr(shown->text, ==, whole);
+                g_assert_false(g_regex_match_simple("quctl|--[a-z]", warning->fact, 0, 0));
                 g_string_append_printf(all, "%s%s", all->len > 0 ? "\n" : "", warning->fact);
+        }
         g_assert_cmpstr(all->str, ==, expected);
 }
 
@@ -281,6 +289,43 @@ static void test_shared_checks(void) {
                         "check web has the tag shop, so it is not selected by the tag Shop");
 }
 
+static void assert_remedy(const char *text, const char *expected) {
+        _cleanup_(document_freep) Document *document = parse(text);
+        g_autoptr(GPtrArray) warnings = warnings_find(document, NULL, NOW);
+        g_autofree char *command = NULL;
+
+        g_assert_cmpuint(warnings->len, >, 0);
+        command = remedy_to_command(((const ConfigWarning *) warnings->pdata[0])->remedy);
+        g_assert_cmpstr(command, ==, expected);
+}
+
+static void test_remedies(void) {
+        assert_remedy("checks: [" WEB "}]\nalerts: []", "quctl alert add");
+        assert_remedy(WITH("", ", disabled: true"), "quctl alert enable ops");
+        assert_remedy(WITH("", "}, {id: a2, name: our chat, type: command"),
+                        "quctl alert edit 'our chat' --default");
+        assert_remedy(WITH("", ", tags: [shop]"), "quctl alert edit ops --tags ''");
+        assert_remedy(WITH(", probes: 2", ""), "quctl check edit web --probes 3");
+        assert_remedy("probes: 1", "quctl cluster edit --probes 3");
+        assert_remedy(WITH(", depends_on: [db]}, {id: c2, name: db, type: tcp, disabled: true", ""),
+                        "quctl check enable db");
+        assert_remedy(WITH(", depends_on: [db]}, {id: c2, name: db, type: tcp, after: 5m", ""),
+                        "quctl check edit web --after 5m0s");
+        assert_remedy(WINDOW("all: true, start: '2020-01-01T00:00:00Z'"),
+                        "quctl maintenance edit w --at TIME");
+}
+
+#define PAGE(fields) WITH("", "") "pages: [{id: p1, name: p, " fields "}]"
+
+static void test_tags_of_pages(void) {
+        assert_warnings(PAGE("tags: [shop]"), "");
+        assert_warnings(PAGE("groups: [{name: g, tags: [shpo]}]"),
+                        "page p selects the tag shpo, which no enabled check has");
+        /* The page may wait for the next check with the tag. */
+        assert_warnings_at(PAGE("tags: [shop]"),
+                        WITH(", disabled: true", "") "pages: [{id: p1, name: p, tags: [shop]}]", NOW, "");
+}
+
 int main(int argc, char **argv) {
         g_test_init(&argc, &argv, NULL);
         g_test_add_func("/warnings/alerts", test_alerts);
@@ -298,5 +343,7 @@ int main(int argc, char **argv) {
         g_test_add_func("/warnings/shifts", test_shifts_leave_no_gap);
         g_test_add_func("/warnings/shared-checks", test_shared_checks);
         g_test_add_func("/warnings/topic-in-server", test_topic_in_server);
+        g_test_add_func("/warnings/remedies", test_remedies);
+        g_test_add_func("/warnings/tags-of-pages", test_tags_of_pages);
         return g_test_run();
 }

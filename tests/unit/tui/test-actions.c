@@ -29,8 +29,9 @@ typedef struct World {
         char *check_name, *check_target;
         uint64_t revision;
         bool check_is_gone;
-        char *refusal; /* of what would change something; NULL: it is done */
-        bool holding;  /* such a call is not answered yet */
+        const char *parts; /* the answer of ExplainError */
+        char *refusal;     /* of what would change something; NULL: it is done */
+        bool holding;      /* such a call is not answered yet */
         sd_bus_message *held;
         char *called; /* the last such call: "MEMBER first-string" */
         unsigned n_called;
@@ -104,6 +105,8 @@ static void on_call(void *userdata, sd_bus_message *call, const char *method) {
                                     "\"pending\":2}]}");
         else if (strcmp(method, "ListWarnings") == 0)
                 server_answer(call, "{}");
+        else if (strcmp(method, "ExplainError") == 0)
+                server_answer(call, world->parts ?: "{}");
         else if (strcmp(method, "ListChecks") == 0) {
                 checks = checks_of(world);
                 server_answer(call, checks);
@@ -300,8 +303,12 @@ static void test_refused(void) {
         g_assert_true(sees(&world, "192.0.2.7:25"));
         g_assert_null(world.status);
 
+        /* If the daemon knows the parts of the error, its field gets the focus. */
+        world.parts = "{\"error\":{\"field\":\"name\",\"fact\":\"the name is taken\"}}";
+        press(&world, control('s'));
+        WAIT_FOR(&world, sees(&world, "the name is taken"));
+
         g_clear_pointer(&world.refusal, g_free);
-        press(&world, special(TYPED_BACKTAB));
         type(&world, "2");
         press(&world, control('s'));
         assert_said(&world, true, "Added check db2.");
