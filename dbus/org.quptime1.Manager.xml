@@ -881,7 +881,7 @@
       The node keeps its last 64 errors. For any other text, and if the master is older, the parts are empty.
       - field (s): the field of the object, if the error concerns one
       - fact (s): the message without the field, and without commands and options of quctl
-      - remedy (a{sv}): optional; as in CheckDocument()
+      - remedy (a{sv}): as in CheckDocument()
     -->
     <method name="ExplainError">
       <arg type="s" name="text" direction="in"/>
@@ -899,8 +899,8 @@
 
       The warnings are those of ListWarnings(). Unencrypted mail and the option adopt also cause warnings.
       Each has line (t), column (t), field (s), text (s), and fact (s): the text without commands and options of quctl.
-      If one action helps, remedy (a{sv}) has:
-      - action (s): such as "add-alert", "edit-check" or "enable-check"; later versions may add others
+      remedy (a{sv}) has:
+      - action (s): "none", or one such as "add-alert" or "edit-check"; later versions may add others
       - subject (s): the name of the object; if it is empty, the user chooses one
       - field, value (s): what to edit; if value is empty, the user enters one
       - clears (b): the field is to be emptied

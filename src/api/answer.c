@@ -43,7 +43,7 @@ DocumentWarning *document_warning_of(const Diagnostic *diagnostic) {
                         .field = diagnostic->field,
                         .text = diagnostic->text,
                         .fact = (char *) diagnostic_fact(diagnostic),
-                        .remedy = diagnostic->remedy,
+                        .remedy = diagnostic->remedy ?: &(Remedy){}, /* D-Bus has no null */
         });
 }
 

@@ -43,7 +43,7 @@ typedef struct DocumentWarning {
         char *field;
         char *text;
         char *fact;            /* the text without commands and options; an older daemon sends none */
-        struct Remedy *remedy; /* or NULL */
+        struct Remedy *remedy; /* may be REMEDY_NONE; NULL from an older daemon */
 } DocumentWarning;
 DECLARE_OBJECT(DocumentWarning, document_warning);
 struct Diagnostic;

@@ -231,8 +231,9 @@ int read_beat(const ChangeArguments *a, Change **ret, sd_bus_error *reterr) {
         g_autofree char *text = NULL;
 
         if (!check)
-                return bus_error_setf(
-                                reterr, BUS_ERROR_NOT_FOUND, "There is no check \"%.128s\".", a->target);
+                return bus_error_setf(reterr, BUS_ERROR_NOT_FOUND,
+                                "There is no check \"%.128s\". Run \"quctl check list\" to list the checks.",
+                                a->target);
         if (a->token && !beat_token_matches(check, a->token)) {
                 audit_refused(a->connection->bus, (uid_t) -1, "BeatWithToken", "wrong token");
                 return bus_error_setf(reterr, BUS_ERROR_REFUSED,

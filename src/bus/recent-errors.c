@@ -8,6 +8,7 @@
 #include "bus/error.h"
 #include "bus/internal.h"
 #include "config/error-text.h"
+#include "model/remedy.h"
 #include "wire/codec.h"
 
 #define ERRORS_KEPT 64
@@ -77,10 +78,13 @@ static const ErrorParts *find_parts(const Bus *bus, const char *text) {
 int explain_error(const Request *request, sd_bus_error *reterr) {
         _cleanup_(sd_bus_message_unrefp) sd_bus_message *reply = NULL;
         const ErrorParts *parts = find_parts(request->connection->bus, request->text);
+        ErrorParts shown = parts ? *parts : (ErrorParts){};
+        Remedy none = {};
         int r;
 
+        shown.remedy = shown.remedy ?: &none; /* D-Bus has no null */
         r = sd_bus_message_new_method_return(request->message, &reply);
         if (r >= 0)
-                r = message_append_object(reply, &error_parts_type, parts ?: &(ErrorParts){});
+                r = message_append_object(reply, &error_parts_type, &shown);
         return r < 0 ? r : sd_bus_send(NULL, reply, NULL);
 }

@@ -35,7 +35,7 @@ static bool find_named(Plan *plan, const Acknowledgement *request, GHashTable *n
                 const Check *check = value_check(plan->value, *p);
 
                 if (!check)
-                        return plan_refuse(plan, CHANGE_NOT_FOUND, "There is no check \"%s\".", *p);
+                        return plan_refuse_missing(plan, &check_type, *p);
                 if (!applies_to(request, value_incident(plan->value, check->id)))
                         return plan_refuse(plan, CHANGE_REFUSED,
                                         "The check \"%s\" is not %s. Nothing was changed.", check->name,

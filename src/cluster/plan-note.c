@@ -41,7 +41,7 @@ static bool resolve_checks(Plan *plan, StatusNote *note) {
                         g_free(*name);
                         *name = g_strdup(check->id);
                 } else if (!text_is_set(note->id) && !text_is_set(note->thread))
-                        return plan_refuse(plan, CHANGE_NOT_FOUND, "There is no check \"%s\".", *name);
+                        return plan_refuse_missing(plan, &check_type, *name);
         }
         return true;
 }

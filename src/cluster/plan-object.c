@@ -50,8 +50,13 @@ static bool references_exist(Plan *plan, const Check *check, char **references, 
         for (char **p = references; p && *p; p++)
                 if (!value_alert(plan->value, *p)) {
                         (void) plan_refuse(plan, CHANGE_INVALID,
-                                        SHELL_ONLY("%s of check \"%s\": ") "there is no alert \"%s\"", field,
-                                        check->name ?: "", *p);
+                                        SHELL_ONLY("%s of check \"%s\": ") "there is no alert "
+                                                                           "\"%s\"" SHELL_ONLY(
+                                                                                           "; add it first, "
+                                                                                           "or use a name "
+                                                                                           "from \"quctl "
+                                                                                           "alert list\""),
+                                        field, check->name ?: "", *p);
                         return plan_blame(plan, field, /* remedy_consumed= */ NULL);
                 }
         return true;
@@ -144,8 +149,7 @@ static bool find_target(Plan *plan, const DocumentList *list, const void **ret) 
         const void *object = plan_find(plan, list, change->target);
 
         if (!object)
-                return plan_refuse(plan, CHANGE_NOT_FOUND, "There is no %s \"%s\".",
-                                list->type == &peer_type ? "node" : list->type->name, change->target ?: "");
+                return plan_refuse_missing(plan, list->type, change->target ?: "");
         if (change->base_revision > 0 && change->base_revision != *document_list_revision(list, object))
                 return refuse_outdated(plan, list, object);
         *ret = object;

@@ -9,6 +9,7 @@
 #include "base/text.h"
 #include "cluster/dependencies.h"
 #include "cluster/plan.h"
+#include "config/node-advice.h"
 #include "config/validate.h"
 #include "model/node-check.h"
 #include "model/replacement.h"
@@ -332,6 +333,18 @@ static void take_over(Plan *plan, const Value *after, const Peer *peer) {
         plan_follow_replaced(plan, replacement->node_id, peer->name);
 }
 
+/* A reinstalled host has joined as "charlie-2" while charlie was still listed, and now takes that name. Its
+ * check must have no edits of its own, because those of the removed node replace them. */
+static bool drops_its_number(const Plan *plan, const Peer *was, const Peer *peer) {
+        const Check *own = value_object(plan->value, RECORD_CHECK, peer->node_id);
+        _cleanup_(check_freep) Check *edits = NULL;
+
+        if (peer->joining || !node_has_numbered_name(peer, was))
+                return false;
+        edits = own && own->type == CHECK_NODE ? node_check_entry(own) : NULL;
+        return !edits;
+}
+
 void plan_replacements(Plan *plan) {
         _cleanup_(value_unrefp) Value *after = value_apply(plan->value, plan->delta);
         g_autoptr(GPtrArray) peers = value_in_order(plan->value, RECORD_PEER);
@@ -341,7 +354,7 @@ void plan_replacements(Plan *plan) {
 
                 if (!peer && !old->joining && text_is_set(old->name))
                         keep(plan, after, old);
-                else if (peer && old->joining && !peer->joining)
+                else if (peer && ((old->joining && !peer->joining) || drops_its_number(plan, old, peer)))
                         take_over(plan, after, peer);
         }
 }

@@ -42,7 +42,7 @@ void plan_complete_window(Plan *plan, Maintenance *window) {
 bool plan_accepts_window(Plan *plan, const Maintenance *window) {
         for (char **p = window->checks; p && *p; p++)
                 if (!dependencies_find(plan->value, *p))
-                        return plan_refuse(plan, CHANGE_NOT_FOUND, "There is no check \"%s\".", *p);
+                        return plan_refuse_missing(plan, &check_type, *p);
         if (window->start > 0 &&
                         usec_add(window->start, maintenance_duration(window)) <= plan->change->asked_at)
                 return plan_refuse(plan, CHANGE_INVALID,

@@ -34,6 +34,14 @@ bool plan_refuse(Plan *plan, ChangeOutcome outcome, const char *format, ...) {
         return refuse(plan, outcome, diagnostic->text, diagnostic);
 }
 
+bool plan_refuse_missing(Plan *plan, const ObjectType *type, const char *name) {
+        const char *noun = type == &peer_type ? "node" : type->name;
+
+        return plan_refuse(plan, CHANGE_NOT_FOUND,
+                        "There is no %s \"%s\"." SHELL_ONLY(" Run \"quctl %s list\" to list the %ss."), noun,
+                        name, type == &maintenance_type ? "maintenance" : noun, noun);
+}
+
 bool plan_refuse_diagnostic(Plan *plan, const Diagnostic *diagnostic) {
         g_autofree char *text = diagnostic_to_string(diagnostic, /* file= */ NULL);
 

@@ -29,6 +29,8 @@ const void *plan_find(const Plan *plan, const DocumentList *list, const char *id
 
 /* Keeps the first refusal only. Always returns false, for `return plan_refuse(…)`. */
 bool plan_refuse(Plan *plan, ChangeOutcome outcome, const char *format, ...) G_GNUC_PRINTF(3, 4);
+/* CHANGE_NOT_FOUND, with the command that lists the objects of the type. */
+bool plan_refuse_missing(Plan *plan, const ObjectType *type, const char *name);
 /* CHANGE_INVALID, as "field: text". */
 bool plan_refuse_diagnostic(Plan *plan, const Diagnostic *diagnostic);
 bool plan_refuse_field(Plan *plan, const char *field, const char *text);

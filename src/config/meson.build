@@ -14,6 +14,7 @@ room_sources = files(
         'merge.c',
         'missing.c',
         'near-miss.c',
+        'node-advice.c',
         'node-entries.c',
         'outage-size.c',
         'newer.c',

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "ctl/call.h"
 #include "api/methods.h"
+#include "base/names.h"
 #include "client/join-progress.h"
 #include "ctl/json.h"
 #include "ctl/verbs.h"
@@ -114,6 +115,8 @@ ExitStatus daemon_try(
                         print_results(context, method, *ret);
                 return STATUS_DONE;
         }
+        if (g_strcmp0(error.name, BUS_ERROR_EXISTS) == 0 && context->advise_on_existing)
+                context->advise_on_existing(context, &error);
         if (!error.name || !reterr)
                 return error_print(&error);
         *reterr = error;

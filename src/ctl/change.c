@@ -15,13 +15,22 @@
 #include "ctl/fields.h"
 #include "ctl/output.h"
 
-void change_name_option(const Verb *verb, ClientError *error) {
-        for (const Flag *flag = verb->flags; error->field && flag->name; flag++)
-                if (g_strcmp0(flag->field, error->field) == 0) {
-                        g_free(error->text);
-                        error->text = g_strdup_printf("--%s: %s", flag->name, error->problem);
-                        return;
-                }
+void change_name_option(const Verb *verb, const Arguments *arguments, ClientError *error) {
+        const Flag *flag = verb->flags;
+
+        if (!error->field)
+                return;
+        while (flag->name && g_strcmp0(flag->field, error->field) != 0)
+                flag++;
+        if (!flag->name)
+                return;
+
+        g_free(error->text);
+        if (flag->bits & FLAG_SECRET && !arguments_given(arguments, flag->name))
+                error->text = g_strdup_printf("--%s: %s. Repeat the command with \"--%s-file -\".",
+                                flag->name, error->problem, flag->name);
+        else
+                error->text = g_strdup_printf("--%s: %s", flag->name, error->problem);
 }
 
 /* Timers and cron use local time, which is not the same on all nodes. */
@@ -90,7 +99,7 @@ ExitStatus change_call(Context *context, GString *json_consumed, const Arguments
         if (!error.text)
                 return status;
 
-        change_name_option(context->verb, &error);
+        change_name_option(context->verb, arguments, &error);
         return error_print(&error);
 }
 

@@ -2,7 +2,6 @@
 
 #include "ctl/check-trial.h"
 
-#include "base/names.h"
 #include "ctl/ask.h"
 #include "ctl/call.h"
 #include "ctl/change.h"
@@ -11,16 +10,7 @@
 #include "ctl/json.h"
 #include "ctl/output.h"
 #include "ctl/votes.h"
-
-/* Several targets can give the same name. */
-static void advise_on_name(const Verb *verb, ClientError *error) {
-        g_autofree char *text = NULL;
-
-        if (verb->run != check_try_and_add || g_strcmp0(error->name, BUS_ERROR_EXISTS) != 0)
-                return;
-        text = error->text;
-        error->text = g_strconcat(text, " Choose another name with --name.", NULL);
-}
+#include "model/remedy.h"
 
 /* Tries what the command line would save, and shows the result. */
 static ExitStatus try_change(Context *context, const Arguments *arguments, Answer **ret) {
@@ -40,8 +30,7 @@ static ExitStatus try_change(Context *context, const Arguments *arguments, Answe
 
         status = daemon_try(context, "TryCheck", text, ret, &error);
         if (error.text) {
-                change_name_option(verb, &error);
-                advise_on_name(verb, &error);
+                change_name_option(verb, arguments, &error);
                 return error_print(&error);
         }
         if (status == STATUS_DONE)
@@ -65,6 +54,14 @@ static ExitStatus dry_run(Context *context, const Arguments *arguments) {
         return answer->trial->state == CHECK_UP ? STATUS_DONE : STATUS_UNHEALTHY;
 }
 
+static void advise_on_target(const Context *context, const char *name) {
+        _cleanup_(remedy_freep) Remedy *remedy =
+                        remedy_of_edit(REMEDY_EDIT_CHECK, name, "target", /* value= */ NULL);
+        g_autofree char *command = remedy_to_command(remedy);
+
+        inform(context, "If the target is mistyped, run: %s", command);
+}
+
 ExitStatus check_add(Context *context, const Arguments *arguments) {
         const bool is_probed = flag_find(context->verb->flags, FLAG_DRY_RUN, /* letter= */ 0) &&
                                !arguments_bool(arguments, "disabled");
@@ -74,8 +71,11 @@ ExitStatus check_add(Context *context, const Arguments *arguments) {
                 return dry_run(context, arguments);
 
         status = change_add(context, arguments);
-        if (status == STATUS_DONE && is_probed && is_for_people(context) && !context->quiet)
-                votes_await(context, arguments_word(arguments, 0), /* nodes= */ NULL, /* began_usec= */ 0);
+        if (status != STATUS_DONE || !is_probed || !is_for_people(context) || context->quiet)
+                return status;
+        if (votes_await(context, arguments_word(arguments, 0), /* nodes= */ NULL, /* began_usec= */ 0) ==
+                        CHECK_DOWN)
+                advise_on_target(context, arguments_word(arguments, 0));
         return status;
 }
 

@@ -42,15 +42,17 @@ struct Context {
         bool no_legend;
         bool full;
         bool no_pager;
-        bool stdin_taken;         /* one option has read standard input to its end */
-        Client *client;           /* NULL: not connected yet (ctl/call.h) */
-        bool lookup;              /* for completion: short timeout, never starts the daemon */
-        pid_t pager;              /* the child that shows the output (ctl/pager.h); 0: none */
-        uint64_t changed_version; /* that the verb's own method returned; 0: none */
-        char *new_token;          /* of --new-token; NULL: none */
-        char *subject_name;       /* for people, if the first argument is an ID; or NULL */
-        const struct Verb *verb;  /* the one that runs */
-        ExitStatus (*dashboard)(Context *context); /* what the verb tui runs */
+        bool stdin_taken;              /* one option has read standard input to its end */
+        Client *client;                /* NULL: not connected yet (ctl/call.h) */
+        bool lookup;                   /* for completion: short timeout, never starts the daemon */
+        pid_t pager;                   /* the child that shows the output (ctl/pager.h); 0: none */
+        uint64_t changed_version;      /* that the verb's own method returned; 0: none */
+        char *new_token;               /* of --new-token; NULL: none */
+        char *subject_name;            /* for people, if the first argument is an ID; or NULL */
+        const struct Verb *verb;       /* the one that runs */
+        const struct Arguments *typed; /* its arguments, before files are read and secrets are asked for */
+        void (*advise_on_existing)(Context *context, ClientError *error); /* for the error Exists, or NULL */
+        ExitStatus (*dashboard)(Context *context);                        /* what the verb tui runs */
 };
 
 /* closes the connection */

@@ -13,6 +13,7 @@
 #include "ctl/output.h"
 #include "ctl/transfer.h"
 #include "display/text.h"
+#include "model/remedy.h"
 #include "wire/codec.h"
 
 /* ---- calls ---- */
@@ -255,7 +256,7 @@ void warnings_show_remediable(Context *context) {
         g_autoptr(GPtrArray) warnings = list_warnings(context);
 
         FOREACH (const DocumentWarning, warning, warnings)
-                if (warning->remedy)
+                if (warning->remedy && warning->remedy->action != REMEDY_NONE)
                         warn("%s", warning->text);
         context->changed_version = 0;
 }

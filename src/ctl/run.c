@@ -15,6 +15,7 @@
 #include "ctl/output.h"
 #include "ctl/pager.h"
 #include "ctl/presets.h"
+#include "ctl/repeated-add.h"
 #include "ctl/short-add.h"
 #include "ctl/values.h"
 #include "ctl/verbs.h"
@@ -109,6 +110,9 @@ static ExitStatus check_words(const Verb *verb, const Arguments *arguments) {
         verb_count_args(verb, &least, &most);
         if (n < least)
                 return fail(STATUS_USAGE, "Too few arguments. Usage: quctl %s %s", verb->name, verb->args);
+        if (n > most && g_strcmp0(verb->method, "EditCheck") == 0 && verb->type && n == 2)
+                return fail(STATUS_USAGE, "Unexpected argument: expected 1, but got 2. To change the "
+                                          "target, run \"quctl check edit NAME --target TARGET\".");
         if (n > most) /* not quoted: it may be the rest of a secret that contains a space */
                 return fail(STATUS_USAGE,
                                 "Unexpected argument: expected %zu, but got %zu. Usage: quctl %s%s%s", most,
@@ -181,16 +185,38 @@ static char **take_json_output(Context *context, const Verb *verb, char *const *
         return rest;
 }
 
+static Arguments *arguments_of(const Verb *verb) {
+        Arguments *arguments = arguments_new();
+
+        arguments_accept(arguments, verb->flags);
+        arguments_accept(arguments, output_flags);
+        arguments_refuse(arguments, connection_flags);
+        return arguments;
+}
+
+static ExitStatus complete_and_run(Context *context, const Verb *verb, Arguments *arguments) {
+        ExitStatus status;
+
+        status = values_complete(context, verb, arguments);
+        if (status == STATUS_DONE)
+                status = complete_ids(context, verb, arguments);
+        if (status != STATUS_DONE)
+                return status;
+
+        short_add_name(verb, arguments);
+        status = verb->run(context, arguments);
+        if (status == STATUS_DONE)
+                warnings_show_of_change(context);
+        return status;
+}
+
 static ExitStatus run_verb(Context *context, const Verb *verb, char *const *argv) {
         g_autofree char **rest = take_json_output(context, verb, argv);
-        _cleanup_(arguments_freep) Arguments *arguments = arguments_new();
+        _cleanup_(arguments_freep) Arguments *arguments = arguments_of(verb), *typed = arguments_of(verb);
         g_autofree char *error = NULL;
         ExitStatus status;
 
         context->verb = verb;
-        arguments_accept(arguments, verb->flags);
-        arguments_accept(arguments, output_flags);
-        arguments_refuse(arguments, connection_flags);
         if (arguments_parse(arguments, rest, /* stop_at_word= */ false, /* ret_used= */ NULL, &error) < 0)
                 return fail(STATUS_USAGE, "%s%s", error,
                                 g_str_has_suffix(verb->args ?: "", " COMMAND")
@@ -209,17 +235,14 @@ static ExitStatus run_verb(Context *context, const Verb *verb, char *const *argv
         status = take_place(context, arguments);
         if (status == STATUS_DONE)
                 status = check_words(verb, arguments);
-        if (status == STATUS_DONE)
-                status = values_complete(context, verb, arguments);
-        if (status == STATUS_DONE)
-                status = complete_ids(context, verb, arguments);
         if (status != STATUS_DONE)
                 return status;
 
-        short_add_name(verb, arguments);
-        status = verb->run(context, arguments);
-        if (status == STATUS_DONE)
-                warnings_show_of_change(context);
+        (void) arguments_parse(typed, rest, /* stop_at_word= */ false, /* ret_used= */ NULL, &error);
+        short_add_name(verb, typed);
+        context->typed = typed;
+        status = complete_and_run(context, verb, arguments);
+        context->typed = NULL;
         return status;
 }
 
@@ -307,7 +330,8 @@ static ExitStatus run(Context *context, char *const *argv) {
 }
 
 ExitStatus quctl_run(char *const *argv, ExitStatus (*dashboard)(Context *context)) {
-        _cleanup_(context_done) Context context = { .dashboard = dashboard };
+        _cleanup_(context_done) Context context = { .dashboard = dashboard,
+                .advise_on_existing = repeated_add_advise };
         ExitStatus status;
 
         assert(argv);

@@ -11,6 +11,7 @@
 #include "base/text.h"
 #include "ctl/ask.h"
 #include "ctl/output.h"
+#include "ctl/repeated-add.h"
 
 static ExitStatus set(Arguments *arguments, const Flag *flag, const char *text) {
         g_autofree char *error = NULL;
@@ -26,7 +27,8 @@ static ExitStatus ask(Context *context, Arguments *arguments, const Flag *flag) 
         ExitStatus status;
         int r;
 
-        status = context->verb->before_prompt ? context->verb->before_prompt(context) : STATUS_DONE;
+        status = context->verb->before_prompt ? context->verb->before_prompt(context)
+                                              : repeated_add_refuse(context);
         if (status != STATUS_DONE)
                 return status;
 
@@ -88,6 +90,10 @@ static ExitStatus load(Context *context, Arguments *arguments, const Flag *flag,
         if (r < 0) {
                 g_autofree char *label = file_label(flag, named, path);
 
+                if (r == -ENOENT && named != flag && is_plain_secret(flag))
+                        return fail(STATUS_FAILED,
+                                        "Cannot read %s: %s. To type the value instead, use \"--%s -\".",
+                                        label, g_strerror(-r), named->name);
                 return read_value_fail(r, label, max);
         }
 

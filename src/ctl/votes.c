@@ -40,7 +40,7 @@ static bool are_complete(const Explanation *explanation, char *const *nodes, use
         return nodes || n_new >= MIN(list_length(explanation->votes), explanation->answered + 1);
 }
 
-static void show_votes(
+static CheckState show_votes(
                 const Context *context, const Explanation *explanation, char *const *nodes, usec_t max_age) {
         _cleanup_(trial_freep) Trial *trial = trial_new();
         const char *state;
@@ -61,9 +61,10 @@ static void show_votes(
         state = check_state_to_string(trial->state);
         if (trial->state != CHECK_UNKNOWN && g_strcmp0(state, explanation->state) != 0)
                 inform(context, "The check is %s as soon as further probes confirm this.", state);
+        return trial->state;
 }
 
-void votes_await(Context *context, const char *id_or_name, char *const *nodes, usec_t began_usec) {
+CheckState votes_await(Context *context, const char *id_or_name, char *const *nodes, usec_t began_usec) {
         g_autofree char *json = client_arguments("id_or_name", id_or_name, NULL);
         const usec_t start = (usec_t) g_get_monotonic_time();
 
@@ -75,8 +76,10 @@ void votes_await(Context *context, const char *id_or_name, char *const *nodes, u
 
                 g_usleep(POLL_USEC);
                 now = (usec_t) g_get_monotonic_time();
-                if (client_call(context->client, "ExplainCheck", json, &answer, &error) < 0)
-                        return warn("Cannot show the result of the probe. %s", error.text);
+                if (client_call(context->client, "ExplainCheck", json, &answer, &error) < 0) {
+                        warn("Cannot show the result of the probe. %s", error.text);
+                        return CHECK_UNKNOWN;
+                }
 
                 explanation = answer->explanation;
                 if (are_complete(explanation, nodes, now - began_usec) ||

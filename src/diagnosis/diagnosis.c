@@ -8,6 +8,7 @@
 #include "base/limits.h"
 #include "base/text.h"
 #include "config/host.h"
+#include "config/node-advice.h"
 #include "diagnosis/lines.h"
 #include "diagnosis/reach.h"
 #include "history/entries.h"
@@ -34,7 +35,8 @@ struct Diagnosis {
         ReachResult *own_servers;
         bool awaits_own; /* own_servers is pending */
         Resolve *resolve;
-        char *name; /* the host name being looked up */
+        char *name;       /* the host name being looked up */
+        bool is_own_name; /* it is the one that this node advertises */
         char *resolve_detail;
         ResolveResult resolve_result;
         sd_event_source *deadline;
@@ -94,6 +96,56 @@ static bool report_problem(Diagnosis *diagnosis, const char *name, const char *n
         return true;
 }
 
+/* The live node that is most likely the same host after a new installation, or NULL. */
+static const Peer *find_successor(const LocalNode *local, const Peer *old) {
+        g_autoptr(GPtrArray) peers = value_in_order(local->value, RECORD_PEER);
+        const Peer *best = NULL;
+        PeerView view;
+
+        FOREACH (const Peer, peer, peers)
+                if (node_succession(old, peer) > (best ? node_succession(old, best) : SUCCESSION_NONE) &&
+                                local_peer_view(local, peer->node_id, &view) >= 0 && view.live)
+                        best = peer;
+        return best;
+}
+
+static char *silence_advice(const Peer *peer, const Peer *successor) {
+        g_autofree char *edit = node_address_command(peer_name(peer));
+        g_autofree char *removal = successor ? node_succession_advice(peer, successor) : NULL;
+        GString *advice = g_string_new("check that quptimed is running on that node, and that ");
+
+        if (peer_is_outbound_only(peer))
+                g_string_append(advice, "the firewall of this node lets it connect");
+        else
+                g_string_append_printf(advice, "no firewall blocks %s; if the address is wrong, run \"%s\"",
+                                peer->advertise, edit);
+        if (successor)
+                g_string_append_printf(
+                                advice, "; if %s is the same host, %s", peer_name(successor), removal);
+        else
+                g_string_append_printf(advice,
+                                "; if the node is lost, run \"quctl node replace %s\", or see \"man "
+                                "quptime-operations\"",
+                                peer_name(peer));
+        return g_string_free(advice, /* free_segment= */ FALSE);
+}
+
+static void report_silent_peer(Diagnosis *diagnosis, const char *name, const Peer *peer) {
+        const Peer *successor = find_successor(diagnosis->local, peer);
+        const bool is_replaced = successor && node_succession(peer, successor) == SUCCESSION_BY_ADDRESS;
+        g_autofree char *advice = is_replaced ? node_succession_advice(peer, successor)
+                                              : silence_advice(peer, successor);
+
+        if (is_replaced)
+                finding_add(diagnosis->findings, name, GRADE_FAIL, advice,
+                                "%s does not answer, and node %s now has its address %s", peer_name(peer),
+                                peer_name(successor), peer->advertise);
+        else
+                finding_add(diagnosis->findings, name, GRADE_FAIL, advice, "%s %sdoes not answer",
+                                peer_address_or_name(peer),
+                                peer_is_outbound_only(peer) ? "is outbound-only and " : "");
+}
+
 static void report_peer(Diagnosis *diagnosis, const PollAnswer *answer) {
         const LocalNode *local = diagnosis->local;
         const Peer *peer = value_peer(local->value, answer->node_id);
@@ -104,19 +156,11 @@ static void report_peer(Diagnosis *diagnosis, const PollAnswer *answer) {
         double round_trip = (double) answer->round_trip / USEC_PER_MSEC;
         int64_t skew = skew_of(answer);
 
-        if (report_problem(diagnosis, name, answer->node_id))
+        if (!peer || report_problem(diagnosis, name, answer->node_id))
                 return;
-        if (!answer->answered && peer && peer_is_outbound_only(peer))
-                finding_add(diagnosis->findings, name, GRADE_FAIL,
-                                "check that quptimed is running on that node, and that the firewall of this "
-                                "node lets it connect; if the node is lost, see \"man quptime-operations\"",
-                                "%s is outbound-only and does not answer", address);
-        else if (!answer->answered) {
-                remedy = g_strdup_printf("check that quptimed is running on that node, and that no firewall "
-                                         "blocks %s; if the node is lost, see \"man quptime-operations\"",
-                                address);
-                finding_add(diagnosis->findings, name, GRADE_FAIL, remedy, "%s does not answer", address);
-        } else if (answer->round_trip * ROUND_TRIPS_IN_ELECTION > election) {
+        if (!answer->answered)
+                report_silent_peer(diagnosis, name, peer);
+        else if (answer->round_trip * ROUND_TRIPS_IN_ELECTION > election) {
                 remedy = lines_remedy(local, answer->round_trip * ROUND_TRIPS_IN_ELECTION);
                 finding_add(diagnosis->findings, name, GRADE_WARN, remedy,
                                 "%s takes %.1f ms to answer: too long for an election_timeout of %.1f s",
@@ -260,6 +304,16 @@ static void report_resolver(Diagnosis *diagnosis) {
                                 diagnosis->name);
 }
 
+/* Other hosts may know the name, so this is only a warning. */
+static void report_own_name(Diagnosis *diagnosis) {
+        g_autofree char *command = node_address_command(local_node_name(diagnosis->local));
+        g_autofree char *advice = g_strdup_printf("if the name is mistyped, run \"%s\"", command);
+
+        if (diagnosis->is_own_name && diagnosis->resolve_result != RESOLVE_FOUND)
+                finding_add(diagnosis->findings, "address", GRADE_WARN, advice,
+                                "this node advertises the name %s, but cannot find it", diagnosis->name);
+}
+
 static void release(Diagnosis *diagnosis) {
         if (diagnosis->awaits_own && diagnosis->parts.reach)
                 reach_forget(diagnosis->parts.reach, diagnosis);
@@ -278,6 +332,7 @@ static void conclude(Diagnosis *diagnosis) {
         const GPtrArray *clocks = diagnosis->clocks ? poll_answers(diagnosis->clocks) : NULL;
 
         report_resolver(diagnosis);
+        report_own_name(diagnosis);
         (void) report_problem(diagnosis, "this node", local_node_id(local));
         for (unsigned i = 0; local->core && clocks && i < clocks->len; i++) {
                 report_peer(diagnosis, g_ptr_array_index(clocks, i));
@@ -363,6 +418,15 @@ static char *host_of_record(const Record *record) {
         return host;
 }
 
+/* NULL if the record has only an address. */
+static char *name_of_record(const Record *record) {
+        g_autofree char *host = host_of_record(record);
+
+        if (!text_is_set(host) || g_hostname_is_ip_address(host) || strcmp(host, "localhost") == 0)
+                return NULL;
+        return TAKE_PTR(host);
+}
+
 /* Returns a configured host name, or NULL if there are only addresses. */
 static char *find_name(LocalNode *local) {
         static const RecordKind kinds[] = { RECORD_PEER, RECORD_CHECK, RECORD_ALERT };
@@ -372,11 +436,10 @@ static char *find_name(LocalNode *local) {
                 Record *const *records = value_slice(local->value, kinds[i], &n);
 
                 for (size_t j = 0; j < n; j++) {
-                        g_autofree char *host = host_of_record(records[j]);
+                        char *name = name_of_record(records[j]);
 
-                        if (host && *host && !g_hostname_is_ip_address(host) &&
-                                        strcmp(host, "localhost") != 0)
-                                return g_steal_pointer(&host);
+                        if (name)
+                                return name;
                 }
         }
         return NULL;
@@ -393,8 +456,13 @@ static void on_resolved(void *userdata, const ResolveAnswer *answer) {
 }
 
 static void ask_resolver(Diagnosis *diagnosis) {
+        const Record *own =
+                        value_find(diagnosis->local->value, RECORD_PEER, local_node_id(diagnosis->local));
+        char *own_name = own ? name_of_record(own) : NULL;
+
         diagnosis->resolve_result = RESOLVE_UNABLE;
-        diagnosis->name = find_name(diagnosis->local);
+        diagnosis->is_own_name = own_name;
+        diagnosis->name = own_name ?: find_name(diagnosis->local);
         if (diagnosis->name)
                 diagnosis->resolve = resolve_start(diagnosis->local->network->resolver, diagnosis->name, 0,
                                 RESOLVER_TRY_USEC, on_resolved, diagnosis);

@@ -71,12 +71,13 @@ static int compare_names(const void *a, const void *b) {
 
 static void warn_of_redirect(Answer *answer) {
         g_autofree char *fact = trial_redirect_warning(answer->trial);
-        g_autofree char *text = fact ? g_strconcat(fact, "; " TRIAL_REDIRECT_REMEDY, NULL) : NULL;
+        _cleanup_(diagnostic_freep) Diagnostic *warning = NULL;
 
-        if (text)
-                g_ptr_array_add(answer->warnings,
-                                document_warning_copy(&(DocumentWarning){
-                                                .field = (char *) "body_match", .text = text }));
+        if (!fact)
+                return;
+        warning = diagnostic_new_advised(
+                        "body_match", fact, TRIAL_REDIRECT_REMEDY, /* remedy_consumed= */ NULL);
+        g_ptr_array_add(answer->warnings, document_warning_of(warning));
 }
 
 static void reply_if_complete(Inquiry *inquiry) {

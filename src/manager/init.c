@@ -14,6 +14,7 @@
 #include "manager/internal.h"
 #include "manager/parts.h"
 #include "membership/first-state.h"
+#include "membership/invitee.h"
 #include "node/identity-files.h"
 #include "store/environment.h"
 #include "store/error.h"
@@ -84,6 +85,15 @@ int manager_init_from_environment(Manager *m, char **reterr_text) {
                         &made_secret, reterr_text);
 }
 
+static void refuse_second_init(const Manager *m, const InitOptions *options, Call *call) {
+        g_autofree char *advice = invitee_repeat_advice(&m->local, options);
+
+        call_fail(call, CHANGE_EXISTS,
+                        "%s/node.yaml already exists: this host is node %s. %s To start over, run "
+                        "\"quctl node reset\".",
+                        m->local.files->paths->config_dir, local_node_name(&m->local), advice);
+}
+
 void manager_init(Manager *m, const InitOptions *options, manager_answer_t done, void *userdata) {
         Call *call = call_new(m->local.calls, done, userdata);
         g_autofree char *error = NULL;
@@ -91,10 +101,7 @@ void manager_init(Manager *m, const InitOptions *options, manager_answer_t done,
         int r;
 
         if (identity_files_is_initialized(m->local.files)) {
-                call_fail(call, CHANGE_EXISTS,
-                                "%s/node.yaml already exists: this host is node %s. To start over, run "
-                                "\"quctl node reset\".",
-                                m->local.files->paths->config_dir, local_node_name(&m->local));
+                refuse_second_init(m, options, call);
                 return;
         }
 

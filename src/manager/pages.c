@@ -186,7 +186,9 @@ void pages_get(Pages *pages, const char *id_or_name, Call *call) {
                 ask(pages, page_builder_new(page, &present), core_history_present(pages->local->core, &now),
                                 call);
         else
-                call_fail(call, CHANGE_NOT_FOUND, "There is no page \"%s\".", id_or_name);
+                call_fail(call, CHANGE_NOT_FOUND,
+                                "There is no page \"%s\". Run \"quctl page list\" to list the pages.",
+                                id_or_name);
 }
 
 void pages_list_notes(Pages *pages, Call *call) {

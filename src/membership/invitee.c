@@ -10,6 +10,7 @@
 
 #include "base/secret.h"
 #include "base/text.h"
+#include "config/node-advice.h"
 #include "core/levels.h"
 #include "membership/join-request.h"
 #include "membership/joining.h"
@@ -140,6 +141,16 @@ static void on_answered(void *userdata, int error, const char *result, const cha
         schedule(invitee, 0, error == -EAGAIN ? dial_next : on_end);
 }
 
+/* The token has the address that the inviting node advertises, which may be mistyped. */
+static char *with_address_advice(const Invitee *invitee, const char *error) {
+        g_autofree char *command =
+                        node_address_command(invitee->token.nodes[invitee->n_dialled - 1].address);
+
+        return g_strdup_printf("%s If the address is wrong, run \"%s\" on that node, then \"quctl node "
+                               "invite\" for a new token.",
+                        error, command);
+}
+
 static void on_authenticated(void *userdata, int error, JoinSession *session, const char *text) {
         Invitee *invitee = userdata;
         _cleanup_(secret_freep) char *params = codec_encode_text(&join_request_type, invitee->request);
@@ -149,7 +160,10 @@ static void on_authenticated(void *userdata, int error, JoinSession *session, co
                 g_clear_pointer(&invitee->error, g_free);
         if (error < 0) {
                 invitee->session = NULL; /* frees itself */
-                invitee->error = invitee->error ?: g_strdup(text);
+                if (!invitee->error)
+                        invitee->error = error == -EACCES || error == -EREMOTE
+                                                         ? g_strdup(text)
+                                                         : with_address_advice(invitee, text);
                 schedule(invitee, 0, dial_next);
                 return;
         }
@@ -169,9 +183,13 @@ static void on_authenticated(void *userdata, int error, JoinSession *session, co
 static int dial_next(sd_event_source *source, uint64_t usec, void *userdata) {
         Invitee *invitee = userdata;
 
-        if (invitee->session && !invitee->error)
-                invitee->error = g_strdup_printf("Timed out waiting for %s. Check that quptime runs there.",
-                                invitee->token.nodes[invitee->n_dialled - 1].address);
+        if (invitee->session && !invitee->error) {
+                g_autofree char *error =
+                                g_strdup_printf("Timed out waiting for %s. Check that quptime runs there.",
+                                                invitee->token.nodes[invitee->n_dialled - 1].address);
+
+                invitee->error = with_address_advice(invitee, error);
+        }
         invitee->session = join_session_free(invitee->session);
         if (invitee->n_dialled == invitee->token.n_nodes)
                 return on_end(source, usec, invitee);
@@ -203,21 +221,56 @@ static JoinRequest *make_request(LocalNode *local, const JoinToken *token, const
         return request;
 }
 
-/* For a node that is already initialized. Returns NULL if it can join. */
-static const char *why_not(const LocalNode *local, const InitOptions *options, const JoinToken *token) {
-        g_autofree char *id = invitation_id(&token->key);
+static bool listens_elsewhere(const LocalNode *local, const InitOptions *options) {
+        return (options->port && options->port != identity_files_bind_port(local->files)) ||
+               (options->bind && strcmp(options->bind, identity_files_bind_address(local->files)) != 0);
+}
 
-        if (fingerprint_equal(&token->nodes[0].fingerprint, identity_fingerprint(local->files->identity)) ||
-                        value_find(local->value, RECORD_INVITATION, id))
-                return "This node is already in the cluster of the token. Run the command on the new host.";
+char *invitee_repeat_advice(const LocalNode *local, const InitOptions *options) {
+        const Peer *own = value_peer(local->value, local_node_id(local));
+        g_autofree char *edit = NULL;
+
+        if (!own)
+                return g_strdup("It is no longer a member of its cluster.");
+        edit = node_repeat_advice(own, options->name, options->advertise);
+        if (!listens_elsewhere(local, options))
+                return TAKE_PTR(edit);
+        return g_strdup_printf("%s To listen elsewhere, change bind_addr or bind_port in %s/node.yaml, and "
+                               "run \"systemctl restart quptime\".",
+                        edit, local->files->paths->config_dir);
+}
+
+/* A used token has left no invitation, but it names the node that made it. */
+static bool is_in_cluster_of(const LocalNode *local, const JoinToken *token) {
+        g_autofree char *id = invitation_id(&token->key);
+        char fingerprint[FINGERPRINT_TEXT_SIZE];
+
+        return value_peer_by_fingerprint(local->value,
+                               fingerprint_to_string(&token->nodes[0].fingerprint, fingerprint)) ||
+               value_find(local->value, RECORD_INVITATION, id);
+}
+
+/* For a node that is already initialized. Returns NULL if it can join. */
+static char *why_not(const LocalNode *local, const InitOptions *options, const JoinToken *token) {
+        g_autofree char *advice = invitee_repeat_advice(local, options);
+
+        if (fingerprint_equal(&token->nodes[0].fingerprint, identity_fingerprint(local->files->identity)))
+                return g_strdup("This node is already in the cluster of the token. Run the command on the "
+                                "new host.");
+        if (is_in_cluster_of(local, token) && !core_is_removed(local->core))
+                return g_strdup_printf("This node is already in the cluster of the token, as node %s. %s To "
+                                       "add another host, run the command there.",
+                                local_node_name(local), advice);
         if (!local_is_free(local))
-                return "This node already has checks, alerts or other nodes. To discard them, run \"quctl "
-                       "node reset\" first.";
-        if ((options->port && options->port != identity_files_bind_port(local->files)) ||
-                        (options->bind && strcmp(options->bind, identity_files_bind_address(local->files)) !=
-                                                          0))
-                return "This node already listens on another address or port. Run \"quctl node reset\" "
-                       "first.";
+                return g_strdup_printf("This node already has checks, alerts or other nodes. %sTo discard "
+                                       "them, run \"quctl node reset\" first.",
+                                core_is_removed(local->core)
+                                                ? ""
+                                                : "To keep them, run \"quctl node invite\" here, and let "
+                                                  "the other host join this one. ");
+        if (listens_elsewhere(local, options))
+                return g_strdup("This node already listens on another address or port. To keep that, omit "
+                                "--bind and --port. Otherwise run \"quctl node reset\" first.");
         return NULL;
 }
 
@@ -237,7 +290,7 @@ Invitee *invitee_start(
                                  "--advertise.");
                 r = -EINVAL;
         } else if (invitee->was_initialized)
-                error = g_strdup(why_not(local, options, &invitee->token));
+                error = why_not(local, options, &invitee->token);
         else
                 r = lifecycle->initialize(lifecycle->userdata, options, &error);
         if (r < 0 || error) {

@@ -15,3 +15,7 @@ Invitee *invitee_start(LocalNode *local, const Lifecycle *lifecycle, const InitO
 void invitee_committed(Invitee *invitee);
 void invitee_abort(Invitee *invitee); /* fails the call */
 Invitee *invitee_free(Invitee *invitee);
+
+/* For an init or a join on an initialized node: sentences that say how to get what the options ask for. The
+ * caller frees them. */
+char *invitee_repeat_advice(const LocalNode *local, const InitOptions *options);

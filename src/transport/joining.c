@@ -397,6 +397,11 @@ static void on_resolved(void *userdata, const ResolveAnswer *answer) {
         JoinSession *session = userdata;
 
         session->resolve = NULL;
+        if (answer->result != RESOLVE_FOUND && session->invitation) {
+                fail(session, -EHOSTUNREACH, "The connection to %s failed: %s.", session->address,
+                                answer->detail);
+                return;
+        }
         if (answer->result != RESOLVE_FOUND) {
                 fail_connection(session, -EHOSTUNREACH, session->address, answer->detail);
                 return;

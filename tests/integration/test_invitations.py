@@ -17,6 +17,7 @@ import subprocess
 import harness
 import netns
 from harness import Cluster, wait_for
+from one_host import commands, findings, shell
 from test_joining import begin, end, set_secret
 
 PREFIX = "quptime_join_"
@@ -213,6 +214,67 @@ def test_mistakes_leave_the_token_valid():
         new.quctl("check", "remove", "mine")
         new.quctl(*join_words(new, token))
         healthy(a, new)
+
+
+def follow(node, *advice):
+    for command in advice:
+        done = shell(node, command)
+        assert done.returncode == 0, done
+
+
+def test_the_advice_mends_a_mistyped_address():
+    with hosts(1, 1) as (first, new):
+        first.quctl("node", "edit", first.name, "--advertise", "alhpa.test:9901")
+        assert "quctl node edit" in findings(first, "address")[0]["remedy"]
+        edit, again = commands(new.quctl(*join_words(new, invite(first)), check=False).stderr)
+        follow(first, edit.replace("HOST:PORT", "127.0.0.1:1"), again)
+
+        edit, _ = commands(first.quctl("init", "--advertise", first.advertise, check=False).stderr)
+        follow(first, edit)
+        words = join_words(new, invite(first))
+        new.quctl(*words)
+        healthy(first, new)
+        assert "reset" not in new.quctl(*words, check=False).stderr
+
+
+def test_the_advice_replaces_a_reinstalled_host():
+    with hosts(3, 1) as (first, second, old, new):
+        first.quctl("check", "add", "tcp", "db", "127.0.0.1:1", "--depends-on", old.name)
+        old.kill()
+        wait_for("a warning", lambda: f"node replace {old.name}" in first.quctl("node", "invite").stderr, every=0.5)
+        new.name, new.port = old.name, old.port
+        advice = commands(new.quctl(*join_words(new, invite(first))).stderr)
+        assert advice == commands(findings(first, f"peer {old.name}")[0]["remedy"])
+        follow(new, *advice)
+        healthy(first, second, new)
+        checks = json.loads(new.quctl("--json=short", "check", "list").stdout)
+        assert [check["depends_on"] for check in checks if check["name"] == "db"] == [[old.name]], checks
+
+
+def test_the_advice_corrects_a_repeated_add():
+    mail = "alert add smtp 'night shift' --host 127.0.0.1 --from a@example.com --to b@example.com"
+    repeats = [
+        ("check add tcp db 127.0.0.1:1 --tags a", "--interval 1m --match \"it's\"", "--tags"),
+        (mail, "--default --smtp-starttls=false --to c@example.com", "--smtp-host"),
+        ("page add public --title Shop", "--checks db", "--title"),
+        ("maintenance add nightly db --schedule '02:00 UTC'", "--for 2h", "--schedule"),
+    ]
+    with hosts(1) as (node,):
+        for add, more, same in repeats:
+            follow(node, f"quctl {add}")
+            edit = shell(node, f"quctl {add} {more}").stderr.splitlines()[-1]
+            assert " edit " in edit and same not in edit, edit
+            follow(node, edit)
+            assert "already has these settings" in shell(node, f"quctl {add} {more}").stderr
+        assert "hunter2" not in shell(node, f"quctl {mail} --user u --password hunter2").stderr
+
+        error = shell(node, "quctl check add tcp web 127.0.0.1:1 --nodes nobody").stderr
+        text = "nodes: " + error.removeprefix("error: --nodes: ").strip()
+        parts = subprocess.run(["busctl", "--json=short", "--address=unix:path=" + node.env()["QUPTIME_SOCKET"], "call",
+                                "org.quptime1", "/org/quptime1", "org.quptime1.Manager", "ExplainError", "s", text],
+                               stdout=subprocess.PIPE, check=True).stdout
+        parts = json.loads(parts)["data"][0]
+        assert (parts["field"]["data"], parts["fact"]["data"]) == ("nodes", 'there is no node "nobody"'), parts
 
 
 def test_one_token_admits_one_host():

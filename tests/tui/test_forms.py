@@ -96,7 +96,7 @@ def test_check_forms():
             # so does Ctrl-C, which leaves the question as well
             terminal.keys("C-c").wait("Discard your changes? [y/N]")
             terminal.keys("C-c").gone("Discard your")
-            terminal.keys("BTab").wait("Add icmp check")
+            terminal.wait("Set the name of the check")  # the field of the error has the focus
             terminal.keys("C-u").type("ping").keys("C-s").wait("Added check ping.")
             seen(first, "check", "ping", type="icmp")
 

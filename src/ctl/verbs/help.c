@@ -2,6 +2,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "api/suggestion.h"
 #include "ctl/output.h"
 #include "ctl/pager.h"
 #include "ctl/presets.h"
@@ -142,6 +143,10 @@ static ExitStatus wrong_verb(char *const *words) {
         /* Words that were right anyway are no suggestion. */
         if (meant && (strlen(meant) + 1 != n_valid || !g_str_has_prefix(typed->str, meant)))
                 return fail(STATUS_USAGE, "Unknown command \"%s\". Did you mean \"%s\"?", typed->str, meant);
+        if (g_str_has_prefix(typed->str, "check add ") && words[3] && suggestion_kind(words[3]))
+                return fail(STATUS_USAGE,
+                                "The type is missing before the name. Usage: quctl check add %s NAME TARGET",
+                                suggestion_kind(words[3]));
         if (n_valid <= 1)
                 return fail(STATUS_USAGE, "Unknown command \"%s\". Run \"quctl help\" to list the commands.",
                                 typed->str);

@@ -10,11 +10,13 @@
 #include "base/text.h"
 #include "client/service.h"
 #include "config/host.h"
+#include "config/node-advice.h"
 #include "ctl/ask.h"
 #include "ctl/call.h"
 #include "ctl/confirm.h"
 #include "ctl/document.h"
 #include "ctl/json.h"
+#include "ctl/node-warnings.h"
 #include "ctl/output.h"
 #include "ctl/verbs.h"
 #include "display/text.h"
@@ -100,8 +102,11 @@ static void warn_of_setup(const Context *context, const Arguments *arguments, co
                 warn("Other hosts cannot reach this node at %s. Before you add nodes, run \"quctl node edit "
                      "%s --advertise HOST:PORT\".",
                                 advertise, advertise);
-        if (client_read_node(context->client, &node, &error) >= 0 && node->hint && *node->hint)
+        if (client_read_node(context->client, &node, &error) < 0)
+                return;
+        if (text_is_set(node->hint))
                 warn("%c%s.", g_ascii_toupper(node->hint[0]), node->hint + 1);
+        warn_of_unknown_host(context, node->name, advertise, /* then= */ "");
 }
 
 static void print_line(const char *label, const char *text) {
@@ -147,6 +152,7 @@ static void print_for_people(Context *context, const Arguments *arguments) {
 /* The daemon also rejects a second init, but only after the user has typed the secret. */
 static ExitStatus check_uninitialized(Context *context) {
         _cleanup_(node_info_freep) NodeInfo *node = NULL;
+        g_autofree char *advice = NULL;
         ClientError error;
         ExitStatus status;
 
@@ -155,11 +161,15 @@ static ExitStatus check_uninitialized(Context *context) {
                 return status;
         if (client_read_node(context->client, &node, &error) < 0)
                 return error_print(&error);
-        if (node->initialized)
-                return fail(STATUS_FAILED,
-                                "This host is already node %s. To start over, run \"quctl node reset\".",
-                                node->name);
-        return STATUS_DONE;
+        if (!node->initialized)
+                return STATUS_DONE;
+        advice = node_repeat_advice(&(Peer){ .node_id = node->node_id,
+                                                    .name = node->name,
+                                                    .advertise = node->advertise },
+                        arguments_text(context->typed, "name"), arguments_text(context->typed, "advertise"));
+        return fail(STATUS_FAILED,
+                        "This host is already node %s. %s To start over, run \"quctl node reset\".",
+                        node->name, advice);
 }
 
 static ExitStatus run_init(Context *context, const Arguments *arguments) {
@@ -257,6 +267,7 @@ static ExitStatus run_join(Context *context, const Arguments *arguments) {
                 confirm_phrase(context, "joined the cluster as node %s at %s", node->name, node->advertise);
         else
                 confirm_phrase(context, "joined the cluster as node %s (outbound-only)", node->name);
+        warn_of_predecessor(context, node->name);
         warnings_show_of_growth(context);
         enable = service_enable_command(context->client);
         if (enable)

@@ -6,6 +6,7 @@
 #include "ctl/confirm.h"
 #include "ctl/json.h"
 #include "ctl/live-node.h"
+#include "ctl/node-warnings.h"
 #include "ctl/output.h"
 #include "ctl/pager.h"
 #include "ctl/verbs.h"
@@ -27,15 +28,21 @@ static const Flag replace_flags[] = {
         {},
 };
 
-static void warn_of_loopback(const char *text) {
+/* The first address of a token is that of this node. */
+static void warn_of_address(const Context *context, const char *text) {
         g_autofree char *host = NULL;
+        const char *address;
         JoinToken token;
 
-        if (join_token_decode(text, &token) >= 0 && token.n_nodes == 1 &&
-                        address_split(token.nodes[0].address, &host, NULL) >= 0 && text_is_loopback(host))
+        if (join_token_decode(text, &token) < 0)
+                return;
+        address = token.nodes[0].address;
+        if (token.n_nodes == 1 && address_split(address, &host, NULL) >= 0 && text_is_loopback(host))
                 warn("Other hosts cannot reach this node at %s. Run \"quctl node edit %s --advertise "
                      "HOST:PORT\", then create a new token.",
-                                token.nodes[0].address, token.nodes[0].address);
+                                address, address);
+        else
+                warn_of_unknown_host(context, address, address, ", then create a new token");
 }
 
 /* The warnings about a change are found by its version, which ReplaceNode() does not return. */
@@ -87,7 +94,9 @@ static ExitStatus run_invite(Context *context, const Arguments *arguments) {
         (void) printf("%s%s%s\n", context->quiet ? "" : "  quctl join ", token, option);
         if (old)
                 inform(context, ROTATE_SECRET_ADVICE " after the join.");
-        warn_of_loopback(token);
+        else if (!context->quiet)
+                warn_of_offline_nodes(context);
+        warn_of_address(context, token);
         return STATUS_DONE;
 }
 

@@ -12,6 +12,7 @@
 #include "ctl/id-prefix.h"
 #include "ctl/json.h"
 #include "ctl/live-node.h"
+#include "ctl/node-warnings.h"
 #include "ctl/output.h"
 #include "ctl/pager.h"
 #include "ctl/show.h"
@@ -84,6 +85,7 @@ static ExitStatus add(Context *context, const char *address, const Answer *node)
         else
                 inform(context, "added node %s (cluster version now %" G_GUINT64_FORMAT ")", answer->name,
                                 answer->version);
+        warn_of_predecessor(context, answer->name);
         warnings_show_of_growth(context);
         return STATUS_DONE;
 }
@@ -197,6 +199,17 @@ const Verb verb_node_list = {
         .run = run_list,
 };
 
+static ExitStatus run_edit(Context *context, const Arguments *arguments) {
+        const char *typed = arguments_text(arguments, "advertise");
+        g_autofree char *with_port = typed ? host_with_port(typed, PORT_DEFAULT) : NULL;
+        const ExitStatus status = change_edit(context, arguments);
+
+        /* The user may have named the node by its old address. */
+        if (status == STATUS_DONE && typed)
+                warn_of_unknown_host(context, with_port ?: typed, with_port ?: typed, /* then= */ "");
+        return status;
+}
+
 const Verb verb_node_edit = {
         .name = "node edit",
         .args = "ID|NAME",
@@ -206,7 +219,7 @@ const Verb verb_node_edit = {
         .type = &peer_type,
         .method = "EditNode",
         .done = "updated",
-        .run = change_edit,
+        .run = run_edit,
 };
 
 static const Flag node_remove_flags[] = {

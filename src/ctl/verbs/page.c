@@ -230,7 +230,8 @@ static ExitStatus run_edit(Context *context, const Arguments *arguments) {
                 return status;
         page = (Page *) row_find(pages, &page_type, name);
         if (!page)
-                return fail(STATUS_FAILED, "There is no page \"%s\".", name);
+                return fail(STATUS_FAILED,
+                                "There is no page \"%s\". Run \"quctl page list\" to list the pages.", name);
 
         append_field(json, "id_or_name", page->id);
         g_string_append_printf(json, ",\"fields\":{\"revision\":%" G_GUINT64_FORMAT, page->revision);

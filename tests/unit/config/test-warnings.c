@@ -272,13 +272,15 @@ static void test_sizes(void) {
 static void assert_warning_of_shared_check(const char *before_text, const char *text, const char *expected) {
         _cleanup_(document_freep) Document *before = parse(before_text), *rest = parse(text);
         g_autoptr(GPtrArray) warnings = NULL;
+        g_autoptr(GString) all = g_string_new(NULL);
         Document after = *rest;
 
         after.checks = before->checks;
         after.peers = after.peers ?: before->peers;
         warnings = warnings_find(&after, before, NOW);
-        g_assert_cmpuint(warnings->len, ==, 1);
-        g_assert_cmpstr(((const ConfigWarning *) warnings->pdata[0])->fact, ==, expected);
+        FOREACH (const ConfigWarning, warning, warnings)
+                g_string_append_printf(all, "%s%s", all->len > 0 ? "\n" : "", warning->fact);
+        g_assert_cmpstr(all->str, ==, expected);
 }
 
 static void test_shared_checks(void) {
@@ -286,7 +288,8 @@ static void test_shared_checks(void) {
                         "check web is not probed: none of its nodes is in the cluster");
         assert_warning_of_shared_check(WITH(", nodes: [bravo]", ""),
                         "pages: [{id: p1, name: p, tags: [Shop]}]",
-                        "check web has the tag shop, so it is not selected by the tag Shop");
+                        "check web has the tag shop, so it is not selected by the tag Shop\n"
+                        "page p selects the tag Shop, which no enabled check has");
 }
 
 static void assert_remedy(const char *text, const char *expected) {

@@ -510,7 +510,8 @@ class Node(Case):
             self.assertIn(FINGERPRINT, text)
             self.assertIn("[y/N]", text)
             self.assertIn(f"added node bravo (cluster version now 7)\n", text)
-            added, read = self.calls()[-2:]  # the configuration may have checks of localhost
+            added, peers, read = self.calls()[-3:]  # the configuration may have checks of localhost
+            self.assertEqual(peers["member"], "ListPeers")  # the node may replace a dead one
             self.assertEqual((added["member"], added["args"]), ("AddNode", ["bravo:9901", FINGERPRINT]))
             self.assertEqual(read["member"], "GetDocument")
 
