@@ -110,6 +110,10 @@
     <!-- Answer: The last error from the mail server or webhook, without secrets. Empty if nothing failed. -->
     <property name="Answer" type="s" access="read"/>
 
+    <!-- FailedTest: From a test message that did not arrive until a message arrives: "alert_id", the "revision" that
+      was tested, the time "at", and the "answer" without secrets. Otherwise it is empty. -->
+    <property name="FailedTest" type="a{sv}" access="read"/>
+
     <!-- CustomMessage: Deprecated. Whether the alert has a subject or body template. -->
     <property name="CustomMessage" type="b" access="read">
       <annotation name="org.freedesktop.DBus.Deprecated" value="true"/>

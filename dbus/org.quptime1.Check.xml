@@ -279,5 +279,11 @@
     <property name="RecentFailed" type="t" access="read">
       <annotation name="org.freedesktop.DBus.Property.EmitsChangedSignal" value="false"/>
     </property>
+
+    <!-- Outage: While the check is down, what GetSummary() needs: "id", "due_at", and whether it is "behind" a
+      dependency. Otherwise it is empty. -->
+    <property name="Outage" type="a{sv}" access="read">
+      <annotation name="org.freedesktop.DBus.Property.EmitsChangedSignal" value="false"/>
+    </property>
   </interface>
 </node>

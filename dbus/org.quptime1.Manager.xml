@@ -61,6 +61,37 @@
       <arg type="s" name="secret" direction="out"/>
     </method>
 
+    <!--
+      GetSummary: Says whether all is well, as this node sees it. It needs no quorum, and its size does not grow with
+      the number of checks. The dictionary has:
+      - time (s): the cluster's clock
+      - severity (s): of the worst problem: "ok", "info", "warning" or "critical"
+      - state (s): "up", "down" or "unknown", by the checks, the nodes and the failing alerts alone
+      - unstable (b): the state is "up", but the headline is about unstable checks
+      - headline, text (s): the first statement about these, and all statements as sentences
+      - attention (s): sentences about the other problems that need a person, or empty
+      - checks, checks_down, checks_stale, checks_unstable, checks_up, checks_waiting, checks_disabled (t): counts
+      - problem_counts (aa{sv}): "kind", "severity", "count", and how many of these are "due"
+      - problems (aa{sv}): the worst first, and at most 50 of each kind
+
+      Each problem has:
+      - id (s): stays while the fact changes. An outage gets a new ID after RECOVERED. If the check fails again
+        earlier, the old ID returns.
+      - kind (s): see quctl(1), PROBLEMS. Later versions add kinds.
+      - severity (s)
+      - subject, subject_id (s): the check, alert or node; empty for this node or the whole cluster
+      - fact (s): a sentence without a full stop, which names no command and no option
+      - remedy (a{sv}): "action", "subject", and for an edit "field", "value", "clears" and "secret"; may be empty
+      - since (s): a time, or empty
+      - due_at (s), due (b): when the problem is worth a notification, and whether that time has come. The time is
+        empty while maintenance, a dependency or an acknowledgement holds it back, and if it is never due.
+
+      An outage is due after its shortest delay, also without an alert and outside the hours of an alert.
+    -->
+    <method name="GetSummary">
+      <arg type="a{sv}" name="summary" direction="out"/>
+    </method>
+
     <!-- ListPeers: Lists the nodes in configuration order. Each row has the fields of org.quptime1.Peer. -->
     <method name="ListPeers">
       <arg type="aa{sv}" name="peers" direction="out"/>
@@ -1201,6 +1232,8 @@
 
     <!-- Hint: A warning for the administrator, or empty. -->
     <property name="Hint" type="s" access="read"/>
+    <!-- LocalProblems: The problems that no other object shows, as in GetSummary(), but without their times. -->
+    <property name="LocalProblems" type="aa{sv}" access="read"/>
     <!-- Time: The cluster's clock. It dates all other times, and may differ from the caller's. -->
     <property name="Time" type="s" access="read">
       <annotation name="org.freedesktop.DBus.Property.EmitsChangedSignal" value="false"/>

@@ -51,6 +51,15 @@ static void carry_over(
                 notices_settle(value, delta, TAKE_PTR(notice));
 }
 
+static void sweep_failed_tests(const Value *value, Delta *delta) {
+        size_t n;
+        Record *const *records = value_slice(value, RECORD_FAILED_TEST, &n);
+
+        for (size_t i = 0; i < n; i++)
+                if (!value_find(value, RECORD_ALERT, records[i]->id))
+                        delta_delete(delta, RECORD_FAILED_TEST, records[i]->id);
+}
+
 Delta *alerts_on_change(const Value *before, const Value *after, const char *node_id, uint64_t term,
                 usec_t realtime_usec) {
         const Transition by = { .node_id = (char *) node_id, .term = term, .when = realtime_usec };
@@ -69,6 +78,7 @@ Delta *alerts_on_change(const Value *before, const Value *after, const char *nod
                         carry_over(after, alert, notice, draft, delta);
         }
         draft_finish(draft, delta);
+        sweep_failed_tests(after, delta);
         incidents_on_change(before, after, &by, delta); /* last, so that the end of an incident wins */
         replaced_on_change(before, after, &by, delta);
         incidents_on_alert_edits(before, after, &by, delta);

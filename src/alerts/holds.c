@@ -2,6 +2,7 @@
 #include "alerts/holds.h"
 
 #include "base/text.h"
+#include "problems/reading.h"
 
 /* How far the clock of an earlier master may have been ahead. */
 #define CLOCK_AHEAD_USEC USEC_PER_MINUTE
@@ -12,14 +13,14 @@ const RuleTiming rule_timing_default = {
         .gather = 10 * USEC_PER_SEC,
         .grace = 2 * USEC_PER_MINUTE,
         .calm = INCIDENT_CALM_USEC,
-        .behind = USEC_PER_HOUR,
+        .behind = BEHIND_MAX_USEC,
         .node_silent = USEC_PER_MINUTE,
-        .no_quorum = 5 * USEC_PER_MINUTE,
+        .no_quorum = NO_QUORUM_USEC,
         .no_quorum_again = USEC_PER_DAY,
         .reboot = 10 * USEC_PER_MINUTE,
         .heartbeat_url = USEC_PER_MINUTE,
-        .alert_failing = 10 * USEC_PER_MINUTE,
-        .cannot_probe = 10 * USEC_PER_MINUTE,
+        .alert_failing = ALERT_FAILING_USEC,
+        .cannot_probe = CANNOT_PROBE_USEC,
         .untried_max = BACKLOG_UNTRIED_MAX,
 };
 

@@ -195,6 +195,21 @@ static bool hides_next_outage(const Value *value, const Incident *incident, cons
         return false;
 }
 
+/* Whether an incident that reopens is a new outage for people, because they were told of its end. If no
+ * alert had its DOWN, a desktop may have shown it. The check must then have been up for as long as a
+ * RECOVERED would have waited. */
+static bool is_new_outage(const Value *value, const Incident *incident, const RuleTiming *timing,
+                const Transition *down) {
+        const usec_t up_for = usec_sub(transition_began(down), incident_up_since(incident));
+
+        if (awaits_recovered(value, incident))
+                return false;
+        FOREACH (const IncidentAlert, sent, incident->alerts)
+                if (sent->again)
+                        return true;
+        return !incident->reopened && (incident->ack_until == 0 || up_for >= timing->grace);
+}
+
 static void went_down(const Value *value, const RuleTiming *timing, const Check *check,
                 const Transition *transition, CheckStatus *status, Delta *delta) {
         const Incident *last = value_incident(value, check->id);
@@ -203,6 +218,10 @@ static void went_down(const Value *value, const RuleTiming *timing, const Check 
         if (incident && continues(value, incident, timing, transition)) {
                 if (hides_next_outage(value, incident, check))
                         incident_end_acknowledgement(incident);
+                if (is_new_outage(value, incident, timing, transition)) {
+                        incident->restart = transition->number;
+                        incident->old_ack = incident->ack_until;
+                }
                 account_open(incident, value, transition);
                 wait_restart(incident, /* all= */ !awaits_recovered(value, incident));
                 count_outage(incident, transition);

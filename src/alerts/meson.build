@@ -4,6 +4,7 @@ room_sources = files(
         'alerts.c',
         'causes.c',
         'change-warnings.c',
+        'due.c',
         'excuse.c',
         'explanation.c',
         'gather.c',

@@ -6,6 +6,8 @@
 
 #include "base/list.h"
 #include "base/text.h"
+#include "model/problem.h"
+#include "model/remedy.h"
 
 #define TITLE_MAX_BYTES 48 /* a reminder fits one line of a default text */
 
@@ -41,8 +43,10 @@ bool open_note_is_current(const StatusNote *note, const Value *value) {
         return note->all && value_index_weight(value, RECORD_STATUS, VALUE_DOWN) > 0;
 }
 
-char *open_notes_reminder(const GPtrArray *notes, const Value *value, const char *check_id) {
-        g_autofree char *text = NULL, *remedy = NULL, *more = NULL;
+/* The text about the newest note, and how many others there are. NULL: there is none. */
+static char *describe_newest(const GPtrArray *notes, const Value *value, const char *check_id,
+                const StatusNote **ret_note) {
+        g_autofree char *text = NULL;
         const StatusNote *newest = NULL;
         unsigned n = 0;
 
@@ -54,10 +58,34 @@ char *open_notes_reminder(const GPtrArray *notes, const Value *value, const char
                 }
         if (!newest)
                 return NULL;
+        *ret_note = newest;
         text = open_note_text(newest);
-        remedy = open_note_remedy(newest);
-        more = n > 1 ? g_strdup_printf(", like %u more", n - 1) : NULL;
-        if (!check_id && open_note_is_current(newest, value))
-                return g_strconcat(text, more, NULL);
-        return g_strconcat(text, more ?: "", "; ", remedy, NULL);
+        return n > 1 ? g_strdup_printf("%s, like %u more", text, n - 1) : TAKE_PTR(text);
+}
+
+char *open_notes_reminder(const GPtrArray *notes, const Value *value, const char *check_id) {
+        const StatusNote *note = NULL;
+        g_autofree char *text = describe_newest(notes, value, check_id, &note), *remedy = NULL;
+
+        if (!text || (!check_id && open_note_is_current(note, value)))
+                return TAKE_PTR(text);
+        remedy = open_note_remedy(note);
+        return g_strconcat(text, "; ", remedy, NULL);
+}
+
+void open_notes_add_problem(const GPtrArray *notes, const Value *value, GPtrArray *problems) {
+        const StatusNote *note = NULL;
+        char *fact = describe_newest(notes, value, /* check_id= */ NULL, &note);
+        g_autofree char *thread = NULL;
+        Problem *problem;
+
+        if (!fact)
+                return;
+        *fact = g_ascii_toupper(*fact);
+        problem = problem_add(
+                        problems, PROBLEM_NOTE_OPEN, SEVERITY_INFO, /* subject= */ NULL, note->thread, fact);
+        if (open_note_is_current(note, value))
+                return;
+        thread = g_uuid_string_is_valid(note->thread ?: "") ? g_strdup_printf("%.8s", note->thread) : NULL;
+        problem->remedy = remedy_of(REMEDY_RESOLVE_NOTE, thread);
 }

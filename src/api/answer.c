@@ -5,6 +5,7 @@
 
 #include "model/error-parts.h"
 #include "model/remedy.h"
+#include "problems/overview.h"
 
 static const Field trust_info_fields[] = {
         FIELD(TrustInfo, node_id, FIELD_STRING),
@@ -63,8 +64,9 @@ static const Field answer_fields[] = {
         FIELD(Answer, state, FIELD_STRING),
         FIELD(Answer, checks, FIELD_LIST, .object = &check_info_type),
         FIELD(Answer, total, FIELD_UINT),
+        FIELD(Answer, summary, FIELD_OBJECT, .object = &overview_type, .flags = FIELD_KEEP_EMPTY),
         FIELD(Answer, probes, FIELD_LIST, .object = &probe_info_type),
-        FIELD(Answer, counters, FIELD_OBJECT, .object = &counters_type),
+        FIELD(Answer, counters, FIELD_OBJECT, .object = &counters_type, .flags = FIELD_KEEP_EMPTY),
         FIELD(Answer, peers, FIELD_LIST, .object = &peer_info_type),
         FIELD(Answer, alerts, FIELD_LIST, .object = &alert_info_type),
         FIELD(Answer, windows, FIELD_LIST, .object = &maintenance_info_type),
@@ -75,17 +77,17 @@ static const Field answer_fields[] = {
         FIELD(Answer, results, FIELD_LIST, .object = &test_result_type),
         FIELD(Answer, differences, FIELD_LIST, .object = &document_change_type),
         FIELD(Answer, warnings, FIELD_LIST, .object = &document_warning_type),
-        FIELD(Answer, error, FIELD_OBJECT, .object = &error_parts_type),
-        FIELD(Answer, explanation, FIELD_OBJECT, .object = &explanation_type),
-        FIELD_AS("dry_run", Answer, trial, FIELD_OBJECT, .object = &trial_type),
+        FIELD(Answer, error, FIELD_OBJECT, .object = &error_parts_type, .flags = FIELD_KEEP_EMPTY),
+        FIELD(Answer, explanation, FIELD_OBJECT, .object = &explanation_type, .flags = FIELD_KEEP_EMPTY),
+        FIELD_AS("dry_run", Answer, trial, FIELD_OBJECT, .object = &trial_type, .flags = FIELD_KEEP_EMPTY),
         FIELD(Answer, report, FIELD_LIST, .object = &report_row_type),
         FIELD(Answer, incidents, FIELD_LIST, .object = &incident_row_type),
         FIELD(Answer, response_times, FIELD_LIST, .object = &response_time_type),
         FIELD(Answer, next_cursor, FIELD_STRING),
-        FIELD(Answer, range, FIELD_OBJECT, .object = &report_range_type),
+        FIELD(Answer, range, FIELD_OBJECT, .object = &report_range_type, .flags = FIELD_KEEP_EMPTY),
         FIELD(Answer, pages, FIELD_LIST, .object = &page_type),
         FIELD(Answer, notes, FIELD_LIST, .object = &note_info_type),
-        FIELD(Answer, page, FIELD_OBJECT, .object = &page_data_type),
+        FIELD(Answer, page, FIELD_OBJECT, .object = &page_data_type, .flags = FIELD_KEEP_EMPTY),
 };
 const ObjectType answer_type = OBJECT_TYPE(Answer, "answer", answer_fields);
 

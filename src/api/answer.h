@@ -69,6 +69,7 @@ typedef struct Answer {
         uint64_t total;    /* the number of all checks; the list is one page */
         GPtrArray *probes; /* of ProbeInfo */
         Counters *counters;
+        struct Overview *summary;
         GPtrArray *peers;   /* of PeerInfo */
         GPtrArray *alerts;  /* of AlertInfo */
         GPtrArray *windows; /* of MaintenanceInfo */

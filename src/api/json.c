@@ -210,6 +210,8 @@ static const char *type_of_member(const Scan *scan, char first, const Field *fie
                 return "b";
         case '{':
                 return "a{sv}";
+        case 'n':
+                return field && field->type == FIELD_OBJECT ? "a{sv}" : NULL;
         case '[': {
                 Scan inside = { .p = scan->p + 1, .end = scan->end };
 
@@ -248,7 +250,7 @@ static int append_member(sd_bus_message *m, const ObjectType *object, Scan *scan
                 return r;
         key = scan_text_value(&name, NULL);
         first = scan_peek(scan);
-        if (object && (first == '[' || first == '{'))
+        if (object && (first == '[' || first == '{' || first == 'n'))
                 field = object_field(object, key);
         type = type_of_member(scan, first, field);
         if (!type)
@@ -270,6 +272,8 @@ static int append_members(sd_bus_message *m, const ObjectType *object, Scan *sca
         bool first = true;
         int r;
 
+        if (object && scan_peek(scan) == 'n') /* D-Bus has no null, so an absent object has no members */
+                return scan_literal(scan, "null");
         r = scan_enter(scan, '{');
         while (r >= 0 && (r = scan_next(scan, '}', &first)) > 0)
                 r = append_member(m, object, scan);

@@ -13,6 +13,7 @@
 const Method methods[] = {
         { "Init", "a{sv} options", "s node_id, s fingerprint, s advertise, s directory, s secret",
           BUS_ACTION_TRUST, METHOD_SENSITIVE | METHOD_BEFORE_INIT },
+        { "GetSummary", "", "a{sv} summary", NULL, METHOD_LONG_ANSWER },
         { "ListPeers", "", "aa{sv} peers", NULL, METHOD_BEFORE_INIT | METHOD_LONG_ANSWER },
         { "ListChecks", "t offset, t limit", "aa{sv} checks, t total", NULL,
           METHOD_BEFORE_INIT | METHOD_LONG_ANSWER },

@@ -5,8 +5,6 @@
 #include "base/list.h"
 #include "base/text.h"
 
-#define BEHIND_USEC USEC_PER_HOUR /* as long as a dependency holds an alert back */
-
 /* ---- lifecycle ---- */
 
 Board *board_new(void) {
@@ -86,7 +84,7 @@ static void set_checks(Board *board, const GPtrArray *checks) {
 
 static bool is_newly_down(const Board *board, const CheckInfo *check) {
         return check_info_state(check) == CHECK_DOWN &&
-               usec_sub(board->now_realtime, check->since) < BEHIND_USEC;
+               usec_sub(board->now_realtime, check->since) < BEHIND_MAX_USEC;
 }
 
 /* The daemon reports a dependency as a hold only for an alert. This desktop may be the only recipient. */
@@ -110,9 +108,11 @@ static void mark_behind(Board *board, const GPtrArray *checks) {
         }
 }
 
-static void place_rows(Board *board, const Overview *overview) {
-        for (unsigned i = 0; i < overview->checks->len; i++) {
-                const Check *check = overview->checks->pdata[i];
+static void place_rows(Board *board, const ClusterReading *reading) {
+        g_autoptr(GPtrArray) checks = checks_by_urgency(reading);
+
+        for (unsigned i = 0; i < checks->len; i++) {
+                const Check *check = checks->pdata[i];
                 Row *row = board_find(board, check->id ?: "");
 
                 if (row && row->place != i) {
@@ -146,7 +146,7 @@ void board_update(Board *board, const DaemonView *view) {
         const NodeInfo unknown = {};
         const ClusterReading reading = { view->now_realtime, view->node ?: &unknown, view->peers,
                 view->alerts, view->checks };
-        _cleanup_(overview_done) Overview overview = {};
+        _cleanup_(overview_freep) Overview *overview = overview_of(&reading);
         Counts counts;
 
         board->change = ROW_SAME;
@@ -156,10 +156,9 @@ void board_update(Board *board, const DaemonView *view) {
                 set_checks(board, view->checks);
                 mark_behind(board, view->checks);
         }
-        overview_init(&overview, &reading);
-        place_rows(board, &overview);
+        place_rows(board, &reading);
         counts = count_and_list_down(board);
         summary_done(&board->summary);
-        summary_init(&board->summary, view, &overview, &counts);
+        summary_init(&board->summary, view, overview, &counts);
         g_ptr_array_unref(counts.stale);
 }

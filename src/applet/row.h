@@ -41,7 +41,7 @@ struct _Row {
         bool is_due;    /* HoldInfo.only_hours; the hours of an alert do not apply to this desktop */
         bool is_hidden; /* node_check_is_hidden() */
 
-        unsigned place; /* in Overview.checks; the board sets it */
+        unsigned place; /* in checks_by_urgency(); the board sets it */
         char *search_text;
         unsigned pass; /* the last update of the board that contained this check */
 };

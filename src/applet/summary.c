@@ -4,8 +4,9 @@
 #include "applet/text.h"
 #include "base/list.h"
 #include "base/text.h"
-#include "client/failing-alerts.h"
 #include "display/words.h"
+#include "problems/advice.h"
+#include "problems/of-alerts.h"
 
 char *checks_are(unsigned n, const char *what) {
         return g_strdup_printf("%u %s %s", n, n == 1 ? "check is" : "checks are", what);
@@ -21,7 +22,7 @@ static Trouble connection_trouble(const Summary *summary, const char *problem) {
 
 /* The hint may have the reason, for example that the node was removed. */
 static Trouble quorum_trouble(const char *daemon_hint) {
-        g_autofree char *hint = hint_without_commands(daemon_hint);
+        g_autofree char *hint = text_without_advice(daemon_hint);
         g_autofree char *text = g_strconcat("This node detects no outages. Other nodes may have a quorum.",
                         text_is_set(hint) ? " Hint: " : "", hint, NULL);
 
@@ -35,6 +36,29 @@ static Trouble stale_trouble(const GPtrArray *stale) {
                 g_ptr_array_add(ids, g_strdup(id));
         return (Trouble){ checks_are(ids->len, "stale"),
                 g_strdup("The nodes cannot confirm the current state."), ids };
+}
+
+/* NULL: there is none. */
+static char *failing_alerts_text(const GPtrArray *alerts, const GPtrArray *peers) {
+        g_autoptr(GString) names = g_string_new(NULL);
+        const AlertInfo *last = NULL;
+        const char *reason;
+        unsigned n = 0;
+
+        FOREACH (const AlertInfo, alert, alerts) {
+                if (!alert_is_failing(alert, peers))
+                        continue;
+                g_string_append_printf(names, "%s%s", n > 0 ? ", " : "", alert->alert.name ?: "");
+                last = alert;
+                n++;
+        }
+        if (!last)
+                return NULL;
+        if (n > 1)
+                return g_strdup_printf("%u alerts are failing: %s", n, names->str);
+        reason = alert_failure_reason(last);
+        return g_strdup_printf(
+                        "Alert %s is failing%s%s", names->str, text_is_set(reason) ? ": " : "", reason);
 }
 
 static Trouble alerts_trouble(const DaemonView *view, const char *text) {
@@ -83,7 +107,7 @@ static char *figures_of(const DaemonView *view, const Counts *counts) {
 void summary_init(Summary *summary, const DaemonView *view, const Overview *overview, const Counts *counts) {
         const bool is_current = !view->problem && !view->is_connecting;
         g_autofree char *hint =
-                        hint_without_commands(is_current && view->node->quorum ? view->node->hint : NULL);
+                        text_without_advice(is_current && view->node->quorum ? view->node->hint : NULL);
 
         *summary = (Summary){
                 .state = is_current ? row_state_of(overview->state) : ROW_UNKNOWN,

@@ -4,7 +4,7 @@
 /* The state of the whole cluster in a few sentences. */
 
 #include "applet/row.h"
-#include "display/overview.h"
+#include "problems/overview.h"
 
 /* What the applet knows of its daemon at one moment. All is borrowed. */
 typedef struct DaemonView {

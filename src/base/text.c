@@ -115,7 +115,7 @@ void text_append_number(GString *text, uint64_t number) {
 }
 
 char *text_shell_word(const char *text) {
-        const bool is_plain = *text && !text[strspn(text, G_CSET_a_2_z G_CSET_A_2_Z G_CSET_DIGITS "._-")];
+        const bool is_plain = *text && !text[strspn(text, G_CSET_a_2_z G_CSET_A_2_Z G_CSET_DIGITS "._-/")];
 
         return is_plain ? g_strdup(text) : g_shell_quote(text);
 }

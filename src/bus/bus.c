@@ -12,6 +12,7 @@
 #include "bus/private-socket.h"
 #include "bus/recent-errors.h"
 #include "bus/shared-bus.h"
+#include "problems/overview.h"
 
 #define LATER_USEC (20 * USEC_PER_MSEC) /* retry interval for slow readers */
 #define LATER_ACCURACY_USEC (USEC_PER_MSEC / 10)
@@ -190,6 +191,7 @@ Bus *bus_free(Bus *bus) {
         recent_errors_clear(bus);
         shown_done(&bus->shown);
         bus->snapshot = snapshot_free(bus->snapshot);
+        bus->round = overview_builder_free(bus->round);
         bus->health = health_free(bus->health);
         (void) sd_event_source_disable_unref(bus->health_timer);
         (void) sd_event_source_disable_unref(bus->turn);

@@ -15,6 +15,7 @@
 #include "bus/note-references.h"
 #include "bus/recent-errors.h"
 #include "bus/results.h"
+#include "bus/summary.h"
 #include "config/diagnostic.h"
 #include "config/merge.h"
 
@@ -181,7 +182,6 @@ static Answer results_of(const ManagerAnswer *answer, const ManagerStatus *statu
                 .advertise = (char *) status->advertise,
                 /* ResetNode() answers with the directory of the old files. */
                 .directory = (char *) (answer->text && *answer->text ? answer->text : status->directory),
-                .findings = answer->findings,
                 .results = answer->tests,
                 .explanation = (Explanation *) answer->explanation,
                 .differences = g_ptr_array_new_with_free_func(document_change_free_item),
@@ -216,6 +216,7 @@ static Answer *take_long_results(const ManagerAnswer *answer) {
 static int make_answer(BusCall *call, const ManagerAnswer *answer, sd_bus_message **ret) {
         _cleanup_(sd_bus_message_unrefp) sd_bus_message *reply = NULL;
         const char *names = call->method->results;
+        g_autoptr(GPtrArray) findings = NULL;
         ManagerStatus status;
         Argument result;
         Answer results;
@@ -223,8 +224,11 @@ static int make_answer(BusCall *call, const ManagerAnswer *answer, sd_bus_messag
 
         if (answer->text && strlen(answer->text) > connection_body_max(call->connection))
                 return -EMSGSIZE; /* a stored configuration far beyond its limit */
+        if (answer->findings)
+                findings = summary_complete_findings(call->connection->bus, answer->findings);
         manager_status(call->connection->bus->manager, &status);
         results = results_of(answer, &status);
+        results.findings = findings;
         r = sd_bus_message_new_method_return(call->message, &reply);
         if (r >= 0 && answer->secret)
                 r = sd_bus_message_sensitive(reply);

@@ -1,13 +1,17 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
 /* Time alone makes a state stale, a node dead or a window active, and no event tells of it. So this reads
- * the objects in turn, a portion at a time, and signals those that bus/health.h names. */
+ * the objects in turn, a portion at a time, and signals those that bus/health.h names.
+ *
+ * The same round finds the problems for the status of the unit, which so costs no pass of its own. */
 
 #include <time.h>
 
 #include "bus/health.h"
 #include "bus/internal.h"
 #include "bus/objects.h"
+#include "bus/summary.h"
+#include "problems/headline.h"
 
 #define PORTION 250 /* objects of each kind */
 #define ROUND_PAUSE_USEC USEC_PER_SEC
@@ -16,7 +20,9 @@
 #define ACCURACY_USEC (50 * USEC_PER_MSEC)
 
 static void read_object(Bus *bus, RecordKind kind, const void *object) {
-        if (kind == RECORD_CHECK)
+        if (kind == RECORD_CHECK && bus->round)
+                summary_add_check(bus, bus->round, object);
+        else if (kind == RECORD_CHECK)
                 read_check_health(bus, object);
         else
                 (void) object_free(shown_kind(kind)->type, shown_kind(kind)->show(bus, object));
@@ -43,16 +49,38 @@ static usec_t read_portion(Bus *bus, RecordKind kind) {
         return n_changed > PORTION / 2 ? HURRIED_PAUSE_USEC : PORTION_PAUSE_USEC;
 }
 
+static void end_round(Bus *bus) {
+        _cleanup_(overview_builder_freep) OverviewBuilder *builder = TAKE_PTR(bus->round);
+        _cleanup_(overview_freep) Overview *overview = summary_finish(bus, builder);
+        g_autofree char *troubles = overview_other_troubles(overview);
+
+        manager_set_troubles(bus->manager, troubles);
+}
+
+static bool is_between_rounds(Bus *bus) {
+        size_t n;
+
+        (void) value_slice(snapshot_value(bus->snapshot), RECORD_CHECK, &n);
+        return bus->health_positions[RECORD_CHECK] == 0 || bus->health_positions[RECORD_CHECK] >= n;
+}
+
 static int on_timer(sd_event_source *source, uint64_t usec, void *userdata) {
         static const RecordKind kinds[] = { RECORD_PEER, RECORD_ALERT, RECORD_WINDOW, RECORD_CHECK };
         usec_t pause = ROUND_PAUSE_USEC;
+        Bus *bus = userdata;
 
-        bus_signal_node(userdata);
+        bus_signal_node(bus);
+        if (is_between_rounds(bus) && g_getenv("NOTIFY_SOCKET")) { /* only a service manager shows it */
+                (void) overview_builder_free(bus->round);
+                bus->round = overview_builder_new();
+        }
         for (size_t i = 0; i < G_N_ELEMENTS(kinds); i++) {
-                const usec_t wanted = read_portion(userdata, kinds[i]);
+                const usec_t wanted = read_portion(bus, kinds[i]);
 
                 pause = MIN(pause, wanted);
         }
+        if (bus->round && is_between_rounds(bus))
+                end_round(bus);
         (void) sd_event_source_set_time_relative(source, pause);
         return sd_event_source_set_enabled(source, SD_EVENT_ONESHOT);
 }

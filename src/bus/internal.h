@@ -43,6 +43,7 @@ struct Bus {
         Health *health;
         sd_event_source *health_timer;
         size_t health_positions[_RECORD_KIND_MAX]; /* of the next portion */
+        struct OverviewBuilder *round;             /* of the checks before that position; may be NULL */
         GQueue long_replies;                       /* of long-reply.c, in the order of their turns */
         GQueue recent_errors;                      /* of recent-errors.c, the newest first */
         void (*ready)(void *userdata);

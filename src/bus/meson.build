@@ -30,6 +30,7 @@ bus_sources = files(
         'signal-queue.c',
         'signals.c',
         'snapshot.c',
+        'summary.c',
         'turn.c',
         'user-name.c',
 )

@@ -105,15 +105,38 @@ void read_check_health(Bus *bus, const Check *check) {
         (void) read_votes(bus, check, &stale_since);
 }
 
-void *show_check(Bus *bus, const void *object) {
-        const Check *check = object;
+void show_check_state(Bus *bus, const Check *check, CheckInfo *info) {
         const CheckStatus *status = value_object(snapshot_value(bus->snapshot), RECORD_STATUS, check->id);
         const Certificate *certificate =
                         value_object(snapshot_value(bus->snapshot), RECORD_CERTIFICATE, check->id);
+        const CheckView view = read_votes(bus, check, &info->stale_since);
+
+        info->certificate_expires = certificate ? certificate->expires : 0;
+        info->certificate_warning = certificate ? certificate_first_warning(certificate) : 0;
+        if (status) {
+                info->state = status->state;
+                info->since = status->since;
+                info->instability = status->instability;
+                info->unstable_since = status->unstable_since;
+        }
+        info->ok = view.ok;
+        info->total = view.total;
+        info->detail = g_strdup(view.detail);
+        info->unstable_detail = g_strdup(view.unstable_detail);
+        info->dissent = g_strdup(view.dissent);
+        info->stale_reason = view.stale ? g_strdup(doubt_to_string(view.doubt)) : NULL;
+}
+
+void show_check_holds(Bus *bus, const Check *check, CheckInfo *info) {
+        info->holds = manager_check_holds(bus->manager, check);
+        info->outage = info->state == CHECK_DOWN ? manager_check_outage(bus->manager, check) : NULL;
+}
+
+void *show_check(Bus *bus, const void *object) {
+        const Check *check = object;
         const ProbeInfo *probe = manager_check_probe(bus->manager, check->id);
         const RecentCounts recent = manager_check_recent(bus->manager, check->id);
         CheckInfo *info = check_info_new();
-        CheckView view;
 
         copy_configuration(&check_type, info, check);
         g_free(info->check.target);
@@ -124,27 +147,13 @@ void *show_check(Bus *bus, const void *object) {
         info->check.expect_status = check->type == CHECK_HTTP ? g_strdup(check_statuses(check)) : NULL;
         g_strfreev(info->check.json);
         info->check.json = json_entries_join(check);
-        info->certificate_expires = certificate ? certificate->expires : 0;
-        info->certificate_warning = certificate ? certificate_first_warning(certificate) : 0;
+        show_check_state(bus, check, info);
+        show_check_holds(bus, check, info);
         info->alerts = notified_alerts(bus, check);
-        info->holds = manager_check_holds(bus->manager, check);
         info->performance = manager_check_readings(bus->manager, check->id);
         info->response_time = probe && probe->ok ? probe->total : 0;
-        if (status) {
-                info->state = status->state;
-                info->since = status->since;
-                info->instability = status->instability;
-                info->unstable_since = status->unstable_since;
-        }
-        view = read_votes(bus, check, &info->stale_since);
-        info->ok = view.ok;
-        info->total = view.total;
-        info->detail = g_strdup(view.detail);
-        info->unstable_detail = g_strdup(view.unstable_detail);
-        info->dissent = g_strdup(view.dissent);
         info->recent_probes = recent.probes;
         info->recent_failed = recent.failed;
-        info->stale_reason = view.stale ? g_strdup(doubt_to_string(view.doubt)) : NULL;
         if (check->type == CHECK_BEAT)
                 show_beat(info, value_object(snapshot_value(bus->snapshot), RECORD_BEAT, check->id));
         return info;
@@ -177,8 +186,10 @@ void *show_alert(Bus *bus, const void *object) {
         info->pending = state->pending;
         info->failing_since = state->failure.since;
         info->answer = g_strdup(state->failure.answer);
+        info->failed_test = failed_test_copy(manager_alert_failed_test(bus->manager, alert->id));
 
         digest = with_text(with_time(0, info->failing_since), info->answer);
+        digest = with_time(digest, info->failed_test ? info->failed_test->at : 0);
         for (char **node = info->lacking; *node; node++)
                 digest = with_text(digest, *node);
         health_record(bus->health, RECORD_ALERT, alert->id, digest);
@@ -268,6 +279,7 @@ NodeInfo *show_node(Bus *bus) {
                 .join_bytes = status.join_bytes,
                 .beat_url = meta ? meta->beat_url : NULL,
                 .hint = (char *) status.hint,
+                .problems = status.problems,
                 .time = manager_time(bus->manager),
         };
         return node_info_copy(&info);

@@ -4,7 +4,6 @@ room_sources = files(
         'calls.c',
         'connection.c',
         'error.c',
-        'failing-alerts.c',
         'history.c',
         'hold-text.c',
         'join-progress.c',

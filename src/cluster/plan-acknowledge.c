@@ -23,6 +23,7 @@ static void acknowledge(Incident *incident, const Acknowledgement *request) {
         incident->ack_by = text_clean(request->by ?: "", NAME_MAX_BYTES);
         incident->ack_reason = text_clean(request->reason ?: "", DETAIL_MAX_BYTES);
         incident->ack_until = request->until;
+        incident->old_ack = 0;
         FOREACH (IncidentAlert, sent, incident->alerts)
                 sent->ack_begun = sent->knows;
 }

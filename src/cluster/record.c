@@ -17,7 +17,8 @@
 
 DEFINE_STRTAB(record_kind, RecordKind, "meta", "peer", "barred", "alert", "check", "status", "template",
                 "notice", "change", "incident", "period", "certificate", "window", "beat", "invitation",
-                "replacement", "history", "entry", "blind", "note", "page", "probers", "newer");
+                "replacement", "history", "entry", "blind", "note", "page", "probers", "failed-test",
+                "newer");
 
 /* An older node would probe directly, and vote down. */
 static bool brings_proxy(const void *object, const void *before) {
@@ -148,6 +149,7 @@ static const struct {
         [RECORD_BLIND] = { &blind_type, offsetof(Blind, check_id) },
         [RECORD_PAGE] = { &page_type, offsetof(Page, id) },
         [RECORD_PROBERS] = { &probers_type, 0, true },
+        [RECORD_FAILED_TEST] = { &failed_test_type, offsetof(FailedTest, alert_id) },
         [RECORD_NOTE] = { &status_note_type, offsetof(StatusNote, id) },
 };
 

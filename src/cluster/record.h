@@ -10,6 +10,7 @@
 
 #include "model/beat.h"
 #include "model/document.h"
+#include "model/failed-test.h"
 #include "model/history.h"
 #include "model/incident.h"
 #include "model/invitation.h"
@@ -37,6 +38,7 @@ typedef enum RecordKind {
         RECORD_NOTE,        /* StatusNote, by id, until it is moved into an entry */
         RECORD_PAGE,        /* Page, by id */
         RECORD_PROBERS,     /* at most one, id "": Probers */
+        RECORD_FAILED_TEST, /* FailedTest, by alert_id */
         RECORD_NEWER,       /* NewerRecord, by "KIND/ID": all kinds that this version does not know */
         _RECORD_KIND_MAX
 } RecordKind;

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "consensus/clock.h"
 
+#include "problems/hints.h"
+
 #include <string.h>
 
 #define COMPARE_EVERY_USEC (100 * USEC_PER_MSEC) /* voters also come and go without a heartbeat */
@@ -143,11 +145,9 @@ void clock_update(ClusterClock *clock, const Liveness *liveness, const Value *va
 
 const char *clock_problem(const ClusterClock *clock) {
         if (clock->state == CLOCK_DISPUTED)
-                return "the clocks of the nodes disagree, so maintenance and acknowledgements may not hold "
-                       "notifications back; check them with \"quctl doctor\"";
+                return hint_text(HINT_CLOCKS_DISAGREE);
         if (ABS(clock->correction) > (int64_t) CLOCK_AGREE_USEC)
-                return "this node's clock is wrong, so it uses the time of the other nodes; check it with "
-                       "\"timedatectl\"";
+                return hint_text(HINT_CLOCK_WRONG);
         return NULL;
 }
 

@@ -59,6 +59,7 @@ CoreEffect *core_effect_free(CoreEffect *effect) {
                 break;
         case CORE_TESTED:
                 g_free(effect->test.text);
+                (void) change_free(effect->test.change);
                 break;
         case CORE_DECIDED:
                 (void) change_free(effect->change);

@@ -66,6 +66,7 @@ typedef struct DeliverEffect {
 typedef struct TestEffect {
         bool delivered; /* to all recipients */
         char *text;     /* a sentence for each recipient */
+        Change *change; /* to submit before the caller is answered: delivery/failed-tests.h; may be NULL */
 } TestEffect;
 
 typedef struct AttemptEffect {

@@ -18,6 +18,7 @@ static const uint64_t feature_levels[_FEATURE_MAX] = {
         [FEATURE_ACCOUNTS] = LEVEL_FIFTH_RELEASE,
         [FEATURE_UNSTABLE] = LEVEL_SIXTH_RELEASE,
         [FEATURE_WORDING] = LEVEL_SIXTH_RELEASE,
+        [FEATURE_FAILED_TESTS] = LEVEL_SIXTH_RELEASE,
 };
 
 static bool is_below(const Core *core, const char *node_id, uint64_t needed, bool with_unknown) {
@@ -50,6 +51,12 @@ const char *core_older_sender(const Core *core) {
                                        : NULL;
 
         return peer ? peer_name(peer) : NULL;
+}
+
+const FailedTest *core_failed_test(const Core *core, const char *alert_id) {
+        if (feature_is_lacked_by(core, FEATURE_FAILED_TESTS, consensus_leader(core->consensus)))
+                return NULL;
+        return value_object(core->value, RECORD_FAILED_TEST, alert_id);
 }
 
 static char *any_id(void *seed) {

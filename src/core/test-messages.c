@@ -1,15 +1,18 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-/* Test messages are sent at once and never committed. If a node does not reach the server, the next node
- * tries. */
+/* Test messages are sent at once, and only a failure is committed. If a node does not reach the server, the
+ * next node tries. */
 
 #include <assert.h>
 #include <errno.h>
 #include <string.h>
 
+#include "base/limits.h"
+#include "base/text.h"
 #include "base/uuid.h"
 #include "config/diagnostic.h"
 #include "core/state.h"
+#include "delivery/failed-tests.h"
 #include "delivery/retry.h"
 #include "wording/message.h"
 
@@ -17,7 +20,10 @@ struct TestMessage {
         uint64_t number;
         char *alert_id;
         unsigned n_waiting; /* recipients */
+        uint64_t revision;  /* of the alert */
         bool all_delivered;
+        bool has_arrived; /* at a recipient */
+        char *failure;    /* the last answer that was no delivery, or NULL */
         GString *text;
 };
 
@@ -25,6 +31,7 @@ void test_message_free(void *p) {
         TestMessage *test = p;
 
         g_free(test->alert_id);
+        g_free(test->failure);
         g_string_free(test->text, /* free_segment= */ TRUE);
         g_free(test);
 }
@@ -71,6 +78,15 @@ static void say(const Delivery *delivery, const char *words, const char *answer)
                         delivery->params->recipient, words, answer && *answer ? answer : "no answer");
 }
 
+/* A faulty template fails the test, but its message arrives with the default text. */
+static Change *change_failed_test(const Core *core, Instant now, const TestMessage *test) {
+        const FailedTest failed = { test->alert_id, test->revision, now.realtime, test->failure };
+
+        if (test->failure)
+                return failed_test_put(core->value, &failed);
+        return test->has_arrived ? failed_test_forget(core->value, test->alert_id) : NULL;
+}
+
 static void settle(Core *core, Instant now, Delivery *delivery, const AttemptOutcome *outcome) {
         TestMessage *test = delivery->test;
         CoreEffect *effect;
@@ -82,6 +98,11 @@ static void settle(Core *core, Instant now, Delivery *delivery, const AttemptOut
                                         : "not delivered",
                         outcome->answer);
         test->all_delivered = test->all_delivered && outcome->result == ATTEMPT_DELIVERED;
+        test->has_arrived |= outcome->result == ATTEMPT_DELIVERED && !outcome->skipped;
+        if (outcome->result != ATTEMPT_DELIVERED) {
+                g_free(test->failure);
+                test->failure = text_clean(outcome->answer ?: "no answer", DETAIL_MAX_BYTES);
+        }
         (void) g_ptr_array_remove_fast(core->deliveries, delivery);
         if (--test->n_waiting > 0)
                 return;
@@ -91,6 +112,7 @@ static void settle(Core *core, Instant now, Delivery *delivery, const AttemptOut
         effect = core_emit(core, CORE_TESTED);
         effect->number = test->number;
         effect->test.delivered = test->all_delivered;
+        effect->test.change = change_failed_test(core, now, test);
         effect->test.text = g_strdup(test->text->str);
         (void) g_ptr_array_remove_fast(core->tests, test);
 }
@@ -211,6 +233,7 @@ uint64_t core_test(Core *core, Instant now, const CoreTest *what) {
         test = g_new0(TestMessage, 1);
         test->number = number = ++core->last_number;
         test->alert_id = g_strdup(alert->id);
+        test->revision = alert->revision;
         test->all_delivered = true;
         test->text = g_string_new(NULL);
         test->n_waiting = notice->recipients->len;

@@ -3,7 +3,6 @@
 #include "ctl/alert-view.h"
 
 #include "base/text.h"
-#include "client/failing-alerts.h"
 #include "client/hold-text.h"
 #include "config/yaml.h"
 #include "ctl/id-prefix.h"
@@ -11,6 +10,7 @@
 #include "ctl/output.h"
 #include "ctl/pager.h"
 #include "ctl/verbs.h"
+#include "problems/of-alerts.h"
 
 /* If the recipient is part of a secret, as in a webhook, its server stands for it. */
 static char *recipient_text(const AlertInfo *info) {
@@ -50,6 +50,10 @@ static void add_failure(Line *line, const AlertInfo *info) {
         line_add(line, COLOR_BAD, alert_failure_reason(info));
 }
 
+static void add_failed_test(Line *line, const AlertInfo *info) {
+        line_printf(line, COLOR_NOTICE, "its last test failed: %s", info->failed_test->answer ?: "");
+}
+
 void alerts_list_for_people(const Context *context, const GPtrArray *alerts) {
         static const char *const headers[] = { "NAME", "TYPE", "RECIPIENT", "APPLIES TO" };
         _cleanup_(table_freep) Table *table = table_new(headers, G_N_ELEMENTS(headers));
@@ -66,6 +70,9 @@ void alerts_list_for_people(const Context *context, const GPtrArray *alerts) {
                 if (info->failing_since > 0) {
                         (void) lines_add(failures);
                         add_failure(lines_add_labelled(failures, info->alert.name), info);
+                } else if (alert_has_failed_test(info)) {
+                        (void) lines_add(failures);
+                        add_failed_test(lines_add_labelled(failures, info->alert.name), info);
                 }
         }
         table_print(table, &style, stdout);
@@ -84,6 +91,8 @@ static void print_alert(const Context *context, const AlertInfo *info, const GPt
                         alert->type_name);
         if (alert_is_failing(info, peers))
                 add_failure(lines_add_labelled(lines, "state"), info);
+        else if (alert_has_failed_test(info))
+                add_failed_test(lines_add_labelled(lines, "state"), info);
         else
                 line_add(lines_add_labelled(lines, "state"), COLOR_NONE,
                                 alert->disabled ? "disabled" : "enabled");

@@ -2,7 +2,6 @@
 
 /* Front ends rely on these keys: see quctl(1), JSON OUTPUT. */
 
-#include "client/failing-alerts.h"
 #include "ctl/call.h"
 #include "ctl/check-list.h"
 #include "ctl/json.h"
@@ -10,6 +9,10 @@
 #include "display/chart.h"
 #include "display/history-text.h"
 #include "display/words.h"
+#include "problems/advice.h"
+#include "problems/of-alerts.h"
+#include "problems/of-checks.h"
+#include "problems/of-nodes.h"
 
 static void append_taken(GString *json, const char *name, char *text_consumed) {
         g_autofree char *text = text_consumed;
@@ -48,7 +51,22 @@ static void append_bars(GString *json, const ReportRow *report) {
         g_string_append_c(json, ']');
 }
 
-static void append_check(GString *json, const CheckInfo *check, const SummaryStyle *style, usec_t now) {
+/* The tone of a row, and its worst problem as a sentence. */
+static void append_worst_problem(GString *json, const CheckInfo *check, const ClusterReading *reading) {
+        g_autoptr(GPtrArray) problems = problem_list_new();
+        const Problem *worst = &(Problem){ .fact = (char *) "" };
+
+        problems_of_check(check, reading, /* causes= */ NULL, problems);
+        FOREACH (const Problem, problem, problems)
+                if (problem->severity > worst->severity)
+                        worst = problem;
+        append_field(json, "severity", severity_to_string(worst->severity));
+        append_field(json, "fact", worst->fact);
+}
+
+static void append_check(GString *json, const CheckInfo *check, const SummaryStyle *style,
+                const ClusterReading *reading) {
+        const usec_t now = reading->at;
         static const char *const keys[] = { "id", "name", "type", "target", "tags", "holds", NULL };
         const ReportRow *report =
                         style->reports ? g_hash_table_lookup(style->reports, check->check.id) : NULL;
@@ -61,6 +79,7 @@ static void append_check(GString *json, const CheckInfo *check, const SummarySty
         append_taken(json, "held", check_holds_phrase(check, now));
         append_taken(json, "response",
                         check->response_time > 0 ? text_response_time(check->response_time) : NULL);
+        append_worst_problem(json, check, reading);
         if (report)
                 append_bars(json, report);
         g_string_append_c(json, '}');
@@ -71,7 +90,8 @@ static void append_groups(GString *json, const Overview *overview) {
         for (CheckGroup group = 0; group < GROUP_COUNT; group++) {
                 separate(json);
                 g_string_append_printf(json, "{\"name\":\"%s\",\"title\":\"%s\",\"count\":%u}",
-                                check_group_name(group), check_group_title(group), overview->counts[group]);
+                                check_group_name(group), check_group_title(group),
+                                (unsigned) overview->groups[group]);
         }
         g_string_append_c(json, ']');
 }
@@ -103,23 +123,22 @@ static void append_failing_alerts(GString *json, const ClusterReading *reading) 
 }
 
 char *summary_json(const ClusterReading *reading, const SummaryStyle *style) {
-        _cleanup_(overview_done) Overview overview = {};
-        GString *json = g_string_new("{");
+        static const char *const keys[] = { "state", "unstable", "headline", "text", "severity", "attention",
+                "problem_counts", "problems", NULL };
+        _cleanup_(overview_freep) Overview *overview = overview_of(reading);
+        g_autoptr(GPtrArray) checks = checks_by_urgency(reading);
+        GString *json = g_string_new(NULL);
 
-        overview_init(&overview, reading);
-        append_field(json, "state", check_state_to_string(overview.state));
-        append_name(json, "unstable");
-        g_string_append(json, overview.is_unstable ? "true" : "false");
-        append_field(json, "headline", overview.headline);
-        append_field(json, "text", overview.text);
-        append_taken(json, "hint", hint_without_commands(reading->node->hint));
+        json_append_object(json, &overview_type, overview, keys);
+        g_string_truncate(json, json->len - 1); /* more members follow */
+        append_taken(json, "hint", text_without_advice(reading->node->hint));
         append_taken(json, "time", usec_to_rfc3339(reading->at, /* without_fraction= */ true));
-        append_groups(json, &overview);
+        append_groups(json, overview);
         append_nodes(json, reading);
         append_failing_alerts(json, reading);
         begin_list(json, "checks");
-        FOREACH (const CheckInfo, check, overview.checks)
+        FOREACH (const CheckInfo, check, checks)
                 if (check_has_state(check, style->states))
-                        append_check(json, check, style, reading->at);
+                        append_check(json, check, style, reading);
         return g_string_free(g_string_append(json, "]}"), /* free_segment= */ FALSE);
 }

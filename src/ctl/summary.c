@@ -3,12 +3,16 @@
 #include "ctl/summary.h"
 
 #include "base/text.h"
-#include "client/failing-alerts.h"
 #include "ctl/check-list.h"
 #include "ctl/show.h"
 #include "display/cells.h"
 #include "display/history-text.h"
 #include "display/words.h"
+#include "problems/advice.h"
+#include "problems/headline.h"
+#include "problems/of-nodes.h"
+
+#define SHOWN_PER_KIND 5
 
 static const char *const headers[] = { "CHECK", "STATE", "FOR", "TAGS", "DETAIL" };
 
@@ -54,12 +58,13 @@ static void add_check(Table *table, const CheckInfo *check, usec_t now) {
                 add_remark(table, holds);
 }
 
-static void add_checks(GPtrArray *lines, const Overview *overview, const SummaryStyle *style, usec_t now) {
+static void add_checks(GPtrArray *lines, const ClusterReading *reading, const SummaryStyle *style) {
+        g_autoptr(GPtrArray) checks = checks_by_urgency(reading);
         _cleanup_(table_freep) Table *table = table_new(headers, G_N_ELEMENTS(headers));
 
-        FOREACH (const CheckInfo, check, overview->checks)
+        FOREACH (const CheckInfo, check, checks)
                 if (check_has_state(check, style->states))
-                        add_check(table, check, now);
+                        add_check(table, check, reading->at);
         if (!style->shows_tags)
                 table_remove_column(table, "TAGS");
         table_add_fitted(table, &style->table, lines);
@@ -75,11 +80,29 @@ static Line *add_topic(GPtrArray *lines, Color color, const char *topic) {
         return line;
 }
 
-static void add_failing_alerts(GPtrArray *lines, const ClusterReading *reading) {
-        FOREACH (const AlertInfo, alert, reading->alerts)
-                if (alert_is_failing(alert, reading->peers))
-                        line_printf(add_topic(lines, COLOR_BAD, "Alert"), COLOR_NONE, "%s fails: %s",
-                                        alert->alert.name, alert_failure_reason(alert));
+/* They come before the checks, which may fill many screens. */
+static void add_problems(GPtrArray *lines, const Overview *overview) {
+        static const char *const topics[_SEVERITY_MAX] = {
+                [SEVERITY_INFO] = "Hint", [SEVERITY_WARNING] = "Warning", [SEVERITY_CRITICAL] = "Problem"
+        };
+        unsigned n_more;
+        g_autoptr(GPtrArray) problems = overview_beside_rows(overview, SHOWN_PER_KIND, &n_more);
+
+        FOREACH (const Problem, problem, problems) {
+                g_autofree char *advice = problem_advice(problem);
+
+                line_add(add_topic(lines, severity_color(problem->severity), topics[problem->severity]),
+                                COLOR_NONE, problem->fact);
+                if (advice) {
+                        Line *line = lines_add(lines);
+
+                        line_add(line, COLOR_NONE, "  -> ");
+                        line_hang(line);
+                        line_add(line, COLOR_NONE, advice);
+                }
+        }
+        if (n_more > 0)
+                line_printf(lines_add(lines), COLOR_NONE, "And %u more like these.", n_more);
 }
 
 static void add_node(Line *line, const PeerInfo *peer, const ClusterReading *reading) {
@@ -107,31 +130,24 @@ static void add_nodes(GPtrArray *lines, const ClusterReading *reading) {
                         "%s (%u counted, %u needed%s)", node->quorum ? "yes" : "no",
                         (unsigned) node->quorum_live, (unsigned) node->quorum_need,
                         text_is_set(node->master) ? "" : ", no master");
-        FOREACH (const PeerInfo, peer, reading->peers)
-                if (text_is_set(peer->problem))
-                        line_printf(add_topic(lines, COLOR_BAD, peer_name(&peer->peer)), COLOR_NONE,
-                                        "%s; %s", peer->problem, peer->remedy ?: "");
 }
 
 GPtrArray *summary_lines(const ClusterReading *reading, const SummaryStyle *style) {
-        _cleanup_(overview_done) Overview overview = {};
+        _cleanup_(overview_freep) Overview *overview = overview_of(reading);
+        g_autofree char *rest = overview_after_headline(overview);
         GPtrArray *lines = lines_new();
         Line *line = lines_add(lines);
 
-        overview_init(&overview, reading);
-        line_printf(line, overview.is_unstable ? COLOR_NOTICE : headline_color(overview.state), "%s.",
-                        overview.headline);
-        line_add(line, COLOR_NONE, overview.more->str);
-        if (text_is_set(reading->node->hint)) /* here, because the checks may fill many screens */
-                line_add(add_topic(lines, COLOR_NOTICE, "Hint"), COLOR_NONE, reading->node->hint);
+        line_printf(line, overview_color(overview), "%s.", overview->headline);
+        line_add(line, COLOR_NONE, rest);
+        add_problems(lines, overview);
         (void) lines_add(lines);
 
-        if (overview.checks->len > 0)
-                add_checks(lines, &overview, style, reading->at);
+        if (overview->n_checks > 0)
+                add_checks(lines, reading, style);
         else
                 line_add(lines_add(lines), COLOR_NONE, "To add a check, run \"quctl check add URL\".");
         (void) lines_add(lines);
-        add_failing_alerts(lines, reading);
         add_nodes(lines, reading);
         return lines;
 }

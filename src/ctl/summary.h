@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* display/overview.h as "quctl status" prints it: for people, and as JSON for other front ends. */
+/* problems/overview.h as "quctl status" prints it: for people, and as JSON for other front ends. */
 
-#include "display/overview.h"
 #include "display/table.h"
+#include "problems/overview.h"
 
 typedef struct SummaryStyle {
         TableStyle table;

@@ -3,6 +3,7 @@ room_sources = files(
         'attempt-result.c',
         'backlog.c',
         'delivery-history.c',
+        'failed-tests.c',
         'lane.c',
         'notices.c',
         'outbox.c',

@@ -11,9 +11,12 @@
 #include "config/warnings.h"
 #include "diagnosis/diagnosis.h"
 #include "model/document.h"
+#include "model/remedy.h"
 #include "net/detail.h"
 #include "node/local.h"
 #include "node/poll.h"
+#include "problems/advice.h"
+#include "problems/of-alerts.h"
 #include "wire/codec.h"
 
 typedef struct Report {
@@ -105,7 +108,11 @@ static void check_alert(
         if (is_command && *problems)
                 remedy = g_strdup(
                                 "install and allow the program on these nodes: see \"man quptime-runner\"");
-        else if (fails || reached == 0) {
+        else if (fails) {
+                _cleanup_(remedy_freep) Remedy *edit = alert_remedy(alert, failure.answer);
+
+                remedy = problem_advice(&(Problem){ .remedy = edit });
+        } else if (reached == 0) {
                 g_autofree char *word = text_shell_word(alert->name);
 
                 remedy = g_strdup_printf("fix the alert with \"quctl alert edit %s\", then run \"quctl "

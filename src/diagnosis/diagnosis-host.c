@@ -266,16 +266,6 @@ static void check_authorities(const LocalNode *local, GPtrArray *findings) {
                                 "no CA certificates in %s, so this node cannot verify servers", file);
 }
 
-static void check_rejected_edit(const LocalNode *local, GPtrArray *findings) {
-        g_autofree char *path = paths_config(local->files->paths, FILE_CLUSTER_REJECTED);
-        g_autofree char *remedy = g_strdup_printf(
-                        "run \"quctl config diff %s\", apply the file if you want it, and delete it", path);
-
-        if (access(path, F_OK) >= 0)
-                finding_add(findings, "edit", GRADE_WARN, remedy,
-                                "an edit of " FILE_CLUSTER " was rejected");
-}
-
 /* An open note has a finding of its own. */
 static void add_quorum(const ManagerStatus *status, GPtrArray *findings) {
         g_autofree char *hint = g_strndup(status->hint, status->cluster_hint_length);
@@ -346,5 +336,4 @@ void diagnosis_check_host(LocalNode *local, const DiagnosisParts *parts, GPtrArr
         check_nss("hosts", "this node abstains from short and .local names that it cannot find", findings);
         check_nss("passwd", "users of that module are recorded by their UID", findings);
         check_authorities(local, findings);
-        check_rejected_edit(local, findings);
 }

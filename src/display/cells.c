@@ -61,29 +61,6 @@ char *check_detail_text(const CheckInfo *check, usec_t now_realtime) {
         return g_strdup("");
 }
 
-bool check_is(const CheckInfo *check, CheckState state) {
-        return !check->check.disabled && check_info_state(check) == state;
-}
-
-bool check_is_unstable(const CheckInfo *check) {
-        return check_is(check, CHECK_UP) && check->instability != INSTABILITY_NONE;
-}
-
-/* No signal announces the detail, so a client may have none yet, or one of an earlier phase. */
-const char *instability_reason(Instability instability, const char *detail) {
-        if (instability == INSTABILITY_SETTLING)
-                return "waiting for a run of good probes";
-        if (text_is_set(detail))
-                return detail;
-        if (instability == INSTABILITY_UPLINK)
-                return "some probes time out; the connection of the node may be the cause";
-        return "some probes fail";
-}
-
-const char *check_dissent(const CheckInfo *check) {
-        return check_is(check, CHECK_UP) && text_is_set(check->dissent) ? check->dissent : NULL;
-}
-
 char *test_results_text(const GPtrArray *results, bool is_check, bool *ret_delivered) {
         unsigned n = results ? results->len : 0, n_failed = 0;
         GString *text = g_string_new(NULL);
@@ -119,4 +96,17 @@ Color headline_color(CheckState state) {
         if (state == CHECK_UP)
                 return COLOR_GOOD;
         return state == CHECK_DOWN ? COLOR_BAD : COLOR_NOTICE;
+}
+
+Color severity_color(Severity severity) {
+        if (severity == SEVERITY_CRITICAL)
+                return COLOR_BAD;
+        return severity == SEVERITY_WARNING ? COLOR_NOTICE : COLOR_NONE;
+}
+
+/* An outage within maintenance is neither bad nor good, and neither is a cluster without results. */
+Color overview_color(const Overview *overview) {
+        if (overview->severity >= SEVERITY_WARNING)
+                return severity_color(overview->severity);
+        return overview->state == CHECK_UP ? COLOR_GOOD : COLOR_NOTICE;
 }

@@ -6,6 +6,7 @@
 #include "display/text.h"
 #include "model/explanation.h"
 #include "model/info.h"
+#include "problems/overview.h"
 
 /* Describes the results of TestAlert, or of TestCheck if is_check. Caller frees. */
 char *test_results_text(const GPtrArray *results, bool is_check, bool *ret_delivered);
@@ -16,14 +17,8 @@ char *check_state_text(const CheckInfo *check, usec_t now_realtime);
 char *check_votes_text(const CheckInfo *check);
 /* What fails, or else what is worth knowing about a healthy check. */
 char *check_detail_text(const CheckInfo *check, usec_t now_realtime);
-/* Always false for a disabled check, whose state is out of date. */
-bool check_is(const CheckInfo *check, CheckState state);
-/* It is up, and has the mark "unstable". An outage or a stale state is the greater news. */
-bool check_is_unstable(const CheckInfo *check);
-/* Why a check has that mark. detail: CheckInfo.unstable_detail; the result may borrow from it. */
-const char *instability_reason(Instability instability, const char *detail);
-/* The nodes that keep failing while it is up, or NULL. */
-const char *check_dissent(const CheckInfo *check);
 
 Color vote_color(const ExplainedVote *vote);
+Color severity_color(Severity severity);
 Color headline_color(CheckState state);
+Color overview_color(const Overview *overview);

@@ -3,7 +3,6 @@ room_sources = files(
         'cells.c',
         'chart.c',
         'history-text.c',
-        'overview.c',
         'past.c',
         'styled-text.c',
         'table.c',

@@ -2,8 +2,6 @@
 
 #include "display/words.h"
 
-#include <string.h>
-
 #include "base/text.h"
 #include "client/hold-text.h"
 #include "display/cells.h"
@@ -94,10 +92,6 @@ char *check_holds_phrase(const CheckInfo *check, usec_t now_realtime) {
 
 /* ---- nodes ---- */
 
-bool peer_is_lost(const PeerInfo *peer) {
-        return !peer->live || text_is_set(peer->problem);
-}
-
 char *peer_phrase(const PeerInfo *peer, const NodeInfo *node, usec_t now_realtime) {
         g_autofree char *age = text_age(usec_sub(now_realtime, peer->last_seen));
 
@@ -108,20 +102,4 @@ char *peer_phrase(const PeerInfo *peer, const NodeInfo *node, usec_t now_realtim
         if (peer->peer.joining)
                 return g_strdup("joining");
         return g_strdup(g_strcmp0(peer->peer.node_id, node->master) == 0 ? "master" : "");
-}
-
-/* Semicolons separate the facts and the advice of a hint. */
-char *hint_without_commands(const char *hint) {
-        g_auto(GStrv) clauses = g_strsplit(hint ?: "", "; ", -1);
-        GString *facts = g_string_new(NULL);
-
-        for (char **clause = clauses; *clause; clause++) {
-                char *reference = strstr(*clause, PHRASE_SEE "\"");
-
-                if (reference)
-                        *reference = '\0';
-                if (!phrase_names_command(*clause))
-                        g_string_append_printf(facts, "%s%s", facts->len > 0 ? "; " : "", *clause);
-        }
-        return g_string_free(facts, /* free_segment= */ FALSE);
 }

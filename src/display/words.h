@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* How every front end words a check, a node and the daemon's hint for people. display/cells.h has the cells
+/* How every front end words a check and a node for people. display/cells.h has the cells
  * that scripts read. No text is escaped. The caller frees those that are not const. */
 
 #include "model/info.h"
@@ -20,12 +20,8 @@ char *check_reason(const CheckInfo *check, usec_t now_realtime);
 /* "acknowledged by ann until 07:10, behind gateway", or "" */
 char *check_holds_phrase(const CheckInfo *check, usec_t now_realtime);
 
-bool peer_is_lost(const PeerInfo *peer); /* offline, or not counted */
 /* "master", "offline for 2m", "not counted", "joining", or "" */
 char *peer_phrase(const PeerInfo *peer, const NodeInfo *node, usec_t now_realtime);
-
-/* For readers without a shell. Accepts NULL. */
-char *hint_without_commands(const char *hint);
 
 static inline const char *plural(uint64_t n) {
         return n == 1 ? "" : "s";

@@ -6,6 +6,7 @@
 #include <stdio.h>
 #include <string.h>
 #include <sys/stat.h>
+#include <unistd.h>
 
 #include "base/limits.h"
 #include "base/list.h"
@@ -48,7 +49,9 @@ struct DocumentFile {
         uint64_t edit; /* number of the edit in progress, or 0 */
         /* the last edit, so that it is not submitted again when the exchange returns it */
         char *edited;
-        char *unsaved; /* a rejected edit that only cluster.yaml has so far */
+        char *unsaved;     /* a rejected edit that only cluster.yaml has so far */
+        bool was_rejected; /* the last edit */
+        bool owes_reload;  /* the journal has yet to say how a reload ended */
 };
 
 static void write_file(DocumentFile *file);
@@ -109,6 +112,20 @@ static void reject(DocumentFile *file, const EditResult *result) {
                                 g_strerror(-r));
 }
 
+/* The watch usually finds an edit before the reload does, so an earlier rejection counts too. */
+static void report_reload(DocumentFile *file) {
+        if (!file->owes_reload || file->edit)
+                return;
+        file->owes_reload = false;
+        if (file->was_rejected && (file->unsaved || access(file->rejected_path, F_OK) >= 0))
+                journal_event(EVENT_WARNING, NULL,
+                                "The reload did not apply the edit of " FILE_CLUSTER
+                                ", because it was rejected. To see why, run \"quctl config diff %s\".",
+                                file->rejected_path);
+        else
+                journal_event(EVENT_RELOADED, NULL, RELOADED_TEXT);
+}
+
 void document_file_proposed(DocumentFile *file, const CoreEffect *effect) {
         assert(file);
 
@@ -123,7 +140,8 @@ void document_file_edited(DocumentFile *file, const CoreEffect *effect) {
         if (effect->number != file->edit)
                 return;
         file->edit = 0;
-        if (effect->result->outcome != CHANGE_DONE)
+        file->was_rejected = effect->result->outcome != CHANGE_DONE;
+        if (file->was_rejected)
                 reject(file, effect->result);
         FOREACH (const Diagnostic, warning, effect->result->warnings) {
                 const Diagnostic located = {
@@ -133,6 +151,7 @@ void document_file_edited(DocumentFile *file, const CoreEffect *effect) {
 
                 journal_event(EVENT_WARNING, NULL, "manual-edit: %s.", text);
         }
+        report_reload(file);
         write_file(file);
 }
 
@@ -186,6 +205,7 @@ static void move_to_rejected(DocumentFile *file, const char *why) {
         g_autofree char *what = describe_file(file->path), *where = NULL;
         int r = 0;
 
+        file->was_rejected = true;
         restrict_mode(file->path);
         if (rename(file->path, file->rejected_path) < 0) /* a directory cannot replace a file */
                 r = file_archive(file->path, ".rejected", &where);
@@ -249,7 +269,10 @@ static void on_changed(void *userdata, bool by_rename) {
 
 void document_file_reload(DocumentFile *file) {
         assert(file);
+
         read_file(file, EDIT_SAVED);
+        file->owes_reload = true;
+        report_reload(file);
 }
 
 /* ---- writing ---- */

@@ -18,7 +18,9 @@ int document_file_new(LocalNode *local, DocumentFile **ret);
 DocumentFile *document_file_free(DocumentFile *file); /* after core_loop_stop() */
 DEFINE_CLEANUP(DocumentFile, document_file_free);
 
-/* Reads the file as if it had been saved in place. */
+#define RELOADED_TEXT "Reloaded the configuration."
+
+/* Reads the file as if it had been saved in place, and logs the outcome when it is known. */
 void document_file_reload(DocumentFile *file);
 void document_file_committed(DocumentFile *file, bool at_once);
 /* Ends the delay. This stores the current version, so it is the base of an edit even after a restart. */

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "effects/hold-watch.h"
 
+#include "alerts/due.h"
 #include "alerts/ladder.h"
 #include "alerts/rules.h"
 #include "cluster/changed-checks.h"
@@ -202,6 +203,10 @@ static Holds *current_holds(HoldWatch *watch) {
 
 GPtrArray *hold_watch_ladder(HoldWatch *watch, const Check *check) {
         return ladder_new(current_holds(watch), check);
+}
+
+OutageInfo *hold_watch_outage(HoldWatch *watch, const Check *check) {
+        return due_describe(current_holds(watch), check);
 }
 
 GPtrArray *hold_watch_list(HoldWatch *watch, const Check *check) {

@@ -5,6 +5,7 @@
  * Holds depend on other checks and on the time. The checks that may be concerned are compared a portion
  * in each turn. */
 
+#include "model/info.h"
 #include "node/local.h"
 
 typedef struct HoldWatch HoldWatch;
@@ -14,5 +15,6 @@ HoldWatch *hold_watch_free(HoldWatch *watch);
 void hold_watch_committed(HoldWatch *watch);
 /* Of HoldInfo, or NULL. For a field of an object, which then owns the list. */
 GPtrArray *hold_watch_list(HoldWatch *watch, const Check *check);
+OutageInfo *hold_watch_outage(HoldWatch *watch, const Check *check); /* as due_describe(), for now */
 /* As ladder_new(), for now. */
 GPtrArray *hold_watch_ladder(HoldWatch *watch, const Check *check);

@@ -6,6 +6,7 @@
 
 #include "base/limits.h"
 #include "base/text.h"
+#include "delivery/failed-tests.h"
 #include "effects/quota.h"
 #include "node/messages.h"
 #include "transport/transport.h"
@@ -37,6 +38,7 @@ struct TestMessages {
 static void test_free(void *p) {
         Test *test = p;
 
+        calls_forget(test->tests->local->calls, test);
         g_ptr_array_unref(test->results);
         g_free(test->numbers);
         g_free(test->check_id);
@@ -97,6 +99,32 @@ static void advance(Test *test) {
         local_run(local);
 }
 
+static void on_recorded(void *userdata, const ManagerAnswer *answer) {
+        Test *test = userdata;
+
+        test->n_running--;
+        advance(test);
+}
+
+/* The caller gets the result after the commit, so that its next command shows the same. */
+static void record(Test *test, const Change *change) {
+        if (change)
+                local_change(test->tests->local, change_copy(change), /* deadline_usec= */ 0, on_recorded,
+                                test);
+        else
+                on_recorded(test, /* answer= */ NULL);
+}
+
+void test_messages_attempted(TestMessages *tests, const CoreEffect *effect) {
+        const Notice *notice = effect->attempt.notice->object;
+        const bool has_arrived = effect->attempt.delivered &&
+                                 g_strcmp0(effect->attempt.answer, ANSWER_NOT_NEEDED) != 0;
+        Change *change = has_arrived ? failed_test_forget(tests->local->value, notice->alert_id) : NULL;
+
+        if (change)
+                local_change(tests->local, change, /* deadline_usec= */ 0, /* done= */ NULL, tests);
+}
+
 void test_messages_sent(TestMessages *tests, const CoreEffect *effect) {
         for (unsigned i = 0; i < tests->list->len; i++) {
                 Test *test = g_ptr_array_index(tests->list, i);
@@ -105,8 +133,7 @@ void test_messages_sent(TestMessages *tests, const CoreEffect *effect) {
                         if (test->numbers[k] != effect->number)
                                 continue;
                         settle(test, k, effect->test.delivered, effect->test.text);
-                        test->n_running--;
-                        advance(test);
+                        record(test, effect->test.change);
                         return;
                 }
         }

@@ -21,6 +21,8 @@ void test_messages_alert(TestMessages *tests, const char *id_or_name, Call *call
 void test_messages_check(TestMessages *tests, const char *id_or_name, const char *state, Call *call);
 
 void test_messages_sent(TestMessages *tests, const CoreEffect *effect); /* CORE_TESTED */
+/* CORE_ATTEMPTED: a notification that arrives ends the failed test of its alert. */
+void test_messages_attempted(TestMessages *tests, const CoreEffect *effect);
 /* METHOD_TEST_ALERT and METHOD_TEST_CHECK */
 void test_messages_call(TestMessages *tests, const char *from, const char *method, const char *params,
                 TransportCall *call);

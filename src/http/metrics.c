@@ -7,6 +7,7 @@
 #include "http/probe-metrics.h"
 #include "model/node-check.h"
 #include "model/plugin-output.h"
+#include "problems/overview.h"
 
 static void append_single(GString *text, const char *name, const char *help, uint64_t value) {
         exposition_head(text, name, help);
@@ -274,6 +275,26 @@ static void append_counts(GString *text, const GPtrArray *checks) {
                         n_disabled);
 }
 
+/* Every pair has a sample, so that a rule sees a problem end. */
+static void append_problems(GString *text, const Metrics *metrics) {
+        _cleanup_(overview_freep) Overview *overview =
+                        overview_of(&(ClusterReading){ metrics->node->time ?: (usec_t) g_get_real_time(),
+                                        metrics->node, metrics->peers, metrics->alerts, metrics->checks });
+        uint64_t counts[_PROBLEM_KIND_MAX][_SEVERITY_MAX] = {};
+
+        FOREACH (const ProblemCount, count, overview->counts)
+                counts[count->kind][count->severity] = count->count;
+        exposition_head(text, "quptime_problems", "Problems of each kind and severity.");
+        for (ProblemKind kind = 0; kind < _PROBLEM_KIND_MAX; kind++)
+                for (Severity severity = SEVERITY_INFO; severity < _SEVERITY_MAX; severity++) {
+                        g_autofree char *labels = exposition_labels("kind", problem_kind_to_string(kind),
+                                        "severity", severity_to_string(severity), NULL);
+
+                        exposition_number(text, (Series){ .name = "quptime_problems", .labels = labels },
+                                        counts[kind][severity]);
+                }
+}
+
 GString *metrics_text(const Metrics *metrics) {
         GString *text = g_string_new(NULL);
 
@@ -282,6 +303,8 @@ GString *metrics_text(const Metrics *metrics) {
 
         append_node(text, metrics->node);
         append_counts(text, metrics->checks);
+        if (metrics->node->initialized)
+                append_problems(text, metrics);
         append_objects(text, metrics->peers, label_peer, peer_metrics, G_N_ELEMENTS(peer_metrics));
         append_objects(text, metrics->checks, label_check, check_metrics, G_N_ELEMENTS(check_metrics));
         append_objects(text, metrics->alerts, label_alert, alert_metrics, G_N_ELEMENTS(alert_metrics));

@@ -24,6 +24,8 @@ static const char style[] =
                 ".rows li>a,.rows li>b{font-weight:600}.rows li>p:not(.state){width:100%}"
                 ".rows>li>.bars{width:100%;--h:1.1rem}.rows>li>p.dim{width:auto}.about{white-space:pre-line}"
                 ".alarm{background:var(--down-bg)}"
+                "#problems .state{white-space:normal;align-items:start;overflow-wrap:anywhere}"
+                "#problems svg{flex:none;margin-top:.2rem}"
                 ".tags a{display:inline-block;padding:.15rem .3rem}"
                 "dl.facts{display:grid;grid-template-columns:auto 1fr;gap:.3rem 1rem}"
                 ".facts dt{color:var(--dim);white-space:nowrap}.facts dd{grid-column:2}"

@@ -3,13 +3,13 @@
 
 /* The documents of the private view. Their links are relative, because a proxy may add a prefix. */
 
-#include "display/overview.h"
 #include "display/past.h"
 #include "display/styled-text.h"
 #include "http/private-reports.h"
 #include "model/explanation.h"
 #include "model/page-data.h"
 #include "page/writer.h"
+#include "problems/overview.h"
 
 #define PRIVATE_LIST_ROWS 500
 

@@ -5,21 +5,23 @@
 #include <string.h>
 
 #include "base/text.h"
-#include "client/failing-alerts.h"
 #include "display/cells.h"
 #include "display/history-text.h"
 #include "display/words.h"
 #include "http/private-guard.h"
 #include "http/private-html.h"
 #include "page/formats.h"
+#include "problems/headline.h"
+#include "problems/of-nodes.h"
 
 #define SEARCH_FROM_CHECKS 20 /* a shorter list needs no search */
+#define SHOWN_PER_KIND 10
 
 typedef struct Survey {
         const Visit *visit;
         const ClusterReading *list;
         const PrivateReports *reports;
-        Overview overview;
+        unsigned n_checks;
         unsigned matches[GROUP_COUNT], n_matches;
         GPtrArray *rows; /* of CheckInfo: the matches that are shown */
 } Survey;
@@ -27,7 +29,6 @@ typedef struct Survey {
 /* ---- the survey ---- */
 
 static void survey_done(Survey *survey) {
-        overview_done(&survey->overview);
         g_ptr_array_unref(survey->rows);
 }
 
@@ -46,10 +47,12 @@ static bool has_in_name(const CheckInfo *check, const char *folded) {
 
 static void survey_init(Survey *survey, const Visit *visit, const ClusterReading *list) {
         g_autofree char *name = text_is_set(visit->name) ? fold(visit->name) : NULL;
+        g_autoptr(GPtrArray) checks = checks_by_urgency(list);
 
-        *survey = (Survey){ .visit = visit, .list = list, .rows = g_ptr_array_new() };
-        overview_init(&survey->overview, list);
-        FOREACH (CheckInfo, check, survey->overview.checks) {
+        *survey = (Survey){
+                .visit = visit, .list = list, .n_checks = checks->len, .rows = g_ptr_array_new()
+        };
+        FOREACH (CheckInfo, check, checks) {
                 if ((text_is_set(visit->tag) && !strv_has(check->check.tags, visit->tag)) ||
                                 (name && !has_in_name(check, name)))
                         continue;
@@ -73,7 +76,7 @@ static void put_search(Writer *out, const Survey *survey) {
         const Visit *visit = survey->visit;
         const bool is_filtered = text_is_set(visit->tag) || text_is_set(visit->name);
 
-        if (!is_filtered && survey->overview.checks->len < SEARCH_FROM_CHECKS)
+        if (!is_filtered && survey->n_checks < SEARCH_FROM_CHECKS)
                 return;
         emit(out,
                         "<form role=\"search\"><input type=\"search\" name=\"name\" value=\"%s\" "
@@ -89,7 +92,7 @@ static void put_search(Writer *out, const Survey *survey) {
         emit(out, "<p>Matching checks");
         if (text_is_set(visit->tag))
                 emit(out, " with the tag <b>%s</b>", visit->tag);
-        emit(out, ": %u of %u.</p>\n", survey->n_matches, survey->overview.checks->len);
+        emit(out, ": %u of %u.</p>\n", survey->n_matches, survey->n_checks);
 }
 
 /* ---- rows ---- */
@@ -171,32 +174,30 @@ static void put_next(Writer *out, const Survey *survey) {
                         survey->n_matches - next.from);
 }
 
-static void begin_row(Writer *out, const char *name, ServiceState state, const char *words, usec_t since,
-                usec_t now) {
-        g_autofree char *age = text_age(usec_sub(now, since));
-
-        emit(out, "<li><b><bdi>");
-        private_text(out, name);
-        emit(out, "</bdi></b><p class=\"state %s\">", html_class(state));
-        html_icon(out, state);
-        emit(out, "%s%s%s</p>", words, since > 0 ? " · " : "", since > 0 ? age : "");
+static ServiceState state_of_severity(Severity severity) {
+        if (severity == SEVERITY_CRITICAL)
+                return SERVICE_DOWN;
+        return severity == SEVERITY_WARNING ? SERVICE_DEGRADED : SERVICE_UNKNOWN;
 }
 
-static void put_alerts(Writer *out, const Survey *survey) {
-        const ClusterReading *list = survey->list;
+static void put_problems(Writer *out, const Overview *overview) {
+        unsigned n_more;
+        g_autoptr(GPtrArray) problems = overview_beside_rows(overview, SHOWN_PER_KIND, &n_more);
 
-        if (survey->overview.n_failing == 0)
+        if (problems->len == 0)
                 return;
-        private_heading(out, "Failing alerts", survey->overview.n_failing);
-        emit(out, "<ul class=\"card rows alarm\" id=\"alerts\">\n");
-        FOREACH (const AlertInfo, alert, list->alerts) {
-                if (!alert_is_failing(alert, list->peers))
-                        continue;
-                begin_row(out, alert->alert.name, SERVICE_DOWN, "failing", alert->failing_since, list->at);
-                private_paragraph(out, "reason", alert_failure_reason(alert));
-                emit(out, "<p class=\"dim\">Pending notifications: %u</p></li>\n",
-                                (unsigned) alert->pending);
+        emit(out, "<ul class=\"card rows\" id=\"problems\" aria-label=\"Problems\">\n");
+        FOREACH (const Problem, problem, problems) {
+                const ServiceState state = state_of_severity(problem->severity);
+
+                emit(out, "<li><p class=\"state %s\">", html_class(state));
+                html_icon(out, state);
+                emit(out, "<bdi>");
+                private_text(out, problem->fact);
+                emit(out, "</bdi></p></li>\n");
         }
+        if (n_more > 0)
+                emit(out, "<li><p class=\"dim\">And %u more like these.</p></li>\n", n_more);
         emit(out, "</ul>\n");
 }
 
@@ -205,37 +206,45 @@ static void put_nodes(Writer *out, const ClusterReading *list) {
         emit(out, "<ul class=\"card rows\" id=\"nodes\">\n");
         FOREACH (const PeerInfo, peer, list->peers) {
                 g_autofree char *phrase = peer_phrase(peer, list->node, list->at);
+                const ServiceState state = peer_is_lost(peer) ? SERVICE_DOWN : SERVICE_UP;
 
-                begin_row(out, peer_name(&peer->peer), peer_is_lost(peer) ? SERVICE_DOWN : SERVICE_UP,
-                                *phrase ? phrase : "live", /* since= */ 0, list->at);
-                private_paragraph(out, "reason", peer->problem);
+                emit(out, "<li><b><bdi>");
+                private_text(out, peer_name(&peer->peer));
+                emit(out, "</bdi></b><p class=\"state %s\">", html_class(state));
+                html_icon(out, state);
+                emit(out, "%s</p>", *phrase ? phrase : "live");
                 private_paragraph(out, "reason", peer->remedy);
                 emit(out, "</li>\n");
         }
         emit(out, "</ul>\n");
 }
 
+/* What is down although nothing needs a person is within maintenance. */
+static ServiceState state_of_all(const Overview *overview) {
+        if (overview->severity == SEVERITY_CRITICAL)
+                return SERVICE_DOWN;
+        if (overview->state == CHECK_UNKNOWN)
+                return SERVICE_UNKNOWN;
+        if (overview->severity == SEVERITY_WARNING)
+                return SERVICE_DEGRADED;
+        return overview->state == CHECK_DOWN ? SERVICE_MAINTENANCE : SERVICE_UP;
+}
+
 GBytes *private_list_html(const Visit *visit, const ClusterReading *list, const PrivateReports *reports) {
-        g_autofree char *hint = hint_without_commands(list->node->hint);
+        _cleanup_(overview_freep) Overview *overview = overview_of(list);
+        g_autofree char *rest = overview_after_headline(overview);
         _cleanup_(survey_done) Survey survey;
         Writer out;
 
         survey_init(&survey, visit, list);
         survey.reports = reports;
-        out = private_begin(visit,
-                        survey.overview.is_unstable ? SERVICE_DEGRADED
-                                                    : private_service_state(survey.overview.state),
-                        survey.overview.headline);
-        private_paragraph(&out, "reason", survey.overview.more->str);
+        out = private_begin(visit, state_of_all(overview), overview->headline);
+        private_paragraph(&out, "reason", rest);
         private_end_hero(&out, list->node, list->at);
-        *hint = g_ascii_toupper(*hint);
-        private_paragraph(&out, "warning", hint);
+        put_problems(&out, overview);
         put_search(&out, &survey);
-        for (CheckGroup group = 0; group < GROUP_COUNT; group++) {
-                if (group == GROUP_UNSTABLE)
-                        put_alerts(&out, &survey);
+        for (CheckGroup group = 0; group < GROUP_COUNT; group++)
                 put_group(&out, &survey, group);
-        }
         put_next(&out, &survey);
         if (survey.rows->len > 0) {
                 emit(&out, "<p class=\"next dim\">Bars and figures cover %u days.</p>\n",

@@ -165,6 +165,7 @@ static void run_effect(Manager *m, CoreEffect *effect) {
                 return;
         case CORE_ATTEMPTED:
                 explain_sent(&m->local, effect);
+                test_messages_attempted(m->test_messages, effect);
                 return;
         case CORE_COMMITTED:
                 show(m, effect);

@@ -66,6 +66,8 @@ struct Manager {
         /* of status.c */
         CheckView *shown;               /* the last result of manager_check_view() */
         char *hint, *old_hint;          /* borrowed by the last two ManagerStatus */
+        GPtrArray *problems;            /* borrowed by the last ManagerStatus */
+        char *troubles;                 /* see manager_set_troubles() */
         bool removal_claimed;           /* a minority reports that this node was removed */
         sd_event_source *status_source; /* end of turn: STATUS= and node_changed */
 

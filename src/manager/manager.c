@@ -294,7 +294,8 @@ void manager_reload(Manager *m) {
         network_reload(m->local.network);
         if (m->file)
                 document_file_reload(m->file);
-        journal_event(EVENT_RELOADED, NULL, "Reloaded the configuration.");
+        else
+                journal_event(EVENT_RELOADED, NULL, RELOADED_TEXT);
         manager_touch_status(m);
 }
 
@@ -321,6 +322,8 @@ Manager *manager_free(Manager *m) {
         (void) check_view_free(m->shown);
         g_free(m->hint);
         g_free(m->old_hint);
+        g_clear_pointer(&m->problems, g_ptr_array_unref);
+        g_free(m->troubles);
         (void) value_unref(m->local.value);
         (void) identity_files_close(m->local.files);
         g_free(m);

@@ -12,6 +12,7 @@
 #include "api/measurements.h"
 #include "model/document.h"
 #include "node/interface.h"
+#include "problems/reading.h"
 #include "verdict/recent.h"
 #include "verdict/view.h"
 
@@ -41,6 +42,9 @@ void manager_set_observer(Manager *manager, const ManagerObserver *observer, voi
 /* ---- questions ---- */
 
 void manager_status(Manager *manager, ManagerStatus *ret);
+/* Sentences that follow the quorum and the outages in the status of the unit. The text is copied. */
+void manager_set_troubles(Manager *manager, const char *text);
+ProblemDelays manager_problem_delays(void);
 
 /* The committed cluster state. */
 const Value *manager_value(Manager *manager);
@@ -51,6 +55,7 @@ int manager_peer_view(Manager *manager, const char *node_id, PeerView *ret);
 int manager_check_view(Manager *manager, const char *check_id, const CheckView **ret);
 /* Of HoldInfo, or NULL. For a field of an object, which then owns the list. */
 GPtrArray *manager_check_holds(Manager *manager, const Check *check);
+OutageInfo *manager_check_outage(Manager *manager, const Check *check); /* likewise */
 /* The performance data from the last probe of this node, or NULL. The caller frees. */
 char **manager_check_readings(Manager *manager, const char *check_id);
 const ProbeInfo *manager_check_probe(Manager *manager, const char *check_id); /* NULL: none */
@@ -58,6 +63,7 @@ RecentCounts manager_check_recent(Manager *manager, const char *check_id);    /*
 Counters *manager_counters(Manager *manager); /* only after init; the caller frees */
 /* Live nodes without the credential that this alert names; the caller frees. */
 char **manager_alert_lacking(Manager *manager, const char *alert_id);
+const FailedTest *manager_alert_failed_test(Manager *manager, const char *alert_id); /* NULL: none */
 GPtrArray *manager_presets(const Manager *manager); /* see presets_load(); the caller frees */
 const TrustFile *manager_trust(Manager *manager);
 

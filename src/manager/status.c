@@ -12,16 +12,19 @@
 #include "alerts/open-notes.h"
 #include "base/limits.h"
 #include "base/names.h"
+#include "base/text.h"
 #include "cluster/voters.h"
 #include "effects/prober.h"
+#include "loop/timing.h"
 #include "manager/core-loop.h"
 #include "manager/internal.h"
 #include "model/credential.h"
-#include "model/phrases.h"
 #include "node/identity-files.h"
+#include "problems/hints.h"
 #include "transport/identity.h"
 
 #define HINT_ALERTS_MAX 3
+#define TROUBLES_MAX_BYTES 3000 /* systemd drops a notification of more than 4,096 bytes */
 
 /* ---- the node ---- */
 
@@ -33,41 +36,11 @@ static bool advertises_other_port(const Manager *m) {
                port != identity_files_bind_port(m->local.files);
 }
 
-/* Returns the most important warning, or "". */
-static const char *find_hint(const Manager *m, const ManagerStatus *status, bool uncounted) {
-        if (core_is_removed(m->local.core))
-                return "this node was removed from its cluster and no longer probes; to reuse the host, run "
-                       "\"quctl node reset\"";
-        if (m->removal_claimed && !*status->master)
-                return "another node reports that this node was removed; if that is correct, run \"quctl "
-                       "node reset\"";
-        if (consensus_disk_failed(core_consensus(m->local.core)))
-                return "cannot write to disk: this node probes, but does not count towards the quorum";
-        if (status->live < status->need)
-                return "without a quorum, no outages are reported; see \"man quptime-operations\"";
-        if (clock_problem(core_clock(m->local.core)))
-                return clock_problem(core_clock(m->local.core));
-        if (uncounted)
-                return "a live node does not count" PHRASE_SEE "\"quctl doctor\"";
-        if (core_heartbeat_problem(m->local.core))
-                return "no node can call heartbeat_url" PHRASE_SEE "\"quctl doctor\"";
+static bool has_newer_records(const Manager *m) {
         for (RecordKind kind = 0; kind < _RECORD_KIND_MAX; kind++)
                 if (value_first_newer(m->local.value, kind, NULL))
-                        return "the cluster uses features of a newer version; upgrade this node, and see "
-                               "\"quctl doctor\"";
-        if (prober_is_overloaded(m->prober))
-                return "this node cannot keep up with its checks" PHRASE_SEE "\"quctl doctor\"";
-        if (status->n_voters == 1 && advertises_other_port(m))
-                return "this node does not listen on its advertised port; unless that port is forwarded, "
-                       "correct the address with \"quctl node edit\"";
-        if (status->n_voters == 4 && status->live < 4)
-                return "no further node may fail; start the dead node, or remove it with \"quctl node "
-                       "remove\"";
-        if (status->n_voters == 2)
-                return "two nodes tolerate no failure; add a third";
-        if (status->n_voters == 4)
-                return "four nodes tolerate only one failure, like three; add or remove a node";
-        return "";
+                        return true;
+        return false;
 }
 
 static bool has_rejected_edit(const Manager *m) {
@@ -76,8 +49,39 @@ static bool has_rejected_edit(const Manager *m) {
         return access(path, F_OK) >= 0;
 }
 
+/* Returns the text of the most important one, or "". */
+static const char *find_hints(
+                const Manager *m, const ManagerStatus *status, bool uncounted, GPtrArray *problems) {
+        const Core *core = m->local.core;
+        const ClusterClock *clock = core_clock(core);
+        const bool applies[_HINT_MAX] = {
+                [HINT_REMOVED] = core_is_removed(core),
+                [HINT_REMOVAL_CLAIMED] = m->removal_claimed && !*status->master && !core_is_removed(core),
+                [HINT_DISK_FAILED] = consensus_disk_failed(core_consensus(core)),
+                [HINT_NO_QUORUM] = status->live < status->need,
+                [HINT_CLOCKS_DISAGREE] = clock->state == CLOCK_DISPUTED,
+                [HINT_CLOCK_WRONG] = clock->state != CLOCK_DISPUTED && clock_problem(clock),
+                [HINT_UNCOUNTED] = uncounted,
+                [HINT_HEARTBEAT_FAILS] = core_heartbeat_problem(core),
+                [HINT_NEWER_FEATURES] = has_newer_records(m),
+                [HINT_OVERLOADED] = prober_is_overloaded(m->prober),
+                [HINT_OTHER_PORT] = status->n_voters == 1 && advertises_other_port(m),
+                [HINT_NO_SPARE_NODE] = status->n_voters == 4 && status->live == 3,
+                [HINT_TWO_NODES] = status->n_voters == 2 && status->live == 2,
+                [HINT_FOUR_NODES] = status->n_voters == 4 && status->live == 4,
+        };
+        const char *first = NULL;
+
+        for (Hint hint = 0; hint < _HINT_MAX; hint++)
+                if (applies[hint]) {
+                        first = first ?: hint_text(hint);
+                        hint_add_problem(hint, status->directory, problems);
+                }
+        return first ?: "";
+}
+
 /* Appends the alerts that lack a credential or a live sender, a rejected edit, and an open note. */
-static const char *add_hints(Manager *m, const char *hint, size_t *ret_cluster_length) {
+static const char *add_hints(Manager *m, const char *hint, bool is_rejected, size_t *ret_cluster_length) {
         g_autofree char *note = open_notes_reminder(
                         core_open_notes(m->local.core), m->local.value, /* check_id= */ NULL);
         g_autoptr(GString) text = g_string_new(hint);
@@ -116,10 +120,9 @@ static const char *add_hints(Manager *m, const char *hint, size_t *ret_cluster_l
         if (n_hints > HINT_ALERTS_MAX)
                 g_string_append_printf(text, "; and %u more alerts", n_hints - HINT_ALERTS_MAX);
         *ret_cluster_length = text->len;
-        if (has_rejected_edit(m))
-                g_string_append_printf(text,
-                                "%san edit of " FILE_CLUSTER " was rejected" PHRASE_SEE "\"quctl doctor\"",
-                                text->len > 0 ? "; " : "");
+        if (is_rejected)
+                g_string_append_printf(
+                                text, "%s%s", text->len > 0 ? "; " : "", hint_text(HINT_EDIT_REJECTED));
         if (note && text->len + strlen(note) + 2 <= DETAIL_MAX_BYTES)
                 g_string_append_printf(text, "%s%s", text->len > 0 ? "; " : "", note);
         if (g_strcmp0(m->hint, text->str) != 0) {
@@ -128,6 +131,19 @@ static const char *add_hints(Manager *m, const char *hint, size_t *ret_cluster_l
                 m->hint = g_string_free(g_steal_pointer(&text), /* free_segment= */ FALSE);
         }
         return m->hint;
+}
+
+static void add_problems(Manager *m, ManagerStatus *status, bool uncounted) {
+        const bool is_rejected = has_rejected_edit(m);
+        GPtrArray *problems = problem_list_new();
+
+        status->hint = add_hints(m, find_hints(m, status, uncounted, problems), is_rejected,
+                        &status->cluster_hint_length);
+        if (is_rejected)
+                hint_add_problem(HINT_EDIT_REJECTED, status->directory, problems);
+        open_notes_add_problem(core_open_notes(m->local.core), m->local.value, problems);
+        g_clear_pointer(&m->problems, g_ptr_array_unref);
+        status->problems = m->problems = problems;
 }
 
 static uint64_t join_bytes(const Manager *m) {
@@ -167,7 +183,7 @@ static void add_cluster(Manager *m, ManagerStatus *status) {
         if (strcmp(status->master, status->node_id) == 0 && !local_is_master(&m->local))
                 status->master = ""; /* it leads, but has no lease now */
         status->quorum = status->live >= status->need && *status->master;
-        status->hint = add_hints(m, find_hint(m, status, uncounted), &status->cluster_hint_length);
+        add_problems(m, status, uncounted);
 }
 
 void manager_status(Manager *m, ManagerStatus *ret) {
@@ -196,10 +212,12 @@ static int on_status(sd_event_source *source, void *userdata) {
                 (void) sd_notify(0, "STATUS=waiting for quctl init");
         else
                 (void) sd_notifyf(0,
-                                "STATUS=master %s, quorum %s (%u of %u live, need %u), %zu check%s down%s",
+                                "STATUS=master %s, quorum %s (%u of %u live, need %u), %zu check%s "
+                                "down%s%s%s",
                                 *status.master ? value_node_name(m->local.value, status.master) : "none",
                                 status.quorum ? "yes" : "no", status.live, status.n_voters, status.need,
-                                n_down, n_down == 1 ? "" : "s", status.quorum ? "" : " when last known");
+                                n_down, n_down == 1 ? "" : "s", status.quorum ? "" : " when last known",
+                                text_is_set(m->troubles) ? ". " : "", m->troubles ?: "");
         if (m->window_timer)
                 window_timer_update(m->window_timer);
         if (m->local.observer)
@@ -209,6 +227,20 @@ static int on_status(sd_event_source *source, void *userdata) {
 
 void manager_touch_status(Manager *m) {
         (void) end_of_turn(m->local.event, &m->status_source, on_status, m);
+}
+
+void manager_set_troubles(Manager *m, const char *text) {
+        if (g_strcmp0(m->troubles ?: "", text) == 0)
+                return;
+        g_free(m->troubles);
+        m->troubles = text_clean(text, TROUBLES_MAX_BYTES);
+        manager_touch_status(m);
+}
+
+ProblemDelays manager_problem_delays(void) {
+        const RuleTiming *rules = &timing()->rules;
+
+        return (ProblemDelays){ rules->cannot_probe, rules->alert_failing, rules->no_quorum };
 }
 
 /* ---- objects ---- */
@@ -246,6 +278,10 @@ GPtrArray *manager_check_holds(Manager *m, const Check *check) {
         return m->hold_watch ? hold_watch_list(m->hold_watch, check) : NULL;
 }
 
+OutageInfo *manager_check_outage(Manager *m, const Check *check) {
+        return m->hold_watch ? hold_watch_outage(m->hold_watch, check) : NULL;
+}
+
 /* The last probe of a check that has moved to other nodes would stay for ever. */
 const ProbeInfo *manager_check_probe(Manager *m, const char *check_id) {
         const ProbeInfo *probe = m->measurements ? measurements_probe(m->measurements, check_id) : NULL;
@@ -277,6 +313,10 @@ char **manager_alert_lacking(Manager *m, const char *alert_id) {
 
         return alert && m->local.core ? core_lacking(m->local.core, instant_now(), alert, NULL)
                                       : g_new0(char *, 1);
+}
+
+const FailedTest *manager_alert_failed_test(Manager *m, const char *alert_id) {
+        return m->local.core ? core_failed_test(m->local.core, alert_id) : NULL;
 }
 
 const TrustFile *manager_trust(Manager *m) {

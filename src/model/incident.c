@@ -71,6 +71,8 @@ static const Field incident_fields[] = {
         FIELD(Incident, past_down, FIELD_OBJECT, .object = &past_down_type),
         FIELD(Incident, account, FIELD_OBJECT, .object = &account_type),
         FIELD_AS("inherited", Incident, is_inherited, FIELD_BOOL),
+        FIELD(Incident, restart, FIELD_UINT),
+        FIELD(Incident, old_ack, FIELD_USEC),
         FIELD(Incident, extra, FIELD_EXTRA, .max = STATE_EXTRA_MAX_BYTES),
 };
 const ObjectType incident_type = OBJECT_TYPE(Incident, "incident", incident_fields);

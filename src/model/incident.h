@@ -92,6 +92,10 @@ typedef struct Incident {
         usec_t ack_until;     /* 0: not acknowledged */
         char *ack_by;
         char *ack_reason;
+        /* Set when it reopens although no alert waits for RECOVERED, so that people see a new outage: */
+        uint64_t restart; /* the number of that transition */
+        /* ack_until at that time; a later acknowledgement differs, whichever master takes it */
+        usec_t old_ack;
         GPtrArray *alerts; /* of IncidentAlert */
         char *newer_kind;  /* Field.newer */
         char *extra;

@@ -2,6 +2,7 @@
 #include "model/info.h"
 
 #include "base/limits.h"
+#include "model/problem.h"
 
 static const Field notified_alert_fields[] = {
         FIELD(NotifiedAlert, name, FIELD_STRING),
@@ -20,6 +21,13 @@ static const Field hold_info_fields[] = {
         FIELD(HoldInfo, only_hours, FIELD_BOOL),
 };
 const ObjectType hold_info_type = OBJECT_TYPE(HoldInfo, "hold", hold_info_fields);
+
+static const Field outage_info_fields[] = {
+        FIELD(OutageInfo, id, FIELD_STRING),
+        FIELD(OutageInfo, due_at, FIELD_TIME),
+        FIELD_AS("behind", OutageInfo, is_behind, FIELD_BOOL),
+};
+const ObjectType outage_info_type = OBJECT_TYPE(OutageInfo, "outage", outage_info_fields);
 
 DEFINE_STRTAB(doubt, Doubt, "none", "disabled", "waiting", "no-master", "lagging", "few-votes",
                 "no-majority");
@@ -96,6 +104,7 @@ static const Field node_info_fields[] = {
         FIELD(NodeInfo, beat_url, FIELD_STRING),
         FIELD(NodeInfo, join_bytes, FIELD_UINT),
         FIELD(NodeInfo, hint, FIELD_STRING),
+        FIELD_AS("local_problems", NodeInfo, problems, FIELD_LIST, .object = &problem_type),
         FIELD(NodeInfo, time, FIELD_TIME, .flags = FIELD_LIVE),
 };
 const ObjectType node_info_type = OBJECT_TYPE(NodeInfo, "node", node_info_fields);

@@ -31,6 +31,9 @@ typedef enum RemedyAction {
         REMEDY_EDIT_NODE,
         REMEDY_REPLACE_NODE,
         REMEDY_REMOVE_NODE,
+        REMEDY_RESET_NODE,
+        REMEDY_RESOLVE_NOTE,   /* the subject is the ID of its thread */
+        REMEDY_PREVIEW_CONFIG, /* the subject is a file */
         REMEDY_EDIT_CLUSTER,
         REMEDY_DIAGNOSE,
         REMEDY_SHOW_LOG,

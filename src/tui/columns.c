@@ -6,10 +6,10 @@
 
 #include "display/cells.h"
 #include "display/history-text.h"
-#include "display/overview.h"
 #include "display/text.h"
 #include "display/words.h"
 #include "model/node-check.h"
+#include "problems/groups.h"
 
 static int compare_text(const char *a, const char *b) {
         return g_strcmp0(a ?: "", b ?: "");

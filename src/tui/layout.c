@@ -5,14 +5,16 @@
 #include <string.h>
 #include <time.h>
 
-#include "client/failing-alerts.h"
-#include "display/overview.h"
+#include "display/cells.h"
 #include "display/text.h"
+#include "problems/advice.h"
+#include "problems/headline.h"
 #include "tui/help.h"
 
 /* Smaller terminals show only the header and the rows. */
 #define FRAMED_LEAST_HEIGHT 8
 #define FRAMED_LEAST_WIDTH 24
+#define HEIGHT_PER_PROBLEM 8 /* 24 lines show three */
 
 static const char *const tab_titles[_TAB_MAX] = { "Nodes", "Checks", "Alerts" };
 
@@ -21,7 +23,7 @@ static const char *const tab_titles[_TAB_MAX] = { "Nodes", "Checks", "Alerts" };
 void layout_init(Layout *layout) {
         assert(layout);
 
-        *layout = (Layout){ .tab = TAB_CHECKS };
+        *layout = (Layout){ .tab = TAB_CHECKS, .overview = overview_new() };
         for (size_t i = 0; i < _TAB_MAX; i++)
                 layout->lists[i] = list_new(tab_models[i]);
 }
@@ -31,8 +33,7 @@ void layout_done(Layout *layout) {
 
         for (size_t i = 0; i < _TAB_MAX; i++)
                 layout->lists[i] = list_free(layout->lists[i]);
-        g_clear_pointer(&layout->summary, g_free);
-        g_clear_pointer(&layout->failing_alerts, g_free);
+        layout->overview = overview_free(layout->overview);
         g_clear_pointer(&layout->event, g_free);
         g_clear_pointer(&layout->status, g_free);
         if (layout->typing)
@@ -44,25 +45,16 @@ void layout_done(Layout *layout) {
 
 void layout_count(Layout *layout, const GPtrArray *peers, const GPtrArray *checks, const GPtrArray *alerts) {
         const NodeInfo unknown = {}, *node = layout->node ?: &unknown;
-        _cleanup_(overview_done) Overview overview = {};
 
-        overview_init(&overview, &(ClusterReading){ layout->now_realtime, node, peers, alerts, checks });
-        g_free(layout->summary);
-        layout->summary = node->initialized ? g_strdup(overview.text) : NULL;
-        layout->state = overview.state;
+        (void) overview_free(layout->overview);
+        layout->overview =
+                        overview_of(&(ClusterReading){ layout->now_realtime, node, peers, alerts, checks });
         layout->totals[TAB_PEERS] = peers->len;
-        layout->totals[TAB_CHECKS] = overview.checks->len;
+        layout->totals[TAB_CHECKS] = layout->overview->n_checks;
         layout->totals[TAB_ALERTS] = alerts->len;
-        layout->n_offline = overview.n_offline;
-        layout->n_down = overview.counts[GROUP_DOWN];
-        layout->n_unknown = overview.counts[GROUP_STALE] + overview.counts[GROUP_WAITING];
-        layout->n_unstable = overview.counts[GROUP_UNSTABLE];
-        layout->n_failing = overview.n_failing;
         layout->n_pending = 0;
         FOREACH (const AlertInfo, alert, alerts)
                 layout->n_pending += alert->pending;
-        g_free(layout->failing_alerts);
-        layout->failing_alerts = failing_alerts_text(alerts, peers);
 }
 
 void layout_set_event(Layout *layout, bool is_good, const char *text, usec_t when) {
@@ -245,18 +237,21 @@ static void draw_segments(const Layout *layout, Canvas *canvas, int x, unsigned 
 
 /* ---- tabs ---- */
 
+static char *count_text(uint64_t n, const char *word) {
+        return n > 0 ? g_strdup_printf("%" G_GUINT64_FORMAT " %s", n, word) : NULL;
+}
+
 static char *trouble_of(const Layout *layout, Tab tab) {
+        const Overview *overview = layout->overview;
+
         if (tab == TAB_PEERS)
-                return layout->n_offline > 0 ? g_strdup_printf("%zu offline", layout->n_offline) : NULL;
-        if (tab == TAB_ALERTS && layout->n_failing > 0)
-                return g_strdup_printf("%zu failing", layout->n_failing);
+                return count_text(overview_count(overview, PROBLEM_NODE_OFFLINE, SEVERITY_INFO), "offline");
         if (tab == TAB_ALERTS)
-                return layout->n_pending > 0 ? g_strdup_printf("%zu pending", layout->n_pending) : NULL;
-        if (layout->n_down > 0)
-                return g_strdup_printf("%zu down", layout->n_down);
-        if (layout->n_unknown > 0)
-                return g_strdup_printf("%zu unknown", layout->n_unknown);
-        return layout->n_unstable > 0 ? g_strdup_printf("%zu unstable", layout->n_unstable) : NULL;
+                return count_text(overview_count(overview, PROBLEM_ALERT_FAILING, SEVERITY_INFO), "failing")
+                                       ?: count_text(layout->n_pending, "pending");
+        return count_text(overview->groups[GROUP_DOWN], "down")
+                ?: count_text(overview->groups[GROUP_STALE] + overview->groups[GROUP_WAITING], "unknown")
+                ?: count_text(overview->groups[GROUP_UNSTABLE], "unstable");
 }
 
 /* Variants of a tab title, longest first. Totals are dropped before problems. */
@@ -313,7 +308,8 @@ static int draw_part(Canvas *canvas, int x, Style style, const char *text) {
 
 static int draw_tab(const Layout *layout, Canvas *canvas, int x, Tab tab, const TabLook *look) {
         const Style bit = tab == layout->tab ? STYLE_SELECTED : 0;
-        const Style alarm = tab == TAB_CHECKS && layout->n_down == 0 ? STYLE_BAR : STYLE_BAD;
+        const Style alarm = tab == TAB_CHECKS && layout->overview->groups[GROUP_DOWN] == 0 ? STYLE_BAR
+                                                                                           : STYLE_BAD;
         g_autofree char *trouble = trouble_of(layout, tab);
         _cleanup_(tab_text_done) TabText text;
 
@@ -337,11 +333,15 @@ static void draw_tabs(const Layout *layout, Canvas *canvas) {
 
 /* ---- problems ---- */
 
+static Style style_of_color(Color color) {
+        if (color == COLOR_BAD)
+                return STYLE_BAD;
+        return color == COLOR_GOOD ? STYLE_GOOD : STYLE_NOTICE;
+}
+
 static char *summary_text(const Layout *layout, Style *ret_style) {
-        static const Style styles[] = {
-                [CHECK_UNKNOWN] = STYLE_NOTICE, [CHECK_UP] = STYLE_GOOD, [CHECK_DOWN] = STYLE_BAD
-        };
-        g_autofree char *age = NULL;
+        const Overview *overview = layout->overview;
+        g_autofree char *age = NULL, *rest = NULL;
 
         *ret_style = STYLE_ALARM;
         if (layout->problem && layout->read_at == 0)
@@ -350,17 +350,33 @@ static char *summary_text(const Layout *layout, Style *ret_style) {
                 age = text_age(usec_sub(layout->now_realtime, layout->read_at));
                 return g_strdup_printf("Last updated %s ago. %s", age, layout->problem);
         }
-        *ret_style = layout->state == CHECK_UP && layout->n_unstable > 0 ? STYLE_NOTICE
-                                                                         : styles[layout->state];
-        return layout->read_at > 0 ? g_strdup(layout->summary) : NULL;
+        if (layout->read_at == 0 || !overview->headline || !layout->node || !layout->node->initialized)
+                return NULL;
+        *ret_style = style_of_color(overview_color(overview));
+        rest = overview_after_headline(overview);
+        return g_strconcat(overview->headline, ".", rest, NULL);
 }
 
-static const char *hint_text(const Layout *layout) {
-        if (layout->problem)
-                return NULL;
-        if (layout->node && has_text(layout->node->hint))
-                return layout->node->hint;
-        return layout->tab == TAB_CHECKS ? layout->history_problem : NULL;
+/* Draws upwards from the line before `end`. Returns the first line that it has used. */
+static unsigned draw_problems(const Layout *layout, Canvas *canvas, unsigned end) {
+        const unsigned width = canvas_width(canvas) - 4;
+        unsigned n_more;
+        g_autoptr(GPtrArray) problems =
+                        overview_beside_rows(layout->overview, /* max_per_kind= */ 2, &n_more);
+
+        if (layout->problem) /* they are out of date */
+                return end;
+        if (layout->tab == TAB_CHECKS && layout->history_problem)
+                (void) canvas_text(canvas, (int) --end, 2, width, STYLE_NOTICE, layout->history_problem);
+        for (unsigned i = MIN(problems->len, canvas_height(canvas) / HEIGHT_PER_PROBLEM); i-- > 0;) {
+                const Problem *problem = problems->pdata[i];
+                g_autofree char *advice = problem_advice(problem);
+                g_autofree char *text = g_strjoin("; ", problem->fact, advice, NULL);
+
+                (void) canvas_text(canvas, (int) --end, 2, width,
+                                style_of_color(severity_color(problem->severity)), text);
+        }
+        return end;
 }
 
 static void draw_line(Canvas *canvas, int y, const char *left, const char *right) {
@@ -488,10 +504,7 @@ static void draw_framed(Layout *layout, Canvas *canvas, Dialogs *dialogs) {
         problem = summary_text(layout, &style);
         if (problem)
                 draw_on_line(canvas, 2, 2, width - 4, style, problem);
-        if (layout->failing_alerts)
-                (void) canvas_text(canvas, (int) --end, 2, width - 4, STYLE_BAD, layout->failing_alerts);
-        if (hint_text(layout))
-                (void) canvas_text(canvas, (int) --end, 2, width - 4, STYLE_NOTICE, hint_text(layout));
+        end = draw_problems(layout, canvas, end);
         draw_rows(layout, canvas, 3, 2, width - 4, end - 3);
         draw_bottom(layout, canvas, (int) height - 2);
         draw_dialogs(canvas, dialogs, 1, height - 2);

@@ -7,11 +7,12 @@
  *   │ [1] Nodes  [2] Checks …    │   tabs, and the filter
  *   ├─ summary ──────────────────┤
  *   │ rows                       │
- *   │ hint, failing alerts       │
+ *   │ the worst problems         │
  *   └─ the last event ──── 1-9/9 ┘
  *   keys, a message, or the filter being typed */
 
 #include "model/info.h"
+#include "problems/overview.h"
 #include "tui/columns.h"
 #include "tui/dialogs.h"
 #include "tui/list.h"
@@ -26,10 +27,8 @@ typedef struct Layout {
         const char *history_problem; /* why the checks have no bars; borrowed; NULL: none */
         usec_t read_at;              /* when the data was read; 0: never */
         size_t totals[_TAB_MAX];
-        size_t n_offline, n_down, n_unknown, n_unstable, n_pending, n_failing;
-        char *summary; /* Overview.text; NULL: the node is not known or not initialized */
-        CheckState state;
-        char *failing_alerts; /* NULL: none */
+        size_t n_pending;
+        Overview *overview; /* empty before layout_count() */
 
         char *event; /* the last one */
         bool event_is_good;

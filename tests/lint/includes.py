@@ -17,7 +17,7 @@ INCLUDE = re.compile(r'^\s*#\s*include\s+"([^"]+)"')
 
 # Clients also use the pure rooms that read the configuration and render messages, but none of these.
 DECIDING_ROOMS = ["consensus", "schedule", "verdict", "core"]
-ONLY = {"applet": ["applet", "base", "model", "client", "api", "display"]}
+ONLY = {"applet": ["applet", "base", "model", "problems", "client", "api", "display"]}
 
 
 def is_of_daemon(room, order):

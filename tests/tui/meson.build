@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 # `quctl tui` in a real terminal, tmux(1), before real daemons; each file speaks TAP.
-foreach t : ['dashboard', 'forms', 'outputs']
+foreach t : ['dashboard', 'forms', 'outputs', 'problems']
         test(
                 'tui-' + t,
                 python,
@@ -8,7 +8,7 @@ foreach t : ['dashboard', 'forms', 'outputs']
                 suite: 'tui',
                 protocol: 'tap',
                 timeout: 900,
-                depends: [quptimed, quctl],
+                depends: t == 'problems' ? programs : [quptimed, quctl],
                 env: {'QUPTIME_BUILD': meson.project_build_root(), 'QUPTIME_PATIENCE': patience},
         )
 endforeach

@@ -8,6 +8,7 @@
 #include "ctl/call.h"
 #include "ctl/change.h"
 #include "ctl/confirm.h"
+#include "ctl/id-prefix.h"
 #include "ctl/json.h"
 #include "ctl/output.h"
 #include "ctl/pager.h"
@@ -16,6 +17,9 @@
 #include "display/cells.h"
 #include "display/table.h"
 #include "display/text.h"
+#include "model/remedy.h"
+#include "problems/advice.h"
+#include "problems/of-alerts.h"
 #include "wire/codec.h"
 
 static const char variables[] =
@@ -154,6 +158,23 @@ const Verb verb_alert_remove = {
         .run = change_simply,
 };
 
+/* The alert may have been removed meanwhile. Then there is no advice. */
+static ExitStatus fail_test(Context *context, const char *id_or_name, const char *text) {
+        _cleanup_(client_error_done) ClientError error = {};
+        _cleanup_(remedy_freep) Remedy *remedy = NULL;
+        g_autoptr(GPtrArray) alerts = NULL;
+        g_autofree char *advice = NULL;
+        const Alert *alert = NULL;
+
+        if (client_read(context->client, "ListAlerts", &alerts, &error) >= 0)
+                alert = row_find(alerts, &alert_info_type, id_or_name);
+        remedy = alert ? alert_remedy(alert, text) : NULL;
+        advice = problem_advice(&(Problem){ .remedy = remedy });
+        if (!advice)
+                return fail(STATUS_FAILED, "The test failed: %s", text);
+        return fail(STATUS_FAILED, "The test failed: %s\nTo correct the alert, %s.", text, advice);
+}
+
 static ExitStatus run_test(Context *context, const Arguments *arguments) {
         const char *id_or_name = arguments_word(arguments, 0);
         g_autofree char *json = client_arguments("id_or_name", id_or_name, NULL);
@@ -168,7 +189,7 @@ static ExitStatus run_test(Context *context, const Arguments *arguments) {
         text = test_results_text(answer->results, /* is_check= */ false, &delivered);
         escaped = text_escape_lines(text);
         if (!delivered)
-                return fail(STATUS_FAILED, "The test failed: %s", text);
+                return fail_test(context, id_or_name, text);
         if (is_for_people(context))
                 confirm_test(context, "through alert", id_or_name, answer->results);
         else if (wants_text(context))

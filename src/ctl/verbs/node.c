@@ -20,6 +20,7 @@
 #include "display/text.h"
 #include "display/words.h"
 #include "model/fingerprint.h"
+#include "problems/of-nodes.h"
 
 static const Flag node_add_flags[] = {
         { .name = "yes", .letter = 'y', .type = FLAG_BOOL, .help = "Accept any fingerprint without asking" },

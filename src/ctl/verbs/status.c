@@ -4,7 +4,6 @@
 
 #include <stdio.h>
 
-#include "client/failing-alerts.h"
 #include "client/history.h"
 #include "ctl/call.h"
 #include "ctl/check-list.h"
@@ -62,47 +61,33 @@ static bool needs_an_alert(const Report *report) {
         return report->conditions && counts(report, "alerts");
 }
 
-static void add_problem(GString *problems, unsigned n, const char *noun, const char *state) {
+static void add_problem(GString *problems, uint64_t n, const char *noun, const char *state) {
         if (n > 0)
-                g_string_append_printf(problems, "%s%u %s%s %s", problems->len > 0 ? ", " : "", n, noun,
-                                n == 1 ? " is" : "s are", state);
+                g_string_append_printf(problems, "%s%u %s%s %s", problems->len > 0 ? ", " : "", (unsigned) n,
+                                noun, n == 1 ? " is" : "s are", state);
 }
 
-static void add_node_problems(GString *problems, const GPtrArray *peers) {
-        unsigned n_dead = 0, n_not_counted = 0;
-
-        for (unsigned i = 0; i < peers->len; i++) {
-                const PeerInfo *peer = g_ptr_array_index(peers, i);
-
-                n_dead += !peer->live;
-                n_not_counted += peer->live && peer->problem && *peer->problem;
-        }
-        add_problem(problems, n_dead, "node", "not live");
-        add_problem(problems, n_not_counted, "node", "not counted");
-}
-
-static void add_alert_problems(GString *problems, const GPtrArray *alerts, const GPtrArray *peers) {
-        unsigned n = 0;
-
-        FOREACH (const AlertInfo, alert, alerts)
-                n += alert_is_failing(alert, peers);
-        add_problem(problems, n, "alert", "failing");
-}
-
-/* The checks must have been read. */
+/* The checks must have been read. Scripts rely on the exit status, so only these kinds of problems count. */
 static ExitStatus report_health(const Report *report, const Context *context) {
+        _cleanup_(overview_freep) Overview *overview = overview_of(&(ClusterReading){
+                        .node = report->node, .peers = report->peers, .alerts = report->alerts });
         const bool no_quorum = counts(report, "quorum") && !report->node->quorum;
         const bool lacks_alerts = needs_an_alert(report) && report->checks.n_enabled > 0 &&
                                   report->checks.n_with_alert == 0;
         const bool is_said = report->is_summary && !lacks_alerts;
         g_autoptr(GString) problems = g_string_new(no_quorum ? "no quorum" : "");
 
-        if (counts(report, "nodes"))
-                add_node_problems(problems, report->peers);
+        if (counts(report, "nodes")) {
+                add_problem(problems, overview_count(overview, PROBLEM_NODE_OFFLINE, SEVERITY_INFO), "node",
+                                "not live");
+                add_problem(problems, overview_count(overview, PROBLEM_NODE_UNCOUNTED, SEVERITY_INFO),
+                                "node", "not counted");
+        }
         if (counts(report, "checks"))
                 add_problem(problems, report->checks.n_down, "check", "down");
         if (counts(report, "alerts"))
-                add_alert_problems(problems, report->alerts, report->peers);
+                add_problem(problems, overview_count(overview, PROBLEM_ALERT_FAILING, SEVERITY_INFO),
+                                "alert", "failing");
         if (lacks_alerts)
                 g_string_append_printf(
                                 problems, "%sno alert applies to any check", problems->len > 0 ? ", " : "");

@@ -3,6 +3,7 @@ unit_tests += [
         ['alerts-account', files('test-account.c'), pure_dep],
         ['alerts-alerts', files('test-alerts.c'), pure_dep],
         ['alerts-corrections', files('test-corrections.c'), cluster_dep],
+        ['alerts-due', files('test-due.c'), pure_dep],
         ['alerts-explanation', files('test-explanation.c'), pure_dep],
         ['alerts-incidents', files('test-incidents.c'), pure_dep],
         ['alerts-notifier', files('test-notifier.c'), pure_dep],

@@ -134,6 +134,15 @@ static bool is_unstable(const Situation *situation) {
         return strstr(situation->headline, "unstable");
 }
 
+/* A lost quorum is as bad as an outage, although the state is unknown. */
+static CheckState shown_state(const Situation *situation) {
+        return strchr(situation->faults, 'q') ? CHECK_DOWN : situation->state;
+}
+
+static bool has_warning(const Situation *situation) {
+        return is_unstable(situation) || strchr(situation->checks, 'n');
+}
+
 static void assert_status(const Situation *situation, const ClusterReading *reading) {
         g_autoptr(GPtrArray) lines = summary_lines(reading, &(SummaryStyle){});
         g_autofree char *json = summary_json(reading, &(SummaryStyle){});
@@ -145,10 +154,10 @@ static void assert_status(const Situation *situation, const ClusterReading *read
                         g_string_append(text, g_array_index(line->spans, Span, i).text);
         assert_shows(situation, text->str);
         g_assert_cmpint(g_array_index(first->spans, Span, 0).color, ==,
-                        is_unstable(situation) ? COLOR_NOTICE : headline_color(situation->state));
+                        has_warning(situation) ? COLOR_NOTICE : headline_color(shown_state(situation)));
         assert_shows(situation, after(json, "\"text\":"));
         g_assert_true(g_str_has_prefix(
-                        after(json, "{\"state\":\""), check_state_to_string(situation->state)));
+                        after(json, "\"state\":\""), check_state_to_string(situation->state)));
 }
 
 static void assert_dashboard(const Situation *situation, const ClusterReading *reading) {
@@ -165,7 +174,7 @@ static void assert_dashboard(const Situation *situation, const ClusterReading *r
         layout_draw(&layout, canvas, dialogs);
         text = canvas_dump(canvas);
         assert_shows(situation, text);
-        g_assert_cmpint(layout.state, ==, situation->state);
+        g_assert_cmpint(layout.overview->state, ==, situation->state);
 }
 
 static void assert_private_view(const Situation *situation, const ClusterReading *reading) {
@@ -177,7 +186,7 @@ static void assert_private_view(const Situation *situation, const ClusterReading
 
         assert_shows(situation, after(html, "<h1>"));
         g_assert_true(g_str_has_prefix(after(html, "\"hero is-"),
-                        is_unstable(situation) ? "slow" : classes[situation->state]));
+                        has_warning(situation) ? "slow" : classes[shown_state(situation)]));
         g_assert_null(strstr(html, "quctl"));
 }
 
@@ -216,7 +225,7 @@ static void test_situation(const void *data) {
         };
         PeerInfo alpha = { .peer = { .node_id = (char *) "a", .name = (char *) "alpha" }, .live = true };
         PeerInfo bravo = { .peer = { .node_id = (char *) "b", .name = (char *) "bravo" } };
-        AlertInfo ops = { .alert.name = (char *) "ops",
+        AlertInfo ops = { .alert = { .name = (char *) "ops", .is_default = true },
                 .failing_since = strchr(situation->faults, 'f') ? NOW : 0 };
         g_autoptr(GPtrArray) checks = g_ptr_array_new_with_free_func(check_info_free_item);
         g_autoptr(GPtrArray) peers = g_ptr_array_new(), alerts = g_ptr_array_new();

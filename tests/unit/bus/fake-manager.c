@@ -285,6 +285,21 @@ GPtrArray *manager_check_holds(Manager *m, const Check *check) {
         return NULL;
 }
 
+OutageInfo *manager_check_outage(Manager *m, const Check *check) {
+        return NULL;
+}
+
+const FailedTest *manager_alert_failed_test(Manager *m, const char *alert_id) {
+        return value_object(m->value, RECORD_FAILED_TEST, alert_id);
+}
+
+void manager_set_troubles(Manager *m, const char *text) {
+}
+
+ProblemDelays manager_problem_delays(void) {
+        return (ProblemDelays){};
+}
+
 GPtrArray *manager_presets(const Manager *m) {
         return g_ptr_array_new_with_free_func(preset_free_item);
 }

@@ -1,0 +1,12 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "model/failed-test.h"
+
+#include "base/limits.h"
+
+static const Field failed_test_fields[] = {
+        FIELD(FailedTest, alert_id, FIELD_STRING, .max = NAME_MAX_BYTES),
+        FIELD(FailedTest, revision, FIELD_UINT),
+        FIELD(FailedTest, at, FIELD_TIME),
+        FIELD(FailedTest, answer, FIELD_STRING),
+};
+const ObjectType failed_test_type = OBJECT_TYPE(FailedTest, "failed_test", failed_test_fields);

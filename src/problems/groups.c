@@ -1,0 +1,110 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "problems/groups.h"
+
+#include "base/text.h"
+#include "model/node-check.h"
+
+/* ---- one check ---- */
+
+bool check_is(const CheckInfo *check, CheckState state) {
+        return !check->check.disabled && check_info_state(check) == state;
+}
+
+bool check_is_unstable(const CheckInfo *check) {
+        return check_is(check, CHECK_UP) && check->instability != INSTABILITY_NONE;
+}
+
+/* No signal announces the detail, so a client may have none yet, or one of an earlier phase. */
+const char *instability_reason(Instability instability, const char *detail) {
+        if (instability == INSTABILITY_SETTLING)
+                return "waiting for a run of good probes";
+        if (text_is_set(detail))
+                return detail;
+        if (instability == INSTABILITY_UPLINK)
+                return "some probes time out; the connection of the node may be the cause";
+        return "some probes fail";
+}
+
+const char *check_dissent(const CheckInfo *check) {
+        return check_is(check, CHECK_UP) && text_is_set(check->dissent) ? check->dissent : NULL;
+}
+
+const HoldInfo *check_find_hold(const CheckInfo *check, HoldKind kind) {
+        FOREACH (const HoldInfo, hold, check->holds)
+                if (hold->kind == kind)
+                        return hold;
+        return NULL;
+}
+
+/* ---- groups ---- */
+
+static const struct {
+        const char *name, *title;
+} groups[GROUP_COUNT] = {
+        [GROUP_DOWN] = { "down", "Down" },
+        [GROUP_STALE] = { "stale", "No current state" },
+        [GROUP_UNSTABLE] = { "unstable", "Unstable" },
+        [GROUP_UP] = { "up", "Up" },
+        [GROUP_WAITING] = { "waiting", "Waiting for the first result" },
+        [GROUP_DISABLED] = { "disabled", "Disabled" },
+};
+
+CheckGroup check_group(const CheckInfo *check) {
+        if (check->check.disabled)
+                return GROUP_DISABLED;
+        if (check_is(check, CHECK_DOWN))
+                return GROUP_DOWN;
+        if (check_is(check, CHECK_UP))
+                return check_is_unstable(check) ? GROUP_UNSTABLE : GROUP_UP;
+        return check->stale_since > 0 ? GROUP_STALE : GROUP_WAITING;
+}
+
+const char *check_group_name(CheckGroup group) {
+        return groups[group].name;
+}
+
+const char *check_group_title(CheckGroup group) {
+        return groups[group].title;
+}
+
+/* ---- order ---- */
+
+static bool is_explained(const CheckInfo *check) {
+        return check_find_hold(check, HOLD_BEHIND) || check_find_hold(check, HOLD_MAINTENANCE) ||
+               check_find_hold(check, HOLD_ACKNOWLEDGED);
+}
+
+/* Up, but a node fails or cannot probe. */
+static bool is_disputed(const CheckInfo *check) {
+        return check_group(check) == GROUP_UP && (text_is_set(check->detail) || check_dissent(check));
+}
+
+/* Outages that need a person come first, and among them the newest. */
+int check_compare_urgency(const void *a, const void *b) {
+        const CheckInfo *x = a, *y = b;
+        const int by_group = (int) check_group(x) - (int) check_group(y);
+
+        if (by_group != 0 || check_group(x) != GROUP_DOWN)
+                return by_group ?: is_disputed(y) - is_disputed(x);
+        if (is_explained(x) != is_explained(y))
+                return is_explained(x) ? 1 : -1;
+        return (x->since < y->since) - (x->since > y->since);
+}
+
+static int compare_items(const void *a, const void *b) {
+        return check_compare_urgency(*(CheckInfo *const *) a, *(CheckInfo *const *) b);
+}
+
+bool check_is_listed(const CheckInfo *check, const ClusterReading *reading) {
+        return reading->shows_node_checks || !node_check_is_hidden(check);
+}
+
+GPtrArray *checks_by_urgency(const ClusterReading *reading) {
+        GPtrArray *checks = g_ptr_array_new();
+
+        FOREACH (CheckInfo, check, reading->checks)
+                if (check_is_listed(check, reading))
+                        g_ptr_array_add(checks, check);
+        g_ptr_array_sort(checks, compare_items);
+        return checks;
+}

@@ -1,0 +1,38 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+/* The group of a check, and the order in which all clients list checks. */
+
+#include "problems/reading.h"
+
+/* In the order of lists. The first three need attention. */
+typedef enum CheckGroup {
+        GROUP_DOWN,
+        GROUP_STALE,
+        GROUP_UNSTABLE,
+        GROUP_UP,
+        GROUP_WAITING,
+        GROUP_DISABLED,
+        GROUP_COUNT
+} CheckGroup;
+
+CheckGroup check_group(const CheckInfo *check);
+const char *check_group_name(CheckGroup group);  /* "waiting" */
+const char *check_group_title(CheckGroup group); /* "Waiting for the first result" */
+
+/* Always false for a disabled check, whose state is out of date. */
+bool check_is(const CheckInfo *check, CheckState state);
+/* It is up, and has the mark "unstable". An outage or a stale state is the greater news. */
+bool check_is_unstable(const CheckInfo *check);
+/* Why a check has that mark. detail: CheckInfo.unstable_detail; the result may borrow from it. */
+const char *instability_reason(Instability instability, const char *detail);
+/* The nodes that keep failing while it is up, or NULL. */
+const char *check_dissent(const CheckInfo *check);
+const HoldInfo *check_find_hold(const CheckInfo *check, HoldKind kind); /* NULL: it has none */
+
+/* The order of lists, for two CheckInfo. A stable sort leaves equal checks in the order of the
+ * configuration. */
+int check_compare_urgency(const void *a, const void *b);
+bool check_is_listed(const CheckInfo *check, const ClusterReading *reading);
+/* The listed checks in that order, borrowed from the reading. The caller frees the array. */
+GPtrArray *checks_by_urgency(const ClusterReading *reading);

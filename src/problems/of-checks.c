@@ -1,0 +1,281 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "problems/of-checks.h"
+
+#include "base/text.h"
+#include "model/document.h"
+#include "model/phrases.h"
+#include "model/remedy.h"
+#include "problems/advice.h"
+#include "problems/groups.h"
+
+#define USUAL_WARNING_USEC (14 * USEC_PER_DAY)
+
+typedef struct Subject {
+        const CheckInfo *check;
+        const char *name;
+        const ClusterReading *reading;
+        GHashTable *causes;
+        GPtrArray *problems;
+} Subject;
+
+static bool is_in_maintenance(const CheckInfo *check) {
+        return check_find_hold(check, HOLD_MAINTENANCE) || check_find_hold(check, HOLD_AFTER_MAINTENANCE);
+}
+
+static Problem *add(const Subject *subject, ProblemKind kind, Severity severity, char *fact_consumed) {
+        return problem_add(subject->problems, kind, severity, subject->name, subject->check->check.id,
+                        fact_consumed);
+}
+
+static void set_episode_by_time(Problem *problem, usec_t time) {
+        g_autofree char *episode = g_strdup_printf("%" G_GUINT64_FORMAT, time / USEC_PER_SEC);
+
+        problem_set_episode(problem, episode);
+}
+
+/* ---- outages ---- */
+
+static bool has_outage_info(const CheckInfo *check) {
+        return check->outage && text_is_set(check->outage->id);
+}
+
+GHashTable *checks_find_causes(const ClusterReading *reading) {
+        GHashTable *causes = g_hash_table_new(g_str_hash, g_str_equal);
+
+        FOREACH (const CheckInfo, check, reading->checks)
+                if (check_is(check, CHECK_DOWN) && !has_outage_info(check) && check->check.id &&
+                                check->check.name && usec_sub(reading->at, check->since) < BEHIND_MAX_USEC) {
+                        (void) g_hash_table_add(causes, check->check.id);
+                        (void) g_hash_table_add(causes, check->check.name);
+                }
+        return causes;
+}
+
+static bool is_behind(const CheckInfo *check, GHashTable *causes) {
+        if (has_outage_info(check))
+                return check->outage->is_behind;
+        if (check_find_hold(check, HOLD_BEHIND))
+                return true;
+        if (!causes || !check_find_hold(check, HOLD_NO_ALERT) ||
+                        !g_hash_table_contains(causes, check->check.id ?: ""))
+                return false;
+        for (char **other = check->check.depends_on; other && *other; other++)
+                if (g_hash_table_contains(causes, *other))
+                        return true;
+        return false;
+}
+
+/* OutageInfo.due_at, as far as the holds of an older daemon show it. */
+static usec_t guess_due_at(const CheckInfo *check, GHashTable *causes) {
+        const HoldInfo *waiting = check_find_hold(check, HOLD_WAITING);
+
+        if (is_in_maintenance(check) || is_behind(check, causes) ||
+                        check_find_hold(check, HOLD_ACKNOWLEDGED))
+                return 0;
+        return waiting && !waiting->only_hours ? waiting->until : MAX(check->since, 1);
+}
+
+/* An acknowledged outage stays critical: a person looks after it, but the target is still down. */
+void problem_follow_outage(Problem *problem, const CheckInfo *check, GHashTable *causes) {
+        if (is_in_maintenance(check))
+                problem->severity = SEVERITY_INFO;
+        else if (is_behind(check, causes))
+                problem->severity = SEVERITY_WARNING;
+        if (!check_is(check, CHECK_DOWN))
+                return;
+
+        problem->since = check->since;
+        if (has_outage_info(check)) {
+                problem_set_episode(problem, check->outage->id);
+                problem->due_at = check->outage->due_at;
+        } else {
+                set_episode_by_time(problem, check->since);
+                problem->due_at = guess_due_at(check, causes);
+        }
+}
+
+static bool is_down(const Subject *subject) {
+        return check_is(subject->check, CHECK_DOWN);
+}
+
+static void add_outage(const Subject *subject) {
+        const CheckInfo *check = subject->check;
+        char *claim = g_strconcat(
+                        subject->name, check->stale_since > 0 ? " was last seen down" : " is down", NULL);
+        Problem *problem = add(subject, PROBLEM_CHECK_DOWN, SEVERITY_CRITICAL,
+                        fact_with_reason(claim, check->detail));
+
+        problem_follow_outage(problem, check, subject->causes);
+        problem->remedy = remedy_of(
+                        problem->due_at > 0 ? REMEDY_ACKNOWLEDGE : REMEDY_EXPLAIN_CHECK, subject->name);
+}
+
+/* ---- checks that are not down ---- */
+
+/* Maintenance holds back every notification about a check. */
+static Problem *add_warning(
+                const Subject *subject, ProblemKind kind, char *fact_consumed, usec_t since, usec_t delay) {
+        const bool is_planned = is_in_maintenance(subject->check);
+        Problem *problem = add(subject, kind, is_planned ? SEVERITY_INFO : SEVERITY_WARNING, fact_consumed);
+
+        problem->since = since;
+        problem->due_at = usec_add(since, delay);
+        problem->remedy = remedy_of(REMEDY_EXPLAIN_CHECK, subject->name);
+        return problem;
+}
+
+/* If this node has no master or lags, all checks are stale. That is one problem, and not one for each. */
+static bool is_stale(const Subject *subject) {
+        const int doubt = doubt_from_string(subject->check->stale_reason ?: "");
+
+        return check_group(subject->check) == GROUP_STALE && doubt != DOUBT_NO_MASTER &&
+               doubt != DOUBT_LAGGING;
+}
+
+static void add_stale(const Subject *subject) {
+        const CheckInfo *check = subject->check;
+        const usec_t delay = subject->reading->delays.cannot_probe ?: CANNOT_PROBE_USEC;
+        const char *reason = text_is_set(check->detail) ? check->detail : check_info_stale_words(check);
+        char *claim = g_strconcat(subject->name, " is without a current state", NULL);
+
+        (void) add_warning(subject, PROBLEM_CHECK_STALE,
+                        fact_with_reason(claim, phrase_after_abstentions(reason) ?: reason),
+                        check->stale_since, MAX(delay, 2 * check_interval(&check->check)));
+}
+
+static bool is_unstable(const Subject *subject) {
+        return check_is_unstable(subject->check);
+}
+
+static void add_unstable(const Subject *subject) {
+        const CheckInfo *check = subject->check;
+        char *fact = fact_with_reason(g_strconcat(subject->name, " is up, but unstable", NULL),
+                        instability_reason(check->instability, check->unstable_detail));
+        Problem *problem = add_warning(
+                        subject, PROBLEM_CHECK_UNSTABLE, fact, check->unstable_since, /* delay= */ 0);
+
+        set_episode_by_time(problem, check->unstable_since);
+        if (check_find_hold(check, HOLD_RECOVERING)) /* DOWN and RECOVERED speak about the check */
+                problem->due_at = 0;
+}
+
+/* An older daemon does not say when its warnings begin. That is later for a short-lived certificate. */
+static usec_t first_warning(const CheckInfo *check) {
+        return check->certificate_warning ?: usec_sub(check->certificate_expires, USUAL_WARNING_USEC);
+}
+
+static bool is_expiring(const Subject *subject) {
+        return subject->check->certificate_expires > 0 &&
+               first_warning(subject->check) <= subject->reading->at;
+}
+
+static char *describe_end(usec_t left) {
+        const unsigned days = (unsigned) (left / USEC_PER_DAY);
+
+        if (left == 0)
+                return g_strdup("has expired");
+        if (days == 0)
+                return g_strdup("expires in less than a day");
+        return g_strdup_printf("expires in %u day%s", days, days == 1 ? "" : "s");
+}
+
+static void add_expiring(const Subject *subject) {
+        const CheckInfo *check = subject->check;
+        g_autofree char *end = describe_end(usec_sub(check->certificate_expires, subject->reading->at));
+        char *fact = g_strdup_printf("The %s of %s %s",
+                        check->check.type == CHECK_DOMAIN ? "registration" : "certificate", subject->name,
+                        end);
+
+        set_episode_by_time(add_warning(subject, PROBLEM_CHECK_EXPIRING, fact, first_warning(check),
+                                            /* delay= */ 0),
+                        check->certificate_expires);
+}
+
+static bool is_disputed(const Subject *subject) {
+        const CheckInfo *check = subject->check;
+        const bool lacks_a_vote = check->ok > 0 && check->ok < check->total && text_is_set(check->detail);
+
+        return check_group(check) == GROUP_UP && (check_dissent(check) || lacks_a_vote);
+}
+
+/* One failed probe is common, so only a node that keeps failing causes a warning. Even that is never due:
+ * the nodes vote so that a minority wakes no one. */
+static void add_disputed(const Subject *subject) {
+        const CheckInfo *check = subject->check;
+        const char *dissent = check_dissent(check);
+        char *claim = dissent ? g_strconcat(subject->name, " is up, but fails on some nodes", NULL)
+                              : g_strdup_printf("%s is up, but only %u of %u nodes confirm it",
+                                                subject->name, (unsigned) check->ok,
+                                                (unsigned) check->total);
+        const char *reason = dissent ?: phrase_after_abstentions(check->detail) ?: check->detail;
+        Problem *problem = add_warning(subject, PROBLEM_CHECK_DISPUTED, fact_with_reason(claim, reason),
+                        /* since= */ 0, /* delay= */ 0);
+
+        if (!dissent)
+                problem->severity = SEVERITY_INFO;
+}
+
+/* A cluster without alerts may only feed metrics. If all are disabled, that is one problem of the alerts. */
+static bool lacks_alert(const Subject *subject) {
+        bool has_enabled = false;
+
+        FOREACH (const Alert, alert, subject->reading->alerts) {
+                if (alert_applies(alert, &subject->check->check))
+                        return false;
+                has_enabled |= !alert->disabled;
+        }
+        return has_enabled && subject->check->check.type != CHECK_NODE;
+}
+
+static Remedy *find_alert_remedy(const Subject *subject) {
+        FOREACH (const Alert, alert, subject->reading->alerts) {
+                Alert enabled = *alert;
+
+                enabled.disabled = false;
+                if (alert_applies(&enabled, &subject->check->check))
+                        return remedy_of(REMEDY_ENABLE_ALERT, alert->name);
+        }
+        return remedy_of_edit(REMEDY_EDIT_CHECK, subject->name, "alert_ids", /* value= */ NULL);
+}
+
+static void add_no_alert(const Subject *subject) {
+        char *const *suppressed = subject->check->check.suppress_alert_ids;
+        const bool is_intended = suppressed && *suppressed;
+        Problem *problem = add(subject, PROBLEM_NO_ALERT, is_intended ? SEVERITY_INFO : SEVERITY_WARNING,
+                        g_strconcat("No enabled alert applies to ", subject->name, NULL));
+
+        problem->due_at = subject->reading->at;
+        problem->remedy = find_alert_remedy(subject);
+}
+
+/* ---- all ---- */
+
+static const struct {
+        bool (*applies)(const Subject *subject);
+        void (*add)(const Subject *subject);
+} rules[] = {
+        { is_down, add_outage },
+        { is_stale, add_stale },
+        { is_unstable, add_unstable },
+        { is_expiring, add_expiring },
+        { is_disputed, add_disputed },
+        { lacks_alert, add_no_alert },
+};
+
+bool check_has_problem(const CheckInfo *check, const ClusterReading *reading) {
+        const Subject subject = { .check = check, .reading = reading };
+
+        for (size_t i = 0; i < G_N_ELEMENTS(rules) && !check->check.disabled; i++)
+                if (rules[i].applies(&subject))
+                        return true;
+        return false;
+}
+
+void problems_of_check(const CheckInfo *check, const ClusterReading *reading, GHashTable *causes,
+                GPtrArray *problems) {
+        const Subject subject = { check, check->check.name ?: "", reading, causes, problems };
+
+        for (size_t i = 0; i < G_N_ELEMENTS(rules) && !check->check.disabled; i++)
+                if (rules[i].applies(&subject))
+                        rules[i].add(&subject);
+}

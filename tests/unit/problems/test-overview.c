@@ -1,0 +1,325 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+/* The list of problems, from rows as this daemon and as an older one gives them. */
+
+#include <string.h>
+
+#include "model/remedy.h"
+#include "model/setting.h"
+#include "problems/advice.h"
+#include "problems/headline.h"
+#include "problems/hints.h"
+
+#define MINUTE USEC_PER_MINUTE
+#define NOW (20000 * USEC_PER_DAY)
+
+typedef struct World {
+        NodeInfo *node;
+        GPtrArray *peers, *alerts, *checks;
+        Overview *overview;
+} World;
+
+static PeerInfo *add_peer(World *w, const char *name) {
+        const PeerInfo peer = { .peer = { .node_id = (char *) name, .name = (char *) name }, .live = true };
+
+        g_ptr_array_add(w->peers, peer_info_copy(&peer));
+        return w->peers->pdata[w->peers->len - 1];
+}
+
+static AlertInfo *add_alert(World *w, const char *name, const char *type) {
+        const AlertInfo alert = {
+                .alert = { .id = (char *) name, .name = (char *) name, .type_name = (char *) type }
+        };
+
+        g_ptr_array_add(w->alerts, alert_info_copy(&alert));
+        return w->alerts->pdata[w->alerts->len - 1];
+}
+
+static CheckInfo *add_check(World *w, const char *name, CheckState state) {
+        const CheckInfo check = { .check = { .id = (char *) name, .name = (char *) name },
+                .state = state,
+                .since = NOW - MINUTE };
+
+        g_ptr_array_add(w->checks, check_info_copy(&check));
+        return w->checks->pdata[w->checks->len - 1];
+}
+
+static HoldInfo *add_hold(CheckInfo *check, HoldKind kind) {
+        HoldInfo *hold = hold_info_copy(&(HoldInfo){ .kind = kind, .until = NOW + MINUTE });
+
+        check->holds = check->holds ?: object_list_new(&hold_info_type);
+        g_ptr_array_add(check->holds, hold);
+        return hold;
+}
+
+static World world_new(void) {
+        World w = {
+                .node = node_info_copy(&(NodeInfo){
+                                .initialized = true, .quorum = true, .directory = (char *) "/etc/quptime" }),
+                .peers = g_ptr_array_new_with_free_func(peer_info_free_item),
+                .alerts = g_ptr_array_new_with_free_func(alert_info_free_item),
+                .checks = g_ptr_array_new_with_free_func(check_info_free_item),
+        };
+
+        (void) add_peer(&w, "alpha");
+        return w;
+}
+
+static void world_done(World *w) {
+        (void) node_info_free(w->node);
+        g_ptr_array_unref(w->peers);
+        g_ptr_array_unref(w->alerts);
+        g_ptr_array_unref(w->checks);
+        (void) overview_free(w->overview);
+}
+
+static void read_world(World *w) {
+        (void) overview_free(w->overview);
+        w->overview = overview_of(&(ClusterReading){ NOW, w->node, w->peers, w->alerts, w->checks });
+}
+
+/* expected: "SEVERITY KIND SUBJECT" for each problem, with "!" if it is due */
+static void assert_list(World *w, const char *expected) {
+        g_autoptr(GString) text = g_string_new(NULL);
+
+        read_world(w);
+        FOREACH (const Problem, problem, w->overview->problems) {
+                g_string_append_printf(text, "%s%s %s %s%s", text->len > 0 ? ", " : "",
+                                severity_to_string(problem->severity), problem_kind_to_string(problem->kind),
+                                problem->subject ?: "-", problem->is_due ? "!" : "");
+                g_assert_null(strstr(problem->fact, "quctl"));
+                g_assert_null(strstr(problem->fact, "--"));
+        }
+        g_assert_cmpstr(text->str, ==, expected);
+}
+
+static const Problem *worst(const World *w) {
+        return w->overview->problems->pdata[0];
+}
+
+static void assert_advice(const World *w, const char *expected) {
+        g_autofree char *advice = problem_advice(worst(w));
+
+        g_assert_cmpstr(advice, ==, expected);
+}
+
+static void test_outage(void) {
+        _cleanup_(world_done) World w = world_new();
+        CheckInfo *shop = add_check(&w, "shop", CHECK_DOWN);
+        g_autofree char *id = NULL;
+
+        shop->detail = g_strdup("timeout; the port may need --starttls");
+        shop->outage = outage_info_copy(&(OutageInfo){ (char *) "1.0", .due_at = NOW + 1 });
+        assert_list(&w, "critical check-down shop");
+        g_assert_cmpstr(worst(&w)->fact, ==, "shop is down: timeout");
+        id = g_strdup(worst(&w)->id);
+
+        /* The daemon's answer counts, also against an old acknowledgement. */
+        shop->outage->due_at = NOW;
+        shop->since += 30 * USEC_PER_SEC;
+        shop->detail[0] = 'T';
+        (void) add_hold(shop, HOLD_ACKNOWLEDGED);
+        assert_list(&w, "critical check-down shop!");
+        g_assert_cmpstr(worst(&w)->id, ==, id);
+        shop->outage->id[2] = '3';
+        read_world(&w);
+        g_assert_cmpstr(worst(&w)->id, !=, id);
+
+        shop->outage->due_at = 0;
+        shop->outage->is_behind = true;
+        assert_list(&w, "warning check-down shop");
+        (void) add_hold(shop, HOLD_MAINTENANCE);
+        assert_list(&w, "info check-down shop");
+        g_assert_cmpint(w.overview->severity, ==, SEVERITY_INFO);
+        g_assert_cmpint(w.overview->state, ==, CHECK_DOWN);
+}
+
+static void test_outages_of_an_older_daemon(void) {
+        _cleanup_(world_done) World w = world_new();
+        CheckInfo *child = add_check(&w, "child", CHECK_DOWN);
+
+        child->check.depends_on = g_strsplit("gateway", ",", -1);
+        (void) add_hold(child, HOLD_NO_ALERT);
+        (void) add_hold(add_check(&w, "gateway", CHECK_DOWN), HOLD_NO_ALERT);
+        (void) add_hold(add_check(&w, "acked", CHECK_DOWN), HOLD_ACKNOWLEDGED);
+        (void) add_hold(add_check(&w, "delayed", CHECK_DOWN), HOLD_WAITING);
+        add_hold(add_check(&w, "night", CHECK_DOWN), HOLD_WAITING)->only_hours = true;
+        assert_list(&w, "critical check-down gateway!, critical check-down night!, critical check-down "
+                        "acked, "
+                        "critical check-down delayed, warning check-down child");
+}
+
+static void test_hint_of_an_older_daemon(void) {
+        _cleanup_(world_done) World w = world_new();
+
+        /* as 1.1.0 words it */
+        w.node->hint = g_strdup(
+                        "two nodes tolerate no failure; add a third; alert ops: the credential mail is "
+                        "missing on bravo; an edit of cluster.yaml was rejected: see \"quctl doctor\"; "
+                        "the note \"Slow\" is still open on a status page; to resolve it, run: quctl "
+                        "note add Resolved. --status resolved --thread 12345678");
+        assert_list(&w, "warning edit-rejected -!, info other -, info few-nodes -");
+        assert_advice(&w, "run \"quctl config diff /etc/quptime/cluster.yaml.rejected\", apply the file if "
+                          "you "
+                          "want it, and delete it");
+}
+
+static void test_each_hint_is_read_back(void) {
+        for (Hint hint = 0; hint < _HINT_MAX; hint++) {
+                g_autoptr(GPtrArray) own = problem_list_new(), read = problem_list_new();
+
+                hint_add_problem(hint, /* directory= */ NULL, own);
+                problems_of_this_node(&(NodeInfo){ .hint = (char *) hint_text(hint) }, /* now= */ 0, read);
+                g_assert_cmpuint(read->len, ==, own->len);
+                FOREACH (const Problem, problem, own) {
+                        g_assert_true(problem_equal(problem, read->pdata[0]));
+                        g_assert_null(strchr(problem->fact, '"'));
+                        g_assert_nonnull(problem->remedy);
+                }
+        }
+}
+
+static void test_checks_that_are_up(void) {
+        _cleanup_(world_done) World w = world_new();
+        CheckInfo *mail = add_check(&w, "mail", CHECK_UP), *blog = add_check(&w, "blog", CHECK_UP);
+
+        mail->certificate_expires = NOW + 5 * USEC_PER_DAY;
+        mail->certificate_warning = NOW + 1; /* it is short-lived */
+        blog->ok = 2;
+        blog->total = 3;
+        blog->detail = g_strdup("refused");
+        assert_list(&w, "info check-disputed blog");
+        g_assert_cmpstr(worst(&w)->fact, ==, "blog is up, but only 2 of 3 nodes confirm it: refused");
+
+        mail->certificate_warning = 0;
+        blog->dissent = g_strdup("bravo: refused");
+        assert_list(&w, "warning check-expiring mail!, warning check-disputed blog");
+        g_assert_cmpstr(worst(&w)->fact, ==, "The certificate of mail expires in 5 days");
+        g_assert_cmpstr(w.overview->attention, ==, "mail expires soon. blog fails on some nodes.");
+        g_assert_cmpstr(w.overview->text, ==, "All 2 checks are up.");
+        g_assert_cmpint(w.overview->state, ==, CHECK_UP);
+
+        (void) add_hold(mail, HOLD_MAINTENANCE);
+        blog->check.disabled = true;
+        assert_list(&w, "info check-expiring mail");
+}
+
+static void test_without_verdict(void) {
+        _cleanup_(world_done) World w = world_new();
+        CheckInfo *shop = add_check(&w, "shop", CHECK_UP);
+
+        shop->stale_reason = g_strdup("few-votes");
+        shop->stale_since = NOW - CANNOT_PROBE_USEC + 1;
+        assert_list(&w, "warning check-stale shop");
+        shop->stale_since--;
+        assert_list(&w, "warning check-stale shop!");
+
+        g_free(shop->stale_reason);
+        shop->stale_reason = g_strdup("no-master");
+        w.node->quorum = false;
+        assert_list(&w, "critical no-quorum -!");
+        shop->stale_since = NOW - NO_QUORUM_USEC + 1;
+        assert_list(&w, "critical no-quorum -");
+}
+
+static void test_lost_node(void) {
+        _cleanup_(world_done) World w = world_new();
+        PeerInfo *bravo = add_peer(&w, "bravo");
+        CheckInfo *check = add_check(&w, "bravo", CHECK_UP);
+        g_autofree char *id = NULL;
+
+        check->check.type = CHECK_NODE;
+        bravo->problem = g_strdup("its disk is full");
+        assert_list(&w, "critical node-uncounted bravo");
+        check->state = CHECK_DOWN;
+        assert_list(&w, "critical node-uncounted bravo!");
+        id = g_strdup(worst(&w)->id);
+        bravo->live = false;
+        assert_list(&w, "critical node-offline bravo!");
+        g_assert_cmpstr(worst(&w)->id, ==, id);
+        (void) add_hold(check, HOLD_MAINTENANCE); /* it has announced a reboot */
+        assert_list(&w, "info node-offline bravo");
+}
+
+static void test_no_alert(void) {
+        _cleanup_(world_done) World w = world_new();
+        CheckInfo *shop = add_check(&w, "shop", CHECK_UP);
+        AlertInfo *ops;
+
+        assert_list(&w, "");
+        ops = add_alert(&w, "ops", "smtp");
+        ops->alert.is_default = ops->alert.disabled = true;
+        assert_list(&w, "warning no-alert -!");
+        assert_advice(&w, "run \"quctl alert enable ops\"");
+        (void) add_alert(&w, "chat", "slack");
+        assert_list(&w, "warning no-alert shop!");
+        assert_advice(&w, "run \"quctl alert enable ops\"");
+        shop->check.suppress_alert_ids = g_strsplit("ops", ",", -1);
+        assert_list(&w, "info no-alert shop");
+}
+
+static void test_failed_test(void) {
+        _cleanup_(world_done) World w = world_new();
+        AlertInfo *ops = add_alert(&w, "ops", "smtp");
+
+        ops->failed_test = failed_test_copy(&(FailedTest){
+                        .at = NOW, .answer = (char *) "authentication failed: 535 5.7.8 no" });
+        assert_list(&w, "warning alert-untested ops!");
+        assert_advice(&w, "run \"quctl alert edit ops --smtp-password-file -\", then \"quctl alert test "
+                          "ops\"");
+        ops->alert.revision++;
+        assert_list(&w, "warning alert-untested ops!");
+        assert_advice(&w, "run \"quctl alert test ops\"");
+        ops->failing_since = NOW - ALERT_FAILING_USEC + 1;
+        assert_list(&w, "critical alert-failing ops");
+        ops->failing_since--;
+        assert_list(&w, "critical alert-failing ops!");
+}
+
+static void test_remedy_of_a_webhook(void) {
+        _cleanup_(world_done) World w = world_new();
+        AlertInfo *chat = add_alert(&w, "chat", "slack");
+
+        alert_set(&chat->alert, "url", SECRET_KEPT);
+        chat->failed_test = failed_test_copy(&(FailedTest){ .at = NOW, .answer = (char *) "status 404" });
+        read_world(&w);
+        assert_advice(&w, "run \"quctl alert edit chat --url-file -\", then \"quctl alert test chat\"");
+}
+
+static void test_mass_outage(void) {
+        _cleanup_(world_done) World w = world_new();
+        g_autoptr(GPtrArray) shown = NULL;
+        unsigned n_more;
+
+        add_alert(&w, "ops", "smtp")->failing_since = NOW;
+        for (unsigned i = 0; i < 1000; i++) {
+                g_autofree char *name = g_strdup_printf("c%u", i);
+
+                add_check(&w, name, CHECK_DOWN)->since = NOW - (i == 500 ? 0 : MINUTE);
+        }
+        read_world(&w);
+        g_assert_cmpuint(w.overview->problems->len, ==, 2 * PROBLEMS_PER_KIND_MAX + 1);
+        g_assert_cmpstr(worst(&w)->subject, ==, "c500");
+        g_assert_cmpuint(overview_count(w.overview, PROBLEM_CHECK_DOWN, SEVERITY_CRITICAL), ==, 1000);
+        g_assert_cmpstr(w.overview->text, ==, "1000 of 1000 checks are down. Alert ops is failing.");
+
+        shown = overview_beside_rows(w.overview, 3, &n_more);
+        g_assert_cmpuint(shown->len, ==, 1 + 3); /* the alert, and checks without one */
+        g_assert_cmpuint(n_more, ==, 1000 - 3);
+}
+
+int main(int argc, char *argv[]) {
+        g_test_init(&argc, &argv, NULL);
+        g_test_add_func("/overview/outage", test_outage);
+        g_test_add_func("/overview/outages-of-an-older-daemon", test_outages_of_an_older_daemon);
+        g_test_add_func("/overview/hint-of-an-older-daemon", test_hint_of_an_older_daemon);
+        g_test_add_func("/overview/each-hint-is-read-back", test_each_hint_is_read_back);
+        g_test_add_func("/overview/checks-that-are-up", test_checks_that_are_up);
+        g_test_add_func("/overview/without-verdict", test_without_verdict);
+        g_test_add_func("/overview/lost-node", test_lost_node);
+        g_test_add_func("/overview/no-alert", test_no_alert);
+        g_test_add_func("/overview/failed-test", test_failed_test);
+        g_test_add_func("/overview/remedy-of-a-webhook", test_remedy_of_a_webhook);
+        g_test_add_func("/overview/mass-outage", test_mass_outage);
+        return g_test_run();
+}
