@@ -245,7 +245,7 @@ static void note_instability(
         if (!unstable)
                 return;
         rest = TAKE_PTR(item->note);
-        add_note(item, "still counts as unstable");
+        add_note(item, PHRASE_STILL_UNSTABLE);
         if (rest)
                 add_note(item, rest);
         if (alert_applies(alert, check) && alert_is_first_level(holds, check, alert) &&

@@ -59,7 +59,8 @@ void check_name_nodes(const Value *value, const Check *check, NoticeItem *item) 
                 return;
         if (check->type == CHECK_UNIT || check->type == CHECK_EXEC)
                 item->host = voter_names(value, check);
-        else if (item->event == NOTICE_DOWN && check_voters(value, check).n == 1)
+        else if ((item->event == NOTICE_DOWN || item->event == NOTICE_CANNOT_PROBE) &&
+                        check_voters(value, check).n == 1)
                 item->voter = voter_names(value, check);
 }
 

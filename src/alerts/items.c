@@ -10,7 +10,7 @@
 
 static const char *why_closed(const Value *value, const Incident *incident) {
         static const char *const texts[] = {
-                [INCIDENT_CERTIFICATE] = "the expiring certificate is no longer watched",
+                [INCIDENT_CERTIFICATE] = PHRASE_CERTIFICATE_CLOSED,
                 [INCIDENT_ALERT] = "the failing alert was changed; no delivery has shown that it works",
                 [INCIDENT_UNPROBED] =
                                 "its state was unknown when the check was changed, disabled or removed",
@@ -21,7 +21,7 @@ static const char *why_closed(const Value *value, const Incident *incident) {
         if (incident->kind == INCIDENT_ALERT && (!alert || alert->disabled))
                 return alert ? "the failing alert was disabled" : "the failing alert was removed";
         if (incident->kind == INCIDENT_CERTIFICATE && incident->transition->check->type == CHECK_DOMAIN)
-                return "the expiring registration is no longer watched";
+                return PHRASE_REGISTRATION_CLOSED;
         return texts[incident->kind];
 }
 
@@ -32,16 +32,18 @@ static char *present_note(const Value *value, const Check *check) {
 
         if (!status || status->state != CHECK_UP)
                 return NULL;
-        return g_strdup("it has been enabled since, and is up");
+        return g_strdup(PHRASE_UP_SINCE_CLOSED);
 }
 
-/* NULL: the check is not down. */
-static const char *down_note(const Value *value, const Incident *incident) {
+/* NULL: the check is up, or CANNOT PROBE says that its state is unknown. */
+static const char *state_note(const Value *value, const Incident *incident, NoticeEvent event) {
         const CheckStatus *status = value_object(value, RECORD_STATUS, incident->transition->check->id);
 
-        if (!status || status->state != CHECK_DOWN)
+        if (!status || status->state == CHECK_UNKNOWN)
+                return event == NOTICE_PROBED_AGAIN ? "has no result yet" : NULL;
+        if (status->state != CHECK_DOWN)
                 return NULL;
-        return status->since > incident->since ? "now counts as down" : "still counts as down";
+        return status->since > incident->since ? "now" PHRASE_COUNTS_AS_DOWN : "still" PHRASE_COUNTS_AS_DOWN;
 }
 
 /* NULL: it is the server's own. */
@@ -63,11 +65,11 @@ static void note_wait(GString *note, Holds *holds, const Incident *incident, con
         if (wait.delay > 0 && incident->reopened)
                 g_string_append_printf(note, ", %s down in total", total);
         else if (wait.delay > 0)
-                g_string_append_printf(note, ", alert %s waits %s", alert->name ?: "", delay);
+                g_string_append_printf(note, ", " PHRASE_DUE_AFTER "%s", delay);
         if (holds_hours_start(holds, alert, holds->now) > MAX(wait.due, incident->transition->when))
-                g_string_append(note, ", held back outside the alert's hours");
+                g_string_append(note, ", " PHRASE_OFF_HOURS);
         if (wait.delay > 0 && incident->ack_by && incident->ack_until == 0)
-                g_string_append(note, ", no longer acknowledged");
+                g_string_append(note, ", " PHRASE_ACK_ENDED);
 }
 
 static char *make_note(Holds *holds, const Incident *incident, const Check *check, const Alert *alert,
@@ -76,13 +78,13 @@ static char *make_note(Holds *holds, const Incident *incident, const Check *chec
         g_autoptr(GString) note = g_string_new(NULL);
 
         if (event == NOTICE_REMINDER && sent->ack_ended)
-                return g_strdup("no longer acknowledged");
+                return g_strdup(PHRASE_ACK_ENDED);
         if (event == NOTICE_CLOSED && incident->kind == INCIDENT_OUTAGE)
                 return present_note(value, check);
         if (event == NOTICE_CLOSED)
                 return g_strdup(why_closed(value, incident));
         if (notice_event_is_about_probing(event))
-                return g_strdup(down_note(value, incident));
+                return g_strdup(state_note(value, incident, event));
         if (event == NOTICE_EXPIRING)
                 return expiring_note(value, incident);
         if (event != NOTICE_DOWN)
@@ -92,9 +94,9 @@ static char *make_note(Holds *holds, const Incident *incident, const Check *chec
         if (check)
                 note_wait(note, holds, incident, check, alert, sent);
         if (sent->maintenance)
-                g_string_append(note, ", held back by maintenance");
+                g_string_append(note, ", " PHRASE_MAINTENANCE);
         if (sent->behind)
-                g_string_append_printf(note, ", held back because it depends on %s", sent->behind);
+                g_string_append_printf(note, ", " PHRASE_BEHIND "%s", sent->behind);
         if (incident->ack_until > 0)
                 g_string_append_printf(note, ", acknowledged by %s", incident->ack_by ?: "");
         return note->len > 0 ? g_strdup(note->str + sizeof ", " - 1) : NULL;
@@ -210,8 +212,7 @@ static NoticeItem *make_late_down(Holds *holds, const Incident *incident, const 
         open.ack_until = 0;
         item = make_item(holds, &open, check, alert, sent, NOTICE_DOWN, notice);
         g_free(item->note);
-        item->note = g_strconcat(
-                        incident->phase == INCIDENT_CLOSED ? "then no longer watched" : "then up again",
+        item->note = g_strconcat(incident->phase == INCIDENT_CLOSED ? PHRASE_THEN_CLOSED : "then up again",
                         down.check->type == CHECK_BEAT ? "" : "; delayed by a long queue", NULL);
         item->transition->when = incident->transition->when;
         item->down = MAX(account_balance(holds, incident).down, 1);

@@ -3,12 +3,14 @@
 
 #include <assert.h>
 
+#include "model/phrases.h"
+
 DEFINE_STRTAB(peer_problem, PeerProblem, "", "disk", "rolled-back", "two-hosts", "behind");
 
 const char *peer_problem_summary(PeerProblem problem) {
         static const char *const summaries[_PEER_PROBLEM_MAX] = {
                 [PEER_PROBLEM_NONE] = "",
-                [PEER_PROBLEM_DISK] = "disk full or failing",
+                [PEER_PROBLEM_DISK] = PHRASE_BAD_DISK,
                 [PEER_PROBLEM_ROLLED_BACK] = "old state, confirmed changes were lost",
                 [PEER_PROBLEM_TWO_HOSTS] = "two hosts use one identity",
                 [PEER_PROBLEM_BEHIND] = "changes do not reach it",

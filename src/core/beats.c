@@ -330,7 +330,7 @@ static char *overdue_text(const BeatWatch *watch, usec_t expected) {
         const bool is_running = watch->last->started_at > watch->last->absent_until;
 
         return g_strdup_printf(PHRASE_NO_BEAT "%s %s%s", watch->calendar ? "for the run of" : "within", time,
-                        is_running ? "; the job has started, but has not finished" : "");
+                        is_running ? PHRASE_JOB_RUNS : "");
 }
 
 /* The beat is missing, but the job may have sent it. */

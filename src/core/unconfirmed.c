@@ -7,6 +7,7 @@
 #include "base/text.h"
 #include "cluster/voters.h"
 #include "core/state.h"
+#include "model/phrases.h"
 
 #define LIST_MAX_BYTES 180 /* with "and N more", it fits one line of a default text */
 #define REASON_MAX_BYTES 60
@@ -242,9 +243,9 @@ char *unconfirmed_describe(const Unconfirmed *unconfirmed, const Alert *alert) {
         if (failing->len == 0 && unseen->len == 0)
                 return g_strdup("no failing checks to report");
         if (failing->len == 0)
-                return join("not probed here, state unknown: ", unseen, "");
+                return join(PHRASE_UNSEEN, unseen, "");
         if (unseen->len > 0)
-                rest = g_strdup_printf("; %u %s not probed here", unseen->len,
+                rest = g_strdup_printf("; %u %s" PHRASE_UNSEEN_END, unseen->len,
                                 unseen->len == 1 ? "check is" : "checks are");
-        return join("failing here, unconfirmed: ", failing, rest ?: "");
+        return join(PHRASE_FAILING_HERE, failing, rest ?: "");
 }

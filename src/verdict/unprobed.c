@@ -144,7 +144,7 @@ char *verdict_unprobed_reason(const Verdict *verdict, const char *check_id, usec
                                         value_node_name(verdict->value,
                                                         check_votes_node(verdict, votes, i)));
         if (text->len > 0)
-                g_string_append_printf(text, " reaches the node %s",
+                g_string_append_printf(text, " arrives at the monitoring node %s",
                                 value_node_name(verdict->value, verdict->node_id));
         if (tally.not_ok > 0 && tally_majority(&tally) == CHECK_UNKNOWN)
                 g_string_append_printf(begin_part(text), "too few nodes agree: %zu up, %zu down", tally.ok,

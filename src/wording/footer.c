@@ -3,9 +3,12 @@
 
 #include <string.h>
 
+#include "base/text.h"
 #include "model/phrases.h"
 #include "wording/time-text.h"
 #include "wording/wording.h"
+
+#define OTHERS_GO_ON "the other nodes keep monitoring; "
 
 static char *time_after(const char *words, usec_t when, const GPtrArray *zones) {
         g_autofree char *moment = moment_text(when, zones);
@@ -38,7 +41,10 @@ char *footer_time_text(const NoticeItem *item, const GPtrArray *zones) {
         case NOTICE_NO_QUORUM:
         case NOTICE_ALERT_FAILING:
         case NOTICE_UNSTABLE:
+                return time_after("since", item->since, zones);
         case NOTICE_CANNOT_PROBE:
+                if (wording_is_about_unknown_run(item) && !notice_item_has_older_texts(item))
+                        return NULL; /* its reason has the times */
                 return time_after("since", item->since, zones);
         case NOTICE_EXPIRING:
         case NOTICE_RENEWED: /* a second time would be taken for the end */
@@ -58,15 +64,40 @@ static char *command_text(const char *words, const char *name) {
         return g_strdup_printf("%s %s%s", words, *name == '-' ? "-- " : "", is_plain ? name : quoted);
 }
 
-static const char *advice_for_outage(CheckKind kind) {
+static bool has_reason(const NoticeItem *item, const char *phrase) {
+        return strstr(item->transition->detail ?: "", phrase);
+}
+
+/* The outage of a node is reported only while the others have a quorum. */
+static const char *advice_for_node(const NoticeItem *item) {
+        if (has_reason(item, PHRASE_BAD_DISK))
+                return OTHERS_GO_ON "check this node's disk";
+        if (has_reason(item, PHRASE_NODE_UNCOUNTED))
+                return OTHERS_GO_ON "for the remedy, run: quctl doctor";
+        if (has_reason(item, PHRASE_NODE_REBOOTS))
+                return OTHERS_GO_ON "check this node's system log";
+        return OTHERS_GO_ON "check this node's host and its network";
+}
+
+static const char *advice_for_outage(const NoticeItem *item) {
+        const CheckKind kind = item->transition->check->type;
+
         if (kind == CHECK_NODE)
-                return "this is one of the hosts that run quptime; check that host and its network";
+                return advice_for_node(item);
         return kind == CHECK_BEAT ? "check the job and its log" : NULL;
 }
 
+static const char *advice_for_expiry(const NoticeItem *item) {
+        if (text_is_set(item->note)) /* it names a CA certificate */
+                return "switch to a newer certificate chain, or renew the CA if it is yours";
+        return wording_has_ended(item) ? "renew it now" : "renew it before then";
+}
+
 static const char *advice_for_monitoring(const NoticeItem *item) {
-        return item->transition->total == 1 ? "check the host that runs quptime, and its network"
-                                            : "check the hosts that run quptime, and their network";
+        if (item->event == NOTICE_NO_QUORUM && has_reason(item, PHRASE_BAD_DISK))
+                return "check the disk of each node that is out of service";
+        return item->transition->total == 1 || item->voter ? "check the monitoring node and its network"
+                                                           : "check the monitoring nodes and their network";
 }
 
 char *footer_advice_text(const NoticeItem *item, const char *name) {
@@ -75,25 +106,35 @@ char *footer_advice_text(const NoticeItem *item, const char *name) {
 
         switch (item->event) {
         case NOTICE_DOWN:
-                return g_strdup(advice_for_outage(item->transition->check->type));
+                return g_strdup(advice_for_outage(item));
         case NOTICE_REMINDER:
                 return command_text("to pause these reminders, run: quctl ack", name);
         case NOTICE_EXPIRING:
-                return g_strdup(wording_has_ended(item) ? "renew it now" : "renew it before then");
+                return g_strdup(advice_for_expiry(item));
         case NOTICE_NO_QUORUM:
                 return g_strdup(advice_for_monitoring(item));
         case NOTICE_ALERT_FAILING:
                 return command_text("check the alert's settings and its service, then run: quctl alert test",
                                 name);
         case NOTICE_CANNOT_PROBE:
-                if (strstr(item->transition->detail ?: "", PHRASE_RUN_UNKNOWN))
-                        return command_text(
-                                        "check the job's log; if the run was successful, run: quctl beat",
+                if (wording_is_about_unknown_run(item))
+                        return command_text("check the job's log; if the run worked, record that with: "
+                                            "quctl beat",
                                         name);
                 return g_strdup(advice_for_monitoring(item));
         default:
                 return NULL;
         }
+}
+
+const char *footer_common_advice(const NoticeItem *item) {
+        if (item->is_test || notice_item_has_older_texts(item))
+                return NULL;
+        if (item->event == NOTICE_EXPIRING)
+                return "renew or replace each one that is listed as EXPIRING";
+        if (item->event == NOTICE_CANNOT_PROBE && !wording_is_about_unknown_run(item))
+                return "outages of these would not be noticed; check the monitoring nodes and their network";
+        return NULL;
 }
 
 char *footer_command_text(const NoticeItem *item, const char *name) {

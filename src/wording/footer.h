@@ -14,3 +14,5 @@ char *footer_time_text(const NoticeItem *item, const GPtrArray *zones);
 char *footer_advice_text(const NoticeItem *item, const char *name);
 /* "for details, run: quctl why homepage" */
 char *footer_command_text(const NoticeItem *item, const char *name);
+/* The advice for several items with the event of this one. NULL: there is none that fits them all. */
+const char *footer_common_advice(const NoticeItem *item);

@@ -5,6 +5,7 @@ room_sources = files(
         'mentions.c',
         'message-zone.c',
         'message.c',
+        'note.c',
         'older-texts.c',
         'opening.c',
         'preset-cache.c',

@@ -10,6 +10,7 @@
 #include "model/phrases.h"
 #include "template/template.h"
 #include "wording/footer.h"
+#include "wording/note.h"
 #include "wording/reason.h"
 #include "wording/template-rules.h"
 #include "wording/time-text.h"
@@ -90,15 +91,24 @@ static void add_lines(MessageContext *context, const char *separator, char *line
 
 /* In a chat, good news needs no action, and the chat shows its time. */
 static bool has_footer(const Writer *writer, const NoticeItem *item) {
-        const bool is_bad_news = wordings[item->event].event_class <= CLASS_EXPIRING && !item->is_test;
+        const bool is_bad_news = (wordings[item->event].event_class <= CLASS_EXPIRING && !item->is_test) ||
+                                 wording_is_worse_than_its_verb(item);
 
         return writer->is_mail || (is_bad_news && !notice_item_has_older_texts(item));
+}
+
+static bool shares_its_event(const Writer *writer, const NoticeItem *item) {
+        FOREACH (const NoticeItem, other, writer->message->notice->items)
+                if (other != item && other->event == item->event)
+                        return true;
+        return false;
 }
 
 /* In a message about several events, the footer is about the first. Each line of a mail has its own time. */
 static void add_footer(const Writer *writer, MessageContext *context, const NoticeItem *item) {
         const char *name = message_context_get(context)->check->name.bytes;
         const bool is_single = writer->message->notice->items->len == 1;
+        const char *common_advice = shares_its_event(writer, item) ? footer_common_advice(item) : NULL;
         g_autofree char *time = NULL, *advice = NULL;
         GString *footer;
 
@@ -106,10 +116,11 @@ static void add_footer(const Writer *writer, MessageContext *context, const Noti
                 return;
         footer = g_string_new(NULL);
         time = is_single || !writer->is_mail ? footer_time_text(item, writer->zones) : NULL;
-        advice = footer_advice_text(item, name);
+        advice = common_advice ? NULL : footer_advice_text(item, name);
         add_part(footer, "\n", time && !is_single ? g_strjoin(": ", name, time, NULL) : TAKE_PTR(time));
         add_part(footer, "\n",
                         advice && !is_single ? g_strjoin(": ", name, advice, NULL) : TAKE_PTR(advice));
+        add_part(footer, "\n", g_strdup(common_advice));
         add_part(footer, "\n", footer_command_text(item, name));
         add_lines(context, writer->is_mail ? "\n\n" : "\n",
                         quote(writer, g_string_free(footer, /* free_segment= */ FALSE)));
@@ -130,20 +141,25 @@ static char *shorten_line(char *text) {
         return whole ? text_shorten(whole, LINE_UNITS) : NULL;
 }
 
+static bool is_unconfirmed(const NoticeItem *item) {
+        return strstr(item->note ?: "", PHRASE_UNCONFIRMED);
+}
+
 /* Who saw an outage. NULL: the item is no DOWN, a job has reported itself, or the target names its node. */
 static char *witness_text(const NoticeItem *item, MessageContext *context) {
         const Transition *transition = item->transition;
+        const char *seen = is_unconfirmed(item) ? "last seen down by " : "seen by ";
 
         if (item->event != NOTICE_DOWN || notice_item_has_older_texts(item) ||
                         transition->check->type == CHECK_BEAT)
                 return NULL;
         if (transition->total > 1)
-                return g_strdup_printf("seen by %" G_GUINT64_FORMAT " of %" G_GUINT64_FORMAT
+                return g_strdup_printf("%s%" G_GUINT64_FORMAT " of %" G_GUINT64_FORMAT
                                        " nodes that monitor it",
-                                transition->not_ok, transition->total);
+                                seen, transition->not_ok, transition->total);
         if (!text_is_set(item->voter))
                 return NULL;
-        return g_strconcat("seen by ", message_context_keep_name(context, item->voter).bytes, NULL);
+        return g_strconcat(seen, message_context_keep_name(context, item->voter).bytes, NULL);
 }
 
 /* NULL: the item is no DOWN, or has none. It is not shortened, because that would break a link. */
@@ -173,7 +189,7 @@ static char *calm_text(const NoticeItem *item) {
 
 /* ---- one check ---- */
 
-/* Default texts show two variables differently than templates do. */
+/* Default texts show three variables differently than templates do. */
 static TemplateContext plain_variables(
                 const Writer *writer, const NoticeItem *item, MessageContext *context) {
         const bool is_older = notice_item_has_older_texts(item);
@@ -181,9 +197,12 @@ static TemplateContext plain_variables(
 
         if (is_older ? writer->zones != NULL : item->until > 0)
                 v.until = message_context_keep(context, moment_text(item->until, writer->zones));
-        if (!is_older)
-                v.snapshot.detail = message_context_keep(
-                                context, reason_in_plain_words(item, v.snapshot.detail.bytes));
+        if (is_older)
+                return v;
+        v.snapshot.detail = message_context_keep(
+                        context, reason_in_plain_words(item, v.snapshot.detail.bytes,
+                                                 message_context_keep_name(context, item->voter).bytes));
+        v.note = message_context_keep(context, note_in_plain_words(item, v.note.bytes));
         return v;
 }
 
@@ -234,7 +253,7 @@ static MessageContext *describe(Writer *writer, const NoticeItem *item) {
         else
                 title = g_strdup_printf("%s%s %s", item->is_test ? "TEST " : "", v->verb.bytes,
                                 v->check->name.bytes);
-        v->sign = template_string(wordings[item->is_test ? NOTICE_TEST : item->event].sign);
+        v->sign = template_string(wording_sign(item));
         v->title = message_context_keep(context, text_shorten(title, LINE_UNITS));
         v->text = message_context_keep(context, default_text(writer, item, context));
         v->summary = message_context_keep(
@@ -394,7 +413,9 @@ static char *shorten_summary(const char *summary, size_t max) {
 }
 
 /* "DOWN disk: 2 % free (on alpha, down since 2026-05-12 18:23:05 UTC)" */
-static char *default_line(const Writer *writer, const NoticeItem *item, const TemplateContext *v) {
+static char *default_line(const Writer *writer, const NoticeItem *item, MessageContext *context) {
+        const TemplateContext variables = plain_variables(writer, item, context), *v = &variables;
+        const char *doubt = notice_item_has_older_texts(item) ? PHRASE_UNCONFIRMED : NOTE_UNCONFIRMED;
         g_autofree char *summary = shorten_summary(
                         v->summary.bytes, writer->options->names_all ? LINE_UNITS : GATHERED_LINE_UNITS);
         g_autoptr(GString) remarks = g_string_new(NULL);
@@ -403,8 +424,8 @@ static char *default_line(const Writer *writer, const NoticeItem *item, const Te
         add_part(remarks, ", ", writer->is_mail ? footer_time_text(item, writer->zones) : NULL);
         if (writer->is_mail && item->event == NOTICE_DOWN)
                 add_part(remarks, ", ", shorten_line(lateness_remark(item, v->note.bytes, writer->zones)));
-        if (strstr(item->note ?: "", PHRASE_UNCONFIRMED) && !strstr(remarks->str, PHRASE_UNCONFIRMED))
-                add_part(remarks, ", ", g_strdup(PHRASE_UNCONFIRMED));
+        if (is_unconfirmed(item) && !strstr(remarks->str, doubt))
+                add_part(remarks, ", ", g_strdup(doubt));
         add_part(remarks, ", ", writer->is_mail ? calm_text(item) : NULL);
         add_part(remarks, ", ", sequel_text(item, v));
         add_part(remarks, ", ", unwatched_text(item, writer->zones));
@@ -446,9 +467,7 @@ static char *gather_lines(Writer *writer, const GPtrArray *items, bool *ret_used
                         *ret_used_template = true;
                         g_string_append(separate(text, "\n"), line);
                 } else {
-                        add_part(text, "\n",
-                                        quote(writer, default_line(writer, items->pdata[i],
-                                                                      message_context_get(context))));
+                        add_part(text, "\n", quote(writer, default_line(writer, items->pdata[i], context)));
                         if (names_all || has_room_in_chat(text, items, message_context_get(context)))
                                 add_description(writer, text, items->pdata[i], message_context_get(context));
                 }
@@ -468,6 +487,9 @@ static MessageContext *write_several(Writer *writer, const GPtrArray *items, con
         bool used_template;
 
         v->incident = v->id;
+        FOREACH (const NoticeItem, item, items)
+                if (wording_is_worse_than_its_verb(item))
+                        v->sign = template_string(wording_sign(item));
         v->title = v->summary = message_context_keep(
                         context, gather_titles(writer, items, /* with_template= */ true));
         v->text = v->message = message_context_keep(context, gather_lines(writer, lines, &used_template));

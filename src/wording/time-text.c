@@ -147,13 +147,29 @@ static char *count_text(const NoticeItem *item) {
         return g_strdup_printf("%" G_GUINT64_FORMAT " times", item->outages);
 }
 
+/* A note that names only the alert's delay is not shown. */
+static bool is_late(const NoticeItem *item, const char *note) {
+        return text_is_set(note) || g_str_has_prefix(item->note ?: "", PHRASE_DUE_AFTER);
+}
+
+/* Consumes the text. */
+static char *with_note(char *text, const char *note, bool in_parentheses) {
+        g_autofree char *start = text;
+
+        if (!text_is_set(note))
+                return TAKE_PTR(start);
+        return g_strconcat(start, in_parentheses ? " (" : ", ", note, in_parentheses ? ")" : "", NULL);
+}
+
 /* For an item without an account. */
 static char *older_lateness_text(const NoticeItem *item, const char *note, const GPtrArray *zones) {
         g_autofree char *span = span_text(time_until_event(item, item->changed ?: item->since));
         g_autofree char *count = NULL, *since = NULL;
 
         if (item->outages <= 1 && !item->is_uncounted)
-                return text_is_set(note) ? g_strdup_printf("down for %s, %s", span, note) : NULL;
+                return is_late(item, note) ? with_note(g_strconcat("down for ", span, NULL), note,
+                                                             /* in_parentheses= */ false)
+                                           : NULL;
 
         count = count_text(item);
         since = clock_text(item->since, zones, is_on_other_day(item, item->since, zones));
@@ -171,13 +187,6 @@ static char *outages_text(const NoticeItem *item) {
         return g_strdup_printf("%" G_GUINT64_FORMAT " outages", item->outages);
 }
 
-/* Consumes the text. */
-static char *with_note(char *text, const char *note, bool in_parentheses) {
-        g_autofree char *start = text;
-
-        return g_strconcat(start, in_parentheses ? " (" : ", ", note, in_parentheses ? ")" : "", NULL);
-}
-
 static char *describe_lateness(
                 const NoticeItem *item, const char *note, const GPtrArray *zones, bool in_parentheses) {
         const usec_t down = item->changed > 0 ? time_until_event(item, item->changed) : item->down;
@@ -189,9 +198,9 @@ static char *describe_lateness(
         span = notice_item_has_older_texts(item) ? full_span_text(down)
                                                  : plain_span_text(down - down % USEC_PER_SEC);
         if (item->outages <= 1 && !item->is_uncounted)
-                return text_is_set(note) ? with_note(g_strconcat("down for ", span, NULL), note,
-                                                           in_parentheses)
-                                         : NULL;
+                return is_late(item, note) ? with_note(g_strconcat("down for ", span, NULL), note,
+                                                             in_parentheses)
+                                           : NULL;
 
         outages = outages_text(item);
         since = clock_text(item->since, zones, is_on_other_day(item, item->since, zones));

@@ -4,6 +4,7 @@
 #include <errno.h>
 #include <string.h>
 
+#include "base/text.h"
 #include "model/phrases.h"
 #include "wording/older-texts.h"
 
@@ -12,8 +13,15 @@ DEFINE_STRTAB(event_class, EventClass, "down", "reminder", "expiring", "acknowle
 
 #define TARGET "{{.Check.Target}}{{with .Host}} on {{.}}{{end}}"
 #define ENDING "{{if eq .Check.Type \"domain\"}}registration{{else}}certificate{{end}}"
-#define EXPIRING "{{with .Note}}{{.}}{{else}}" ENDING "{{end}}"
-#define NO_QUORUM(effect) "{{.Snapshot.Detail}}\n{{.Note}}\n" effect
+#define EXPIRING(when)                                                                                      \
+        "{{if eq .Check.Type \"domain\"}}registration of {{.Check.Target}} " when                           \
+        "{{else}}{{or .Note \"certificate\"}} " when "\n" TARGET "{{end}}"
+#define CLOSED(state)                                                                                       \
+        state "was down for {{.Downtime}} before the check was disabled, removed or changed\n" TARGET       \
+              "\nno all-clear will follow"
+#define NO_QUORUM "monitoring is impaired, so outages may be missed\n{{.Snapshot.Detail}}\n{{.Note}}"
+#define CANNOT_PROBE(effect) "{{.Snapshot.Detail}}\n" TARGET "\n" effect " would not be noticed"
+#define PROBED_AGAIN(state) state "; monitoring works again after {{.For}} without a result\n" TARGET
 
 /* Users filter on the verbs, so no text contains the verb of an outage or of its end. */
 const Wording wordings[_NOTICE_EVENT_MAX] = {
@@ -30,69 +38,100 @@ const Wording wordings[_NOTICE_EVENT_MAX] = {
                         "was down for {{.Downtime}}\n" TARGET "\n"
                         "{{.Note}}",
                         .is_of_qu = true },
-        [NOTICE_CLOSED] = { CLASS_RECOVERED, "UNWATCHED", "⚪ ",
-                        "{{if and .Note (eq .From \"unknown\")}}{{.Note}}\n" TARGET /* not an outage */
-                        "{{else}}no longer watched, was down for {{.Downtime}}\n" TARGET "\n"
-                        "the check was disabled, removed or changed, so no all-clear follows{{end}}",
-                        .is_of_qu = true },
+        [NOTICE_CLOSED] = { CLASS_RECOVERED, "UNWATCHED", "⚪ ", CLOSED(""), .is_of_qu = true },
         [NOTICE_UP] = { CLASS_UP, "UP", "🟢 ", "this new check is up for the first time\n" TARGET,
                         .is_of_qu = true },
         [NOTICE_EXPIRING] = { CLASS_EXPIRING, "EXPIRING", "🟡 ",
-                        EXPIRING " ends in {{.For}}, on {{.Until}}\n" TARGET },
+                        EXPIRING("ends in {{.For}}, on {{.Until}}") },
         [NOTICE_RENEWED] = { CLASS_RECOVERED, "RENEWED", "🟢 ",
                         ENDING " renewed until {{.Until}}\n" TARGET },
         [NOTICE_TEST] = { CLASS_TEST, "DOWN", "⚪ ",
                         "only a test, nothing is down\n"
-                        "alert {{.Alert}} reaches you; sent by {{.Node}}",
+                        "notifications through the alert {{.Alert}} reach you; sent by {{.Node}}",
                         .is_of_qu = true },
-        [NOTICE_NO_QUORUM] = { CLASS_DOWN, "NO QUORUM", "🔴 ",
-                        NO_QUORUM("too few monitoring nodes work together, so outages are not reported as "
-                                  "usual until this ends") },
+        [NOTICE_NO_QUORUM] = { CLASS_DOWN, "NO QUORUM", "🔴 ", NO_QUORUM },
         [NOTICE_QUORUM] = { CLASS_RECOVERED, "QUORUM", "🟢 ",
-                        "enough monitoring nodes work together again, after {{.For}}\n"
-                        "outages are reported as usual" },
+                        "monitoring works again; it was impaired for {{.For}}" },
         [NOTICE_ALERT_FAILING] = { CLASS_DOWN, "ALERT FAILING", "🔴 ",
-                        "cannot send{{with .Snapshot.Detail}}: {{.}}{{end}}\n"
-                        "notifications through this alert have not arrived for {{.For}}" },
+                        "notifications to {{.Check.Name}} have not arrived for {{.For}}, so its recipients "
+                        "may miss outages\n"
+                        "{{with .Snapshot.Detail}}sending failed: {{.}}{{end}}" },
         [NOTICE_ALERT_WORKING] = { CLASS_RECOVERED, "ALERT WORKING", "🟢 ",
-                        "notifications through this alert arrive again, after {{.For}}" },
+                        "notifications to {{.Check.Name}} arrive again, after {{.For}}" },
         [NOTICE_CANNOT_PROBE] = { CLASS_DOWN, "CANNOT PROBE", "🟡 ",
-                        "{{.Snapshot.Detail}}\n" TARGET "\n"
-                        "{{with .Note}}it {{.}}, and a recovery"
-                        "{{else}}it may be up or down; an outage{{end}} would not be noticed" },
+                        CANNOT_PROBE("it may be up or down; an outage") },
         [NOTICE_PROBED_AGAIN] = { CLASS_RECOVERED, "PROBED AGAIN", "🟢 ",
-                        "is monitored again; its state was unknown for {{.For}}{{with .Note}}, and it "
-                        "{{.}}{{end}}\n" TARGET },
+                        PROBED_AGAIN("it {{or .Note \"is up\"}}") },
         [NOTICE_UNSTABLE] = { CLASS_EXPIRING, "UNSTABLE", "🟡 ",
                         "{{.Snapshot.Detail}}\n" TARGET "\n"
                         "{{.Note}}\n"
                         "it is up, but some requests fail; STABLE follows when that has ended" },
         [NOTICE_STABLE] = { CLASS_RECOVERED, "STABLE", "🟢 ",
-                        "probes have stopped failing; it counted as unstable for {{.For}}\n" TARGET },
+                        "probes have stopped failing; it was unstable for {{.For}}\n" TARGET },
 };
 
 bool wording_has_ended(const NoticeItem *item) {
         return item->until <= item->transition->when;
 }
 
-const char *wording_text(const NoticeItem *item) {
-        const Transition *transition = item->transition;
+bool wording_is_about_unknown_run(const NoticeItem *item) {
+        return item->event == NOTICE_CANNOT_PROBE &&
+               strstr(item->transition->detail ?: "", PHRASE_RUN_UNKNOWN);
+}
 
-        if (notice_item_has_older_texts(item))
-                return older_text(item) ?: wordings[item->event].text;
-        if (item->event == NOTICE_EXPIRING && wording_has_ended(item))
-                return EXPIRING " ended{{with .Until}} on {{.}}{{end}}\n" TARGET;
-        if (item->event == NOTICE_NO_QUORUM && transition->total == 1)
-                return NO_QUORUM("the only monitoring node cannot work, so outages are not reported as "
-                                 "usual until this ends");
-        /* The node cannot know whether the others have a majority without it. */
-        if (item->event == NOTICE_NO_QUORUM && transition->total > 2)
-                return NO_QUORUM("this monitoring node has lost the majority of the nodes; if the others "
-                                 "have too, outages are not reported as usual until this ends");
-        /* A failure of the job's next run would be noticed. */
-        if (item->event == NOTICE_CANNOT_PROBE && strstr(transition->detail ?: "", PHRASE_RUN_UNKNOWN))
-                return "{{.Snapshot.Detail}}\nthe job may have worked or failed";
-        return wordings[item->event].text;
+static bool says_down(const NoticeItem *item) {
+        return g_str_has_suffix(item->note ?: "", PHRASE_COUNTS_AS_DOWN);
+}
+
+bool wording_is_worse_than_its_verb(const NoticeItem *item) {
+        if (notice_item_has_older_texts(item) || item->is_test)
+                return false;
+        return item->event == NOTICE_EXPIRING ? wording_has_ended(item)
+                                              : item->event == NOTICE_PROBED_AGAIN && says_down(item);
+}
+
+const char *wording_sign(const NoticeItem *item) {
+        if (wording_is_worse_than_its_verb(item))
+                return wordings[NOTICE_DOWN].sign;
+        return wordings[item->is_test ? NOTICE_TEST : item->event].sign;
+}
+
+static const char *closed_text(const NoticeItem *item) {
+        const Transition *transition = item->transition;
+        const bool is_up_now = g_str_has_prefix(item->note ?: "", PHRASE_UP_SINCE_CLOSED);
+
+        if (text_is_set(item->note) && transition->from == CHECK_UNKNOWN && item->down == 0) /* no outage */
+                return "{{.Note}}\n" TARGET;
+        return transition->not_ok > transition->ok && !is_up_now ? CLOSED("may still be down; ") : NULL;
+}
+
+/* NULL: the usual text of the event fits. */
+static const char *variant_text(const NoticeItem *item) {
+        switch (item->event) {
+        case NOTICE_CLOSED:
+                return closed_text(item);
+        case NOTICE_EXPIRING:
+                return wording_has_ended(item)
+                                       ? EXPIRING("has already expired{{with .Until}}, on {{.}}{{end}}")
+                                       : NULL;
+        case NOTICE_NO_QUORUM: /* the node cannot know whether the others have a majority without it */
+                return item->transition->total > 2 ? NO_QUORUM
+                                       "\nif most other nodes still work together, they keep monitoring"
+                                                   : NULL;
+        case NOTICE_CANNOT_PROBE:
+                if (wording_is_about_unknown_run(item)) /* a failure of the next run would be noticed */
+                        return "{{.Snapshot.Detail}}\nthe job may have worked or failed";
+                return says_down(item) ? CANNOT_PROBE("it was down at the last result; a recovery") : NULL;
+        case NOTICE_PROBED_AGAIN:
+                return says_down(item) ? PROBED_AGAIN("it is down") : NULL;
+        default:
+                return NULL;
+        }
+}
+
+const char *wording_text(const NoticeItem *item) {
+        return (notice_item_has_older_texts(item) ? older_text(item) : variant_text(item))
+                               ?: wordings[item->event].text;
 }
 
 int notice_event_from_verb(const char *verb) {

@@ -32,3 +32,7 @@ extern const Wording wordings[_NOTICE_EVENT_MAX];
 int notice_event_from_verb(const char *verb);     /* ignores case; -EINVAL: unknown */
 const char *wording_text(const NoticeItem *item); /* Wording.text, or its variant for this item */
 bool wording_has_ended(const NoticeItem *item);   /* the certificate or registration of an EXPIRING */
+bool wording_is_about_unknown_run(const NoticeItem *item);
+/* An EXPIRING after the end, or a PROBED AGAIN of a check that is down. */
+bool wording_is_worse_than_its_verb(const NoticeItem *item);
+const char *wording_sign(const NoticeItem *item); /* Wording.sign, or its variant for this item */

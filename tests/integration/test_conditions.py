@@ -180,7 +180,7 @@ def test_renewal():
         world.quctl(f"alert add smtp ops --host {smtp.address} --port {smtp.port} --starttls=false "
                     "--from quptime@example.com --to ops@example.com")
         name = world.add(world.domain("a.test --alerts ops --interval 1s", "/v1/"))
-        assert "registration ends in " in sent("EXPIRING")
+        assert "registration of a.test ends in " in sent("EXPIRING")
         assert "registration: " in world.quctl("status").stdout
 
         world.record("a.test", 370)

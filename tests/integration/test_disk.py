@@ -345,7 +345,7 @@ def test_quorum_follows_a_restart_with_free_space():
         wait_for("a write fails", lambda: node.quctl("check", "add", "beat", f"c{time.time_ns()}", "--every", "1d",
                                                      check=False).returncode not in (0, 2))
         wait_for("NO QUORUM", lambda: hook.requests)
-        assert "does not count: disk full or failing" in hook.requests[0][2]["text"], hook.requests
+        assert "is out of service: disk full or failing" in hook.requests[0][2]["text"], hook.requests
         kept = node.dir / "state" / "quorum.json"
         wait_for("it is stored as sent", lambda: '"since"' in (text := kept.read_text()) and "NO QUORUM" not in text)
         node.kill()

@@ -162,7 +162,7 @@ static void test_certificate_held(void) {
         expect(WALL + 12 * MINUTE, "EXPIRING name-0"); /* once, for three warnings */
         fixture_delete(&value, RECORD_CERTIFICATE, CHECK);
         expect(WALL + 13 * MINUTE, "UNWATCHED name-0");
-        g_assert_nonnull(strstr(last_text, "certificate is no longer watched"));
+        g_assert_nonnull(strstr(last_text, "no renewal was seen; check the certificate"));
 }
 
 static void test_failing_alert(void) {

@@ -102,7 +102,7 @@ static void test_short_terms(const void *seconds) {
         stall(0, 8 * SEC, 12 * SEC + 2 * election, 7 * MINUTE);
         g_assert_cmpuint(count_mails("NO QUORUM"), ==, 2);
         g_assert_cmpuint(count_mails("QUORUM"), ==, 0);
-        assert_mail_says(0, "the nodes keep losing their master\nfailing here, unconfirmed: web");
+        assert_mail_says(0, "the nodes keep losing their master\nmay be down, seen by this node: web");
         g_assert_cmpuint(consensus_lost_leads(second(), cluster.now).n, >, 10);
         g_assert_cmpuint(consensus_lost_leads(second(), cluster.now + USEC_PER_HOUR).n, ==, 0);
         play(2 * MINUTE);
@@ -205,7 +205,7 @@ static void test_behind(void) {
         change_something();
         assert_mails(MINUTE, "");
         assert_mails(MINUTE, "DOWN c");
-        assert_mail_says(0, "node does not count: changes do not reach it");
+        assert_mail_says(0, "node is out of service: changes do not reach it");
         wire.deaf = NULL;
         assert_mails(MINUTE, "RECOVERED c");
         cluster_end();
@@ -216,7 +216,7 @@ static void test_majority_behind(void) {
         wire.deaf = "id-1";
         change_something();
         assert_mails(6 * MINUTE, "NO QUORUM a");
-        assert_mail_says(0, "b does not count: changes do not reach it");
+        assert_mail_says(0, "b is out of service: changes do not reach it");
         cluster_end();
 }
 

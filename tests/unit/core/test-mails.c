@@ -103,8 +103,8 @@ static void test_every_duration_counts_the_time_down(void) {
                         "\ndown for 4 min \\d+ s in 2 outages; no reminders until " MOMENT "\n");
         assert_done(cluster_change(CHANGE_REMOVE, "check", "web", NULL));
         cluster_play(15 * SEC);
-        assert_matches(mail_with("UNWATCHED web")->body,
-                        "^no longer watched, was down for 4 min \\d+ s or more in 2 outages\n");
+        assert_matches(mail_with("UNWATCHED web")->body, "^may still be down; was down for 4 min \\d+ s or "
+                                                         "more in 2 outages before the check");
         cluster_end();
 }
 
@@ -211,7 +211,7 @@ static void test_an_outage_behind_a_cut_link(void) {
         cluster_play(MINUTE);
         assert_matches(mail_with("DOWN web")->body, "down since " MOMENT " or earlier");
         assert_matches(mail_with("PROBED AGAIN")->body,
-                        "was unknown for 1\\d min, and it now counts as down");
+                        "it is down; monitoring works again after 1\\d min without");
         play_targets(/* fail= */ false, MINUTE);
         assert_matches(mail_with("RECOVERED web")->body,
                         "^was down for \\d+ s or more\nweb:80\nnot observed from " CLOCK " to " CLOCK
@@ -281,8 +281,8 @@ static void test_the_thread_of_a_lost_quorum(void) {
         cluster_play(6 * MINUTE);
         first = mail_with("NO QUORUM a");
         g_assert_null(first->replies_to);
-        assert_matches(first->body,
-                        "\n\nsince " MOMENT "\ncheck the hosts .*\nfor details, run: quctl doctor\n$");
+        assert_matches(first->body, "\n\nsince " MOMENT
+                                    "\ncheck the monitoring nodes .*\nfor details, run: quctl doctor\n$");
         host_stop(0);
         host_start(0);
         host_start(1);

@@ -25,7 +25,7 @@ static void test_full_disk(const void *index) {
         cause_a_write();
         assert_mails(50 * SEC, "");
         assert_mails(40 * SEC, i == 0 ? "DOWN a" : "DOWN c");
-        assert_mail_says(0, "node does not count: disk full or failing\n");
+        assert_mail_says(0, "this monitoring node is out of service: disk full or failing\n");
 
         /* A voter that has just started does not vote for a recovery. */
         host_stop(1);
@@ -51,7 +51,7 @@ static void test_hung_disk_of_the_master(void) {
         cluster.hosts[0].disk_hangs = true;
         cause_a_write();
         assert_mails(2 * MINUTE, "DOWN a");
-        assert_mail_says(0, "node does not count: disk full or failing\n");
+        assert_mail_says(0, "this monitoring node is out of service: disk full or failing\n");
         cluster_end();
 }
 
@@ -69,7 +69,7 @@ static void test_old_state(void) {
         cluster.hosts[2].disk = old;
         host_start(2);
         assert_mails(2 * MINUTE, "DOWN c");
-        assert_mail_says(0, "node does not count: old state");
+        assert_mail_says(0, "this monitoring node is out of service: old state");
         cluster_end();
 }
 

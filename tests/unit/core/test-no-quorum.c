@@ -25,11 +25,11 @@ static void test_full_disk_alone(void) {
         cluster_play(MINUTE);
         cluster.hosts[0].disk_is_full = cluster.hosts[0].probes_fail = true;
         assert_mails(6 * MINUTE, "NO QUORUM a");
-        assert_mail_says(0, "a does not count: disk full or failing\n"
-                            "failing here, unconfirmed: web (status 404 No such token)\n"
-                            "the only monitoring node cannot work, so outages are not reported as usual "
-                            "until this "
-                            "ends\n");
+        assert_mail_says(0, "a is out of service: disk full or failing\n"
+                            "may be down, seen by this node: web (status 404 No such token)\n"
+                            "\nsince ");
+        assert_mail_says(0, "monitoring is impaired, so outages may be missed\n");
+        assert_mail_says(0, "\ncheck the disk of each node that is out of service\n");
         cluster.hosts[0].disk_is_full = false;
         assert_mails(2 * MINUTE, "QUORUM a; DOWN web");
         cluster_end();
@@ -41,7 +41,8 @@ static void test_two_full_disks(void) {
         cluster.hosts[0].disk_is_full = cluster.hosts[1].disk_is_full = true;
         (void) cluster_change(CHANGE_EDIT, "check", "a", "{'tags':['x']}");
         assert_mails(6 * MINUTE, "NO QUORUM c");
-        assert_mail_says(0, "reaches a and b; a and b do not count: disk full or failing\nno failing checks "
+        assert_mail_says(0, "reaches a and b; a and b are out of service: disk full or failing\nno failing "
+                            "checks "
                             "to report\n");
         cluster_end();
 }
@@ -53,7 +54,7 @@ static void test_hung_disk_of_two(const void *index) {
         cluster.hosts[GPOINTER_TO_UINT(index)].disk_hangs = true;
         (void) cluster_change(CHANGE_EDIT, "check", "a", "{'tags':['x']}");
         assert_mails(6 * MINUTE, "NO QUORUM a");
-        assert_mail_says(0, index ? "b does not count" : "a does not count");
+        assert_mail_says(0, index ? "b is out of service" : "a is out of service");
         cluster_end();
 }
 
@@ -86,13 +87,14 @@ static void test_later_failure(void) {
         assert_mails(6 * MINUTE, "NO QUORUM a");
         cluster.hosts[0].failing = "web";
         assert_mails(MINUTE, "NO QUORUM a");
-        assert_mail_says(0, "cannot reach b\nfailing here, unconfirmed: web (status 404 No such token)\n");
+        assert_mail_says(0,
+                        "cannot reach b\nmay be down, seen by this node: web (status 404 No such token)\n");
         host_stop(0);
         host_start(0);
         assert_mails(10 * MINUTE, "");
         cluster.hosts[0].probes_fail = true;
         assert_mails(MINUTE, "NO QUORUM a");
-        assert_mail_says(0, "unconfirmed: db (status 404 No such token), web (");
+        assert_mail_says(0, "seen by this node: db (status 404 No such token), web (");
         cluster_end();
 }
 
@@ -133,7 +135,7 @@ static void test_window(void) {
         assert_mails(10 * MINUTE, "NO QUORUM a");
         assert_mail_says(0, "no failing checks to report");
         assert_mails(2 * MINUTE, "NO QUORUM a");
-        assert_mail_says(0, "unconfirmed: web");
+        assert_mail_says(0, "seen by this node: web");
         cluster_end();
 }
 
@@ -143,10 +145,10 @@ static void test_not_probed(void) {
         add_check("printer", ",'nodes':['b']");
         lose_second_node();
         assert_mails(6 * MINUTE, "NO QUORUM a");
-        assert_mail_says(0, "\nnot probed here, state unknown: printer\n");
+        assert_mail_says(0, "\nstate unknown to this node: printer\n");
         cluster.hosts[0].probes_fail = true;
         assert_mails(2 * MINUTE, "NO QUORUM a");
-        assert_mail_says(0, "No such token); 1 check is not probed here\n");
+        assert_mail_says(0, "No such token)\nstate unknown to this node: 1 more check\n");
         cluster_end();
 
         cluster_begin(2);
@@ -154,7 +156,7 @@ static void test_not_probed(void) {
         lose_second_node();
         cluster.hosts[0].cannot_probe = true;
         assert_mails(6 * MINUTE, "NO QUORUM a");
-        assert_mail_says(0, "\nnot probed here, state unknown: web\n");
+        assert_mail_says(0, "\nstate unknown to this node: web\n");
         cluster_end();
 }
 
@@ -170,7 +172,7 @@ static void test_alert_of_the_check(void) {
         assert_mails(7 * MINUTE, "NO QUORUM a"); /* only to the default alert */
         cluster.hosts[0].probes_fail = true;
         assert_mails(MINUTE, "NO QUORUM a");
-        assert_mail_says(0, "unconfirmed: web (status 404 No such token)\n");
+        assert_mail_says(0, "seen by this node: web (status 404 No such token)\n");
         cluster.hosts[0].probes_fail = false;
         cluster_play(MINUTE);
         host_start(1);
@@ -219,10 +221,10 @@ static void test_beat_that_waits_for_the_quorum(void) {
         cluster_play(3 * MINUTE);
         beat("ran", "false");
         assert_mails(4 * MINUTE, "NO QUORUM a");
-        assert_mail_says(0, "unconfirmed: late (no beat within 3m0s)\n");
+        assert_mail_says(0, "seen by this node: late (no beat within 3m0s)\n");
         beat("ran", "true");
         assert_mails(40 * SEC, "NO QUORUM a");
-        assert_mail_says(0, "unconfirmed: ran (the job failed), late");
+        assert_mail_says(0, "seen by this node: ran (the job failed), late");
         cluster_end();
 }
 
@@ -267,7 +269,7 @@ static void test_true_loss_arrives_late(void) {
         cluster_begin(3);
         return_after(90 * SEC);
         assert_mails(MINUTE, "NO QUORUM c; QUORUM c");
-        assert_mail_says(0, "if the others have too, outages are not reported");
+        assert_mail_says(0, "if most other nodes still work together, they keep monitoring");
         cluster_end();
 }
 

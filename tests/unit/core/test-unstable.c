@@ -143,7 +143,7 @@ static void test_episode(void) {
         g_assert_cmpint(mark_of("web"), ==, INSTABILITY_SETTLING);
         assert_mails(35 * MINUTE, "");
         assert_mails(6 * MINUTE, "STABLE web");
-        assert_mail_says(0, "it counted as unstable for 3 h");
+        assert_mail_says(0, "it was unstable for 3 h");
         g_assert_cmpint(mark_of("web"), ==, INSTABILITY_NONE);
         cluster_end();
 }
@@ -303,7 +303,7 @@ static void test_flapping(void) {
         flap(10);
         cluster_play(2 * HOUR);
         assert_mails_so_far("DOWN web; RECOVERED web; DOWN web; RECOVERED web; STABLE web");
-        assert_mail_says(3, "still counts as unstable");
+        assert_mail_says(3, "it is up but unstable");
         cluster_end();
 }
 
@@ -328,7 +328,7 @@ static void test_recovered_waits_while_failing(void) {
         cluster_play(30 * MINUTE);
         assert_mails_so_far("UNSTABLE web; DOWN web");
         assert_mails(10 * MINUTE, "RECOVERED web");
-        assert_mail_says(0, "still counts as unstable");
+        assert_mail_says(0, "it is up but unstable");
 
         fail_for(MINUTE);
         assert_mails(20 * MINUTE, "RECOVERED web"); /* no request fails any more */
@@ -353,7 +353,7 @@ static void test_two_of_three_return(void) {
                 break_one_of_three();
                 n_requests = first;
                 assert_mails(10 * MINUTE, "RECOVERED web");
-                assert_mail_says(0, "still counts as unstable");
+                assert_mail_says(0, "it is up but unstable");
                 cluster_end();
         }
 }
@@ -364,7 +364,7 @@ static void test_later_level_gets_no_stable(void) {
         fail_for(10 * MINUTE);
         assert_mails(MINUTE, "RECOVERED web");
         g_assert_cmpstr(((const Message *) cluster.mails->pdata[0])->notice->alert_name, ==, "boss");
-        assert_mail_says(0, "still counts as unstable");
+        assert_mail_says(0, "it is up but unstable");
         assert_mails(2 * HOUR, "RECOVERED web; STABLE web");
         g_assert_cmpstr(((const Message *) cluster.mails->pdata[1])->notice->alert_name, ==, "ops");
         cluster_end();

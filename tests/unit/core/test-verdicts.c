@@ -49,7 +49,7 @@ static void test_abstentions(void) {
         view = view_on(0);
         g_assert_true(view->stale && view->stale_for > 6 * MINUTE && view->stale_for <= 9 * MINUTE);
         assert_mails(2 * MINUTE, "CANNOT PROBE web");
-        assert_mail_says(0, "2 nodes cannot probe it: no plug-in");
+        assert_mail_says(0, "2 monitoring nodes cannot probe it: no plug-in");
         host_stop(0);
         assert_mails(12 * MINUTE, "DOWN a"); /* the new master neither repeats nor ends it */
         set_abstaining(false);
@@ -81,7 +81,7 @@ static void test_dead_voter_of_which_the_alert_knows_nothing(void) {
         host_stop(2);
         assert_mails(10 * MINUTE - 10 * SEC, "");
         assert_mails(MINUTE, "CANNOT PROBE web");
-        assert_mail_says(0, "no result from c reaches the node a");
+        assert_mail_says(0, "no result from c arrives at the monitoring node a");
         cluster_end();
 }
 
@@ -116,7 +116,7 @@ static void test_cut_link(void) {
         g_assert_true(view->stale && !view->live);
         cluster_play(3 * MINUTE);
         g_assert_cmpuint(cluster.mails->len, ==, 2); /* the check of the node has no majority either */
-        assert_mail_says(0, "no result from b reaches the node a\nx:1");
+        assert_mail_says(0, "no result from b arrives at the monitoring node a\nx:1");
 
         cluster.hosts[1].is_cut_from[0] = false;
         cluster_play(MINUTE);
@@ -145,10 +145,10 @@ static void test_while_down(void) {
         assert_mails(MINUTE, "DOWN web");
         set_abstaining(true);
         assert_mails(11 * MINUTE, "CANNOT PROBE web");
-        assert_mail_says(0, "still counts as down");
+        assert_mail_says(0, "it was down at the last result");
         set_abstaining(false);
         assert_mails(MINUTE, "PROBED AGAIN web");
-        assert_mail_says(0, "still counts as down");
+        assert_mail_says(0, "it is down; monitoring works again");
         cluster_end();
 }
 
@@ -208,7 +208,7 @@ static void test_reason_is_current(void) {
         host_start(2);
         assert_mails(MINUTE, "RECOVERED c");
         assert_mails(3 * MINUTE, "CANNOT PROBE web");
-        assert_mail_says(0, "1 node cannot probe it: no plug-in");
+        assert_mail_says(0, "the monitoring node c cannot probe it: no plug-in");
         cluster_end();
 }
 

@@ -177,14 +177,14 @@ static void test_unconfirmed_down(void) {
         edit("alert", "ops", "{'remind':['8m','1h']}");
         set_failing(true);
         assert_sent(5 * MINUTE, "ops: DOWN web");
-        g_assert_null(strstr(body(0), "not confirmed"));
+        g_assert_null(strstr(body(0), "no clear result"));
         cluster.hosts[0].cannot_probe = true;
         assert_sent(7 * MINUTE, "ops: STILL DOWN web");
-        assert_matches(body(0), "\nnot confirmed: the check is not observed now\n");
+        assert_matches(body(0), "\nthere is no clear result now, so it may be up again\n");
         cluster.hosts[0].cannot_probe = false;
         assert_sent(4 * MINUTE, "");
         assert_sent(2 * MINUTE, "sms: DOWN web");
-        assert_matches(body(0), "\ndown for 10 min \\(alert sms waits 10 min\\)\nnot observed from ");
+        assert_matches(body(0), "\ndown for 10 min\nnot observed from ");
         cluster_end();
 }
 
@@ -194,7 +194,7 @@ static void test_ladder(void) {
         assert_sent(9 * MINUTE, "ops: DOWN web");
         assert_next(HOLD_ESCALATING, "sms", outage()->since + 10 * MINUTE);
         assert_sent(2 * MINUTE, "sms: DOWN web");
-        assert_matches(body(0), "\ndown for 10 min \\(alert sms waits 10 min\\)\n");
+        assert_matches(body(0), "\ndown for 10 min\n");
         host_stop(0);
         assert_sent(18 * MINUTE, "ops: DOWN a");
         assert_sent(2 * MINUTE, "boss: DOWN web");
@@ -220,7 +220,7 @@ static void test_acknowledgement(void) {
         assert_sent(2 * MINUTE, "ops: STILL DOWN web; sms: STILL DOWN web");
         assert_sent(17 * MINUTE, "");
         assert_sent(2 * MINUTE, "boss: DOWN web");
-        assert_matches(body(0), "waits 30 min, no longer acknowledged\\)\n");
+        assert_matches(body(0), "\\(the acknowledgement has ended, so it needs attention again\\)\n");
         cluster_end();
 }
 
@@ -231,7 +231,7 @@ static void test_acknowledgement_spares_the_first_level(void) {
         assert_sent(MINUTE, "");
         acknowledge(12 * HOUR);
         assert_sent(5 * MINUTE, "ops: DOWN web");
-        assert_matches(body(0), "waits 5 min, acknowledged by ann\\)\n");
+        assert_matches(body(0), "down for 5 min \\(acknowledged by ann\\)\n");
         add_alert("new", "");
         assert_sent(HOUR, "");
         edit("alert", "ops", "{'disabled':true}");
@@ -578,7 +578,7 @@ static void test_hours(void) {
         assert_sent(until_hour(9) - SEC, "ops: DOWN web");
         assert_next(HOLD_ESCALATING, "day", cluster_now().realtime + SEC);
         assert_sent(MINUTE, "day: DOWN web");
-        assert_matches(body(0), "held back outside the alert's hours\\)\n");
+        assert_matches(body(0), "this alert sends only at set hours\\)\n");
         assert_sent(until_hour(10), "");
         set_failing(false);
         assert_sent(5 * MINUTE, "ops: RECOVERED web");
@@ -724,7 +724,7 @@ static void test_probed_again_off_duty(void) {
 
         begin_probed_off_duty(/* is_down= */ true);
         assert_sent(until_hour(10) + MINUTE, "day: DOWN web, PROBED AGAIN web");
-        assert_matches(body(0), "was unknown for 1[45] min, and it now counts as down");
+        assert_matches(body(0), "it is down; monitoring works again after 1[45] min without");
         cluster_end();
 }
 

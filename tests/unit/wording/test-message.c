@@ -210,14 +210,14 @@ static void test_down_again(void) {
         item->changed = WALL - 3 * USEC_PER_MINUTE;
         item->outages = 4;
         item->note = g_strdup("again, held back by maintenance");
-        assert_says(notice, "\ndown again for 3 min, 4 times since 2026-05-11 15:01 UTC, held back by "
-                            "maintenance\n"
+        assert_says(notice, "\ndown again for 3 min, 4 times since 2026-05-11 15:01 UTC, not sent during "
+                            "maintenance, which has ended\n"
                             "\ndown since 2026-05-12 14:58:32 UTC\n" WHY "-- '-it'\\''s $(db)'\n");
 
         item->down = 3 * USEC_PER_HOUR + 59 * USEC_PER_SEC;
-        assert_says(notice,
-                        "\ndown for 3 min; 4 outages since 2026-05-11 15:01 UTC (held back by maintenance)\n"
-                        "the all-clear follows once it has been up for 10 min\n");
+        assert_says(notice, "\ndown for 3 min; 4 outages since 2026-05-11 15:01 UTC (not sent during "
+                            "maintenance, which has ended)\n"
+                            "the all-clear follows once it has been up for 10 min\n");
         item->event = NOTICE_RECOVERED;
         assert_says(notice, "was down for 3 h 59 s in 4 outages\n");
 }
@@ -274,8 +274,9 @@ static void test_unwatched_and_collapsed(void) {
 
         ((NoticeItem *) notice->items->pdata[0])->collapsed = 4;
         assert_mail(notice, "UNWATCHED database",
-                        "no longer watched, was down for 12 min\ndb.example.com:5432\n"
-                        "the check was disabled, removed or changed, so no all-clear follows\n"
+                        "may still be down; was down for 12 min before the check was disabled, removed or "
+                        "changed\n"
+                        "db.example.com:5432\nno all-clear will follow\n"
                         "4 more outages while this alert was failing\n\nat " AT_WALL "\n");
 }
 
@@ -457,7 +458,8 @@ static void test_the_test_message(void) {
         g_assert_cmpint(message_render(value, mail, &message, &flags, NULL), ==, 0);
         g_assert_cmpstr(message->subject, ==, "TEST quptime alert ops-name");
         g_assert_cmpstr(message->body, ==,
-                        "only a test, nothing is down\nalert ops-name reaches you; sent by "
+                        "only a test, nothing is down\nnotifications through the alert ops-name reach you; "
+                        "sent by "
                         "node-1\n\nat " AT_WALL "\n");
         webhook = alerts_test_notice(value, value_alert(value, "oncall"), "uuid-2", "node-1", 3, WALL);
         g_assert_cmpint(message_render(value, webhook, &posted, &flags, NULL), ==, 0);

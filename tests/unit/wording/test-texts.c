@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* The variants of the default texts. docs/channels.md has the usual text of each event, and a test compares
  * it. */
+#include "model/phrases.h"
 #include "wording/message-zone.h"
 #include "wording/message.h"
 #include "wording/sample.h"
@@ -47,12 +48,12 @@ static void test_delayed_down(void) {
 
         item->transition->total = item->transition->not_ok = 1;
         item->voter = g_strdup("alpha");
-        item->note = g_strdup("alert ops waits 1 min");
+        item->note = g_strdup("due after 1 min");
         item->down = USEC_PER_MINUTE + USEC_PER_SEC / 2;
         item->since = NOW - USEC_PER_MINUTE;
         assert_body(ALERT_PRESET,
                         "🔴 DOWN database\nconnection refused\ndb.example.com:5432\nseen by alpha\n"
-                        "down for 1 min (alert ops waits 1 min)\n"
+                        "down for 1 min\n"
                         "down since 2027-01-15 07:59:00 UTC\nfor details, run: quctl why database");
 }
 
@@ -68,25 +69,82 @@ static void test_job(void) {
 
         (void) begin(CHECK_BEAT, NOTICE_DOWN, "no beat within 1h0m0s after the start");
         assert_first_line("the job has not reported within 1 h after the start");
-        (void) begin(CHECK_BEAT, NOTICE_DOWN, "no beat for the run of Mon 02:00; the job has started");
-        assert_first_line("the job has not reported for the run of Mon 02:00; the job has started");
+        (void) begin(CHECK_BEAT, NOTICE_DOWN, "no beat for the run of Mon 02:00");
+        assert_first_line("the job has not reported for the run of Mon 02:00");
+        (void) begin(CHECK_BEAT, NOTICE_DOWN, "no beat within 2m0s" PHRASE_JOB_RUNS);
+        assert_first_line("the job has started, but has not finished; its result was due within 2 min");
         (void) begin(CHECK_BEAT, NOTICE_DOWN, "the job failed: a; no beat within 1s");
         assert_first_line("the job failed: a; no beat within 1s");
 }
 
 static void test_unknown_run(void) {
         (void) begin(CHECK_BEAT, NOTICE_CANNOT_PROBE, "1 abstains: the last run is unknown: why");
-        assert_body(ALERT_SMTP, "the last run is unknown: why\nthe job may have worked or failed\n\n"
-                                "since 2027-01-15 07:48:00 UTC\n"
-                                "check the job's log; if the run was successful, run: quctl beat backup\n"
-                                "for details, run: quctl why backup\n");
+        assert_body(ALERT_SMTP,
+                        "the last run is unknown: why\nthe job may have worked or failed\n\n"
+                        "check the job's log; if the run worked, record that with: quctl beat backup\n"
+                        "for details, run: quctl why backup\n");
 }
 
 static void test_abstentions(void) {
+        NoticeItem *item;
+
         (void) begin(CHECK_TCP, NOTICE_DOWN, "timeout; 1 abstains: no route");
-        assert_first_line("timeout; 1 node cannot probe it: no route");
-        begin(CHECK_TCP, NOTICE_CANNOT_PROBE, "1 abstains: no route")->transition->total = 1;
-        assert_first_line("no route");
+        assert_first_line("timeout; 1 monitoring node cannot probe it: no route");
+        (void) begin(CHECK_TCP, NOTICE_CANNOT_PROBE, "3 abstain: " PHRASE_RESOLVER_FAILS);
+        assert_first_line("3 monitoring nodes cannot probe it: the local resolver fails");
+        item = begin(CHECK_TCP, NOTICE_CANNOT_PROBE, "1 abstains: " PHRASE_NO_ROUTE);
+        item->voter = g_strdup("alpha");
+        assert_first_line("the monitoring node alpha cannot probe it: no network route to it");
+}
+
+static void assert_chat_has(const char *expected) {
+        g_autofree char *body = body_for(ALERT_PRESET, /* template= */ NULL);
+
+        if (!strstr(body, expected))
+                g_assert_cmpstr(body, ==, expected);
+}
+
+static void test_notes(void) {
+        static const char note[] = "due after 1 min, " PHRASE_BEHIND "gateway, " PHRASE_UNCONFIRMED;
+        NoticeItem *item = begin(CHECK_TCP, NOTICE_DOWN, "timeout");
+        g_autofree char *variable = NULL;
+
+        item->note = g_strdup(note);
+        item->down = USEC_PER_MINUTE;
+        assert_chat_has("\nlast seen down by 3 of 3 nodes that monitor it\ndown for 1 min (not sent earlier "
+                        "because of a problem with its dependency gateway, there is no clear result now, so "
+                        "it may be up again)\n");
+        variable = body_for(ALERT_SMTP, "{{.Note}}");
+        g_assert_cmpstr(variable, ==, note);
+
+        begin(CHECK_NODE, NOTICE_NO_QUORUM, "cannot reach b")->note =
+                        g_strdup(PHRASE_FAILING_HERE "web (a; b); 2 checks are" PHRASE_UNSEEN_END);
+        assert_chat_has("\nmonitoring is impaired, so outages may be missed\nthis node cannot reach b\nmay "
+                        "be down, seen by this node: web (a; b)\nstate unknown to this node: 2 more "
+                        "checks\n");
+}
+
+static void test_bad_news_is_not_green(void) {
+        NoticeItem *item = begin(CHECK_TCP, NOTICE_PROBED_AGAIN, "");
+
+        assert_chat_has("🟢 PROBED AGAIN database\nit is up; ");
+        item->note = g_strdup("now" PHRASE_COUNTS_AS_DOWN);
+        assert_chat_has("🔴 PROBED AGAIN database\nit is down; ");
+        (void) notice_add_item(
+                        notice, NOTICE_RECOVERED, sample_transition(CHECK_HTTP, NOTICE_RECOVERED, "n", NOW));
+        assert_chat_has("🔴 RECOVERED homepage, PROBED AGAIN database\n");
+        item->wording = NOTICE_WORDING_OLDER;
+        assert_chat_has("🟢 ");
+}
+
+static void test_advice_fits_the_cause(void) {
+        (void) begin(CHECK_NODE, NOTICE_DOWN, PHRASE_NODE_UNCOUNTED PHRASE_BAD_DISK);
+        assert_first_line("this monitoring node is out of service: disk full or failing");
+        assert_chat_has("; check this node's disk\n");
+        (void) begin(CHECK_NODE, NOTICE_DOWN, PHRASE_NODE_SILENT);
+        assert_chat_has("; check this node's host and its network\n");
+        begin(CHECK_TLS, NOTICE_EXPIRING, "")->note = g_strdup("CA certificate \"Root\"");
+        assert_chat_has("\nswitch to a newer certificate chain");
 }
 
 static void test_end_is_the_only_time(void) {
@@ -94,19 +152,21 @@ static void test_end_is_the_only_time(void) {
 
         item->until = NOW + 100 * USEC_PER_DAY; /* in summer time */
         notice_set_zone(notice, &(Alert){ .time_zone = "Europe/Berlin" });
-        assert_first_line("registration ends in 100 days, on 2027-04-25 10:00:00 CEST");
+        assert_first_line("registration of example.com ends in 100 days, on 2027-04-25 10:00:00 CEST");
 
         begin(CHECK_TLS, NOTICE_EXPIRING, "")->until = NOW - 120 * USEC_PER_DAY;
-        assert_body(ALERT_SMTP, "certificate ended on 2026-09-17 08:00:00 UTC\nmail.example.com:993\n\n"
+        assert_body(ALERT_SMTP, "certificate has already expired, on 2026-09-17 08:00:00 "
+                                "UTC\nmail.example.com:993\n\n"
                                 "renew it now\nfor details, run: quctl why mail\n");
 
         item = notice_add_item(
                         notice, NOTICE_EXPIRING, sample_transition(CHECK_HTTP, NOTICE_EXPIRING, "n", NOW));
         item->until = NOW + 8 * USEC_PER_DAY;
         assert_body(ALERT_SMTP,
-                        "EXPIRING mail: certificate ended on 2026-09-17 08:00:00 UTC\n"
+                        "EXPIRING mail: certificate has already expired, on 2026-09-17 08:00:00 UTC\n"
                         "EXPIRING homepage: certificate ends in 8 days, on 2027-01-23 08:00:00 UTC\n\n"
-                        "mail: renew it now\nfor details, run: quctl why mail\n");
+                        "renew or replace each one that is listed as EXPIRING\nfor details, run: quctl why "
+                        "mail\n");
 }
 
 /* tests/data/channels/ does the same for the services. */
@@ -133,6 +193,9 @@ int main(int argc, char **argv) {
         g_test_add_func("/wording/texts/job", test_job);
         g_test_add_func("/wording/texts/unknown-run", test_unknown_run);
         g_test_add_func("/wording/texts/abstentions", test_abstentions);
+        g_test_add_func("/wording/texts/notes", test_notes);
+        g_test_add_func("/wording/texts/signs", test_bad_news_is_not_green);
+        g_test_add_func("/wording/texts/advice", test_advice_fits_the_cause);
         g_test_add_func("/wording/texts/end", test_end_is_the_only_time);
         g_test_add_func("/wording/texts/older-mail", test_older_mail_keeps_its_bytes);
         r = g_test_run();
