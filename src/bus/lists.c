@@ -8,13 +8,18 @@
 #include "base/names.h"
 #include "bus/error.h"
 #include "bus/internal.h"
+#include "bus/long-reply.h"
+#include "bus/message-size.h"
 #include "bus/objects.h"
 #include "bus/results.h"
+#include "bus/summary.h"
 #include "cluster/id-prefix.h"
 #include "cluster/periods.h"
 #include "config/preset.h"
 
 #define FOUND_MAX 10 /* rows of FindChecks */
+#define SUMMARIES_PENDING_MAX 32
+#define CHECKS_PER_STEP 16 /* of GetSummary; the clock is read after each step */
 
 static int new_list(const Request *request, sd_bus_message **ret) {
         int r;
@@ -225,4 +230,70 @@ int list_fields(const Request *request, sd_bus_error *reterr) {
                                 "There is no form for the object \"%.64s\" of the kind \"%.64s\".",
                                 request->object, request->kind);
         return send_list(request, &form_field_type, rows);
+}
+
+/* ---- GetSummary() ---- */
+
+typedef struct Walk {
+        Bus *bus;
+        Value *value; /* says which checks to add; each is read as it is at its turn */
+        size_t position;
+        OverviewBuilder *builder;
+} Walk;
+
+static void walk_free(void *state) {
+        Walk *walk = state;
+
+        (void) overview_builder_free(walk->builder);
+        (void) value_unref(walk->value);
+        g_free(walk);
+}
+
+static int append_summary(const Walk *walk, sd_bus_message *reply, size_t *size) {
+        _cleanup_(overview_freep) Overview *overview = summary_finish(walk->bus, walk->builder);
+
+        for (size_t i = 0; i < overview_type.n_fields; i++)
+                *size += message_entry_size(&overview_type.fields[i], overview);
+        return message_append_object(reply, &overview_type, overview);
+}
+
+static int walk_step(void *state, sd_bus_message *reply, size_t *size) {
+        Walk *walk = state;
+        const Value *current = snapshot_value(walk->bus->snapshot);
+        size_t n;
+        Record *const *records = value_slice(walk->value, RECORD_CHECK, &n);
+        int r;
+
+        for (const size_t end = MIN(n, walk->position + CHECKS_PER_STEP); walk->position < end;) {
+                const Record *record = records[walk->position++];
+                const Check *check = current == walk->value
+                                                     ? record->object
+                                                     : value_object(current, RECORD_CHECK, record->id);
+
+                if (check)
+                        summary_add_check(walk->bus, walk->builder, check);
+        }
+        if (walk->position < n)
+                return 1;
+
+        r = append_summary(walk, reply, size);
+        return r < 0 ? r : 0;
+}
+
+int get_summary(const Request *request, sd_bus_error *reterr) {
+        static const ReplyKind kind = {
+                .append = walk_step,
+                .free = walk_free,
+                .advice = "Read the checks in pages with ListChecks().",
+                .pending_max = SUMMARIES_PENDING_MAX,
+        };
+        Bus *bus = request->connection->bus;
+        const Walk walk = {
+                .bus = bus,
+                .value = value_ref((Value *) snapshot_value(bus->snapshot)),
+                .builder = overview_builder_new(),
+        };
+
+        long_reply_start(request->connection, request->message, &kind, g_memdup2(&walk, sizeof walk));
+        return 0;
 }

@@ -20,7 +20,6 @@
 #include "bus/lists.h"
 #include "bus/recent-errors.h"
 #include "bus/request.h"
-#include "bus/summary.h"
 #include "bus/user-name.h"
 #include "wire/codec.h"
 
@@ -363,7 +362,7 @@ static const Verb verbs[] = {
         { "GetWindow", get_path, .type = &maintenance_type },
         { "GetPagePath", get_path, .type = &page_type },
         { "ListProbes", list_probes },
-        { "GetSummary", summary_get },
+        { "GetSummary", get_summary },
         { "GetCounters", get_counters },
         { "ListAlerts", list_alerts },
         { "ListAlertTypes", list_alert_types },

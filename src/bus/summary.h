@@ -3,13 +3,12 @@
 
 /* The daemon's own list of problems. It is made of the rows that clients get, so both agree. */
 
-#include "bus/request.h"
+#include "bus/bus.h"
 #include "problems/overview.h"
 
 /* Copies only the parts of the check that its problems need. */
 void summary_add_check(Bus *bus, OverviewBuilder *builder, const Check *check);
 Overview *summary_finish(Bus *bus, OverviewBuilder *builder); /* the caller frees */
 
-int summary_get(const Request *request, sd_bus_error *reterr); /* GetSummary() */
 /* The findings of the daemon's tests, and the problems that no test finds. The caller frees the list. */
 GPtrArray *summary_complete_findings(Bus *bus, const GPtrArray *tested);

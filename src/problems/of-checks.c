@@ -228,14 +228,19 @@ static bool lacks_alert(const Subject *subject) {
 }
 
 static Remedy *find_alert_remedy(const Subject *subject) {
+        const char *usable = NULL;
+
         FOREACH (const Alert, alert, subject->reading->alerts) {
                 Alert enabled = *alert;
 
                 enabled.disabled = false;
                 if (alert_applies(&enabled, &subject->check->check))
                         return remedy_of(REMEDY_ENABLE_ALERT, alert->name);
+                enabled.is_default = true; /* it then applies unless the check suppresses it */
+                if (!usable && !alert->disabled && alert_applies(&enabled, &subject->check->check))
+                        usable = alert->name;
         }
-        return remedy_of_edit(REMEDY_EDIT_CHECK, subject->name, "alert_ids", /* value= */ NULL);
+        return remedy_of_edit(REMEDY_EDIT_CHECK, subject->name, "alert_ids", usable);
 }
 
 static void add_no_alert(const Subject *subject) {

@@ -371,7 +371,7 @@ static unsigned draw_problems(const Layout *layout, Canvas *canvas, unsigned end
         for (unsigned i = MIN(problems->len, canvas_height(canvas) / HEIGHT_PER_PROBLEM); i-- > 0;) {
                 const Problem *problem = problems->pdata[i];
                 g_autofree char *advice = problem_advice(problem);
-                g_autofree char *text = g_strjoin("; ", problem->fact, advice, NULL);
+                g_autofree char *text = g_strjoin(" -> ", problem->fact, advice, NULL);
 
                 (void) canvas_text(canvas, (int) --end, 2, width,
                                 style_of_color(severity_color(problem->severity)), text);

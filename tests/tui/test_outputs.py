@@ -31,7 +31,9 @@ def test_the_answer_comes_first():
         cluster.all_see("shop", "down")
 
         status = shown(node, "status")
-        assert status.startswith("shop is down. CHECK STATE FOR DETAIL shop down "), status
+        assert status.startswith("shop is down. nightly has no enabled alert. Warning: No enabled alert applies to "
+                                 'nightly -> run "quctl check edit nightly --alerts ops" '
+                                 "CHECK STATE FOR DETAIL shop down "), status
         assert "status 503 Service Unavailable alert due in 5" in status and status.endswith("ended with 6"), status
         assert shown(node, "status", "--state=up").startswith("shop is down.")
         assert shown(node, "why", "shop").startswith("shop has been down for ")
@@ -69,9 +71,9 @@ def test_a_rejected_edit_shows():
         path = node.dir / "cluster.yaml"
         wait_until("the file", path.exists)
         path.write_text("chekcs: []\n" + path.read_text())
-        wait_until("the hint", lambda: "Hint: an edit of cluster.yaml was rejected" in shown(node, "status"))
+        wait_until("the warning", lambda: "Warning: An edit of cluster.yaml was rejected" in shown(node, "status"))
         path.with_name("cluster.yaml.rejected").unlink()
-        assert "Hint" not in shown(node, "status")
+        assert "Warning" not in shown(node, "status")
 
 
 def test_trying_and_probing():
