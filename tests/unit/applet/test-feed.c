@@ -107,6 +107,8 @@ static GVariant *on_get(GDBusConnection *connection, const char *sender, const c
                 return g_variant_new_string("n");
         case 'b':
                 return g_variant_new_boolean(!w->no_quorum || strcmp(property, "Quorum") != 0);
+        case 'a':
+                return g_variant_new_array(G_VARIANT_TYPE(info->signature + 1), NULL, 0);
         default:
                 return g_variant_new_uint64(g_str_has_prefix(property, "Quorum") ? 1 : 7);
         }
