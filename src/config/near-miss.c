@@ -180,6 +180,11 @@ Paste near_miss_of_settings(const Alert *alert) {
         return (Paste){};
 }
 
+bool near_miss_of_schedule(const char *schedule) {
+        return g_regex_match_simple("^([a-z]\\S* +)?\\d\\d?(:\\d\\d)? ?- ?\\d\\d?(:\\d\\d)?( +[a-z]\\S*)?$",
+                        schedule ?: "", G_REGEX_RAW | G_REGEX_CASELESS, 0);
+}
+
 /* Another path may be that of a reverse proxy, except on the public server. */
 bool near_miss_of_ntfy_server(const Alert *alert) {
         const Setting *server = alert_setting(alert, "server"), *topic = alert_setting(alert, "topic");

@@ -20,6 +20,10 @@ typedef struct Paste {
 Paste near_miss_of_paste(const Check *check);
 Paste near_miss_of_settings(const Alert *alert); /* pasted URLs and tokens */
 
+/* Whether a schedule is written as a range of hours, as in "Mon-Fri 9-17 UTC" or "09:00-17:00". To a
+ * calendar, "9-17" is 17 September. */
+bool near_miss_of_schedule(const char *schedule);
+
 /* Whether the server of an ntfy alert is the address of a topic. There, ntfy shows the JSON as the
  * message. */
 bool near_miss_of_ntfy_server(const Alert *alert);

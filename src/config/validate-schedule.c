@@ -4,6 +4,7 @@
 #include "base/calendar.h"
 #include "base/limits.h"
 #include "base/list.h"
+#include "config/near-miss.h"
 #include "config/validate.h"
 #include "model/beat.h"
 #include "model/document-list.h"
@@ -41,7 +42,10 @@ int window_schedule_validate(const char *schedule, usec_t duration, char **reter
         first = calendar_next(calendar, SAMPLE_FROM_USEC);
         shortest = shortest_distance(calendar, first);
         distance = usec_to_duration(shortest);
-        if (!calendar_names_zone(calendar))
+        if (!calendar_names_zone(calendar) && near_miss_of_schedule(schedule))
+                *reterr_text = g_strdup("a range is not possible; enter the start with its zone, such as "
+                                        "\"02:00 UTC\"");
+        else if (!calendar_names_zone(calendar))
                 *reterr_text = g_strdup_printf(
                                 "the time zone is missing; use \"%s UTC\", or a zone such as Europe/Berlin",
                                 schedule);

@@ -9,6 +9,7 @@
 #include "base/calendar.h"
 #include "base/text.h"
 #include "base/zone.h"
+#include "config/near-miss.h"
 #include "config/validate.h"
 #include "model/document-list.h"
 
@@ -65,6 +66,11 @@ static Diagnostic *hours_problem(const Alert *alert, const Alert *base) {
         if (calendar_new(alert->hours, &calendar, &text) >= 0 && !calendar_names_zone(calendar))
                 text = g_strdup_printf("the time zone is missing; use \"%s %s\", or another zone",
                                 alert->hours, text_is_set(alert->time_zone) ? alert->time_zone : "UTC");
+        if (text && near_miss_of_schedule(alert->hours)) {
+                g_free(text);
+                return REFUSE("hours", "a range is not possible; enter the start, such as \"Mon..Fri 09:00 "
+                                       "UTC\", and the length in hours_for" SHELL_ONLY(" (--hours-for 8h)"));
+        }
         return text ? diagnostic_new(0, 0, "hours", text) : NULL;
 }
 

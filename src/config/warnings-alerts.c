@@ -30,6 +30,11 @@ static void survey_hours(Survey *survey, const Alert *alert) {
                 survey_report(survey, WARNING_PAST_HOURS, "alert", alert->name,
                                 "the hours of alert %s never start again, so it reports no outage",
                                 alert->name);
+        else if (near_miss_of_schedule(alert->hours))
+                survey_report(survey, WARNING_HOURS_AS_DATE, "alert", alert->name,
+                                "the hours \"%s\" of alert %s mean a month and a day, so it is silent for "
+                                "the rest of the year",
+                                alert->hours, alert->name);
 }
 
 static void survey_alert(Survey *survey, const Alert *alert) {

@@ -326,6 +326,12 @@ static void survey_window(Survey *survey, const Maintenance *window) {
                                 "window %s selects only disabled checks", window->name);
                 warning_set_remedy(warning, remedy_of(REMEDY_REMOVE_WINDOW, window->name));
         }
+        if (near_miss_of_schedule(window->schedule) &&
+                        survey_is_new(survey, WARNING_WINDOW_AS_DATE, window->id, window->schedule))
+                survey_report(survey, WARNING_WINDOW_AS_DATE, "window", window->name,
+                                "the schedule \"%s\" of window %s means a month and a day, not a range of "
+                                "hours",
+                                window->schedule, window->name);
         if (is_past(survey, window) && survey_is_new(survey, WARNING_PAST_WINDOW, window->id, NULL)) {
                 warning = survey_report(survey, WARNING_PAST_WINDOW, "window", window->name,
                                 "window %s is in the past and never starts", window->name);

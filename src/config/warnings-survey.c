@@ -35,6 +35,11 @@ static const KindInfo kinds[_WARNING_KIND_MAX] = {
         [WARNING_PAST_HOURS] = { .field = "hours", .is_failure = true, .advice = "correct --hours" },
         [WARNING_UNREADABLE_HOURS] = { .field = "hours",
                         .advice = "correct --hours, or update tzdata on this node" },
+        [WARNING_HOURS_AS_DATE] = { .field = "hours",
+                        .advice = "enter the start and the length, as in --hours '09:00 UTC' --hours-for "
+                                  "8h" },
+        [WARNING_WINDOW_AS_DATE] = { .field = "schedule",
+                        .advice = "enter the start and the length, as in --schedule '02:00 UTC' --for 2h" },
         [WARNING_NEEDLESS_TAGS] = { .field = "tags",
                         .value = "",
                         .advice = "remove the tags, or run \"quctl alert default ALERT off\"" },

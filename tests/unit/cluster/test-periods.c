@@ -273,6 +273,7 @@ static void test_rules_and_limits(void) {
                 { "{'all':true,'duration':'365d1s'}", "out of range" },
                 { "{'all':true,'start':'2026-12-31T23:00:00Z'}", "in the past" },
                 { "{'all':true,'start':'2028-01-01T00:00:00Z','schedule':'daily UTC'}", "either" },
+                { "{'all':true,'schedule':'2-4'}", "a range is not possible" },
                 { "{'all':true,'schedule':'daily'}", "time zone is missing" },
                 { "{'all':true,'schedule':'daily Europe/Atlantis'}", "unknown" },
                 { "{'all':true,'schedule':'*-02-30 UTC'}", "matches no time" },

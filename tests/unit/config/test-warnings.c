@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "base/list.h"
 #include "config/ended-services.h"
+#include "config/near-miss.h"
 #include "config/validate.h"
 #include "config/warnings.h"
 #include "config/yaml.h"
@@ -142,6 +143,24 @@ static void test_topic_in_server(void) {
         assert_warnings(ALERT("ntfy, topic: rack7, server: 'https://h/ntfy'"), "");
         assert_warnings(ALERT("ntfy, topic: rack7, server: 'https://rack7'"), "");
         assert_warnings(ALERT("ntfy, topic: rack7"), "");
+}
+
+static void test_range_of_hours(void) {
+        static const char *const ranges[] = { "9-17 UTC", "Mon..Fri 08-18 Europe/Berlin", "09:00-17:00" };
+        static const char *const others[] = { "09:00 UTC", "Mon-Fri 09:00 UTC", "0 9-17 * * 1-5 UTC",
+                "12-24 00:00 UTC", "*-12-24 UTC", "2031-12-24 UTC" };
+
+        for (size_t i = 0; i < G_N_ELEMENTS(ranges); i++)
+                g_assert_true(near_miss_of_schedule(ranges[i]));
+        for (size_t i = 0; i < G_N_ELEMENTS(others); i++)
+                g_assert_false(near_miss_of_schedule(others[i]));
+        assert_warnings(WITH("", SECOND(", hours: 9-17 UTC, hours_for: 8h")),
+                        "the hours \"9-17 UTC\" of alert sms mean a month and a day, so it is silent for "
+                        "the "
+                        "rest of the year");
+        assert_warnings(WINDOW("all: true, schedule: 2-4 UTC, duration: 2h"),
+                        "the schedule \"2-4 UTC\" of window w means a month and a day, not a range of "
+                        "hours");
 }
 
 static void test_star_key(void) {
@@ -333,6 +352,7 @@ int main(int argc, char **argv) {
         g_test_init(&argc, &argv, NULL);
         g_test_add_func("/warnings/alerts", test_alerts);
         g_test_add_func("/warnings/ended-services", test_ended_services);
+        g_test_add_func("/warnings/range-of-hours", test_range_of_hours);
         g_test_add_func("/warnings/star-key", test_star_key);
         g_test_add_func("/warnings/nodes", test_nodes);
         g_test_add_func("/warnings/node-alerts", test_node_alerts);
