@@ -47,7 +47,7 @@ void confirm_test(const Context *context, const char *about, const char *id_or_n
 
                         line_printf(line, COLOR_NONE, "  %s: ", result->alert);
                         line_hang(line);
-                        line_add(line, COLOR_NONE, *answer);
+                        line_add(line, COLOR_NONE, g_strchug(*answer));
                 }
         }
         if (wants_text(context))

@@ -161,6 +161,8 @@ char *remedy_to_command(const Remedy *remedy) {
                 g_string_append_printf(command, " %s", subject);
         if (action->edits && text_is_set(remedy->field))
                 append_option(command, remedy);
+        else if (action->edits)
+                g_string_append(command, " OPTION");
         if (looks_like_option)
                 g_string_append_printf(command, " -- %s", subject);
         return g_string_free(command, /* free_segment= */ FALSE);

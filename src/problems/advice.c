@@ -45,7 +45,9 @@ char *problem_advice(const Problem *problem) {
         if (!command)
                 return NULL;
         if (problem->remedy->action == REMEDY_PREVIEW_CONFIG)
-                return g_strdup_printf("run \"%s\", apply the file if you want it, and delete it", command);
+                return g_strdup_printf("run \"%s\", use \"quctl config apply\" if you want the edit, and "
+                                       "delete the file",
+                                command);
         if (problem->remedy->action != REMEDY_EDIT_ALERT)
                 return g_strdup_printf("run \"%s\"", command);
 

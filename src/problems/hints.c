@@ -16,6 +16,7 @@ static const struct {
         ProblemKind kind;
         Severity severity; /* SEVERITY_OK: problems/of-nodes.c finds this problem */
         RemedyAction action;
+        const char *field; /* that the action edits */
 } hints[_HINT_MAX] = {
         [HINT_REMOVED] = { "this node was removed from its cluster and no longer probes; to reuse the host, "
                            "run \"quctl node reset\"",
@@ -46,7 +47,7 @@ static const struct {
                         SEVERITY_WARNING, REMEDY_DIAGNOSE },
         [HINT_OTHER_PORT] = { "this node does not listen on its advertised port; unless that port is "
                               "forwarded, correct the address with \"quctl node edit\"",
-                        PROBLEM_PORT_DIFFERS, SEVERITY_INFO, REMEDY_DIAGNOSE },
+                        PROBLEM_PORT_DIFFERS, SEVERITY_INFO, REMEDY_EDIT_NODE, "advertise" },
         [HINT_NO_SPARE_NODE] = { "no further node may fail; start the dead node, or remove it with \"quctl "
                                  "node remove\"",
                         PROBLEM_FEW_NODES, SEVERITY_INFO, REMEDY_DIAGNOSE },
@@ -72,13 +73,15 @@ static Problem *add(GPtrArray *problems, ProblemKind kind, Severity severity, co
 
 void hint_add_problem(Hint hint, const char *directory, GPtrArray *problems) {
         g_autofree char *clause = g_strndup(hint_text(hint), strcspn(hint_text(hint), ";")), *file = NULL;
+        Remedy *remedy;
 
         if (hints[hint].severity == SEVERITY_OK)
                 return;
         if (hint == HINT_EDIT_REJECTED)
                 file = g_strconcat(directory ?: ".", "/" FILE_CLUSTER_REJECTED, NULL);
-        add(problems, hints[hint].kind, hints[hint].severity, clause)->remedy =
-                        remedy_of(hints[hint].action, file);
+        remedy = remedy_of(hints[hint].action, file);
+        remedy->field = g_strdup(hints[hint].field);
+        add(problems, hints[hint].kind, hints[hint].severity, clause)->remedy = remedy;
 }
 
 /* problems/of-alerts.c finds these in the rows of the alerts. */

@@ -44,13 +44,39 @@ static const char *find_wrong_secret(const Alert *alert, const char *answer) {
         return n == 1 ? name : NULL;
 }
 
-Remedy *alert_remedy(const Alert *alert, const char *answer) {
-        const bool is_mail = alert_kind(alert) == ALERT_SMTP;
-        const char *field = is_mail ? find_mail_field(answer ?: "") : find_wrong_secret(alert, answer ?: "");
+static Remedy *remedy_of_field(const Alert *alert, const char *field) {
         Remedy *remedy = remedy_of_edit(REMEDY_EDIT_ALERT, alert->name, field, /* value= */ NULL);
+        const Setting *setting = field ? alert_setting(alert, field) : NULL;
 
-        remedy->is_secret |= field && !is_mail;
+        remedy->is_secret |= setting && !setting->is_public;
         return remedy;
+}
+
+static const char *find_field(const Alert *alert, const char *answer) {
+        return alert_kind(alert) == ALERT_SMTP ? find_mail_field(answer) : find_wrong_secret(alert, answer);
+}
+
+Remedy *alert_remedy(const Alert *alert, const char *answer) {
+        return remedy_of_field(alert, find_field(alert, answer ?: ""));
+}
+
+/* The field with the address of the server, if the answer points to that. */
+static const char *find_wrong_address(const Alert *alert, const char *answer) {
+        const bool is_other_host = strstr(answer, "no such host") || strstr(answer, "is not valid for");
+        const bool is_other_port = strstr(answer, "connection refused");
+
+        if (!is_other_host && !is_other_port && !strstr(answer, "redirects are not followed"))
+                return NULL;
+        if (alert_kind(alert) == ALERT_SMTP)
+                return is_other_port ? "smtp_port" : "smtp_host";
+        if (alert_setting(alert, "url"))
+                return "url";
+        return alert_setting(alert, "server") ? "server" : NULL;
+}
+
+Remedy *alert_remedy_of_test(const Alert *alert, const char *answer) {
+        return remedy_of_field(
+                        alert, find_field(alert, answer ?: "") ?: find_wrong_address(alert, answer ?: ""));
 }
 
 /* ---- failures ---- */
@@ -92,6 +118,8 @@ static void add_failing(const ClusterReading *reading, const AlertInfo *alert, G
 
         if (!has_sender(alert, reading->peers))
                 problem->remedy = remedy_of(REMEDY_DIAGNOSE, /* subject= */ NULL);
+        else if (alert_has_failed_test(alert))
+                problem->remedy = alert_remedy_of_test(&alert->alert, alert->answer);
         else
                 problem->remedy = alert_remedy(&alert->alert, alert->answer);
         problem->since = alert->failing_since;
@@ -110,7 +138,7 @@ static void add_untested(const AlertInfo *alert, GPtrArray *problems) {
 
         problem->since = problem->due_at = test->at;
         problem->remedy = was_edited ? remedy_of(REMEDY_TEST_ALERT, alert->alert.name)
-                                     : alert_remedy(&alert->alert, test->answer);
+                                     : alert_remedy_of_test(&alert->alert, test->answer);
 }
 
 static void add_lacking(const ClusterReading *reading, const AlertInfo *alert, GPtrArray *problems) {

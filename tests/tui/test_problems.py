@@ -223,6 +223,7 @@ def alerts(cluster, quctl, sees):
 
     failed = watched.quctl("alert", "test", "ops", check=False)
     assert "quctl alert edit ops --smtp-password-file -" in failed.stderr, failed.stderr
+    assert "\\n" not in failed.stderr, failed.stderr
     assert "535" in sees("1 check is up", "warning alert-untested ops due")["fact"]
     found = [f for f in json.loads(watched.quctl("doctor", "--json", check=False).stdout) if f["name"] == "alert ops"]
     assert [f["verdict"] for f in found] == ["warn"] and found[0]["remedy"] in failed.stderr, found

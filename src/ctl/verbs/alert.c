@@ -168,11 +168,11 @@ static ExitStatus fail_test(Context *context, const char *id_or_name, const char
 
         if (client_read(context->client, "ListAlerts", &alerts, &error) >= 0)
                 alert = row_find(alerts, &alert_info_type, id_or_name);
-        remedy = alert ? alert_remedy(alert, text) : NULL;
+        remedy = alert ? alert_remedy_of_test(alert, text) : NULL;
         advice = problem_advice(&(Problem){ .remedy = remedy });
         if (!advice)
                 return fail(STATUS_FAILED, "The test failed: %s", text);
-        return fail(STATUS_FAILED, "The test failed: %s\nTo correct the alert, %s.", text, advice);
+        return fail(STATUS_FAILED, "The test failed: %s\n    To correct the alert, %s.", text, advice);
 }
 
 static ExitStatus run_test(Context *context, const Arguments *arguments) {

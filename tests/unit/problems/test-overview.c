@@ -159,9 +159,8 @@ static void test_hint_of_an_older_daemon(void) {
                         "the note \"Slow\" is still open on a status page; to resolve it, run: quctl "
                         "note add Resolved. --status resolved --thread 12345678");
         assert_list(&w, "warning edit-rejected -!, info other -, info few-nodes -");
-        assert_advice(&w, "run \"quctl config diff /etc/quptime/cluster.yaml.rejected\", apply the file if "
-                          "you "
-                          "want it, and delete it");
+        assert_advice(&w, "run \"quctl config diff /etc/quptime/cluster.yaml.rejected\", use \"quctl config "
+                          "apply\" if you want the edit, and delete the file");
 }
 
 static void test_each_hint_is_read_back(void) {
@@ -286,6 +285,54 @@ static void test_remedy_of_a_webhook(void) {
         assert_advice(&w, "run \"quctl alert edit chat --url-file -\", then \"quctl alert test chat\"");
 }
 
+static void test_mistyped_server(void) {
+        static const struct {
+                const char *type, *answer, *option;
+        } cases[] = {
+                { "smtp", "resolve: no such host (smpt.example.com:587)", "--smtp-host HOST" },
+                { "smtp", "TLS: certificate is not valid for a.example; it is for b.example",
+                                "--smtp-host HOST" },
+                { "smtp", "connection refused (smtp.example.com:465)", "--smtp-port PORT" },
+                { "smtp", "554 5.7.1 no", "OPTION" },
+                { "webhook", "resolve: no such host", "--url-file -" },
+                { "webhook", "status 302; redirects are not followed, so enter the final URL",
+                                "--url-file -" },
+        };
+
+        for (size_t i = 0; i < G_N_ELEMENTS(cases); i++) {
+                _cleanup_(world_done) World w = world_new();
+                AlertInfo *ops = add_alert(&w, "ops", cases[i].type);
+                g_autofree char *advice = g_strdup_printf(
+                                "run \"quctl alert edit ops %s\", then \"quctl alert test ops\"",
+                                cases[i].option);
+
+                if (alert_kind(&ops->alert) != ALERT_SMTP)
+                        alert_set(&ops->alert, "url", SECRET_KEPT);
+                ops->failed_test = failed_test_copy(
+                                &(FailedTest){ .at = NOW, .answer = (char *) cases[i].answer });
+                read_world(&w);
+                assert_advice(&w, advice);
+        }
+}
+
+static void test_server_that_is_down_is_not_mistyped(void) {
+        _cleanup_(world_done) World w = world_new();
+        AlertInfo *ops = add_alert(&w, "ops", "smtp");
+
+        ops->failing_since = NOW;
+        ops->answer = g_strdup("connection refused (smtp.example.com:587)");
+        read_world(&w);
+        g_assert_null(worst(&w)->remedy->field);
+}
+
+static void test_other_port(void) {
+        _cleanup_(world_done) World w = world_new();
+
+        w.node->hint = g_strdup(hint_text(HINT_OTHER_PORT));
+        read_world(&w);
+        assert_advice(&w, "run \"quctl node edit NODE --advertise HOST:PORT\"");
+}
+
 static void test_mass_outage(void) {
         _cleanup_(world_done) World w = world_new();
         g_autoptr(GPtrArray) shown = NULL;
@@ -320,6 +367,10 @@ int main(int argc, char *argv[]) {
         g_test_add_func("/overview/no-alert", test_no_alert);
         g_test_add_func("/overview/failed-test", test_failed_test);
         g_test_add_func("/overview/remedy-of-a-webhook", test_remedy_of_a_webhook);
+        g_test_add_func("/overview/mistyped-server", test_mistyped_server);
+        g_test_add_func("/overview/server-that-is-down-is-not-mistyped",
+                        test_server_that_is_down_is_not_mistyped);
+        g_test_add_func("/overview/other-port", test_other_port);
         g_test_add_func("/overview/mass-outage", test_mass_outage);
         return g_test_run();
 }
