@@ -10,6 +10,7 @@
 
 #include "base/secret.h"
 #include "base/text.h"
+#include "config/host.h"
 #include "config/node-advice.h"
 #include "core/levels.h"
 #include "membership/join-request.h"
@@ -215,7 +216,8 @@ static JoinRequest *make_request(LocalNode *local, const JoinToken *token, const
                 return request;
         request->port = transport_port(local->transport);
         if (text_is_set(options->advertise))
-                request->advertise = g_strdup(options->advertise);
+                request->advertise = host_with_port(options->advertise, request->port)
+                                                     ?: g_strdup(options->advertise);
         else if (configured && !g_str_has_prefix(configured, "127.0.0.1:")) /* the default of init */
                 request->advertise = g_strdup(configured);
         return request;

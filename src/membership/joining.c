@@ -340,6 +340,11 @@ static void offer(Addition *addition) {
 
 /* Outbound-only is no automatic fallback, because a forgotten firewall rule must stay an error. */
 static char *cannot_connect_back(const Addition *addition, int error) {
+        if (error == -ENXIO)
+                return g_strdup_printf("Node %s cannot connect back to the new node, because it cannot find "
+                                       "the name in %s. Repeat the command with another --advertise. The "
+                                       "token is still valid.",
+                                local_node_name(addition->joining->local), addition->address);
         return g_strdup_printf("Node %s cannot connect back to the new node at %s: %s. Open the port in the "
                                "firewall, or set another address with --advertise. If the host is behind "
                                "NAT, use --outbound-only. The token is still valid.",

@@ -224,7 +224,7 @@ uint16_t identity_files_bind_port(const IdentityFiles *files) {
 
 /* Other nodes cannot connect to a wildcard address. */
 static char *default_advertise(const char *bind, uint16_t port) {
-        bool unspecified = !*bind || strcmp(bind, "0.0.0.0") == 0 || strcmp(bind, "::") == 0;
+        bool unspecified = !*bind || text_is_wildcard(bind);
 
         return address_join(unspecified ? "127.0.0.1" : bind, port);
 }

@@ -398,12 +398,11 @@ static void on_resolved(void *userdata, const ResolveAnswer *answer) {
 
         session->resolve = NULL;
         if (answer->result != RESOLVE_FOUND && session->invitation) {
-                fail(session, -EHOSTUNREACH, "The connection to %s failed: %s.", session->address,
-                                answer->detail);
+                fail(session, -ENXIO, "The connection to %s failed: %s.", session->address, answer->detail);
                 return;
         }
         if (answer->result != RESOLVE_FOUND) {
-                fail_connection(session, -EHOSTUNREACH, session->address, answer->detail);
+                fail_connection(session, -ENXIO, session->address, answer->detail);
                 return;
         }
         memcpy(session->addresses, answer->addresses, answer->n_addresses * sizeof *answer->addresses);

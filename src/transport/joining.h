@@ -26,7 +26,7 @@ char *join_state_refusal(const JoinState *state);
 
 /* ---- on the node that runs "quctl node add" ---- */
 
-/* Errors come with a message. -EHOSTUNREACH: unknown host. -EPROTO: wrong protocol. -ELOOP: this node
+/* Errors come with a message. -ENXIO: unknown host. -EPROTO: wrong protocol. -ELOOP: this node
  * itself. -EKEYREJECTED: unexpected key. -EACCES: different secret. -EREMOTE: rejected by the other node.
  * -ECANCELED: the transport was freed. Socket errors are passed through. */
 typedef void (*join_probe_t)(void *userdata, int error, const char *fingerprint, const JoinState *state,

@@ -208,6 +208,8 @@ def test_mistakes_leave_the_token_valid():
         refused(new, join_words(new, altered(token, 40)), "does not have the key")
         for address in ("127.0.0.1:1", a.advertise):
             refused(new, join_words(new, token, "--advertise", address), "cannot connect back")
+        unknown = new.quctl(*join_words(new, token, "--advertise", "brvo.test"), check=False).stderr
+        assert f"cannot find the name in brvo.test:{new.port}" in unknown and "firewall" not in unknown, unknown
         new.init()  # also what a crash during the join leaves
         new.quctl("check", "add", "tcp", "mine", "127.0.0.1:1")
         refused(new, join_words(new, token), "node reset")
@@ -224,6 +226,8 @@ def follow(node, *advice):
 
 def test_the_advice_mends_a_mistyped_address():
     with hosts(1, 1) as (first, new):
+        first.quctl("node", "edit", first.name, "--advertise", "0.0.0.0:9901")
+        assert "quctl node edit" in first.quctl("node", "invite").stderr
         first.quctl("node", "edit", first.name, "--advertise", "alhpa.test:9901")
         assert "quctl node edit" in findings(first, "address")[0]["remedy"]
         edit, again = commands(new.quctl(*join_words(new, invite(first)), check=False).stderr)

@@ -93,8 +93,9 @@ static void warn_of_setup(const Context *context, const Arguments *arguments, co
 
         if (enable)
                 warn(NOT_ENABLED_TEXT ". Run \"%s\".", enable);
-        is_local = !arguments_given(arguments, "advertise") &&
-                   address_split(advertise ?: "", &host, NULL) >= 0 && text_is_loopback(host);
+        is_local = address_split(advertise ?: "", &host, NULL) >= 0 &&
+                   (text_is_wildcard(host) ||
+                                   (text_is_loopback(host) && !arguments_given(arguments, "advertise")));
         if (is_local && is_for_people(context)) {
                 inform(context, "That is enough for one host. Before you add others, run:");
                 inform(context, "    quctl node edit %s --advertise HOST:PORT", advertise);

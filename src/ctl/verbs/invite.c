@@ -37,7 +37,8 @@ static void warn_of_address(const Context *context, const char *text) {
         if (join_token_decode(text, &token) < 0)
                 return;
         address = token.nodes[0].address;
-        if (token.n_nodes == 1 && address_split(address, &host, NULL) >= 0 && text_is_loopback(host))
+        if (token.n_nodes == 1 && address_split(address, &host, NULL) >= 0 &&
+                        (text_is_loopback(host) || text_is_wildcard(host)))
                 warn("Other hosts cannot reach this node at %s. Run \"quctl node edit %s --advertise "
                      "HOST:PORT\", then create a new token.",
                                 address, address);
