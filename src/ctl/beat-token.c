@@ -187,6 +187,6 @@ void beat_token_print(Context *context, const Answer *answer, const char *id_or_
         else
                 (void) printf("\nRun this after the job, for example in its crontab line. The token is not "
                               "shown "
-                              "again.\n\n  %s\n%s",
+                              "again. To report a failed job too, append /$? to the URL.\n\n  %s\n%s",
                                 command, advice);
 }

@@ -2,6 +2,7 @@
 
 #include "ctl/check-trial.h"
 
+#include "base/text.h"
 #include "ctl/ask.h"
 #include "ctl/call.h"
 #include "ctl/change.h"
@@ -62,6 +63,13 @@ static void advise_on_target(const Context *context, const char *name) {
         inform(context, "If the target is mistyped, run: %s", command);
 }
 
+static void advise_on_beats(const Context *context, const char *name) {
+        g_autofree char *word = text_shell_word(name);
+
+        inform(context, "After the job, run \"quctl beat %s\".", word);
+        inform(context, "For a job on another host, run \"quctl check edit %s --new-token\".", word);
+}
+
 ExitStatus check_add(Context *context, const Arguments *arguments) {
         const bool is_probed = flag_find(context->verb->flags, FLAG_DRY_RUN, /* letter= */ 0) &&
                                !arguments_bool(arguments, "disabled");
@@ -71,10 +79,12 @@ ExitStatus check_add(Context *context, const Arguments *arguments) {
                 return dry_run(context, arguments);
 
         status = change_add(context, arguments);
-        if (status != STATUS_DONE || !is_probed || !is_for_people(context) || context->quiet)
+        if (status != STATUS_DONE || !is_for_people(context) || context->quiet)
                 return status;
-        if (votes_await(context, arguments_word(arguments, 0), /* nodes= */ NULL, /* began_usec= */ 0) ==
-                        CHECK_DOWN)
+        if (g_str_equal(context->verb->kind, "beat") && !context->new_token)
+                advise_on_beats(context, arguments_word(arguments, 0));
+        if (is_probed && votes_await(context, arguments_word(arguments, 0), /* nodes= */ NULL,
+                                         /* began_usec= */ 0) == CHECK_DOWN)
                 advise_on_target(context, arguments_word(arguments, 0));
         return status;
 }

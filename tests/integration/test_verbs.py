@@ -797,6 +797,7 @@ CONFIRMED = [
         ("udp", "127.0.0.1:1 --send x"), ("unit", "x.service --nodes alpha"), ("exec", "check_x"),
         ("domain", "example.org --rdap-server http://127.0.0.1:1/"))),
     ("alpha", "check add beat job --every 1d", "Added check job."),
+    ("alpha", "check add beat other --every 1d", 'After the job, run "quctl beat other".'),
     ("alpha", "beat job --start", "Reported the start of job."),
     ("alpha", "beat job", "Reported a run of job."),
     ("alpha", "alert remove mail", "It no longer applies to web."),
