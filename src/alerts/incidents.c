@@ -166,11 +166,13 @@ static bool awaits_recovered(const Value *value, const Incident *incident) {
         return false;
 }
 
-/* The history counts whole seconds, and a probe may have begun just before the window. */
+/* The history counts whole seconds, and a probe may have begun just before the window. Time outside a
+ * window that was not observed was not planned either. */
 static bool was_planned(const Incident *incident) {
         const Account *account = incident_account(incident);
+        const usec_t unobserved = incident->unwatched ? incident->unwatched->total : 0;
 
-        return account && account->planned > 0 && account->down < USEC_PER_SEC;
+        return account && account->planned > 0 && usec_add(account->down, unobserved) < USEC_PER_SEC;
 }
 
 /* A new incident would send the waiting RECOVERED of the old one, for a check that is down. Planned work is

@@ -83,6 +83,8 @@ static char *describe_item(const char *event, const char *check, usec_t since, c
         GString *text = g_string_new(NULL);
 
         g_string_printf(text, "%s %s since %" G_GUINT64_FORMAT, event, check, since / SEC);
+        if (note && g_str_has_prefix(note, "a further "))
+                note = NULL; /* a duration, which scenarios do not know: their probes abstain */
         for (size_t i = 0; note && i < G_N_ELEMENTS(words); i++)
                 if (strstr(note, words[i]))
                         g_string_append_printf(text, " %s", words[i]);
