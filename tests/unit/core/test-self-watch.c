@@ -276,10 +276,16 @@ static void test_loop_of_reboots(void) {
         cluster_begin(3);
         reboot(0, 3 * MINUTE, 3 * MINUTE);
         g_assert_cmpuint(cluster.mails->len, ==, 0);
-        for (unsigned i = 0; i < 4; i++)
-                reboot(0, 3 * MINUTE, 3 * MINUTE);
-        g_assert_cmpuint(cluster.mails->len, ==, 1);
+
+        /* The first reboot was planned, so the second is the first outage, and its end is told at once. */
+        reboot(0, 3 * MINUTE, 3 * MINUTE);
+        g_assert_cmpuint(cluster.mails->len, ==, 2);
         g_assert_cmpstr(first_mail()->subject, ==, "DOWN a");
+        assert_mail_says(1, "was down for 3 min");
+        for (unsigned i = 0; i < 3; i++)
+                reboot(0, 3 * MINUTE, 3 * MINUTE);
+        g_assert_cmpuint(cluster.mails->len, ==, 3);
+        assert_mail_says(2, "reboots repeatedly");
         assert_mails(16 * MINUTE, "RECOVERED a");
         cluster_end();
 }
