@@ -65,7 +65,8 @@ void self_watch_decides(Sim *sim, const Value *value, const CheckStatus *status)
                 sim_fail(sim, "n%d is declared down, and only %zu nodes missed it", subject->index, n);
 }
 
-/* Whether bad disks may be the reason why the master can commit nothing. */
+/* Whether bad disks may be the reason why the master can commit nothing. A node that changes do not reach
+ * cannot make up for one. */
 static bool lacks_disks(const Sim *sim, const SimNode *node) {
         const Value *value = core_value(node->core);
         size_t n = value_n_voters(value), n_bad = 0, n_good = 0;
@@ -74,13 +75,14 @@ static bool lacks_disks(const Sim *sim, const SimNode *node) {
         for (unsigned i = 0; i < sim->n_nodes; i++)
                 is_any_bad |= has_bad_disk(sim, &sim->nodes[i]);
         for (size_t i = 0; is_any_bad && i < n; i++) {
+                const SimNode *voter = sim_find((Sim *) sim, value_voter(value, i));
                 PeerLife life;
 
                 consensus_peer_life(
                                 node_consensus(node), sim_clock(sim, node), value_voter(value, i), &life);
-                if (has_bad_disk(sim, sim_find((Sim *) sim, value_voter(value, i))))
+                if (has_bad_disk(sim, voter))
                         n_bad++;
-                else
+                else if (!voter || !self_watch_is_behind(sim, voter))
                         n_good += life.live;
         }
         return n_bad > 0 && n_good * 2 <= n;
