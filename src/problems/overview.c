@@ -85,7 +85,7 @@ static bool is_worse(const Problem *a, const Problem *b) {
                 return a->is_due;
         if (a->since != b->since)
                 return a->since > b->since;
-        return g_strcmp0(a->id, b->id) < 0;
+        return (g_strcmp0(a->subject, b->subject) ?: g_strcmp0(a->id, b->id)) < 0;
 }
 
 static void keep_if_bad(GPtrArray *worst, Problem *problem_consumed) {

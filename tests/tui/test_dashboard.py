@@ -94,7 +94,12 @@ def three_nodes():
 TOP = """
 ┌─ node nodeN  master nodeN  (follower)  ● quorum  (3 live, need 2)
 │ [1] Nodes (3)  [2] Checks (4, 1 down)  [3] Alerts (2)                        │
-├─ db is down. ───┤
+├─ db is down. 4 checks have no enabled alert. ───┤
+"""
+BOTTOM = """\
+│ No enabled alert applies to café -> run "quctl alert enable oncall"          │
+│ No enabled alert applies to db -> run "quctl alert enable oncall"            │
+└───┘
 """
 CHECKS = TOP + """\
 │ NAME      STATE   SINCE  RESP  24 HOURS  DETAIL
@@ -102,21 +107,18 @@ CHECKS = TOP + """\
 │ homepage  ● up SINCE RESP BAR
 │ 日本語    ● up SINCE RESP BAR
 │ café      ● up SINCE RESP BAR
-└───┘
-"""
+""" + BOTTOM
 PEERS = TOP + """\
 │ NAME   ADVERTISE        LIVE    LAST SEEN                                    │
 │ nodeN  127.0.0.1:PPPPP  ● live  0s ago                                       │
 │ nodeN  127.0.0.1:PPPPP  ● live  this node                                    │
 │ nodeN  127.0.0.1:PPPPP  ● live  0s ago                                       │
-└───┘
-"""
+""" + BOTTOM
 ALERTS = TOP + """\
 │ NAME    TYPE     DEFAULT  ON   CUSTOM  PENDING  ENDPOINT                     │
 │ oncall  discord  yes      off  -       0        127.0.0.1:9                  │
 │ ops     smtp     -        on   body    0        127.0.0.1:9                  │
-└───┘
-"""
+""" + BOTTOM
 
 
 def test_screens_and_keys():
@@ -214,7 +216,7 @@ def test_switches_and_what_others_do():
             terminal.keys("x").wait("Enabled alert oncall.")
             wait_until("a pending notification", lambda: any(
                 alert["name"] == "oncall" and alert["pending"] for alert in first.status()["alerts"]))
-            terminal.keys("x").wait("Disabled alert oncall. Warning: ", "no alert applies")
+            terminal.keys("x").wait("Disabled alert oncall. ", "Warning: no alert applies to 3 checks")
             terminal.keys("Escape").gone("Warning: ")
             # what the relay said, however long that is
             terminal.keys("Down")
