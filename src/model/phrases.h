@@ -16,7 +16,8 @@
 #define PHRASE_NODE_REBOOTS "node reboots repeatedly"
 #define PHRASE_BAD_DISK "disk full or failing"
 #define PHRASE_EXCERPT "; body: "
-#define PHRASE_ABSTAIN " abstain" /* after the number of nodes */
+#define PHRASE_DISAGREE "too few nodes agree: " /* followed by "1 up, 1 down" */
+#define PHRASE_ABSTAIN " abstain"               /* after the number of nodes */
 
 /* in the detail of a probe that has passed, before and after the origin of another server */
 #define PHRASE_REDIRECTED "redirected to "

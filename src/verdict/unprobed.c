@@ -5,6 +5,7 @@
 
 #include "base/limits.h"
 #include "base/text.h"
+#include "model/phrases.h"
 
 /* Which checks have no verdict, since when, and why.
  *
@@ -147,7 +148,7 @@ char *verdict_unprobed_reason(const Verdict *verdict, const char *check_id, usec
                 g_string_append_printf(text, " arrives at the monitoring node %s",
                                 value_node_name(verdict->value, verdict->node_id));
         if (tally.not_ok > 0 && tally_majority(&tally) == CHECK_UNKNOWN)
-                g_string_append_printf(begin_part(text), "too few nodes agree: %zu up, %zu down", tally.ok,
+                g_string_append_printf(begin_part(text), PHRASE_DISAGREE "%zu up, %zu down", tally.ok,
                                 tally.not_ok);
         else if (tally_majority(&tally) != CHECK_UNKNOWN)
                 g_string_append_printf(begin_part(text),

@@ -121,6 +121,9 @@ char *footer_advice_text(const NoticeItem *item, const char *name) {
                         return command_text("check the job's log; if the run worked, record that with: "
                                             "quctl beat",
                                         name);
+                if (has_reason(item, PHRASE_DISAGREE))
+                        return g_strconcat(
+                                        "try the target yourself, then ", advice_for_monitoring(item), NULL);
                 return g_strdup(advice_for_monitoring(item));
         default:
                 return NULL;

@@ -6,7 +6,9 @@
 #include "model/phrases.h"
 
 #define PART_END ", "
-#define NO_RENEWAL "warnings have stopped, but no renewal was seen; check the "
+#define NO_RENEWAL(what)                                                                                    \
+        "the check was disabled, removed or changed, so nothing watches the expiring " what " any more\n"   \
+        "no renewal was seen; check the " what " yourself"
 #define UNKNOWN_HERE "state unknown to this node: "
 
 /* Only the beginning of a part is replaced, because users' text may follow it. */
@@ -19,8 +21,8 @@ static const struct {
         { PHRASE_ACK_ENDED, "the acknowledgement has ended, so it needs attention again" },
         { PHRASE_UNCONFIRMED, NOTE_UNCONFIRMED },
         { PHRASE_STILL_UNSTABLE, "it is up but unstable: some recent probes failed; STABLE will follow" },
-        { PHRASE_CERTIFICATE_CLOSED, NO_RENEWAL "certificate yourself" },
-        { PHRASE_REGISTRATION_CLOSED, NO_RENEWAL "registration yourself" },
+        { PHRASE_CERTIFICATE_CLOSED, NO_RENEWAL("certificate") },
+        { PHRASE_REGISTRATION_CLOSED, NO_RENEWAL("registration") },
         { PHRASE_THEN_CLOSED, "then the check was disabled, removed or changed" },
         /* A list of checks follows these two, and leaves room for only 5 more bytes in its line. */
         { PHRASE_FAILING_HERE, "may be down, seen by this node: " },

@@ -62,12 +62,22 @@ static char *lost_quorum_text(const char *detail) {
         return g_string_free(text, /* free_segment= */ FALSE);
 }
 
+/* "1 up, 1 down" reads as the states of the nodes. */
+static char *disagreement_text(const char *part) {
+        g_autoptr(GRegex) tally = g_regex_new("^" PHRASE_DISAGREE "(\\d+) up, (\\d+) down$", 0, 0, NULL);
+
+        return g_regex_replace(tally, part, -1, 0,
+                        "it may be down: it fails from \\2 and works from \\1 of the nodes", 0, NULL);
+}
+
 static char *plain_part(const Transition *transition, const char *part, const char *voter) {
         const bool is_job = transition->check->type == CHECK_BEAT;
         const char *reason = phrase_after_abstentions(part);
 
         if (is_job && g_str_has_prefix(part, PHRASE_NO_BEAT))
                 return missing_beat_text("the job has not reported ", part + strlen(PHRASE_NO_BEAT));
+        if (g_str_has_prefix(part, PHRASE_DISAGREE))
+                return disagreement_text(part);
         if (reason && is_job)
                 return g_strdup(reason);
         if (reason)

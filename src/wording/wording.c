@@ -21,7 +21,6 @@ DEFINE_STRTAB(event_class, EventClass, "down", "reminder", "expiring", "acknowle
               "\nno all-clear will follow"
 #define NO_QUORUM "monitoring is impaired, so outages may be missed\n{{.Snapshot.Detail}}\n{{.Note}}"
 #define CANNOT_PROBE(effect) "{{.Snapshot.Detail}}\n" TARGET "\n" effect " would not be noticed"
-#define PROBED_AGAIN(state) state "; monitoring works again after {{.For}} without a result\n" TARGET
 
 /* Users filter on the verbs, so no text contains the verb of an outage or of its end. */
 const Wording wordings[_NOTICE_EVENT_MAX] = {
@@ -61,7 +60,8 @@ const Wording wordings[_NOTICE_EVENT_MAX] = {
         [NOTICE_CANNOT_PROBE] = { CLASS_DOWN, "CANNOT PROBE", "🟡 ",
                         CANNOT_PROBE("it may be up or down; an outage") },
         [NOTICE_PROBED_AGAIN] = { CLASS_RECOVERED, "PROBED AGAIN", "🟢 ",
-                        PROBED_AGAIN("it {{or .Note \"is up\"}}") },
+                        "it {{or .Note \"is up\"}}; monitoring works again after {{.For}} without a "
+                        "result\n" TARGET },
         [NOTICE_UNSTABLE] = { CLASS_EXPIRING, "UNSTABLE", "🟡 ",
                         "{{.Snapshot.Detail}}\n" TARGET "\n"
                         "{{.Note}}\n"
@@ -123,7 +123,9 @@ static const char *variant_text(const NoticeItem *item) {
                         return "{{.Snapshot.Detail}}\nthe job may have worked or failed";
                 return says_down(item) ? CANNOT_PROBE("it was down at the last result; a recovery") : NULL;
         case NOTICE_PROBED_AGAIN:
-                return says_down(item) ? PROBED_AGAIN("it is down") : NULL;
+                return says_down(item) ? "it is down, and needs attention\n" TARGET
+                                         "\nbefore this result, it could not be probed for {{.For}}"
+                                       : NULL;
         default:
                 return NULL;
         }

@@ -92,7 +92,8 @@ static void test_tie(void) {
         cluster.hosts[1].probes_fail = true;
         assert_mails(9 * MINUTE, "DOWN c");
         assert_mails(3 * MINUTE, "CANNOT PROBE web");
-        assert_mail_says(0, "too few nodes agree: 1 up, 1 down; status 404");
+        assert_mail_says(0, "it may be down: it fails from 1 and works from 1 of the nodes; status 404");
+        assert_mail_says(0, "try the target yourself");
         cluster_end();
 }
 
@@ -148,7 +149,7 @@ static void test_while_down(void) {
         assert_mail_says(0, "it was down at the last result");
         set_abstaining(false);
         assert_mails(MINUTE, "PROBED AGAIN web");
-        assert_mail_says(0, "it is down; monitoring works again");
+        assert_mail_says(0, "it is down, and needs attention");
         cluster_end();
 }
 
