@@ -106,7 +106,7 @@ class Bed(contextlib.ExitStack):
 def second_is_refused(bed):
     home, alpha, bravo = bed.nodes
     token = token_for(home, alpha, bravo)
-    refuses(home, "on the new host", "join", token)
+    refuses(home, "already in the cluster of the token", "join", token)
     refuses(bed.spare, SECOND, "join", token, "--outbound-only")
     assert invitations(home) and not (bed.spare.dir / "node.yaml").exists()
     refuses(alpha, SECOND, "node", "edit", bravo.name, "--advertise", "")

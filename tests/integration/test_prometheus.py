@@ -84,9 +84,10 @@ def test_outage():
     return None
 
 
-def assert_fires(series, minutes, alert="QuptimeCheckDown", label="check"):
+def assert_fires(series, minutes, alert="QuptimeCheckDown", label="check", state=".+"):
     """minutes: for each one, whether the alert fires for the check "web"."""
-    expected = [{"expr": f'count by ({label}) (ALERTS{{alertname="{alert}"}})', "eval_time": f"{minute}m",
+    query = f'count by ({label}) (ALERTS{{alertname="{alert}",alertstate=~"{state}"}})'
+    expected = [{"expr": query, "eval_time": f"{minute}m",
                  "exp_samples": [{"labels": f'{{{label}="web"}}', "value": 1}] if fires else []}
                 for minute, fires in enumerate(minutes)]
     with tempfile.NamedTemporaryFile("w") as file:
@@ -135,7 +136,7 @@ def test_certificate_rule_follows_the_first_warning():
     labels = 'job="q",instance="a",name="web",type="tls"'
     assert_fires([{"series": f"quptime_check_certificate_expiry_timestamp_seconds{{{labels}}}", "values": "86400+0x80"},
                   {"series": f"quptime_check_certificate_warning_timestamp_seconds{{{labels}}}", "values": "570+0x80"}],
-                 [False] * 70 + [True] * 5, "QuptimeCertificateExpiresSoon", "name")
+                 [False] * 70 + [True] * 5, "QuptimeCertificateExpiresSoon", "name", "firing")
     return None
 
 

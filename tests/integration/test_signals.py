@@ -22,7 +22,7 @@ from gi.repository import Gio, GLib
 
 NAME, PATH = "org.quptime1", "/org/quptime1"
 SILENT = {"Ok", "Performance", "ResponseTime", "LastSeen", "Pending", "Owed", "Time", "UnstableDetail", "Dissent",
-          "RecentProbes", "RecentFailed"}
+          "RecentProbes", "RecentFailed", "Outage"}
 
 
 class CallError(Failure):

@@ -166,7 +166,7 @@ def test_alert_forms():
 
             # the secret is set; an edit of something else keeps it, but not for another relay
             terminal.keys("e").wait("Edit smtp alert", "Password                 set")
-            terminal.keys("Tab", "Tab").type(".net").keys("C-s").wait("there is no password to keep")
+            terminal.keys("Tab", "Tab").type(".net").keys("C-s").wait("enter it again, because a secret is kept only")
             terminal.keys("Escape", "y").gone("Edit smtp alert")
             terminal.keys("e").wait("Edit smtp alert", "Password                 set")
             terminal.keys("Tab", "Tab", "Tab", "Tab").type(".net").keys("C-s").wait("Updated alert oncall.")
