@@ -123,8 +123,8 @@ static const char *variant_text(const NoticeItem *item) {
                         return "{{.Snapshot.Detail}}\nthe job may have worked or failed";
                 return says_down(item) ? CANNOT_PROBE("it was down at the last result; a recovery") : NULL;
         case NOTICE_PROBED_AGAIN:
-                return says_down(item) ? "it is down, and needs attention\n" TARGET
-                                         "\nbefore this result, it could not be probed for {{.For}}"
+                return says_down(item) ? "it is down, and needs attention; for {{.For}} it could not be "
+                                         "probed\n" TARGET
                                        : NULL;
         default:
                 return NULL;

@@ -211,7 +211,7 @@ static void test_an_outage_behind_a_cut_link(void) {
         cluster_play(MINUTE);
         assert_matches(mail_with("DOWN web")->body, "down since " MOMENT " or earlier");
         assert_matches(mail_with("PROBED AGAIN")->body,
-                        "it is down, and needs attention\n.*\n.* not be probed for 1\\d min");
+                        "it is down, and needs attention; for 1\\d min it could not");
         play_targets(/* fail= */ false, MINUTE);
         assert_matches(mail_with("RECOVERED web")->body,
                         "^was down for \\d+ s or more\nweb:80\nnot observed from " CLOCK " to " CLOCK

@@ -724,7 +724,7 @@ static void test_probed_again_off_duty(void) {
 
         begin_probed_off_duty(/* is_down= */ true);
         assert_sent(until_hour(10) + MINUTE, "day: DOWN web, PROBED AGAIN web");
-        assert_matches(body(0), "PROBED AGAIN web: it is down, and needs attention");
+        assert_matches(body(0), "it is down, and needs attention; for 1[45] min it could not");
         cluster_end();
 }
 

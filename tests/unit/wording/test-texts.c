@@ -129,7 +129,7 @@ static void test_bad_news_is_not_green(void) {
 
         assert_chat_has("🟢 PROBED AGAIN database\nit is up; ");
         item->note = g_strdup("now" PHRASE_COUNTS_AS_DOWN);
-        assert_chat_has("🔴 PROBED AGAIN database\nit is down; ");
+        assert_chat_has("🔴 PROBED AGAIN database\nit is down, and needs attention; ");
         (void) notice_add_item(
                         notice, NOTICE_RECOVERED, sample_transition(CHECK_HTTP, NOTICE_RECOVERED, "n", NOW));
         assert_chat_has("🔴 RECOVERED homepage, PROBED AGAIN database\n");
