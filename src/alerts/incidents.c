@@ -166,13 +166,25 @@ static bool awaits_recovered(const Value *value, const Incident *incident) {
         return false;
 }
 
-/* The history counts whole seconds, and a probe may have begun just before the window. Time outside a
- * window that was not observed was not planned either. */
-static bool was_planned(const Incident *incident) {
+static bool was_sent_recovered(const Incident *incident) {
+        FOREACH (const IncidentAlert, sent, incident->alerts)
+                if (sent->again)
+                        return true;
+        return false;
+}
+
+/* Work rarely fits its window to the second. A script ends the window while the service is still starting,
+ * and a service comes up some time after its dependency. That counts as down, but it is still the planned
+ * work, unless it has lasted as long as DOWN is held after a window, or an alert was told of it. Time
+ * outside a window that was not observed was not planned either. */
+static bool was_planned(const Incident *incident, const RuleTiming *timing) {
         const Account *account = incident_account(incident);
         const usec_t unobserved = incident->unwatched ? incident->unwatched->total : 0;
 
-        return account && account->planned > 0 && usec_add(account->down, unobserved) < USEC_PER_SEC;
+        if (!account || account->planned == 0)
+                return false;
+        return usec_add(account->down, unobserved) <
+               (was_sent_recovered(incident) ? USEC_PER_SEC : timing->grace);
 }
 
 /* A new incident would send the waiting RECOVERED of the old one, for a check that is down. Planned work is
@@ -181,7 +193,7 @@ static bool continues(const Value *value, const Incident *incident, const RuleTi
                 const Transition *down) {
         if (awaits_recovered(value, incident))
                 return true;
-        return !was_planned(incident) &&
+        return !was_planned(incident, timing) &&
                usec_sub(transition_began(down), incident_up_since(incident)) < timing->calm;
 }
 
@@ -207,9 +219,8 @@ static bool is_new_outage(const Value *value, const Incident *incident, const Ru
 
         if (awaits_recovered(value, incident))
                 return false;
-        FOREACH (const IncidentAlert, sent, incident->alerts)
-                if (sent->again)
-                        return true;
+        if (was_sent_recovered(incident))
+                return true;
         return !incident->reopened && (incident->ack_until == 0 || up_for >= timing->grace);
 }
 

@@ -814,7 +814,7 @@ MUTANTS = {
     "the next level overtakes a DOWN that waits": (
         "alerts/together.c", "if (down_delay(check, other) > down_delay(check, alert))", "if (false)"),
     "planned work is a first outage": (
-        "alerts/incidents.c", "!was_planned(incident) &&", ""),
+        "alerts/incidents.c", "!was_planned(incident, timing) &&", ""),
     "incidents are numbered by their transitions": (
         "alerts/incidents.c", "transition->when / USEC_PER_MSEC", "transition->number"),
     "a disabled alert loses its RECOVERED at once": (

@@ -68,6 +68,39 @@ static void test_after_partly_planned_outage(void) {
         g_assert_cmpuint(value_incident(m.value, CHECK)->outages, ==, 2);
 }
 
+/* The window ends while the service is still starting. */
+static void test_after_short_overrun(void) {
+        _cleanup_(master_done) Master m = master_begin(1, 1);
+
+        start_window(&m, MINUTE);
+        master_go_down(&m, CHECK);
+        master_wait(&m, MINUTE + SEC);
+        master_answer_round(&m, CHECK, OBSERVATION_FAILED);
+        master_wait(&m, 30 * SEC);
+        come_up(&m);
+        g_assert_cmpuint(value_incident(m.value, CHECK)->account->down, >=, 30 * SEC);
+        master_wait(&m, 5 * MINUTE);
+
+        master_go_down(&m, CHECK);
+        g_assert_cmpuint(last_item(&m, NOTICE_DOWN)->since, ==, WALL + m.now);
+        come_up(&m);
+        g_assert_true(master_has_sent(&m, NOTICE_RECOVERED));
+}
+
+static void test_after_reported_start_of_work(void) {
+        _cleanup_(master_done) Master m = master_begin(1, 1);
+
+        master_go_down(&m, CHECK);
+        master_wait(&m, 30 * SEC);
+        start_window(&m, MINUTE);
+        master_wait(&m, MINUTE + SEC);
+        come_up(&m);
+        g_assert_cmpuint(value_incident(m.value, CHECK)->account->planned, >, 0);
+        g_assert_true(master_has_sent(&m, NOTICE_RECOVERED));
+        master_go_down(&m, CHECK);
+        g_assert_cmpuint(value_incident(m.value, CHECK)->outages, ==, 2);
+}
+
 /* ---- IDs ---- */
 
 static void test_id_after_lost_state(void) {
@@ -197,6 +230,8 @@ int main(int argc, char **argv) {
         g_test_init(&argc, &argv, NULL);
 
         g_test_add_func("/incidents/planned/whole", test_after_planned_work);
+        g_test_add_func("/incidents/planned/overrun", test_after_short_overrun);
+        g_test_add_func("/incidents/planned/reported", test_after_reported_start_of_work);
         g_test_add_func("/incidents/planned/partly", test_after_partly_planned_outage);
         g_test_add_func("/incidents/id-after-lost-state", test_id_after_lost_state);
         g_test_add_func("/incidents/disabled/for-a-moment", test_disabled_for_a_moment);
