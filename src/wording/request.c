@@ -147,10 +147,31 @@ static char *render(Builder *builder, const Tree *at, const char *source) {
         return valid;
 }
 
+static char *shorten(const Builder *builder, const char *text, size_t max) {
+        const Tree *sms = tree_get(builder->tree, "sms");
+
+        return sms && g_str_equal(sms->text, "true") ? sms_shorten(text, max) : text_shorten(text, max);
+}
+
+/* The title counts the events of a message, but a body template replaces it. So if the limit cuts off some
+ * of their lines, the text ends with their number. Otherwise the last outages would be lost in silence. */
+static char *shorten_keeping_count(const Builder *builder, const char *text, size_t max) {
+        const TemplateContext *texts = &builder->variables->message;
+        const Notice *notice = builder->message->notice;
+        g_autofree char *count = g_strdup_printf(" (%u events in all)", notice->items->len);
+        _cleanup_(secret_freep) char *shown = shorten(builder, text, max), *shorter = NULL;
+        const bool cuts_lines = strstr(text, texts->text.bytes) && !strstr(shown, texts->text.bytes);
+
+        if (notice->items->len == 1 || notice_item_has_older_texts(notice_first(notice)) || !cuts_lines ||
+                        strstr(shown, texts->title.bytes) || max <= strlen(count))
+                return TAKE_PTR(shown);
+        shorter = shorten(builder, text, max - strlen(count));
+        return g_strconcat(shorter, count, NULL);
+}
+
 /* NULL: the template is empty, so the member is left out. key: selects the limit; may be NULL. */
 static char *render_leaf(Builder *builder, const Tree *leaf, const char *key) {
         const Tree *limit = key ? tree_get(tree_get(builder->tree, "limits"), key) : NULL;
-        const Tree *sms = tree_get(builder->tree, "sms");
         _cleanup_(secret_freep) char *text = NULL;
 
         if (!strstr(leaf->text, "{{"))
@@ -160,9 +181,7 @@ static char *render_leaf(Builder *builder, const Tree *leaf, const char *key) {
                 return NULL;
         if (!limit)
                 return TAKE_PTR(text);
-        if (sms && g_str_equal(sms->text, "true"))
-                return sms_shorten(text, g_ascii_strtoull(limit->text, NULL, 10));
-        return text_shorten(text, g_ascii_strtoull(limit->text, NULL, 10));
+        return shorten_keeping_count(builder, text, g_ascii_strtoull(limit->text, NULL, 10));
 }
 
 /* ---- the body ---- */

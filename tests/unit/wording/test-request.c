@@ -142,6 +142,25 @@ static void test_covers_all_events(void) {
                         g_error("%s names only the first event", preset->name);
 }
 
+static void assert_cut_body(unsigned n_events, const char *body_template, const char *expected) {
+        const Alert alert = { .type_name = "own", .preset = BODY "{a: '{{.Message}}'}\nlimits: {a: 40}" };
+        _cleanup_(notice_freep) Notice *notice = sample_event(CHECK_TCP, NOTICE_DOWN, "n", 1);
+        const Message message = { .notice = notice, .body_template = (char *) body_template };
+        _cleanup_(http_request_freep) HttpRequest *request = NULL;
+        _cleanup_(diagnostic_freep) Diagnostic *fault = NULL;
+
+        while (notice->items->len < n_events)
+                g_ptr_array_add(notice->items, notice_item_copy(notice_first(notice)));
+        g_assert_cmpint(http_request_new(&alert, "", &message, &request, &fault), ==, 0);
+        g_assert_cmpstr(request->body, ==, expected);
+}
+
+static void test_limit_keeps_count(void) {
+        assert_cut_body(2, "{{.Check.Name}}", "{\"a\":\"database\\ndatabase\"}");
+        assert_cut_body(12, "{{.Check.Name}}", "{\"a\":\"database\\ndatabase\\nda… (12 events in all)\"}");
+        assert_cut_body(12, NULL, "{\"a\":\"DOWN database and 11 more\\nDOWN database…\"}");
+}
+
 int main(int argc, char **argv) {
         g_test_init(&argc, &argv, NULL);
         g_test_add_func("/wording/request/built-in", test_built_in);
@@ -151,5 +170,6 @@ int main(int argc, char **argv) {
         g_test_add_func("/wording/request/login", test_login_is_secret);
         g_test_add_func("/wording/request/cache", test_cache);
         g_test_add_func("/wording/request/covers-all-events", test_covers_all_events);
+        g_test_add_func("/wording/request/limit-keeps-count", test_limit_keeps_count);
         return g_test_run();
 }
