@@ -8,6 +8,7 @@
 
 #define WITHIN "within "
 #define PART_END "; "
+#define AFTER_START " after the start" /* the end of beat_overrun_text() */
 
 /* rest: "within 25h0m0s", perhaps with more after it, or "for the run of …" */
 static char *missing_beat_text(const char *start, const char *rest) {
@@ -19,6 +20,15 @@ static char *missing_beat_text(const char *start, const char *rest) {
                 return g_strconcat(start, rest, NULL);
         span = plain_span_text(usec);
         return g_strconcat(start, WITHIN, span, limit + strlen(duration), NULL);
+}
+
+static char *late_job_text(const char *rest) {
+        g_autoptr(GString) limit = g_string_new(rest);
+        const bool is_overrun = g_string_replace(limit, AFTER_START, "", 1) > 0;
+
+        return missing_beat_text(is_overrun ? "the job has started, but has not finished "
+                                            : "the job has not reported ",
+                        limit->str);
 }
 
 static char *running_job_text(const char *detail) {
@@ -75,7 +85,7 @@ static char *plain_part(const Transition *transition, const char *part, const ch
         const char *reason = phrase_after_abstentions(part);
 
         if (is_job && g_str_has_prefix(part, PHRASE_NO_BEAT))
-                return missing_beat_text("the job has not reported ", part + strlen(PHRASE_NO_BEAT));
+                return late_job_text(part + strlen(PHRASE_NO_BEAT));
         if (g_str_has_prefix(part, PHRASE_DISAGREE))
                 return disagreement_text(part);
         if (reason && is_job)

@@ -68,7 +68,7 @@ static void test_job(void) {
         g_assert_cmpstr(variable, ==, "no beat within 25h0m0s");
 
         (void) begin(CHECK_BEAT, NOTICE_DOWN, "no beat within 1h0m0s after the start");
-        assert_first_line("the job has not reported within 1 h after the start");
+        assert_first_line("the job has started, but has not finished within 1 h");
         (void) begin(CHECK_BEAT, NOTICE_DOWN, "no beat for the run of Mon 02:00");
         assert_first_line("the job has not reported for the run of Mon 02:00");
         (void) begin(CHECK_BEAT, NOTICE_DOWN, "no beat within 2m0s" PHRASE_JOB_RUNS);
