@@ -162,8 +162,9 @@ static void add_report(GPtrArray *lines, const ReportRow *row, bool with_legend)
         if (row->incidents == 0)
                 line_add(line, COLOR_NONE, "no incidents");
         else
-                line_printf(line, COLOR_NONE, "%" G_GUINT64_FORMAT " incident%s, down for %s",
-                                row->incidents, row->incidents == 1 ? "" : "s", down);
+                line_printf(line, COLOR_NONE, "%" G_GUINT64_FORMAT " incident%s, down for %s%s",
+                                row->incidents, row->incidents == 1 ? "" : "s", down,
+                                row->at_least ? " or more" : "");
 }
 
 static void add_times(GPtrArray *lines, const char *label, const GPtrArray *times, const ChartAxis *axis) {

@@ -359,7 +359,7 @@ static char *answer(sd_bus_message *call, const char *member) {
                 { "GetReport", "{\"range\":" RANGE
                                ",\"report\":[{\"name\":\"@home\\u001b\",\"id\":\"a\",\"up\":2,\"down\":1,"
                                "\"availability\":\"66.666\",\"coverage\":\"100.000\",\"incidents\":1,"
-                               "\"longest\":1,\"removed\":true,"
+                               "\"longest\":1,\"at_least\":true,\"removed\":true,"
                                "\"days\":[\"2026-05-12 2 1 0 0 0 0\"]},{\"name\":\"db "
                                "\\\"2\\\"\",\"id\":\"b\",\"up\":997,\"blind\":1000,\"unstable\":125,"
                                "\"availability\":\"100.000\",\"coverage\":\"49.924\"},"

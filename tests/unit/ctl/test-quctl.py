@@ -1817,7 +1817,7 @@ class Report(Case):
         self.daemon()
         header, *_, total, _ = self.out("report").splitlines()
         self.assertEqual(header.split(), "CHECK AVAILABILITY OBSERVED INCIDENTS DOWN LONGEST NOT_OBSERVED MAINTENANCE".split())
-        self.assertEqual(total.split(), ["TOTAL", "99.900%", "50.000%", "1", "1s", "1s", "16m40s", "0s"])
+        self.assertEqual(total.split(), ["TOTAL", "99.900%", "50.000%", "1", ">=1s", ">=1s", "16m40s", "0s"])
         self.assertRegex(self.out("report"), r"(?s)home.* \(removed\) .*n1 \(node\) ")
 
     def test_csv_keeps_names_as_text(self):
@@ -1861,7 +1861,7 @@ class CheckShow(Case):
         self.daemon()
         text = self.out("check", "show", "homepage", env={"LC_ALL": "C.UTF-8"})
         for part in ("name: homepage", "30 days   █", "availability 66.666%, observed 100.000%", "▂█ ", "] up to 70ms",
-                     "mean 25ms, min 5.0ms, max 70ms"):
+                     "mean 25ms, min 5.0ms, max 70ms", "1 incident, down for 1s or more"):
             self.assertIn(part, text)
         text = self.out("check", "show", "homepage", env={"LC_ALL": "C"})
         self.assertTrue(text.isascii() and "30 days   #" in text and ".# " in text, text)
