@@ -23,8 +23,8 @@ def test_move_break_and_grow() -> None:
             return figures(node, "web", end) == report and outages(node) == history
 
         old.systemctl("start", "quptime-backup.service")
-        enable, = commands(new.quctl("restore", "-", input=old.sh("cat /var/backups/quptime/*")).stdout)
-        new.sh(enable)
+        own, of_http = commands(new.quctl("restore", "-", input=old.sh("cat /var/backups/quptime/*")).stdout)
+        new.sh(f"{own} && {of_http}")
         assert new.is_active("quptime-http.socket") and history and is_whole(new)
 
         new.sh("systemctl stop quptime; cd /var/lib/quptime; truncate -s 5000 register.db; chown root register.db; "

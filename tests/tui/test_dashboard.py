@@ -97,7 +97,7 @@ TOP = """
 ├─ db is down. 4 checks have no enabled alert. ───┤
 """
 BOTTOM = """\
-│ No enabled alert applies to café -> run "quctl alert enable oncall"          │
+│ No enabled alert applies to cafe\u0301 -> run "quctl alert enable oncall"          │
 │ No enabled alert applies to db -> run "quctl alert enable oncall"            │
 └───┘
 """
