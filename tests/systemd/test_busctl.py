@@ -229,7 +229,7 @@ def test_introspection_reads_well():
         documented = members_in((bed.ROOT / "dbus" / f"{kind}.xml").read_text())
         text = node.sh(f"busctl introspect org.quptime1 {path} {kind}")
         assert set(re.findall(r"(?m)^\.(\w+)", text)) == documented, text
-        assert "error" not in text.lower().replace("terror", ""), text
+        assert not re.search(r"(?i)\berror", text), text
         text = node.sh(f"gdbus introspect --system --dest org.quptime1 --object-path {path}")
         for name in documented:
             assert re.search(rf"\b{name}\b", text), (name, text)
