@@ -4,6 +4,7 @@
 
 #include <string.h>
 
+#include "api/form-words.h"
 #include "base/text.h"
 #include "model/kinds.h"
 #include "model/node-check.h"
@@ -11,6 +12,7 @@
 static const Field form_field_fields[] = {
         FIELD(FormField, name, FIELD_STRING),
         FIELD(FormField, label, FIELD_STRING),
+        FIELD(FormField, section, FIELD_STRING),
         FIELD(FormField, input, FIELD_STRING),
         FIELD(FormField, help, FIELD_STRING),
         FIELD_AS("default", FormField, standard, FIELD_STRING),
@@ -22,6 +24,7 @@ static const Field form_field_fields[] = {
         FIELD(FormField, everyday, FIELD_BOOL),
         FIELD(FormField, secret, FIELD_BOOL),
         FIELD(FormField, credential, FIELD_BOOL),
+        FIELD(FormField, changes_probe, FIELD_BOOL),
 };
 const ObjectType form_field_type = OBJECT_TYPE(FormField, "field", form_field_fields);
 
@@ -35,8 +38,6 @@ static const char *const input_names[] = {
         [FORM_BOOL] = "bool",
         [FORM_CHOICE] = "choice",
 };
-
-/* ---- for all forms ---- */
 
 const Preset *form_preset(const ObjectType *type) {
         return type != &alert_type && type->name == alert_type.name ? ((const PresetTable *) type)->preset
@@ -74,40 +75,24 @@ FormInput form_field_input(const Field *field) {
 }
 
 /* For lists, secrets and a command, the help after a semicolon is about the command line. */
-char *form_field_help(const Field *field) {
-        const int n = (int) strcspn(field->help, ";");
+static char *help_of(const Field *field, const char *help) {
+        const int n = (int) strcspn(help, ";");
 
         switch (form_field_input(field)) {
         case FORM_LINES:
-                return g_strdup_printf("%.*s, one %s in each line", n, field->help, field->value);
+                return g_strdup_printf("%.*s, one %s in each line", n, help, field->value);
         case FORM_COMMAS:
-                return g_strdup_printf("%.*s, separated by commas", n, field->help);
+                return g_strdup_printf("%.*s, separated by commas", n, help);
         default:
                 if (field->flags & FIELD_SECRET || field == object_field(&alert_type, "command"))
-                        return g_strndup(field->help, n);
-                return g_strdup(field->help);
+                        return g_strndup(help, n);
+                return g_strdup(help);
         }
 }
 
-/* ---- the rows of ListFields() ---- */
-
-static bool is_everyday(const ObjectType *type, const char *kind, const Field *field) {
-        static const char *const names[] = { "expect_status", "body_match", "alert_ids", "tags", "send",
-                "match", "dns_record", "dns_answers", "every", "schedule", "grace", "starttls", "default",
-                "smtp_port", "smtp_user", "smtp_password", "smtp_starttls", NULL };
-        const Preset *preset = form_preset(type);
-
-        if (field->flags & FIELD_NEEDED || (preset && preset_field(preset, field->name)))
-                return true;
-        if (g_str_equal(field->name, "interval")) /* a beat check has "every" */
-                return check_kind_from_string(kind) != CHECK_BEAT;
-        return g_strv_contains(names, field->name);
-}
-
-/* "oauth_url" becomes "OAuth URL". */
+/* For a field of a preset: "api_url" becomes "API URL". */
 static char *label_of(const Field *field) {
-        static const char *const spellings[] = { "CA", "ID", "IP", "JSON", "OAuth", "RDAP", "STARTTLS",
-                "TLS", "URL" };
+        static const char *const spellings[] = { "API", "ID", "SID", "URL" };
         g_auto(GStrv) words = g_strsplit_set(field->option ?: field->alias ?: field->name, "-_", -1);
         char *label;
 
@@ -136,38 +121,90 @@ static char **choices_of(const Field *field) {
         return g_strv_builder_end(choices);
 }
 
-static FormField *describe_field(const ObjectType *type, const char *kind, const Field *field) {
+static FormField *describe_field(const Field *field, const FormWords *words) {
+        const char *help = words->help ?: field->help;
         FormField *row = form_field_new();
 
         *row = (FormField){
                 .name = g_strdup(field->name),
-                .label = label_of(field),
+                .label = words->label ? g_strdup(words->label) : label_of(field),
+                .section = g_strdup(words->section),
                 .input = g_strdup(input_names[form_field_input(field)]),
-                .help = referent_of(field) ? g_strdup(field->help) : form_field_help(field),
+                .help = referent_of(field) ? g_strdup(help) : help_of(field, help),
                 .standard = g_strdup(field->standard),
                 .choices = choices_of(field),
                 .refers_to = g_strdup(referent_of(field)),
                 .required = field->flags & FIELD_NEEDED,
-                .everyday = is_everyday(type, kind, field),
                 .secret = field->flags & FIELD_SECRET,
                 .credential = field->flags & FIELD_CREDENTIAL,
         };
-        if (field == object_field(&check_type, "target")) {
-                const CheckKindInfo *info = &check_kinds[check_kind_from_string(kind)];
-
-                g_free(row->help);
-                row->help = g_strconcat("Probe this ", target_form_value(info->form), NULL);
-                row->example = g_strdup(info->example.target);
-        }
         return row;
 }
 
-static GPtrArray *list_fields_of(const ObjectType *type, const char *kind) {
+static void replace_text(char **text, const char *by) {
+        g_free(*text);
+        *text = g_strdup(by);
+}
+
+static void fit_to_kind_of_check(FormField *row, CheckKind kind) {
+        static const char *const targets[_TARGET_FORM_MAX] = {
+                [TARGET_URL] = "URL",
+                [TARGET_ADDRESS] = "Host and port",
+                [TARGET_HOST] = "Host",
+                [TARGET_UNIT] = "Unit",
+                [TARGET_COMMAND] = "Command",
+                [TARGET_DOMAIN] = "Domain",
+        };
+        const CheckKindInfo *info = &check_kinds[kind];
+
+        if (g_str_equal(row->name, "target")) {
+                replace_text(&row->label, targets[info->form]);
+                replace_text(&row->example, info->example.target);
+                g_free(row->help);
+                row->help = g_strconcat("Probe this ", target_form_value(info->form), NULL);
+        } else if (kind == CHECK_UNIT && g_str_equal(row->name, "nodes")) {
+                replace_text(&row->label, "Runs on");
+                replace_text(&row->help, "The one node that runs the unit");
+                replace_text(&row->section, NULL);
+                row->required = true;
+        } else if (kind == CHECK_BEAT && g_str_equal(row->name, "interval")) {
+                replace_text(&row->label, "Look for a beat every");
+                replace_text(&row->section, FORM_SECTION_NETWORK);
+        }
+}
+
+static bool has_words(const ObjectType *type, const Field *field, const FormWords *words) {
+        const bool is_of_preset = form_preset(type) && preset_field(form_preset(type), field->name);
+
+        return g_str_equal(words->name, is_of_preset ? FORM_PRESET_FIELDS : field->name);
+}
+
+/* The rows of a section stay together, also if a kind has moved a field into it. */
+static void add_to_section(GPtrArray *rows, FormField *row) {
+        int place = -1;
+
+        for (unsigned i = 0; i < rows->len; i++)
+                if (g_strcmp0(((const FormField *) rows->pdata[i])->section, row->section) == 0)
+                        place = (int) i + 1;
+        g_ptr_array_insert(rows, place, row);
+}
+
+GPtrArray *form_fields_of(const ObjectType *type, const char *kind) {
         GPtrArray *rows = g_ptr_array_new_with_free_func(form_field_free_item);
 
-        for (const Field *field = type->fields; field < type->fields + type->n_fields; field++)
-                if (form_has_field(type, kind, field))
-                        g_ptr_array_add(rows, describe_field(type, kind, field));
+        for (const FormWords *words = form_words_of(type); words->name; words++)
+                for (const Field *field = type->fields; field < type->fields + type->n_fields; field++) {
+                        FormField *row;
+
+                        if (!has_words(type, field, words) || !form_has_field(type, kind, field))
+                                continue;
+                        row = describe_field(field, words);
+                        if (type == &check_type)
+                                fit_to_kind_of_check(row, check_kind_from_string(kind));
+                        row->changes_probe = type == &check_type && !(field->flags & FIELD_NO_PROBE);
+                        row->everyday = !row->section;
+                        add_to_section(rows, row);
+                }
         return rows;
 }
 
@@ -190,8 +227,11 @@ static GPtrArray *list_check_kinds(void) {
 
         for (const CheckKindInfo *kind = check_kinds; kind < check_kinds + _CHECK_KIND_MAX; kind++)
                 if (kind->help) {
+                        const char *help = kind == &check_kinds[CHECK_BEAT]
+                                                           ? "Monitor a job that calls a URL"
+                                                           : kind->help;
                         g_autofree char *title = g_strdup_printf(
-                                        "%.*s (%s)", (int) strcspn(kind->help, ";"), kind->help, kind->name);
+                                        "%.*s (%s)", (int) strcspn(help, ";"), help, kind->name);
 
                         g_strv_builder_add(choices, kind->name);
                         g_strv_builder_add(titles, title);
@@ -219,11 +259,11 @@ static GPtrArray *list_alert_fields(const char *kind, const GPtrArray *presets) 
         _cleanup_(preset_table_freep) PresetTable *table = NULL;
 
         if (!alert_type_is_preset(kind))
-                return list_fields_of(&alert_type, kind);
+                return form_fields_of(&alert_type, kind);
         if (!preset)
                 return NULL;
         table = preset_table_new(preset);
-        return list_fields_of(&table->type, kind);
+        return form_fields_of(&table->type, kind);
 }
 
 GPtrArray *form_fields_list(const char *object, const char *kind, const GPtrArray *presets) {
@@ -233,5 +273,5 @@ GPtrArray *form_fields_list(const char *object, const char *kind, const GPtrArra
                 return NULL;
         if (!*kind)
                 return list_check_kinds();
-        return check_kind_from_string(kind) >= 0 ? list_fields_of(&check_type, kind) : NULL;
+        return check_kind_from_string(kind) >= 0 ? form_fields_of(&check_type, kind) : NULL;
 }

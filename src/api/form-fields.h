@@ -21,12 +21,12 @@ const Preset *form_preset(const ObjectType *type); /* NULL unless the type is th
 bool form_has_subject(const ObjectType *type);
 bool form_has_field(const ObjectType *type, const char *kind, const Field *field);
 FormInput form_field_input(const Field *field);
-char *form_field_help(const Field *field); /* the caller frees */
 
 /* A row of ListFields(). */
 typedef struct FormField {
         char *name;
         char *label;
+        char *section; /* NULL: the short form */
         char *input;
         char *help;
         char *standard;
@@ -38,9 +38,12 @@ typedef struct FormField {
         bool everyday;
         bool secret;
         bool credential;
+        bool changes_probe;
 } FormField;
 DECLARE_OBJECT(FormField, form_field);
 
-/* Of FormField; the caller frees. object: "check" or "alert". For the kind "", the only row is the choice of
+/* Of FormField, in the order of the form; the caller frees. */
+GPtrArray *form_fields_of(const ObjectType *type, const char *kind);
+/* The same by name. object: "check" or "alert". For the kind "", the only row is the choice of
  * the kind. Returns NULL if the object or the kind is unknown. */
 GPtrArray *form_fields_list(const char *object, const char *kind, const GPtrArray *presets);

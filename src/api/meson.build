@@ -2,6 +2,7 @@
 room_sources = files(
         'answer.c',
         'form-fields.c',
+        'form-words.c',
         'history.c',
         'json.c',
         'measurements.c',

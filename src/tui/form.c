@@ -7,6 +7,7 @@
 #include "display/wrap.h"
 
 #define LABEL_MAX_WIDTH 24
+#define HEADING_LINES 2 /* an empty one, and the title */
 #define PAGE_FIELDS 5
 #define FIELD_SPACE 2 /* columns before the label, and between it and the field */
 
@@ -214,10 +215,19 @@ static char **error_lines(const Input *input, unsigned width) {
         return input_error(input) ? wrap_text(input_error(input), width) : NULL;
 }
 
-static unsigned field_lines(const Input *input, unsigned width) {
+/* The title above this input, or NULL. */
+static const char *heading_of(const Form *form, unsigned i) {
+        const char *section = input_section(form_input_at(form, i));
+
+        return i > 0 && g_strcmp0(section, input_section(form_input_at(form, i - 1))) != 0 ? section : NULL;
+}
+
+static unsigned field_lines(const Form *form, unsigned i, unsigned width) {
+        const Input *input = form_input_at(form, i);
         g_auto(GStrv) lines = error_lines(input, width);
 
-        return input_height(input) + (lines ? g_strv_length(lines) : 0);
+        return (heading_of(form, i) ? HEADING_LINES : 0) + input_height(input) +
+               (lines ? g_strv_length(lines) : 0);
 }
 
 static void draw_field(const Form *form, Canvas *canvas, int y, unsigned i, unsigned labels) {
@@ -228,6 +238,10 @@ static void draw_field(const Form *form, Canvas *canvas, int y, unsigned i, unsi
         const bool focus = form->focus == i;
         int from = 0;
 
+        if (heading_of(form, i)) {
+                y += HEADING_LINES;
+                (void) canvas_text(canvas, y - 1, 1, labels + width, STYLE_KEY, heading_of(form, i));
+        }
         (void) canvas_text(canvas, y, FIELD_SPACE, labels, focus ? STYLE_HEADER : STYLE_PLAIN,
                         input_label(input));
         from = (int) input_height(input);
@@ -273,7 +287,7 @@ static void draw_fields(Form *form, Canvas *canvas) {
         unsigned begin = 0, end = 0, line = 0;
 
         for (unsigned i = 0; i < form->inputs->len; i++) {
-                const unsigned n = field_lines(form_input_at(form, i), width);
+                const unsigned n = field_lines(form, i, width);
 
                 if (i == form->focus) {
                         begin = line;
@@ -291,7 +305,7 @@ static void draw_fields(Form *form, Canvas *canvas) {
         line = 0;
         for (unsigned i = 0; i < form->inputs->len; i++) {
                 draw_field(form, canvas, (int) line - (int) form->top, i, labels);
-                line += field_lines(form_input_at(form, i), width);
+                line += field_lines(form, i, width);
         }
         if (form->top > 0)
                 (void) canvas_text(canvas, 0, 0, 1, STYLE_KEY, "↑");

@@ -17,7 +17,7 @@ typedef struct Choice {
 
 struct Input {
         InputKind kind;
-        char *name, *label, *standard, *help, *hint;
+        char *name, *label, *section, *standard, *help, *hint;
         size_t max;
         unsigned height;
         char *value;    /* the initial value; for a secret, only empty or not */
@@ -55,6 +55,7 @@ static Input *make(const InputSpec *spec) {
         input->kind = spec->kind;
         input->name = g_strdup(spec->name);
         input->label = label_from_name(spec->label ?: spec->name);
+        input->section = g_strdup(spec->section);
         input->standard = g_strdup(spec->standard ?: "");
         input->help = g_strdup(spec->help ?: "");
         input->hint = g_strdup(spec->hint);
@@ -88,6 +89,7 @@ Input *input_free(Input *input) {
 
         g_free(input->name);
         g_free(input->label);
+        g_free(input->section);
         g_free(input->standard);
         g_free(input->help);
         g_free(input->hint);
@@ -180,6 +182,10 @@ const char *input_name(const Input *input) {
 
 const char *input_label(const Input *input) {
         return input->label;
+}
+
+const char *input_section(const Input *input) {
+        return input->section;
 }
 
 const char *input_hint(const Input *input) {

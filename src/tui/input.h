@@ -17,8 +17,9 @@ typedef enum InputKind {
 } InputKind;
 
 typedef struct InputSpec {
-        const char *name;  /* unique in the form */
-        const char *label; /* NULL: the name; "body-match" is shown as "Body match" */
+        const char *name;    /* unique in the form */
+        const char *label;   /* NULL: the name; "body-match" is shown as "Body match" */
+        const char *section; /* a title above the first input that has it; may be NULL */
         InputKind kind;
         size_t max;           /* bytes of a text; members of a set */
         const char *standard; /* placeholder */
@@ -71,6 +72,7 @@ void input_set_error(Input *input, const char *text);
 
 const char *input_name(const Input *input);
 const char *input_label(const Input *input);
+const char *input_section(const Input *input);
 const char *input_hint(const Input *input);
 const char *input_error(const Input *input);
 InputKind input_kind(const Input *input);

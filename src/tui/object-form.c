@@ -100,9 +100,8 @@ static char *hint_of(const char *text) {
         return g_string_free(hint, /* free_segment= */ FALSE);
 }
 
-static char *help_of(const Field *field) {
-        return kind_of(field) == INPUT_SET ? g_strdup_printf("%s (Space selects)", field->help)
-                                           : form_field_help(field);
+static char *help_of(const Field *field, const FormField *words) {
+        return g_strconcat(words->help, kind_of(field) == INPUT_SET ? " (Space selects)" : "", NULL);
 }
 
 /* Choices of a set: ids and names, in turn. Only alerts that apply by default or by a tag can be
@@ -123,14 +122,16 @@ static const char **choices_of(const Field *field, const GPtrArray *alerts) {
         return (const char **) g_ptr_array_free(choices, /* free_segment= */ FALSE);
 }
 
-static Input *make_input(const Field *field, const void *row, const GPtrArray *alerts) {
-        g_autofree char *help = help_of(field), *value = text_of(field, row);
+static Input *make_input(
+                const Field *field, const FormField *words, const void *row, const GPtrArray *alerts) {
+        g_autofree char *help = help_of(field, words), *value = text_of(field, row);
         g_autofree char *hint =
                         g_str_has_suffix(field->name, "_template") ? hint_of(verb_alert_edit.more) : NULL;
         g_autofree const char **choices = NULL;
         InputSpec spec = {
                 .name = field->name,
-                .label = field->option ?: field->alias,
+                .label = words->label,
+                .section = words->section,
                 .kind = kind_of(field),
                 .max = max_of(field),
                 .standard = field->standard,
@@ -148,12 +149,12 @@ static Input *make_input(const Field *field, const void *row, const GPtrArray *a
         return input_new(&spec, !row && spec.kind == INPUT_BOOL ? field->standard : value);
 }
 
-static Input *make_credential_input(const Field *field, const void *row) {
+static Input *make_credential_input(const Field *field, const FormField *words, const void *row) {
         g_autofree char *name = g_strconcat(field->name, ".credential", NULL);
-        g_autofree char *label = g_strconcat(field->option ?: field->alias ?: field->name, "-credential", NULL);
 
         return input_new(&(InputSpec){ .name = name,
-                                         .label = label,
+                                         .label = "  or its credential",
+                                         .section = words->section,
                                          .max = CREDENTIAL_NAME_MAX_BYTES,
                                          .help = "Name of the systemd credential that contains the secret "
                                                  "on each node" },
@@ -198,6 +199,7 @@ static Alert *alert_of_row(const ObjectType *type, const void *row) {
 }
 
 Form *object_form_make(const ObjectType *type, const char *kind, const void *row, const GPtrArray *alerts) {
+        g_autoptr(GPtrArray) described = NULL;
         g_autofree char *title = NULL;
         Form *form;
 
@@ -206,14 +208,15 @@ Form *object_form_make(const ObjectType *type, const char *kind, const void *row
 
         title = g_strdup_printf("%s %s %s", row ? "Edit" : "Add", kind, type->name);
         form = form_new(title);
-        for (size_t i = 0; i < type->n_fields; i++) {
-                const Field *field = &type->fields[i];
+        described = form_fields_of(type, kind);
+        FOREACH (const FormField, words, described) {
+                const Field *field = object_field(type, words->name);
 
-                if (!form_has_field(type, kind, field) || form_field_input(field) == FORM_FILE)
+                if (form_field_input(field) == FORM_FILE)
                         continue;
-                form_add(form, make_input(field, row, alerts));
+                form_add(form, make_input(field, words, row, alerts));
                 if (field->flags & FIELD_CREDENTIAL)
-                        form_add(form, make_credential_input(field, row));
+                        form_add(form, make_credential_input(field, words, row));
         }
         return form;
 }

@@ -64,7 +64,7 @@ def test_check_forms():
             terminal.keys("Down").wait("> tcp")
             terminal.keys("Escape").gone("Add a check")
             terminal.keys("a").wait("> http")
-            terminal.keys("t").wait("Add tcp check", "Set the name of the check", "[ ] oncall", "[ ] night")
+            terminal.keys("t").wait("Add tcp check", "Messages and lists use this name", "Notify", "[ ] oncall", "[ ] night")
             # nothing typed: it closes without a question
             terminal.keys("Escape").gone("Add tcp check")
             terminal.keys("a", "t").wait("Add tcp check")
@@ -74,15 +74,15 @@ def test_check_forms():
             # what is wrong is said beside the field, and nothing is sent
             terminal.keys("a", "t").wait("Add tcp check")
             terminal.type("データ base").keys("Tab").type("127.0.0.1").keys("Tab").wait("host:port")
-            terminal.keys("BTab").type(f":{tcp.port}").keys("Tab").gone("host:port")
-            terminal.type("1x").keys("Enter").wait("not a duration; write a number with its unit")
+            terminal.keys("BTab").type(f":{tcp.port}").keys("Tab", "Tab", "Tab").gone("host:port")
+            terminal.type("1x").keys("Enter").wait("not a duration; write a number with its", "unit, such as")
             terminal.keys("C-s").wait("not a duration")
             assert not rows(third, "check")
-            terminal.keys("BSpace").type("s").keys("Tab", "Tab").wait("[ ] oncall")
+            terminal.keys("BSpace").type("s").keys("Tab").wait("[ ] oncall")
             terminal.keys(" ").wait("[x] oncall")
-            terminal.keys("Tab").wait("Do not use these alerts")
+            terminal.keys(*["BTab"] * 10).wait("Notifications", "Do not use these alerts")  # backwards, to the last part
             terminal.keys(" ").wait("[x] night")
-            terminal.keys(*["BTab"] * 7).wait("[ Save ]")  # backwards, however many fields follow
+            terminal.keys("Tab", "Tab", "Tab").wait("[ Save ]")
             terminal.keys("Enter").wait("Added check データ base.", "Checks (1")
             added = seen(third, "check", "データ base", target=f"127.0.0.1:{tcp.port}", interval="1s")
             assert [alert["name"] for alert in added["alerts"]] == ["oncall"], added
@@ -96,7 +96,7 @@ def test_check_forms():
             # so does Ctrl-C, which leaves the question as well
             terminal.keys("C-c").wait("Discard your changes? [y/N]")
             terminal.keys("C-c").gone("Discard your")
-            terminal.wait("Set the name of the check")  # the field of the error has the focus
+            terminal.wait("Messages and lists use this name")  # the field of the error has the focus
             terminal.keys("C-u").type("ping").keys("C-s").wait("Added check ping.")
             seen(first, "check", "ping", type="icmp")
 
@@ -146,11 +146,11 @@ def test_alert_forms():
             terminal.wait("Alerts (0)")
             terminal.keys("3", "a").wait("> smtp")
             # there are more fields than lines, but how to save is seen from all of them
-            terminal.keys("Enter").wait("Add smtp alert", "Password                 not set", "[x] yes", "[ Save ]", "│↓")
-            terminal.type("oncall").keys("Tab", "Tab").type("mail.example.org").keys("Tab", "Tab")
+            terminal.keys("Enter").wait("Add smtp alert", "Password             not set", "[x] yes", "[ Save ]", "│↓")
+            terminal.type("oncall").keys("Tab").type("ops@example.org, boss@example").keys("Tab").type("q@example.org")
+            terminal.keys("Tab").type("mail.example.org").keys("Tab", "Tab", "Tab")
             terminal.type("quptime").keys("Tab").type(PASSWORD).wait("•" * len(PASSWORD))
-            terminal.keys("Tab", "Tab").type("q@example.org").keys("Tab").type("ops@example.org, boss@example")
-            terminal.keys(*["Tab"] * 15).wait(".Snapshot.OKCount", ".VerbLower", ".When")
+            terminal.keys(*["BTab"] * 11).wait(".Snapshot.OKCount", ".VerbLower", ".When")
             terminal.type("{{.Check.Name}}: {{.Verb}}").keys("Tab").wait(".Snapshot.OKCount")
             terminal.type("{{if eq .To \"down\"}}").keys("Enter").type("it is down").keys("Enter")
             terminal.keys("C-s").wait("line 3, column 1: unexpected EOF")
@@ -165,29 +165,30 @@ def test_alert_forms():
             assert added["smtp_password"] == {"kept": True}, added
 
             # the secret is set; an edit of something else keeps it, but not for another relay
-            terminal.keys("e").wait("Edit smtp alert", "Password                 set")
-            terminal.keys("Tab", "Tab").type(".net").keys("C-s").wait("enter it again, because a secret is kept only")
+            terminal.keys("e").wait("Edit smtp alert", "Password             set")
+            terminal.keys(*["Tab"] * 3).type(".net").keys("C-s").wait("enter it again, because a secret is kept only")
             terminal.keys("Escape", "y").gone("Edit smtp alert")
-            terminal.keys("e").wait("Edit smtp alert", "Password                 set")
-            terminal.keys("Tab", "Tab", "Tab", "Tab").type(".net").keys("C-s").wait("Updated alert oncall.")
+            terminal.keys("e").wait("Edit smtp alert", "Password             set")
+            terminal.keys(*["Tab"] * 6).type(".net").keys("C-s").wait("Updated alert oncall.")
             assert seen(third, "alert", "oncall", smtp_user="quptime.net")["smtp_password"] == {"kept": True}
             # named instead of typed
             terminal.keys("e").wait("Edit smtp alert")
-            terminal.keys("Tab", "Tab", "Tab", "Tab", "Tab", "Tab").type("mail.password").keys("C-s").wait("Updated alert")
+            terminal.keys(*["Tab"] * 8).type("mail.password").keys("C-s").wait("Updated alert")
             seen(third, "alert", "oncall", smtp_password={"credential": "mail.password"})
             # removed
             terminal.keys("e").wait("mail.password")
-            terminal.keys("Tab", "Tab", "Tab", "Tab", "Tab", "Tab", "C-u", "C-s").wait("Updated alert")
+            terminal.keys(*["Tab"] * 8, "C-u", "C-s").wait("Updated alert")
             seen(third, "alert", "oncall", smtp_password=None)
 
             # a Discord one; its webhook is a secret, too
             terminal.keys("a", "o").wait("> alertmanager")
             terminal.keys("z").wait("> zenduty")
             terminal.keys("z").wait("> zulip")
-            terminal.keys("d").wait("Add discord alert", "not set", "Body")
+            terminal.keys("d").wait("Add discord alert", "not set")
+            terminal.keys("BTab", "BTab", "BTab").wait("Texts", "Body")
             # its messages have no subject, and so it has no field for one
             assert "Subject" not in terminal.screen(), terminal.screen()
-            terminal.type("chat").keys("Tab", "Tab").type("http://example.org/x").keys("Tab").wait("https")
+            terminal.keys("Tab", "Tab", "Tab").type("chat").keys("Tab").type("http://example.org/x").keys("Tab").wait("https")
             terminal.keys("BTab", "C-u").type(f"https://discord.com/api/webhooks/1/{PASSWORD}")
             terminal.keys("C-s").wait("Added alert chat.", "Alerts (2)")
             assert seen(third, "alert", "chat", type="discord")["url"] == {"kept": True}
@@ -196,7 +197,7 @@ def test_alert_forms():
             terminal.keys("End", "e").wait("Edit discord alert", "chat")
             terminal.paste(" two\nlines")
             terminal.wait("chat two lines")
-            terminal.keys(*["Tab"] * 11).wait("template for the message body", ".Snapshot.OKCount")
+            terminal.keys("BTab", "BTab", "BTab").wait("template for the message body", ".Snapshot.OKCount")
             terminal.paste("{{if .Check}}\n\tyes\n{{end}}").wait("→ yes")
             # a terminal that does not mark what is pasted
             terminal.paste("\nas\ntyped", bracketed=False).wait("typed")
@@ -205,7 +206,7 @@ def test_alert_forms():
 
             # more than there may be is left out, and that is said
             terminal.keys("e").wait("Edit discord alert")
-            terminal.keys(*["Tab"] * 11).wait("template for the message body", ".Snapshot.OKCount")
+            terminal.keys("BTab", "BTab", "BTab").wait("template for the message body", ".Snapshot.OKCount")
             terminal.paste("x" * 135000).wait("cut off at the limit of 131072 bytes")
             terminal.keys("Escape", "y").gone("Edit discord alert")
 
@@ -365,7 +366,7 @@ def test_small_and_large():
                 wait_until("it is drawn", lambda size=size: len(terminal.screen().splitlines()) >= size[1] - 1)
             terminal.wait("Add http check", "alert 04 ↓")
             # from the set of alerts to one that is not seen yet, and back
-            terminal.type("web").keys("Tab").type("http://127.0.0.1/").keys("Tab", "Tab", "Tab", "Tab", "Tab")
+            terminal.type("web").keys("Tab").type("http://127.0.0.1/").keys("Tab", "Tab")
             terminal.keys("End").wait("alert 11")
             terminal.keys(" ").wait("[x] alert 11")
             terminal.keys("Home", " ", "C-s").wait("Added check web.")
@@ -375,7 +376,7 @@ def test_small_and_large():
         with Terminal(node, env={"LC_ALL": "C", "TERM": "vt100"}) as terminal:
             terminal.wait("Alerts (12)")
             terminal.keys("3", "Home", "e").wait("Edit smtp alert", "+- Edit", "|v ")
-            terminal.keys("Tab", "Tab", "Tab", "Tab", "Tab").type("secret").wait("******")
+            terminal.keys(*["Tab"] * 7).type("secret").wait("******")
             terminal.keys("Escape", "y").gone("Edit smtp alert")
             terminal.quit()
 

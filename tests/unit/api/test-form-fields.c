@@ -1,7 +1,11 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
+#include <string.h>
+
 #include "api/form-fields.h"
+#include "api/form-words.h"
 #include "config/preset.h"
+#include "model/check.h"
 
 static GPtrArray *list(const char *object, const char *kind) {
         g_autoptr(GPtrArray) presets = g_ptr_array_new_with_free_func(preset_free_item);
@@ -36,6 +40,67 @@ static void test_short_forms(const void *object) {
         }
 }
 
+/* A field without a row in form-words.c would be missing from every form. */
+static void assert_complete(const ObjectType *type, const char *kind) {
+        g_autoptr(GPtrArray) rows = form_fields_of(type, kind);
+
+        for (const Field *field = type->fields; field < type->fields + type->n_fields; field++)
+                if (form_has_field(type, kind, field) && !find(rows, field->name))
+                        g_error("form-words.c has no row for %s", field->name);
+}
+
+static void test_every_field_has_words(void) {
+        g_autoptr(GPtrArray) choice = list("check", "");
+
+        for (char **kind = ((const FormField *) choice->pdata[0])->choices; *kind; kind++)
+                assert_complete(&check_type, *kind);
+        assert_complete(&alert_type, "smtp");
+        assert_complete(&alert_type, "command");
+}
+
+static void assert_readable(const GPtrArray *rows) {
+        g_autoptr(GHashTable) labels = g_hash_table_new(g_str_hash, g_str_equal);
+        g_autoptr(GHashTable) sections = g_hash_table_new(g_str_hash, g_str_equal);
+        const char *section = NULL;
+
+        FOREACH (const FormField, row, rows) {
+                g_assert_cmpint(g_utf8_strlen(row->label, -1), <=, FORM_LABEL_MAX_CHARS);
+                g_assert_true(g_hash_table_add(labels, row->label));
+                if (strstr(row->help, "quctl") || strstr(row->help, "--"))
+                        g_error("The help of %s is for a shell: %s", row->name, row->help);
+                if (g_strcmp0(row->section, section) == 0)
+                        continue;
+                /* The short form comes first, and no section comes twice. */
+                g_assert_nonnull(row->section);
+                g_assert_true(g_hash_table_add(sections, row->section));
+                section = row->section;
+        }
+}
+
+static void test_words(const void *object) {
+        g_autoptr(GPtrArray) choice = list(object, "");
+        const FormField *type = choice->pdata[0];
+
+        for (char **title = type->titles; *title; title++)
+                g_assert_null(strstr(*title, "quctl"));
+        for (char **kind = type->choices; *kind; kind++) {
+                g_autoptr(GPtrArray) rows = list(object, *kind);
+
+                assert_readable(rows);
+        }
+}
+
+static void test_words_follow_the_kind(void) {
+        g_autoptr(GPtrArray) http = list("check", "http"), unit = list("check", "unit");
+
+        g_assert_cmpstr(find(http, "target")->label, ==, "URL");
+        g_assert_cmpstr(find(unit, "target")->label, ==, "Unit");
+        g_assert_cmpstr(find(http, "nodes")->section, ==, FORM_SECTION_NETWORK);
+        g_assert_true(find(unit, "nodes")->required && find(unit, "nodes")->everyday);
+        g_assert_true(find(http, "target")->changes_probe);
+        g_assert_false(find(http, "tags")->changes_probe);
+}
+
 static void test_only_usable_fields(void) {
         g_autoptr(GPtrArray) node = list("check", "node"), slack = list("alert", "slack");
 
@@ -55,6 +120,10 @@ int main(int argc, char *argv[]) {
         g_test_init(&argc, &argv, NULL);
         g_test_add_data_func("/api/form-fields/checks", "check", test_short_forms);
         g_test_add_data_func("/api/form-fields/alerts", "alert", test_short_forms);
+        g_test_add_data_func("/api/form-fields/words-of-checks", "check", test_words);
+        g_test_add_data_func("/api/form-fields/words-of-alerts", "alert", test_words);
+        g_test_add_func("/api/form-fields/every-field-has-words", test_every_field_has_words);
+        g_test_add_func("/api/form-fields/words-follow-the-kind", test_words_follow_the_kind);
         g_test_add_func("/api/form-fields/only-usable", test_only_usable_fields);
         g_test_add_func("/api/form-fields/unknown", test_unknown);
         return g_test_run();

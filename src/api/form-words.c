@@ -1,0 +1,121 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+#include "api/form-words.h"
+
+#include "model/check.h"
+
+#define ANSWER "Expected answer"
+#define REQUEST "Request and login"
+#define TLS "TLS"
+#define NETWORK FORM_SECTION_NETWORK
+#define NOTIFICATIONS "Notifications"
+
+static const FormWords check_words[] = {
+        { "name", "Name", NULL, "Messages and lists use this name" },
+        { "target", "Target" },
+        { "every", "Runs every", NULL, "How often the job runs, such as 1h or 1d" },
+        { "schedule", "Or runs at", NULL, "A time such as 02:00 UTC, or a line of cron" },
+        { "grace", "May be late by", NULL, "Include the time that the job takes" },
+        { "dns_record", "Record type" },
+        { "dns_answers", "Expected records" },
+        { "send", "Text to send" },
+        { "match", "Expected reply" },
+        { "starttls", "STARTTLS", NULL, "For a server that begins without TLS" },
+        { "interval", "Check every", NULL, "Such as 5s, 1m30s or 2h" },
+        { "alert_ids", "Notify" },
+        { "after", "Notify after", NULL, "A shorter outage sends no message. An alert may wait longer" },
+        { "tags", "Tags", NULL, "Labels for alerts, maintenance and status pages" },
+
+        { "expect_status", "Status", ANSWER },
+        { "body_match", "Text in the body", ANSWER },
+        { "body_regex", "Pattern in the body", ANSWER },
+        { "json", "JSON values", ANSWER, "Expect values such as status=ok or load <= 5" },
+        { "conditions", "Conditions", ANSWER },
+        { "dns_exact", "No other records", ANSWER },
+        { "dns_rcode", "Response code", ANSWER },
+        { "slower_than", "Slowest answer", ANSWER },
+        { "max_runtime", "Longest run", ANSWER,
+                        "Fail if the job runs longer after it has reported its start" },
+        { "expires", "Registered until", ANSWER },
+        { "invert", "Must fail", ANSWER },
+
+        { "method", "Method", REQUEST },
+        { "follow", "Follow redirects", REQUEST, "With off, the redirect itself is the answer" },
+        { "headers", "Headers", REQUEST },
+        { "data", "Request body", REQUEST },
+        { "user", "User", REQUEST },
+        { "password", "Password", REQUEST },
+        { "bearer", "Bearer token", REQUEST },
+        { "secret_headers", "Secret headers", REQUEST },
+        { "secret_data", "Secret request body", REQUEST },
+        { "token", "Token", REQUEST },
+
+        { "server_name", "Server name", TLS, "Request and verify this name instead of the host" },
+        { "http_server_name", "Server name", TLS },
+        { "ca", "Trusted CAs", TLS },
+        { "insecure", "Accept any certificate", TLS },
+        { "ignore_expiry", "No expiry warning", TLS },
+        { "client_cert", "Client certificate", TLS },
+        { "client_key", "Client key", TLS },
+
+        { "timeout", "Timeout", NETWORK },
+        { "nodes", "Probe from", NETWORK },
+        { "probes", "Number of nodes", NETWORK },
+        { "ip", "IP version", NETWORK, "Use only this version: 4 or 6" },
+        { "all_addresses", "Every address", NETWORK },
+        { "resolvers", "Name servers", NETWORK },
+        { "proxy", "Proxy", NETWORK },
+        { "rdap_server", "RDAP server", NETWORK },
+
+        { "description", "Runbook", NOTIFICATIONS },
+        { "suppress_alert_ids", "Do not notify", NOTIFICATIONS },
+        { "depends_on", "Depends on", NOTIFICATIONS },
+        { "unstable", "Report if unstable", NOTIFICATIONS },
+        { "quote_body", "Quote error pages", NOTIFICATIONS },
+        {},
+};
+
+#define TIMES "Tags, reminders and hours"
+#define LOGIN "Login with OAuth"
+#define TEXTS "Texts"
+
+static const FormWords alert_words[] = {
+        { "name", "Name", NULL, "Such as ops or on-call" },
+        { "smtp_to", "Send to" },
+        { "smtp_from", "Send from" },
+        { "smtp_host", "Mail server" },
+        { "smtp_port", "Port" },
+        { "smtp_starttls", "STARTTLS" },
+        { "smtp_user", "User" },
+        { "smtp_password", "Password" },
+        { "command", "Command" },
+        { FORM_PRESET_FIELDS },
+        { "default", "For all checks" },
+        { "after", "Notify after", NULL,
+                        "A shorter outage sends no message. Try 1m; longer delays escalate" },
+
+        { "tags", "For the tags", TIMES },
+        { "remind", "Remind after", TIMES },
+        { "hours", "On duty from", TIMES },
+        { "hours_for", "On duty for", TIMES },
+
+        { "oauth_url", "Token URL", LOGIN },
+        { "oauth_client", "Client ID", LOGIN },
+        { "oauth_scope", "Scope", LOGIN },
+        { "oauth_secret", "Client secret", LOGIN },
+
+        { "senders", "Sending nodes", NETWORK },
+        { "smtp_implicit_tls", "TLS from the start", NETWORK },
+        { "proxy", "Proxy", NETWORK },
+        { "ca", "Trusted CAs", NETWORK },
+
+        { "time_zone", "Time zone", TEXTS },
+        { "smtp_from_name", "Name of the sender", TEXTS },
+        { "subject_template", "Subject template", TEXTS },
+        { "body_template", "Body template", TEXTS },
+        {},
+};
+
+const FormWords *form_words_of(const ObjectType *type) {
+        return type == &check_type ? check_words : alert_words;
+}
