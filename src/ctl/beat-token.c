@@ -25,6 +25,7 @@ typedef struct NewToken {
         char *url;
         char *command;
         char *advice;
+        char *terminal_command;
 } NewToken;
 
 static const Field new_token_fields[] = {
@@ -34,6 +35,7 @@ static const Field new_token_fields[] = {
         FIELD(NewToken, url, FIELD_STRING),
         FIELD(NewToken, command, FIELD_STRING),
         FIELD(NewToken, advice, FIELD_STRING),
+        FIELD(NewToken, terminal_command, FIELD_STRING),
 };
 static const ObjectType new_token_type = OBJECT_TYPE(NewToken, "token", new_token_fields);
 
@@ -81,17 +83,43 @@ static char *url_of_setting(const char *setting) {
         return g_string_free(url, /* free_segment= */ FALSE);
 }
 
-static const char *advice_without_unit(void) {
-        if (text_is_set(g_getenv(ENV_UNPRIVILEGED_SOCKET))) /* as in a container */
-                return "\nThe node accepts it while \"quptime-http --public\" runs. To have another "
-                       "address\n"
-                       "printed, run \"quctl cluster edit --beat-url https://HOST/beat/\".\n";
-        return "\nThe node accepts it after you install the package quptime-http and run\n"
-               "\"systemctl enable --now " PUBLIC_SOCKET_UNIT "\". For TLS, see quptime-web(7).\n";
+/* Why another host cannot use the URL. */
+typedef enum Obstacle {
+        OBSTACLE_NONE,
+        OBSTACLE_NOT_SERVED,
+        OBSTACLE_LOOPBACK_SOCKET,
+        OBSTACLE_NO_ADDRESS, /* the socket is open, but the node advertises only loopback */
+} Obstacle;
+
+static const char *advice_about(Obstacle obstacle) {
+        switch (obstacle) {
+        case OBSTACLE_NOT_SERVED:
+                if (text_is_set(g_getenv(ENV_UNPRIVILEGED_SOCKET))) /* as in a container */
+                        return "\nThe node accepts it while \"quptime-http --public\" runs. To have another "
+                               "address\nprinted, run \"quctl cluster edit --beat-url "
+                               "https://HOST/beat/\".\n";
+                return "\nThe node accepts it after you install the package quptime-http and run\n"
+                       "\"systemctl enable --now " PUBLIC_SOCKET_UNIT "\". For TLS, see quptime-web(7).\n";
+        case OBSTACLE_LOOPBACK_SOCKET:
+                return "\nThis address works only on the node itself. Other hosts need that of your reverse "
+                       "proxy.\nTo have it printed, run \"quctl cluster edit --beat-url "
+                       "https://HOST/beat/\".\n";
+        case OBSTACLE_NO_ADDRESS:
+                return "\nThis address works only on the node itself. On another host, replace it with the "
+                       "node's name.\nTo have that printed, run \"quctl cluster edit --beat-url "
+                       "http://HOST:" G_STRINGIFY(PUBLIC_PORT) "/beat/\".\n";
+        default:
+                return "";
+        }
 }
 
-/* The URL up to the ID. ret_advice: what is missing before other hosts can use it, or "". */
-static char *find_url(Context *context, const char **ret_advice) {
+static bool is_loopback(const char *host_or_address) {
+        return g_str_has_prefix(host_or_address, "[::1]") || g_str_has_prefix(host_or_address, "127.") ||
+               g_str_equal(host_or_address, "localhost");
+}
+
+/* The URL up to the ID. */
+static char *find_url(Context *context, Obstacle *ret_obstacle) {
         _cleanup_(client_error_done) ClientError ignored = {};
         _cleanup_(node_info_freep) NodeInfo *node = NULL;
         sd_bus *bus = client_message_bus(context->client);
@@ -99,7 +127,7 @@ static char *find_url(Context *context, const char **ret_advice) {
         g_autofree char *host = NULL;
         const char *address;
 
-        *ret_advice = "";
+        *ret_obstacle = OBSTACLE_NONE;
         if (client_read_node(context->client, &node, &ignored) >= 0 && text_is_set(node->beat_url))
                 return url_of_setting(node->beat_url);
 
@@ -107,16 +135,15 @@ static char *find_url(Context *context, const char **ret_advice) {
         addresses = bus ? unit_addresses(bus, PUBLIC_SOCKET_UNIT) : NULL;
         address = addresses ? *addresses : NULL;
         if (!address) {
-                *ret_advice = advice_without_unit();
+                *ret_obstacle = OBSTACLE_NOT_SERVED;
                 return g_strdup_printf("http://%s:%d/beat/", host, PUBLIC_PORT);
         }
-        if (g_str_has_prefix(address, "[::]:") || g_str_has_prefix(address, "0.0.0.0:"))
+        if (g_str_has_prefix(address, "[::]:") || g_str_has_prefix(address, "0.0.0.0:")) {
+                *ret_obstacle = is_loopback(host) ? OBSTACLE_NO_ADDRESS : OBSTACLE_NONE;
                 return g_strdup_printf("http://%s%s/beat/", host, strrchr(address, ':'));
-        if (g_str_has_prefix(address, "[::1]:") || g_str_has_prefix(address, "127."))
-                *ret_advice = "\nThis address works only on the node itself. Other hosts need that of your "
-                              "reverse proxy.\n"
-                              "To have it printed, run \"quctl cluster edit --beat-url "
-                              "https://HOST/beat/\".\n";
+        }
+        if (is_loopback(address))
+                *ret_obstacle = OBSTACLE_LOOPBACK_SOCKET;
         return g_strdup_printf("http://%s/beat/", address);
 }
 
@@ -149,9 +176,11 @@ static char *segment_of_check(Context *context, const char *id_or_name) {
 }
 
 static void print_json(
-                const Context *context, const Answer *answer, char *url, char *command, const char *advice) {
-        static const char *const after_edit[] = { "version", "token", "url", "command", "advice", NULL };
-        g_autofree char *advice_line = g_strstrip(g_strdelimit(g_strdup(advice), "\n", ' '));
+                const Context *context, const Answer *answer, char *url, char *command, Obstacle obstacle) {
+        static const char *const after_edit[] = { "version", "token", "url", "command", "advice",
+                "terminal_command", NULL };
+        g_autofree char *advice_line = g_strstrip(g_strdelimit(g_strdup(advice_about(obstacle)), "\n", ' '));
+        g_autofree char *terminal_command = command_for_crontab(url, /* for_people= */ true);
         const NewToken shown = {
                 .id = answer->id,
                 .version = answer->version,
@@ -159,6 +188,7 @@ static void print_json(
                 .url = url,
                 .command = command,
                 .advice = advice_line,
+                .terminal_command = terminal_command,
         };
 
         json_print_object(
@@ -167,26 +197,26 @@ static void print_json(
 
 void beat_token_print(Context *context, const Answer *answer, const char *id_or_name) {
         g_autofree char *segment = NULL, *base = NULL, *url = NULL, *command = NULL;
-        const char *advice;
+        Obstacle obstacle;
 
         if (context->quiet && context->json == JSON_OFF) {
                 (void) puts(context->new_token);
                 return;
         }
         segment = segment_of_check(context, id_or_name);
-        base = find_url(context, &advice);
+        base = find_url(context, &obstacle);
         url = g_strconcat(base, segment, "/", context->new_token, NULL);
         command = command_for_crontab(url, is_for_people(context));
         if (context->json != JSON_OFF)
-                print_json(context, answer, url, command, advice);
+                print_json(context, answer, url, command, obstacle);
         else if (is_for_people(context))
                 (void) printf("\nRun this directly after the job, as in \"JOB; curl ...\". It reports the "
                               "job's exit "
                               "status.\nThe token is not shown again.\n\n  %s\n%s",
-                                command, advice);
+                                command, advice_about(obstacle));
         else
                 (void) printf("\nRun this after the job, for example in its crontab line. The token is not "
                               "shown "
                               "again. To report a failed job too, append /$? to the URL.\n\n  %s\n%s",
-                                command, advice);
+                                command, advice_about(obstacle));
 }

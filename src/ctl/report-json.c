@@ -5,6 +5,7 @@
 
 #include "base/text.h"
 #include "ctl/call.h"
+#include "display/chart.h"
 #include "wire/codec.h"
 
 static void append_figure(GString *json, const char *figure) {
@@ -34,7 +35,28 @@ static void append_days(GString *json, char *const *days) {
         g_string_append_c(json, ']');
 }
 
-void report_row_append_json(GString *json, const ReportRow *row) {
+static void append_bars(GString *json, const ReportRow *row) {
+        const bool has_hours = row->hours && *row->hours;
+
+        g_string_append(json, ",\"bars\":[");
+        for (char **line = has_hours ? row->hours : row->days; line && *line; line++) {
+                g_autofree char *classes = NULL, *text = NULL;
+                ReportSlot slot;
+
+                if (report_slot_parse(*line, &slot) < 0)
+                        continue;
+                classes = chart_slot_classes(&slot.seconds, has_hours);
+                text = chart_slot_text(&slot.seconds);
+                g_string_append(json, json->str[json->len - 1] == '[' ? "{" : ",{");
+                append_field(json, "start", slot.label);
+                append_field(json, "classes", classes);
+                append_field(json, "text", text);
+                g_string_append_c(json, '}');
+        }
+        g_string_append_c(json, ']');
+}
+
+void report_row_append_json(GString *json, const ReportRow *row, bool with_bars) {
         g_string_append_c(json, '{');
         append_field(json, "name", row->name ?: "");
         append_field(json, "id", row->id ?: "");
@@ -53,5 +75,7 @@ void report_row_append_json(GString *json, const ReportRow *row) {
         g_string_append_printf(json, ",\"at_least\":%s", row->at_least ? "true" : "false");
         g_string_append_printf(json, ",\"unstable\":%" PRIu64, row->unstable);
         append_days(json, row->days);
+        if (with_bars)
+                append_bars(json, row);
         g_string_append_c(json, '}');
 }

@@ -5,4 +5,4 @@
 
 #include "api/history.h"
 
-void report_row_append_json(GString *json, const ReportRow *row);
+void report_row_append_json(GString *json, const ReportRow *row, bool with_bars);

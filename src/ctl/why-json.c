@@ -3,6 +3,7 @@
 #include "ctl/why-json.h"
 
 #include "client/history.h"
+#include "client/hold-text.h"
 #include "ctl/call.h"
 #include "ctl/json.h"
 #include "display/history-text.h"
@@ -100,6 +101,27 @@ static void append_response_times(GString *json, Client *client, const char *id,
         json_append_list(json, &response_time_type, times, /* names= */ NULL);
 }
 
+/* The sentences for which a front end would otherwise repeat the rules. */
+static void append_sentences(GString *json, const Explanation *explanation, usec_t now) {
+        g_autoptr(GStrvBuilder) builder = g_strv_builder_new();
+        g_autofree char *cause = why_cause(explanation, now);
+        g_auto(GStrv) notifications = NULL;
+
+        FOREACH (const LadderStep, step, explanation->ladder) {
+                g_autofree char *text = ladder_step_text(step, now);
+
+                g_strv_builder_add(builder, text);
+        }
+        FOREACH (const Withheld, withheld, explanation->withheld) {
+                g_autofree char *text = withheld_text(withheld);
+
+                g_strv_builder_add(builder, text);
+        }
+        notifications = g_strv_builder_end(builder);
+        append_field(json, "cause", cause);
+        append_list(json, "escalation", notifications);
+}
+
 char *why_summary_json(Context *context, const Explanation *explanation) {
         const usec_t now = daemon_time(context);
         const WhyStyle style = {
@@ -109,6 +131,9 @@ char *why_summary_json(Context *context, const Explanation *explanation) {
         GString *json = g_string_new("{");
 
         append_lines(json, "lines", lines);
+        append_sentences(json, explanation, now);
+        append_name(json, "explanation");
+        json_append_object(json, &explanation_type, explanation, /* names= */ NULL);
         append_incidents(json, context->client, explanation->id, now);
         append_response_times(json, context->client, explanation->id, now);
         return g_string_free(g_string_append_c(json, '}'), /* free_segment= */ FALSE);

@@ -3,6 +3,10 @@
 
 #include <assert.h>
 
+#include "base/zone.h"
+#include "display/history-text.h"
+#include "page/formats.h"
+
 /* ---- bars ---- */
 
 static const struct {
@@ -35,6 +39,34 @@ Mark mark_of_seconds(const Seconds *seconds) {
         if (of[TIME_UP] > 0)
                 return MARK_UP;
         return of[TIME_DISABLED] > 0 ? MARK_DISABLED : MARK_ABSENT;
+}
+
+char *chart_slot_classes(const Seconds *seconds, bool is_hour) {
+        const uint64_t *of = seconds->of, scale = is_hour ? SECONDS_PER_DAY / SECONDS_PER_HOUR : 1;
+
+        return html_bar_class(&(PageDays){ .up = of[TIME_UP] > 0,
+                        .down = of[TIME_DOWN] * scale,
+                        .maintenance = of[TIME_MAINTENANCE],
+                        .blind = of[TIME_BLIND] });
+}
+
+static void append_part(GString *text, Mark mark, uint64_t seconds) {
+        g_autofree char *length = text_seconds(seconds);
+
+        if (seconds > 0)
+                g_string_append_printf(
+                                text, "%s%s %s", text->len > 0 ? ", " : "", mark_meaning(mark), length);
+}
+
+char *chart_slot_text(const Seconds *seconds) {
+        GString *text = g_string_new(NULL);
+
+        append_part(text, MARK_DOWN, seconds->of[TIME_DOWN]);
+        append_part(text, MARK_MAINTENANCE, seconds->of[TIME_MAINTENANCE]);
+        append_part(text, MARK_BLIND, seconds->of[TIME_BLIND]);
+        if (text->len == 0)
+                g_string_append(text, mark_meaning(mark_of_seconds(seconds)));
+        return g_string_free(text, /* free_segment= */ FALSE);
 }
 
 static Mark mark_of(const char *text) {

@@ -21,6 +21,12 @@ typedef enum Mark {
 Mark mark_of_seconds(const Seconds *seconds);
 const char *mark_meaning(Mark mark); /* "partly observed" */
 
+/* The classes with which a status page draws such a day. An hour is graded by the same shares. The caller
+ * frees the text. */
+char *chart_slot_classes(const Seconds *seconds, bool is_hour);
+/* "down 2m5s, maintenance 1h", or "up". The caller frees the text. */
+char *chart_slot_text(const Seconds *seconds);
+
 /* Appends one character for each slot. slots: n_slots of ReportRow.days or ReportRow.hours.
  * A single second of down or blind time is visible. */
 void chart_add_bar(Line *line, char *const *slots, size_t n_slots, bool ascii);

@@ -70,7 +70,7 @@ static char *up_text(const Explanation *e, const char *age, const char *failures
                         *objections ? ", but probes fail: " : ".", objections);
 }
 
-static char *why_cause(const Explanation *e, usec_t now_realtime) {
+char *why_cause(const Explanation *e, usec_t now_realtime) {
         g_autofree char *age = text_age(usec_sub(now_realtime, e->since)),
                         *failures = reasons_text(e, "failed");
 

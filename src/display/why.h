@@ -25,5 +25,6 @@ void why_add_probes(GPtrArray *lines, const Explanation *explanation, const WhyS
 unsigned why_count_probes(const Explanation *explanation); /* the most that a voter has */
 /* Why the check has the mark "unstable", borrowed. NULL: it has none. */
 const char *why_unstable(const Explanation *explanation);
-/* "website has been down for 1m: connection refused (alpha, bravo)" */
+/* "website has been down for 1m: connection refused (alpha, bravo)". The caller frees it. */
+char *why_cause(const Explanation *explanation, usec_t now_realtime);
 void why_prepend_cause(GPtrArray *lines, const Explanation *explanation, usec_t now_realtime);

@@ -16,6 +16,8 @@
 
 #define DEFAULT_DAYS 30
 
+static const char *const bar_lengths[] = { "days", "hours", NULL };
+
 /* ---- the table ---- */
 
 static void add_seconds(Table *table, uint64_t seconds) {
@@ -237,14 +239,14 @@ static void print_csv(const Context *context, const GPtrArray *rows) {
 
 /* ---- JSON ---- */
 
-static void print_json(const Context *context, const GPtrArray *rows) {
+static void print_json(const Context *context, const GPtrArray *rows, bool with_bars) {
         g_autoptr(GString) json = g_string_new(NULL);
         JsonOutput output = { .mode = context->json };
 
         json_write(&output, "[");
         for (unsigned i = 0; i < rows->len; i++) {
                 g_string_assign(json, i > 0 ? "," : "");
-                report_row_append_json(json, rows->pdata[i]);
+                report_row_append_json(json, rows->pdata[i], with_bars);
                 json_write(&output, json->str);
         }
         json_write(&output, "]");
@@ -264,6 +266,7 @@ static ExitStatus read_filter(
                 return status;
 
         filter->days = context->json != JSON_OFF;
+        filter->hours = g_strcmp0(arguments_text(arguments, "bars"), "hours") == 0;
         filter->time_zone = filter->days ? g_strdup(zone_name) : NULL;
         if (filter->days && !zone_name)
                 warn("The local time zone has no name, so the days are those of UTC. Use --time-zone.");
@@ -275,6 +278,7 @@ static ExitStatus run_report(Context *context, const Arguments *arguments) {
         _cleanup_(history_filter_freep) HistoryFilter *filter = NULL;
         g_autoptr(GTimeZone) zone = NULL;
         const bool csv = arguments_bool(arguments, "csv");
+        const char *bars = arguments_text(arguments, "bars");
         g_autoptr(GPtrArray) rows = NULL;
         ReportRange range;
         ClientError error;
@@ -282,6 +286,8 @@ static ExitStatus run_report(Context *context, const Arguments *arguments) {
 
         if (csv && context->json != JSON_OFF)
                 return fail(STATUS_USAGE, "Use only one of --csv and --json.");
+        if (bars && (context->json == JSON_OFF || !g_strv_contains(bar_lengths, bars)))
+                return fail(STATUS_USAGE, "--bars must be days or hours, and needs --json.");
         status = history_zone_read(arguments, &zone);
         if (status == STATUS_DONE)
                 status = read_filter(context, arguments, zone, &filter);
@@ -296,7 +302,7 @@ static ExitStatus run_report(Context *context, const Arguments *arguments) {
         history_warn_of_tags(context, filter, rows->len > 0);
         pager_open(context);
         if (context->json != JSON_OFF)
-                print_json(context, rows);
+                print_json(context, rows, arguments_given(arguments, "bars"));
         else if (csv)
                 print_csv(context, rows);
         else
@@ -307,6 +313,10 @@ static ExitStatus run_report(Context *context, const Arguments *arguments) {
 static const Flag report_flags[] = {
         HISTORY_FILTER_FLAGS(G_STRINGIFY(DEFAULT_DAYS)),
         { .name = "csv", .type = FLAG_BOOL, .help = "Print CSV, with durations in seconds" },
+        { .name = "bars",
+                        .type = FLAG_TEXT,
+                        .value = "days|hours",
+                        .help = "Add the bars of a status page to the JSON" },
         {},
 };
 

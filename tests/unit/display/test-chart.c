@@ -48,6 +48,30 @@ static void test_bar(void) {
         assert_line(bar(damaged, 1, /* ascii= */ true), "?");
 }
 
+static void test_slots(void) {
+        static const struct {
+                const char *slot, *classes, *text;
+                bool is_hour;
+        } cases[] = {
+                { "2026-11-01 86400 0 0 0 0 0", "u", "up" },
+                { "2026-11-01 82801 3599 0 0 0 0", "u s", "down 59m59s" },
+                { "2026-11-01 82800 3600 0 0 0 0", "d", "down 1h" },
+                { "2026-11-01 86000 5 395 0 0 0", "u s m", "down 5s, maintenance 6m35s" },
+                { "2026-11-01 0 0 0 0 0 86400", "n", "no data" },
+                { "2026-11-01 3451 149 0 0 0 0", "u s", "down 2m29s", .is_hour = true },
+                { "2026-11-01 3450 150 0 0 0 0", "d", "down 2m30s",
+                                .is_hour = true }, /* a 24th, as an hour of a day */
+        };
+
+        for (size_t i = 0; i < G_N_ELEMENTS(cases); i++) {
+                ReportSlot slot;
+
+                g_assert_cmpint(report_slot_parse(cases[i].slot, &slot), ==, 0);
+                assert_text(chart_slot_classes(&slot.seconds, cases[i].is_hour), cases[i].classes);
+                assert_text(chart_slot_text(&slot.seconds), cases[i].text);
+        }
+}
+
 static void test_legend(void) {
         Line *line = line_new();
 
@@ -106,6 +130,7 @@ static void test_texts(void) {
 int main(int argc, char **argv) {
         g_test_init(&argc, &argv, NULL);
         g_test_add_func("/display/chart/bar", test_bar);
+        g_test_add_func("/display/chart/slots", test_slots);
         g_test_add_func("/display/chart/legend", test_legend);
         g_test_add_func("/display/chart/response-times", test_response_times);
         g_test_add_func("/display/chart/texts", test_texts);
