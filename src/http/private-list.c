@@ -12,6 +12,7 @@
 #include "http/private-html.h"
 #include "page/formats.h"
 #include "problems/headline.h"
+#include "problems/of-checks.h"
 #include "problems/of-nodes.h"
 
 #define SEARCH_FROM_CHECKS 20 /* a shorter list needs no search */
@@ -107,18 +108,61 @@ static void put_figures(Writer *out, const CheckInfo *check, const ReportRow *re
         emit(out, "%s</p>", figures ?: "");
 }
 
-static void put_check(Writer *out, const Survey *survey, const CheckInfo *check) {
-        const bool is_still = survey->visit->is_still;
+static void put_name(Writer *out, const Survey *survey, const CheckInfo *check) {
         g_autofree char *id = g_uri_escape_string(
                         check->check.id ?: "", /* reserved_chars_allowed= */ NULL, /* allow_utf8= */ FALSE);
-        g_autofree char *query = private_query(&(Visit){ .is_still = is_still });
+        g_autofree char *query = private_query(&(Visit){ .is_still = survey->visit->is_still });
+
+        emit(out, "<a href=\"check/%s%s\"><bdi>", id, query);
+        private_text(out, check->check.name);
+        emit(out, "</bdi></a>");
+}
+
+static void put_tags(Writer *out, const Survey *survey, const CheckInfo *check) {
+        for (char **tag = check->check.tags; tag && *tag; tag++) {
+                g_autofree char *link =
+                                private_query(&(Visit){ .tag = *tag, .is_still = survey->visit->is_still });
+
+                emit(out, " <a href=\"%s\">%s</a>", link, *tag);
+        }
+}
+
+static bool is_healthy(const CheckInfo *check, const ClusterReading *list) {
+        g_autoptr(GPtrArray) problems = problem_list_new();
+
+        problems_of_check(check, list, /* causes= */ NULL, problems);
+        return check_group(check) == GROUP_UP && problems->len == 0 && list_length(check->holds) == 0;
+}
+
+/* One line. The page of the check has the rest. */
+static void put_healthy_check(Writer *out, const Survey *survey, const CheckInfo *check) {
+        const ReportRow *report = private_reports_find(survey->reports, check->check.id);
+        g_autofree char *time = check->response_time > 0 ? text_response_time(check->response_time) : NULL;
+
+        emit(out, "<li class=\"fine\">");
+        put_name(out, survey, check);
+        emit(out, "<p class=\"dim tags\">");
+        put_tags(out, survey, check);
+        emit(out, "</p>");
+        private_state(out, check, survey->list->at);
+        emit(out, "<p class=\"dim time\">%s</p>", time ?: "");
+        if (report) {
+                g_autofree char *figures = text_figures(report),
+                                *percent = text_percent(report->availability);
+
+                private_bars(out, report);
+                emit(out, "<p class=\"dim share\" title=\"%s\">%s</p>", figures, percent);
+        }
+        emit(out, "</li>\n");
+}
+
+static void put_check(Writer *out, const Survey *survey, const CheckInfo *check) {
         const ReportRow *report = private_reports_find(survey->reports, check->check.id);
         g_autofree char *holds = check_holds_phrase(check, survey->list->at);
         g_autofree char *detail = check_reason(check, survey->list->at), *votes = check_votes_text(check);
 
-        emit(out, "<li><a href=\"check/%s%s\"><bdi>", id, query);
-        private_text(out, check->check.name);
-        emit(out, "</bdi></a>");
+        emit(out, "<li>");
+        put_name(out, survey, check);
         private_state(out, check, survey->list->at);
         private_paragraph(out, "reason", detail);
         private_paragraph(out, "warning", holds);
@@ -132,11 +176,7 @@ static void put_check(Writer *out, const Survey *survey, const CheckInfo *check)
         emit(out, "</bdi>");
         if (!check->check.disabled)
                 emit(out, " · %s\u00a0ok", votes);
-        for (char **tag = check->check.tags; tag && *tag; tag++) {
-                g_autofree char *link = private_query(&(Visit){ .tag = *tag, .is_still = is_still });
-
-                emit(out, " <a href=\"%s\">%s</a>", link, *tag);
-        }
+        put_tags(out, survey, check);
         emit(out, "</p>");
         put_figures(out, check, report);
         emit(out, "</li>\n");
@@ -153,7 +193,10 @@ static void put_group(Writer *out, const Survey *survey, CheckGroup group) {
                         emit(out, "<ul class=\"card rows%s\">\n", group == GROUP_DOWN ? " alarm" : "");
                         is_open = true;
                 }
-                put_check(out, survey, check);
+                if (is_healthy(check, survey->list))
+                        put_healthy_check(out, survey, check);
+                else
+                        put_check(out, survey, check);
         }
         if (is_open)
                 emit(out, "</ul>\n");

@@ -52,7 +52,7 @@ def assert_all_three_work(hosts, send):
     login = ("--user", "ann:" + hosts.smtp.passwords["monitor"])
     hosts.wait_until_healthy(["alpha"])
     wait_for("the page", lambda: "example.org status" in curl("--location", f"http://{SITE}/"), 60, every=0.5)
-    wait_for("the view", lambda: "https://example.com" in curl(*login, f"https://{SITE}/private/"), 60, every=0.5)
+    wait_for("the view", lambda: ">website<" in curl(*login, f"https://{SITE}/private/"), 60, every=0.5)
     assert curl(f"https://{SITE}/private/").startswith("HTTP/1.1 401 ")
     for port in 9902, 9903:
         assert hosts.bravo.run("curl", "-sS", f"http://{SITE}:{port}/", check=False).returncode == 7  # refused

@@ -163,6 +163,21 @@ static void test_parts_and_search(World *world, const void *data) {
         g_assert_null(strstr(render(world, (Visit){ .is_still = true }), "http-equiv=\"refresh\""));
 }
 
+static void test_healthy_checks_take_one_line(World *world, const void *data) {
+        CheckInfo *check = add_check(world, "web", CHECK_UP);
+        HoldInfo *hold = hold_info_new();
+
+        check->check.target = g_strdup("db:5432");
+        g_assert_nonnull(strstr(render(world, (Visit){}), "<li class=\"fine\">"));
+        g_assert_null(strstr(world->html, "db:5432"));
+
+        hold->kind = HOLD_MAINTENANCE;
+        check->holds = object_list_new(&hold_info_type);
+        g_ptr_array_add(check->holds, hold);
+        g_assert_null(strstr(render(world, (Visit){}), "<li class=\"fine\">"));
+        g_assert_nonnull(strstr(world->html, "db:5432"));
+}
+
 static void test_runbook(World *world, const void *data) {
         CheckInfo *check = add_check(world, "web", CHECK_DOWN);
         const PrivateCheck page = { NOW, &world->node, check, &(Explanation){}, &(Past){} };
@@ -183,6 +198,8 @@ int main(int argc, char **argv) {
         g_test_add_func("/private/mask", test_mask);
         g_test_add_func("/private/host", test_host);
         g_test_add("/private/runbook", World, NULL, world_init, test_runbook, world_done);
+        g_test_add("/private/healthy", World, NULL, world_init, test_healthy_checks_take_one_line,
+                        world_done);
         g_test_add("/private/order", World, NULL, world_init, test_order, world_done);
         g_test_add("/private/parts-and-search", World, NULL, world_init, test_parts_and_search, world_done);
         return g_test_run();
