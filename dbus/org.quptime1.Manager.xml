@@ -164,6 +164,15 @@
     </method>
 
     <!--
+      ListRecentProbes: Lists the last 60 probes of this node for each check whose ID is in checks (as) of the filter,
+      at most 200. Each row has check_id (s), and results (as): "ok", "failed" or "abstained", oldest first.
+    -->
+    <method name="ListRecentProbes">
+      <arg type="a{sv}" name="filter" direction="in"/>
+      <arg type="aa{sv}" name="recent_probes" direction="out"/>
+    </method>
+
+    <!--
       GetCounters: Returns what this node has done since its daemon started: "probes_ok", "probes_failed",
       "probes_abstained", "probes_late" and "deliveries". The last has a row for each alert, with "alert_id" and the
       numbers of attempts that were "delivered", "failed", "rejected" permanently or whose result is "unknown".
@@ -200,11 +209,13 @@
       empty kind, the only row is the field type, with all kinds as choices. Each row has:
       - name (s): the key for AddCheck() or AddAlert()
       - label, help, default, example (s): texts for the user
+      - section (s): the title of the field's part of the form, or empty for the short form. The rows of a part are together.
       - input (s): "line", "duration", "text", "file", "choice", "bool", or for a list "commas" or "lines"
       - choices, titles (as): the values of a choice, and optionally a text for each
       - refers_to (s): "checks", "alerts" or "nodes" if the list contains their names
       - required, everyday (b): whether it must be set, and whether it belongs in a short form
       - secret, credential (b): whether it is write-only, and whether it can name a credential
+      - changes_probe (b): whether an edit is worth a TryCheck()
     -->
     <method name="ListFields">
       <arg type="s" name="object" direction="in"/>
@@ -486,6 +497,19 @@
     -->
     <method name="TestAlert">
       <arg type="s" name="id_or_name" direction="in"/>
+      <arg type="aa{sv}" name="results" direction="out"/>
+    </method>
+
+    <!--
+      TryAlert: Sends a test DOWN notification through an alert that is not saved. If id_or_name is empty, the fields are
+      those of AddAlert(), otherwise those of EditAlert(). The errors and the rules for secrets are the same. Only this
+      node sends, and it needs no quorum. The result is that of TestAlert(). Fails with Refused if this node may not
+      send for the alert or lacks its credential, or if 8 alerts are being tried.
+      Requires the polkit action org.quptime1.configure.
+    -->
+    <method name="TryAlert">
+      <arg type="s" name="id_or_name" direction="in"/>
+      <arg type="a{sv}" name="fields" direction="in"/>
       <arg type="aa{sv}" name="results" direction="out"/>
     </method>
 
@@ -1227,6 +1251,8 @@
     <property name="NotesVersion" type="t" access="read"/>
     <!-- BeatUrl: The setting "beat_url" of the cluster, or empty. -->
     <property name="BeatUrl" type="s" access="read"/>
+    <!-- CockpitUrl: The setting "cockpit_url" of the cluster, or empty. -->
+    <property name="CockpitUrl" type="s" access="read"/>
     <!-- JoinBytes: How much a node that is joining over a slow line has received; otherwise 0. -->
     <property name="JoinBytes" type="t" access="read"/>
 

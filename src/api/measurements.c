@@ -3,6 +3,8 @@
 
 #include "base/limits.h"
 
+#define RECENT_FILTER_MAX 200 /* checks: the answer is built in one turn of the loop */
+
 static const Field probe_info_fields[] = {
         FIELD(ProbeInfo, check_id, FIELD_STRING),
         FIELD(ProbeInfo, at, FIELD_TIME),
@@ -19,6 +21,17 @@ static const Field probe_info_fields[] = {
         FIELD(ProbeInfo, http_over_tls, FIELD_BOOL),
 };
 const ObjectType probe_info_type = OBJECT_TYPE(ProbeInfo, "probe", probe_info_fields);
+
+static const Field recent_filter_fields[] = {
+        FIELD(RecentFilter, checks, FIELD_STRV, .max = RECENT_FILTER_MAX),
+};
+const ObjectType recent_filter_type = OBJECT_TYPE(RecentFilter, "filter", recent_filter_fields);
+
+static const Field recent_results_fields[] = {
+        FIELD(RecentResults, check_id, FIELD_STRING),
+        FIELD(RecentResults, results, FIELD_STRV),
+};
+const ObjectType recent_results_type = OBJECT_TYPE(RecentResults, "probes", recent_results_fields);
 
 static const Field delivery_counters_fields[] = {
         FIELD(DeliveryCounters, alert_id, FIELD_STRING),

@@ -24,6 +24,18 @@ typedef struct ProbeInfo {
 } ProbeInfo;
 DECLARE_OBJECT(ProbeInfo, probe_info);
 
+/* The argument and a row of ListRecentProbes(). */
+typedef struct RecentFilter {
+        char **checks;
+} RecentFilter;
+DECLARE_OBJECT(RecentFilter, recent_filter);
+
+typedef struct RecentResults {
+        char *check_id;
+        char **results; /* names of ObservationResult, oldest first */
+} RecentResults;
+DECLARE_OBJECT(RecentResults, recent_results);
+
 /* The attempts of this node to send through one alert. */
 typedef struct DeliveryCounters {
         char *alert_id;

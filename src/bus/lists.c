@@ -16,6 +16,7 @@
 #include "cluster/id-prefix.h"
 #include "cluster/periods.h"
 #include "config/preset.h"
+#include "wire/codec.h"
 
 #define FOUND_MAX 10 /* rows of FindChecks */
 #define SUMMARIES_PENDING_MAX 32
@@ -218,6 +219,33 @@ int list_alert_types(const Request *request, sd_bus_error *reterr) {
 
         presets_complete(presets);
         return send_list(request, &preset_type, presets);
+}
+
+static RecentResults *make_recent_results(Manager *manager, const char *check_id) {
+        g_autoptr(GPtrArray) probes = manager_check_recent_list(manager, check_id);
+        g_autoptr(GStrvBuilder) results = g_strv_builder_new();
+        RecentResults *row = recent_results_new();
+
+        FOREACH (const RecentProbe, probe, probes)
+                g_strv_builder_add(results, observation_result_to_string(probe->result));
+        row->check_id = g_strdup(check_id);
+        row->results = g_strv_builder_end(results);
+        return row;
+}
+
+int list_recent_probes(const Request *request, sd_bus_error *reterr) {
+        _cleanup_(recent_filter_freep) RecentFilter *filter = NULL;
+        g_autoptr(GPtrArray) rows = object_list_new(&recent_results_type);
+        g_autofree char *error = NULL;
+
+        if (codec_decode_as(&recent_filter_type, request->dictionary->str, request->dictionary->len,
+                            CODEC_PEOPLE, (void **) &filter, &error) < 0)
+                return bus_error_setf(reterr, BUS_ERROR_INVALID, "%s.", error);
+
+        for (char **id = filter->checks; id && *id; id++)
+                if (value_object(manager_value(request->manager), RECORD_CHECK, *id))
+                        g_ptr_array_add(rows, make_recent_results(request->manager, *id));
+        return send_list(request, &recent_results_type, rows);
 }
 
 int list_fields(const Request *request, sd_bus_error *reterr) {

@@ -278,6 +278,7 @@ NodeInfo *show_node(Bus *bus) {
                 .notes_version = status.notes_version,
                 .join_bytes = status.join_bytes,
                 .beat_url = meta ? meta->beat_url : NULL,
+                .cockpit_url = meta ? meta->cockpit_url : NULL,
                 .hint = (char *) status.hint,
                 .problems = status.problems,
                 .time = manager_time(bus->manager),

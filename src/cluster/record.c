@@ -59,6 +59,8 @@ static const Field cluster_meta_fields[] = {
                         .gate = { LEVEL_FOURTH_RELEASE, "Notifications can link to the private view",
                                         .applies = brings_private_url }),
         FIELD(ClusterMeta, beat_url, FIELD_STRING, .max = BASE_URL_MAX_BYTES),
+        FIELD(ClusterMeta, cockpit_url, FIELD_STRING, .max = COCKPIT_URL_MAX_BYTES,
+                        .gate = { LEVEL_SIXTH_RELEASE, "Notifications can link to Cockpit" }),
         FIELD(ClusterMeta, secret, FIELD_STRING, .max = NAME_MAX_BYTES, .flags = FIELD_SECRET),
         FIELD(ClusterMeta, next_order, FIELD_UINT),
         FIELD(ClusterMeta, next_change, FIELD_UINT),

@@ -56,6 +56,7 @@ typedef struct ClusterMeta {
         char *probes;
         char *private_url;
         char *beat_url;
+        char *cockpit_url;
         char *secret;         /* the cluster secret, from the first invitation or rotation on */
         uint64_t next_order;  /* for the next new peer, check or alert */
         uint64_t next_change; /* number of the next remembered change */

@@ -258,6 +258,8 @@ int document_validate(const Document *document, Diagnostic **reterr) {
         if (r >= 0)
                 r = validate_base_url("beat_url", document->beat_url, reterr);
         if (r >= 0)
+                r = validate_base_url("cockpit_url", document->cockpit_url, reterr);
+        if (r >= 0)
                 r = node_entries_validate(document, reterr);
         if (r < 0)
                 return r;

@@ -69,6 +69,15 @@ Notice *test_message_notice(const Value *value, const DeliverParams *params, con
         return notice;
 }
 
+Notice *core_test_notice(const Value *value, const char *alert_id, const char *notice_id, NoticeEvent event,
+                usec_t when, const char *sender) {
+        const DeliverParams params = {
+                .notice = (char *) notice_id, .alert = (char *) alert_id, .event = (int) event, .when = when
+        };
+
+        return test_message_notice(value, &params, sender);
+}
+
 /* ---- outcomes ---- */
 
 static void say(const Delivery *delivery, const char *words, const char *answer) {

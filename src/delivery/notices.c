@@ -236,10 +236,25 @@ static void put_template(const Value *value, Delta *delta, const char *text, con
         delta_put_object(delta, RECORD_TEMPLATE, template);
 }
 
+/* The page for Cockpit has the routes of the private view after its "#", so one base serves both.
+ * "https://a:9090/" and "https://a:9090/quptime" both give "https://a:9090/quptime#/". */
+static char *base_in_cockpit(const char *setting) {
+        GString *base = g_string_new(setting);
+
+        if (g_str_has_suffix(base->str, "/"))
+                g_string_truncate(base, base->len - 1);
+        if (!g_str_has_suffix(base->str, "/quptime") || g_str_has_suffix(base->str, "://quptime"))
+                g_string_append(base, "/quptime");
+        return g_string_free(g_string_append(base, "#/"), /* free_segment= */ FALSE);
+}
+
 void notice_set_link(Notice *notice, const Value *value) {
         const ClusterMeta *meta = value_meta(value);
 
-        notice->private_url = meta ? g_strdup(meta->private_url) : NULL;
+        if (meta && text_is_set(meta->cockpit_url))
+                notice->private_url = base_in_cockpit(meta->cockpit_url);
+        else
+                notice->private_url = meta ? g_strdup(meta->private_url) : NULL;
 }
 
 void notices_put_new(const Value *value, Delta *delta, const Alert *alert, Notice *notice) {

@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 room_sources = files(
+        'alert-trial.c',
         'diagnosis-alerts.c',
         'diagnosis-files.c',
         'diagnosis-history.c',

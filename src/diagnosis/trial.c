@@ -143,15 +143,14 @@ static char *next_id(void *userdata) {
         return g_uuid_string_random();
 }
 
-/* Returns the cluster state after the change, or NULL if the change is refused. Always sets the answer. */
-static Value *plan(const LocalNode *local, const char *id_or_name, const char *fields,
+Value *trial_plan(const LocalNode *local, const ObjectType *type, const char *id_or_name, const char *fields,
                 ChangeAnswer **ret_answer) {
         _cleanup_(delta_freep) Delta *delta = NULL;
         g_autofree char *id = g_uuid_string_random();
         const Change change = {
                 .id = id,
                 .kind = *id_or_name ? CHANGE_EDIT : CHANGE_ADD,
-                .object_kind = (char *) check_type.name,
+                .object_kind = (char *) type->name,
                 .target = (char *) id_or_name,
                 .body = (char *) fields,
                 .origin = (char *) local_node_id(local),
@@ -186,7 +185,7 @@ void trials_try(Trials *trials, const char *id_or_name, const char *fields, Call
                 return call_fail(call, CHANGE_REFUSED,
                                 "%d checks are already being tried. Try again in a moment.", TRIALS_AT_ONCE);
 
-        planned = plan(trials->local, id_or_name, fields, &outcome);
+        planned = trial_plan(trials->local, &check_type, id_or_name, fields, &outcome);
         if (!planned)
                 return call_answer(call, &(ManagerAnswer){ .outcome = outcome->outcome,
                                                          .text = outcome->text,

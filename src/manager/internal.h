@@ -3,6 +3,7 @@
 
 /* The Manager and the parts that it owns. Private to src/manager/. */
 
+#include "diagnosis/alert-trial.h"
 #include "diagnosis/diagnosis.h"
 #include "diagnosis/explain.h"
 #include "diagnosis/hasten.h"
@@ -43,6 +44,7 @@ struct Manager {
         Explainer *explainer;
         TrialProbes *trial_probes;
         Trials *trials;
+        AlertTrials *alert_trials;
         Hastener *hastener;
         WindowTimer *window_timer;
         DocumentFile *file;

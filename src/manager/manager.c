@@ -62,6 +62,7 @@ int manager_start_parts(Manager *m, Store *store, const Durable *durable, char *
         m->reach = reach_new(&m->local, m->senders);
         m->trial_probes = trial_probes_new(&m->local, m->prober);
         m->trials = trials_new(&m->local, m->trial_probes);
+        m->alert_trials = alert_trials_new(&m->local, m->senders);
         m->hastener = hastener_new(&m->local, m->prober);
         diagnosis_set_parts(m->diagnosis, &(DiagnosisParts){ .prober = m->prober,
                                                           .targets = m->targets,
@@ -103,6 +104,7 @@ void manager_stop_parts(Manager *m) {
         m->sender = message_sender_free(m->sender);
         m->reach = reach_free(m->reach);
         m->hastener = hastener_free(m->hastener);
+        m->alert_trials = alert_trials_free(m->alert_trials);
         m->trials = trials_free(m->trials);
         m->trial_probes = trial_probes_free(m->trial_probes);
         m->prober = prober_free(m->prober);

@@ -59,6 +59,7 @@ OutageInfo *manager_check_outage(Manager *manager, const Check *check); /* likew
 /* The performance data from the last probe of this node, or NULL. The caller frees. */
 char **manager_check_readings(Manager *manager, const char *check_id);
 const ProbeInfo *manager_check_probe(Manager *manager, const char *check_id); /* NULL: none */
+GPtrArray *manager_check_recent_list(Manager *manager, const char *check_id); /* as recent_list() */
 RecentCounts manager_check_recent(Manager *manager, const char *check_id);    /* of this node's probes */
 Counters *manager_counters(Manager *manager); /* only after init; the caller frees */
 /* Live nodes without the credential that this alert names; the caller frees. */
@@ -113,6 +114,7 @@ typedef enum QuestionKind {
         ASK_TEST_ALERT,    /* id: one TestResult of a test DOWN notification from the master */
         ASK_TEST_CHECK,  /* id, state ("down", "recovered" or "up"): the same for each alert of the check */
         ASK_TRY_CHECK,   /* id ("": a new check), fields: a Trial, and the warnings about that change */
+        ASK_TRY_ALERT,   /* id ("": a new alert), fields: one TestResult of a message from this node */
         ASK_PROBE_CHECK, /* id: the names of the nodes that probe it now */
         ASK_GET_PAGE,    /* id: the public data of a status page, even without a master */
         ASK_LIST_NOTES,

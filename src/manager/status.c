@@ -291,8 +291,16 @@ const ProbeInfo *manager_check_probe(Manager *m, const char *check_id) {
         return check && votes_on_check(value, check, local_node_id(&m->local)) ? probe : NULL;
 }
 
+static const Recent *find_recent(Manager *m, const char *check_id) {
+        return m->local.core ? verdict_recent(core_verdict(m->local.core), check_id) : NULL;
+}
+
+GPtrArray *manager_check_recent_list(Manager *m, const char *check_id) {
+        return recent_list(find_recent(m, check_id));
+}
+
 RecentCounts manager_check_recent(Manager *m, const char *check_id) {
-        const Recent *recent = m->local.core ? verdict_recent(core_verdict(m->local.core), check_id) : NULL;
+        const Recent *recent = find_recent(m, check_id);
 
         return recent ? recent_count(recent) : (RecentCounts){};
 }

@@ -242,6 +242,8 @@ void manager_ask(Manager *m, const Question *q, manager_answer_t done, void *use
                 return test_messages_check(m->test_messages, q->id, q->state, call);
         case ASK_TRY_CHECK:
                 return trials_try(m->trials, q->id, q->fields, call);
+        case ASK_TRY_ALERT:
+                return alert_trials_try(m->alert_trials, q->id, q->fields, call);
         case ASK_PROBE_CHECK:
                 return hastener_ask(m->hastener, q->id, call);
         case ASK_GET_PAGE:

@@ -25,6 +25,8 @@ static const Field document_fields[] = {
                         .help = "Link notifications to the private view at this address"),
         FIELD(Document, beat_url, FIELD_STRING, .max = BASE_URL_MAX_BYTES, .value = "URL",
                         .help = "Print this address in the commands for beats"),
+        FIELD(Document, cockpit_url, FIELD_STRING, .max = COCKPIT_URL_MAX_BYTES, .value = "URL",
+                        .help = "Link notifications to Cockpit at this address instead"),
         FIELD(Document, peers, FIELD_LIST, .object = &peer_type, .max = PEERS_MAX,
                         .flags = FIELD_KEEP_EMPTY),
         FIELD(Document, checks, FIELD_LIST, .object = &check_type, .max = CHECKS_MAX,

@@ -10,6 +10,9 @@
 #include "model/page.h"
 #include "model/peer.h"
 
+/* With the path of the page, it must fit BASE_URL_MAX_BYTES. */
+#define COCKPIT_URL_MAX_BYTES 240
+
 typedef struct Document {
         uint64_t version;        /* increases with each change; an edit cannot set it */
         usec_t updated_at;       /* CLOCK_REALTIME */
@@ -21,6 +24,7 @@ typedef struct Document {
         char *probes;            /* like Check.probes, for checks that have none; empty: all */
         char *private_url;       /* where a browser reaches the private view */
         char *beat_url;          /* where a job reaches /beat/ */
+        char *cockpit_url;       /* where a browser reaches Cockpit */
         GPtrArray *peers;        /* of Peer */
         GPtrArray *checks;       /* of Check */
         GPtrArray *alerts;       /* of Alert */

@@ -102,6 +102,7 @@ static const Field node_info_fields[] = {
         FIELD(NodeInfo, config_version, FIELD_UINT),
         FIELD(NodeInfo, notes_version, FIELD_UINT),
         FIELD(NodeInfo, beat_url, FIELD_STRING),
+        FIELD(NodeInfo, cockpit_url, FIELD_STRING),
         FIELD(NodeInfo, join_bytes, FIELD_UINT),
         FIELD(NodeInfo, hint, FIELD_STRING),
         FIELD_AS("local_problems", NodeInfo, problems, FIELD_LIST, .object = &problem_type),

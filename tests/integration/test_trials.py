@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
-"""Trying a check before it is saved, and probing one now. systemd/test_units.py tries units."""
+"""Trying a check or an alert before it is saved, and probing one now. systemd/test_units.py tries units."""
 
+import concurrent.futures
 import json
 import shlex
 import signal
@@ -105,6 +106,70 @@ def test_a_trial_leaves_no_trace_and_keeps_secrets():
         assert traces() == before and other.requests == 0
         assert "called TryCheck on api" in node.text() and "planted" not in node.text()
         node.stop()
+
+
+def call(node, method, *arguments):
+    """The rows of the first result, or the error."""
+    done = subprocess.run(["busctl", "--json=short", "--timeout=100", f"--address=unix:path={node.socket}", "call",
+                           "org.quptime1", "/org/quptime1", "org.quptime1.Manager", method, *map(str, arguments)],
+                          capture_output=True, text=True, check=False)
+    return done.stderr or [{key: row[key]["data"] for key in row} for row in json.loads(done.stdout)["data"][0]]
+
+
+def try_alert(node, id_or_name, **fields):
+    words = [word for key, value in fields.items() for word in (key, "s", value)]
+    return call(node, "TryAlert", "sa{sv}", id_or_name, len(fields), *words)
+
+
+def test_an_alert_is_tried_without_being_saved():
+    with Cluster(2) as cluster:
+        node, other = cluster.up().nodes
+        hook, elsewhere = start(cluster, Webhook()), start(cluster, Webhook())
+        node.quctl("alert", "add", "gotify", "phone", "--server", hook.url, "--token", "planted")
+        version = node.status()["version"]
+
+        assert try_alert(node, "", name="chat", type="slack", url=hook.url)[0]["delivered"]
+        assert len(hook.requests) == 1 and "TEST" in str(hook.requests)
+        hook.script = [(404, {})]
+        [result] = try_alert(node, "phone", body_template="edited")
+        assert not result["delivered"] and "404" in result["answer"] and "edited" in str(hook.requests[1]), result
+        assert not try_alert(node, "phone", body_template="{{.Nothing}}")[0]["delivered"]
+
+        assert "again" in try_alert(node, "phone", server=elsewhere.url) and elsewhere.begun == 0
+        assert "url" in try_alert(node, "", name="chat", type="slack")
+        assert "does not send" in call(node, "TryAlert", "sa{sv}", "phone", 1, "senders", "as", 1, other.name)
+        assert node.status()["version"] == version and "planted" not in node.text()
+
+        other.stop()  # so there is no quorum
+        assert try_alert(node, "phone")[0]["delivered"]
+        hook.delay, begun = 60, hook.begun
+        with concurrent.futures.ThreadPoolExecutor() as pool:
+            answer = pool.submit(try_alert, node, "phone")
+            wait_for("the request", lambda: hook.begun > begun)
+            node.stop()
+            assert isinstance(answer.result(), str)
+
+
+def test_recent_probes_and_bars():
+    with Cluster(1, timing="confirm-delay=100ms") as cluster:
+        node, web = cluster.up().nodes[0], start(cluster, HttpTarget())
+        node.quctl("check", "add", "http", "api", web.url, "--interval=1s")
+        cluster.all_see("api", "up")
+        web.status = 503
+        cluster.all_see("api", "down")
+        check_id = json.loads(node.quctl("--json=short", "check", "list").stdout)[0]["id"]
+        [row] = call(node, "ListRecentProbes", "a{sv}", 1, "checks", "as", 2, check_id, "removed")
+        assert (row["check_id"], row["results"][0], row["results"][-1]) == (check_id, "ok", "failed"), row
+        assert "200" in call(node, "ListRecentProbes", "a{sv}", 1, "checks", "as", 201, *range(201))
+
+        def bars(length):
+            done = node.quctl("--json=short", "report", "api", "--days=2", f"--bars={length}")
+            return json.loads(done.stdout)[0]["bars"]
+
+        wait_for("the outage", lambda: bars("hours")[-1]["text"].startswith("down "))
+        assert [bar["text"].startswith("down ") for bar in bars("days")][1:] == [True]
+        assert len(bars("hours")) >= 24
+        assert node.quctl("report", "--bars=days", check=False).returncode == 2
 
 
 def test_clients_that_leave():

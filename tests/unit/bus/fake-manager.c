@@ -347,6 +347,10 @@ int manager_peer_view(Manager *m, const char *node_id, PeerView *ret) {
         return 0;
 }
 
+GPtrArray *manager_check_recent_list(Manager *m, const char *check_id) {
+        return g_ptr_array_new();
+}
+
 RecentCounts manager_check_recent(Manager *m, const char *check_id) {
         return (RecentCounts){};
 }

@@ -375,7 +375,7 @@ static void test_heartbeat_liar(void) {
         cluster_end();
 }
 
-/* ---- private_url and beat_url ---- */
+/* ---- private_url, beat_url and cockpit_url ---- */
 
 static void test_base_urls(void) {
         g_autofree char *yaml = NULL;
@@ -396,6 +396,25 @@ static void test_base_urls(void) {
         yaml = cluster_yaml();
         g_assert_nonnull(strstr(yaml, "private_url: "));
         g_assert_nonnull(strstr(yaml, "beat_url: "));
+        cluster_end();
+}
+
+static void test_cockpit_url(void) {
+        g_autofree char *yaml = NULL;
+
+        cluster_begin(3);
+        assert_refused(cluster_edit("peers:", "cockpit_url: a:9090\npeers:"), "cockpit_url: the URL");
+        host_pose_as(2, LEVEL_FIFTH_RELEASE);
+        assert_refused(cluster_edit("peers:", "cockpit_url: https://a:9090\npeers:"),
+                        "Node c runs an older");
+        host_pose_as(2, /* level= */ 0);
+        assert_done(cluster_edit("peers:", "cockpit_url: https://a:9090\npeers:"));
+
+        /* An older node that returns blocks no other edit. */
+        host_pose_as(2, LEVEL_FIFTH_RELEASE);
+        assert_done(cluster_edit("peers:", "beat_url: https://a/beat/\npeers:"));
+        yaml = cluster_yaml();
+        g_assert_nonnull(strstr(yaml, "cockpit_url: "));
         cluster_end();
 }
 
@@ -425,5 +444,6 @@ int main(int argc, char **argv) {
         g_test_add_func("/core/self-watch/heartbeat", test_heartbeat);
         g_test_add_func("/core/self-watch/heartbeat-liar", test_heartbeat_liar);
         g_test_add_func("/core/self-watch/base-urls", test_base_urls);
+        g_test_add_func("/core/self-watch/cockpit-url", test_cockpit_url);
         return g_test_run();
 }

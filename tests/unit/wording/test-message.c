@@ -321,6 +321,29 @@ static void test_link_keeps_its_bytes(void) {
         finish();
 }
 
+static void test_link_to_cockpit(void) {
+        static const char *const cases[][2] = {
+                { "https://a:9090", "\nhttps://a:9090/quptime#/check/" CHECK "\n" },
+                { "https://a/admin/quptime/", "\nhttps://a/admin/quptime#/check/" CHECK "\n" },
+                { "https://quptime/", "\nhttps://quptime/quptime#/check/" CHECK "\n" },
+        };
+
+        for (size_t i = 0; i < G_N_ELEMENTS(cases); i++) {
+                _cleanup_(message_freep) Message *message = NULL;
+                ClusterMeta *meta;
+
+                start();
+                set_private_url("https://example.org/private");
+                meta = cluster_meta_copy(value_meta(value));
+                meta->cockpit_url = g_strdup(cases[i][0]);
+                fixture_put(&value, RECORD_META, meta);
+                go_down(CHECK_HTTP, "homepage", "https://example.com/", "timeout");
+                message = render("ops", NOTICE_DOWN);
+                g_assert_true(g_str_has_suffix(message->body, cases[i][1]));
+                finish();
+        }
+}
+
 static void test_link(void) {
         _cleanup_(notice_freep) Notice *notice = sample_event(CHECK_TCP, NOTICE_DOWN, "n", WALL);
         _cleanup_(message_freep) Message *own = NULL, *several = NULL;
@@ -716,6 +739,7 @@ int main(int argc, char **argv) {
         g_test_add_func("/wording/message/same-bytes", test_the_same_bytes_at_every_try);
         g_test_add_func("/wording/message/link-same-bytes", test_link_keeps_its_bytes);
         g_test_add_func("/wording/message/link", test_link);
+        g_test_add_func("/wording/message/link-to-cockpit", test_link_to_cockpit);
         g_test_add_func("/wording/message/message-id", test_the_message_id);
         g_test_add_func("/wording/message/one-line", test_nothing_breaks_out_of_a_line);
         g_test_add_func("/wording/message/long-target", test_a_long_target_is_cut);

@@ -1,0 +1,200 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+#include "diagnosis/alert-trial.h"
+
+#include "api/trial.h"
+#include "config/diagnostic.h"
+#include "core/core.h"
+#include "diagnosis/trial.h"
+#include "node/credentials.h"
+#include "node/messages.h"
+#include "wording/message.h"
+
+struct AlertTrials {
+        LocalNode *local;
+        SenderContext *senders;
+        GPtrArray *list; /* of AlertTrial */
+};
+
+typedef struct AlertTrial {
+        AlertTrials *trials;
+        Call *call;
+        Value *planned;
+        Alert *alert;        /* with the secrets of its credentials */
+        usec_t when;         /* names the incident of the test */
+        GPtrArray *attempts; /* of Attempt: those in flight */
+        GString *answer;
+        bool all_delivered;
+} AlertTrial;
+
+typedef struct Attempt {
+        AlertTrial *trial;
+        char *recipient;
+        NoticeEvent event;
+        Sending *sending;
+} Attempt;
+
+static void attempt_free(void *p) {
+        Attempt *attempt = p;
+
+        (void) send_cancel(attempt->sending);
+        g_free(attempt->recipient);
+        g_free(attempt);
+}
+
+static void alert_trial_free(void *p) {
+        AlertTrial *trial = p;
+
+        g_ptr_array_unref(trial->attempts);
+        (void) g_string_free(trial->answer, /* free_segment= */ TRUE);
+        (void) alert_free(trial->alert);
+        (void) value_unref(trial->planned);
+        g_free(trial);
+}
+
+/* ---- the answer ---- */
+
+static void say(AlertTrial *trial, bool is_good, const char *subject, const char *text) {
+        g_string_append_printf(trial->answer, "%s%s: %s: %s", trial->answer->len > 0 ? "\n" : "", subject,
+                        is_good ? "delivered" : "failed", text ?: "no answer");
+        trial->all_delivered &= is_good;
+}
+
+static void reply_if_complete(AlertTrial *trial) {
+        const TestResult result = {
+                .alert = trial->alert->name, .delivered = trial->all_delivered, .answer = trial->answer->str
+        };
+        g_autoptr(GPtrArray) results = object_list_new(&test_result_type);
+
+        if (trial->attempts->len > 0)
+                return;
+        g_ptr_array_add(results, test_result_copy(&result));
+        call_answer(trial->call, &(ManagerAnswer){ .outcome = CHANGE_DONE, .tests = results });
+        (void) g_ptr_array_remove_fast(trial->trials->list, trial);
+}
+
+/* ---- sending ---- */
+
+static Notice *make_notice(const AlertTrial *trial, NoticeEvent event) {
+        g_autofree char *id = g_uuid_string_random();
+
+        return core_test_notice(trial->planned, trial->alert->id, id, event, trial->when,
+                        local_node_id(trial->trials->local));
+}
+
+static bool is_always_allowed(void *userdata) {
+        return true;
+}
+
+static void start(AlertTrial *trial, const char *recipient, NoticeEvent event);
+
+static void on_sent(void *userdata, const AttemptOutcome *outcome) {
+        Attempt *attempt = userdata;
+        AlertTrial *trial = attempt->trial;
+        const bool may_have_arrived =
+                        outcome->result == ATTEMPT_DELIVERED || outcome->result == ATTEMPT_UNKNOWN;
+
+        attempt->sending = NULL; /* frees itself after this call */
+        say(trial, outcome->result == ATTEMPT_DELIVERED, attempt->recipient, outcome->answer);
+        /* A service that keeps incidents would leave that of the test open. */
+        if (may_have_arrived && attempt->event == NOTICE_DOWN && alert_is_per_incident(trial->alert))
+                start(trial, attempt->recipient, NOTICE_RECOVERED);
+        (void) g_ptr_array_remove_fast(trial->attempts, attempt);
+        reply_if_complete(trial);
+}
+
+static void start(AlertTrial *trial, const char *recipient, NoticeEvent event) {
+        _cleanup_(notice_freep) Notice *notice = make_notice(trial, event);
+        _cleanup_(message_freep) Message *message = NULL;
+        g_autoptr(GPtrArray) faults = diagnostic_list_new();
+        Attempt *attempt = g_new(Attempt, 1);
+        unsigned flags;
+        int r;
+
+        *attempt = (Attempt){ .trial = trial, .recipient = g_strdup(recipient), .event = event };
+        r = message_render(trial->planned, notice, &message, &flags, faults);
+        FOREACH (const Diagnostic, fault, faults) /* the default text is sent instead */
+                say(trial, /* is_good= */ false, fault->field, fault->text);
+        if (r >= 0)
+                r = send_start(trial->trials->senders, trial->alert, recipient, message, is_always_allowed,
+                                on_sent, attempt, &attempt->sending);
+        if (r < 0) {
+                say(trial, /* is_good= */ false, recipient, g_strerror(-r));
+                attempt_free(attempt);
+                return;
+        }
+        g_ptr_array_add(trial->attempts, attempt);
+}
+
+/* ---- the request ---- */
+
+static void begin(AlertTrials *trials, Value *planned_consumed, Alert *alert_consumed, Call *call) {
+        AlertTrial *trial = g_new(AlertTrial, 1);
+        _cleanup_(notice_freep) Notice *notice = NULL;
+
+        *trial = (AlertTrial){
+                .trials = trials,
+                .call = call,
+                .planned = planned_consumed,
+                .alert = alert_consumed,
+                .when = local_time(trials->local),
+                .attempts = g_ptr_array_new_with_free_func(attempt_free),
+                .answer = g_string_new(NULL),
+                .all_delivered = true,
+        };
+        g_ptr_array_add(trials->list, trial);
+        notice = make_notice(trial, NOTICE_DOWN);
+        FOREACH (const Recipient, recipient, notice->recipients)
+                start(trial, recipient->address, NOTICE_DOWN);
+        reply_if_complete(trial);
+}
+
+void alert_trials_try(AlertTrials *trials, const char *id_or_name, const char *fields, Call *call) {
+        _cleanup_(change_answer_freep) ChangeAnswer *outcome = NULL;
+        _cleanup_(value_unrefp) Value *planned = NULL;
+        g_autofree char *error = NULL;
+        const Alert *alert;
+        Alert *resolved;
+
+        if (trials->list->len >= TRIALS_AT_ONCE)
+                return call_fail(call, CHANGE_REFUSED,
+                                "%d alerts are already being tested. Try again in a moment.",
+                                TRIALS_AT_ONCE);
+
+        planned = trial_plan(trials->local, &alert_type, id_or_name, fields, &outcome);
+        if (!planned)
+                return call_answer(call, &(ManagerAnswer){ .outcome = outcome->outcome,
+                                                         .text = outcome->text,
+                                                         .error = outcome->error });
+
+        alert = value_object(planned, RECORD_ALERT, outcome->object_id);
+        if (!peer_is_among(value_peer(planned, local_node_id(trials->local)), alert->senders))
+                return call_fail(call, CHANGE_REFUSED,
+                                "This node does not send for the alert. Save the alert, and test it then.");
+        if (credentials_resolve(alert, &resolved, &error) < 0)
+                return call_fail(call, CHANGE_REFUSED, "This node cannot send the test: %s.", error);
+        begin(trials, TAKE_PTR(planned), resolved, call);
+}
+
+/* ---- lifecycle ---- */
+
+AlertTrials *alert_trials_new(LocalNode *local, SenderContext *senders) {
+        AlertTrials *trials = g_new(AlertTrials, 1);
+
+        *trials = (AlertTrials){
+                .local = local, .senders = senders, .list = g_ptr_array_new_with_free_func(alert_trial_free)
+        };
+        return trials;
+}
+
+AlertTrials *alert_trials_free(AlertTrials *trials) {
+        if (!trials)
+                return NULL;
+
+        FOREACH (const AlertTrial, trial, trials->list)
+                call_fail(trial->call, CHANGE_UNKNOWN_OUTCOME,
+                                "The node stopped during the test. The message may have been sent.");
+        g_ptr_array_unref(trials->list);
+        g_free(trials);
+        return NULL;
+}
