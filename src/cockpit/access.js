@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
 // What the user may do. This only selects the buttons: the daemon asks polkit about each call.
 
-import { announceChange, call, callAsRoot, run } from "./host.js";
+import { announceEdit, call, callAsRoot, run } from "./host.js";
 import { redraw } from "./live.js";
 
 const ACTIONS = ["configure", "pause", "test", "on-call", "announce", "manage-trust"];
@@ -10,12 +10,12 @@ const PRINT_GRANTED = 'for a; do if pkcheck -a "org.quptime1.$a" -p $$ >&2; then
 const session = cockpit.dbus(null, { bus: "internal" });
 /** @type {string[]} */
 let granted = [];
-let isAdministrator = false;
+let hasRoot = false;
 
 async function readAdministrativeAccess() {
     const [{ v: method }] =
         await session.call("/superuser", "org.freedesktop.DBus.Properties", "Get", ["cockpit.Superuser", "Current"]);
-    isAdministrator = method !== "none" && method !== "init";
+    hasRoot = method !== "none" && method !== "init";
 }
 
 /** @param {() => void} onChange */
@@ -30,10 +30,22 @@ export async function watchAccess(onChange) {
  * A granted action runs as the user, so that the journal has the name.
  * @param {Action} action
  */
-export const needsRoot = action => isAdministrator && !granted.includes(action);
+export const needsRoot = action => hasRoot && !granted.includes(action);
 /** @param {Action} action */
-export const may = action => isAdministrator || granted.includes(action);
-export const mayOnlyRead = () => !isAdministrator && granted.length === 0;
+export const may = action => hasRoot || granted.includes(action);
+export const isAdministrator = () => hasRoot;
+export const mayOnlyRead = () => !hasRoot && granted.length === 0;
+
+/**
+ * The text of the daemon's error is for a terminal. This adds its field, its fact and its remedy.
+ * @param {Error} error
+ * @returns {Promise<never>}
+ */
+async function throwWithParts(error) {
+    const isOfDaemon = error.name?.startsWith("org.quptime1.Error.");
+    const [parts] = isOfDaemon ? await call("ExplainError", error.message).catch(() => []) : [];
+    throw Object.assign(error, parts);
+}
 
 /**
  * Calls a method that needs the action.
@@ -43,5 +55,5 @@ export const mayOnlyRead = () => !isAdministrator && granted.length === 0;
  */
 export function change(action, method, ...args) {
     const send = needsRoot(action) ? callAsRoot : call;
-    return send(method, ...args).finally(announceChange).finally(redraw);
+    return send(method, ...args).catch(throwWithParts).finally(announceEdit).finally(redraw);
 }

@@ -19,6 +19,12 @@ let daemonName = "";
 export const events = new EventTarget();
 export const announceChange = () => events.dispatchEvent(new Event("change"));
 
+/** After the user's own change, nothing that was read before may be shown again. */
+export function announceEdit() {
+    events.dispatchEvent(new Event("edited"));
+    announceChange();
+}
+
 bus.subscribe({ member: "NameOwnerChanged", arg0: NAME }, announceChange);
 bus.addEventListener("close", announceChange);
 
@@ -33,6 +39,8 @@ function withoutVariants(value) {
 
 /** @param {any} value @returns {{t: string, v: unknown}} */
 function variantOf(value) {
+    if (Array.isArray(value) && typeof value[0] === "object")
+        return { t: "aa{sv}", v: value.map(row => variantOf(row).v) };
     if (Array.isArray(value))
         return { t: "as", v: value };
     switch (typeof value) {
@@ -136,11 +144,16 @@ function findTimeZone() {
 
 const timeZone = findTimeZone();
 
+/** For a setting. An offset is no name, and would miss the summer time. */
+export const timeZoneName = async () => (await timeZone).replace(/^local.*/, "UTC");
+
 /**
  * quctl words the states, and reads long lists much faster than Cockpit does.
  * @param {string[]} args
  */
-export async function quctl(...args) {
-    const argv = ["env", `TZ=${await timeZone}`, "quctl", "--system", "--json=short", ...args];
-    return JSON.parse(await run(argv, { accepted: UNHEALTHY_STATUSES }));
+export async function quctlText(...args) {
+    return run(["env", `TZ=${await timeZone}`, "quctl", "--system", ...args], { accepted: UNHEALTHY_STATUSES });
 }
+
+/** @param {string[]} args */
+export const quctl = async (...args) => JSON.parse(await quctlText("--json=short", ...args));

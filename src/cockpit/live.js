@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
 // Keeps a reading of the cluster current. A daemon that hangs sends no signal, so this also polls.
 
-import { announceChange, events, isRunning, list, quctl, readProperties } from "./host.js";
+import { announceChange, call, events, isRunning, list, quctl, readProperties } from "./host.js";
+import { signal } from "./signal.js";
 
 const POLL_MS = 5000;
 const MIN_PAUSE_MS = 200;
@@ -14,6 +15,7 @@ let readAt = 0;
 
 /** null: there is no recent one. */
 export const currentReading = () => reading;
+export const currentCluster = () => reading?.phase === "ready" ? reading.cluster : null;
 /** Draws the page again, from the same reading. */
 export const redraw = () => events.dispatchEvent(new Event("redraw"));
 
@@ -24,20 +26,32 @@ function publish(next) {
     redraw();
 }
 
-/** @returns {Promise<Reading>} */
+/** @returns {Promise<Reading | null>} null: the page is hidden, so only the menu needs to know */
 async function read() {
-    if (!await isRunning())
+    if (!await isRunning()) {
+        signal("warning", "quptime is not running");
         return { phase: "stopped" };
+    }
     const node = await readProperties();
-    if (!node.Initialized)
+    if (!node.Initialized) {
+        signal("ok", "");
         return { phase: "new" };
-    const [summary, alerts] = await Promise.all([quctl("status", "--summary"), list("ListAlerts")]);
+    }
+    const rows = !cockpit.hidden && Promise.all([quctl("status", "--summary"), list("ListAlerts")]);
+    const [[overview], lists] = await Promise.all([call("GetSummary"), rows]);
+    signal(overview.severity, overview.problems[0]?.fact ?? overview.headline);
+    if (!lists)
+        return null;
+    const [summary, alerts] = lists;
     const hasQuorum = node.Quorum && (await readProperties()).Quorum; // it may have been lost in between
-    return { phase: "ready", cluster: { summary, alerts, hasQuorum } };
+    return { phase: "ready", cluster: { overview, summary, alerts, node, hasQuorum } };
 }
 
 /** @param {string} problem */
-const fail = problem => publish({ phase: "silent", problem });
+function fail(problem) {
+    signal("warning", "Status unknown");
+    publish({ phase: "silent", problem });
+}
 
 /** Reading thousands of checks may take longer than the patience, as long as the daemon answers other calls. */
 async function refresh() {
@@ -48,7 +62,7 @@ async function refresh() {
         else
             readProperties().then(() => { answeredAt = Date.now(); }, announceChange);
     }, PING_MS);
-    await read().then(publish, error => fail(error.message));
+    await read().then(next => next && publish(next), error => fail(error.message));
     clearInterval(watchdog);
 }
 
@@ -70,8 +84,7 @@ export async function keepReading() {
         const woken = new Promise(resolve => { wake = () => resolve(null); });
         const start = performance.now();
         dropOldReading();
-        if (!cockpit.hidden)
-            await refresh();
+        await refresh();
 
         // A large cluster takes longer to read, and is read less often.
         const cost = performance.now() - start;

@@ -11,9 +11,10 @@ import { alertsView } from "./views/alerts.js";
 import { checkView } from "./views/check.js";
 import { checksView } from "./views/checks.js";
 import { header } from "./views/header.js";
+import { historyView } from "./views/history.js";
 import { maintenanceView } from "./views/maintenance.js";
 import { nodesView } from "./views/nodes.js";
-import { notesView } from "./views/notes.js";
+import { pagesView } from "./views/pages.js";
 import { unavailableView } from "./views/welcome.js";
 
 /** @type {{name: string, title: string, view: View}[]} */
@@ -21,13 +22,21 @@ const TABS = [
     { name: "checks", title: "Checks", view: (cluster, id) => id ? checkView(cluster, id) : checksView(cluster) },
     { name: "alerts", title: "Alerts", view: alertsView },
     { name: "maintenance", title: "Maintenance", view: maintenanceView },
-    { name: "notes", title: "Notes", view: notesView },
+    { name: "pages", title: "Status pages", view: pagesView },
+    { name: "history", title: "History", view: historyView },
     { name: "nodes", title: "Nodes", view: nodesView },
 ];
+
+/**
+ * Messages link to "check/ID", and the notes are with the pages.
+ * @type {Record<string, string>}
+ */
+const ALIASES = { check: "checks", notes: "pages" };
 
 const loading = () => el("p", { class: "empty dim" }, "Loading…");
 let lastStarted = 0;
 let lastShown = 0;
+let lastPath = String(cockpit.location.path);
 
 /**
  * A slow view must not replace one that was started later.
@@ -52,9 +61,9 @@ async function draw() {
 
     const [name, ...rest] = cockpit.location.path;
     const id = rest.join("/"); // as in the name example.com/health
-    const tab = TABS.find(candidate => candidate.name === name) ?? TABS[0];
+    const tab = TABS.find(candidate => candidate.name === (ALIASES[name] ?? name)) ?? TABS[0];
     document.body.classList.toggle("in-doubt", !reading.cluster.hasQuorum);
-    update(byId("header"), header(reading.cluster.summary, TABS, tab.name));
+    update(byId("header"), header(reading.cluster.overview, TABS, tab.name));
     try {
         show(turn, await tab.view(reading.cluster, id));
     } catch (error) {
@@ -62,10 +71,14 @@ async function draw() {
     }
 }
 
+/** A view that only changes its options keeps the focus. */
 function navigate() {
-    show(++lastStarted, loading());
-    byId("view").focus({ preventScroll: true });
-    scrollTo(0, 0);
+    if (String(cockpit.location.path) !== lastPath) {
+        lastPath = String(cockpit.location.path);
+        show(++lastStarted, loading());
+        byId("view").focus({ preventScroll: true });
+        scrollTo(0, 0);
+    }
     draw();
 }
 

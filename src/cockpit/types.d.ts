@@ -13,62 +13,116 @@ interface Check {
     type: string;
     target: string;
     tags: string[];
-    holds: { kind: string, name: string }[];
+    holds: { kind: string, name: string, reason: string }[];
     group: string;
     state: string;
     text: string;
     reason: string;
     held: string;
     response: string;
-    figures?: string;
-    bars?: string[];
+    severity: string;
+    fact: string;
 }
 
-interface Summary {
+interface Remedy {
+    action?: string;
+    subject?: string;
+    field?: string;
+}
+
+interface Problem {
+    id: string;
+    kind: string;
+    severity: string;
+    subject_id: string;
+    fact: string;
+    remedy?: Remedy;
+}
+
+/** The result of GetSummary(). */
+interface Overview {
+    severity: string;
     state: string;
-    unstable: boolean;
     headline: string;
     text: string;
-    hint: string;
+    attention: string;
+    problems: Problem[];
+}
+
+/** The output of "quctl status --summary". */
+interface Summary {
     time: string;
     groups: { name: string, title: string, count: number }[];
     nodes: { node_id: string, name: string, self: boolean, problem: string, state: string, text: string }[];
-    failing_alerts: { id: string, reason: string }[];
     checks: Check[];
 }
 
-interface Line {
-    role: "text" | "title" | "labelled" | "headings" | "cells";
-    spans: { text: string, tone: Tone }[];
-}
-
-interface Hour {
-    start: string;
-    count: number;
-    sum: number;
+/** A row of "quctl report --bars". */
+interface Report {
+    id: string;
+    name: string;
+    node: boolean;
+    removed: boolean;
+    availability: string | null;
+    coverage: string | null;
+    incidents: number;
+    down: number;
+    longest: number;
+    at_least: boolean;
+    blind: number;
+    maintenance: number;
+    unstable: number;
+    bars: { start: string, classes: string, text: string }[];
 }
 
 interface Why {
-    lines: Line[];
-    incidents: Line[];
-    response: string;
-    response_times: Hour[];
+    cause: string;
+    escalation: string[];
+    explanation: Row;
+    response_times: Row[];
+}
+
+/** What the cards of one check are drawn from. */
+interface CheckPage {
+    check: Check;
+    explanation: Row;
+    hours: Row[];
+    problems: Problem[];
+    now: string;
+}
+
+/** A part of a chart's horizontal axis, in any unit. */
+interface Stretch {
+    from: number;
+    to: number;
+    text: string;
+}
+
+interface Chart {
+    from: number;
+    to: number;
+    firstText: string;
+    columns: (Stretch & { ms: number })[];
+    outages: Stretch[];
 }
 
 interface Cluster {
+    overview: Overview;
     summary: Summary;
     alerts: Row[];
+    node: Row;
     hasQuorum: boolean;
 }
 
 type Reading = { phase: "ready", cluster: Cluster } | { phase: "stopped" | "new" | "silent", problem?: string };
 type View = (cluster: Cluster, id: string) => Content | Promise<Content>;
 
-/** A row of ListFields(). Only the page's own forms have the input "time", or refer to tags. */
+/** A row of ListFields(). Only the page's own forms have the last three inputs, or refer to tags. */
 interface Field {
     name: string;
     label: string;
-    input: "line" | "duration" | "text" | "file" | "commas" | "lines" | "bool" | "choice" | "time";
+    input: "line" | "duration" | "text" | "file" | "commas" | "lines" | "bool" | "choice" | "time" | "clock" | "image";
+    section?: string;
     help?: string;
     default?: string;
     example?: string;
@@ -79,12 +133,23 @@ interface Field {
     everyday?: boolean;
     secret?: boolean;
     credential?: boolean;
+    changes_probe?: boolean;
+    // The rest is the page's own.
+    isUnfolded?: boolean;
+    isShown?: (values: Row) => boolean;
+    /** One control for several lists. Its value is an array of them. */
+    parts?: string[];
+    make?: Maker;
 }
 
 interface Widget {
     content: Content;
     read(): any;
+    /** Gets the values of the whole form, at first and after each input. */
+    follow?(values: Row): void;
 }
+
+type Maker = (field: Field, value: any, attributes: Row) => Widget;
 
 interface BusClient {
     call(path: string, iface: string, method: string, args: unknown[], options?: object): Promise<any[]>;
@@ -101,7 +166,9 @@ interface ProcessError {
 
 declare const cockpit: {
     hidden: boolean;
-    location: { path: string[], go(path: string[]): void, replace(path: string[]): void };
+    location: { path: string[], options: Row, go(path: string[]): void, replace(path: string[], options?: Row): void };
+    transport: { control(command: string, options: object): void };
+    jump(address: string): void;
     addEventListener(event: "locationchanged" | "visibilitychange", handler: () => void): void;
     dbus(name: string | null, options: object): BusClient;
     spawn(argv: string[], options: object): {

@@ -15,7 +15,7 @@ import harness
 # Chromium reads descriptor 3, and writes to 4.
 COMMAND = """exec chromium-headless-shell --no-sandbox --disable-gpu --disable-dev-shm-usage --no-proxy-server \
     --hide-scrollbars --force-prefers-reduced-motion --remote-debugging-pipe --user-data-dir="$0" 3<&0 4<&0"""
-KEY_CODES = {"Backspace": 8, "Tab": 9, "Enter": 13, "Escape": 27}
+KEY_CODES = {"Backspace": 8, "Tab": 9, "Enter": 13, "Escape": 27, " ": 32, "ArrowDown": 40, "Home": 36}
 
 
 class Browser:
@@ -82,7 +82,20 @@ class Browser:
     def press(self, key):
         for event in ("keyDown", "keyUp"):
             self.send("Input.dispatchKeyEvent", type=event, key=key, windowsVirtualKeyCode=KEY_CODES[key],
-                      text="\r" if key == "Enter" else "")
+                      text={"Enter": "\r", " ": " "}.get(key, ""))
+
+    def press_mouse(self, x, y):
+        self.send("Input.dispatchMouseEvent", type="mouseMoved", x=x, y=y)
+        for event in ("mousePressed", "mouseReleased"):
+            self.send("Input.dispatchMouseEvent", type=event, x=x, y=y, button="left", clickCount=1)
+
+    def download(self, action):
+        """The text of the file that the action makes the browser save."""
+        with tempfile.TemporaryDirectory() as folder:
+            self.send("Browser.setDownloadBehavior", behavior="allow", downloadPath=folder, **self.context)
+            action()
+            return harness.wait_for("a download", lambda: [
+                path.read_text() for path in pathlib.Path(folder).iterdir() if path.suffix != ".crdownload"])[0]
 
     def resize(self, width, height):
         self.send("Emulation.setDeviceMetricsOverride", width=width, height=height, deviceScaleFactor=1, mobile=False)

@@ -11,6 +11,7 @@ from page import Page
 URL = "http://localhost:9090"
 PASSWORD = secrets.token_hex(12)
 PATIENCE_SECONDS = 60
+TAB_STOPS_MAX = 200
 
 # Each script sees the frame of the page, and as "scope" the open dialog or else all of the page.
 PRELUDE = """
@@ -101,8 +102,57 @@ class CockpitPage(Browser):
             target.click();
             return true;""", label=label, row=row)
 
+    def follow(self, link):
+        """As from a mail, in a browser that is logged in."""
+        self.evaluate("window.isOld = true")
+        self.send("Page.navigate", url=link)
+        self.send("Page.reload")  # if only the fragment differs, the old page stays
+        self.until("return !top.isOld && document.querySelector('h1').checkVisibility()")
+
+    def position_of(self, selector):
+        return self.until("""
+            const [box, outer] = [document.querySelector(selector), frame].map(each => each.getBoundingClientRect());
+            return [outer.x + box.x + box.width / 2, outer.y + box.y + box.height / 2];""", selector=selector)
+
+    def tab_to(self, find, **variables):
+        """Presses Tab until the element that the expression finds has the focus."""
+        self.until(f"""
+            if (!document.hasFocus())
+                document.querySelector("nav a, main").focus();
+            return !!({find});""", **variables)
+        for _ in range(TAB_STOPS_MAX):
+            if self.run(f"return document.hasFocus() && document.activeElement == ({find})", **variables):
+                return
+            self.press("Tab")
+        raise Failure(f"Tab does not reach {variables}")
+
+    def activate(self, label, row=""):
+        """Like click(), but with the keyboard. It also takes the label of a box."""
+        self.tab_to("""[...scope.querySelectorAll("a, button:not([aria-busy]), summary, input")].find(element =>
+            (element.ariaLabel ?? element.closest("label")?.dataset.key ?? element.innerText) == label &&
+            (!row || element.closest(".item")?.querySelector("b").innerText == row))""", label=label, row=row)
+        kind = self.run("return document.activeElement.matches('input') && document.activeElement.type")
+        if kind != "text":
+            self.press(" " if kind == "checkbox" else "Enter")
+
+    def type_into(self, name, value):
+        """With the keyboard. For a choice, the value is its title."""
+        self.tab_to("input(name)", name=name)
+        if isinstance(value, bool):
+            if self.run("return input(name).checked", name=name) != value:
+                self.press(" ")
+        elif titles := self.run("return [...input(name).options ?? []].map(option => option.text)", name=name):
+            for key in ["Home"] + ["ArrowDown"] * titles.index(value):
+                self.press(key)
+        else:
+            self.run("input(name).select()", name=name)  # which Tab does only for one line
+            self.press("Backspace")
+            self.type(value)
+
     def fill(self, **values):
         self.until("""
+            const untick = values.suppress_alert_ids ?? []; // the form has one list of alerts
+            delete values.suppress_alert_ids;
             const set = (element, value) => {
                 element[property(value)] = value;
                 for (const event of ["input", "change"])
@@ -118,13 +168,18 @@ class CockpitPage(Browser):
                 field(name).querySelectorAll("[type=search]").forEach(search => set(search, value[0]));
                 chips(name).filter(chip => value.includes(chip.dataset.key)).forEach(chip => chip.click());
             }
+            untick.forEach(name => chips("alert_ids").find(chip => chip.dataset.key == name).click());
             return true;""", values=values)
 
     def differences(self, values):
         """The names of the fields that show another value."""
         return self.run("""
-            const shows = (name, value) => input(name) ? input(name)[property(value)] == typed(name, value)
-                : chips(name).filter(chip => chip.control.checked).map(chip => chip.dataset.key).join() == value;
+            const ticked = name => chips(name).filter(chip => chip.control.checked).map(chip => chip.dataset.key);
+            const shows = (name, value) => {
+                if (name == "suppress_alert_ids")
+                    return !value.some(alert => ticked("alert_ids").includes(alert));
+                return input(name) ? input(name)[property(value)] == typed(name, value) : ticked(name).join() == value;
+            };
             return Object.keys(values).filter(name => !shows(name, values[name]));""", values=values)
 
     def value(self, name):
@@ -158,7 +213,8 @@ class CockpitPage(Browser):
             self.click(verb)
             verb = self.until("""
                 const labels = [...scope.querySelectorAll("button:not([aria-busy])")].map(button => button.innerText);
-                return scope.open ? ["Add anyway", "Close"].find(label => labels.includes(label)) : "closed";""")
+                const next = ["Add anyway", "Save anyway", "Close"].find(label => labels.includes(label));
+                return scope.open ? next : "closed";""")
 
     def buttons(self):
         return self.run("return [...scope.querySelectorAll('main button:not(.chip)')].map(button => button.innerText)")

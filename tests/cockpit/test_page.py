@@ -14,6 +14,7 @@ import samples
 import yaml
 from harness import wait_for
 from cockpit import CockpitPage, start_cockpit
+from journey import Journey
 
 MARKUP = "<img src=x><u>&amp;"
 IS_LONG = os.environ.get("QUPTIME_LONG") == "1"
@@ -33,7 +34,7 @@ def booted():
 
 def visit(path, user="ann"):
     if not world.page.user:  # a single case was selected
-        test_from_an_empty_host_to_an_acknowledged_outage()
+        test_from_an_empty_host_to_a_report()
     if world.page.user != user:
         world.page.log_in(user)
     world.page.go(path)
@@ -48,70 +49,38 @@ def check(name):
     return quctl("check", "list", name)[0]
 
 
-def await_mail(word):
-    wait_for(word, lambda: any(re.match(rf"\W*{word}", mail.subject) for mail in world.smtp.mails), 90)
+def test_from_an_empty_host_to_a_report():
+    Journey(world).walk()
+    assert "quptime_secret_" not in "".join(world.page.received)
 
 
-def test_from_an_empty_host_to_an_acknowledged_outage():
-    page = world.page
-    page.log_in("admin1")
-    page.sees("quptime is not running")
-    assert not world.node.is_active()
-    assert page.buttons() == []
-    page.turn_on_administrative_access()
-    page.click("Start and enable")
-    page.click("Set up this host")
-    page.submit("Set up", name="alpha", advertise=f"{world.node.address}:9901")
-
-    page.click("Add a check")
-    page.until("return document.activeElement.name == 'target'")
-    page.type(f"{world.http.url}?key=1")
-    page.until("return input('name').value == name", name=f"{bed.WORLD}:8080")
-    page.fill(name="shop", tags="web")
-    page.click("Try")
-    page.sees("alpha ok", ".outcome")
-    page.submit("Add")
-
-    page.click("Add an alert")
-    page.submit("Add", name="ops", smtp_host=bed.WORLD, smtp_port="25", smtp_from="quptime@example.com",
-                smtp_to="ops@example.com", smtp_starttls=False)
-    page.click("Send a test")
-    await_mail("TEST")
-    page.sees("1 check is up", "h1")
-
+def shop_is_down():
     world.http.status = 503
-    page.click("shop")
-    page.click("Probe now")
-    page.sees("shop is down", "h1")
-    page.sees("status 503", "[data-key=Votes]")
-    await_mail("DOWN")
-    page.sees("ops@example.com", "[data-key=Notifications]")
-    page.sees("ongoing", "[data-key=Incidents]")
-    page.resize(360, 740)
-    page.click("Checks")
-    page.sees("shop", ".checks")
-    page.click("Acknowledge")
-    page.sees("acknowledged by admin1")
-    page.resize(1280, 800)
-    assert "quptime_secret_" not in "".join(page.received)
+    world.node.quctl("check", "probe", "shop")
+    world.hosts.all_see("shop", "down", [world.node], 90)
+    world.node.quctl("unack", "--all", check=False)  # an incident that is reopened stays acknowledged
 
 
 def test_a_reader_changes_nothing():
-    for path in ("checks", "checks/shop", "alerts", "maintenance", "notes"):
+    shop_is_down()
+    for path in ("checks", "checks/shop", "alerts", "maintenance", "pages", "history"):
         page = visit(path, "reader1")
         assert page.buttons() == [], path
     page.sees("You can only read")
+    page.go("checks/shop")
+    page.click("Settings")
+    page.sees("Check every", "[data-key=Settings]")
     refusal = page.call("DisableCheck", "shop")
     assert re.search("AccessDenied|AuthorizationRequired", refusal) and not check("shop")["disabled"]
 
 
 def test_an_operator_acts_under_their_own_name():
     page = visit("checks/shop")
-    page.click("Unacknowledge")
+    shop_is_down()
     page.click("Acknowledge")
     page.submit("Acknowledge", reason=MARKUP)
     page.sees("acknowledged by ann")
-    page.sees(MARKUP, "[data-key=Details]")
+    page.sees(MARKUP, ".overview")
     uid = world.node.sh("id -u ann")
     assert "Acknowledge" in world.node.log(20, f"QUPTIME_CALLER_UID={uid}")
     refusal = page.call("Acknowledge", {"all": {"t": "b", "v": True}, "user": {"t": "s", "v": "admin1"}})
@@ -126,9 +95,9 @@ def test_a_failing_check_by_keyboard():
     page.until("return document.activeElement.name == 'target'")
     page.type("localhost:1")
     page.sees("Probe this HOST:PORT")
-    for text in (MARKUP, "soon"):
-        page.press("Tab")
-        page.type(text)
+    page.press("Tab")
+    page.type(MARKUP)
+    page.type_into("interval", "soon")
     page.press("Enter")
     page.sees("not a duration", "#field-interval-problem")
     assert (page.value("name"), page.value("interval")) == (MARKUP, "soon")
@@ -164,7 +133,7 @@ def test_warnings_are_beside_their_fields():
     page = visit("checks")
     page.click("Add check")
     page.fill(target=world.http.url, name="odd", expect_status="200,503", tags="a;b, c;d", probes="1")
-    for verb, outcome in ("Try", "alpha ok"), ("Add", "Added odd"):
+    for verb, outcome in ("Try", "alpha passed"), ("Add", "Added odd"):
         page.click(verb)
         page.sees(outcome, ".outcome")
         assert re.search("single tag a;b.*single tag c;d", page.text("#field-tags-problem"), re.S)
@@ -195,8 +164,9 @@ def test_a_concurrent_edit_is_refused():
 
 def test_maintenance_and_notes():
     page = visit("checks/shop")
+    quctl("maintenance", "remove", "patches")
     page.click("Start maintenance")
-    page.submit("Start", duration="20m", reason=MARKUP)
+    page.submit("Save", duration="20m", reason=MARKUP)
     page.click("Maintenance")
     page.sees(MARKUP, "[data-key=Maintenance]")
     page.click("Extend")
@@ -210,14 +180,14 @@ def test_maintenance_and_notes():
     page.go("checks/shop")
     page.click("Write a note")
     page.submit("Publish", title="Orders fail", text=MARKUP, impact="major")
-    page.sees("Published the note on store")
-    page.click("Notes")
+    page.sees("Published the note on status, store")
+    page.click("Status pages")
     page.sees(MARKUP, ".note")
     page.click("Add an update")
     page.sees("unchanged (major)", "#field-impact")
     page.submit("Publish", text="Found it", status="identified")
     page.sees("Found it", ".note")
-    first, second = quctl("note", "list")
+    first, second = quctl("note", "list")[-2:]
     assert first["thread"] == second["thread"]
     page.click("Withdraw")
     page.submit("Withdraw")
@@ -242,22 +212,100 @@ def test_a_note_reaches_only_the_pages_of_its_check():
 
 def test_the_url_of_a_beat_is_shown_once():
     page = visit("checks")
-    world.node.systemctl("start", "quptime-http-public.socket")
     page.click("Add check")
     page.fill(type="beat")
     page.fill(name="backup", every="1d")
     page.click("Add")
-    page.sees("your-job && curl")
+    page.sees("your-job; curl")
     url = page.text("pre")
     page.submit("Done")
     page.received.clear()
-    world.node.run("curl", "-fsS", url)
+    world.hosts.nodes[1].run("curl", "-fsS", url)
     page.click("backup")
     page.sees("up for", ".overview")
     page.click("Edit")
     page.submit("Save", grace="1h")
     assert url.split("/")[-1] not in "".join(page.received)
     world.node.run("curl", "-fsS", url)
+
+
+def test_a_changed_probe_is_tried_before_it_is_saved():
+    page = visit("checks/one")
+    page.click("Edit")
+    page.fill(target=f"{bed.WORLD}:1")
+    page.click("Save")
+    page.sees("connection refused", ".outcome")
+    assert check("one")["target"] == f"{bed.WORLD}:8080"
+    page.submit("Save anyway")
+    assert check("one")["target"] == f"{bed.WORLD}:1"
+
+
+def test_a_box_shows_whether_its_alert_notifies():
+    def boxes():
+        return page.run("""
+            return chips("alert_ids").map(chip => [chip.innerText.replace("\\n", " "), chip.control.checked])""")
+
+    quctl("alert", "add", "webhook", "team", "--url", "http://localhost:1/", "--tags", "db")
+    page = visit("alerts")
+    page.sees("team")
+    page.go("checks/two")
+    page.click("Edit")
+    page.fill(tags="db")
+    assert boxes() == [["ops all checks", True], ["team tag db", True]]
+    page.submit("Save", suppress_alert_ids=["ops"])
+    assert quctl("why", "two")["alerts"] == ["team"]
+    quctl("alert", "disable", "team")
+    page.go("checks")
+    page.sees("No enabled alert applies to two", ".checks")
+    quctl("alert", "remove", "team")
+    quctl("check", "edit", "two", "--suppress-alerts", "")
+
+
+def test_rows_stay_still_under_the_pointer():
+    def names():
+        return page.run("return [...document.querySelectorAll('.check a')].map(link => link.innerText)")
+
+    page = visit("checks?search=tcp")
+    quctl("check", "edit", "two", "--target", f"{bed.WORLD}:1")
+    page.until("return document.querySelectorAll('.check button[data-key=Acknowledge]').length == 2")
+    order = names()
+    x, y = page.position_of(".check button")
+    page.press_mouse(x, y)
+    page.sees("acknowledged by ann", ".check")
+    assert names() == order and page.run("return document.querySelectorAll('.check button').length") == 1
+    page.press_mouse(0, 0)
+    wait_for("the new order", lambda: names() == order[::-1], 60)
+
+
+def test_several_checks_at_once():
+    page = visit("checks?search=tcp")
+    page.activate("Select all")
+    page.click("Add a tag")
+    page.submit("Add", tag="old")
+    page.go("checks?tag=old&sort=name&past=probes")
+    page.until("return document.querySelectorAll('.check').length == 2 && !!document.querySelector('.bars .d')")
+    page.activate("Select all")
+    page.click("Disable")
+    page.sees("Disabled 2 checks")
+    assert [row["name"] for row in quctl("check", "list") if row["disabled"]] == ["one", "two"]
+
+
+def test_a_page_keeps_what_its_form_does_not_touch():
+    def stored_page():
+        return next(row for row in quctl("page", "list") if row["name"] == "grouped")
+
+    quctl("page", "add", "grouped", "--checks", "one", "--group", "<u>A&amp;B=two", "--label", "two=Second",
+          "--link", "Help=https://example.org/?a=b")
+    before = stored_page()
+    page = visit("pages")
+    page.click("Edit", row="grouped")
+    page.activate("Public name of one")
+    page.type("First")
+    page.submit("Save")
+    after = stored_page()
+    assert sorted(row["label"] for row in after["labels"]) == ["First", "Second"]
+    for key in ("checks", "groups", "links"):
+        assert after[key] == before[key], key
 
 
 def stored(noun):
@@ -338,7 +386,7 @@ def test_a_copy_asks_for_its_secrets():
     page.click("api")
     page.click("Copy")
     page.click("Add")
-    page.sees("enter it again", "#field-bearer-problem")
+    page.sees("Enter it again", "#field-bearer-problem")
     page.submit("Add", bearer="another")
     await_stored("check", [{"name": "api-copy", "expect_status": "200,503", "bearer": "another"}])
     page.sees("api-copy", ".checks")
@@ -377,7 +425,7 @@ def test_nothing_is_green_without_a_quorum_a_connection_or_a_daemon():
 
     # Each change of the address makes the page call the daemon, also while that stops.
     page.run("""let n = 0;
-        window.clicker = window.setInterval(() => window.location.hash = n++ % 2 ? "#/checks/shop" : "#/notes", 200)""")
+        window.clicker = window.setInterval(() => window.location.hash = n++ % 2 ? "#/checks/shop" : "#/pages", 200)""")
     node.systemctl("stop", "quptime")
     page.sees("quptime is not running")
     page.run("window.clearInterval(window.clicker)")

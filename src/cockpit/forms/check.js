@@ -1,26 +1,27 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
-// Adding, copying and editing a check. A new check is tried before it is saved.
+// Adding, copying and editing a check. A new or changed probe is tried before it is saved.
 
 import { change } from "../access.js";
 import { list } from "../host.js";
 import { el } from "../ui/dom.js";
 import { showError } from "../ui/messages.js";
-import { button, callout, icon, item, toneOf } from "../ui/parts.js";
+import { callout, icon, item, toneOf } from "../ui/parts.js";
+import { resultText } from "../ui/words.js";
 import { showNewBeatUrl } from "./beat-url.js";
 import { isSame } from "./control.js";
 import { openForm } from "./form.js";
-import { editObject, fieldsOf, fieldsOfNew, reportSaved, rowWithId, unfoldSet } from "./object.js";
+import { addTryButton, editObject, fieldsOfNew, formFieldsOf, reportSaved, rowWithId } from "./object.js";
 import { followTarget } from "./target.js";
 
 /** @typedef {import("./form.js").Form} Form */
 
 /** @param {string} id */
-const readCheck = async id => rowWithId(await list("FindChecks", id), id);
+export const readCheck = async id => rowWithId(await list("FindChecks", id), id);
 
 /** @param {Row} vote */
 function voteRow(vote) {
     const time = vote.total !== "0s" && vote.total.replace(/(\.\d)\d+/, "$1");
-    const facts = [vote.result, time, vote.address, vote.detail].filter(Boolean).join(" · ");
+    const facts = [resultText(vote.result), time, vote.address, vote.detail].filter(Boolean).join(" · ");
     return item(vote.name, icon(toneOf(vote.result)), [el("b", {}, vote.name), ` ${facts}`]);
 }
 
@@ -37,18 +38,39 @@ async function tryCheck(form, id, values) {
 }
 
 /** @param {Form} form @param {() => Promise<unknown>} action */
-function addTryButton(form, action) {
-    const tryButton = button("Try", () => form.attempt(action));
-    tryButton.classList.add("try");
-    tryButton.title = "Each node really sends the request. Nothing is saved.";
-    form.mainButton.after(tryButton);
-    form.dialog.addEventListener("input", () => form.outcome.replaceChildren());
+function offerTrial(form, action) {
+    addTryButton(form, "Try", "Each node really sends the request. Nothing is saved.", action).classList.add("try");
 }
 
 /** @param {string} id @returns {Promise<Form>} */
 async function openSaved(id) {
-    const form = await editObject("Check", () => readCheck(id), () => openSaved(id));
-    addTryButton(form, () => tryCheck(form, id, form.changes()));
+    /** @type {Row?} */
+    let tried = null;
+    /** @type {Form} */
+    const form = await editObject("Check", () => readCheck(id), () => openSaved(id), (_, row) => maySave(row));
+
+    async function tryChanges() {
+        const sent = form.changes();
+        const trial = await tryCheck(form, id, sent);
+        tried = sent;
+        form.mainButton.replaceChildren(trial.state === "up" ? "Save" : "Save anyway");
+        return trial;
+    }
+
+    /** @param {Row} row */
+    async function maySave(row) {
+        const changesProbe = form.controls.some(control => control.isChanged && control.field.changes_probe);
+        if (!changesProbe || ["beat", "node"].includes(row.type) || isSame(form.changes(), tried))
+            return true;
+        const trial = await tryChanges();
+        return trial.state === "up" && form.dialog.open && isSame(form.changes(), tried);
+    }
+
+    offerTrial(form, tryChanges);
+    form.dialog.addEventListener("input", () => {
+        tried = null;
+        form.mainButton.replaceChildren("Save");
+    });
     return form;
 }
 
@@ -65,8 +87,9 @@ async function saveNew(form, values, trialText) {
 function requireSecrets(form) {
     const missing = form.controls.find(({ field, input, isEmpty }) =>
         field.secret && field.required && isEmpty && !input?.disabled);
+    const error = new Error("A secret is not copied. Enter it again, or choose None");
     if (missing)
-        throw new Error("a secret is not copied; enter it again, or choose None", { cause: missing.field.name });
+        throw Object.assign(error, { field: missing.field.name });
 }
 
 /** @param {string} title @param {Field[]} fields @param {Row} initial */
@@ -97,7 +120,7 @@ function openNewCheck(title, fields, initial) {
         return trial.state === "up" && isStillWanted && saveNew(form, wanted, trial.text);
     }
 
-    addTryButton(form, tryNew);
+    offerTrial(form, tryNew);
     form.dialog.addEventListener("input", () => {
         tried = null;
         form.mainButton.replaceChildren("Add");
@@ -116,16 +139,18 @@ export async function addCheck() {
  */
 export async function copyCheck(id) {
     const row = await readCheck(id);
-    const fields = unfoldSet(await fieldsOf("Check", row.type), row).map(field =>
+    const fields = (await formFieldsOf("Check", row)).map(field =>
         row[field.name]?.kept && row.type !== "beat" ? { ...field, required: true, example: "Enter it again" } : field);
     const copied = fields.filter(field => !row[field.name]?.kept && row[field.name] !== field.default);
-    const values = Object.fromEntries(copied.map(field => [field.name, row[field.name]]));
+    const values = Object.fromEntries(copied.flatMap(field => field.parts ?? field.name)
+        .map(name => [name, row[name]]));
     openNewCheck(`Copy ${row.name}`, fields, { ...values, type: row.type, name: `${row.name}-copy` });
 }
 
-/** @param {string} id */
-export async function editCheck(id) {
-    if (cockpit.location.path[1] !== id) // an address with the name would not survive a new name
+/** @param {string} idOrName */
+export async function editCheck(idOrName) {
+    const { id, name } = await readCheck(idOrName);
+    if (cockpit.location.path.slice(1).join("/") === name) // that address would not survive a new name
         cockpit.location.replace(["checks", id]);
-    await openSaved(id);
+    return openSaved(id);
 }

@@ -8,9 +8,13 @@ import { makeWidget } from "./widgets.js";
 /** @param {unknown} a @param {unknown} b */
 export const isSame = (a, b) => JSON.stringify(a) === JSON.stringify(b);
 
+/** @param {Row} row @param {Field} field */
+export const valueIn = (row, field) => field.parts?.map(name => row[name] ?? []) ?? row[field.name];
+
 export class Control {
-    /** @param {Field} field @param {any} initial */
-    constructor(field, initial) {
+    /** @param {Field} field @param {Row} row */
+    constructor(field, row) {
+        const initial = valueIn(row, field);
         const id = `field-${field.name}`;
         this.field = field;
         this.initial = initial;
@@ -53,6 +57,11 @@ export class Control {
         return this.isChanged ? this.widget.read() : this.initial ?? this.untouched;
     }
 
+    /** @returns {[string, any][]} the fields of the daemon that it sets */
+    get entries() {
+        return this.field.parts?.map((name, index) => [name, this.value[index]]) ?? [[this.field.name, this.value]];
+    }
+
     /** @param {string} text "" removes it */
     showProblem(text) {
         const [sentence, ...excerpt] = text.split("\n");
@@ -69,6 +78,10 @@ export class Control {
         update(this.problem, content);
         this.input?.setAttribute("aria-invalid", String(isInvalid));
         if (this.problem.hasChildNodes())
-            this.element.closest("details")?.setAttribute("open", "");
+            this.unfold();
+    }
+
+    unfold() {
+        this.element.closest("details")?.setAttribute("open", "");
     }
 }

@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
 // A form in a dialog. After an error, it stays open with all that was typed.
 
-import { call } from "../host.js";
 import { el, update } from "../ui/dom.js";
 import { clearMessages, showMessage } from "../ui/messages.js";
 import { actions, button, callout, whileBusy } from "../ui/parts.js";
-import { Control, isSame } from "./control.js";
+import { sentenceOf } from "../ui/words.js";
+import { Control, isSame, valueIn } from "./control.js";
+import { remedyButton } from "./remedy.js";
 
 /**
  * @typedef {object} FormSpec
@@ -18,26 +19,13 @@ import { Control, isSame } from "./control.js";
  * @property {(values: Row, form: Form) => Promise<unknown>} [submit] returns false to keep the form open
  */
 
-/**
- * An error of the page has its field as its cause. The daemon knows the parts of its own errors.
- * @param {Error} error
- * @returns {Promise<Row>}
- */
-async function partsOf({ name, message, cause }) {
-    if (!name?.startsWith("org.quptime1.Error."))
-        return { field: cause, fact: message };
-    const [parts] = await call("ExplainError", message).catch(() => [{}]);
-    return parts;
-}
-
 export class Form {
     /** @param {FormSpec} spec */
     constructor(spec) {
         /** @type {Control[]} */
         this.controls = [];
         this.spec = spec;
-        this.everyday = el("div");
-        this.folded = el("details");
+        this.fields = el("div");
         this.outcome = el("div", { class: "outcome", role: "status" });
         this.mainButton = el("button", { class: spec.isDangerous ? "primary danger" : "primary" }, spec.verb);
         this.cancelButton = button("Cancel", () => this.dialog.close(), "quiet");
@@ -45,10 +33,11 @@ export class Form {
         /** @type {HTMLDialogElement} */
         this.dialog = el("dialog", { "aria-label": spec.title }, el("form", {},
             el("h2", {}, spec.title),
-            el("div", { class: "body" }, spec.intro, this.everyday, this.folded),
+            el("div", { class: "body" }, spec.intro, this.fields),
             this.outcome,
             actions(this.mainButton, spec.submit && this.cancelButton)));
         this.dialog.addEventListener("close", () => this.dialog.remove());
+        this.dialog.addEventListener("input", () => this.follow());
         this.dialog.addEventListener("submit", event => {
             event.preventDefault();
             whileBusy(this.mainButton, () => this.attempt(() => this.submit()));
@@ -59,7 +48,7 @@ export class Form {
     /** @param {Field[]} fields @param {Row} values */
     setFields(fields, values) {
         const focused = this.controls.find(control => control.input === document.activeElement);
-        this.arrange(fields.map(field => new Control(field, values[field.name])));
+        this.arrange(fields.map(field => new Control(field, values)));
         this.outcome.replaceChildren();
         if (focused)
             this.control(focused.field.name)?.input?.focus();
@@ -67,22 +56,43 @@ export class Form {
 
     /** @param {Control[]} controls */
     arrange(controls) {
-        const folded = controls.filter(control => control.field.everyday === false);
-        const everyday = controls.filter(control => !folded.includes(control));
+        const sections = [...new Set(controls.map(control => control.field.section ?? ""))];
         this.controls = controls;
-        this.everyday.replaceChildren(...everyday.map(control => control.element));
-        this.folded.replaceChildren(el("summary", {}, "More settings"), ...folded.map(control => control.element));
-        this.folded.hidden = folded.length === 0;
+        this.fields.replaceChildren(...sections.map(title => {
+            const members = controls.filter(control => (control.field.section ?? "") === title);
+            const elements = members.map(control => control.element);
+            const open = members.some(control => control.field.isUnfolded);
+            return title ? el("details", { open }, el("summary", {}, title), elements) : el("div", {}, elements);
+        }));
+        this.follow();
+    }
+
+    /** Some controls depend on the values of others. */
+    follow() {
+        const values = Object.fromEntries(this.controls.flatMap(control => control.entries));
+        for (const { field, element, widget } of this.controls) {
+            element.hidden = field.isShown?.(values) === false;
+            widget.follow?.(values);
+        }
+    }
+
+    /** @param {string | undefined} name of a field of the daemon */
+    control(name) {
+        return this.controls.find(({ field }) => field.name === name || field.parts?.includes(name ?? ""));
     }
 
     /** @param {string} name */
-    control(name) {
-        return this.controls.find(control => control.field.name === name);
+    reveal(name) {
+        const control = this.control(name);
+        control?.unfold();
+        control?.input?.focus();
+        control?.element.scrollIntoView({ block: "nearest" });
     }
 
     /** @param {(control: Control) => boolean} isWanted @returns {Row} */
     values(isWanted = control => !control.isEmpty) {
-        return Object.fromEntries(this.controls.filter(isWanted).map(control => [control.field.name, control.value]));
+        const shown = this.controls.filter(control => !control.element.hidden);
+        return Object.fromEntries(shown.filter(isWanted).flatMap(control => control.entries));
     }
 
     changes() {
@@ -94,9 +104,9 @@ export class Form {
      * @param {Row} row
      */
     rebase(row) {
-        this.arrange(this.controls.map(old => old.isChanged ? old : new Control(old.field, row[old.field.name])));
+        this.arrange(this.controls.map(old => old.isChanged ? old : new Control(old.field, row)));
         for (const control of this.controls) {
-            const theirs = row[control.field.name];
+            const theirs = valueIn(row, control.field);
             if (!isSame(theirs, control.initial)) {
                 const value = control.field.secret ? "this field" : JSON.stringify(theirs ?? "");
                 control.showWarnings([`Another user set ${value}. Saving overwrites that.`]);
@@ -123,25 +133,25 @@ export class Form {
      */
     showOutcome(content, warnings) {
         const general = warnings.filter(warning => !this.control(warning.field));
-        update(this.outcome, [content, general.map(warning => callout("notice", warning.text))]);
-        for (const control of this.controls)
-            control.showWarnings(warnings.filter(({ field }) => field === control.field.name).map(({ text }) => text));
+        update(this.outcome, [content, general.map(warning => callout("notice", sentenceOf(warning.fact)))]);
+        for (const control of this.controls) {
+            const own = warnings.filter(({ field }) => this.control(field) === control);
+            control.showWarnings(own.map(({ fact }) => sentenceOf(fact)));
+        }
         this.dialog.querySelector(".field:has(.callout)")?.scrollIntoView({ block: "nearest" });
     }
 
-    /** @param {Error} error */
-    async showError(error) {
-        const { field, fact } = await partsOf(error);
-        const message = error.message;
+    /** @param {Error & {field?: string, fact?: string, remedy?: Remedy}} error */
+    showError({ message, field, fact, remedy }) {
         const control = this.control(field);
+        const text = sentenceOf(fact || message);
         if (!this.dialog.open) {
-            showMessage(message, "bad");
-        } else if (control) {
-            control.showProblem(fact);
-            control.input?.focus();
-            control.element.scrollIntoView({ block: "nearest" });
+            showMessage(text, "bad", remedyButton(remedy));
+        } else if (control && !control.element.hidden) {
+            control.showProblem(text);
+            this.reveal(control.field.name);
         } else {
-            update(this.outcome, callout("bad", field || !fact ? message : fact));
+            update(this.outcome, callout("bad", text));
         }
     }
 }

@@ -1,38 +1,33 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
-// Chooses among the alerts, nodes, checks or tags. A long list gets a search.
+// Chooses among the nodes, checks or tags. A long list gets a search.
 
-import { currentReading } from "../live.js";
+import { currentCluster } from "../live.js";
 import { el, update } from "../ui/dom.js";
 
 const OFFERED_MAX = 12;
 
 /** @param {Field["refers_to"]} what @returns {Row[]} */
 function existing(what) {
-    const reading = currentReading();
-    if (reading?.phase !== "ready" || !what)
-        return [];
-    const { summary, alerts } = reading.cluster;
+    const summary = currentCluster()?.summary;
     if (what === "tags")
-        return summary.checks.flatMap(check => check.tags).map(name => ({ name }));
-    return what === "alerts" ? alerts : summary[what];
+        return summary?.checks.flatMap(check => check.tags).map(name => ({ name })) ?? [];
+    return (what === "nodes" ? summary?.nodes : summary?.checks) ?? [];
 }
 
 /** @param {Field} field @param {string[]} value @returns {Widget} */
 export function namesWidget(field, value) {
     const rows = existing(field.refers_to);
-    const defaults = rows.filter(row => row.default).map(row => row.name);
     const names = [...new Set([...value, ...rows.map(row => row.name).sort()])];
-    const chosen = new Set(value);
+    const chosen = new Set(field.required && names.length === 1 ? names : value);
     const boxes = el("div", { class: "actions" });
     const search = el("input", { type: "search", placeholder: "Search", "aria-label": `${field.label}: search` });
 
     /** @param {string} name */
     function checkbox(name) {
-        const onchange = () => chosen.has(name) ? chosen.delete(name) : chosen.add(name);
+        const oninput = () => chosen.has(name) ? chosen.delete(name) : chosen.add(name);
         return el("label", { class: "chip", "data-key": name },
-            el("input", { type: "checkbox", checked: chosen.has(name), onchange }),
-            name,
-            defaults.includes(name) && el("span", { class: "small dim" }, "(default)"));
+            el("input", { type: "checkbox", checked: chosen.has(name), oninput }),
+            name);
     }
 
     function offer() {

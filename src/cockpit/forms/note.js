@@ -4,6 +4,8 @@
 import { change } from "../access.js";
 import { list } from "../host.js";
 import { showMessage } from "../ui/messages.js";
+import { button } from "../ui/parts.js";
+import { timeText } from "../ui/words.js";
 import { isSame } from "./control.js";
 import { openForm } from "./form.js";
 
@@ -28,8 +30,8 @@ const updateFields = impact => [
 const NOTE_FIELDS = [
     { name: "title", label: "Title", input: "line" },
     ...updateFields(""),
-    { name: "checks", label: "Checks", input: "commas", refers_to: "checks" },
     { name: "all", label: "All pages", input: "bool" },
+    { name: "checks", label: "Checks", input: "commas", refers_to: "checks", isShown: values => !values.all },
 ];
 
 /** The threads and their notes come newest first. */
@@ -41,23 +43,26 @@ export async function readThreads() {
     return [...threads.values()];
 }
 
+const showPages = () => cockpit.location.go(["pages"]);
+
 /** @param {Row} note */
 async function publish(note) {
     const [, pages] = await change("announce", "AddNote", note);
     if (pages.length > 0)
         showMessage(`Published the note on ${pages.join(", ")}.`);
     else
-        showMessage('The note is saved, but no status page shows it. See "quctl page list".', "notice");
+        showMessage("The note is saved, but no status page shows it.", "notice",
+            button("Show the pages", showPages, "quiet"));
 }
 
-/** @param {Row} last the newest note of the thread */
-export function continueThread(last) {
+/** @param {Row} last the newest note of the thread @param {string} nextStatus */
+export function continueThread(last, nextStatus = last.status) {
     const { thread, checks, all, status } = last;
     openForm({
-        title: "Add an update",
+        title: nextStatus === last.status ? "Add an update" : "Resolve",
         intro: `The last note says: ${last.text}`,
         fields: updateFields(last.impact),
-        values: { status },
+        values: { status: nextStatus },
         verb: "Publish",
         submit(values) {
             const addsOnlyText = values.status === status && !values.impact;
@@ -68,7 +73,7 @@ export function continueThread(last) {
 
 /**
  * Continues the unresolved thread about this check alone. One with further checks may be on further pages.
- * @param {Check} [check]
+ * @param {{id: string, name: string}} [check]
  */
 export async function writeNote(check) {
     const threads = check ? await readThreads() : [];
@@ -84,6 +89,40 @@ export async function writeNote(check) {
         values: { checks: check ? [check.name] : [] },
         verb: "Publish",
         submit: publish,
+    });
+}
+
+/** @param {Row} incident a row of ListIncidents() */
+export function explainOutage({ id, start, end, check: name, check_id: checkId }) {
+    if (!end)
+        return writeNote({ id: checkId, name });
+    return openForm({
+        title: `Explain the outage of ${name}`,
+        intro: `Status pages show this note with the outage of ${timeText(start)}.`,
+        fields: NOTE_FIELDS.slice(0, 2),
+        verb: "Publish",
+        submit: values =>
+            publish({ ...values, status: "resolved", checks: [checkId], incidents: [{ id, since: start }] }),
+    });
+}
+
+/**
+ * The note keeps its time, and feeds show no new entry.
+ * @param {Row} note
+ */
+export function correctNote(note) {
+    const { id, thread, checks, all, incidents, keeps_state: keepsState } = note;
+    openForm({
+        title: "Correct this note",
+        fields: NOTE_FIELDS.slice(0, 4),
+        values: note,
+        verb: "Publish",
+        async submit(values) {
+            if (!values.text) // which would withdraw the note
+                throw Object.assign(new Error("Enter the text"), { field: "text" });
+            const keepsIt = keepsState && values.status === note.status && (values.impact ?? "") === note.impact;
+            await publish({ ...values, id, thread, checks, all, incidents, keeps_state: keepsIt });
+        },
     });
 }
 

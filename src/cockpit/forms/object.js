@@ -4,8 +4,11 @@
 import { change } from "../access.js";
 import { list } from "../host.js";
 import { showError, showMessage } from "../ui/messages.js";
-import { callout } from "../ui/parts.js";
+import { button, callout } from "../ui/parts.js";
+import { sentenceOf } from "../ui/words.js";
 import { openForm } from "./form.js";
+import { withOneListOfAlerts } from "./notified.js";
+import { remedyButton } from "./remedy.js";
 
 /** @typedef {import("./form.js").Form} Form */
 /** @typedef {"Check" | "Alert"} Noun as in the names of the methods */
@@ -14,10 +17,30 @@ const REMOVAL_EFFECTS = {
     Check: "The check is no longer probed, and its settings are lost.",
     Alert: "Its settings and its pending notifications are lost.",
     Window: "The maintenance ends, with all its future occurrences.",
+    Page: "Its address stops working. The checks and their history stay.",
 };
 
 /** @param {Noun} noun @param {string} kind @returns {Promise<Field[]>} */
 export const fieldsOf = (noun, kind) => list("ListFields", noun.toLowerCase(), kind);
+
+/**
+ * Whether the object has a value of its own.
+ * @param {Field} field
+ * @param {Row} row
+ */
+export const isSet = (field, row) => !["", "0", "0s", "false", field.default].includes(String(row[field.name] ?? ""));
+
+/**
+ * The fields as a form shows them. A section is unfolded if the object has a value in it.
+ * @param {Noun} noun
+ * @param {Row} row with at least the type
+ */
+export async function formFieldsOf(noun, row) {
+    const fields = await fieldsOf(noun, row.type);
+    /** @param {Field} field a short interval also shortens the timeout */
+    const isOwn = field => isSet(field, row) && !(field.name === "timeout" && row.timeout === row.interval);
+    return withOneListOfAlerts(fields.map(field => ({ ...field, isUnfolded: isOwn(field) })));
+}
 
 /**
  * The target comes before the name, which is derived from it.
@@ -25,7 +48,7 @@ export const fieldsOf = (noun, kind) => list("ListFields", noun.toLowerCase(), k
  * @param {string} kind
  */
 export async function fieldsOfNew(noun, kind) {
-    const [choiceOfKind, fields] = await Promise.all([fieldsOf(noun, ""), fieldsOf(noun, kind)]);
+    const [choiceOfKind, fields] = await Promise.all([fieldsOf(noun, ""), formFieldsOf(noun, { type: kind })]);
     const target = fields.filter(field => field.name === "target");
     return [...choiceOfKind, ...target, ...fields.filter(field => !target.includes(field))];
 }
@@ -43,18 +66,6 @@ export async function followKind(form, noun) {
 }
 
 /**
- * Folds no field that has a value of its own.
- * @param {Field[]} fields
- * @param {Row} row
- */
-export function unfoldSet(fields, row) {
-    return fields.map(field => {
-        const unset = ["", "0", "0s", "false", field.default];
-        return { ...field, everyday: field.everyday || !unset.includes(String(row[field.name] ?? "")) };
-    });
-}
-
-/**
  * Confirms a change, with the daemon's warnings about it.
  * @param {string} text
  * @param {number} version
@@ -63,7 +74,7 @@ export function unfoldSet(fields, row) {
 export async function report(text, version) {
     showMessage(text);
     const warnings = await list("ListWarnings", version).catch(showError) ?? [];
-    warnings.forEach(warning => showMessage(warning.text, "notice"));
+    warnings.forEach(({ fact, remedy }) => showMessage(sentenceOf(fact), "notice", remedyButton(remedy)));
     return warnings;
 }
 
@@ -91,13 +102,14 @@ export async function reportSaved(form, text, version, edit) {
  * @param {Noun} noun
  * @param {() => Promise<Row>} read
  * @param {() => Promise<Form>} editAgain
+ * @param {(form: Form, row: Row) => Promise<boolean>} maySave false keeps the form open
  */
-export async function editObject(noun, read, editAgain) {
+export async function editObject(noun, read, editAgain, maySave = async () => true) {
     const row = await read();
     let revision = row.revision;
     const form = openForm({
         title: `Edit ${row.name}`,
-        fields: unfoldSet(await fieldsOf(noun, row.type), row),
+        fields: await formFieldsOf(noun, row),
         values: row,
         verb: "Save",
         submit: () => save().catch(rebaseOnConflict),
@@ -105,9 +117,12 @@ export async function editObject(noun, read, editAgain) {
 
     async function save() {
         if (Object.keys(form.changes()).length === 0)
-            return;
+            return true;
+        if (!await maySave(form, row))
+            return false;
         const [version] = await change("configure", `Edit${noun}`, row.id, { ...form.changes(), revision });
         await reportSaved(form, `Saved ${form.values().name ?? row.name}.`, version, editAgain);
+        return true;
     }
 
     /** @param {Error} error */
@@ -123,12 +138,21 @@ export async function editObject(noun, read, editAgain) {
     return form;
 }
 
-/** @param {Row[]} rows @param {string} id */
+/** @param {Row[]} rows @param {string} id or the name */
 export function rowWithId(rows, id) {
-    const found = rows.find(row => row.id === id);
+    const found = rows.find(row => row.id === id) ?? rows.find(row => row.name === id);
     if (!found)
         throw new Error("Another user has removed this entry.");
     return found;
+}
+
+/** @param {Form} form @param {string} label @param {string} title @param {() => Promise<unknown>} action */
+export function addTryButton(form, label, title, action) {
+    const tryButton = button(label, () => form.attempt(action));
+    tryButton.title = title;
+    form.mainButton.after(tryButton);
+    form.dialog.addEventListener("input", () => form.outcome.replaceChildren());
+    return tryButton;
 }
 
 /** @param {Noun} noun @param {Row} object @param {boolean} isEnabled */
@@ -138,7 +162,7 @@ export async function setEnabled(noun, object, isEnabled) {
     report(`${verb}d ${object.name}.`, version);
 }
 
-/** @param {Noun | "Window"} noun @param {Row} object */
+/** @param {Noun | "Window" | "Page"} noun @param {Row} object */
 export function removeObject(noun, object) {
     openForm({
         title: `Remove ${object.name}?`,

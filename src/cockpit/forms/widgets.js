@@ -2,17 +2,11 @@
 // One widget for each input of ListFields(). The daemon parses and validates what they read.
 
 import { el } from "../ui/dom.js";
+import { shortDuration } from "../ui/words.js";
 import { namesWidget } from "./names.js";
 
 const FILE_MAX_BYTES = 1024 * 1024; // more than any field takes, so the daemon rejects a file that is cut
-
-/** @typedef {(field: Field, value: any, attributes: Row) => Widget} Maker */
-
-/**
- * "1h0m0s" becomes "1h".
- * @param {string} duration
- */
-export const shortDuration = duration => duration.replace(/m0s$/, "m").replace(/h0m$/, "h");
+const LONE_URL = /^\s*https?:\/\/\S+\s*$/;
 
 /** @param {Field} field @param {string} text @param {Row} attributes */
 function textBox(field, text, attributes) {
@@ -34,8 +28,8 @@ function filePicker(box, field) {
 function textWidget(field, value, attributes) {
     const box = textBox(field, String(value || ""), attributes);
     // Pasting and phones add spaces. They have a meaning only in optional texts, such as a pattern.
-    const isTrimmed = field.required || field.input === "duration";
-    const read = () => isTrimmed ? box.value.trim() : box.value;
+    const isTrimmed = () => field.required || field.input === "duration" || LONE_URL.test(box.value);
+    const read = () => isTrimmed() ? box.value.trim() : box.value;
     return { content: [box, field.input === "file" && filePicker(box, field)], read };
 }
 
@@ -68,8 +62,36 @@ function choiceWidget(field, value, attributes) {
 
 /** @type {Maker} */
 function timeWidget(field, value, attributes) {
-    const box = el("input", { ...attributes, type: "datetime-local" });
+    const time = new Date(value);
+    const local = value && new Date(time.getTime() - time.getTimezoneOffset() * 60000).toISOString().slice(0, 16);
+    const box = el("input", { ...attributes, type: "datetime-local", value: local });
     return { content: box, read: () => box.value && new Date(box.value).toISOString() };
+}
+
+/** @type {Maker} */
+function clockWidget(field, value, attributes) {
+    const box = el("input", { ...attributes, type: "time", value });
+    return { content: box, read: () => box.value };
+}
+
+/**
+ * The value is a data URL.
+ * @type {Maker}
+ */
+function imageWidget(field, value, attributes) {
+    let url = value ?? "";
+    const picker = el("input", { ...attributes, type: "file", accept: "image/*" });
+    const remove = el("button", { type: "button", class: "quiet", hidden: !url }, "Remove the picture");
+    const reader = new FileReader();
+    /** @param {unknown} next */
+    function set(next) {
+        url = next;
+        remove.hidden = !url;
+    }
+    reader.onload = () => set(reader.result);
+    picker.onchange = () => picker.files?.[0] && reader.readAsDataURL(picker.files[0]);
+    remove.onclick = () => set(picker.value = "");
+    return { content: [picker, remove], read: () => url };
 }
 
 /**
@@ -89,8 +111,13 @@ function secretWidget(field, value, attributes) {
         none: "",
     };
 
+    const reveal = el("button", { type: "button", class: "quiet", "aria-label": `${field.label}: show what is typed` });
+    let isRevealed = false;
+
     function showSource() {
-        box.setAttribute("type", source.value === "secret" ? "password" : "text");
+        box.setAttribute("type", source.value === "secret" && !isRevealed ? "password" : "text");
+        reveal.replaceChildren(isRevealed ? "Hide" : "Show");
+        reveal.hidden = source.value !== "secret" || box instanceof HTMLTextAreaElement;
         box.placeholder = placeholders[source.value];
         box.disabled = source.value === "none";
     }
@@ -98,15 +125,23 @@ function secretWidget(field, value, attributes) {
     function read() {
         if (!box.value)
             return value?.kept && !box.disabled ? value : "";
-        return source.value === "credential" ? { credential: box.value } : box.value;
+        // A pasted token often ends in a space. In a password or a text, that may be meant.
+        const isExact = field.input !== "line" || field.name.includes("password");
+        if (source.value === "credential")
+            return { credential: box.value.trim() };
+        return isExact ? box.value : box.value.trim();
     }
 
+    reveal.onclick = () => {
+        isRevealed = !isRevealed;
+        showSource();
+    };
     source.onchange = () => {
         box.value = "";
         showSource();
     };
     showSource();
-    const line = el("div", { class: "secret" }, box, source.length > 1 && source);
+    const line = el("div", { class: "secret" }, box, reveal, source.length > 1 && source);
     return { content: [line, field.input === "file" && filePicker(box, field)], read };
 }
 
@@ -114,14 +149,18 @@ function secretWidget(field, value, attributes) {
 const MAKERS = {
     bool: boolWidget,
     choice: choiceWidget,
+    clock: clockWidget,
     commas: listWidget,
     duration: durationWidget,
+    image: imageWidget,
     lines: listWidget,
     time: timeWidget,
 };
 
 /** @type {Maker} */
 export function makeWidget(field, value, attributes) {
+    if (field.make)
+        return field.make(field, value, attributes);
     if (field.refers_to)
         return namesWidget(field, value ?? []);
     const make = field.secret ? secretWidget : MAKERS[field.input] ?? textWidget;

@@ -1,33 +1,55 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
-// The bars of the days, and the chart of response times.
+// Bars of availability and of probes, and the chart of response times.
 
 import { el, svg } from "./dom.js";
-import { timeText } from "./parts.js";
+import { dayText, millisecondsText, resultText, timeText } from "./words.js";
 
-const HOUR_MS = 3600 * 1000;
-const HOURS_MIN = 24;
+/** @type {Record<string, string>} */
+const PROBE_CLASSES = { ok: "u", failed: "d" };
+const LEGEND = [["u", "up"], ["u s", "short outage"], ["d", "down"], ["u m", "maintenance"], ["b", "not observed"]];
+const CHART_WIDTH = 1000;
+const CHART_HEIGHT = 100;
+const OUTAGE_MIN_WIDTH = 3;
 
-/** @param {number} days */
-const daysAgo = days => ["Today", "Yesterday"][days] ?? `${days} days ago`;
-/** @param {number} ms */
-const millisecondsText = ms => `${Number(ms.toPrecision(3))}ms`;
-
-/**
- * @param {string[]} days a word for each, oldest first
- * @param {string} description
- */
-export function bars(days, description) {
-    return el("div", { class: "bars", role: "img", "aria-label": description }, days.map((word, index) =>
-        el("i", { "data-day": word, title: `${daysAgo(days.length - 1 - index)}: ${word}` })));
+/** @param {{classes: string, text: string}[]} marks @param {string} description */
+function drawBars(marks, description) {
+    return el("div", { class: "bars", role: "img", "aria-label": description },
+        marks.map(({ classes, text }) => el("i", { class: classes, title: text })));
 }
 
-/** @param {string[]} days */
-export function barsLegend(days) {
-    const keys = [...new Set(days)].map(word => el("span", {}, el("i", { "data-day": word }), word));
+/** @param {Report} report */
+export function historyBars(report) {
+    /** @param {string} start a date, or the time at which an hour begins */
+    const startText = start => start.includes("T") ? timeText(start) : dayText(`${start}T12:00`);
+    const marks = report.bars.map(bar => ({ classes: bar.classes, text: `${startText(bar.start)}: ${bar.text}` }));
+    const troubled = marks.filter(mark => /[ds]/.test(mark.classes));
+    return drawBars(marks, troubled.map(mark => mark.text).join("; ") || "No outage");
+}
+
+/**
+ * The newest is on the right, also while there are fewer than `length`.
+ * @param {string[]} results oldest first
+ * @param {number} length
+ */
+export function probeBars(results, length) {
+    const shown = results.slice(-length);
+    const blanks = Array(length - shown.length).fill({ classes: "n", text: "" });
+    const marks = shown.map(result => ({ classes: PROBE_CLASSES[result] ?? "b", text: resultText(result) }));
+    return drawBars([...blanks, ...marks], failuresText(shown));
+}
+
+/** @param {string[]} results */
+export function failuresText(results) {
+    const n = results.filter(result => result === "failed").length;
+    return results.length > 0 ? `${n} of ${results.length} failed` : "No probe yet";
+}
+
+/** @param {string} first the name of the first bar */
+export function barsLegend(first) {
+    const keys = LEGEND.map(([classes, word]) =>
+        el("span", {}, el("span", { class: "bars" }, el("i", { class: classes })), word));
     return el("div", { class: "axis" },
-        el("span", {}, daysAgo(days.length - 1)),
-        el("span", { class: "legend" }, keys),
-        el("span", {}, daysAgo(0)));
+        el("span", {}, first), el("span", { class: "legend" }, keys), el("span", {}, "Today"));
 }
 
 /**
@@ -40,22 +62,31 @@ function roundUp(value) {
 }
 
 /**
- * A column for each hour that had a successful probe.
- * @param {Hour[]} hours
- * @param {string} now
+ * A column for each response time, in front of the outages.
+ * @param {Chart} chart
  */
-export function responseChart(hours, now) {
-    const means = hours.map(hour => ({ start: Date.parse(hour.start), ms: hour.sum / hour.count / 1000 }));
-    const top = roundUp(Math.max(...means.map(mean => mean.ms), 0.1));
-    const end = (Math.floor(Date.parse(now) / HOUR_MS) + 1) * HOUR_MS;
-    const from = Math.min(means[0].start, end - HOURS_MIN * HOUR_MS);
-    const columns = means.map(({ start, ms }) =>
-        svg("rect", { x: (start - from) / HOUR_MS + 0.1, width: 0.8, y: top - ms, height: ms },
-            svg("title", {}, `${timeText(start)}: mean ${millisecondsText(ms)}`)));
-    const frame = { viewBox: `0 0 ${(end - from) / HOUR_MS} ${top}`, preserveAspectRatio: "none" };
+export function responseChart({ from, to, columns, outages, firstText }) {
+    const top = roundUp(Math.max(...columns.map(column => column.ms), 0.1));
+    /** @param {number} position */
+    const xOf = position => (Math.min(Math.max(position, from), to) - from) / (to - from) * CHART_WIDTH;
+    /** @param {Stretch} stretch @param {Row} attributes */
+    const rectangle = (stretch, attributes) => svg("rect", attributes, svg("title", {}, stretch.text));
+
+    const shades = outages.map(outage => {
+        const width = Math.max(xOf(outage.to) - xOf(outage.from), OUTAGE_MIN_WIDTH);
+        const x = Math.min(xOf(outage.from), CHART_WIDTH - width);
+        return rectangle(outage, { class: "outage", x, width, y: 0, height: CHART_HEIGHT });
+    });
+    const bars = columns.map(column => {
+        const width = xOf(column.to) - xOf(column.from);
+        const height = Math.max(column.ms / top * CHART_HEIGHT, 1);
+        const x = xOf(column.from) + width / 8;
+        return rectangle(column, { x, width: width * 3 / 4, y: CHART_HEIGHT - height, height });
+    });
+    const frame = { viewBox: `0 0 ${CHART_WIDTH} ${CHART_HEIGHT}`, preserveAspectRatio: "none" };
 
     return el("div", { class: "chart" },
         el("div", { class: "axis scale" }, [top, top / 2, 0].map(ms => el("span", {}, millisecondsText(ms)))),
-        svg("svg", { ...frame, role: "img", "aria-label": "The mean response time of each hour" }, columns),
-        el("div", { class: "axis" }, el("span", {}, timeText(from)), el("span", {}, "Now")));
+        svg("svg", { ...frame, role: "img", "aria-label": "Response times, with outages shaded" }, bars, shades),
+        el("div", { class: "axis" }, el("span", {}, firstText), el("span", {}, "Now")));
 }

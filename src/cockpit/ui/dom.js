@@ -2,6 +2,7 @@
 // Builds and updates elements. A string always becomes text, never markup.
 
 const HANDLERS = ["onclick", "oninput", "onchange", "onsubmit"];
+const USERS_ATTRIBUTES = ["aria-busy", "open"]; // they follow what the user does, and survive an update
 
 /** @param {Content} content @returns {Node[]} */
 function nodesOf(content) {
@@ -58,7 +59,7 @@ function imitate(node, model) {
         return;
     }
     for (const name of node.getAttributeNames()) {
-        if (!model.hasAttribute(name) && name !== "aria-busy")
+        if (!model.hasAttribute(name) && !USERS_ATTRIBUTES.includes(name))
             node.removeAttribute(name);
     }
     for (const { name, value } of model.attributes) {
@@ -67,7 +68,12 @@ function imitate(node, model) {
     }
     for (const name of HANDLERS)
         Reflect.set(node, name, Reflect.get(model, name));
+    const value = Reflect.get(model, "value"); // a select loses it with its options
     update(node, [...model.childNodes]);
+    if (node instanceof HTMLInputElement && node.type === "checkbox")
+        node.checked = model.hasAttribute("checked");
+    else if (node.matches("input, select") && node !== document.activeElement)
+        Reflect.set(node, "value", value);
 }
 
 /**

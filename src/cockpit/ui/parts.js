@@ -4,15 +4,27 @@
 import { el } from "./dom.js";
 import { showError } from "./messages.js";
 
-const TIMES = new Intl.DateTimeFormat(undefined, { dateStyle: "medium", timeStyle: "short", hourCycle: "h23" });
 /** @type {Record<string, Tone>} */
 const TONES = {
-    up: "good", ok: "good", down: "bad", fail: "bad", failed: "bad",
-    warn: "notice", stale: "notice", unstable: "notice",
+    up: "good", ok: "good", delivered: "good",
+    down: "bad", fail: "bad", failed: "bad", critical: "bad", refused: "bad", expired: "bad",
+    warn: "notice", warning: "notice", stale: "notice", unstable: "notice", pending: "notice",
 };
+const URL_PATTERN = /(https?:\/\/[^\s<>"]*[^\s<>".,;:!?)])/;
 
-/** @param {string} word a state, a group, a vote or a verdict */
+/** @param {string} word a state, a severity, a vote or a result */
 export const toneOf = word => TONES[word] ?? "dim";
+
+/**
+ * Planned work is not red, and a problem that needs nobody takes no green away.
+ * @param {Check} check
+ */
+export function toneOfCheck({ severity, group }) {
+    if (severity === "critical" || severity === "warning")
+        return toneOf(severity);
+    return group === "up" ? "good" : "dim";
+}
+
 /**
  * Each tone has its own shape.
  * @param {Tone} tone
@@ -20,14 +32,22 @@ export const toneOf = word => TONES[word] ?? "dim";
 export const icon = tone => el("span", { class: `icon ${tone}`, "aria-hidden": true });
 /** @param {string} text @param {Tone} tone */
 export const badge = (text, tone = "") => el("span", { class: `badge ${tone}` }, text);
-/** @param {Tone} tone @param {string} text */
-export const callout = (tone, text) => el("div", { class: `callout ${tone}` }, el("p", {}, text));
+/** @param {Tone} tone @param {string} text @param {Content} action */
+export const callout = (tone, text, action = null) =>
+    el("div", { class: `callout ${tone}` }, el("p", {}, text), action);
 /** @param {Content[]} content */
 export const actions = (...content) => el("div", { class: "actions" }, content);
-/** @param {string | number} time */
-export const timeText = time => TIMES.format(new Date(time));
-/** @param {string} from @param {string} until */
-export const periodText = (from, until) => TIMES.formatRange(new Date(from), new Date(until));
+/** @param {string} url with another scheme than http or https, it stays text */
+export const link = url =>
+    /^https?:/i.test(url) ? el("a", { href: url, target: "_blank", rel: "noopener noreferrer" }, url) : url;
+
+/**
+ * A URL with a hidden login would lead nowhere.
+ * @param {string} text
+ */
+export function withLinks(text) {
+    return text && text.split(URL_PATTERN).map((part, index) => index % 2 && !part.includes("***") ? link(part) : part);
+}
 
 /**
  * Ignores a second click, but keeps the focus.
@@ -50,6 +70,45 @@ export function button(label, action, style = "") {
     /** @param {{currentTarget: Element}} event */
     const onclick = event => whileBusy(event.currentTarget, action).catch(showError);
     return el("button", { type: "button", class: style, "data-key": label, onclick }, label);
+}
+
+/** @param {string} key @param {Content} label @param {boolean} isPressed @param {() => unknown} onclick */
+export function chip(key, label, isPressed, onclick) {
+    const attributes = { type: "button", class: "chip", "data-key": key, "aria-pressed": String(isPressed), onclick };
+    return el("button", attributes, label);
+}
+
+/**
+ * @param {string} label
+ * @param {string[][]} options each with its value and its title
+ * @param {string} chosen
+ * @param {(value: string) => unknown} choose
+ */
+export function choice(label, options, chosen, choose) {
+    /** @param {{target: HTMLSelectElement}} event */
+    const onchange = event => choose(event.target.value);
+    return el("select", { "aria-label": label, "data-key": label, onchange }, options.map(([value, title]) =>
+        el("option", { value, "data-key": value, selected: value === chosen }, title)));
+}
+
+/**
+ * Columns without a value are left out.
+ * @param {string} label
+ * @param {string[]} titles
+ * @param {Content[][]} rows
+ */
+export function table(label, titles, rows) {
+    const columns = [...titles.keys()].filter(column => rows.some(row => row[column]));
+    /** @param {Content[]} row */
+    const drawRow = row => el("tr", {}, columns.map(column => el("td", { "data-title": titles[column] }, row[column])));
+    return el("div", { class: "table", tabindex: 0, role: "group", "aria-label": label }, el("table", {},
+        el("thead", {}, el("tr", {}, columns.map(column => el("th", {}, titles[column])))),
+        el("tbody", {}, rows.map(drawRow))));
+}
+
+/** @param {string} title @param {Content} content */
+export function fold(title, content) {
+    return el("details", { class: "card", "data-key": title }, el("summary", {}, el("h2", {}, title)), content);
 }
 
 /** @param {string} title @param {Content} aside @param {Content[]} content */

@@ -2,11 +2,12 @@
 // The alerts: where notifications go.
 
 import { may } from "../access.js";
-import { addAlert, editAlert, testAlert } from "../forms/alert.js";
+import { addAlert, editAlert, linkMessages, testAlert } from "../forms/alert.js";
 import { removeObject, setEnabled } from "../forms/object.js";
-import { shortDuration } from "../forms/widgets.js";
 import { el } from "../ui/dom.js";
-import { badge, button, card, emptyState, item } from "../ui/parts.js";
+import { badge, button, card, emptyState, item, toneOf } from "../ui/parts.js";
+import { shortDuration } from "../ui/words.js";
+import { problemsOf } from "./problems.js";
 
 /** @param {Row} alert */
 function description(alert) {
@@ -18,18 +19,16 @@ function description(alert) {
     ].filter(Boolean).join(" · ");
 }
 
-/** @param {Row} alert @param {Summary} summary */
-function row(alert, summary) {
-    const failure = summary.failing_alerts.find(failing => failing.id === alert.id);
+/** @param {Row} alert @param {Problem[]} problems */
+function row(alert, problems) {
     const toggle = () => setEnabled("Alert", alert, alert.disabled);
     const content = [
         el("b", {}, alert.name),
         alert.default && badge("all checks"),
         alert.tags.map((/** @type {string} */ tag) => badge(tag)),
         alert.disabled && badge("disabled", "notice"),
-        failure && badge("failing", "bad"),
         el("p", { class: "small dim" }, description(alert)),
-        el("p", { class: "small bad" }, failure?.reason),
+        problems.map(problem => el("p", { class: `small ${toneOf(problem.severity)}` }, `${problem.fact}.`)),
     ];
     return item(alert.id, null, content,
         may("test") && button("Test", () => testAlert(alert), "quiet"),
@@ -38,9 +37,21 @@ function row(alert, summary) {
         may("configure") && button("Remove", () => removeObject("Alert", alert), "quiet danger"));
 }
 
+/** @param {string} address */
+function linksCard(address) {
+    const text = address ? `Messages link to their check at ${address}.`
+        : "A message can link to its check on this page, where you acknowledge it.";
+    return card("Links in messages", may("configure") && button("Set the address", () => linkMessages(address)),
+        el("p", { class: "dim" }, text));
+}
+
 /** @param {Cluster} cluster */
-export function alertsView({ alerts, summary }) {
-    return card("Alerts", may("configure") && button("Add alert", addAlert, "primary"),
-        alerts.map(alert => row(alert, summary)),
-        alerts.length === 0 && emptyState("No alerts", "Without an alert, an outage sends no notification."));
+export function alertsView(cluster) {
+    const { alerts, node } = cluster;
+    return [
+        card("Alerts", may("configure") && button("Add alert", addAlert, "primary"),
+            alerts.map(alert => row(alert, problemsOf(cluster, alert.id))),
+            alerts.length === 0 && emptyState("No alerts", "Without an alert, an outage sends no notification.")),
+        alerts.length > 0 && linksCard(node.CockpitUrl),
+    ];
 }

@@ -1,18 +1,25 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
-// One check: its cause, what can be done, its past, and what "quctl why" tells.
+// One check. It begins with what a person needs at night: the cause, who saw it, who was told, and the runbook.
 
 import { change, may } from "../access.js";
 import { replaceBeatUrl } from "../forms/beat-url.js";
 import { copyCheck, editCheck } from "../forms/check.js";
+import { endMaintenance, startMaintenance } from "../forms/maintenance.js";
 import { writeNote } from "../forms/note.js";
 import { removeObject, setEnabled } from "../forms/object.js";
 import * as onCall from "../forms/on-call.js";
 import { quctl } from "../host.js";
-import { bars, barsLegend, responseChart } from "../ui/charts.js";
+import { cached } from "../past.js";
+import { offerServing, readServing } from "../serving.js";
 import { el } from "../ui/dom.js";
-import { drawLines, sectionsOf } from "../ui/lines.js";
 import { showMessage } from "../ui/messages.js";
-import { actions, badge, button, callout, card, toneOf } from "../ui/parts.js";
+import { actions, badge, button, callout, emptyState, toneOfCheck, withLinks } from "../ui/parts.js";
+import { detailCards } from "./check-details.js";
+import { pastCards } from "./check-past.js";
+import { problemRow, problemsOf } from "./problems.js";
+
+/** The cause says the same as these. */
+const TOLD_BY_THE_CAUSE = ["check-down", "check-stale", "check-unstable", "check-disputed"];
 
 /** @param {Check} check */
 async function probe(check) {
@@ -25,10 +32,10 @@ function onCallButtons(check) {
     const maintenance = onCall.holdOf(check, "maintenance");
     return [
         onCall.needsAcknowledgement(check) && button("Acknowledge", () => onCall.askAndAcknowledge(check), "primary"),
-        onCall.holdOf(check, "acknowledged") && button("Unacknowledge", () => onCall.unacknowledge(check)),
+        onCall.holdOf(check, "acknowledged") && button("Unacknowledge", () => onCall.unacknowledge([check])),
         maintenance
-            ? button("End maintenance", () => onCall.endMaintenance(maintenance.name))
-            : button("Start maintenance", () => onCall.startMaintenance([check.name])),
+            ? button("End maintenance", () => endMaintenance(maintenance.name))
+            : button("Start maintenance", () => startMaintenance([check.name])),
     ];
 }
 
@@ -44,18 +51,53 @@ function settingsButtons(check) {
         mayAddAndRemove && button("Remove", () => removeObject("Check", check), "quiet danger"));
 }
 
-/** @param {Check} check */
-function overview(check) {
-    const tone = toneOf(check.group);
+/**
+ * The alerts that got DOWN for the present outage, and those that have not taken it.
+ * @param {Row} explanation
+ */
+function whoWasTold({ state, since, deliveries, alerts }) {
+    /** @type {Row[]} */
+    const downs = deliveries.filter((/** @type {Row} */ row) =>
+        state === "down" && row.event === "DOWN" && Date.parse(row.created) >= Date.parse(since));
+    const told = new Set(downs.filter(row => row.result === "delivered").map(row => row.alert));
+    const failed = downs.filter(row => row.result !== "delivered" && !told.has(row.alert));
+    return [
+        told.size > 0 ? [el("dt", {}, "Told"), el("dd", {}, [...told].join(", "))]
+            : [el("dt", {}, "Notifies"), el("dd", {}, alerts.join(", ") || "nobody")],
+        failed.length > 0 && el("dt", {}, "Not told"),
+        failed.map(row => el("dd", { class: "bad" }, `${row.alert}: ${row.answer || row.result}`)),
+    ];
+}
+
+/** @param {CheckPage} page @param {Why} why */
+function facts({ check, explanation }, why) {
+    // The escalation names the delays.
+    const isHeld = check.holds.some(hold => !["waiting", "escalating"].includes(hold.kind));
+    const reasons = check.holds.map(hold => hold.reason).filter(Boolean);
+    /** @param {string} title @param {Content[]} values */
+    const entry = (title, values) =>
+        values.length > 0 && [el("dt", {}, title), values.map(value => el("dd", {}, value))];
+    return el("dl", {},
+        whoWasTold(explanation),
+        entry("Escalation", why.escalation),
+        entry("On hold", isHeld ? [[check.held, ...reasons].join(": ")] : []),
+        entry("Runbook", explanation.description ? [withLinks(explanation.description)] : []));
+}
+
+/** @param {CheckPage} page @param {Why} why */
+function overview(page, why) {
+    const { check, problems } = page;
+    const tone = toneOfCheck(check);
     const isProbed = check.group !== "disabled" && !["beat", "node"].includes(check.type);
     return el("section", { class: "card overview" },
         el("div", { class: "spread" },
             el("div", {},
-                el("h2", {}, check.name, badge(check.text, tone)),
-                el("p", { class: "dim" }, check.target || check.type, check.tags.map(tag => badge(tag)))),
+                el("h2", {}, check.name, badge(check.state, tone)),
+                el("p", { class: "dim" }, withLinks(check.target) || check.type, check.tags.map(tag => badge(tag)))),
             settingsButtons(check)),
-        check.reason && callout(tone === "good" ? "dim" : tone, check.reason),
-        check.held && callout("notice", check.held),
+        callout(tone, why.cause),
+        problems.filter(problem => !TOLD_BY_THE_CAUSE.includes(problem.kind)).map(problemRow),
+        facts(page, why),
         actions(
             may("on-call") && onCallButtons(check),
             may("test") && isProbed && button("Probe now", () => probe(check)),
@@ -64,25 +106,36 @@ function overview(check) {
 }
 
 /**
- * @param {Cluster} cluster
+ * The list leaves out the checks of healthy nodes.
+ * @param {Summary} summary
  * @param {string} id or the name
+ * @returns {Promise<Check | undefined>}
  */
-export async function checkView(cluster, id) {
-    /** @type {[Summary, Why]} */
-    const [{ checks: [check] }, why] =
-        await Promise.all([quctl("status", "--summary", "--bars", "--", id), quctl("why", "--summary", "--", id)]);
-    const [details, votes, ...others] =
-        sectionsOf(why.lines, "Details").map(({ title, lines }) => card(title, null, drawLines(lines)));
+async function findCheck(summary, id) {
+    const node = summary.nodes.find(({ node_id: nodeId, name }) => [nodeId, name].includes(id));
+    return summary.checks.find(check => [check.id, check.name].includes(id)) ??
+        (node && (await quctl("status", "--summary", "--", node.node_id)).checks[0]);
+}
 
-    return [
-        overview(check),
-        votes,
-        details,
-        check.bars && card(`Last ${check.bars.length} days`, el("p", { class: "dim" }, check.figures),
-            bars(check.bars, "The state of each day"), barsLegend(check.bars)),
-        why.response && card("Response times from this node", el("p", { class: "dim" }, why.response),
-            why.response_times.length > 0 && responseChart(why.response_times, cluster.summary.time)),
-        card("Incidents", null, drawLines(why.incidents)),
-        others,
-    ];
+/** @param {Cluster} cluster @param {string} id or the name */
+export async function checkView(cluster, id) {
+    const check = await findCheck(cluster.summary, id);
+    if (!check)
+        return emptyState("There is no such check", "It may have been removed.",
+            el("a", { href: "#/checks" }, "All checks"));
+
+    /** @type {Why} */
+    const why = await quctl("why", "--summary", "--", check.id);
+    /** @type {CheckPage} */
+    const page = {
+        check,
+        explanation: why.explanation,
+        hours: why.response_times,
+        problems: problemsOf(cluster, check.id),
+        now: cluster.summary.time,
+    };
+    const needsServer = check.type === "beat" && !cluster.node.BeatUrl;
+    const [serving, ...cards] =
+        await Promise.all([needsServer && cached("serving", readServing), pastCards(page), detailCards(page)]);
+    return [serving && offerServing(serving, "This host takes no beats by URL."), overview(page, why), cards];
 }

@@ -1,88 +1,115 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
-// All checks in the order of the summary, with search, filters and pages.
+// The list of checks: whether each is well, and was.
 
 import { may } from "../access.js";
-import { addCheck } from "../forms/check.js";
+import { addressOfCheck, option, setOptions } from "../address.js";
 import { acknowledge, needsAcknowledgement } from "../forms/on-call.js";
+import { remedyButton } from "../forms/remedy.js";
 import { redraw } from "../live.js";
-import { bars } from "../ui/charts.js";
+import { readRecentProbes, readReports } from "../past.js";
+import { historyBars, probeBars } from "../ui/charts.js";
 import { el } from "../ui/dom.js";
-import { actions, badge, button, emptyState, icon, toneOf } from "../ui/parts.js";
-import { historyOf, requestHistory } from "./history-cache.js";
+import { actions, badge, button, chip, emptyState, icon, toneOfCheck } from "../ui/parts.js";
+import { percentText } from "../ui/words.js";
+import { findChecks, groupButtons, toolbar } from "./check-filter.js";
+import { maySelect, selectionBar, selectionBox } from "./check-selection.js";
+import { otherProblems, problemsOf } from "./problems.js";
 import { firstSteps } from "./welcome.js";
 
 const PAGE_SIZE = 50;
-const DAYS = 30;
+const PROBES_SHOWN = 30;
+const SPANS = [["probes", "Last probes"], ["", "24 hours"], ["30d", "30 days"]];
 
-const filter = { text: "", group: "", tag: "", page: 0 };
+/* ---- the past, which is read only for the checks on the screen, and after they are drawn ---- */
 
-/** @param {Partial<typeof filter>} changes */
-function setFilter(changes) {
-    Object.assign(filter, { page: 0 }, changes);
-    redraw();
+/** @type {{span: string, answers: unknown[], reports: Report[], probes: Row[]}} */
+let past = { span: "", answers: [], reports: [], probes: [] };
+
+/** @param {Check[]} checks @param {string} now */
+async function requestPast(checks, now) {
+    const span = option("past");
+    const answers = await Promise.allSettled([
+        readReports(checks, span === "30d" ? "30d" : "24h", now),
+        span === "probes" ? readRecentProbes(checks) : undefined,
+    ]).then(results => results.map(result => result.status === "fulfilled" ? result.value : undefined));
+    const isNew = span !== past.span || answers.some((answer, index) => answer !== past.answers[index]);
+    if (isNew && span === option("past")) {
+        past = { span, answers, reports: /** @type {Report[]} */ (answers[0] ?? []), probes: answers[1] ?? [] };
+        redraw();
+    }
 }
 
 /** @param {Check} check */
-function matches(check) {
-    const text = [check.name, check.type, check.target, check.reason, ...check.tags].join(" ").toLowerCase();
-    return (!filter.group || check.group === filter.group) &&
-        (!filter.tag || check.tags.includes(filter.tag)) &&
-        filter.text.toLowerCase().split(" ").every(word => text.includes(word));
+function pastOf(check) {
+    const report = past.reports.find(({ id }) => id === check.id);
+    const probes = past.probes.find(({ check_id: id }) => id === check.id);
+    const title = report && `Up for ${percentText(report.availability)} of the time that was observed, ` +
+        `which is ${percentText(report.coverage)} of the last ${past.span === "30d" ? "30 days" : "24 hours"}`;
+    const bars = past.span === "probes" ? probes && probeBars(probes.results, PROBES_SHOWN)
+        : report && historyBars(report);
+    return el("div", { class: "past" }, el("div", {}, bars),
+        el("p", { title }, report && percentText(report.availability)));
 }
 
-/** @param {Check[]} checks */
-function toolbar(checks) {
-    const tags = [...new Set([filter.tag, ...checks.flatMap(check => check.tags)])].filter(Boolean).sort();
-    /** @param {string} name @returns {(event: {target: HTMLInputElement}) => void} */
-    const sets = name => event => setFilter({ [name]: event.target.value });
+/* ---- rows stay still under the pointer and the keyboard ---- */
 
-    return el("div", { class: "toolbar" },
-        el("input", {
-            type: "search", placeholder: "Search", "aria-label": "Search", value: filter.text, oninput: sets("text"),
-        }),
-        tags.length > 0 && el("select", { "aria-label": "Tag", onchange: sets("tag") }, ["", ...tags].map(tag =>
-            el("option", { value: tag, "data-key": tag, selected: tag === filter.tag }, tag || "All tags"))),
-        may("configure") && button("Add check", addCheck, "primary"));
+/** @type {{address: string, ids: string[]}} */
+let lastDrawn = { address: "", ids: [] };
+
+/** @param {Check[]} wanted @param {Check[]} all */
+function keepStill(wanted, all) {
+    const address = JSON.stringify(cockpit.location.options);
+    const isInUse = document.querySelector(".checks:hover, .checks :focus-visible") && address === lastDrawn.address;
+    const kept = isInUse ? lastDrawn.ids.flatMap(id => all.find(check => check.id === id) ?? []) : [];
+    const shown = [...new Set([...kept, ...wanted])];
+    lastDrawn = { address, ids: shown.map(check => check.id) };
+    return shown;
 }
 
-/** @param {Summary} summary */
-function groupButtons(summary) {
-    const groups = [{ name: "", title: "All", count: summary.checks.length }, ...summary.groups]
-        .filter(group => group.count > 0 || group.name === filter.group);
-    return actions(groups.map(({ name, title, count }) => el("button", {
-        class: "chip",
-        "data-key": name,
-        "aria-pressed": String(name === filter.group),
-        onclick: () => setFilter({ group: name }),
-    }, `${title} `, el("b", {}, String(count)))));
-}
+/* ---- the list ---- */
 
 /** @param {Check} check */
-function row(check) {
-    const history = historyOf(check);
-    const tone = toneOf(check.group);
+async function acknowledgeInRow(check) {
+    const link = document.activeElement?.closest(".check")?.querySelector("a");
+    await acknowledge([check]);
+    link?.focus({ preventScroll: true }); // the button is about to disappear
+}
+
+/** @param {Check} check @param {Problem[]} problems */
+function actionOf(check, problems) {
+    if (may("on-call") && needsAcknowledgement(check))
+        return button("Acknowledge", () => acknowledgeInRow(check));
+    const lack = problems.find(problem => problem.kind === "no-alert");
+    return (lack && remedyButton(lack.remedy)) || el("p", { class: "small dim" }, check.response);
+}
+
+/** @param {Check} check @param {Cluster} cluster */
+function row(check, cluster) {
+    const problems = problemsOf(cluster, check.id);
+    const tone = toneOfCheck(check);
+    const facts = (problems.length > 0 ? problems : [check]).map(({ fact }) => fact).filter(Boolean).join(". ");
     return el("li", { class: "check", "data-key": check.id },
+        maySelect() && selectionBox([check], `Select ${check.name}`),
         icon(tone),
-        el("div", {},
-            el("a", { href: `#/checks/${encodeURIComponent(check.id)}` }, check.name),
+        el("div", { class: "name" },
+            el("a", { href: addressOfCheck(check.id) }, check.name),
             check.tags.map(tag => badge(tag)),
             el("p", { class: "small dim clipped" }, check.target || check.type)),
-        el("div", { class: "state spread" },
-            el("div", {},
-                el("p", { class: tone }, check.text),
-                el("p", { class: "small" }, check.reason),
-                el("p", { class: "small notice" }, check.held)),
-            may("on-call") && needsAcknowledgement(check) && button("Acknowledge", () => acknowledge(check))),
-        el("div", { class: "days" }, history?.bars && bars(history.bars.slice(-DAYS), `90 days: ${history.figures}`)),
-        el("div", { class: "response small dim" }, check.response));
+        el("div", { class: "state" },
+            el("p", { class: "clipped", title: check.held || undefined },
+                el("span", { class: tone }, check.text),
+                check.held && el("span", { class: "small dim" }, ` · ${check.held}`)),
+            el("p", { class: facts ? "small" : "small dim" }, facts || check.reason)),
+        pastOf(check),
+        el("div", { class: "action" }, actionOf(check, problems)));
 }
 
-/** @param {number} page @param {number} total */
+/** @param {number} page from 0 @param {number} total */
 function pager(page, total) {
     const end = Math.min((page + 1) * PAGE_SIZE, total);
     /** @param {number} step */
     const turn = step => {
-        setFilter({ page: page + step });
+        setOptions({ page: String(page + step + 1) });
         scrollTo(0, 0);
     };
     return el("div", { class: "spread" },
@@ -90,25 +117,30 @@ function pager(page, total) {
         actions(page > 0 && button("Previous", () => turn(-1)), end < total && button("Next", () => turn(1))));
 }
 
-/** @param {Summary} summary */
-function checkList(summary) {
-    const found = summary.checks.filter(matches);
-    const page = Math.min(filter.page, Math.ceil(found.length / PAGE_SIZE) - 1);
-    const shown = found.slice(page * PAGE_SIZE, (page + 1) * PAGE_SIZE);
+/** @param {Cluster} cluster */
+function checkList(cluster) {
+    const { summary } = cluster;
+    const found = findChecks(summary);
+    const page = Math.max(Math.min(Number(option("page")) || 1, Math.ceil(found.length / PAGE_SIZE)) - 1, 0);
+    const shown = keepStill(found.slice(page * PAGE_SIZE, (page + 1) * PAGE_SIZE), summary.checks);
+    const spans = SPANS.map(([span, title]) =>
+        chip(span, title, span === option("past"), () => setOptions({ past: span })));
 
-    requestHistory(shown);
+    if (shown.length > 0)
+        requestPast([...shown].sort((a, b) => a.id.localeCompare(b.id)), summary.time);
     return el("section", { class: "card", "aria-label": "Checks" },
         toolbar(summary.checks),
         el("div", { class: "spread" },
-            groupButtons(summary),
-            el("p", { class: "caption small dim" }, el("span", {}, `Last ${DAYS} days`), el("span", {}, "Response"))),
-        found.length > 0
-            ? el("ul", { class: "checks" }, shown.map(row))
+            el("div", { class: "actions" }, maySelect() && selectionBox(found, "Select all"), groupButtons(summary)),
+            el("div", { class: "actions", role: "group", "aria-label": "The time that the bars show" }, spans)),
+        shown.length > 0
+            ? el("ul", { class: "checks" }, shown.map(check => row(check, cluster)))
             : emptyState("No check matches", "Change the search or the filters."),
-        found.length > PAGE_SIZE && pager(page, found.length));
+        found.length > PAGE_SIZE && pager(page, found.length),
+        selectionBar(found));
 }
 
 /** @param {Cluster} cluster */
 export function checksView(cluster) {
-    return [firstSteps(cluster), cluster.summary.checks.length > 0 && checkList(cluster.summary)];
+    return [otherProblems(cluster), firstSteps(cluster), cluster.summary.checks.length > 0 && checkList(cluster)];
 }

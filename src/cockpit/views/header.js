@@ -3,16 +3,22 @@
 
 import { mayOnlyRead } from "../access.js";
 import { el } from "../ui/dom.js";
-import { callout, icon, toneOf } from "../ui/parts.js";
+import { icon, toneOf } from "../ui/parts.js";
 
-/** @param {Summary} summary @param {{name: string, title: string}[]} tabs @param {string} current */
-export function header(summary, tabs, current) {
-    const rest = summary.text.slice(`${summary.headline}.`.length);
+/** @param {Overview} overview */
+function toneOfAll({ severity, state }) {
+    if (severity === "critical" || severity === "warning")
+        return toneOf(severity);
+    return state === "up" ? "good" : "dim";
+}
+
+/** @param {Overview} overview @param {{name: string, title: string}[]} tabs @param {string} current */
+export function header(overview, tabs, current) {
+    const rest = `${overview.text.slice(`${overview.headline}.`.length)} ${overview.attention}`.trim();
     return [
         el("div", { class: "health", role: "status" },
-            icon(toneOf(summary.unstable ? "unstable" : summary.state)),
-            el("div", {}, el("h1", {}, summary.headline), el("p", { class: "dim" }, rest))),
-        summary.hint && callout("notice", summary.hint),
+            icon(toneOfAll(overview)),
+            el("div", {}, el("h1", {}, overview.headline), el("p", { class: "dim" }, rest))),
         mayOnlyRead() && el("p", { class: "small dim" },
             "You can only read. To make changes, turn on administrative access or ask for a role."),
         el("nav", { "aria-label": "Uptime" }, tabs.map(({ name, title }) =>

@@ -4,7 +4,8 @@
 import { quctl } from "../host.js";
 import { redraw } from "../live.js";
 import { el } from "../ui/dom.js";
-import { actions, badge, button, card, icon, item, timeText, toneOf } from "../ui/parts.js";
+import { actions, badge, button, card, icon, item, toneOf } from "../ui/parts.js";
+import { timeText } from "../ui/words.js";
 
 const VERDICTS = ["fail", "warn", "ok"];
 
@@ -38,7 +39,7 @@ function findingRow({ name, verdict, detail, remedy }) {
         el("b", {}, name),
         verdict !== "ok" && badge(verdict, toneOf(verdict)),
         el("p", { class: "small" }, detail),
-        el("p", { class: "small dim" }, remedy && `Fix: ${remedy}`),
+        remedy && el("details", { class: "small" }, el("summary", {}, "How to fix it in a shell"), remedy),
     ]);
 }
 

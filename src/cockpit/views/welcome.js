@@ -5,9 +5,11 @@ import { may, needsRoot } from "../access.js";
 import { addAlert, testAlert } from "../forms/alert.js";
 import { addCheck } from "../forms/check.js";
 import { openForm } from "../forms/form.js";
-import { announceChange, run } from "../host.js";
+import { showLog } from "../forms/remedy.js";
+import { announceChange, events, run } from "../host.js";
 import { redraw } from "../live.js";
 import { el } from "../ui/dom.js";
+import { showMessage } from "../ui/messages.js";
 import { button, card, icon, item } from "../ui/parts.js";
 
 const HIDDEN_KEY = "quptime:first-steps-hidden";
@@ -19,13 +21,17 @@ const INIT_FIELDS = [
     { name: "name", label: "Name", input: "line", help: "Set the name of this node (default: the host name)" },
     {
         name: "advertise", label: "Address", input: "line", example: "alpha.example.com:9901",
-        help: "Set the address at which other nodes will reach this one. A single host needs none.",
+        help: "Set the address at which other nodes and jobs will reach this host. You can leave it empty.",
     },
 ];
 
 let isGuiding = false;
+let isTested = false;
 
-const start = () => run(["systemctl", "enable", "--now", "quptime"], { asRoot: true });
+function start() {
+    return run(["systemctl", "enable", "--now", "quptime"], { asRoot: true })
+        .catch(() => showMessage("quptime did not start.", "bad", button("Show the log", showLog, "quiet")));
+}
 
 function initialize() {
     openForm({
@@ -67,21 +73,16 @@ export function unavailableView({ phase, problem }) {
     }
 }
 
-function endGuide() {
+function hideGuide() {
+    localStorage.setItem(HIDDEN_KEY, "yes");
     isGuiding = false;
     redraw();
 }
 
-function hideGuide() {
-    localStorage.setItem(HIDDEN_KEY, "yes");
-    endGuide();
-}
-
-/** @param {Row} alert */
-async function sendFirstTest(alert) {
-    if (await testAlert(alert))
-        endGuide();
-}
+events.addEventListener("tested", () => {
+    isTested = true;
+    redraw();
+});
 
 /**
  * Shown from a missing check or alert until a test message is delivered.
@@ -92,13 +93,15 @@ export function firstSteps({ summary, alerts }) {
     const hasAlert = alerts.length > 0;
     if (!hasCheck || (!hasAlert && may("configure") && !localStorage.getItem(HIDDEN_KEY)))
         isGuiding = true;
+    else if (isTested)
+        isGuiding = false;
     if (!isGuiding)
         return null;
 
     const steps = [
         { label: "Add a check", text: "Paste the URL of a website.", isDone: hasCheck, action: addCheck },
         { label: "Add an alert", text: "Get notified by mail, chat or phone.", isDone: hasAlert, action: addAlert },
-        { label: "Send a test", text: "Make sure that a message arrives.", action: () => sendFirstTest(alerts[0]) },
+        { label: "Send a test", text: "Make sure that a message arrives.", action: () => testAlert(alerts[0]) },
     ];
     const next = steps.find(step => !step.isDone);
     return card("First steps", hasCheck && button("Hide", hideGuide, "quiet"), steps.map((step, index) =>

@@ -1,0 +1,151 @@
+// SPDX-License-Identifier: LGPL-2.1-or-later
+// Starting, planning, editing and ending maintenance.
+
+import { change, may, needsRoot } from "../access.js";
+import { list, timeZoneName } from "../host.js";
+import { el } from "../ui/dom.js";
+import { isSame } from "./control.js";
+import { openForm } from "./form.js";
+import { report, rowWithId } from "./object.js";
+import { DURATION, REASON } from "./on-call.js";
+
+const OTHER = "other";
+const WEEKDAYS = ["Monday", "Tuesday", "Wednesday", "Thursday", "Friday", "Saturday", "Sunday"];
+/** The days of a schedule, in the syntax of systemd and in words. */
+const DAYS = new Map([
+    ...WEEKDAYS.map(day => /** @type {[string, string]} */ ([day.slice(0, 3), `Every ${day}`])),
+    ["*-*-*", "Every day"],
+    ["Mon..Fri", "Monday to Friday"],
+    ["*-*-01", "The first day of each month"],
+    [OTHER, "Other times…"],
+]);
+
+/** @param {Row} values */
+const repeats = values => values.when === "repeating";
+/** @param {Row} values */
+const repeatsSimply = values => repeats(values) && values.days !== OTHER;
+
+/** @type {Field[]} */
+const FIELDS = [
+    {
+        name: "when", label: "When", input: "choice",
+        choices: ["now", "later", "repeating"], titles: ["Now", "Later", "Repeating"],
+    },
+    {
+        name: "start", label: "Start", input: "time", required: true, help: "In your time zone",
+        isShown: values => values.when === "later",
+    },
+    {
+        name: "days", label: "Days", input: "choice", choices: [...DAYS.keys()], titles: [...DAYS.values()],
+        isShown: repeats,
+    },
+    { name: "time", label: "Start", input: "clock", required: true, isShown: repeatsSimply },
+    { name: "zone", label: "Time zone", input: "line", required: true, isShown: repeatsSimply },
+    {
+        name: "schedule", label: "Schedule", input: "line", required: true, example: "Sat *-*-08..14 22:00 UTC",
+        help: "A calendar event of systemd. The example is the second Saturday of each month",
+        isShown: values => repeats(values) && !repeatsSimply(values),
+    },
+    DURATION,
+    { name: "all", label: "All checks", input: "bool" },
+    { name: "checks", label: "Checks", input: "commas", refers_to: "checks", isShown: values => !values.all },
+    { name: "tags", label: "Or tags", input: "commas", refers_to: "tags", isShown: values => !values.all },
+    REASON,
+    { name: "announce", label: "Announcement", input: "text", help: "Status pages publish this text" },
+    { name: "name", label: "Name", input: "line", help: "By default, that of the first check or tag" },
+];
+const usualTimes = async () => ({ days: "Sun", time: "03:00", zone: await timeZoneName() });
+const allowedFields = () => FIELDS.filter(field => field.name !== "announce" || may("announce"));
+
+/**
+ * "Sun 04:00 Europe/Berlin" has the days "Sun", a time and a zone.
+ * @param {string} schedule
+ */
+function partsOf(schedule) {
+    const [, days = "*-*-*", time, zone] = schedule.match(/^(?:(\S+) )?(\d\d:\d\d) (\S+)$/) ?? [];
+    return time && DAYS.has(days) ? { days, time, zone } : { days: OTHER };
+}
+
+/** @param {string} schedule */
+export function scheduleText(schedule) {
+    const { days, time, zone } = partsOf(schedule);
+    return days === OTHER ? schedule : `${DAYS.get(days)} at ${time}, ${zone}`;
+}
+
+/** @param {Row} values of the form @returns {Row} the fields for the daemon */
+function windowOf({ when, days, time, zone, ...fields }) {
+    if (when === "later" && !fields.start)
+        throw Object.assign(new Error("enter a date and a time"), { field: "start" });
+    if (repeatsSimply({ when, days }))
+        return { ...fields, schedule: [days === "*-*-*" ? "" : days, time, zone].filter(Boolean).join(" ") };
+    if (when === "repeating" && !fields.schedule)
+        throw Object.assign(new Error("enter the times"), { field: "schedule" });
+    return fields;
+}
+
+/** @param {Row} fields an announcement needs a second right */
+const actionFor = fields => fields.announce && needsRoot("announce") ? "announce" : "on-call";
+
+/** @param {string[]} checks their names */
+export async function startMaintenance(checks) {
+    openForm({
+        title: "Maintenance",
+        intro: el("p", { class: "dim" }, "An outage during maintenance sends no message, and does not count as down."),
+        fields: allowedFields(),
+        values: { checks, ...await usualTimes() },
+        verb: "Save",
+        async submit(values) {
+            const [, version] = await change(actionFor(values), "AddWindow", windowOf(values));
+            report(values.when === "now" ? "Started the maintenance." : "Planned the maintenance.", version);
+        },
+    });
+}
+
+/** @param {string} id or the name */
+export async function editMaintenance(id) {
+    const row = rowWithId(await list("ListWindows"), id);
+    const times = row.schedule ? { when: "repeating", ...partsOf(row.schedule) } : { when: "later" };
+    const when = { ...FIELDS[0], choices: ["later", "repeating"], titles: ["Once", "Repeating"] };
+    return openForm({
+        title: `Edit the maintenance ${row.name}`,
+        fields: [when, ...allowedFields().slice(1)],
+        values: { ...row, ...await usualTimes(), ...times },
+        verb: "Save",
+        async submit(values, form) {
+            const emptied = { start: "", schedule: "", checks: [], tags: [], reason: "", duration: "" };
+            const wanted = { ...emptied, ...form.control("announce") && { announce: "" }, ...windowOf(values) };
+            const changes =
+                Object.fromEntries(Object.entries(wanted).filter(([key, value]) => !isSame(value, row[key])));
+            if (isSame(changes, {}))
+                return;
+            const [version] = await change(actionFor({ ...row, ...changes }), "EditWindow", row.id, changes);
+            report("Saved the maintenance.", version);
+        },
+    });
+}
+
+/** @param {string} name */
+export function extendMaintenance(name) {
+    openForm({
+        title: `Extend the maintenance ${name}`,
+        fields: [{ ...DURATION, label: "By" }],
+        verb: "Extend",
+        async submit({ duration = DURATION.default }) {
+            const [version] = await change("on-call", "ExtendWindow", name, duration);
+            report("Extended the maintenance.", version);
+        },
+    });
+}
+
+/** @param {string} name */
+export function endMaintenance(name) {
+    openForm({
+        title: `End the maintenance ${name}?`,
+        intro: "It ends for all its checks. Those that are still down send notifications.",
+        verb: "End",
+        async submit() {
+            const [version] = await change("on-call", "EndWindow", name);
+            report("Ended the maintenance.", version);
+        },
+    });
+}

@@ -1,0 +1,66 @@
+// SPDX-License-Identifier: LGPL-2.1-or-later
+// Which alerts notify about a check, and why. A box shows the effect, and not one of the two stored lists.
+
+import { currentCluster } from "../live.js";
+import { el, update } from "../ui/dom.js";
+import { shortDuration } from "../ui/words.js";
+
+/**
+ * Why the alert applies although the check does not name it, or "".
+ * @param {Row} alert
+ * @param {string[]} tags of the check
+ */
+function inheritance(alert, tags) {
+    const tag = tags.find(candidate => alert.tags.includes(candidate));
+    if (alert.default)
+        return "all checks";
+    return tag ? `tag ${tag}` : "";
+}
+
+/** @type {Maker} */
+function notifiedWidget(field, [alertIds, suppressedIds]) {
+    const [named, suppressed] = [new Set(alertIds), new Set(suppressedIds)];
+    const content = el("div", { class: "names actions", role: "group", "aria-label": field.label });
+    const alerts = currentCluster()?.alerts ?? [];
+
+    /** @param {Row} alert @param {string[]} tags */
+    function checkbox(alert, tags) {
+        const { name } = alert;
+        const reason = inheritance(alert, tags);
+        const checked = Boolean(reason || named.has(name)) && !suppressed.has(name);
+        const remarks =
+            [reason, alert.after !== "0s" && `after ${shortDuration(alert.after)}`, alert.disabled && "disabled"];
+
+        function oninput() {
+            named.delete(name);
+            suppressed.delete(name);
+            if (checked && reason)
+                suppressed.add(name);
+            else if (!checked && !reason)
+                named.add(name);
+        }
+        return el("label", { class: "chip", "data-key": name },
+            el("input", { type: "checkbox", checked, oninput }),
+            name,
+            el("span", { class: "small dim" }, remarks.filter(Boolean).join(", ")));
+    }
+
+    /** @param {Row} values */
+    function follow({ tags = [] }) {
+        update(content, alerts.length > 0 ? alerts.map(alert => checkbox(alert, tags))
+            : el("p", { class: "dim" }, "There is no alert yet."));
+    }
+
+    return { content, follow, read: () => [[...named], [...suppressed]] };
+}
+
+/**
+ * Replaces the two lists of alerts among the fields of a check with one.
+ * @param {Field[]} fields
+ * @returns {Field[]}
+ */
+export function withOneListOfAlerts(fields) {
+    const parts = ["alert_ids", "suppress_alert_ids"];
+    return fields.filter(field => field.name !== parts[1])
+        .map(field => field.name === parts[0] ? { ...field, parts, help: "", make: notifiedWidget } : field);
+}

@@ -1,0 +1,61 @@
+// SPDX-License-Identifier: LGPL-2.1-or-later
+// The daemon says as data what mends a problem or a warning. A terminal makes a command of it, and this a button.
+
+import { may } from "../access.js";
+import { currentCluster } from "../live.js";
+import { button } from "../ui/parts.js";
+import { addAlert, editAlert, testAlert } from "./alert.js";
+import { addCheck, editCheck } from "./check.js";
+import { editMaintenance } from "./maintenance.js";
+import { setEnabled } from "./object.js";
+import { editPage } from "./page.js";
+
+/** @param {string[]} path */
+const go = (...path) => cockpit.location.go(path);
+/** @param {string} name the daemon takes it for an ID too */
+const objectNamed = name => ({ id: name, name });
+
+export const showLog = () => cockpit.jump("/system/logs#/?priority=info&service=quptime.service");
+
+/**
+ * `act` gets the subject. If it returns a form, that shows the remedy's field.
+ * @type {Record<string, {label: string, needs?: Action, tab?: string, act: (subject: string) => unknown}>}
+ */
+const BUTTONS = {
+    "add-check": { label: "Add a check", needs: "configure", act: () => addCheck() },
+    "edit-check": { label: "Edit the check", needs: "configure", tab: "checks", act: name => editCheck(name) },
+    "enable-check": { label: "Enable", needs: "pause", act: name => setEnabled("Check", objectNamed(name), true) },
+    "explain-check": { label: "Details", act: name => go("checks", name) },
+    acknowledge: { label: "Details", act: name => go("checks", name) },
+    "add-alert": { label: "Add an alert", needs: "configure", act: () => addAlert() },
+    "edit-alert": { label: "Edit the alert", needs: "configure", tab: "alerts", act: name => editAlert(name) },
+    "enable-alert": {
+        label: "Enable the alert", needs: "pause", tab: "alerts",
+        act: name => setEnabled("Alert", objectNamed(name), true),
+    },
+    "test-alert": { label: "Send a test", needs: "test", tab: "alerts", act: name => testAlert(objectNamed(name)) },
+    "edit-window": { label: "Edit the maintenance", needs: "on-call", act: name => editMaintenance(name) },
+    "remove-window": { label: "Show the maintenance", act: () => go("maintenance") },
+    "edit-page": { label: "Edit the page", needs: "configure", tab: "pages", act: name => editPage(name) },
+    "show-log": { label: "Show the log", act: showLog },
+};
+/** The other remedies concern the hosts, and the doctor explains them. */
+const OTHER_BUTTON = { label: "Examine", act: () => go("nodes") };
+
+/** @param {Remedy | undefined} remedy */
+export function remedyButton(remedy) {
+    if (!remedy?.action || remedy.action === "none" || !currentCluster())
+        return null;
+    const { label, needs, tab, act } = BUTTONS[remedy.action] ?? OTHER_BUTTON;
+    const isOnItsPage = label === "Details" && cockpit.location.path.length > 1;
+    if (isOnItsPage)
+        return null;
+    if (tab && !remedy.subject)
+        return button(`Show the ${tab}`, () => go(tab));
+
+    async function mend() {
+        const form = /** @type {import("./form.js").Form | undefined} */ (await act(remedy?.subject ?? ""));
+        form?.reveal?.(remedy?.field ?? "");
+    }
+    return (!needs || may(needs)) && button(label, mend);
+}

@@ -1,0 +1,67 @@
+// SPDX-License-Identifier: LGPL-2.1-or-later
+// Whether this host serves status pages and takes beats. One socket does both.
+
+import { isAdministrator } from "./access.js";
+import { openForm } from "./forms/form.js";
+import { announceEdit, run } from "./host.js";
+import { currentCluster } from "./live.js";
+import { el } from "./ui/dom.js";
+import { showMessage } from "./ui/messages.js";
+import { button, callout } from "./ui/parts.js";
+
+const UNIT = "quptime-http-public.socket";
+
+/** @typedef {{state: "missing" | "off" | "local" | "on", origin: string}} Serving */
+
+/** @param {string} host */
+const isLoopback = host => /^(localhost|127\..*|\[::1\]|)$/.test(host);
+
+/** The name by which other hosts most likely reach this one. */
+async function nameOfHost() {
+    const advertised = currentCluster()?.node.Advertise.replace(/:\d+$/, "") ?? "";
+    return [advertised, location.hostname].find(host => !isLoopback(host)) ?? (await run(["uname", "-n"])).trim();
+}
+
+/** @returns {Promise<Serving>} */
+export async function readServing() {
+    const unit = await run(["systemctl", "show", "--property=LoadState,ActiveState,Listen", UNIT]);
+    const [, address = "", port = ""] = unit.match(/^Listen=(.*):(\d+) /m) ?? [];
+    if (!unit.includes("LoadState=loaded"))
+        return { state: "missing", origin: "" };
+    if (!unit.includes("ActiveState=active"))
+        return { state: "off", origin: "" };
+    if (isLoopback(address))
+        return { state: "local", origin: "" };
+    const host = ["[::]", "0.0.0.0"].includes(address) ? await nameOfHost() : address;
+    return { state: "on", origin: `http://${host}:${port}` };
+}
+
+export const EXPOSURE = "Anyone who reaches TCP port 9902 of this host can then read the status pages, and jobs with " +
+    "a token can report there. The connection is not encrypted.";
+
+export function serve() {
+    return run(["systemctl", "enable", "--now", UNIT], { asRoot: true }).finally(announceEdit);
+}
+
+function askAndServe() {
+    openForm({
+        title: "Serve status pages and take beats?",
+        intro: EXPOSURE,
+        verb: "Serve",
+        submit: () => serve().then(() => showMessage("This host now serves status pages and takes beats.")),
+    });
+}
+
+/**
+ * Says what is missing, if anything is.
+ * @param {Serving} serving
+ * @param {string} fact
+ * @param {() => unknown} action
+ */
+export function offerServing({ state }, fact, action = askAndServe) {
+    if (state === "missing")
+        return callout("notice", `${fact} Install the package quptime-http.`);
+    return state === "off" && callout("notice", fact, isAdministrator()
+        ? button("Serve from this host", action)
+        : el("p", { class: "small dim" }, "An administrator can turn that on."));
+}

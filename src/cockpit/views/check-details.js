@@ -1,0 +1,82 @@
+// SPDX-License-Identifier: LGPL-2.1-or-later
+// The folded parts of a check's page: votes, notifications and settings.
+
+import { readCheck } from "../forms/check.js";
+import { fieldsOf, isSet } from "../forms/object.js";
+import { cached } from "../past.js";
+import { el } from "../ui/dom.js";
+import { fold, table, toneOf } from "../ui/parts.js";
+import { millisecondsOf, millisecondsText, resultText, secondsText, shortDuration, timeText } from "../ui/words.js";
+
+/** @param {Row} vote */
+function voteCells(vote) {
+    const phases = [vote.resolve, vote.connect, vote.tls, vote.first_byte, vote.total].map(millisecondsOf);
+    const isSilent = vote.result === "silent";
+    return [
+        vote.name,
+        el("span", { class: toneOf(vote.result) }, resultText(vote.result), !isSilent && !vote.counts && " (too old)"),
+        !isSilent && `${secondsText(millisecondsOf(vote.age) / 1000)} ago`,
+        ...phases.map(ms => ms > 0 && millisecondsText(ms)),
+        vote.address,
+        vote.detail,
+    ];
+}
+
+/** @param {Row} explanation */
+function votes({ votes: rows, majority, voters, rounds_needed: rounds }) {
+    const titles = ["Node", "Result", "When", "Lookup", "Connect", "TLS", "First byte", "Total", "Address", "Detail"];
+    const who = voters > 1 ? `${majority} of ${voters} nodes see` : "this host sees";
+    return [
+        table("Votes", titles, rows.map(voteCells)),
+        el("p", { class: "small dim" }, `The state changes when ${who} the other one, ${rounds} times in a row.`),
+    ];
+}
+
+/** @param {Row} delivery */
+const deliveryCells = delivery => [
+    timeText(delivery.at || delivery.created),
+    delivery.event,
+    delivery.alert,
+    delivery.recipient,
+    el("span", { class: toneOf(delivery.result) }, delivery.result),
+    delivery.node_name,
+    delivery.answer,
+];
+
+/** @param {Row[]} deliveries */
+function notifications(deliveries) {
+    const titles = ["When", "Message", "Alert", "Recipient", "Result", "Sent by", "Reply"];
+    return deliveries.length > 0
+        ? table("Notifications", titles, deliveries.map(deliveryCells))
+        : el("p", { class: "dim" }, "None since the nodes started. The incidents name the alerts of older ones.");
+}
+
+/** @param {Field} field @param {any} value */
+function valueText(field, value) {
+    if (field.secret)
+        return value.credential ? `the credential ${value.credential}` : "set, and hidden";
+    if (field.input === "bool" || field.input === "file")
+        return "yes";
+    if (field.input === "duration")
+        return shortDuration(value);
+    return [value].flat().join(field.input === "lines" ? "\n" : ", ");
+}
+
+/** @param {Check} check */
+async function settings(check) {
+    const [fields, row] = await Promise.all([fieldsOf("Check", check.type), readCheck(check.id)]);
+    const shown = fields.filter(field => isSet(field, row) || (field.everyday && field.default));
+    return el("dl", {}, shown.map(field => [
+        el("dt", {}, field.label),
+        el("dd", {}, isSet(field, row) ? valueText(field, row[field.name]) : field.default),
+    ]));
+}
+
+/** @param {CheckPage} page */
+export async function detailCards({ check, explanation }) {
+    return [
+        fold("Votes and timings", votes(explanation)),
+        fold("Notifications", notifications(explanation.deliveries)),
+        fold("Settings", await cached(`settings ${check.id}`, () => settings(check))),
+    ];
+}

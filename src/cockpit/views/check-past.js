@@ -1,0 +1,168 @@
+// SPDX-License-Identifier: LGPL-2.1-or-later
+// The cards about a check's past: its figures, probes, response times and incidents.
+
+import { option, setOptions } from "../address.js";
+import { list } from "../host.js";
+import { cached, readIncidents, readReports } from "../past.js";
+import { barsLegend, failuresText, historyBars, probeBars, responseChart } from "../ui/charts.js";
+import { el } from "../ui/dom.js";
+import { actions, callout, card, chip, toneOf } from "../ui/parts.js";
+import {
+    countText, dayText, millisecondsOf, millisecondsText, percentText, secondsText, timeText,
+} from "../ui/words.js";
+import { incidentRow, incompleteHistory } from "./incidents.js";
+
+const HOUR_MS = 3600 * 1000;
+const DAY_MS = 24 * HOUR_MS;
+const PROBES_KEPT = 60;
+const INCIDENTS_SHOWN = 10;
+const HOURS_FOR_A_CHART = 3;
+
+/* ---- figures ---- */
+
+/** @param {string} title @param {string} value @param {string} remark @param {Tone} tone */
+function figure(title, value, remark, tone = "") {
+    return el("div", { class: "card figure", "data-key": title },
+        el("p", { class: "small dim" }, title),
+        el("b", { class: tone }, value),
+        el("p", { class: "small dim" }, remark));
+}
+
+/** @param {string} title @param {Report | undefined} report */
+function availabilityFigure(title, report) {
+    const remarks = report && [
+        report.down > 0 ? `down for ${secondsText(report.down, report.at_least)}` : report.availability && "no outage",
+        report.blind > 0 && `${percentText(report.coverage)} observed`,
+    ];
+    const remark = remarks?.filter(Boolean).join(", ") || "nothing recorded yet";
+    return figure(title, percentText(report?.availability), remark);
+}
+
+/** @param {CheckPage} page */
+function expiryFigure({ explanation, problems, now }) {
+    const days = Math.floor((Date.parse(explanation.certificate_expires) - Date.parse(now)) / DAY_MS);
+    const problem = problems.find(({ kind }) => kind === "check-expiring");
+    return figure(explanation.type === "domain" ? "Registration" : "Certificate",
+        days < 0 ? "expired" : `${countText(days, "day")} left`,
+        `until ${timeText(explanation.certificate_expires)}`, problem ? toneOf(problem.severity) : "");
+}
+
+/** @param {Row} explanation */
+function runFigures({ last_beat: last, next_beat: next, running_since: running, beat_duration: duration }) {
+    const took = millisecondsOf(duration);
+    return [
+        figure("Last run", last ? timeText(last) : "none", took > 0 ? `took ${secondsText(took / 1000)}` : ""),
+        running ? figure("Running since", timeText(running), "") : figure("Next run", next ? timeText(next) : "–", ""),
+    ];
+}
+
+/** @param {CheckPage} page @param {Report | undefined} day @param {Report | undefined} month */
+function figures(page, day, month) {
+    const { check, explanation } = page;
+    return el("div", { class: "figures" },
+        availabilityFigure("Last 24 hours", day),
+        availabilityFigure("Last 30 days", month),
+        check.response && figure("Response", check.response, "of the last probe"),
+        explanation.certificate_expires && expiryFigure(page),
+        check.type === "beat" && runFigures(explanation));
+}
+
+/* ---- probes and response times ---- */
+
+/** @param {Row} vote */
+function probesRow({ node_id: id, name, recent }) {
+    const results = recent.map((/** @type {Row} */ probe) => probe.result);
+    return el("div", { class: "probes", "data-key": id },
+        el("b", {}, name), probeBars(results, PROBES_KEPT), el("p", { class: "small dim" }, failuresText(results)));
+}
+
+/** @param {Row} vote @returns {Chart} */
+function chartOfProbes({ name, recent }) {
+    /** @type {(Stretch & {ms: number, result: string})[]} */
+    const probes = recent.map((/** @type {Row} */ { result, total }, /** @type {number} */ index) => {
+        const ms = millisecondsOf(total);
+        return { from: index, to: index + 1, ms, result, text: result === "ok" ? millisecondsText(ms) : result };
+    });
+    return {
+        from: Math.min(probes.length - PROBES_KEPT / 2, 0),
+        to: probes.length,
+        columns: probes.filter(probe => probe.result === "ok"),
+        outages: probes.filter(probe => probe.result === "failed"),
+        firstText: `${countText(probes.length, "probe")} from ${name}`,
+    };
+}
+
+/** @param {Row[]} times @param {Row[]} incidents @param {string} now @param {boolean} byDay @returns {Chart} */
+function chartOfTimes(times, incidents, now, byDay) {
+    const [step, count, startText] = byDay ? [DAY_MS, 30, dayText] : [HOUR_MS, 24, timeText];
+    const to = (Math.floor(Date.parse(now) / step) + 1) * step;
+    const from = to - count * step;
+    const columns = times.map(time => {
+        const [start, ms] = [Date.parse(time.start), time.sum / time.count / 1000];
+        return { from: start, to: start + step, ms, text: `${startText(start)}: mean ${millisecondsText(ms)}` };
+    });
+    const outages = incidents.filter(incident => incident.down > 0).map(incident => ({
+        from: Date.parse(incident.start),
+        to: Date.parse(incident.end || now),
+        text: `${timeText(incident.start)}: down for ${secondsText(incident.down, incident.at_least)}`,
+    }));
+    /** @param {Stretch} stretch */
+    const isShown = stretch => stretch.to > from;
+    return { from, to, columns: columns.filter(isShown), outages: outages.filter(isShown), firstText: startText(from) };
+}
+
+/** @param {CheckPage} page @param {Row[]} incidents */
+async function responseCard({ check, explanation, hours, now }, incidents) {
+    /** @type {Row[]} */
+    const voters = explanation.votes.filter((/** @type {Row} */ vote) => vote.recent.length > 0);
+    const voter = voters.find(vote => vote.node_id === explanation.node_id) ?? voters[0];
+    const span = option("chart") || (hours.length < HOURS_FOR_A_CHART ? "probes" : "24h");
+    const readDays = () => list("GetResponseTimes", check.id, { days: true });
+    const times = span === "30d" ? await cached(`days ${check.id}`, readDays).catch(() => []) : hours;
+    const chart = span === "probes" ? voter && chartOfProbes(voter)
+        : chartOfTimes(times, incidents, now, span === "30d");
+    const spans = [["probes", "Last probes"], ["24h", "24 hours"], ["30d", "30 days"]]
+        .map(([name, title]) => chip(name, title, name === span, () => setOptions({ chart: name })));
+
+    return card("Response times", actions(spans), chart?.columns.length
+        ? responseChart(chart)
+        : el("p", { class: "dim" }, "No probe of this host has passed in this time."));
+}
+
+/* ---- all ---- */
+
+/** @param {Row[]} incidents @param {boolean} isComplete @param {Report | undefined} report @param {string} now */
+function incidentsCard(incidents, isComplete, report, now) {
+    const older = incidents.length - INCIDENTS_SHOWN;
+    return card("Incidents", el("p", { class: "small dim" }, "Last 90 days"),
+        !isComplete && incompleteHistory(),
+        report && [historyBars(report), barsLegend("90 days ago")],
+        incidents.slice(0, INCIDENTS_SHOWN).map(row => incidentRow(row, now, { when: timeText, namesCheck: false })),
+        incidents.length === 0 && el("p", { class: "dim" }, "No incident is recorded."),
+        older > 0 && el("p", {}, el("a", { href: "#/history" }, `${older} more in the history`)));
+}
+
+/**
+ * A new check has no history for a moment, and a damaged one must not hide the state.
+ * @param {CheckPage} page
+ */
+export async function pastCards(page) {
+    const { check, explanation, now } = page;
+    const from = new Date(Date.parse(now) - 90 * DAY_MS).toISOString();
+    /** @param {"24h" | "30d" | "90d"} span */
+    const readReport = span => readReports([check], span, now).then(([row]) => row, () => undefined);
+    const [day, month, quarter, past] = await Promise.all([
+        readReport("24h"), readReport("30d"), readReport("90d"),
+        readIncidents({ checks: [check.id], from }).catch(error => ({ incidents: [], isComplete: true, error })),
+    ]);
+    const isProbed = !["beat", "node"].includes(check.type);
+    const isDamaged = "error" in past && past.error.name !== "org.quptime1.Error.NotFound";
+
+    return [
+        figures(page, day, month),
+        isProbed && check.group !== "disabled" && card("Recent probes", null, explanation.votes.map(probesRow)),
+        isProbed && await responseCard(page, past.incidents),
+        isDamaged ? callout("notice", past.error.message)
+            : incidentsCard(past.incidents, past.isComplete, quarter, now),
+    ];
+}

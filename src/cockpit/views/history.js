@@ -1,0 +1,106 @@
+// SPDX-License-Identifier: LGPL-2.1-or-later
+// One month: the incidents of all checks by day, and the report.
+
+import { addressOfCheck, option, setOptions } from "../address.js";
+import { quctl, quctlText } from "../host.js";
+import { cached, readIncidents } from "../past.js";
+import { el } from "../ui/dom.js";
+import { actions, badge, button, card, chip, choice, emptyState, table } from "../ui/parts.js";
+import { clockText, countText, dayText, percentText, secondsText } from "../ui/words.js";
+import { incidentRow, incompleteHistory } from "./incidents.js";
+
+const MONTHS_OFFERED = 24;
+const ROWS_STEP = 100;
+const MONTH_NAMES = new Intl.DateTimeFormat(undefined, { month: "long", year: "numeric" });
+
+/** @param {string} now @returns {{name: string, title: string, from: string, to: string}[]} newest first */
+function recentMonths(now) {
+    const today = new Date(now);
+    /** @param {number} back */
+    const startOf = back => new Date(today.getFullYear(), today.getMonth() - back);
+    return Array.from({ length: MONTHS_OFFERED }, (_, back) => ({
+        name: `${startOf(back).getFullYear()}-${String(startOf(back).getMonth() + 1).padStart(2, "0")}`,
+        title: MONTH_NAMES.format(startOf(back)),
+        from: startOf(back).toISOString(),
+        to: startOf(back - 1).toISOString(),
+    }));
+}
+
+const rowsShown = () => Number(option("rows")) || ROWS_STEP;
+
+/** @param {number} total */
+function showMore(total) {
+    return total > rowsShown() && el("div", { class: "spread" },
+        el("p", { class: "dim" }, `${rowsShown()} of ${total}`),
+        button("Show more", () => setOptions({ rows: String(rowsShown() + ROWS_STEP) })));
+}
+
+/** @param {{from: string, to: string}} month @param {string} now */
+async function incidentsByDay({ from, to }, now) {
+    const { incidents, isComplete } = await readIncidents({ from, to });
+    const rows = incidents.slice(0, rowsShown()).map((incident, index) => [
+        dayText(incident.start) !== dayText(incidents[index - 1]?.start ?? 0) &&
+            el("h3", { "data-key": dayText(incident.start) }, dayText(incident.start)),
+        incidentRow(incident, now, { when: clockText, namesCheck: true }),
+    ]);
+    return [
+        !isComplete && incompleteHistory(),
+        rows.length > 0 ? rows : emptyState("No incidents", "No outage is recorded in this month."),
+        showMore(incidents.length),
+    ];
+}
+
+/** @param {string} month */
+async function downloadCsv(month) {
+    const file = new Blob([await quctlText("report", `--month=${month}`, "--csv")], { type: "text/csv" });
+    const link = el("a", { href: URL.createObjectURL(file), download: `quptime-${month}.csv` });
+    link.click();
+    URL.revokeObjectURL(link.href);
+}
+
+/** @param {Report} row */
+function reportCells(row) {
+    return [
+        [row.removed ? row.name : el("a", { href: addressOfCheck(row.id) }, row.name),
+            row.node && badge("node"), row.removed && badge("removed")],
+        el("span", { class: row.down > 0 ? "bad" : "" }, percentText(row.availability)),
+        percentText(row.coverage),
+        String(row.incidents),
+        row.down > 0 && secondsText(row.down, row.at_least),
+        row.longest > 0 && secondsText(row.longest, row.at_least),
+        row.maintenance > 0 && secondsText(row.maintenance),
+        row.unstable > 0 && secondsText(row.unstable),
+    ];
+}
+
+/** @param {string} month */
+async function monthlyReport(month) {
+    /** @type {Report[]} */
+    const rows = await cached(month, () => quctl("report", `--month=${month}`));
+    const worstFirst = [...rows].sort((a, b) => Number(a.node) - Number(b.node) || b.down - a.down);
+    const titles = ["Check", "Availability", "Observed", "Incidents", "Down", "Longest", "Maintenance", "Unstable"];
+    if (rows.length === 0)
+        return emptyState("No report", "Nothing is recorded in this month.");
+    return [
+        el("div", { class: "spread" },
+            el("p", { class: "small dim" }, `${countText(rows.length, "check")}. Availability is the share of the ` +
+                "observed time in which a check was up, without maintenance."),
+            button("Download CSV", () => downloadCsv(month))),
+        table("Report", titles, worstFirst.slice(0, rowsShown()).map(reportCells)),
+        showMore(rows.length),
+    ];
+}
+
+/** @param {Cluster} cluster */
+export async function historyView({ summary }) {
+    const months = recentMonths(summary.time);
+    const month = months.find(({ name }) => name === option("month")) ?? months[0];
+    const isReport = option("show") === "report";
+    const controls = actions(
+        chip("incidents", "Incidents", !isReport, () => setOptions({ show: "", rows: "" })),
+        chip("report", "Report", isReport, () => setOptions({ show: "report", rows: "" })),
+        choice("Month", months.map(({ name, title }) => [name, title]), month.name,
+            name => setOptions({ month: name, rows: "" })));
+    return card("History", controls,
+        await (isReport ? monthlyReport(month.name) : incidentsByDay(month, summary.time)));
+}

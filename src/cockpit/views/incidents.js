@@ -1,0 +1,95 @@
+// SPDX-License-Identifier: LGPL-2.1-or-later
+// An outage or another period from the history, with what can be done about it.
+
+import { change, may } from "../access.js";
+import { addressOfCheck } from "../address.js";
+import { openForm } from "../forms/form.js";
+import { explainOutage } from "../forms/note.js";
+import { el } from "../ui/dom.js";
+import { showMessage } from "../ui/messages.js";
+import { badge, button, callout, icon, item } from "../ui/parts.js";
+import { secondsText, timeText } from "../ui/words.js";
+
+export const incompleteHistory = () =>
+    callout("notice", "This node lacks a part of the history, which counts as not observed.");
+
+/** @param {Row} incident */
+const isWithdrawn = incident => Boolean(incident.withdrawn_by) && incident.down === 0 && Boolean(incident.end);
+
+/** @param {Row} incident */
+function withdraw(incident) {
+    openForm({
+        title: `Was this outage of ${incident.check} a false alarm?`,
+        intro: `The outage of ${timeText(incident.start)} leaves the status pages, and counts as not observed.`,
+        fields: [{ name: "reason", label: "Reason", input: "line", required: true, help: "It is not public" }],
+        verb: "Withdraw",
+        async submit({ reason = "" }) {
+            await change("configure", "WithdrawOutage", incident.check_id, { at: incident.start, reason });
+            showMessage("Withdrew the outage.");
+        },
+    });
+}
+
+/** @param {Row} incident */
+async function reinstate(incident) {
+    await change("configure", "ReinstateOutage", incident.check_id, { at: incident.start });
+    showMessage("The outage counts again.");
+}
+
+/** @param {Row} incident @param {string} now @returns {{tone: Tone, text: string}} */
+function describe(incident, now) {
+    const length = secondsText(Math.max(Date.parse(incident.end || now) - Date.parse(incident.start), 0) / 1000);
+    if (incident.kind === "unstable")
+        return { tone: "notice", text: `unstable for ${length}` };
+    if (incident.kind !== "outage")
+        return { tone: "dim", text: `${incident.check ? "not" : "Nothing was"} observed for ${length}` };
+    if (isWithdrawn(incident))
+        return { tone: "dim", text: `false alarm of ${length}` };
+    if (incident.planned)
+        return { tone: "dim", text: `down in maintenance for ${length}` };
+    return { tone: "bad", text: `down for ${secondsText(incident.down, incident.at_least)}` };
+}
+
+/** @param {Row} incident */
+function remarks(incident) {
+    /** @param {string} what @param {string} user @param {string} reason */
+    const byUser = (what, user, reason) => user && `${what} by ${user}${reason && `: ${reason}`}`;
+    return [
+        incident.outages > 1 && `Went down ${incident.outages} times`,
+        incident.unobserved && "Had not ended when the monitoring stopped",
+        incident.notified.length > 0 && `Alerts: ${incident.notified.join(", ")}`,
+        byUser("Acknowledged", incident.acknowledged_by, incident.acknowledged_reason),
+        byUser("Withdrawn", incident.withdrawn_by, incident.withdrawn_reason),
+    ].filter(Boolean).join(" · ");
+}
+
+/** @param {Row} incident */
+function buttonsOf(incident) {
+    if (incident.kind !== "outage" || incident.planned)
+        return null;
+    if (isWithdrawn(incident))
+        return may("configure") && button("It was real", () => reinstate(incident), "quiet");
+    return [
+        may("announce") && button("Write a note", () => explainOutage(incident), "quiet"),
+        may("configure") && incident.end && button("False alarm", () => withdraw(incident), "quiet"),
+    ];
+}
+
+/**
+ * @param {Row} incident
+ * @param {string} now
+ * @param {{when: (time: string) => string, namesCheck: boolean}} style
+ */
+export function incidentRow(incident, now, { when, namesCheck }) {
+    const { tone, text } = describe(incident, now);
+    const content = [
+        el("p", {},
+            el("b", { class: "when" }, when(incident.start)),
+            namesCheck && incident.check && [el("a", { href: addressOfCheck(incident.check_id) }, incident.check), " "],
+            text,
+            !incident.end && badge("ongoing", tone)),
+        el("p", { class: "small" }, [incident.cause, ...incident.later_causes].filter(Boolean).join("; then ")),
+        el("p", { class: "small dim" }, remarks(incident)),
+    ];
+    return item(`${incident.kind} ${incident.check_id} ${incident.start}`, icon(tone), content, buttonsOf(incident));
+}

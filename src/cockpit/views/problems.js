@@ -1,0 +1,28 @@
+// SPDX-License-Identifier: LGPL-2.1-or-later
+// The daemon's list of problems. This page has no rule of its own about what needs attention.
+
+import { remedyButton } from "../forms/remedy.js";
+import { el } from "../ui/dom.js";
+import { card, icon, item, toneOf } from "../ui/parts.js";
+
+/** @param {{severity: string}} problem or a check */
+export const needsAttention = problem => ["critical", "warning"].includes(problem.severity);
+
+/** @param {Cluster} cluster @param {string} id of a check, an alert or a node */
+export const problemsOf = (cluster, id) => cluster.overview.problems.filter(problem => problem.subject_id === id);
+
+/** @param {Problem} problem */
+export function problemRow(problem) {
+    return item(problem.id, icon(toneOf(problem.severity)), el("p", {}, `${problem.fact}.`),
+        remedyButton(problem.remedy));
+}
+
+/**
+ * The problems of checks lead the list below.
+ * @param {Cluster} cluster
+ */
+export function otherProblems({ overview, summary }) {
+    const listed = new Set(summary.checks.map(check => check.id));
+    const others = overview.problems.filter(problem => needsAttention(problem) && !listed.has(problem.subject_id));
+    return others.length > 0 && card("Needs attention", null, others.map(problemRow));
+}
