@@ -151,6 +151,8 @@ CheckList *check_list_free(CheckList *list) {
         if (!list)
                 return NULL;
 
+        /* GTK may keep a row, such as that with the focus, and unbind it after the list is gone. */
+        (void) g_signal_handlers_disconnect_by_data(gtk_list_view_get_factory(list->view), list);
         gtk_list_view_set_model(list->view, NULL);
         gtk_list_view_set_factory(list->view, NULL);
         g_ptr_array_unref(list->bound);
