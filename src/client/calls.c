@@ -72,8 +72,23 @@ static bool may_change(const Method *method) {
         return method && (method->action || !*method->results);
 }
 
-int client_error_from_bus(ClientError *reterr, const sd_bus_error *error, int r, const Method *method,
-                usec_t timeout) {
+static int not_allowed(const Client *client, const char *text, ClientError *reterr) {
+        const ClientOptions *options = &client->connection.options;
+        const int length = (int) strlen(text) - g_str_has_suffix(text, ".");
+        const char *at;
+
+        if (options->way != CLIENT_HOST)
+                return client_error_set(reterr, -EACCES, "%.*s. Run quctl as root or as the daemon's user.",
+                                length, text);
+        at = strrchr(options->where, '@');
+        return client_error_set(reterr, -EACCES,
+                        "%.*s. Use \"-H root@%s\", or add a polkit rule on the node; see \"man "
+                        "quptime-maintenance\".",
+                        length, text, at ? at + 1 : options->where);
+}
+
+int client_error_from_bus(const Client *client, ClientError *reterr, const sd_bus_error *error, int r,
+                const Method *method, usec_t timeout) {
         const bool is_ours = error->name && g_str_has_prefix(error->name, BUS_NAME ".Error.");
         const char *text = error->message && *error->message ? error->message : g_strerror(-r);
         const int code = code_of(error, r);
@@ -104,8 +119,7 @@ int client_error_from_bus(ClientError *reterr, const sd_bus_error *error, int r,
                                 may_change(method) ? MAYBE_APPLIED ". " : "");
         case EACCES:
         case EPERM:
-                return client_error_set(reterr, -EACCES, "%.*s. Run quctl as root or as the daemon's user.",
-                                (int) strlen(text) - g_str_has_suffix(text, "."), text);
+                return not_allowed(client, text, reterr);
         case EBADR: /* an unknown method */
                 return client_error_set(reterr, code, "The daemon is too old for this request: %s", text);
         default:
@@ -113,8 +127,8 @@ int client_error_from_bus(ClientError *reterr, const sd_bus_error *error, int r,
         }
 }
 
-int client_error_from_reply(
-                ClientError *reterr, sd_bus_message *reply, const Method *method, usec_t timeout) {
+int client_error_from_reply(const Client *client, ClientError *reterr, sd_bus_message *reply,
+                const Method *method, usec_t timeout) {
         const sd_bus_error *error = sd_bus_message_get_error(reply);
         int r;
 
@@ -124,7 +138,7 @@ int client_error_from_reply(
         /* sd-bus has one name for an answer that is late and for one that will never come */
         if (r == -ETIMEDOUT && !sd_bus_is_open(sd_bus_message_get_bus(reply)))
                 r = -ECONNRESET;
-        return client_error_from_bus(reterr, error, r, method, timeout);
+        return client_error_from_bus(client, reterr, error, r, method, timeout);
 }
 
 int client_error_not_understood(ClientError *reterr, const char *text) {
@@ -246,7 +260,7 @@ int client_call(Client *client, const char *name, const char *json, Answer **ret
         r = sd_bus_call(client->connection.bus, request, timeout, &error, &reply);
         agent_stop(agent);
         if (r < 0)
-                return client_error_from_bus(reterr, &error, r, method, timeout);
+                return client_error_from_bus(client, reterr, &error, r, method, timeout);
 
         r = answer_read(method, reply, &answer, reterr);
         if (r >= 0 && ret)
@@ -354,7 +368,8 @@ static int on_answer(sd_bus_message *reply, void *userdata, sd_bus_error *reterr
 
         if (begin_asking(call, reply))
                 return 0;
-        if (client_error_from_reply(&call->error, reply, call->method, call->timeout) < 0 && repeat(call))
+        if (client_error_from_reply(call->client, &call->error, reply, call->method, call->timeout) < 0 &&
+                        repeat(call))
                 return 0;
         if (call->error.code == 0)
                 (void) answer_read(call->method, reply, &call->answer, &call->error);

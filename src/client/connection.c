@@ -196,16 +196,29 @@ static int open_bus(Connection *connection, ClientError *reterr) {
         return use_bus(connection, TAKE_PTR(connection->bus), reterr);
 }
 
+/* ssh has printed the cause itself, and the error is only that of the closed pipe. */
+static int no_login(const char *host, int error, ClientError *reterr) {
+        g_autofree char *login = ssh_login_command(host);
+
+        return client_error_set(reterr, -ENOTCONN,
+                        "Cannot reach the message bus of %s: %s. Check that \"%s\" logs in, and that the "
+                        "host runs systemd.",
+                        host, g_strerror(-error), login);
+}
+
 static int open_remote(Connection *connection, ClientError *reterr) {
         const char *name;
         int r;
 
         r = connection_open_again(connection);
         if (r < 0 && connection->options.on_desktop)
-                return client_error_set(reterr, -ENOTCONN, "Cannot run ssh: %s.", g_strerror(-r));
+                return client_error_set(reterr, -ENOTCONN, "Cannot run ssh: %s. Install the OpenSSH client.",
+                                g_strerror(-r));
         /* waits for the bus's greeting: ssh is then connected, or has printed why it is not */
         if (r >= 0 && !connection->ssh)
                 r = sd_bus_get_unique_name(connection->bus, &name);
+        if (r < 0 && connection->options.way == CLIENT_HOST)
+                return no_login(connection->options.where, r, reterr);
         if (r < 0)
                 return client_error_set(reterr, -ENOTCONN, "Cannot reach the message bus of %s: %s.",
                                 connection->options.where, g_strerror(-r));

@@ -23,11 +23,11 @@ void client_note_time(Client *client, const NodeInfo *node); /* it was read just
 
 usec_t client_timeout(const Client *client, const Method *method);
 /* Converts a D-Bus error to *reterr and returns its code. method: NULL for a call that only reads. */
-int client_error_from_bus(
-                ClientError *reterr, const sd_bus_error *error, int r, const Method *method, usec_t timeout);
+int client_error_from_bus(const Client *client, ClientError *reterr, const sd_bus_error *error, int r,
+                const Method *method, usec_t timeout);
 /* Converts the reply to an asynchronous call. 0: no error. */
-int client_error_from_reply(
-                ClientError *reterr, sd_bus_message *reply, const Method *method, usec_t timeout);
+int client_error_from_reply(const Client *client, ClientError *reterr, sd_bus_message *reply,
+                const Method *method, usec_t timeout);
 int client_error_not_understood(ClientError *reterr, const char *text);
 /* Completes the answered calls, after the live copy was refreshed or failed. */
 void calls_settle(Client *client);

@@ -119,7 +119,7 @@ int client_read_node(Client *client, NodeInfo **ret, ClientError *reterr) {
                 return client_error_set(reterr, r, "Cannot create the request: %s.", g_strerror(-r));
         r = sd_bus_call(client->connection.bus, request, timeout, &error, &reply);
         if (r < 0)
-                return client_error_from_bus(reterr, &error, r, /* method= */ NULL, timeout);
+                return client_error_from_bus(client, reterr, &error, r, /* method= */ NULL, timeout);
         r = properties_read(reply, &node_info_type, node);
         if (r < 0)
                 return client_error_not_understood(reterr, g_strerror(-r));
@@ -162,7 +162,8 @@ static int page_ask(Client *client, unsigned offset, ListPage *page, ClientError
                 return r;
         r = sd_bus_call_async(client->connection.bus, &page->slot, request, on_page, page,
                         client_timeout(client, method));
-        return r < 0 ? client_error_from_bus(reterr, &SD_BUS_ERROR_NULL, r, /* method= */ NULL, 0) : 0;
+        return r < 0 ? client_error_from_bus(client, reterr, &SD_BUS_ERROR_NULL, r, /* method= */ NULL, 0)
+                     : 0;
 }
 
 static int page_wait(Client *client, ListPage *page, sd_bus_message **ret, ClientError *reterr) {
@@ -177,9 +178,9 @@ static int page_wait(Client *client, ListPage *page, sd_bus_message **ret, Clien
                         r = 0;
         }
         if (!page->reply)
-                return client_error_from_bus(reterr, &SD_BUS_ERROR_NULL, r, /* method= */ NULL, 0);
-        r = client_error_from_reply(
-                        reterr, page->reply, /* method= */ NULL, client_timeout(client, /* method= */ NULL));
+                return client_error_from_bus(client, reterr, &SD_BUS_ERROR_NULL, r, /* method= */ NULL, 0);
+        r = client_error_from_reply(client, reterr, page->reply, /* method= */ NULL,
+                        client_timeout(client, /* method= */ NULL));
         if (r >= 0)
                 *ret = TAKE_PTR(page->reply);
         return r;

@@ -239,7 +239,7 @@ static bool is_failure(Live *live, sd_bus_message *reply) {
         const usec_t timeout = client_timeout(live->client, /* method= */ NULL);
         ClientError error = {};
 
-        if (client_error_from_reply(&error, reply, /* method= */ NULL, timeout) == 0)
+        if (client_error_from_reply(live->client, &error, reply, /* method= */ NULL, timeout) == 0)
                 return false;
         if (!sd_bus_is_open(live->client->connection.bus) ||
                         (live->client->connection.ssh && error.code == -ETIMEDOUT))

@@ -106,9 +106,73 @@ Ssh *ssh_free(Ssh *ssh) {
         return NULL;
 }
 
-/* Without the list of methods, "Permission denied" is about a socket or a file. */
+/* ---- errors ---- */
+
+typedef enum Cause {
+        CAUSE_OTHER,
+        CAUSE_REJECTED,
+        CAUSE_HOST_KEY,
+        CAUSE_NAME,
+        CAUSE_NO_NETWORK,
+        CAUSE_NO_BRIDGE
+} Cause;
+
+static Cause cause_of(const char *error) {
+        static const struct {
+                const char *phrase;
+                Cause cause;
+        } phrases[] = {
+                /* Without the list of methods, "Permission denied" is about a socket or a file. */
+                { "Permission denied (", CAUSE_REJECTED },
+                { "Too many authentication failures", CAUSE_REJECTED },
+                { "Host key verification failed", CAUSE_HOST_KEY },
+                { "Could not resolve hostname", CAUSE_NAME }, { "Network is unreachable", CAUSE_NO_NETWORK },
+                { "systemd-stdio-bridge", CAUSE_NO_BRIDGE }, /* each shell has its own "not found" */
+        };
+
+        for (size_t i = 0; i < G_N_ELEMENTS(phrases); i++)
+                if (strstr(error, phrases[i].phrase))
+                        return phrases[i].cause;
+        return CAUSE_OTHER;
+}
+
 bool ssh_is_rejection(const char *error) {
-        return strstr(error, "Permission denied (") || strstr(error, "Too many authentication failures");
+        return cause_of(error) == CAUSE_REJECTED;
+}
+
+bool ssh_fits_offline(const char *error) {
+        const Cause cause = cause_of(error);
+
+        return cause == CAUSE_NAME || cause == CAUSE_NO_NETWORK;
+}
+
+char *ssh_login_command(const char *host) {
+        g_autofree char *destination = destination_of(host);
+
+        return g_strconcat("ssh ", destination, NULL);
+}
+
+static char *next_step(Cause cause, const char *host) {
+        g_autofree char *login = ssh_login_command(host);
+
+        switch (cause) {
+        case CAUSE_REJECTED:
+                return g_strdup("Load your key with \"ssh-add\", or install it with \"ssh-copy-id\".");
+        case CAUSE_HOST_KEY:
+                return g_strdup_printf("Run \"%s\" in a terminal to check the host key.", login);
+        case CAUSE_NAME:
+                return g_strdup("Check the host name and your network.");
+        case CAUSE_NO_BRIDGE:
+                return g_strdup("Choose a node that runs systemd.");
+        default:
+                return g_strdup_printf("Try \"%s\" in a terminal.", login);
+        }
+}
+
+char *ssh_explain(const char *error, const char *host) {
+        g_autofree char *step = next_step(cause_of(error), host);
+
+        return g_strconcat(error, g_str_has_suffix(error, ".") ? " " : ". ", step, NULL);
 }
 
 char *ssh_read_error(Ssh *ssh) {
@@ -119,7 +183,7 @@ char *ssh_read_error(Ssh *ssh) {
                 return NULL;
         for (char *end; (end = strchr(line, '\n')); line = end + 1) {
                 *end = '\0';
-                if (ssh_is_rejection(line))
+                if (cause_of(line) != CAUSE_OTHER)
                         break;
         }
         return g_utf8_make_valid(g_strchomp(line), -1);

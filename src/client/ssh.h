@@ -17,7 +17,13 @@ bool ssh_host_is_valid(const char *host);
 int ssh_open(const char *host, Ssh **ret, sd_bus **ret_bus);
 Ssh *ssh_free(Ssh *ssh); /* ends the process */
 
-/* Of the lines that ssh has printed since the previous call, the one that reports a rejected login, or else
- * the last. Not escaped; NULL: none. Caller frees. */
+/* Of the lines that ssh has printed since the previous call, the first that names a known cause, or else the
+ * last. Not escaped; NULL: none. Caller frees. */
 char *ssh_read_error(Ssh *ssh);
 bool ssh_is_rejection(const char *error);
+/* Whether ssh would fail in this way on a computer without a network. */
+bool ssh_fits_offline(const char *error);
+
+/* The error, and a sentence with the next step. Caller frees. */
+char *ssh_explain(const char *error, const char *host);
+char *ssh_login_command(const char *host); /* "ssh ann@alpha"; caller frees */

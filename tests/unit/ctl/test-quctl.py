@@ -1055,6 +1055,7 @@ while True:
         )
         self.assertEqual(done.returncode, 3, done)
         self.assertIn("error: Cannot reach the message bus of bravo: ", done.stderr)
+        self.assertIn('Check that "ssh bravo" logs in', done.stderr)
         self.assertIn("Cannot reach", self.error("-M", "no-such-machine", "status", status=3))
 
     def test_places_exclude_each_other(self):
