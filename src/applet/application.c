@@ -6,16 +6,17 @@
 #include <glib-unix.h>
 
 #include "applet/dialogs.h"
+#include "applet/hosts.h"
 #include "applet/notifications.h"
 #include "applet/options.h"
 #include "applet/panel.h"
 #include "applet/requests.h"
 #include "applet/settings.h"
 #include "applet/text.h"
+#include "applet/unit.h"
 #include "applet/wake.h"
 #include "applet/window.h"
 #include "base/names.h"
-#include "client/ssh.h"
 
 #define ID_FAILED "failed" /* the notification of a request */
 
@@ -24,6 +25,9 @@ typedef struct Applet {
         Options options;
         Board *board;
         Feed *feed;
+        char *hosts;        /* of the feed; NULL: it uses no ssh */
+        bool is_remembered; /* a start without options would reach the same daemon */
+        bool is_unchosen;   /* see feed_set_unchosen() */
         Notifications *notifications;
         unsigned timer; /* for the notifications */
         Panel *panel;   /* NULL: there is no session bus */
@@ -95,13 +99,21 @@ static void on_closed(void *userdata) {
         feed_set_live(applet->feed, false);
 }
 
+static void update_window(void *userdata) {
+        const Applet *applet = userdata;
+
+        if (applet->window)
+                window_update(applet->window, !applet->panel || panel_is_missing(applet->panel),
+                                applet->is_remembered);
+}
+
 static GtkWindow *present_window(Applet *applet) {
         static const WindowObserver observer = { .shown = on_shown, .closed = on_closed };
 
         if (!applet->window) {
                 applet->window = window_new(
                                 GTK_APPLICATION(applet->application), applet->board, &observer, applet);
-                window_update(applet->window);
+                update_window(applet);
                 feed_set_live(applet->feed, true);
         }
         gtk_window_present(window_widget(applet->window));
@@ -113,11 +125,14 @@ static GtkWindow *present_window(Applet *applet) {
 static void on_updated(void *userdata) {
         Applet *applet = userdata;
 
+        if (applet->is_unchosen && applet->board->is_current) { /* from now on, this daemon is missed */
+                applet->is_unchosen = false;
+                (void) settings_set_hosts("", /* reterr= */ NULL);
+        }
         (void) update_notifications(applet);
         if (applet->panel)
                 panel_update(applet->panel);
-        if (applet->window)
-                window_update(applet->window);
+        update_window(applet);
 }
 
 static void on_disconnecting(void *userdata) {
@@ -130,7 +145,9 @@ static void on_disconnecting(void *userdata) {
 static void on_woken(void *userdata, bool has_slept) {
         const Applet *applet = userdata;
 
-        feed_wake(applet->feed, has_slept);
+        feed_set_network(applet->feed, wake_has_network());
+        if (has_slept || wake_has_network())
+                feed_wake(applet->feed, has_slept);
 }
 
 /* Forgets all about the previous daemon. */
@@ -145,20 +162,33 @@ static void follow(Applet *applet, ClientWay way, const char *where) {
         applet->notifications = notifications_new(&sink, applet);
         applet->feed = feed_new(applet->board, way, where, &observer, applet);
         feed_set_live(applet->feed, applet->window != NULL);
+        feed_set_network(applet->feed, wake_has_network());
+        g_free(applet->hosts);
+        applet->hosts = way == CLIENT_HOST ? g_strdup(where) : NULL;
 }
 
-static void on_request_done(void *userdata, const char *title, const char *reason) {
-        Applet *applet = userdata;
-        g_autofree char *body = shown_notification(reason);
+static void show_failure(
+                Applet *applet, const char *const *check_ids, const char *title, const char *reason) {
+        g_autofree char *text = g_strconcat(title, ". ", reason, NULL), *body = shown_notification(reason);
+        const bool is_repeated = notifications_repeat(applet->notifications, check_ids, text);
 
-        if (!reason) {
-                on_withdraw(applet, ID_FAILED);
-                if (applet->window)
-                        window_show_toast(applet->window, title);
-        } else if (applet->window && gtk_window_is_active(window_widget(applet->window)))
+        if (applet->window && gtk_window_is_active(window_widget(applet->window)))
                 dialog_show_error(window_widget(applet->window), title, reason);
-        else
+        else if (!is_repeated)
                 on_notify(applet, &(Notification){ ID_FAILED, title, body, URGENCY_NORMAL });
+}
+
+static void on_request_done(
+                void *userdata, const char *const *check_ids, const char *title, const char *reason) {
+        Applet *applet = userdata;
+
+        if (reason) {
+                show_failure(applet, check_ids, title, reason);
+                return;
+        }
+        on_withdraw(applet, ID_FAILED);
+        if (applet->window)
+                window_show_toast(applet->window, title);
 }
 
 /* ---- actions ---- */
@@ -205,21 +235,23 @@ static void on_maintenance(GSimpleAction *action, GVariant *argument, void *user
 }
 
 static void on_host(GSimpleAction *action, GVariant *argument, void *userdata) {
-        const char *host = g_variant_get_string(argument, NULL);
+        const char *hosts = g_variant_get_string(argument, NULL);
         g_autoptr(GError) error = NULL;
         Applet *applet = userdata;
 
-        if (*host && !ssh_host_is_valid(host))
+        if (!hosts_are_valid(hosts))
                 return;
-        follow(applet, *host ? CLIENT_HOST : CLIENT_SYSTEM, host);
-        if (!settings_set_host(host, &error))
-                on_request_done(applet, "Cannot remember the host", error->message);
+        follow(applet, *hosts ? CLIENT_HOST : CLIENT_SYSTEM, hosts);
+        applet->is_unchosen = false;
+        applet->is_remembered = settings_set_hosts(hosts, &error);
+        if (!applet->is_remembered)
+                show_failure(applet, (const char *[]){ NULL }, "Cannot remember the hosts", error->message);
 }
 
 static void on_preferences(GSimpleAction *action, GVariant *argument, void *userdata) {
         Applet *applet = userdata;
 
-        dialog_show_preferences(present_window(applet), applet->board->summary.host);
+        dialog_show_preferences(present_window(applet), applet->hosts);
 }
 
 static void on_about(GSimpleAction *action, GVariant *argument, void *userdata) {
@@ -270,9 +302,15 @@ static void on_startup(GApplication *application, Applet *applet) {
         add_actions(applet);
         applet->board = board_new();
         follow(applet, way, where);
+        applet->is_remembered = options_use_settings(&applet->options);
+        applet->is_unchosen = applet->is_remembered && !where && !settings_starts_at_login();
+        if (applet->is_unchosen)
+                feed_set_unchosen(applet->feed);
+        unit_feed_watchdog();
         applet->wake = wake_new(on_woken, applet);
         if (bus)
-                applet->panel = panel_new(bus, G_ACTION_GROUP(application), applet->board);
+                applet->panel = panel_new(
+                                bus, G_ACTION_GROUP(application), applet->board, update_window, applet);
         (void) g_unix_signal_add(SIGTERM, on_terminate, application);
         (void) g_unix_signal_add(SIGINT, on_terminate, application);
         g_application_hold(application); /* it runs until the user quits it */
@@ -292,6 +330,7 @@ static void on_shutdown(GApplication *application, Applet *applet) {
         applet->feed = feed_free(applet->feed);
         applet->notifications = notifications_free(applet->notifications);
         applet->board = board_free(applet->board);
+        g_clear_pointer(&applet->hosts, g_free);
         on_withdraw(applet, ID_FAILED);
 }
 

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "applet/board.h"
 
+#include "applet/due.h"
 #include "base/limits.h"
 #include "base/list.h"
 #include "base/text.h"
@@ -13,6 +14,7 @@ Board *board_new(void) {
         board->rows = g_list_store_new(APPLET_TYPE_ROW);
         board->by_id = g_hash_table_new(g_str_hash, g_str_equal);
         board->down = g_ptr_array_new();
+        board->due = problem_list_new();
         board_update(board, &(DaemonView){ .is_connecting = true });
         return board;
 }
@@ -22,6 +24,7 @@ Board *board_free(Board *board) {
                 return NULL;
         g_hash_table_unref(board->by_id);
         g_ptr_array_unref(board->down);
+        g_ptr_array_unref(board->due);
         g_object_unref(board->rows);
         summary_done(&board->summary);
         g_free(board);
@@ -82,32 +85,6 @@ static void set_checks(Board *board, const GPtrArray *checks) {
                         added->pdata, added->len);
 }
 
-static bool is_newly_down(const Board *board, const CheckInfo *check) {
-        return check_info_state(check) == CHECK_DOWN &&
-               usec_sub(board->now_realtime, check->since) < BEHIND_MAX_USEC;
-}
-
-/* The daemon reports a dependency as a hold only for an alert. This desktop may be the only recipient. */
-static void mark_behind(Board *board, const GPtrArray *checks) {
-        g_autoptr(GHashTable) down = g_hash_table_new(g_str_hash, g_str_equal);
-
-        FOREACH (const CheckInfo, check, checks)
-                if (check->check.id && check->check.name && is_newly_down(board, check)) {
-                        g_hash_table_add(down, check->check.id);
-                        g_hash_table_add(down, check->check.name);
-                }
-        FOREACH (const CheckInfo, check, checks) {
-                Row *row = board_find(board, check->check.id ?: "");
-
-                if (!row)
-                        continue;
-                row->is_behind = false;
-                for (char **other = check->check.depends_on; other && *other; other++)
-                        row->is_behind |= row_has_hold(row, HOLD_NO_ALERT) && is_newly_down(board, check) &&
-                                          g_hash_table_contains(down, *other);
-        }
-}
-
 static void place_rows(Board *board, const ClusterReading *reading) {
         g_autoptr(GPtrArray) checks = checks_by_urgency(reading);
 
@@ -123,7 +100,7 @@ static void place_rows(Board *board, const ClusterReading *reading) {
 }
 
 static Counts count_and_list_down(Board *board) {
-        Counts counts = { .stale = g_ptr_array_new() };
+        Counts counts = {};
         GHashTableIter iter;
         Row *row;
 
@@ -133,8 +110,6 @@ static Counts count_and_list_down(Board *board) {
                 if (row->is_hidden)
                         continue;
                 counts.in[row->state]++;
-                if (row->stale && !row_is_held(row))
-                        g_ptr_array_add(counts.stale, row->id);
                 if (row->state == ROW_DOWN)
                         g_ptr_array_add(board->down, row);
         }
@@ -154,11 +129,10 @@ void board_update(Board *board, const DaemonView *view) {
         board->now_realtime = view->now_realtime;
         if (view->checks) {
                 set_checks(board, view->checks);
-                mark_behind(board, view->checks);
+                due_update(board, &reading, overview, view->summary);
         }
         place_rows(board, &reading);
         counts = count_and_list_down(board);
         summary_done(&board->summary);
         summary_init(&board->summary, view, overview, &counts);
-        g_ptr_array_unref(counts.stale);
 }

@@ -15,6 +15,8 @@ typedef struct Board {
         GListStore *rows;  /* of Row, in no order */
         GHashTable *by_id; /* ID -> Row, both borrowed */
         GPtrArray *down;   /* of Row, borrowed: those that are down, by place */
+        GPtrArray *due;    /* of Problem: those that are due, except outages, which the rows have */
+        uint64_t n_due[_PROBLEM_KIND_MAX]; /* also counts those beyond the limit of the list */
         Summary summary;
         bool is_current;     /* false: the rows are the last known ones */
         usec_t now_realtime; /* the cluster's time at the last update */

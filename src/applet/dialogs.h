@@ -5,7 +5,9 @@
 
 #include <adwaita.h>
 
-/* host: the current one, or NULL. A new host activates the action "host" of the application. */
-void dialog_show_preferences(GtkWindow *parent, const char *host);
+/* hosts: the current ones, or NULL */
+void dialog_show_preferences(GtkWindow *parent, const char *hosts);
+/* Activates the action "host" of the application with the text of the entry, or shows why it is invalid. */
+bool dialog_apply_hosts(GtkEditable *entry);
 void dialog_show_about(GtkWindow *parent);
 void dialog_show_error(GtkWindow *parent, const char *title, const char *text);

@@ -1,31 +1,196 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+/* Each host has a link, and normally only the link in use is started. If that fails or lacks a quorum, the
+ * next one is started beside it, and so on in turn. A link that has failed retries by itself, so the feed
+ * takes the first host that returns. */
+
 #include "applet/feed.h"
 
+#include <assert.h>
+
+#include "applet/hosts.h"
 #include "client/main-loop.h"
+#include "client/ssh.h"
+#include "client/summary.h"
 
 #define UPDATE_MSEC 100 /* a burst of signals costs one pass over the checks in this time */
+
+/* The later, the better. */
+typedef enum LinkState { LINK_STOPPED, LINK_FAILED, LINK_CONNECTING, LINK_NO_QUORUM, LINK_WELL } LinkState;
+
+typedef struct Link {
+        Feed *feed;
+        char *where;
+        ClientLoop *loop; /* NULL: it is stopped */
+        bool connected;
+} Link;
 
 struct Feed {
         Board *board;
         const FeedObserver *observer;
         void *userdata;
         ClientWay way;
-        char *where;
-        ClientLoop *loop;
+        Link links[HOSTS_MAX];
+        size_t n_links;
+        Link *used; /* it is never stopped */
         unsigned timer;
-        bool connected;
         bool live;
+        bool has_network;
+        bool is_unchosen;
 };
 
-/* ---- the client ---- */
+static gboolean on_timer(void *userdata);
+
+static void update_soon(Feed *feed) {
+        if (feed->timer == 0)
+                feed->timer = g_timeout_add(UPDATE_MSEC, on_timer, feed);
+}
+
+/* ---- one link ---- */
+
+static Client *link_client(const Link *link) {
+        return link->loop ? client_loop_client(link->loop) : NULL;
+}
+
+static const char *link_problem(const Link *link) {
+        return link_client(link) ? client_problem(link_client(link)) : client_loop_error(link->loop);
+}
+
+static LinkState link_state(const Link *link) {
+        const Client *client = link_client(link);
+
+        if (!link->loop)
+                return LINK_STOPPED;
+        if (link_problem(link))
+                return LINK_FAILED;
+        if (!client || client_read_at(client) == 0)
+                return LINK_CONNECTING;
+        return client_node(client)->quorum ? LINK_WELL : LINK_NO_QUORUM;
+}
+
+/* Such a link is never stopped, because a new one would not wait before its next login. */
+static bool link_is_denied(const Link *link) {
+        return link_client(link) && client_is_denied(link_client(link));
+}
+
+static void link_set_polling(const Link *link) {
+        if (!link_client(link))
+                return;
+        client_set_polling(link_client(link), link->feed->live && link == link->feed->used);
+        client_loop_wake(link->loop);
+}
+
+static void link_refresh(const Link *link) {
+        if (link_client(link))
+                client_refresh(link_client(link));
+        if (link->loop)
+                client_loop_wake(link->loop);
+}
+
+static void on_changed(void *userdata) {
+        const Link *link = userdata;
+
+        update_soon(link->feed);
+}
+
+static void on_idle(void *userdata) {
+        Link *link = userdata;
+
+        if (!link_client(link))
+                update_soon(link->feed);
+        else if (!link->connected) {
+                link->connected = true;
+                link_set_polling(link);
+        }
+}
+
+static void link_start(Link *link) {
+        static const ClientObserver client_observer = { .frugal = true, .changed = on_changed };
+        const ClientOptions options = { .way = link->feed->way, .where = link->where, .on_desktop = true };
+
+        link->connected = false;
+        link->loop = client_loop_new(&options, &client_observer, on_idle, link);
+        /* Input and drawing come first. A long list is read between frames. */
+        client_loop_set_priority(link->loop, G_PRIORITY_DEFAULT_IDLE);
+        update_soon(link->feed);
+}
+
+static void link_stop(Link *link) {
+        if (link == link->feed->used)
+                link->feed->observer->disconnecting(link->feed->userdata);
+        link->loop = client_loop_free(link->loop);
+}
+
+/* ---- the choice of a link ---- */
+
+/* The first link in that state, beginning with the one in use. NULL: there is none. */
+static Link *find_link(Feed *feed, LinkState state) {
+        for (size_t i = 0; i < feed->n_links; i++) {
+                Link *link = &feed->links[((size_t) (feed->used - feed->links) + i) % feed->n_links];
+
+                if (link_state(link) == state)
+                        return link;
+        }
+        return NULL;
+}
+
+static void use_best_link(Feed *feed) {
+        Link *before = feed->used, *best = find_link(feed, LINK_WELL) ?: find_link(feed, LINK_NO_QUORUM);
+
+        if (!best || best == before)
+                return;
+        feed->observer->disconnecting(feed->userdata);
+        feed->used = best;
+        link_set_polling(before);
+        link_set_polling(best);
+}
+
+static void start_and_stop_links(Feed *feed) {
+        Link *next = find_link(feed, LINK_STOPPED);
+
+        if (link_state(feed->used) != LINK_WELL) {
+                if (next && !find_link(feed, LINK_CONNECTING))
+                        link_start(next);
+                return;
+        }
+        for (Link *link = feed->links; link < feed->links + feed->n_links; link++)
+                if (link != feed->used && !link_is_denied(link))
+                        link_stop(link);
+}
+
+/* ---- the board ---- */
+
+/* Neither sign is enough alone. A network may lack a default route, and ssh also calls the network
+ * unreachable if it has tried the IPv6 address of a dead host last. */
+static Absence absence_of(const Feed *feed) {
+        if (feed->is_unchosen)
+                return ABSENCE_UNCHOSEN;
+        if (feed->has_network || feed->way != CLIENT_HOST)
+                return ABSENCE_NO_ANSWER;
+        for (const Link *link = feed->links; link < feed->links + feed->n_links; link++)
+                if (!ssh_fits_offline(link_problem(link)))
+                        return ABSENCE_NO_ANSWER;
+        return ABSENCE_OFFLINE;
+}
+
+/* Every link has failed. */
+static void list_failures(const Feed *feed, GString *hosts, GString *problems) {
+        for (const Link *link = feed->links; link < feed->links + feed->n_links; link++) {
+                const bool is_first = link == feed->links;
+
+                g_string_append_printf(hosts, "%s%s", is_first ? "" : ", ", link->where ?: "");
+                if (feed->n_links > 1)
+                        g_string_append_printf(problems, "%s%s: ", is_first ? "" : "\n", link->where);
+                g_string_append(problems, link_problem(link));
+        }
+}
 
 static DaemonView view_of(const Client *client, const GPtrArray *no_checks) {
         DaemonView view = {
-                .problem = client_problem(client),
-                .is_connecting = !client_problem(client) && client_read_at(client) == 0,
                 .node = client_node(client),
                 .peers = client_peers(client),
                 .alerts = client_alerts(client),
+                .summary = client_summary(client),
                 .now_realtime = client_time(client),
         };
 
@@ -36,64 +201,55 @@ static DaemonView view_of(const Client *client, const GPtrArray *no_checks) {
         return view;
 }
 
-static gboolean on_timer(void *userdata) {
+static void update_board(Feed *feed) {
         g_autoptr(GPtrArray) no_checks = g_ptr_array_new();
+        g_autoptr(GString) hosts = g_string_new(NULL), problems = g_string_new(NULL);
+        const Link *connecting = find_link(feed, LINK_CONNECTING);
+        const Client *client = link_client(feed->used);
+        DaemonView view = client ? view_of(client, no_checks) : (DaemonView){};
+
+        if (link_state(feed->used) >= LINK_NO_QUORUM) {
+                view.host = feed->used->where;
+                feed->is_unchosen = false;
+        } else if (connecting) {
+                view.host = connecting->where;
+                view.is_connecting = true;
+        } else {
+                list_failures(feed, hosts, problems);
+                view.host = hosts->str;
+                view.problem = problems->str;
+                view.absence = absence_of(feed);
+        }
+        if (feed->way != CLIENT_HOST)
+                view.host = NULL;
+        board_update(feed->board, &view);
+}
+
+static gboolean on_timer(void *userdata) {
         Feed *feed = userdata;
-        const Client *client = client_loop_client(feed->loop);
-        const char *error = client_loop_error(feed->loop);
-        DaemonView view = client ? view_of(client, no_checks)
-                                 : (DaemonView){ .problem = error, .is_connecting = !error };
 
         feed->timer = 0;
-        view.host = feed->way == CLIENT_HOST ? feed->where : NULL;
-        board_update(feed->board, &view);
+        use_best_link(feed);
+        start_and_stop_links(feed);
+        update_board(feed);
         feed->observer->updated(feed->userdata);
         return G_SOURCE_REMOVE;
 }
 
-static void on_changed(void *userdata) {
-        Feed *feed = userdata;
-
-        if (feed->timer == 0)
-                feed->timer = g_timeout_add(UPDATE_MSEC, on_timer, feed);
-}
-
-static void on_idle(void *userdata) {
-        Feed *feed = userdata;
-
-        if (!client_loop_client(feed->loop))
-                on_changed(feed);
-        else if (!feed->connected) {
-                feed->connected = true;
-                feed_set_live(feed, feed->live);
-        }
-}
-
 /* ---- lifecycle ---- */
-
-static void start(Feed *feed) {
-        static const ClientObserver client_observer = { .frugal = true, .changed = on_changed };
-        const ClientOptions options = { .way = feed->way, .where = feed->where, .on_desktop = true };
-
-        feed->connected = false;
-        feed->loop = client_loop_new(&options, &client_observer, on_idle, feed);
-        /* Input and drawing come first. A long list is read between frames. */
-        client_loop_set_priority(feed->loop, G_PRIORITY_DEFAULT_IDLE);
-        on_changed(feed);
-}
-
-static void stop(Feed *feed) {
-        feed->observer->disconnecting(feed->userdata);
-        feed->loop = client_loop_free(feed->loop);
-        g_clear_handle_id(&feed->timer, g_source_remove);
-}
 
 Feed *feed_new(Board *board, ClientWay way, const char *where, const FeedObserver *observer,
                 void *userdata) {
+        g_auto(GStrv) hosts = way == CLIENT_HOST ? hosts_split(where) : NULL;
         Feed *feed = g_new(Feed, 1);
 
-        *feed = (Feed){ board, observer, userdata, way, g_strdup(where) };
-        start(feed);
+        assert(hosts || way != CLIENT_HOST);
+
+        *feed = (Feed){ board, observer, userdata, way, .used = feed->links, .has_network = true };
+        feed->n_links = hosts ? g_strv_length(hosts) : 1;
+        for (size_t i = 0; i < feed->n_links; i++)
+                feed->links[i] = (Link){ feed, g_strdup(hosts ? hosts[i] : where) };
+        link_start(feed->used);
         return feed;
 }
 
@@ -101,8 +257,11 @@ Feed *feed_free(Feed *feed) {
         if (!feed)
                 return NULL;
 
-        stop(feed);
-        g_free(feed->where);
+        for (Link *link = feed->links; link < feed->links + feed->n_links; link++) {
+                link_stop(link);
+                g_free(link->where);
+        }
+        g_clear_handle_id(&feed->timer, g_source_remove);
         g_free(feed);
         return NULL;
 }
@@ -110,33 +269,38 @@ Feed *feed_free(Feed *feed) {
 /* ---- steps ---- */
 
 Client *feed_client(Feed *feed) {
-        client_loop_wake(feed->loop);
-        return client_loop_client(feed->loop);
+        client_loop_wake(feed->used->loop);
+        return link_client(feed->used);
 }
 
 void feed_set_live(Feed *feed, bool live) {
-        Client *client = feed_client(feed);
-
         feed->live = live;
-        if (client)
-                client_set_polling(client, live);
+        link_set_polling(feed->used);
 }
 
 void feed_refresh(Feed *feed) {
-        Client *client = feed_client(feed);
+        for (const Link *link = feed->links; link < feed->links + feed->n_links; link++)
+                if (link == feed->used || link_state(feed->used) != LINK_WELL)
+                        link_refresh(link);
+}
 
-        if (client)
-                client_refresh(client);
+void feed_set_network(Feed *feed, bool has_network) {
+        feed->has_network = has_network;
+        update_soon(feed);
+}
+
+void feed_set_unchosen(Feed *feed) {
+        feed->is_unchosen = true;
 }
 
 void feed_wake(Feed *feed, bool has_slept) {
-        const Client *client = client_loop_client(feed->loop);
-
-        if (client && client_is_denied(client))
-                return;
-        if (has_slept) { /* the connection may be dead */
-                stop(feed);
-                start(feed);
-        } else if (feed->board->summary.troubles[TROUBLE_CONNECTION].title)
-                feed_refresh(feed);
+        for (Link *link = feed->links; link < feed->links + feed->n_links; link++) {
+                if (!link->loop || link_is_denied(link))
+                        continue;
+                if (has_slept) { /* the connection may be dead */
+                        link_stop(link);
+                        link_start(link);
+                } else if (link_state(link) == LINK_FAILED)
+                        link_refresh(link);
+        }
 }

@@ -3,20 +3,22 @@
 
 #include <string.h>
 
+#include "applet/grouped.h"
 #include "applet/text.h"
 #include "base/limits.h"
 #include "base/list.h"
 
 #define ID_DOWN "down" /* for many checks */
 #define ID_UP "up"
-#define NAMES_MAX 10                               /* in the body of one notification */
-#define CORRECTION_MAX_USEC (10 * USEC_PER_MINUTE) /* until a changed detail is shown */
+#define ID_CONNECTION "connection"
+#define ID_QUORUM "quorum"
+#define CONNECTION_GRACE_USEC (10 * USEC_PER_SEC)
 
 /* What may be said of a check. */
 typedef enum Phase {
         PHASE_NOTHING, /* it is unknown, or held */
         PHASE_DOWN,
-        PHASE_RECOVERING, /* it is up, and RECOVERED waits */
+        PHASE_SAME, /* RECOVERED waits, or the daemon has not judged the outage yet: what was said stays */
         PHASE_UP
 } Phase;
 
@@ -25,55 +27,40 @@ typedef struct Entry {
         Phase wanted;
         usec_t due_usec;        /* for `wanted` */
         usec_t same_until_usec; /* an outage that begins later is another one; the cluster's time */
-        Phase shown;
-        bool awaits_up; /* it was reported down, and not yet up */
-        int slot;       /* of its own notification; -1: none */
-        char *name;     /* in that notification */
-        char *detail;   /* likewise */
-        usec_t shown_usec;
-        usec_t pause_usec; /* from shown_usec until a new detail is shown; doubled each time */
-        bool is_in_down;   /* ID_DOWN counts it */
+        char *episode;          /* Row.episode, which says it better */
+        Phase shown;            /* never PHASE_SAME */
+        bool awaits_up;         /* it was reported down, and not yet up */
+        int slot;               /* of its own notification; -1: none */
+        char *name;             /* in that notification */
 } Entry;
 
-typedef struct TroubleState {
-        usec_t due_usec;      /* 0: there is no such trouble */
-        char *shown;          /* title and text; NULL: none */
-        GHashTable *subjects; /* ID -> usec_t: when it gets a banner; USEC_INFINITY: it has had one */
-        bool says_over;
-} TroubleState;
+/* A notification whose end is announced too. */
+typedef enum TroubleState { TROUBLE_NOT_SHOWN, TROUBLE_SHOWN, TROUBLE_SAYS_OVER } TroubleState;
 
-static const struct {
-        const char *id;
-        usec_t grace;
-        Urgency urgency;
-        const char *over;     /* the title when it ends; NULL: it is only withdrawn */
-        usec_t grace_of_more; /* for a subject that is added while the trouble is shown */
-} trouble_rules[_TROUBLE_KIND_MAX] = {
-        [TROUBLE_CONNECTION] = { "connection", 10 * USEC_PER_SEC, URGENCY_URGENT,
-                        "The connection is restored" },
-        [TROUBLE_QUORUM] = { "quorum", 15 * USEC_PER_SEC, URGENCY_URGENT, "The quorum is restored" },
-        [TROUBLE_STALE] = { "stale", 10 * USEC_PER_MINUTE, URGENCY_NORMAL, NULL, 10 * USEC_PER_MINUTE },
-        [TROUBLE_ALERTS] = { "alerts", 10 * USEC_PER_MINUTE, URGENCY_NORMAL, NULL },
-};
+/* A notification for several checks or problems. */
+typedef struct Group {
+        char *members;     /* from members_of(); NULL: it is not shown */
+        usec_t again_usec; /* when it may be sent again */
+} Group;
 
 struct Notifications {
         const NotificationSink *sink;
         void *userdata;
         GHashTable *entries; /* ID of a check -> Entry */
         Entry *slots[NOTIFICATIONS_SLOTS];
-        TroubleState troubles[_TROUBLE_KIND_MAX];
-        bool has_started; /* a current board was seen */
+        Group problems[_PROBLEM_KIND_MAX];
+        Group down;
+        TroubleState connection, quorum;
+        Absence absence;
+        usec_t absence_due_usec; /* 0: the daemon answers */
+        bool has_started;        /* a current board was seen */
 
         usec_t window_end_usec;
         unsigned n_in_window;
 
-        char *down_text;        /* title and names in ID_DOWN; NULL: it is not shown */
-        usec_t down_loud_usec;  /* when ID_DOWN may show a banner again */
-        usec_t down_quiet_usec; /* when it may be corrected again */
-        bool down_has_grown;    /* since its last banner */
-        GPtrArray *up_ids;      /* of the checks that ID_UP counts; empty: it is not shown */
-        unsigned n_up;          /* that ID_UP counts in this burst */
-        GString *up_names;      /* of the first few of them */
+        GPtrArray *up_ids; /* of the checks that ID_UP counts; empty: it is not shown */
+        unsigned n_up;     /* that ID_UP counts in this burst */
+        GString *up_names; /* of the first few of them */
 
         /* of the running update */
         const Board *board;
@@ -101,108 +88,132 @@ static bool is_due(Notifications *notifications, usec_t due_usec) {
         return due_usec <= notifications->now_usec;
 }
 
-/* ---- troubles ---- */
+/* ---- the connection and the quorum ---- */
 
-static void forget_trouble(Notifications *notifications, TroubleKind kind) {
-        TroubleState *state = &notifications->troubles[kind];
-
-        if (state->shown || state->says_over)
-                withdraw(notifications, trouble_rules[kind].id);
-        g_free(state->shown);
-        g_clear_pointer(&state->subjects, g_hash_table_unref);
-        *state = (TroubleState){};
+static void forget_trouble(Notifications *notifications, const char *id, TroubleState *state) {
+        if (*state != TROUBLE_NOT_SHOWN)
+                withdraw(notifications, id);
+        *state = TROUBLE_NOT_SHOWN;
 }
 
-static void end_trouble(Notifications *notifications, TroubleKind kind) {
-        TroubleState *state = &notifications->troubles[kind];
-        const char *over = kind == TROUBLE_CONNECTION && notifications->board->summary.is_alone
-                                           ? "Monitoring has resumed"
-                                           : trouble_rules[kind].over;
-
-        if (state->shown && over) {
-                show(notifications, (Notification){ .id = trouble_rules[kind].id,
-                                                    .title = over,
-                                                    .urgency = URGENCY_NORMAL });
-                state->says_over = true;
-        } else if (state->shown)
-                withdraw(notifications, trouble_rules[kind].id);
-        g_clear_pointer(&state->shown, g_free);
-        g_clear_pointer(&state->subjects, g_hash_table_unref);
-        state->due_usec = 0;
+static void begin_trouble(Notifications *notifications, const char *id, TroubleState *state,
+                const Trouble *trouble, Urgency urgency) {
+        if (*state != TROUBLE_SHOWN)
+                show(notifications, (Notification){ id, trouble->title, trouble->text, urgency });
+        *state = TROUBLE_SHOWN;
 }
 
-/* Returns true if one of them needs a banner now. The first banner covers all that exist then. */
-static bool update_subjects(Notifications *notifications, TroubleKind kind, const Trouble *trouble) {
-        TroubleState *state = &notifications->troubles[kind];
-        g_autoptr(GHashTable) before = state->subjects;
-        const usec_t grace = state->shown ? trouble_rules[kind].grace_of_more : 0;
-        bool has_grown = false;
+static void end_trouble(
+                Notifications *notifications, const char *id, TroubleState *state, const char *title) {
+        if (*state != TROUBLE_SHOWN)
+                return;
+        show(notifications, (Notification){ .id = id, .title = title, .urgency = URGENCY_NORMAL });
+        *state = TROUBLE_SAYS_OVER;
+}
 
-        state->subjects = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, g_free);
-        FOREACH (const char, id, trouble->subjects) {
-                const usec_t *known = before ? g_hash_table_lookup(before, id) : NULL;
-                usec_t due_usec = known ? *known : notifications->now_usec + grace;
+/* The trouble has no title while the applet connects. */
+static void lack_connection(Notifications *notifications) {
+        const Summary *summary = &notifications->board->summary;
+        const Trouble *trouble = &summary->troubles[TROUBLE_CONNECTION];
+        const bool is_new =
+                        notifications->absence_due_usec == 0 || notifications->absence != summary->absence;
 
-                if (is_due(notifications, due_usec)) {
-                        has_grown = true;
-                        due_usec = USEC_INFINITY;
-                }
-                g_hash_table_insert(state->subjects, g_strdup(id), g_memdup2(&due_usec, sizeof(due_usec)));
+        if (is_new) {
+                forget_trouble(notifications, ID_CONNECTION, &notifications->connection);
+                notifications->absence = summary->absence;
+                notifications->absence_due_usec = notifications->now_usec + CONNECTION_GRACE_USEC;
         }
-        return has_grown;
+        if (!is_due(notifications, notifications->absence_due_usec) || !trouble->title)
+                return;
+        begin_trouble(notifications, ID_CONNECTION, &notifications->connection, trouble,
+                        summary->absence == ABSENCE_NO_ANSWER ? URGENCY_URGENT : URGENCY_QUIET);
+        if (notifications->quorum == TROUBLE_SAYS_OVER)
+                forget_trouble(notifications, ID_QUORUM, &notifications->quorum);
 }
 
-/* trouble->title may be NULL only while the applet connects. */
-static void continue_trouble(Notifications *notifications, TroubleKind kind, const Trouble *trouble) {
-        TroubleState *state = &notifications->troubles[kind];
-        g_autofree char *words = NULL;
-        bool is_loud;
-
-        if (state->due_usec == 0)
-                state->due_usec = notifications->now_usec + trouble_rules[kind].grace;
-        if (state->says_over)
-                withdraw(notifications, trouble_rules[kind].id);
-        state->says_over = false;
-        if (!is_due(notifications, state->due_usec) || !trouble->title)
-                return;
-
-        words = g_strconcat(trouble->title, "\n", trouble->text, NULL);
-        is_loud = update_subjects(notifications, kind, trouble) || !state->shown;
-        if (!is_loud && g_str_equal(state->shown, words))
-                return;
-        show(notifications,
-                        (Notification){ .id = trouble_rules[kind].id,
-                                        .title = trouble->title,
-                                        .body = trouble->text,
-                                        .urgency = is_loud ? trouble_rules[kind].urgency : URGENCY_QUIET });
-        g_free(state->shown);
-        state->shown = TAKE_PTR(words);
-}
-
-/* Without a connection, nothing is known of the other troubles. A daemon that is back monitors nothing until
- * it has a quorum, so the lost connection counts until then, or until "No quorum" replaces it. */
-static void update_troubles(Notifications *notifications) {
+/* A daemon that is back monitors nothing until it has a quorum. So the lost connection counts until then, or
+ * until "No quorum" replaces it. */
+static void lack_quorum(Notifications *notifications) {
         const Board *board = notifications->board;
-        const bool lacks_quorum = board->summary.troubles[TROUBLE_QUORUM].title;
 
-        if (!board->is_current) {
-                continue_trouble(notifications, TROUBLE_CONNECTION,
-                                &board->summary.troubles[TROUBLE_CONNECTION]);
-                for (TroubleKind kind = TROUBLE_QUORUM; kind < _TROUBLE_KIND_MAX; kind++)
-                        if (!notifications->troubles[kind].shown)
-                                notifications->troubles[kind].due_usec = 0;
-                if (notifications->troubles[TROUBLE_CONNECTION].shown &&
-                                notifications->troubles[TROUBLE_QUORUM].says_over)
-                        forget_trouble(notifications, TROUBLE_QUORUM);
+        if (board->n_due[PROBLEM_NO_QUORUM] > 0)
+                begin_trouble(notifications, ID_QUORUM, &notifications->quorum,
+                                &board->summary.troubles[TROUBLE_QUORUM], URGENCY_URGENT);
+        if (notifications->quorum == TROUBLE_SHOWN) {
+                forget_trouble(notifications, ID_CONNECTION, &notifications->connection);
+                notifications->absence_due_usec = 0;
+        }
+}
+
+static void update_troubles(Notifications *notifications) {
+        const Summary *summary = &notifications->board->summary;
+
+        if (!notifications->board->is_current) {
+                lack_connection(notifications);
                 return;
         }
-        for (TroubleKind kind = 0; kind < _TROUBLE_KIND_MAX; kind++)
-                if (board->summary.troubles[kind].title)
-                        continue_trouble(notifications, kind, &board->summary.troubles[kind]);
-                else if (kind != TROUBLE_CONNECTION || !lacks_quorum)
-                        end_trouble(notifications, kind);
-        if (notifications->troubles[TROUBLE_QUORUM].shown)
-                forget_trouble(notifications, TROUBLE_CONNECTION);
+        if (notifications->absence != ABSENCE_NO_ANSWER) { /* that was quiet, and so is its end */
+                forget_trouble(notifications, ID_CONNECTION, &notifications->connection);
+                notifications->absence = ABSENCE_NO_ANSWER;
+                notifications->absence_due_usec = 0;
+        }
+        if (summary->troubles[TROUBLE_QUORUM].title) {
+                lack_quorum(notifications);
+                return;
+        }
+        notifications->absence_due_usec = 0;
+        end_trouble(notifications, ID_CONNECTION, &notifications->connection,
+                        summary->is_alone ? "Monitoring has resumed" : "The connection is restored");
+        end_trouble(notifications, ID_QUORUM, &notifications->quorum, "The quorum is restored");
+}
+
+/* ---- groups ---- */
+
+static int compare_ids(const void *a, const void *b) {
+        return strcmp(*(char *const *) a, *(char *const *) b);
+}
+
+/* One text for a set of IDs; NULL: the set is empty. */
+static char *members_of(const GPtrArray *ids) {
+        g_autoptr(GPtrArray) sorted = g_ptr_array_new();
+
+        FOREACH (char, id, ids)
+                g_ptr_array_add(sorted, id);
+        g_ptr_array_sort(sorted, compare_ids);
+        g_ptr_array_add(sorted, NULL);
+        return ids->len > 0 ? g_strjoinv("\n", (char **) sorted->pdata) : NULL;
+}
+
+/* Withdraws an empty group. Returns true if the caller must show it now. */
+static bool update_group(Notifications *notifications, Group *group, const char *id, const GPtrArray *ids) {
+        g_autofree char *members = members_of(ids);
+
+        if (g_strcmp0(members, group->members) == 0)
+                return false;
+        if (members && !is_due(notifications, group->again_usec))
+                return false;
+        if (members)
+                group->again_usec = notifications->now_usec + NOTIFICATIONS_WINDOW_USEC;
+        else
+                withdraw(notifications, id);
+        g_free(group->members);
+        group->members = TAKE_PTR(members);
+        return group->members;
+}
+
+/* ---- problems other than outages ---- */
+
+static void update_problems(Notifications *notifications, ProblemKind kind) {
+        _cleanup_(grouped_done) Grouped grouped;
+        g_autoptr(GPtrArray) ids = g_ptr_array_new();
+
+        grouped_init(&grouped, notifications->board, kind);
+        FOREACH (const Problem, problem, grouped.problems)
+                g_ptr_array_add(ids, problem->id);
+        if (update_group(notifications, &notifications->problems[kind], grouped_id(kind), ids))
+                show(notifications, (Notification){ grouped_id(kind), grouped.title, grouped.body,
+                                                    grouped.is_critical ? URGENCY_URGENT : URGENCY_NORMAL,
+                                                    grouped.check_id });
 }
 
 /* ---- the notification of one check ---- */
@@ -219,7 +230,6 @@ static void retract(Notifications *notifications, Entry *entry) {
                 notifications->slots[entry->slot] = NULL;
         }
         entry->slot = -1;
-        entry->is_in_down = false;
 }
 
 /* A recovery yields its slot if no other is free. */
@@ -237,56 +247,21 @@ static bool take_slot(Notifications *notifications, Entry *entry) {
         return entry->slot >= 0;
 }
 
-static void show_single(Notifications *notifications, Entry *entry, const Row *row, Urgency urgency) {
-        static const char *const endings[] = { [PHASE_DOWN] = " is down",
-                [PHASE_RECOVERING] = " is up, but not yet stable",
-                [PHASE_UP] = " is up again" };
-        g_autofree char *id = slot_id(entry->slot),
-                        *title = g_strconcat(row->name, endings[entry->shown], NULL);
-        const char *const ids[] = { row->id, NULL };
+static void show_single(Notifications *notifications, Entry *entry, const Row *row, const char *reason) {
         const bool is_down = entry->shown == PHASE_DOWN;
+        g_autofree char *id = slot_id(entry->slot),
+                        *title = g_strconcat(row->name, is_down ? " is down" : " is up again", NULL);
+        const char *const ids[] = { row->id, NULL };
 
-        show(notifications, (Notification){ id, title, is_down ? row->detail : "", urgency, row->id,
-                                            is_down ? ids : NULL });
+        if (is_down)
+                show(notifications, (Notification){ id, title, reason, URGENCY_URGENT, row->id, ids });
+        else
+                show(notifications, (Notification){ id, title, "", URGENCY_NORMAL, row->id });
         g_free(entry->name);
         entry->name = g_strdup(row->name);
-        g_free(entry->detail);
-        entry->detail = g_strdup(row->detail);
-        entry->shown_usec = notifications->now_usec;
-        entry->pause_usec = urgency == URGENCY_QUIET ? MIN(2 * entry->pause_usec, CORRECTION_MAX_USEC)
-                                                     : NOTIFICATIONS_SETTLE_USEC;
-}
-
-static bool differs_in_words(const char *a, const char *b) {
-        for (;; a++, b++) {
-                a += strspn(a, G_CSET_DIGITS ".");
-                b += strspn(b, G_CSET_DIGITS ".");
-                if (*a != *b || !*a)
-                        return *a != *b;
-        }
-}
-
-/* A correction ends the banner, and returns a dismissed notification to the list. So a detail that keeps
- * changing, such as a measured time, is corrected rarely. */
-static bool needs_correction(Notifications *notifications, const Entry *entry, const Row *row) {
-        if (!g_str_equal(entry->name, row->name))
-                return true;
-        if (entry->shown != PHASE_DOWN || !*row->detail || g_str_equal(entry->detail, row->detail))
-                return false;
-
-        const usec_t pause = differs_in_words(entry->detail, row->detail) ? entry->pause_usec
-                                                                          : CORRECTION_MAX_USEC;
-
-        return is_due(notifications, entry->shown_usec + pause);
 }
 
 /* ---- the notifications of many checks ---- */
-
-/* n: how many names came before it */
-static void append_name(GString *names, unsigned n, const char *name) {
-        if (n <= NAMES_MAX)
-                g_string_append_printf(names, "%s%s", n > 0 ? ", " : "", n < NAMES_MAX ? name : "…");
-}
 
 static void forget_up(Notifications *notifications) {
         if (notifications->up_ids->len > 0)
@@ -314,7 +289,7 @@ static void show_up(Notifications *notifications, const GPtrArray *rows) {
                 g_ptr_array_set_size(notifications->up_ids, 0);
         }
         FOREACH (const Row, row, rows) {
-                append_name(notifications->up_names, notifications->n_up++, row->name);
+                grouped_append_name(notifications->up_names, notifications->n_up++, row->name);
                 g_ptr_array_add(notifications->up_ids, g_strdup(row->id));
         }
         title = checks_are(notifications->n_up, "up again");
@@ -324,53 +299,55 @@ static void show_up(Notifications *notifications, const GPtrArray *rows) {
                                             .urgency = is_update ? URGENCY_QUIET : URGENCY_NORMAL });
 }
 
-/* names: receives the first few */
-static GPtrArray *list_down(Notifications *notifications, GString *names) {
-        GPtrArray *ids = g_ptr_array_new_null_terminated(0, NULL, TRUE);
+static bool is_in_down(const Entry *entry) {
+        return entry->shown == PHASE_DOWN && entry->slot < 0;
+}
 
-        FOREACH (const Row, row, notifications->board->down) {
-                const Entry *entry = g_hash_table_lookup(notifications->entries, row->id);
+/* The IDs of the checks that ID_DOWN counts. */
+static GPtrArray *list_down(Notifications *notifications) {
+        GPtrArray *ids = g_ptr_array_new();
+        GHashTableIter iter;
+        const Entry *entry;
+        char *id;
 
-                if (!entry || !entry->is_in_down)
-                        continue;
-                append_name(names, ids->len, row->name);
-                g_ptr_array_add(ids, row->id);
-        }
+        g_hash_table_iter_init(&iter, notifications->entries);
+        while (g_hash_table_iter_next(&iter, (void **) &id, (void **) &entry))
+                if (is_in_down(entry) && board_find(notifications->board, id))
+                        g_ptr_array_add(ids, id);
         return ids;
 }
 
-static void show_down(
-                Notifications *notifications, const GPtrArray *ids, const char *title, const char *names) {
-        Notification notification = { ID_DOWN, title, names, URGENCY_QUIET };
+/* remark: precedes the names; may be NULL */
+static void show_down(Notifications *notifications, const GPtrArray *ids, const char *remark) {
+        g_autoptr(GPtrArray) rows = g_ptr_array_new(), open = g_ptr_array_new_null_terminated(0, NULL, TRUE);
+        g_autoptr(GString) body = g_string_new(remark);
+        g_autofree char *title = NULL;
+        unsigned n = 0;
 
-        if (ids->len <= CHANGE_AFFECTED_MAX)
-                notification.acknowledge = (const char *const *) ids->pdata;
-        if (notifications->down_has_grown) {
-                notification.urgency = URGENCY_URGENT;
-                notifications->down_loud_usec = notifications->now_usec + NOTIFICATIONS_WINDOW_USEC;
+        FOREACH (const char, id, ids)
+                g_ptr_array_add(rows, board_find(notifications->board, id));
+        g_ptr_array_sort(rows, row_compare_items);
+        if (remark)
+                g_string_append_c(body, ' ');
+        FOREACH (const Row, row, rows) {
+                grouped_append_name(body, n++, row->name);
+                if (row->state == ROW_DOWN)
+                        g_ptr_array_add(open, row->id);
         }
-        notifications->down_quiet_usec = notifications->now_usec + NOTIFICATIONS_SETTLE_USEC;
-        show(notifications, notification);
+
+        title = checks_are(n, open->len == notifications->board->down->len ? "down" : "also down");
+        show(notifications,
+                        (Notification){ ID_DOWN, title, body->str, URGENCY_URGENT,
+                                        .acknowledge = open->len > 0 && open->len <= CHANGE_AFFECTED_MAX
+                                                                       ? (const char *const *) open->pdata
+                                                                       : NULL });
 }
 
 static void update_down(Notifications *notifications) {
-        g_autoptr(GString) names = g_string_new(NULL);
-        g_autoptr(GPtrArray) ids = list_down(notifications, names);
-        const bool has_all = ids->len == notifications->board->down->len;
-        g_autofree char *title = checks_are(ids->len, has_all ? "down" : "also down");
-        g_autofree char *text = ids->len > 0 ? g_strconcat(title, "\n", names->str, NULL) : NULL;
-        const bool is_loud = notifications->down_has_grown;
+        g_autoptr(GPtrArray) ids = list_down(notifications);
 
-        if (text && (is_loud || g_strcmp0(text, notifications->down_text) != 0)) {
-                if (!is_due(notifications, is_loud ? notifications->down_loud_usec
-                                                   : notifications->down_quiet_usec))
-                        return;
-                show_down(notifications, ids, title, names->str);
-        } else if (!text && notifications->down_text)
-                withdraw(notifications, ID_DOWN);
-        notifications->down_has_grown = false;
-        g_free(notifications->down_text);
-        notifications->down_text = TAKE_PTR(text);
+        if (update_group(notifications, &notifications->down, ID_DOWN, ids))
+                show_down(notifications, ids, /* remark= */ NULL);
 }
 
 /* ---- checks ---- */
@@ -379,32 +356,44 @@ static void entry_free(void *data) {
         Entry *entry = data;
 
         g_free(entry->name);
-        g_free(entry->detail);
+        g_free(entry->episode);
         g_free(entry);
 }
 
 static Phase phase_of(const Row *row) {
+        static const Phase of_outage[] = {
+                [ROW_NOT_DUE] = PHASE_NOTHING, [ROW_DUE] = PHASE_DOWN, [ROW_NOT_LISTED] = PHASE_SAME
+        };
+
         if (row->state == ROW_DOWN)
-                return row_is_held(row) ? PHASE_NOTHING : PHASE_DOWN;
+                return of_outage[row->due];
         if (row->state == ROW_UP)
-                return row_has_hold(row, HOLD_RECOVERING) ? PHASE_RECOVERING : PHASE_UP;
+                return row_has_hold(row, HOLD_RECOVERING) ? PHASE_SAME : PHASE_UP;
         return PHASE_NOTHING;
 }
 
 /* The end of an outage may have passed unseen, for example during sleep. */
 static bool is_another_outage(Entry *entry, const Row *row, Phase phase) {
         const usec_t limit_usec = usec_add(entry->same_until_usec, NOTIFICATIONS_SETTLE_USEC);
+        g_autofree char *before = NULL;
 
-        if (phase == PHASE_DOWN || phase == PHASE_RECOVERING)
-                entry->same_until_usec = phase == PHASE_DOWN ? row->since_usec : row->recovery_usec;
-        return phase == PHASE_DOWN && row->since_usec > limit_usec;
+        if (phase == PHASE_SAME && row->state == ROW_UP)
+                entry->same_until_usec = row->recovery_usec;
+        if (phase != PHASE_DOWN)
+                return false;
+
+        before = entry->episode;
+        entry->episode = g_strdup(row->episode);
+        entry->same_until_usec = row->since_usec;
+        return before && row->episode ? !g_str_equal(before, row->episode) : row->since_usec > limit_usec;
 }
 
 /* Notes the phase. Returns false if the entry is no longer needed. */
 static bool observe(Notifications *notifications, Entry *entry, const Row *row) {
         const Phase phase = row ? phase_of(row) : PHASE_NOTHING;
-        const usec_t wait = phase == PHASE_DOWN && row->has_dependencies ? NOTIFICATIONS_DEPENDENT_USEC
-                                                                         : NOTIFICATIONS_SETTLE_USEC;
+        /* An older daemon may find the dependency down only later. */
+        const bool awaits_cause = phase == PHASE_DOWN && row->has_dependencies && !row->episode;
+        const usec_t wait = awaits_cause ? NOTIFICATIONS_DEPENDENT_USEC : NOTIFICATIONS_SETTLE_USEC;
         const bool is_another = row && is_another_outage(entry, row, phase);
 
         if (phase != entry->wanted || is_another)
@@ -413,36 +402,23 @@ static bool observe(Notifications *notifications, Entry *entry, const Row *row) 
         if (!row || row->state == ROW_DISABLED)
                 entry->awaits_up = false;
         if (phase == PHASE_NOTHING || is_another || (phase == PHASE_DOWN && entry->shown == PHASE_UP)) {
+                if (is_another && is_in_down(entry) &&
+                                notifications->down.members) /* the same names need a new banner */
+                        *notifications->down.members = '\0';
                 retract(notifications, entry);
                 entry->shown = PHASE_NOTHING;
         }
-        if (phase != PHASE_DOWN)
-                entry->is_in_down = false;
         return phase == PHASE_DOWN || entry->awaits_up || entry->slot >= 0;
 }
 
-/* Applies the changes that need no banner. Returns true if this one needs a banner now. */
+/* Returns true if the phase needs a banner now. */
 static bool settle(Notifications *notifications, Entry *entry, const Row *row) {
-        /* Like the alerts, report a check that flaps only once. */
-        const bool flaps = entry->wanted == PHASE_RECOVERING ||
-                           (entry->wanted == PHASE_DOWN && entry->shown == PHASE_RECOVERING);
-
-        if (entry->wanted == entry->shown) {
-                entry->is_in_down = entry->shown == PHASE_DOWN && entry->slot < 0;
-                if (entry->slot >= 0 && needs_correction(notifications, entry, row))
-                        show_single(notifications, entry, row, URGENCY_QUIET);
+        if (entry->wanted == PHASE_SAME)
                 return false;
-        }
-        if (!is_due(notifications, entry->due_usec))
-                return false;
-        if (!flaps)
-                return true;
-
-        entry->shown = entry->wanted;
-        if (entry->slot >= 0)
-                show_single(notifications, entry, row, URGENCY_QUIET);
-        else
-                entry->is_in_down = entry->shown == PHASE_DOWN;
+        if (entry->wanted != entry->shown)
+                return is_due(notifications, entry->due_usec);
+        if (entry->slot >= 0 && !g_str_equal(entry->name, row->name))
+                show_single(notifications, entry, row, row->detail);
         return false;
 }
 
@@ -454,7 +430,7 @@ static GPtrArray *find_due(Notifications *notifications) {
         Entry *entry;
 
         FOREACH (const Row, row, notifications->board->down)
-                if (!row_is_held(row) && !g_hash_table_contains(notifications->entries, row->id))
+                if (row->due == ROW_DUE && !g_hash_table_contains(notifications->entries, row->id))
                         g_hash_table_insert(notifications->entries, g_strdup(row->id),
                                         g_memdup2(&(Entry){ .slot = -1 }, sizeof(Entry)));
 
@@ -495,12 +471,10 @@ static void announce(Notifications *notifications, const GPtrArray *due) {
                 if (is_down)
                         forget_up(notifications);
                 if (are_few && take_slot(notifications, entry)) {
-                        show_single(notifications, entry, row, is_down ? URGENCY_URGENT : URGENCY_NORMAL);
+                        show_single(notifications, entry, row, row->detail);
                         continue;
                 }
                 retract(notifications, entry);
-                entry->is_in_down = is_down;
-                notifications->down_has_grown |= is_down;
                 if (!is_down)
                         g_ptr_array_add(up, row);
         }
@@ -525,10 +499,35 @@ usec_t notifications_update(Notifications *notifications, const Board *board, us
         if (due->len > 0)
                 announce(notifications, due);
         update_down(notifications);
+        for (ProblemKind kind = 0; kind < _PROBLEM_KIND_MAX; kind++)
+                if (kind != PROBLEM_NO_QUORUM)
+                        update_problems(notifications, kind);
         if (!notifications->has_started)
                 notifications->n_in_window = 0;
         notifications->has_started |= board->is_current;
         return notifications->next_usec;
+}
+
+bool notifications_repeat(Notifications *notifications, const char *const *check_ids, const char *text) {
+        bool has_single = false, has_group = false;
+
+        for (const char *const *id = check_ids; *id; id++) {
+                Entry *entry = g_hash_table_lookup(notifications->entries, *id);
+                const Row *row = entry ? board_find(notifications->board, *id) : NULL;
+
+                if (!row || entry->shown != PHASE_DOWN)
+                        continue;
+                has_group |= is_in_down(entry);
+                has_single |= !is_in_down(entry);
+                if (!is_in_down(entry))
+                        show_single(notifications, entry, row, text);
+        }
+        if (has_group) {
+                g_autoptr(GPtrArray) ids = list_down(notifications);
+
+                show_down(notifications, ids, text);
+        }
+        return has_single || has_group;
 }
 
 /* ---- lifecycle ---- */
@@ -539,8 +538,10 @@ static void withdraw_all(Notifications *notifications) {
 
                 withdraw(notifications, id);
         }
-        for (TroubleKind kind = 0; kind < _TROUBLE_KIND_MAX; kind++)
-                withdraw(notifications, trouble_rules[kind].id);
+        for (ProblemKind kind = 0; kind < _PROBLEM_KIND_MAX; kind++)
+                withdraw(notifications, grouped_id(kind));
+        withdraw(notifications, ID_CONNECTION);
+        withdraw(notifications, ID_QUORUM);
         withdraw(notifications, ID_DOWN);
         withdraw(notifications, ID_UP);
 }
@@ -563,13 +564,11 @@ Notifications *notifications_free(Notifications *notifications) {
 
         withdraw_all(notifications);
         g_hash_table_unref(notifications->entries);
-        for (TroubleKind kind = 0; kind < _TROUBLE_KIND_MAX; kind++) {
-                g_free(notifications->troubles[kind].shown);
-                g_clear_pointer(&notifications->troubles[kind].subjects, g_hash_table_unref);
-        }
+        for (ProblemKind kind = 0; kind < _PROBLEM_KIND_MAX; kind++)
+                g_free(notifications->problems[kind].members);
         g_ptr_array_unref(notifications->up_ids);
         g_string_free(notifications->up_names, /* free_segment= */ TRUE);
-        g_free(notifications->down_text);
+        g_free(notifications->down.members);
         g_free(notifications);
         return NULL;
 }

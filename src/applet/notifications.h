@@ -2,7 +2,10 @@
 #pragma once
 
 /* Decides which desktop notifications exist. It compares the board with what was shown, so a missed signal
- * or a lost connection needs no special case. The caller passes the time, from a monotonic clock. */
+ * or a lost connection needs no special case. The caller passes the time, from a monotonic clock.
+ *
+ * An alarm is never corrected quietly, because that would end a banner that the user has not seen yet.
+ * So it keeps its first reason, and is sent again with the same urgency if it names other checks. */
 
 #include <stdbool.h>
 
@@ -11,13 +14,13 @@
 
 /* A new state waits for its holds, which the daemon announces separately, and for other checks. */
 #define NOTIFICATIONS_SETTLE_USEC (2 * USEC_PER_SEC)
-#define NOTIFICATIONS_DEPENDENT_USEC (30 * USEC_PER_SEC) /* a dependency may be found down later */
+#define NOTIFICATIONS_DEPENDENT_USEC (30 * USEC_PER_SEC) /* only if the daemon names no episode */
 #define NOTIFICATIONS_AT_ONCE 5                          /* of single checks, in NOTIFICATIONS_WINDOW_USEC */
 #define NOTIFICATIONS_WINDOW_USEC (10 * USEC_PER_SEC)
 #define NOTIFICATIONS_SLOTS 16 /* of single checks that exist together */
 
 typedef enum Urgency {
-        URGENCY_QUIET, /* corrects a text, without a banner */
+        URGENCY_QUIET, /* without a banner */
         URGENCY_NORMAL,
         URGENCY_URGENT
 } Urgency;
@@ -42,6 +45,10 @@ typedef struct Notifications Notifications;
 /* Both withdraw every ID that may be in use, because GNOME keeps notifications across logins. */
 Notifications *notifications_new(const NotificationSink *sink, void *userdata);
 Notifications *notifications_free(Notifications *notifications);
+
+/* The desktop removes a notification whose button is pressed. If the request fails, this shows the outages
+ * of these checks again, with the text as the body. Returns false if none of them was shown before. */
+bool notifications_repeat(Notifications *notifications, const char *const *check_ids, const char *text);
 
 /* Call it after each update of the board, and at the time that it returns (USEC_INFINITY: never). */
 usec_t notifications_update(Notifications *notifications, const Board *board, usec_t now_usec);

@@ -1,12 +1,18 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "applet/options.h"
 
+#include "applet/hosts.h"
 #include "applet/settings.h"
+#include "applet/unit.h"
 #include "base/names.h"
 #include "base/text.h"
-#include "client/ssh.h"
 
 #define CONTINUE (-1) /* instead of an exit status */
+
+bool options_use_settings(const Options *options) {
+        return !options->session && !options->system && !options->address &&
+               (options->host || !text_is_set(g_getenv(ENV_SOCKET)));
+}
 
 ClientWay options_choose_way(const Options *options, char **ret_where) {
         const char *socket = g_getenv(ENV_SOCKET);
@@ -18,7 +24,7 @@ ClientWay options_choose_way(const Options *options, char **ret_where) {
                 *ret_where = g_strdup(options->address ?: socket);
                 return CLIENT_ADDRESS;
         }
-        *ret_where = options->host ? g_strdup(options->host) : settings_host();
+        *ret_where = options->host ? g_strdup(options->host) : settings_hosts();
         return text_is_set(*ret_where) ? CLIENT_HOST : CLIENT_SYSTEM;
 }
 
@@ -42,6 +48,12 @@ static int ask_running_instance(GActionGroup *actions, const Options *options) {
         return CONTINUE; /* it shows its window */
 }
 
+static bool belongs_in_unit(GApplication *application, const Options *options) {
+        const bool is_activated = g_application_get_flags(application) & G_APPLICATION_IS_SERVICE;
+
+        return !is_activated && !options->quit && !options->dump && options_use_settings(options);
+}
+
 static int on_options(GApplication *application, GVariantDict *parsed, const Options *options) {
         g_autoptr(GError) error = NULL;
 
@@ -51,10 +63,13 @@ static int on_options(GApplication *application, GVariantDict *parsed, const Opt
         }
         if (options->session + options->system + (options->address != NULL) + (options->host != NULL) > 1)
                 return fail(2, "Use only one of --system, --session, --address and --host.");
-        if (text_is_set(options->host) && !ssh_host_is_valid(options->host))
-                return fail(2, "Invalid host. Use --host=[USER@]HOST[:PORT].");
-        if (options->host && !settings_set_host(options->host, &error))
+        if (options->host && !hosts_are_valid(options->host))
+                return fail(2, "Invalid host. Use --host=[USER@]HOST[:PORT], with commas between several "
+                               "hosts.");
+        if (options->host && !settings_set_hosts(options->host, &error))
                 return fail(1, error->message);
+        if (belongs_in_unit(application, options))
+                unit_start(); /* this process then only passes its options on */
         if (!g_application_register(application, NULL, &error))
                 return fail(1, error->message);
         if (g_application_get_is_remote(application))
@@ -68,7 +83,8 @@ static int on_options(GApplication *application, GVariantDict *parsed, const Opt
 void options_attach(Options *options, GApplication *application) {
         const GOptionEntry entries[] = {
                 { "host", 'H', 0, G_OPTION_ARG_STRING, &options->host,
-                                "Connect to a node with ssh, and remember it", "[USER@]HOST" },
+                                "Connect to one of these nodes with ssh, and remember them",
+                                "[USER@]HOST,…" },
                 { "system", 0, 0, G_OPTION_ARG_NONE, &options->system,
                                 "Connect to the daemon on the system bus", NULL },
                 { "session", 0, 0, G_OPTION_ARG_NONE, &options->session,

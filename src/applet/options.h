@@ -18,5 +18,7 @@ typedef struct Options {
 void options_attach(Options *options, GApplication *application);
 void options_done(Options *options);
 
-/* The options decide first, then $QUPTIME_SOCKET, then the remembered host. Caller frees *ret_where. */
+/* Whether the applet uses the remembered hosts, so that a start without options reaches the same daemon. */
+bool options_use_settings(const Options *options);
+/* The options decide first, then $QUPTIME_SOCKET, then the remembered hosts. Caller frees *ret_where. */
 ClientWay options_choose_way(const Options *options, char **ret_where);

@@ -46,6 +46,11 @@ static GVariant *items_of(const Board *board) {
                 if (summary->troubles[kind].title &&
                                 !g_str_equal(summary->troubles[kind].title, summary->headline))
                         add_item(&items, summary->troubles[kind].title, "show", "");
+        if (board->is_current && summary->host) {
+                g_autofree char *through = g_strconcat("Connected to ", summary->host, NULL);
+
+                add_item(&items, through, "show", "");
+        }
         if (n_down > 0)
                 add_item(&items, "", "", "");
         for (unsigned i = 0; i < MIN(n_down, CHECKS_LISTED); i++)

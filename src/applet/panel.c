@@ -12,7 +12,10 @@ struct Panel {
         GDBusConnection *bus;
         GActionGroup *actions;
         const Board *board;
+        void (*changed)(void *userdata);
+        void *userdata;
         PanelMenu *menu;
+        bool is_missing;
         unsigned registration;
         unsigned watch;
         RowState state; /* as announced */
@@ -42,10 +45,24 @@ static GVariant *on_get(GDBusConnection *bus, const char *sender, const char *pa
         return g_variant_lookup_value(all, property, /* expected_type= */ NULL);
 }
 
+static void set_missing(Panel *panel, bool is_missing) {
+        panel->is_missing = is_missing;
+        panel->changed(panel->userdata);
+}
+
+bool panel_is_missing(const Panel *panel) {
+        return panel->is_missing;
+}
+
+static void on_no_watcher(GDBusConnection *bus, const char *name, void *userdata) {
+        set_missing(userdata, /* is_missing= */ true);
+}
+
 static void on_watcher(GDBusConnection *bus, const char *name, const char *owner, void *userdata) {
         g_dbus_connection_call(bus, owner, "/StatusNotifierWatcher", WATCHER, "RegisterStatusNotifierItem",
                         g_variant_new("(s)", g_dbus_connection_get_unique_name(bus)), NULL,
                         G_DBUS_CALL_FLAGS_NONE, -1, NULL, NULL, NULL);
+        set_missing(userdata, /* is_missing= */ false);
 }
 
 static void emit(const Panel *panel, const char *member) {
@@ -66,19 +83,21 @@ void panel_update(Panel *panel) {
         panel_menu_update(panel->menu, panel->board);
 }
 
-Panel *panel_new(GDBusConnection *bus, GActionGroup *actions, const Board *board) {
+Panel *panel_new(GDBusConnection *bus, GActionGroup *actions, const Board *board,
+                void (*changed)(void *userdata), void *userdata) {
         static const GDBusInterfaceVTable vtable = { on_call, on_get };
         g_autoptr(GBytes) xml =
                         g_resources_lookup_data(RESOURCE("panel.xml"), G_RESOURCE_LOOKUP_FLAGS_NONE, NULL);
         g_autoptr(GDBusNodeInfo) node = g_dbus_node_info_new_for_xml(g_bytes_get_data(xml, NULL), NULL);
         Panel *panel = g_new(Panel, 1);
 
-        *panel = (Panel){ bus, actions, board, panel_menu_new(bus, node->interfaces[1], actions) };
+        *panel = (Panel){ bus, actions, board, changed, userdata,
+                panel_menu_new(bus, node->interfaces[1], actions) };
         panel_update(panel);
         panel->registration = g_dbus_connection_register_object(
                         bus, ITEM_PATH, node->interfaces[0], &vtable, panel, NULL, NULL);
         panel->watch = g_bus_watch_name_on_connection(
-                        bus, WATCHER, G_BUS_NAME_WATCHER_FLAGS_NONE, on_watcher, NULL, NULL, NULL);
+                        bus, WATCHER, G_BUS_NAME_WATCHER_FLAGS_NONE, on_watcher, on_no_watcher, panel, NULL);
         return panel;
 }
 

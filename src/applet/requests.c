@@ -6,6 +6,10 @@
 #include "applet/text.h"
 #include "base/names.h"
 
+#define NOT_ALLOWED                                                                                         \
+        "Add a polkit rule on the node that allows you " BUS_ACTION_ON_CALL                                 \
+        "; \"man quptime-applet\" has one."
+
 typedef struct RequestKind {
         const char *method, *argument, *duration, *done, *failed;
 } RequestKind;
@@ -14,20 +18,17 @@ typedef struct Request {
         const RequestKind *kind;
         request_done_t done;
         void *userdata;
+        char **check_ids;
 } Request;
 
 static void on_answer(void *userdata, const ClientError *error, const Answer *answer) {
         g_autofree Request *request = userdata;
-        g_autofree char *reason = error ? shown_text(error->text) : NULL;
+        g_auto(GStrv) check_ids = request->check_ids;
+        const bool is_denied = error && error->code == -EACCES; /* the client's advice is for quctl */
+        g_autofree char *reason = error ? shown_text(is_denied ? NOT_ALLOWED : error->text) : NULL;
 
-        if (!error)
-                request->done(request->userdata, request->kind->done, /* reason= */ NULL);
-        else if (error->code == -EACCES) /* the client's advice is for quctl */
-                request->done(request->userdata, request->kind->failed,
-                                "Polkit did not authorize " BUS_ACTION_ON_CALL
-                                " on the node. See quptime-applet(1).");
-        else
-                request->done(request->userdata, request->kind->failed, reason);
+        request->done(request->userdata, (const char *const *) check_ids,
+                        error ? request->kind->failed : request->kind->done, reason);
 }
 
 static void ask(Feed *feed, const char *const *check_ids, Request request) {
@@ -35,7 +36,8 @@ static void ask(Feed *feed, const char *const *check_ids, Request request) {
         Client *client = feed_client(feed);
 
         if (!client) {
-                request.done(request.userdata, request.kind->failed, "The daemon is not reachable.");
+                request.done(request.userdata, check_ids, request.kind->failed,
+                                "The daemon is not reachable.");
                 return;
         }
         g_string_printf(json, "{\"%s\":{\"duration\":\"%s\",\"checks\":[", request.kind->argument,
@@ -46,6 +48,7 @@ static void ask(Feed *feed, const char *const *check_ids, Request request) {
                 g_string_append_printf(json, "%s\"%s\"", i > 0 ? "," : "", id);
         }
         g_string_append(json, "]}}");
+        request.check_ids = g_strdupv((char **) check_ids);
         client_ask(client, request.kind->method, json->str, on_answer, g_memdup2(&request, sizeof request));
 }
 

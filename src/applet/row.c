@@ -31,12 +31,6 @@ bool row_has_hold(const Row *row, HoldKind kind) {
         return row->hold_kinds & 1U << kind;
 }
 
-bool row_is_held(const Row *row) {
-        return row_has_hold(row, HOLD_MAINTENANCE) || row_has_hold(row, HOLD_AFTER_MAINTENANCE) ||
-               row_has_hold(row, HOLD_ACKNOWLEDGED) || row_has_hold(row, HOLD_BEHIND) ||
-               (row_has_hold(row, HOLD_WAITING) && !row->is_due) || row->is_behind;
-}
-
 bool row_can_acknowledge(const Row *row) {
         return row->state == ROW_DOWN && !row_has_hold(row, HOLD_ACKNOWLEDGED);
 }
@@ -59,7 +53,7 @@ char *row_state_text(const Row *row, bool is_current, usec_t now_realtime) {
 }
 
 char *row_menu_text(const Row *row) {
-        const char *more = row_is_held(row) && !row->is_behind ? row->holds : row->detail;
+        const char *more = row->due == ROW_NOT_DUE && *row->holds ? row->holds : row->detail;
 
         return g_strconcat(row->name, row->stale ? " (stale)" : "", *more ? ": " : "", more, NULL);
 }
@@ -81,13 +75,11 @@ static bool update_holds(Row *row, const CheckInfo *check, usec_t now_realtime) 
 
         row->hold_kinds = 0;
         row->recovery_usec = 0;
-        row->is_due = false;
         FOREACH (const HoldInfo, hold, check->holds) {
                 if ((unsigned) hold->kind < _HOLD_KIND_MAX)
                         row->hold_kinds |= 1U << hold->kind;
                 if (hold->kind == HOLD_RECOVERING)
                         row->recovery_usec = hold->until;
-                row->is_due |= hold->only_hours;
         }
         return update_text(&row->holds, phrase);
 }
@@ -165,6 +157,7 @@ static void row_finalize(GObject *object) {
         g_free(row->target);
         g_free(row->detail);
         g_free(row->holds);
+        g_free(row->episode);
         g_free(row->search_text);
         G_OBJECT_CLASS(row_parent_class)->finalize(object);
 }

@@ -16,6 +16,13 @@ typedef enum RowState { ROW_DOWN, ROW_UNKNOWN, ROW_UP, ROW_DISABLED, _ROW_STATE_
 RowState row_state_of(CheckState state);
 const char *row_state_to_string(RowState state);
 
+/* Whether the outage of a check is worth a notification. */
+typedef enum RowDue {
+        ROW_NOT_DUE,
+        ROW_DUE,
+        ROW_NOT_LISTED /* the list of problems is older than the outage */
+} RowDue;
+
 #define APPLET_TYPE_ROW (row_get_type())
 G_DECLARE_FINAL_TYPE(Row, row, APPLET, ROW, GObject)
 
@@ -37,11 +44,13 @@ struct _Row {
         usec_t recovery_usec;       /* likewise: when HOLD_RECOVERING ends */
         unsigned hold_kinds;        /* a bit for each HoldKind */
         bool has_dependencies;
-        bool is_behind; /* the board sets it, for a check that has no alert and so no HOLD_BEHIND */
-        bool is_due;    /* HoldInfo.only_hours; the hours of an alert do not apply to this desktop */
         bool is_hidden; /* node_check_is_hidden() */
 
-        unsigned place; /* in checks_by_urgency(); the board sets it */
+        /* The board sets these three. */
+        RowDue due;
+        char *episode;  /* tells two outages of the check apart; NULL: the daemon does not say it */
+        unsigned place; /* in checks_by_urgency() */
+
         char *search_text;
         unsigned pass; /* the last update of the board that contained this check */
 };
@@ -52,7 +61,6 @@ Row *row_new(const char *id);
 RowChange row_update(Row *row, const CheckInfo *check, usec_t now_realtime);
 
 bool row_has_hold(const Row *row, HoldKind kind);
-bool row_is_held(const Row *row); /* no notification may say that it is down */
 bool row_can_acknowledge(const Row *row);
 
 /* Whether the row contains all search terms from row_fold(). NULL matches every row. */

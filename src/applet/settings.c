@@ -3,8 +3,8 @@
 
 #include <gio/gio.h>
 
+#include "applet/hosts.h"
 #include "base/names.h"
-#include "client/ssh.h"
 
 #define SETTINGS_FILE "quptime-applet/settings.ini"
 #define AUTOSTART_FILE "autostart/" APPLET_ID ".desktop"
@@ -26,18 +26,33 @@ static bool save(GKeyFile *file, const char *name, GError **reterr) {
         return g_key_file_save_to_file(file, path, reterr);
 }
 
-char *settings_host(void) {
+char *settings_hosts(void) {
         g_autoptr(GKeyFile) file = load(SETTINGS_FILE);
-        g_autofree char *host = g_key_file_get_string(file, "Connection", "Host", NULL);
+        g_autofree char *hosts = g_key_file_get_string(file, "Connection", "Host", NULL);
 
-        return host && ssh_host_is_valid(host) ? g_steal_pointer(&host) : NULL;
+        return hosts && hosts_are_valid(hosts) ? g_steal_pointer(&hosts) : NULL;
 }
 
-bool settings_set_host(const char *host, GError **reterr) {
+bool settings_set_hosts(const char *hosts, GError **reterr) {
         g_autoptr(GKeyFile) file = load(SETTINGS_FILE);
 
-        g_key_file_set_string(file, "Connection", "Host", host);
+        g_key_file_set_string(file, "Connection", "Host", hosts);
         return save(file, SETTINGS_FILE, reterr);
+}
+
+static const char *const tip_keys[] = { [TIP_NO_TRAY] = "NoTray", [TIP_START_AT_LOGIN] = "StartAtLogin" };
+
+bool settings_has_seen(Tip tip) {
+        g_autoptr(GKeyFile) file = load(SETTINGS_FILE);
+
+        return g_key_file_get_boolean(file, "Seen", tip_keys[tip], NULL);
+}
+
+void settings_set_seen(Tip tip) {
+        g_autoptr(GKeyFile) file = load(SETTINGS_FILE);
+
+        g_key_file_set_boolean(file, "Seen", tip_keys[tip], TRUE);
+        (void) save(file, SETTINGS_FILE, /* reterr= */ NULL);
 }
 
 bool settings_starts_at_login(void) {

@@ -7,8 +7,14 @@
 
 #include <glib.h>
 
-char *settings_host(void);                                 /* NULL: this computer. Caller frees. */
-bool settings_set_host(const char *host, GError **reterr); /* host: empty for this computer */
+/* See applet/hosts.h. Empty: this computer; NULL: the user has not chosen yet. Caller frees. */
+char *settings_hosts(void);
+bool settings_set_hosts(const char *hosts, GError **reterr);
+
+/* What the window says only once. */
+typedef enum Tip { TIP_NO_TRAY, TIP_START_AT_LOGIN } Tip;
+bool settings_has_seen(Tip tip);
+void settings_set_seen(Tip tip); /* after a failure, the next window has the tip again */
 
 bool settings_starts_at_login(void);
 bool settings_set_starts_at_login(bool starts, GError **reterr);

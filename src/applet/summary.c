@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "applet/summary.h"
 
+#include "applet/hosts.h"
 #include "applet/text.h"
 #include "base/list.h"
 #include "base/text.h"
@@ -12,12 +13,28 @@ char *checks_are(unsigned n, const char *what) {
         return g_strdup_printf("%u %s %s", n, n == 1 ? "check is" : "checks are", what);
 }
 
-static Trouble connection_trouble(const Summary *summary, const char *problem) {
-        char *title = summary->is_alone ? g_strdup("Monitoring has stopped")
-                                        : g_strconcat("No monitoring through ",
-                                                          summary->host ?: "this machine", NULL);
+static char *shown_lines(const char *text) {
+        g_auto(GStrv) lines = g_strsplit(text, "\n", HOSTS_MAX);
 
-        return (Trouble){ title, shown_text(problem) };
+        for (char **line = lines; *line; line++) {
+                g_autofree char *raw = *line;
+
+                *line = shown_text(raw);
+        }
+        return g_strjoinv("\n", lines);
+}
+
+static Trouble connection_trouble(const Summary *summary, const DaemonView *view) {
+        if (view->absence == ABSENCE_OFFLINE)
+                return (Trouble){ g_strdup("This computer is offline"),
+                        g_strdup("The applet reconnects when the network is back.") };
+        if (view->absence == ABSENCE_UNCHOSEN) /* a local daemon may wait for "quctl init" */
+                return (Trouble){ g_strdup("No node is chosen"),
+                        shown_text(view->node ? view->problem : NULL) };
+        if (summary->is_alone)
+                return (Trouble){ g_strdup("Monitoring has stopped"), shown_text(view->problem) };
+        return (Trouble){ g_strconcat("No monitoring through ", summary->host ?: "this machine", NULL),
+                view->host ? shown_lines(view->problem) : shown_text(view->problem) };
 }
 
 /* The hint may have the reason, for example that the node was removed. */
@@ -27,15 +44,6 @@ static Trouble quorum_trouble(const char *daemon_hint) {
                         text_is_set(hint) ? " Hint: " : "", hint, NULL);
 
         return (Trouble){ g_strdup("No quorum on this node"), shown_text(text) };
-}
-
-static Trouble stale_trouble(const GPtrArray *stale) {
-        GPtrArray *ids = g_ptr_array_new_with_free_func(g_free);
-
-        FOREACH (const char, id, stale)
-                g_ptr_array_add(ids, g_strdup(id));
-        return (Trouble){ checks_are(ids->len, "stale"),
-                g_strdup("The nodes cannot confirm the current state."), ids };
 }
 
 /* NULL: there is none. */
@@ -61,28 +69,21 @@ static char *failing_alerts_text(const GPtrArray *alerts, const GPtrArray *peers
                         "Alert %s is failing%s%s", names->str, text_is_set(reason) ? ": " : "", reason);
 }
 
-static Trouble alerts_trouble(const DaemonView *view, const char *text) {
-        GPtrArray *ids = g_ptr_array_new_with_free_func(g_free);
-
-        FOREACH (const AlertInfo, alert, view->alerts)
-                if (alert_is_failing(alert, view->peers))
-                        g_ptr_array_add(ids, g_strdup(alert->alert.id ?: ""));
-        return (Trouble){ g_strdup("Alerts cannot be sent"), shown_text(text), ids };
-}
-
-static void find_cluster_troubles(Summary *summary, const DaemonView *view, const Counts *counts) {
+static void find_cluster_troubles(Summary *summary, const DaemonView *view, const Overview *overview) {
         g_autofree char *failing = failing_alerts_text(view->alerts, view->peers);
+        const unsigned n_stale = (unsigned) overview_count(overview, PROBLEM_CHECK_STALE, SEVERITY_WARNING);
 
         if (!view->node->quorum)
                 summary->troubles[TROUBLE_QUORUM] = quorum_trouble(view->node->hint);
-        else if (counts->stale->len > 0)
-                summary->troubles[TROUBLE_STALE] = stale_trouble(counts->stale);
+        else if (n_stale > 0)
+                summary->troubles[TROUBLE_STALE] = (Trouble){ checks_are(n_stale, "stale"),
+                        g_strdup("The nodes cannot confirm the current state.") };
         if (failing)
-                summary->troubles[TROUBLE_ALERTS] = alerts_trouble(view, failing);
+                summary->troubles[TROUBLE_ALERTS] =
+                                (Trouble){ g_strdup("Alerts cannot be sent"), shown_text(failing) };
 }
 
 static char *headline_of(const Summary *summary, const DaemonView *view, const Overview *overview) {
-
         if (view->problem)
                 return g_strdup(summary->troubles[TROUBLE_CONNECTION].title);
         if (view->is_connecting)
@@ -113,26 +114,28 @@ void summary_init(Summary *summary, const DaemonView *view, const Overview *over
                 .state = is_current ? row_state_of(overview->state) : ROW_UNKNOWN,
                 .is_unstable = overview->is_unstable,
                 .figures = is_current ? figures_of(view, counts) : g_strdup(""),
+                .attention = shown_text(is_current ? overview->attention : NULL),
+                .absence = view->problem ? view->absence : ABSENCE_NO_ANSWER,
                 .host = view->host ? shown_text(view->host) : NULL,
                 .hint = shown_text(hint),
                 .is_alone = list_length(view->peers) == 1 && !view->host,
         };
         if (view->problem)
-                summary->troubles[TROUBLE_CONNECTION] = connection_trouble(summary, view->problem);
+                summary->troubles[TROUBLE_CONNECTION] = connection_trouble(summary, view);
         else if (is_current)
-                find_cluster_troubles(summary, view, counts);
+                find_cluster_troubles(summary, view, overview);
         summary->headline = headline_of(summary, view, overview);
 }
 
 void summary_done(Summary *summary) {
         g_free(summary->headline);
         g_free(summary->figures);
+        g_free(summary->attention);
         g_free(summary->host);
         g_free(summary->hint);
         for (TroubleKind kind = 0; kind < _TROUBLE_KIND_MAX; kind++) {
                 g_free(summary->troubles[kind].title);
                 g_free(summary->troubles[kind].text);
-                g_clear_pointer(&summary->troubles[kind].subjects, g_ptr_array_unref);
         }
         *summary = (Summary){};
 }

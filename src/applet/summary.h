@@ -6,21 +6,29 @@
 #include "applet/row.h"
 #include "problems/overview.h"
 
+/* Why no daemon answers. Only the first may be a trouble of the cluster. */
+typedef enum Absence {
+        ABSENCE_NO_ANSWER,
+        ABSENCE_OFFLINE, /* this computer has no network */
+        ABSENCE_UNCHOSEN /* the user has not chosen a node yet */
+} Absence;
+
 /* What the applet knows of its daemon at one moment. All is borrowed. */
 typedef struct DaemonView {
-        const char *host;        /* NULL: this computer */
-        const char *problem;     /* why the rest is out of date; NULL: none is known */
+        const char *host;        /* the one in use, or all if none answers; NULL: this computer */
+        const char *problem;     /* why the rest is out of date, a line for each host; NULL: none is known */
+        Absence absence;         /* only with a problem */
         bool is_connecting;      /* there is neither an answer nor a problem yet */
         const NodeInfo *node;    /* NULL: not read */
         const GPtrArray *peers;  /* of PeerInfo; NULL only without a node */
         const GPtrArray *alerts; /* of AlertInfo */
         const GPtrArray *checks; /* of CheckInfo */
+        const Overview *summary; /* of GetSummary(); NULL: the daemon is older */
         usec_t now_realtime;     /* the cluster's time */
 } DaemonView;
 
 typedef struct Counts {
         unsigned in[_ROW_STATE_MAX];
-        GPtrArray *stale; /* the IDs of those that are also not held, borrowed */
 } Counts;
 
 /* Why outages may remain unreported. The worst is first. */
@@ -35,18 +43,19 @@ typedef enum TroubleKind {
 typedef struct Trouble {
         char *title; /* NULL: there is no such trouble */
         char *text;
-        GPtrArray *subjects; /* the IDs of its checks or alerts; may be NULL */
 } Trouble;
 
-/* Each text is one line and safe to display. */
+/* Each text is safe to display. Only that of TROUBLE_CONNECTION may have several lines. */
 typedef struct Summary {
         RowState state;   /* down, unknown or up */
         char *headline;   /* "4 of 15 checks are down" */
         char *figures;    /* "12 up · 1 disabled · 2 of 3 nodes live" */
-        char *host;       /* NULL: this computer */
+        char *attention;  /* as in Overview */
+        char *host;       /* as in DaemonView */
         char *hint;       /* of the daemon; empty if there is none, or a trouble contains it */
         bool is_unstable; /* as in Overview */
         bool is_alone;    /* this machine was the only node at the last reading */
+        Absence absence;
         Trouble troubles[_TROUBLE_KIND_MAX];
 } Summary;
 

@@ -24,8 +24,11 @@ static void on_sleep(GDBusConnection *bus, const char *sender, const char *path,
 }
 
 static void on_network(GNetworkMonitor *monitor, gboolean is_available, const Wake *wake) {
-        if (is_available)
-                wake->woken(wake->userdata, /* has_slept= */ false);
+        wake->woken(wake->userdata, /* has_slept= */ false);
+}
+
+bool wake_has_network(void) {
+        return g_network_monitor_get_network_available(g_network_monitor_get_default());
 }
 
 Wake *wake_new(wake_t woken, void *userdata) {

@@ -10,3 +10,5 @@ typedef void (*wake_t)(void *userdata, bool has_slept);
 
 Wake *wake_new(wake_t woken, void *userdata);
 Wake *wake_free(Wake *wake);
+
+bool wake_has_network(void); /* there is a default route */

@@ -3,7 +3,9 @@
 
 #include "applet/check-list.h"
 #include "applet/details.h"
+#include "applet/dialogs.h"
 #include "applet/resources.h"
+#include "applet/tips.h"
 
 struct Window {
         const Board *board;
@@ -12,9 +14,11 @@ struct Window {
         GtkBuilder *builder;
         GtkWindow *widget;
         CheckList *list;
+        Tips *tips;
         Details *details;  /* NULL: the list is shown */
         GtkWidget *opener; /* had the focus before the details; weak */
         bool has_rows;
+        bool welcomes;
 };
 
 static void *part(const Window *window, const char *name) {
@@ -49,13 +53,16 @@ static void show_troubles(const Window *window) {
                                 trouble->title ? g_strconcat(trouble->title, ". ", trouble->text, NULL)
                                                : NULL;
 
+                /* The headline has the title of a lost connection. */
                 if (line)
-                        add_line(text, kind == TROUBLE_ALERTS ? trouble->text : line);
+                        add_line(text, kind == TROUBLE_ALERTS || kind == TROUBLE_CONNECTION ? trouble->text
+                                                                                            : line);
         }
         add_line(text, summary->hint);
         label_show(part(window, "troubles"), text->str);
         gtk_widget_set_visible(part(window, "banner"), text->len > 0);
-        gtk_widget_set_visible(part(window, "retry"), summary->troubles[TROUBLE_CONNECTION].title != NULL);
+        gtk_widget_set_visible(part(window, "retry"),
+                        summary->troubles[TROUBLE_CONNECTION].title && !window->welcomes);
 }
 
 static void show_list_or_placeholder(const Window *window) {
@@ -82,13 +89,30 @@ static void focus_first_rows(Window *window) {
         window->has_rows = has_rows;
 }
 
-void window_update(Window *window) {
-        const Summary *summary = &window->board->summary;
+static void show_page(Window *window);
 
+static void update_welcome(Window *window) {
+        const bool welcomes = window->board->summary.absence == ABSENCE_UNCHOSEN;
+
+        if (welcomes == window->welcomes)
+                return;
+        window->welcomes = welcomes;
+        show_page(window);
+        if (welcomes)
+                (void) gtk_widget_grab_focus(part(window, "hosts"));
+}
+
+void window_update(Window *window, bool lacks_tray, bool is_remembered) {
+        const Summary *summary = &window->board->summary;
+        const bool is_current = window->board->is_current;
+
+        update_welcome(window);
+        tips_update(window->tips, lacks_tray && is_current, is_remembered && is_current);
         adw_window_title_set_subtitle(part(window, "title"), summary->host ?: "");
         icon_show(part(window, "icon"), summary->state, summary->is_unstable);
         label_show(part(window, "headline"), summary->headline);
         label_show(part(window, "figures"), summary->figures);
+        label_show(part(window, "attention"), summary->attention);
         show_troubles(window);
         check_list_update(window->list);
         show_list_or_placeholder(window);
@@ -107,10 +131,11 @@ void window_show_toast(Window *window, const char *text) {
 /* ---- navigation ---- */
 
 static void show_page(Window *window) {
-        const bool is_list = !window->details;
+        const bool is_list = !window->details && !window->welcomes;
+        const char *other = window->details ? "details" : "welcome";
 
-        gtk_stack_set_visible_child_name(part(window, "pages"), is_list ? "overview" : "details");
-        gtk_widget_set_visible(part(window, "back"), !is_list);
+        gtk_stack_set_visible_child_name(part(window, "pages"), is_list ? "overview" : other);
+        gtk_widget_set_visible(part(window, "back"), window->details != NULL);
         gtk_widget_set_visible(part(window, "search-button"), is_list);
         gtk_search_bar_set_key_capture_widget(
                         part(window, "search-bar"), is_list ? GTK_WIDGET(window->widget) : NULL);
@@ -162,6 +187,11 @@ static void on_search_activated(GtkEditable *entry, const Window *window) {
                 (void) gtk_widget_activate_action(part(window, "list"), "list.activate-item", "u", 0);
 }
 
+static void on_connect(GtkWidget *widget, const Window *window) {
+        if (*gtk_editable_get_text(part(window, "hosts"))) /* this computer has no node */
+                (void) dialog_apply_hosts(part(window, "hosts"));
+}
+
 static gboolean on_close(GtkWindow *widget, const Window *window) {
         window->observer->closed(window->userdata);
         return TRUE;
@@ -169,15 +199,17 @@ static gboolean on_close(GtkWindow *widget, const Window *window) {
 
 /* ---- lifecycle ---- */
 
+static const GActionEntry actions[] = { { "back", on_back }, { "find", on_find } };
+
 Window *window_new(GtkApplication *application, const Board *board, const WindowObserver *observer,
                 void *userdata) {
-        static const GActionEntry actions[] = { { "back", on_back }, { "find", on_find } };
         Window *window = g_new(Window, 1);
 
         *window = (Window){ board, observer, userdata,
                 gtk_builder_new_from_resource(RESOURCE("window.ui")) };
         window->widget = part(window, "window");
         window->list = check_list_new(part(window, "list"), board);
+        window->tips = tips_new(window->builder);
         gtk_window_set_application(window->widget, application);
         g_action_map_add_action_entries(
                         G_ACTION_MAP(window->widget), actions, G_N_ELEMENTS(actions), window);
@@ -187,16 +219,28 @@ Window *window_new(GtkApplication *application, const Board *board, const Window
         g_signal_connect(part(window, "search"), "activate", G_CALLBACK(on_search_activated), window);
         g_signal_connect(part(window, "search-bar"), "notify::search-mode-enabled",
                         G_CALLBACK(on_search_mode), window);
+        g_signal_connect(part(window, "hosts"), "activate", G_CALLBACK(on_connect), window);
+        g_signal_connect(part(window, "connect"), "clicked", G_CALLBACK(on_connect), window);
         g_signal_connect(window->widget, "close-request", G_CALLBACK(on_close), window);
         return window;
+}
+
+/* GTK may keep the widgets for a while after the window is closed. */
+static void disconnect(Window *window) {
+        static const char *const senders[] = { "connect", "hosts", "search", "search-bar", "window" };
+
+        for (size_t i = 0; i < G_N_ELEMENTS(senders); i++)
+                (void) g_signal_handlers_disconnect_by_data(part(window, senders[i]), window);
+        for (size_t i = 0; i < G_N_ELEMENTS(actions); i++)
+                g_action_map_remove_action(G_ACTION_MAP(window->widget), actions[i].name);
 }
 
 Window *window_free(Window *window) {
         if (!window)
                 return NULL;
 
-        (void) g_signal_handlers_disconnect_by_data(part(window, "search"), window);
-        (void) g_signal_handlers_disconnect_by_data(part(window, "search-bar"), window);
+        disconnect(window);
+        (void) tips_free(window->tips);
         gtk_search_bar_set_key_capture_widget(part(window, "search-bar"), NULL);
         g_clear_weak_pointer(&window->opener);
         gtk_window_set_focus(window->widget, NULL);
@@ -213,7 +257,7 @@ GtkWindow *window_widget(const Window *window) {
 }
 
 char *window_describe(const Window *window) {
-        static const char *const labels[] = { "headline", "figures", "troubles" };
+        static const char *const labels[] = { "headline", "figures", "attention", "troubles" };
         GString *text = g_string_new(NULL);
 
         for (size_t i = 0; i < G_N_ELEMENTS(labels); i++) {
@@ -221,6 +265,9 @@ char *window_describe(const Window *window) {
 
                 g_string_append_printf(text, "%s\t%s\n", labels[i], g_strdelimit(line, "\n", '\t'));
         }
+        g_string_append_printf(text, "page\t%s\n", gtk_stack_get_visible_child_name(part(window, "pages")));
+        g_string_append_printf(text, "host\t%s\n", adw_window_title_get_subtitle(part(window, "title")));
+        tips_describe(window->tips, text);
         g_string_append_printf(text, "length\t%u\n", check_list_length(window->list));
         check_list_describe(window->list, text);
         if (window->details)

@@ -21,7 +21,8 @@ Window *window_new(GtkApplication *application, const Board *board, const Window
 Window *window_free(Window *window);
 
 GtkWindow *window_widget(const Window *window);
-void window_update(Window *window); /* after the board */
+/* After the board. is_remembered: a start without options would reach the same daemon. */
+void window_update(Window *window, bool lacks_tray, bool is_remembered);
 void window_show_details(Window *window, Row *row, Feed *feed);
 void window_show_list(Window *window); /* the feed is no longer used */
 void window_show_toast(Window *window, const char *text);

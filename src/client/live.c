@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
 /* The live copy. A refresh reads the node, the peers, the alerts and then the checks, in pages so that the
- * event loop stays responsive. A signal is applied immediately to the visible rows and to those of a running
- * refresh, and schedules another refresh. */
+ * event loop stays responsive. A frugal client reads the summary last. A signal is applied immediately to
+ * the visible rows and to those of a running refresh, and schedules another refresh. */
 
 #include <assert.h>
 #include <errno.h>
@@ -11,6 +11,7 @@
 #include "base/limits.h"
 #include "base/names.h"
 #include "client/internal.h"
+#include "client/summary.h"
 
 #define INTERFACE_PROPERTIES "org.freedesktop.DBus.Properties"
 #define INTERFACE_LOCAL "org.freedesktop.DBus.Local"
@@ -27,7 +28,7 @@
 #define PULSE_USEC (30 * USEC_PER_SEC)
 #define FRUGAL_COST_FACTOR 50
 
-typedef enum Step { READ_NODE, READ_PEERS, READ_ALERTS, READ_CHECKS } Step;
+typedef enum Step { READ_NODE, READ_PEERS, READ_ALERTS, READ_CHECKS, READ_SUMMARY } Step;
 
 /* the checks in their order and by id */
 typedef struct Checks {
@@ -50,6 +51,7 @@ struct Live {
         GPtrArray *alerts;
         Checks checks;
         Checks fresh; /* collected by the running refresh */
+        Overview *summary;
         usec_t read_at;
         char *problem;
 
@@ -156,6 +158,16 @@ static bool trusts_signals(const Live *live) {
         return live->observer->frugal && live->node && live->node->time > 0;
 }
 
+/* No signal says that a problem has become due. */
+static void wait_until_due(Live *live) {
+        if (!live->summary)
+                return;
+        FOREACH (const Problem, problem, live->summary->problems)
+                if (problem->due_at > live->summary->at)
+                        set_timer(live, CLAMP(problem->due_at - live->summary->at, RETRY_MIN_USEC,
+                                                        PULSE_USEC));
+}
+
 /* After a frugal reading. */
 static void set_pulse(Live *live) {
         if (live->with_checks && live->checks_due_usec > 0 && !(live->paused && trusts_signals(live)))
@@ -163,14 +175,20 @@ static void set_pulse(Live *live) {
                                 live->ended_usec + MAX(live->paused ? PULSE_USEC : LIVE_USEC,
                                                                    live->took_usec * FRUGAL_COST_FACTOR);
         set_timer(live, MIN(usec_sub(live->checks_due_usec, live->ended_usec), PULSE_USEC));
+        wait_until_due(live);
 }
 
 /* ---- a reading ---- */
 
 static const Method *step_method(Step step) {
-        return method_find(step == READ_PEERS    ? "ListPeers"
-                           : step == READ_ALERTS ? "ListAlerts"
-                                                 : "ListChecks");
+        static const char *const names[] = {
+                [READ_PEERS] = "ListPeers",
+                [READ_ALERTS] = "ListAlerts",
+                [READ_CHECKS] = "ListChecks",
+                [READ_SUMMARY] = "GetSummary",
+        };
+
+        return method_find(names[step]);
 }
 
 static void drop_reading(Live *live) {
@@ -284,6 +302,25 @@ static void read_next(Live *live, Step step) {
         ask(live);
 }
 
+static void end_lists(Live *live) {
+        if (live->observer->frugal)
+                read_next(live, READ_SUMMARY);
+        else
+                finish(live);
+}
+
+static void take_summary(Live *live, Overview *summary_consumed) {
+        (void) overview_free(live->summary);
+        live->summary = summary_consumed;
+        finish(live);
+}
+
+/* The policy of the bus may reject a method before an older daemon can. */
+static bool lacks_method(sd_bus_message *reply) {
+        return sd_bus_message_is_method_error(reply, SD_BUS_ERROR_UNKNOWN_METHOD) ||
+               sd_bus_message_is_method_error(reply, SD_BUS_ERROR_ACCESS_DENIED);
+}
+
 static void take_node(Live *live, NodeInfo *node) {
         (void) node_info_free(live->node);
         live->node = node;
@@ -309,6 +346,8 @@ static void take_checks(Live *live, GPtrArray *page, uint64_t total) {
         for (unsigned i = 0; i < n; i++) {
                 CheckInfo *check = g_ptr_array_index(page, i);
 
+                if (live->observer->frugal) /* it has no signal, and would become wrong */
+                        check->outage = outage_info_free(check->outage);
                 if (check->check.id)
                         (void) g_hash_table_insert(fresh->by_id, g_strdup(check->check.id), check);
         }
@@ -320,7 +359,7 @@ static void take_checks(Live *live, GPtrArray *page, uint64_t total) {
         checks_done(&live->checks);
         live->checks = *fresh;
         *fresh = (Checks){};
-        finish(live);
+        end_lists(live);
 }
 
 static int on_reply(sd_bus_message *reply, void *userdata, sd_bus_error *reterr) {
@@ -330,6 +369,10 @@ static int on_reply(sd_bus_message *reply, void *userdata, sd_bus_error *reterr)
         Live *live = userdata;
         int r;
 
+        if (live->step == READ_SUMMARY && lacks_method(reply)) {
+                take_summary(live, /* summary_consumed= */ NULL);
+                return 0;
+        }
         if (is_failure(live, reply))
                 return 0;
         if (live->step == READ_NODE) {
@@ -357,10 +400,13 @@ static int on_reply(sd_bus_message *reply, void *userdata, sd_bus_error *reterr)
                 if (live->with_checks)
                         read_next(live, READ_CHECKS);
                 else
-                        finish(live);
+                        end_lists(live);
                 break;
         case READ_CHECKS:
                 take_checks(live, answer_take(&answer->checks, check_info_free_item), answer->total);
+                break;
+        case READ_SUMMARY:
+                take_summary(live, TAKE_PTR(answer->summary));
                 break;
         }
         return 0;
@@ -443,7 +489,7 @@ static bool outdates_copy(Live *live, sd_bus_message *message) {
                 if (sd_bus_message_is_signal(message, BUS_INTERFACE_MANAGER, NULL))
                         return false;
                 if (of_properties && !g_str_equal(path, BUS_PATH))
-                        return !g_str_has_prefix(path, BUS_PATH_CHECK "/");
+                        return live->summary || !g_str_has_prefix(path, BUS_PATH_CHECK "/");
         }
         live->checks_due_usec = 0;
         return true;
@@ -528,7 +574,7 @@ static void drop_slots(Live *live) {
 /* May be called from within the connection's own callbacks: the timer drops it. */
 static void connection_lost(Live *live) {
         Ssh *ssh = live->client->connection.ssh;
-        g_autofree char *reason = NULL;
+        g_autofree char *reason = NULL, *text = NULL;
 
         if (live->lost)
                 return;
@@ -538,7 +584,8 @@ static void connection_lost(Live *live) {
         live->denied = reason && ssh_is_rejection(reason);
         if (live->denied)
                 live->retry_usec = SSH_DENIED_USEC;
-        set_problem(live, reason ?: DAEMON_IS_GONE);
+        text = reason ? ssh_explain(reason, live->client->connection.options.where) : NULL;
+        set_problem(live, text ?: DAEMON_IS_GONE);
         clear_timer(live);
         retry(live);
         notify_refreshed(live, -ENOTCONN);
@@ -608,6 +655,7 @@ Live *live_free(Live *live) {
         g_ptr_array_unref(live->peers);
         g_ptr_array_unref(live->alerts);
         checks_done(&live->checks);
+        (void) overview_free(live->summary);
         g_free(live->problem);
         g_free(live);
         return NULL;
@@ -629,6 +677,10 @@ GPtrArray *client_checks(const Client *client) {
 
 GPtrArray *client_alerts(const Client *client) {
         return client->live->alerts;
+}
+
+const Overview *client_summary(const Client *client) {
+        return client->live->summary;
 }
 
 const char *client_problem(const Client *client) {

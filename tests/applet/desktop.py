@@ -3,6 +3,7 @@
 them. What the window shows is read from the file that its hidden option --dump keeps up to date; that it is a window, and
 takes keys, is seen from outside by xwininfo(1) and xdotool(1)."""
 
+import ctypes
 import os
 import pathlib
 import re
@@ -188,6 +189,16 @@ class Desktop:
         """Without a window manager nobody gives the focus: we do."""
         subprocess.run(["xdotool", "windowfocus", "--sync", self.window(title=title)], env=self.env, check=True, timeout=harness.HANG_SECONDS)
         subprocess.run(["xdotool", "key", "--delay", "30", *keys], env=self.env, check=True, timeout=harness.HANG_SECONDS)
+
+    def ask_to_close(self):
+        """Sends WM_DELETE_WINDOW, as a window manager does for Alt+F4."""
+        x11, long, window = ctypes.CDLL("libX11.so.6"), ctypes.c_long, int(self.window(), 16)
+        x11.XOpenDisplay.restype = ctypes.c_void_p
+        display = ctypes.c_void_p(x11.XOpenDisplay(self.env["DISPLAY"].encode()))
+        protocols, delete = (x11.XInternAtom(display, name, 0) for name in (b"WM_PROTOCOLS", b"WM_DELETE_WINDOW"))
+        client_message = struct.pack("iLiPLLil", 33, 0, 1, 0, window, protocols, 32, delete)
+        x11.XSendEvent(display, long(window), 0, long(0), client_message.ljust(24 * ctypes.sizeof(long), b"\0"))
+        x11.XCloseDisplay(display)
 
     # ---- notifications and the panel ----
 

@@ -117,13 +117,14 @@ def test_follows_a_host_and_remembers_it(d):
 def test_on_the_system_bus(d):
     d.system.start()
     d.start()
-    wait_until("no daemon", lambda: GONE in d.line("troubles"))
+    wait_until("the welcome", lambda: d.line("page") == "welcome" and d.line("troubles") == "")
+    assert wait_until("a notification", lambda: d.notifications().get("No node is chosen"))[1] == "low"
     with Cluster(1, timing=TIMING) as cluster:
         node = cluster.nodes[0]
         start_on_bus(node, d.system)
         wait_until("the banner has the command", lambda: "quctl init" in d.line("troubles"))
         node.init(cluster.secret)
-        wait_until("no problem", lambda: d.line("troubles") == "")
+        wait_until("no problem", lambda: d.line("troubles") == "" and d.line("page") == "overview")
         node.quctl("check", "add", "tcp", "absent", f"127.0.0.1:{free_port()}", *FAST)
         wait_until("down", lambda: d.names("Down") == ["absent"])
         node.stop()
@@ -135,6 +136,85 @@ def test_on_the_system_bus(d):
         wait_until("no bus", lambda: GONE in d.line("troubles"))
         d.system.start()
         wait_until("both again", lambda: d.line("troubles") == "" and d.names() == ["absent"])
+    d.end()
+    d.start()
+    wait_until("this computer is remembered", lambda: GONE in d.line("troubles") and d.line("page") == "overview")
+
+
+@on_a_desktop
+def test_tries_its_hosts_in_turn(d):
+    """This ssh reaches one bus under every name, unless a file says that the host is dead."""
+    (d.base / "ssh").write_text(
+        f"#!/bin/sh\nshift $(($# - 2))\n[ -e {d.base}/$1.dead ] && echo \"$1 is dead\" >&2 && exit 255\n"
+        f"echo $$ >{d.base}/$1.pid\nexec systemd-stdio-bridge --bus-path={d.system.address}\n")
+    (d.base / "ssh").chmod(0o755)
+    d.env["PATH"] = f"{d.base}:{d.env['PATH']}"
+
+    def kill(host):
+        (d.base / f"{host}.dead").touch()
+        os.kill(int((d.base / f"{host}.pid").read_text()), signal.SIGKILL)
+
+    def uses(host):
+        return d.line("host") == host and d.line("figures")
+
+    d.shell.terminate()  # and its tray
+    d.shell.wait()
+    d.system.start()
+    with Cluster(1, timing=TIMING) as cluster:
+        start_on_bus(cluster.nodes[0], d.system)
+        (d.base / "a.dead").touch()
+        d.start("--system")
+        wait_until("the daemon", lambda: "quctl init" in d.line("troubles"))
+        cluster.nodes[0].init(cluster.secret)
+        d.keys("ctrl+comma")
+        wait_until("the preferences", lambda: d.window(title="Preferences"))
+        d.keys("a", "comma", "space", "b", "comma", "c", "Escape", title="Preferences")  # without Enter
+        wait_until("the second host", lambda: uses("b"))
+        assert not (d.base / "c.pid").exists()
+
+        assert ["keeps running" in tip or "log in" in tip for tip, in d.lines("tip")] == [True, True], d.shown()
+        wait_until("the start at login", lambda: (d.base / ".config/autostart").exists() or d.keys("alt+s"))
+        d.keys("ctrl+w")
+        wait_until("no window", lambda: d.window() is None)
+        d.end()
+        d.start()
+        wait_until("the same hosts", lambda: uses("b"))
+        assert not d.lines("tip")
+
+        kill("b")
+        wait_until("the third host", lambda: uses("c"))
+        assert "Connected to c" in d.menu()
+        kill("c")
+        wait_until("all reasons", lambda: all(f"{host} is dead" in d.line("troubles") for host in "abc"))
+        assert d.line("headline") == "No monitoring through a, b, c"
+        (d.base / "a.dead").unlink()
+        wait_until("the first that returns", lambda: uses("a"))
+
+
+@on_a_desktop
+def test_survives_each_way_to_close_a_window_with_rows(d):
+    def by_button():
+        x, y, width, _ = d.geometry()
+        subprocess.run(["xdotool", "mousemove", str(x + width - 28), str(y + 26), "click", "1"], env=d.env, check=True)
+
+    with Cluster(1, timing=TIMING) as cluster:
+        node = cluster.up().nodes[0]
+        for name in ("alpha", "beta"):
+            node.quctl("check", "add", "tcp", name, f"127.0.0.1:{free_port()}", *FAST)
+        d.start(f"--address={node.socket}")
+        for keys, is_shown in ((["Down"], d.rows), (["Home", "Return"], lambda: d.lines("vote")),
+                               (["ctrl+f", "b", "e", "t"], lambda: d.names() == ["beta"])):
+            for close in (lambda: d.keys("ctrl+w"), by_button, d.ask_to_close):
+                wait_until("the rows", lambda: len(d.names("Down")) == 2 and d.window())
+                d.keys(*keys)
+                wait_until(f"the effect of {keys}", is_shown)
+                close()
+                wait_until("no window", lambda: d.window() is None)
+                d.dump.unlink()
+                assert d.run().returncode == 0
+        wait_until("the rows", lambda: d.rows() and d.window())
+        d.keys("ctrl+q")
+        assert d.applet.wait(timeout=harness.HANG_SECONDS) == 0, d.said()
 
 
 @on_a_desktop

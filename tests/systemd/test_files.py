@@ -92,6 +92,9 @@ def test_the_applet_is_part_of_a_desktop():
         only(place, "**/man1/quptime-applet.1")
         service = dict(unit(only(place, f"**/dbus-1/services/{app}.service"))["D-BUS Service"])
         assert service["Name"] == app, service
+        user_unit = dict(unit(only(place, f"**/systemd/user/{service['SystemdService']}"))["Service"])
+        assert (user_unit["BusName"], user_unit["ExecStart"]) == (app, service["Exec"]), user_unit
+        assert user_unit["Restart"] == "on-failure", user_unit
         program = service["Exec"].split()[0]
         assert (place / program.lstrip("/")).is_file(), program
         info = xml.etree.ElementTree.parse(only(place, f"**/share/metainfo/{app}.metainfo.xml")).getroot()

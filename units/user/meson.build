@@ -10,3 +10,11 @@ configure_file(
 )
 install_data('../preset', rename: '80-quptime.preset', install_dir: userunitdir + '-preset')
 install_data('quptime.socket', 'quptime-control.socket', '../quptime-running.target', install_dir: userunitdir)
+if adwaita.found()
+        configure_file(
+                input: 'quptime-applet.service.in',
+                output: 'quptime-applet.service',
+                configuration: unit_words,
+                install_dir: userunitdir,
+        )
+endif

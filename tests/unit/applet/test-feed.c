@@ -27,6 +27,7 @@ typedef struct World {
         bool is_older; /* it has no time */
         bool shrinks;  /* one less after the first page */
         const char *state;
+        const char *summary; /* as text; NULL: the method is unknown */
         /* the feed */
         Board *board;
         Feed *feed;
@@ -81,6 +82,11 @@ static void on_call(GDBusConnection *connection, const char *sender, const char 
                 g_dbus_method_invocation_return_value(
                                 invocation, g_variant_new_parsed("([{'node_id': <'n'>, 'live': <%b>}],)",
                                                             !w->peer_is_dead));
+        else if (strcmp(member, "GetSummary") == 0 && w->summary)
+                g_dbus_method_invocation_return_value(invocation, g_variant_new_parsed(w->summary));
+        else if (strcmp(member, "GetSummary") == 0)
+                g_dbus_method_invocation_return_dbus_error(
+                                invocation, "org.freedesktop.DBus.Error.UnknownMethod", "unknown");
         else if (strcmp(member, "ListAlerts") == 0)
                 g_dbus_method_invocation_return_value(invocation, g_variant_new_parsed("(@aa{sv} [],)"));
         else if (strcmp(member, "ListChecks") == 0) {
@@ -286,6 +292,26 @@ static void test_frugal(void) {
         g_assert_cmpuint(w.readings, ==, 1);
 }
 
+#define OUTAGE(more)                                                                                        \
+        "({'time': <'2026-05-12T15:01:32Z'>, 'problems': <[{'id': <'check-down:0-id:1'>, "                  \
+        "'kind': <'check-down'>, 'subject_id': <'0-id'>, 'due_at': <'2026-05-12T15:01:33Z'>" more "}]>},)"
+
+static void test_summary(void) {
+        _world_ w;
+
+        world_up(&w, 1);
+        w.summary = "({'time': <'2026-05-12T15:01:32Z'>},)";
+        wait_until(is_well(&w));
+        w.summary = OUTAGE("");
+        emit(&w, BUS_PATH_CHECK "/_30_2did", "org.freedesktop.DBus.Properties", "PropertiesChanged",
+                        "('" BUS_INTERFACE_CHECK "', {'State': <'down'>}, @as [])");
+        wait_until(find(&w, "0-id")->episode);
+        g_assert_cmpint(find(&w, "0-id")->due, ==, ROW_NOT_DUE);
+        w.summary = OUTAGE(", 'due': <true>"); /* without a signal */
+        wait_until(find(&w, "0-id")->due == ROW_DUE);
+        g_assert_cmpuint(w.readings, ==, 1);
+}
+
 static void test_older_daemon(void) {
         _world_ w;
 
@@ -361,7 +387,7 @@ static unsigned n_logins(const char *log) {
         return g_stat(log, &status) == 0 ? (unsigned) status.st_size : 0;
 }
 
-static void assert_login(const char *output, const char *shown, bool is_denied) {
+static void assert_login(const char *output, const char *shown, bool is_denied, Absence absence) {
         g_autofree char *folder = g_dir_make_tmp("quptime-feed-XXXXXX", NULL);
         g_autofree char *ssh = g_build_filename(folder, "ssh", NULL), *log = g_strconcat(ssh, ".log", NULL);
         g_autofree char *script = g_strdup_printf("#!/bin/sh\necho >>'%s'\nprintf '%s' >&2\n", log, output);
@@ -374,8 +400,13 @@ static void assert_login(const char *output, const char *shown, bool is_denied) 
         g_assert_true(g_setenv("PATH", folder, /* overwrite= */ TRUE));
         feed = feed_new(board, CLIENT_HOST, "localhost", &feed_observer, NULL);
         wait_until(board->summary.troubles[TROUBLE_CONNECTION].text);
+        g_assert_cmpint(board->summary.absence, ==, ABSENCE_NO_ANSWER);
         g_assert_cmpstr(board->summary.troubles[TROUBLE_CONNECTION].text, ==, shown);
         g_assert_cmpint(client_is_denied(feed_client(feed)), ==, is_denied);
+
+        feed_set_network(feed, /* has_network= */ false);
+        if (absence == ABSENCE_OFFLINE)
+                wait_until(board->summary.absence == ABSENCE_OFFLINE);
 
         if (is_denied) {
                 feed_wake(feed, /* has_slept= */ false);
@@ -390,6 +421,7 @@ static void assert_login(const char *output, const char *shown, bool is_denied) 
                 feed_refresh(feed); /* Retry */
         }
         wait_until(n_logins(log) >= 2);
+        g_assert_cmpint(board->summary.absence, ==, absence);
 
         feed_free(feed);
         g_assert_true(g_setenv("PATH", path, /* overwrite= */ TRUE));
@@ -398,15 +430,28 @@ static void assert_login(const char *output, const char *shown, bool is_denied) 
         (void) g_rmdir(folder);
 }
 
+#define LOAD_KEY " Load your key with \"ssh-add\", or install it with \"ssh-copy-id\"."
+#define TRY_SSH " Try \"ssh localhost\" in a terminal."
+
 static void test_rejected_login(void) {
-        assert_login("ann@a: Permission denied (publickey).\r\n", "ann@a: Permission denied (publickey).",
-                        /* is_denied= */ true);
+        assert_login("ann@a: Permission denied (publickey).\r\n",
+                        "ann@a: Permission denied (publickey)." LOAD_KEY,
+                        /* is_denied= */ true, ABSENCE_NO_ANSWER);
         assert_login("Hello\nReceived disconnect from ::1 port 22:2: Too many authentication failures\r\n"
                      "Disconnected from ::1 port 22\r\n",
-                        "Received disconnect from ::1 port 22:2: Too many authentication failures",
-                        /* is_denied= */ true);
+                        "Received disconnect from ::1 port 22:2: Too many authentication failures." LOAD_KEY,
+                        /* is_denied= */ true, ABSENCE_NO_ANSWER);
         assert_login("Hello\nssh: connect to host a port 22: Permission denied\r\n",
-                        "ssh: connect to host a port 22: Permission denied", /* is_denied= */ false);
+                        "ssh: connect to host a port 22: Permission denied." TRY_SSH, /* is_denied= */ false,
+                        ABSENCE_NO_ANSWER);
+        assert_login("Host key verification failed.\r\n",
+                        "Host key verification failed. Run \"ssh localhost\" in a terminal to check the "
+                        "host key.",
+                        /* is_denied= */ false, ABSENCE_NO_ANSWER);
+        assert_login("ssh: connect to host jump port 22: Network is unreachable\nConnection closed by "
+                     "UNKNOWN\n",
+                        "ssh: connect to host jump port 22: Network is unreachable." TRY_SSH,
+                        /* is_denied= */ false, ABSENCE_OFFLINE);
 }
 
 static void test_freed_at_any_time(void) {
@@ -428,6 +473,7 @@ int main(int argc, char *argv[]) {
         g_test_add_func("/feed/document-changes-between-pages", test_document_changes_between_pages);
         g_test_add_func("/feed/signals", test_signals);
         g_test_add_func("/feed/frugal", test_frugal);
+        g_test_add_func("/feed/summary", test_summary);
         g_test_add_func("/feed/older-daemon", test_older_daemon);
         g_test_add_func("/feed/strange-signals", test_strange_signals);
         g_test_add_func("/feed/refusals", test_refusals);

@@ -20,6 +20,11 @@ typedef struct World {
         usec_t now_usec;
         usec_t now_realtime;
         GHashTable *shown; /* ID -> title */
+        Overview *summary; /* the daemon's; NULL: it is older */
+        bool has_summary;
+        bool summary_lags;
+        Absence absence;
+        Urgency urgency; /* of the last notification */
         unsigned n_banners;
         unsigned n_acknowledged; /* by the button of the last notification */
         char *body;
@@ -28,6 +33,10 @@ typedef struct World {
 static void on_show(void *userdata, const Notification *notification) {
         World *w = userdata;
 
+        /* A quiet one would end the banner that it replaces. */
+        if (notification->urgency == URGENCY_QUIET && !g_str_equal(notification->id, "up"))
+                g_assert_false(g_hash_table_contains(w->shown, notification->id));
+        w->urgency = notification->urgency;
         g_hash_table_insert(w->shown, g_strdup(notification->id), g_strdup(notification->title));
         w->n_banners += notification->urgency != URGENCY_QUIET;
         w->n_acknowledged =
@@ -86,6 +95,7 @@ static void world_down(World *w) {
         g_ptr_array_unref(w->peers);
         g_ptr_array_unref(w->alerts);
         board_free(w->board);
+        overview_free(w->summary);
         g_free(w->body);
 }
 #define _world_ _cleanup_(world_down) World
@@ -109,7 +119,14 @@ static void hold(World *w, unsigned i, int kind) {
 static void run(World *w, usec_t span) {
         const usec_t end = w->now_usec + span;
 
+        if (w->has_summary && !w->summary_lags) {
+                overview_free(w->summary);
+                w->summary = overview_of(&(ClusterReading){
+                                w->now_realtime, &w->node, w->peers, w->alerts, w->checks });
+        }
         board_update(w->board, &(DaemonView){ .problem = w->problem,
+                                               .absence = w->absence,
+                                               .summary = w->summary,
                                                .host = w->host,
                                                .node = &w->node,
                                                .peers = w->peers,
@@ -141,6 +158,30 @@ static char *titles(World *w) {
         }                                                                                                   \
         G_STMT_END
 
+/* The daemon loses its quorum, and that has been so for this long. */
+static void lose_quorum(World *w, usec_t span) {
+        w->node.quorum = false;
+        w->now_realtime = USEC_PER_DAY;
+        check(w, 1)->stale_since = w->now_realtime - span;
+        g_free(check(w, 1)->stale_reason);
+        check(w, 1)->stale_reason = g_strdup("no-master");
+}
+
+static void regain_quorum(World *w) {
+        w->node.quorum = true;
+        check(w, 1)->stale_since = 0;
+        g_clear_pointer(&check(w, 1)->stale_reason, g_free);
+}
+
+/* The daemon says when the outage of a check is due; 0: it is held back. */
+static void set_outage(World *w, unsigned i, const char *id, usec_t due_at) {
+        w->has_summary = true;
+        w->now_realtime = USEC_PER_DAY;
+        check(w, i)->state = CHECK_DOWN;
+        outage_info_free(check(w, i)->outage);
+        check(w, i)->outage = outage_info_copy(&(OutageInfo){ (char *) id, due_at });
+}
+
 static void test_down_and_up(void) {
         _world_ w;
 
@@ -160,7 +201,7 @@ static void test_down_and_up(void) {
         AFTER(&w, SETTLE, "");
         check(&w, 0)->stale_since = 0;
         AFTER(&w, SETTLE, "d0 is up again");
-        g_assert_cmpuint(w.n_banners, ==, 2);
+        g_assert_cmpuint(w.n_banners, ==, 3);
         check(&w, 0)->state = CHECK_DOWN;
         AFTER(&w, 0, "");
         AFTER(&w, SETTLE, "d0 is down");
@@ -176,8 +217,9 @@ static void test_outages_at_the_start(void) {
         g_assert_cmpuint(w.n_acknowledged, ==, 3);
 
         check(&w, 0)->state = CHECK_UP;
-        AFTER(&w, SETTLE, "2 checks are down; c0 is up again");
-        g_assert_cmpuint(w.n_banners, ==, 2);
+        AFTER(&w, NOTIFICATIONS_WINDOW_USEC, "2 checks are down; c0 is up again");
+        g_assert_cmpint(w.urgency, ==, URGENCY_URGENT);
+        g_assert_cmpuint(w.n_banners, ==, 3);
         check(&w, 1)->check.disabled = true;
         g_ptr_array_remove_index(w.checks, 2);
         AFTER(&w, 0, "c0 is up again");
@@ -266,7 +308,7 @@ static void test_flapping(void) {
                 AFTER(&w, USEC_PER_MINUTE, "c0 is down");
                 check(&w, 0)->state = CHECK_UP;
                 hold(&w, 0, HOLD_RECOVERING);
-                AFTER(&w, USEC_PER_MINUTE, "c0 is up, but not yet stable");
+                AFTER(&w, USEC_PER_MINUTE, "c0 is down");
         }
         g_assert_cmpuint(w.n_banners, ==, 1);
         hold(&w, 0, -1);
@@ -325,7 +367,7 @@ static void test_node_is_reset(void) {
         check(&w, 0)->state = check(&w, 1)->state = CHECK_DOWN;
         run(&w, USEC_PER_MINUTE);
         check(&w, 2)->state = CHECK_DOWN;
-        AFTER(&w, USEC_PER_MINUTE, "2 checks are also down; c2 is down");
+        AFTER(&w, USEC_PER_MINUTE, "2 checks are down; c2 is down");
         w.problem = "not initialized";
         g_ptr_array_set_size(w.checks, 0);
         AFTER(&w, USEC_PER_MINUTE, "Monitoring has stopped");
@@ -387,7 +429,7 @@ static void test_one_node_of_several(void) {
         w.problem = NULL;
         AFTER(&w, 0, "The connection is restored");
 
-        w.node.quorum = false;
+        lose_quorum(&w, NO_QUORUM_USEC);
         w.node.hint = (char *) "this node was removed";
         AFTER(&w, USEC_PER_MINUTE, "No quorum on this node");
         g_assert_true(g_str_has_suffix(w.body, " Hint: this node was removed"));
@@ -397,56 +439,169 @@ static void test_quorum_and_stale_checks(void) {
         _world_ w;
 
         world_up(&w);
-        w.node.quorum = false;
-        check(&w, 0)->stale_since = 1;
-        AFTER(&w, 5 * USEC_PER_SEC, ""); /* an election */
-        AFTER(&w, USEC_PER_HOUR, "No quorum on this node");
-        w.node.quorum = true;
+        lose_quorum(&w, NO_QUORUM_USEC - 1);
+        AFTER(&w, USEC_PER_HOUR, "");
+        lose_quorum(&w, NO_QUORUM_USEC);
+        AFTER(&w, 0, "No quorum on this node");
+        regain_quorum(&w);
+        check(&w, 0)->stale_since = w.now_realtime;
         AFTER(&w, USEC_PER_MINUTE, "The quorum is restored");
-        AFTER(&w, USEC_PER_HOUR, "1 check is stale; The quorum is restored");
+        w.now_realtime += CANNOT_PROBE_USEC;
+        AFTER(&w, 0, "The quorum is restored; c0 is without a current state");
         check(&w, 0)->stale_since = 0;
         AFTER(&w, 0, "The quorum is restored");
 }
 
 static void test_failing_alerts(void) {
         _world_ w;
-        AlertInfo *pager;
+        AlertInfo *mail, *pager;
 
         world_up(&w);
-        add_alert(&w, "mail")->failing_since = 1;
+        mail = add_alert(&w, "mail");
         pager = add_alert(&w, "pager");
-        AFTER(&w, USEC_PER_HOUR, "Alerts cannot be sent");
-        g_assert_cmpstr(w.body, ==, "Alert mail is failing");
+        mail->alert.is_default = true;
+        mail->failing_since = w.now_realtime = USEC_PER_DAY;
+        AFTER(&w, USEC_PER_HOUR, "");
+        w.now_realtime += ALERT_FAILING_USEC;
+        AFTER(&w, 0, "Alert mail is failing");
+        g_assert_cmpint(w.urgency, ==, URGENCY_URGENT);
 
         g_hash_table_remove_all(w.shown); /* the user dismisses it */
+        mail->answer = g_strdup("status 500");
         AFTER(&w, USEC_PER_HOUR, "");
         pager->failing_since = 1;
-        AFTER(&w, 0, "Alerts cannot be sent");
-        g_assert_cmpstr(w.body, ==, "2 alerts are failing: mail, pager");
-        g_assert_cmpuint(w.n_banners, ==, 2);
+        AFTER(&w, 0, "2 alerts are failing");
+        g_assert_cmpstr(w.body, ==, "mail, pager");
 
-        g_ptr_array_remove_index(w.alerts, 0);
-        pager->alert.name[0] = 'P';
-        pager->answer = g_strdup("status 500");
-        AFTER(&w, 0, "Alerts cannot be sent");
-        g_assert_cmpstr(w.body, ==, "Alert Pager is failing: status 500");
-        g_assert_cmpuint(w.n_banners, ==, 2);
         pager->failing_since = 0;
+        AFTER(&w, NOTIFICATIONS_WINDOW_USEC, "Alert mail is failing");
+        g_assert_cmpstr(w.body, ==, "status 500");
+        mail->failing_since = 0;
         AFTER(&w, 0, "");
 }
 
-static void test_another_stale_check(void) {
+static void test_warnings(void) {
+        for (int has_summary = 0; has_summary <= 1; has_summary++) {
+                _world_ w;
+
+                world_up(&w);
+                w.has_summary = has_summary;
+                w.now_realtime = USEC_PER_DAY;
+                check(&w, 0)->certificate_expires = 6 * USEC_PER_DAY;
+                check(&w, 0)->certificate_warning = 1;
+                AFTER(&w, USEC_PER_HOUR, "The certificate of c0 expires in 5 days");
+                g_assert_cmpint(w.urgency, ==, URGENCY_NORMAL);
+                w.now_realtime += USEC_PER_DAY;
+                run(&w, USEC_PER_DAY);
+                g_assert_cmpuint(w.n_banners, ==, 1);
+
+                check(&w, 0)->certificate_expires = 0;
+                check(&w, 1)->instability = (Instability) 1;
+                check(&w, 1)->unstable_since = 1;
+                AFTER(&w, USEC_PER_HOUR, "c1 is up, but unstable");
+                hold(&w, 1, HOLD_MAINTENANCE);
+                AFTER(&w, 0, "");
+        }
+}
+
+static void test_daemon_says_what_is_due(void) {
         _world_ w;
 
         world_up(&w);
-        check(&w, 0)->stale_since = 1;
-        AFTER(&w, USEC_PER_HOUR, "1 check is stale");
-        check(&w, 0)->stale_since = 0;
-        check(&w, 1)->stale_since = 1;
-        run(&w, 10 * USEC_PER_MINUTE - 1);
+        run(&w, 0);
+        check(&w, 0)->check.depends_on = g_strsplit("c1", " ", -1);
+        set_outage(&w, 0, "first", /* due_at= */ 0); /* no hold shows why */
+        AFTER(&w, USEC_PER_HOUR, "");
+        set_outage(&w, 0, "first", /* due_at= */ 1);
+        hold(&w, 0, HOLD_ACKNOWLEDGED); /* of an earlier outage */
+        AFTER(&w, SETTLE, "c0 is down");
+
+        check(&w, 0)->since = USEC_PER_HOUR; /* it has flapped */
+        run(&w, USEC_PER_HOUR);
         g_assert_cmpuint(w.n_banners, ==, 1);
-        AFTER(&w, USEC_PER_HOUR, "1 check is stale");
+        set_outage(&w, 0, "second", /* due_at= */ 1);
+        AFTER(&w, SETTLE, "c0 is down");
         g_assert_cmpuint(w.n_banners, ==, 2);
+}
+
+static void test_summary_follows_the_rows(void) {
+        _world_ w;
+
+        world_up(&w);
+        set_outage(&w, 0, "first", /* due_at= */ 1);
+        AFTER(&w, SETTLE, "c0 is down");
+        check(&w, 0)->state = CHECK_UP;
+        hold(&w, 0, HOLD_RECOVERING);
+        run(&w, USEC_PER_MINUTE);
+        w.summary_lags = true;
+        check(&w, 0)->state = check(&w, 1)->state = CHECK_DOWN;
+        hold(&w, 0, -1);
+        AFTER(&w, USEC_PER_MINUTE, "c0 is down");
+        w.summary_lags = false;
+        AFTER(&w, SETTLE, "c0 is down; c1 is down");
+        g_assert_cmpuint(w.n_banners, ==, 2);
+}
+
+static void test_more_outages_than_are_listed(void) {
+        for (int are_due = 0; are_due <= 1; are_due++) {
+                _world_ w;
+
+                world_up(&w);
+                for (unsigned i = N_CHECKS; i < 2 * N_CHECKS; i++) {
+                        g_ptr_array_add(w.checks, check_info_copy(check(&w, 0)));
+                        g_free(check(&w, i)->check.id);
+                        check(&w, i)->check.id = g_strdup_printf("%u", i);
+                }
+                G_STATIC_ASSERT(2 * N_CHECKS > PROBLEMS_PER_KIND_MAX);
+                for (unsigned i = 0; i < w.checks->len; i++)
+                        set_outage(&w, i, "first", (usec_t) are_due);
+                AFTER(&w, USEC_PER_MINUTE, are_due ? "80 checks are down" : "");
+        }
+}
+
+static void test_refused_request(void) {
+        _world_ w;
+
+        world_up(&w);
+        check(&w, 0)->state = check(&w, 1)->state = CHECK_DOWN;
+        run(&w, USEC_PER_MINUTE);
+        check(&w, 2)->state = CHECK_DOWN;
+        run(&w, USEC_PER_MINUTE);
+        g_hash_table_remove_all(w.shown);
+
+        g_assert_false(notifications_repeat(w.notifications, (const char *[]){ "3", "none", NULL }, "No."));
+        g_assert_true(notifications_repeat(w.notifications, (const char *[]){ "2", NULL }, "No."));
+        AFTER(&w, USEC_PER_MINUTE, "c2 is down");
+        g_assert_cmpstr(w.body, ==, "No.");
+        g_assert_true(notifications_repeat(w.notifications, (const char *[]){ "0", "1", NULL }, "No."));
+        AFTER(&w, USEC_PER_MINUTE, "2 checks are also down; c2 is down");
+        g_assert_cmpstr(w.body, ==, "No. c0, c1");
+        g_assert_cmpint(w.urgency, ==, URGENCY_URGENT);
+        g_assert_cmpuint(w.n_acknowledged, ==, 2);
+}
+
+static void test_own_state_is_quiet(void) {
+        _world_ w;
+
+        world_up(&w);
+        w.problem = "gone";
+        w.absence = ABSENCE_UNCHOSEN;
+        AFTER(&w, USEC_PER_HOUR, "No node is chosen");
+        w.host = "alpha";
+        w.absence = ABSENCE_OFFLINE;
+        AFTER(&w, USEC_PER_HOUR, "This computer is offline");
+        w.absence = ABSENCE_NO_ANSWER; /* the network is back, and ssh connects */
+        AFTER(&w, 5 * USEC_PER_SEC, "");
+        w.problem = NULL;
+        AFTER(&w, USEC_PER_HOUR, "");
+        g_assert_cmpuint(w.n_banners, ==, 0);
+
+        w.problem = "gone";
+        w.absence = ABSENCE_OFFLINE;
+        run(&w, USEC_PER_HOUR);
+        w.absence = ABSENCE_NO_ANSWER;
+        AFTER(&w, USEC_PER_MINUTE, "No monitoring through alpha");
+        g_assert_cmpint(w.urgency, ==, URGENCY_URGENT);
 }
 
 static void set_detail(World *w, const char *detail) {
@@ -454,34 +609,22 @@ static void set_detail(World *w, const char *detail) {
         check(w, 0)->detail = g_strdup(detail);
 }
 
-static void test_reasons_are_corrected(void) {
+static void test_new_reason_keeps_the_banner(void) {
         _world_ w;
 
         world_up(&w);
         check(&w, 0)->state = CHECK_DOWN;
-        set_detail(&w, "took 1.5 s");
-        AFTER(&w, 0, "c0 is down");
-        set_detail(&w, "took 12 s");
-        run(&w, USEC_PER_MINUTE);
-        g_assert_cmpstr(w.body, ==, "took 1.5 s");
-        set_detail(&w, "status 500");
-        run(&w, 0);
-        g_assert_cmpstr(w.body, ==, "status 500");
-        set_detail(&w, "status 503");
-        run(&w, 10 * USEC_PER_MINUTE);
-        g_assert_cmpstr(w.body, ==, "status 503");
         set_detail(&w, "refused");
-        run(&w, SETTLE); /* the pause has grown */
-        g_assert_cmpstr(w.body, ==, "status 503");
-        run(&w, USEC_PER_MINUTE);
+        AFTER(&w, 0, "c0 is down");
+        set_detail(&w, "status 503");
+        run(&w, USEC_PER_HOUR);
         g_assert_cmpstr(w.body, ==, "refused");
-        g_assert_cmpuint(w.n_banners, ==, 1);
 
-        w.problem = "Network is unreachable";
+        w.problem = "Connection timed out";
         run(&w, USEC_PER_MINUTE);
-        w.problem = "Permission denied";
-        run(&w, 0);
-        g_assert_cmpstr(w.body, ==, "Permission denied");
+        w.problem = "No route to host";
+        AFTER(&w, USEC_PER_HOUR, "Monitoring has stopped; c0 is down");
+        g_assert_cmpstr(w.body, ==, "Connection timed out");
         g_assert_cmpuint(w.n_banners, ==, 2);
 }
 
@@ -493,7 +636,7 @@ static void test_counts_are_current(void) {
                 check(&w, i)->state = CHECK_DOWN;
         AFTER(&w, USEC_PER_MINUTE, "13 checks are down");
         check(&w, 13)->state = CHECK_DOWN;
-        AFTER(&w, USEC_PER_MINUTE, "13 checks are also down; c13 is down");
+        AFTER(&w, USEC_PER_MINUTE, "13 checks are down; c13 is down");
         for (unsigned i = 0; i < 7; i++)
                 check(&w, i)->state = CHECK_UP;
         check(&w, 13)->check.disabled = true;
@@ -519,8 +662,9 @@ static void test_no_return_without_quorum(void) {
         w.problem = NULL;
         w.node.quorum = false;
         AFTER(&w, SETTLE, "Monitoring has stopped");
-        AFTER(&w, USEC_PER_MINUTE, "No quorum on this node");
-        w.node.quorum = true;
+        lose_quorum(&w, NO_QUORUM_USEC);
+        AFTER(&w, 0, "No quorum on this node");
+        regain_quorum(&w);
         AFTER(&w, 0, "The quorum is restored");
 
         w.problem = "gone";
@@ -530,7 +674,7 @@ static void test_no_return_without_quorum(void) {
         run(&w, SETTLE);
         w.node.quorum = true;
         AFTER(&w, 0, "Monitoring has resumed");
-        w.node.quorum = false;
+        lose_quorum(&w, NO_QUORUM_USEC);
         AFTER(&w, USEC_PER_MINUTE, "No quorum on this node");
 }
 
@@ -569,7 +713,7 @@ static void test_new_outage_after_sleep(void) {
                 web->since += USEC_PER_HOUR;
                 hold(&w, 0, HOLD_RECOVERING);
                 ((HoldInfo *) web->holds->pdata[0])->until = web->since + 10 * USEC_PER_MINUTE;
-                AFTER(&w, SETTLE, "c0 is up, but not yet stable");
+                AFTER(&w, SETTLE, "c0 is down");
                 web->state = CHECK_DOWN;
                 web->since += is_late ? USEC_PER_DAY : USEC_PER_MINUTE;
                 hold(&w, 0, -1);
@@ -617,8 +761,13 @@ int main(int argc, char *argv[]) {
         g_test_add_func("/notifications/one-node-of-several", test_one_node_of_several);
         g_test_add_func("/notifications/quorum-and-stale-checks", test_quorum_and_stale_checks);
         g_test_add_func("/notifications/failing-alerts", test_failing_alerts);
-        g_test_add_func("/notifications/another-stale-check", test_another_stale_check);
-        g_test_add_func("/notifications/reasons-are-corrected", test_reasons_are_corrected);
+        g_test_add_func("/notifications/warnings", test_warnings);
+        g_test_add_func("/notifications/daemon-says-what-is-due", test_daemon_says_what_is_due);
+        g_test_add_func("/notifications/summary-follows-the-rows", test_summary_follows_the_rows);
+        g_test_add_func("/notifications/more-outages-than-are-listed", test_more_outages_than_are_listed);
+        g_test_add_func("/notifications/refused-request", test_refused_request);
+        g_test_add_func("/notifications/own-state-is-quiet", test_own_state_is_quiet);
+        g_test_add_func("/notifications/new-reason-keeps-the-banner", test_new_reason_keeps_the_banner);
         g_test_add_func("/notifications/counts-are-current", test_counts_are_current);
         g_test_add_func("/notifications/no-return-without-quorum", test_no_return_without_quorum);
         g_test_add_func("/notifications/daemon-that-keeps-restarting", test_daemon_that_keeps_restarting);

@@ -1,0 +1,11 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+/* The daemon's list of problems, as a part of the live copy of a frugal client. */
+
+#include "client/client.h"
+#include "problems/overview.h"
+
+/* The last answer of GetSummary(). It is read after each signal of a check, and when a problem becomes due,
+ * so it follows the checks by a moment. Borrowed until the next changed(). NULL: the daemon is older. */
+const Overview *client_summary(const Client *client);
