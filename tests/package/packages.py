@@ -82,6 +82,8 @@ def booted(suite, n, *folders, **environment):
     As on a user's host, apt also installs the recommended packages."""
     with bare_system(suite) as root:
         (root / "etc/apt/apt.conf.d/zz-defaults").write_text('APT::Install-Recommends "true";\n')
+        (root / "etc/apt/preferences.d/no-gnome").write_text(  # the applet's recommendation needs all of GNOME Shell
+            "Package: gnome-shell-extension-appindicator\nPin: version *\nPin-Priority: -1\n")
         run("cp", "-r", *folders, root / "srv")
         for folder in folders:
             run(DEBIAN_ROOT, root, folder, "sh", "-ec",
