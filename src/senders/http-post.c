@@ -15,6 +15,7 @@ struct HttpPost {
         HttpUrl *url;
         struct curl_slist *headers;
         Proxy *proxy;
+        Resolver *resolver;
         Route *route;
         Transfer *transfer;
         sd_event_source *timer;
@@ -107,7 +108,7 @@ static void on_transferred(void *userdata, CURL *easy, CURLcode code, const char
 static int on_connected(void *userdata, char *to, char *from, int to_port, int from_port) {
         HttpPost *post = userdata;
 
-        if (post->url->tls && authorities_verify(post->options.network->authorities, post->options.alert->ca,
+        if (post->url->tls && authorities_verify(post->options.network->authorities, post->options.ca,
                                               transfer_tls(post->transfer), post->url->host,
                                               &post->tls_error) != TRUST_GOOD)
                 return CURL_PREREQFUNC_ABORT;
@@ -191,7 +192,7 @@ static usec_t connect_deadline(const HttpPost *post) {
 }
 
 static void post_connect(HttpPost *post) {
-        const RouteOptions route = {
+        RouteOptions route = {
                 .network = post->options.network,
                 .dial = post->options.network->dial,
                 .proxy = post->proxy,
@@ -199,6 +200,7 @@ static void post_connect(HttpPost *post) {
                 .deadline_usec = connect_deadline(post),
         };
 
+        route.dial.resolver = post->resolver;
         http_head_clear(&post->head);
         g_string_truncate(post->body, 0);
         post->n_left = post->content ? strlen(post->content) : 0;
@@ -227,7 +229,7 @@ static int on_expired(sd_event_source *source, uint64_t usec, void *userdata) {
 
 int http_post_new(const HttpPostOptions *options, HttpPost **ret) {
         _cleanup_(http_post_freep) HttpPost *post = g_new0(HttpPost, 1);
-        const char *proxy = options->alert->proxy;
+        const char *proxy = options->proxy;
         int r;
 
         post->options = *options;
@@ -239,6 +241,9 @@ int http_post_new(const HttpPostOptions *options, HttpPost **ret) {
                 return -EINVAL;
         if (proxy_is_set(proxy) && proxy_new(proxy, &post->proxy, &(const char *){ NULL }) < 0)
                 return -EDESTADDRREQ;
+        r = network_resolver(options->network, options->dns_servers, &post->resolver);
+        if (r < 0)
+                return r;
 
         post_connect(post);
         r = sd_event_add_time(options->network->event, &post->timer, CLOCK_BOOTTIME, connect_deadline(post),
@@ -255,6 +260,7 @@ HttpPost *http_post_free(HttpPost *post) {
                 return NULL;
         (void) sd_event_source_disable_unref(post->timer);
         (void) route_cancel(post->route);
+        (void) resolver_release(post->resolver);
         (void) proxy_free(post->proxy);
         (void) transfer_free(post->transfer);
         curl_slist_free_all(post->headers);

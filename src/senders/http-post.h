@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* One HTTP request of an alert, on a new connection, with the alert's proxy and CA certificates. It follows
- * no redirect. The URL may be secret and appears in no text. */
+/* One HTTP request to a webhook or a token server, on a new connection. It follows no redirect. The URL may
+ * be secret and appears in no text. */
 
 #include "net/http-head.h"
 #include "senders/sender.h"
@@ -22,10 +22,12 @@ typedef struct HttpPostOutcome {
 typedef void (*http_post_done_t)(void *userdata, const HttpPostOutcome *outcome);
 
 typedef struct HttpPostOptions {
-        Network *network; /* borrowed, like the alert and the request */
-        const Alert *alert;
+        Network *network; /* borrowed, like the request and ca */
         const HttpRequest *request;
-        bool only_connects; /* success is then ATTEMPT_DELIVERED without a head */
+        const char *ca;          /* PEM; empty: the CA certificates of the node */
+        const char *proxy;       /* model/proxy.h; borrowed for the call, like dns_servers */
+        const char *dns_servers; /* as for network_resolver() */
+        bool only_connects;      /* success is then ATTEMPT_DELIVERED without a head */
         usec_t limit_usec;
         send_allowed_t allowed; /* may be NULL */
         http_post_done_t done;  /* never called from within */

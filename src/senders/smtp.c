@@ -205,9 +205,23 @@ static void smtp_begin(Smtp *smtp) {
 static void smtp_connect(Smtp *smtp, SmtpMode mode);
 static void smtp_get_token(Smtp *smtp);
 
+static TokenClient token_client_of(const Alert *alert) {
+        return (TokenClient){
+                .url = alert->oauth_url,
+                .id = alert->oauth_client,
+                .scope = alert->oauth_scope,
+                .secret = alert->oauth_secret,
+                .ca = alert->ca,
+                .proxy = alert->proxy,
+                .alert = alert,
+        };
+}
+
 /* If a kept token was rejected, the mail gets one more try. Returns whether it does. */
 static bool replace_token(Smtp *smtp) {
-        tokens_drop(smtp->sending->context->tokens, smtp->sending->alert, smtp->token);
+        const TokenClient client = token_client_of(smtp->sending->alert);
+
+        tokens_drop(smtp->sending->context->tokens, &client, smtp->token);
         if (!smtp->is_token_kept || smtp->is_late)
                 return false;
         smtp->connection = smtp_connection_free(smtp->connection);
@@ -294,13 +308,13 @@ static void on_token(void *userdata, const TokenAnswer *answer) {
 
 static void smtp_get_token(Smtp *smtp) {
         const SenderContext *context = smtp->sending->context;
-        const Alert *alert = smtp->sending->alert;
+        const TokenClient client = token_client_of(smtp->sending->alert);
         /* A trial is to show whether the secret still works. */
-        const char *kept = smtp->session ? tokens_find(context->tokens, alert) : NULL;
+        const char *kept = smtp->session ? tokens_find(context->tokens, &client) : NULL;
 
         if (kept)
                 smtp_use_token(smtp, kept, /* is_kept= */ true);
-        else if (tokens_fetch(context->tokens, alert, on_token, smtp, &smtp->token_wait) < 0)
+        else if (tokens_fetch(context->tokens, &client, on_token, smtp, &smtp->token_wait) < 0)
                 smtp_finish(smtp, ATTEMPT_NEEDS_EDIT,
                                 TOKEN_PROBLEM "the URL of the token server or proxy is invalid");
         else if (arm(smtp, smtp->session ? context->mail_deadline_usec : TOKEN_TRIAL_USEC) < 0)

@@ -32,21 +32,21 @@ static void append_parameter(GString *form, const char *name, const char *value)
 
 /* The secret is in the form, as in Microsoft's documents. In basic authentication, servers disagree on
  * whether it is percent-encoded. */
-HttpRequest *token_request_new(const Alert *alert) {
+HttpRequest *token_request_new(const TokenClient *client) {
         HttpRequest *request = g_new0(HttpRequest, 1);
         GString *form = g_string_new("grant_type=client_credentials");
 
-        append_parameter(form, "client_id", alert->oauth_client);
-        append_parameter(form, "scope", alert->oauth_scope);
-        append_parameter(form, "client_secret", alert->oauth_secret);
+        append_parameter(form, "client_id", client->id);
+        append_parameter(form, "scope", client->scope);
+        append_parameter(form, "client_secret", client->secret);
 
         request->method = g_strdup("POST");
-        request->url = g_strdup(alert->oauth_url);
+        request->url = g_strdup(client->url);
         request->body = g_string_free(form, /* free_segment= */ FALSE);
         request->headers = g_ptr_array_new_with_free_func(g_free);
         g_ptr_array_add(request->headers, g_strdup("Content-Type: application/x-www-form-urlencoded"));
         g_ptr_array_add(request->headers, g_strdup("Accept: application/json"));
-        request->secrets = redact_forms(alert->oauth_secret ?: "");
+        request->secrets = redact_forms(client->secret ?: "");
         return request;
 }
 

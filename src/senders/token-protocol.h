@@ -9,9 +9,17 @@
 
 #define TOKEN_PROBLEM "no OAuth token: "
 
+/* The settings of an alert or a check that lead to a token. All are borrowed. */
+typedef struct TokenClient {
+        const char *url, *id, *scope;
+        const char *secret;                   /* not the name of a credential */
+        const char *ca, *proxy, *dns_servers; /* as in HttpPostOptions */
+        const Alert *alert; /* of a mail: it shares no token, and an edit needs a new one */
+} TokenClient;
+
 typedef struct TokenAnswer {
         char *token;      /* printable ASCII of at most OAUTH_TOKEN_MAX_BYTES; NULL: the request failed */
-        usec_t kept_usec; /* how long further mails may use it */
+        usec_t kept_usec; /* how long it may be reused */
 
         /* without a token */
         AttemptResult result;
@@ -20,8 +28,7 @@ typedef struct TokenAnswer {
 } TokenAnswer;
 void token_answer_clear(TokenAnswer *answer);
 
-/* The alert's credentials must be resolved. */
-HttpRequest *token_request_new(const Alert *alert);
+HttpRequest *token_request_new(const TokenClient *client);
 /* head->value is Retry-After. */
 TokenAnswer token_judge(const HttpRequest *request, const HttpHead *head, const char *body, size_t size,
                 usec_t now_realtime_usec);

@@ -15,7 +15,9 @@ struct Tokens {
 typedef struct Entry {
         GList link;
         Tokens *tokens;
-        Alert *alert;
+        char *key;    /* see key_of() */
+        Alert *alert; /* NULL: of checks */
+        char *ca;
 
         char *token;
         sd_event_source *expiry;
@@ -32,12 +34,20 @@ struct TokenWait {
         void *userdata;
 };
 
-static Entry *entry_new(Tokens *tokens, const Alert *alert) {
+/* Only the last part can contain a line break. */
+static char *key_of(const TokenClient *client) {
+        return g_strjoin("\n", client->url, client->id ?: "", client->scope ?: "", client->secret ?: "",
+                        client->proxy ?: "", client->dns_servers ?: "", client->ca ?: "", NULL);
+}
+
+static Entry *entry_new(Tokens *tokens, const TokenClient *client) {
         Entry *entry = g_new0(Entry, 1);
 
         entry->link.data = entry;
         entry->tokens = tokens;
-        entry->alert = alert_copy(alert);
+        entry->key = key_of(client);
+        entry->alert = client->alert ? alert_copy(client->alert) : NULL;
+        entry->ca = g_strdup(client->ca);
         g_queue_push_tail_link(&tokens->entries, &entry->link);
         return entry;
 }
@@ -56,7 +66,9 @@ static void entry_free(Entry *entry) {
         g_queue_unlink(&entry->tokens->entries, &entry->link);
         entry_forget_token(entry);
         entry_end_request(entry);
+        (void) secret_free(entry->key);
         (void) alert_free(entry->alert);
+        g_free(entry->ca);
         g_free(entry);
 }
 
@@ -65,10 +77,19 @@ static void entry_free_if_idle(Entry *entry) {
                 entry_free(entry);
 }
 
-static Entry *entry_find(const Tokens *tokens, const Alert *alert) {
-        for (const GList *link = tokens->entries.head; link; link = link->next)
-                if (alert_equal(((const Entry *) link->data)->alert, alert))
-                        return link->data;
+static bool is_same_alert(const Alert *a, const Alert *b) {
+        return a && b ? alert_equal(a, b) : a == b;
+}
+
+static Entry *entry_find(const Tokens *tokens, const TokenClient *client) {
+        _cleanup_(secret_freep) char *key = key_of(client);
+
+        for (const GList *link = tokens->entries.head; link; link = link->next) {
+                Entry *entry = link->data;
+
+                if (g_str_equal(entry->key, key) && is_same_alert(entry->alert, client->alert))
+                        return entry;
+        }
         return NULL;
 }
 
@@ -113,12 +134,14 @@ static void on_posted(void *userdata, const HttpPostOutcome *outcome) {
         }
 }
 
-static int entry_begin_request(Entry *entry) {
+static int entry_begin_request(Entry *entry, const TokenClient *client) {
         int r;
 
-        entry->request = token_request_new(entry->alert);
+        entry->request = token_request_new(client);
         r = http_post_new(&(HttpPostOptions){ .network = entry->tokens->network,
-                                          .alert = entry->alert,
+                                          .ca = entry->ca,
+                                          .proxy = client->proxy,
+                                          .dns_servers = client->dns_servers,
                                           .request = entry->request,
                                           .limit_usec = entry->tokens->limit_usec,
                                           .done = on_posted,
@@ -148,14 +171,14 @@ Tokens *tokens_free(Tokens *tokens) {
         return NULL;
 }
 
-const char *tokens_find(const Tokens *tokens, const Alert *alert) {
-        const Entry *entry = entry_find(tokens, alert);
+const char *tokens_find(const Tokens *tokens, const TokenClient *client) {
+        const Entry *entry = entry_find(tokens, client);
 
         return entry ? entry->token : NULL;
 }
 
-void tokens_drop(Tokens *tokens, const Alert *alert, const char *token) {
-        Entry *entry = entry_find(tokens, alert);
+void tokens_drop(Tokens *tokens, const TokenClient *client, const char *token) {
+        Entry *entry = entry_find(tokens, client);
 
         if (!entry || g_strcmp0(entry->token, token) != 0)
                 return;
@@ -163,9 +186,10 @@ void tokens_drop(Tokens *tokens, const Alert *alert, const char *token) {
         entry_free_if_idle(entry);
 }
 
-int tokens_fetch(Tokens *tokens, const Alert *alert, token_done_t done, void *userdata, TokenWait **ret) {
-        Entry *entry = entry_find(tokens, alert) ?: entry_new(tokens, alert);
-        const int r = entry->post ? 0 : entry_begin_request(entry);
+int tokens_fetch(Tokens *tokens, const TokenClient *client, token_done_t done, void *userdata,
+                TokenWait **ret) {
+        Entry *entry = entry_find(tokens, client) ?: entry_new(tokens, client);
+        const int r = entry->post ? 0 : entry_begin_request(entry, client);
         TokenWait *wait;
 
         if (r < 0)

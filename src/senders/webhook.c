@@ -52,7 +52,8 @@ static int webhook_post(Webhook *webhook) {
         const Sending *sending = webhook->sending;
         const HttpPostOptions options = {
                 .network = sending->context->network,
-                .alert = sending->alert,
+                .ca = sending->alert->ca,
+                .proxy = sending->alert->proxy,
                 .request = webhook->request,
                 .only_connects = !sending->message,
                 .limit_usec = sending->context->webhook_deadline_usec,
