@@ -92,6 +92,15 @@
     <!-- User: The user for basic or digest authentication, or empty. -->
     <property name="User" type="s" access="read"/>
 
+    <!-- OauthUrl: The token endpoint, if the check logs in with OAuth. Otherwise empty. -->
+    <property name="OauthUrl" type="s" access="read"/>
+
+    <!-- OauthClient: The client ID for the token endpoint, or empty. -->
+    <property name="OauthClient" type="s" access="read"/>
+
+    <!-- OauthScope: The scope of the token, or empty. -->
+    <property name="OauthScope" type="s" access="read"/>
+
     <!-- Send: The text that a TCP or UDP check sends, or empty. -->
     <property name="Send" type="s" access="read"/>
 

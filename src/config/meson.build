@@ -31,6 +31,7 @@ room_sources = files(
         'validate-dependencies.c',
         'validate-dns.c',
         'validate-document.c',
+        'validate-oauth.c',
         'validate-possible.c',
         'validate-page.c',
         'validate-probe.c',

@@ -100,10 +100,17 @@ static bool check_is_redirected(const Check *base, const Check *edited) {
                (edited->insecure && !base->insecure) || proxy_differs(base->proxy, edited->proxy);
 }
 
+/* The client secret also goes to the token server. Its token goes to the target. */
+static bool check_secret_is_redirected(const Field *field, const Check *base, const Check *edited) {
+        return check_is_redirected(base, edited) ||
+               (field->offset == offsetof(Check, oauth_secret) &&
+                               !g_str_equal(base->oauth_url ?: "", edited->oauth_url ?: ""));
+}
+
 const Field *secret_redirected_by_merge(const Check *current, const Check *edited, const Check *merged) {
         size_t begin, length;
 
-        if (!check_has_secret(merged, /* or_credential= */ false) || !check_is_redirected(current, merged))
+        if (!check_has_secret(merged, /* or_credential= */ false))
                 return NULL;
         for (const Field *field = check_type.fields; field < check_type.fields + check_type.n_fields;
                         field++) {
@@ -114,7 +121,8 @@ const Field *secret_redirected_by_merge(const Check *current, const Check *edite
                                                                                    &length);
 
                 if (is_secret && !object_field_is_empty(field, merged) &&
-                                !object_field_equal(field, merged, edited))
+                                !object_field_equal(field, merged, edited) &&
+                                check_secret_is_redirected(field, current, merged))
                         return field;
         }
         return NULL;
@@ -229,7 +237,7 @@ static int resolve_field(const ObjectType *type, const Field *field, void *objec
                 return -ENOKEY;
         if (type == &alert_type && mail_secret_is_redirected(field, base, object))
                 return -ENOKEY;
-        if (type == &check_type && check_is_redirected(base, object))
+        if (type == &check_type && check_secret_is_redirected(field, base, object))
                 return -ENOKEY;
         object_copy_field(field, object, base);
         return 0;
@@ -310,8 +318,7 @@ const char *secret_nothing_kept(const Field *field) {
                 return "there is no password to keep for this smtp_host, smtp_port, smtp_starttls, ca and "
                        "proxy; enter the password again";
         if (strcmp(field->name, "oauth_secret") == 0)
-                return "there is no secret to keep for this oauth_url, this mail server and these "
-                       "connection "
+                return "there is no secret to keep for this oauth_url, this server and these connection "
                        "settings; enter the secret again";
         if (field->flags & FIELD_PROXY)
                 return "there is no user and password to keep for this proxy; enter them again";

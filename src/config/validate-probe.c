@@ -12,6 +12,7 @@
 #include "config/condition.h"
 #include "config/host.h"
 #include "config/validate-dns.h"
+#include "config/validate-oauth.h"
 #include "config/validate.h"
 #include "model/credential.h"
 #include "model/dns.h"
@@ -100,7 +101,9 @@ static Diagnostic *validate_login(const Check *check) {
                                 "use only one of user, bearer and a user in the URL");
         if (is_literal(check->bearer) && strchr(check->bearer, ' '))
                 return REFUSE("bearer", "contains a space; enter only the token, without \"Bearer\"");
-        return NULL;
+        if (text_is_set(check->oauth_url) && (has_user || has_bearer || has_url_login))
+                return REFUSE("oauth_url", "use only one of OAuth, user, bearer and a user in the URL");
+        return oauth_problem(check->oauth_url, check->oauth_client, check->oauth_scope, check->oauth_secret);
 }
 
 static Diagnostic *validate_response(const Check *check) {

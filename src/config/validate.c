@@ -8,10 +8,10 @@
 #include "base/calendar.h"
 #include "base/limits.h"
 #include "base/text.h"
-#include "base/url-login.h"
 #include "config/host.h"
 #include "config/newer.h"
 #include "config/secrets.h"
+#include "config/validate-oauth.h"
 #include "model/credential.h"
 #include "model/fingerprint.h"
 #include "model/proxy.h"
@@ -301,38 +301,14 @@ static int validate_mail_address(const char *field, const char *address, Diagnos
         return 0;
 }
 
-/* The URL is public, but a mistake may put the secret there. So it is not quoted. */
-static int validate_token_url(const char *url, Diagnostic **reterr) {
-        g_autofree char *host = NULL;
-        const char *problem = NULL;
-        bool tls = false;
-
-        if (text_split_url(url, &tls, &host, &problem) < 0)
-                return refuse(reterr, "oauth_url", "the URL %s", problem);
-        if (!tls)
-                return refuse(reterr, "oauth_url", "the secret would be sent unencrypted; use https://");
-        if (strpbrk(url, " #"))
-                return refuse(reterr, "oauth_url", "the URL contains a space or #; percent-encode it");
-        if (url_split(url, LOGIN_STRICT).login_end)
-                return refuse(reterr, "oauth_url",
-                                "the URL cannot contain a user and password; use oauth_client and "
-                                "oauth_secret");
-        return 0;
-}
-
 static int validate_oauth(const Alert *alert, Diagnostic **reterr) {
-        if (is_empty(alert->oauth_url)) {
-                if (is_empty(alert->oauth_client) && is_empty(alert->oauth_scope) &&
-                                is_empty(alert->oauth_secret))
-                        return 0;
-                return refuse(reterr, "oauth_url",
-                                "missing; enter the URL of the token endpoint, or remove the other OAuth "
-                                "settings");
-        }
-        if (is_empty(alert->oauth_client))
-                return refuse(reterr, "oauth_client", "missing; OAuth needs the ID of the client");
-        if (is_empty(alert->oauth_secret))
-                return refuse(reterr, "oauth_secret", "missing; OAuth needs the secret of the client");
+        _cleanup_(diagnostic_freep) Diagnostic *problem = oauth_problem(
+                        alert->oauth_url, alert->oauth_client, alert->oauth_scope, alert->oauth_secret);
+
+        if (problem)
+                return refuse(reterr, problem->field, "%s", problem->text);
+        if (is_empty(alert->oauth_url))
+                return 0;
         if (is_empty(alert->smtp_user))
                 return refuse(reterr, "smtp_user", "missing; OAuth needs the mailbox to log in to");
         if (!is_empty(alert->smtp_password))
@@ -341,7 +317,7 @@ static int validate_oauth(const Alert *alert, Diagnostic **reterr) {
                 return refuse(reterr, "smtp_starttls",
                                 "a token must go only to a verified server; set it to true, or use implicit "
                                 "TLS");
-        return validate_token_url(alert->oauth_url, reterr);
+        return 0;
 }
 
 static int validate_smtp(const Alert *alert, Diagnostic **reterr) {

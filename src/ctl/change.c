@@ -60,6 +60,12 @@ static void warn_of_reminders(const Verb *verb, const Arguments *arguments) {
                                                                  : "read as a list");
 }
 
+/* A preset may have a field of the same name. */
+static bool is_built_in(const Verb *verb, const Flag *flag) {
+        return flag &&
+               (verb->type == &check_type || object_field(verb->type, flag->field)->flags & FIELD_YIELDS);
+}
+
 /* These settings mean nothing without the first one, so clearing that clears them too. */
 static void clear_companions(GString *json, const Verb *verb, const Arguments *arguments) {
         static const char *const pairs[][2] = { { "hours", "hours-for" }, { "oauth-url", "oauth-client" },
@@ -69,9 +75,7 @@ static void clear_companions(GString *json, const Verb *verb, const Arguments *a
                 const Flag *first = flag_find(verb->flags, pairs[i][0], 0),
                            *other = flag_find(verb->flags, pairs[i][1], 0);
 
-                /* a preset may have a field of that name */
-                if (first && other && object_field(verb->type, first->field)->flags & FIELD_YIELDS &&
-                                object_field(verb->type, other->field)->flags & FIELD_YIELDS &&
+                if (is_built_in(verb, first) && is_built_in(verb, other) &&
                                 g_strcmp0(arguments_text(arguments, first->name), "") == 0 &&
                                 !arguments_given(arguments, other->name))
                         append_field(json, other->field, "");

@@ -69,7 +69,8 @@ static bool is_probe_text(const Field *field) {
 
 /* The option that needs this secret, or NULL. */
 static const char *login_of(const Field *field) {
-        if (field == object_field(&alert_type, "oauth_secret"))
+        if (field == object_field(&alert_type, "oauth_secret") ||
+                        field == object_field(&check_type, "oauth_secret"))
                 return "oauth-url";
         return g_str_has_suffix(field->name, "password") ? "user" : NULL;
 }

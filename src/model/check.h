@@ -71,6 +71,8 @@ typedef struct Check {
         char *secret_headers; /* the same, one in each line */
         char *data, *secret_data;
         char *user, *password, *bearer;
+        char *oauth_url; /* the token endpoint; empty: no OAuth */
+        char *oauth_client, *oauth_scope, *oauth_secret;
         Follow follow;
         bool quote_body;
         char *body_regex;

@@ -9,6 +9,7 @@
 #include "probes/http-response.h"
 #include "probes/probe.h"
 #include "probes/uplink-control.h"
+#include "senders/tokens.h"
 
 typedef struct IcmpSockets IcmpSockets;
 typedef struct Registries Registries;
@@ -23,6 +24,7 @@ struct ProbeContext {
         IcmpSockets *icmp;
         UnitWatches *units;
         Registries *registries;
+        Tokens *tokens;
         GHashTable *readings; /* check ID -> result of plugin_output_readings() */
         size_t body_bytes;    /* that all HTTP probes keep */
         char **resolvers;     /* of the cluster */
@@ -54,6 +56,7 @@ struct Probe {
 
         const Check *check; /* the caller's, or own_check; it has a target */
         Check *own_check;   /* a copy, if the probe has to change something */
+        char *token_proxy;  /* for the way to oauth_url; NULL: none */
         usec_t interval;    /* effective, like the timeout */
         usec_t timeout;
         usec_t due_usec;   /* CLOCK_BOOTTIME, like all below */

@@ -44,9 +44,10 @@ typedef struct HttpFacts {
         bool awaits_proxy;     /* the proxy has the request, and nothing has come back */
         bool proxy_is_alive;
         bool proxy_has_refused, proxy_has_not_reached;
-        int digest;         /* of probe_request_challenge() */
-        bool rejects_tls;   /* the handshake has failed, and not because the connection ended */
-        bool has_lost_time; /* much of the timeout, to a request that had to be repeated */
+        int digest;           /* of probe_request_challenge() */
+        bool may_renew_token; /* the target has rejected the first OAuth token of this probe */
+        bool rejects_tls;     /* the handshake has failed, and not because the connection ended */
+        bool has_lost_time;   /* much of the timeout, to a repeated request or to a token server */
 } HttpFacts;
 
 /* http_reason_result() relies on the order of these four groups. */
@@ -73,6 +74,7 @@ typedef enum HttpReason {
 
         HTTP_AGAIN_REDIRECTED,
         HTTP_AGAIN_WITH_DIGEST,
+        HTTP_AGAIN_WITH_NEW_TOKEN,
         HTTP_AGAIN_WITHOUT_HTTP2,
         HTTP_AGAIN_WITHOUT_DECODING,
 } HttpReason;

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
 /* Sends each request on a new connection and checks the response. Follows redirects and answers digest
- * challenges itself, so that each connection goes through net/route.h. */
+ * challenges itself, so that each connection goes through net/route.h. With OAuth, it gets a token first. */
 
 #include <curl/curl.h>
 #include <errno.h>
@@ -41,14 +41,17 @@ typedef struct Http {
         Proxy *proxy;
         ProxyControl *proxy_control;
         ProbeRequest *request;
-        GPtrArray *visited;      /* the URLs that redirected, without their queries */
-        bool is_diverted;        /* see HttpFacts */
-        bool avoids_http2;       /* the server or libcurl has refused it */
-        bool avoids_decoding;    /* libcurl has refused a Content-Encoding that browsers ignore */
-        usec_t discarded;        /* the time of the requests that failed for these two */
-        Times before;            /* when the present request began */
-        AddressScope scope;      /* of the address that answered last */
+        GPtrArray *visited;   /* the URLs that redirected, without their queries */
+        bool is_diverted;     /* see HttpFacts */
+        bool avoids_http2;    /* the server or libcurl has refused it */
+        bool avoids_decoding; /* libcurl has refused a Content-Encoding that browsers ignore */
+        usec_t discarded;     /* the time of the requests that failed for these two, and of getting tokens */
+        Times before;         /* when the present request began */
+        AddressScope scope;   /* of the address that answered last */
         AddressScope redirected; /* of the present request: see DialOptions */
+
+        TokenWait *token_wait;
+        bool has_waited_for_token, has_renewed_token;
 
         Route *route;
         Transfer *transfer;
@@ -200,6 +203,69 @@ static void http_repeat(Http *http) {
         http_ask(http, http->proxy ? SCOPE_HOST : http->scope);
 }
 
+/* ---- OAuth ---- */
+
+static TokenClient token_client_of(const Probe *probe) {
+        return (TokenClient){
+                .url = probe->check->oauth_url,
+                .id = probe->check->oauth_client,
+                .scope = probe->check->oauth_scope,
+                .secret = probe->check->oauth_secret,
+                .ca = probe->check->ca,
+                .proxy = probe->token_proxy,
+                .dns_servers = probe->dns_servers,
+        };
+}
+
+/* That says nothing about the target. Frees http. */
+static void end_without_token(Http *http, const char *problem) {
+        http->probe->has_reached = false;
+        probe_finish(http->probe, OBSERVATION_ABSTAINED, problem);
+}
+
+static void use_token(Http *http, const char *token) {
+        probe_request_set_token(http->request, token);
+        http_repeat(http);
+}
+
+static void on_token(void *userdata, const TokenAnswer *answer) {
+        Http *http = userdata;
+
+        http->token_wait = NULL;
+        http->has_waited_for_token = true;
+        if (answer->token)
+                return use_token(http, answer->token);
+        /* An early repeat could lock the client out, or prolong a rate limit. */
+        http->probe->spares_target = answer->result == ATTEMPT_NEEDS_EDIT || answer->retry_after_usec > 0;
+        end_without_token(http, answer->problem);
+}
+
+/* May free http. The wait is no response time, but it is part of the timeout, because a round of the master
+ * does not wait longer. */
+static void get_token(Http *http) {
+        Tokens *tokens = http->probe->context->tokens;
+        const TokenClient client = token_client_of(http->probe);
+        /* A trial is to show whether the secret still works. */
+        const char *kept = http->probe->is_trial ? NULL : tokens_find(tokens, &client);
+
+        if (kept)
+                use_token(http, kept);
+        else if (tokens_fetch(tokens, &client, on_token, http, &http->token_wait) < 0)
+                end_without_token(http, TOKEN_PROBLEM "cannot start the request");
+}
+
+/* The token may have been revoked. Another probe may have replaced it already. */
+static void renew_token(Http *http) {
+        const TokenClient client = token_client_of(http->probe);
+
+        http->has_renewed_token = true;
+        http->response = http_response_free(http->response);
+        tokens_drop(http->probe->context->tokens, &client, probe_request_token(http->request));
+        get_token(http);
+}
+
+/* ---- the vote ---- */
+
 static const char *without_www(const char *host) {
         return g_ascii_strncasecmp(host, "www.", strlen("www.")) == 0 ? host + strlen("www.") : host;
 }
@@ -261,12 +327,19 @@ static char *reason_text(const Http *http, HttpReason reason, const HttpFacts *f
                                 "status %u, but quptime cannot read the headers: %s; use a tcp or tls check",
                                 facts->head->status, ending);
         case HTTP_ABSTAIN_LOST_TIME:
+                if (http->has_waited_for_token || http->has_renewed_token)
+                        return g_strconcat(ending, ", but getting the OAuth token took part of that time",
+                                        NULL);
                 return g_strconcat(
                                 http->avoids_decoding ? "an unknown Content-Encoding" : "a fault of HTTP/2",
                                 " needs a second request, for which the timeout is too short", NULL);
         default:
                 return g_strdup(ending);
         }
+}
+
+static bool has_lost_time(const Http *http) {
+        return http->discarded > http->probe->timeout / 10;
 }
 
 static HttpFacts facts_of(const Http *http, HttpEnd end, const HttpHead *head) {
@@ -284,7 +357,7 @@ static HttpFacts facts_of(const Http *http, HttpEnd end, const HttpHead *head) {
                 .proxy_is_alive = http->proxy_control && proxy_control_is_answered(http->proxy_control),
                 .proxy_has_refused = forwards && proxy_has_refused(head),
                 .proxy_has_not_reached = forwards && proxy_has_not_reached(head),
-                .has_lost_time = http->discarded > http->probe->timeout / 10,
+                .has_lost_time = has_lost_time(http),
         };
 }
 
@@ -298,6 +371,8 @@ static void http_conclude(Http *http, const HttpFacts *facts, const char *findin
                 return http_redirect(http, finding);
         case HTTP_AGAIN_WITH_DIGEST:
                 return http_ask(http, http->proxy ? SCOPE_HOST : http->scope);
+        case HTTP_AGAIN_WITH_NEW_TOKEN:
+                return renew_token(http);
         case HTTP_AGAIN_WITHOUT_HTTP2:
                 http->avoids_http2 = true;
                 return http_repeat(http);
@@ -307,6 +382,10 @@ static void http_conclude(Http *http, const HttpFacts *facts, const char *findin
         case HTTP_ABSTAIN_PROXY_REFUSES:
         case HTTP_ABSTAIN_PROXY_FAILS:
                 http->probe->has_reached = false;
+                break;
+        case HTTP_ABSTAIN_LOST_TIME:
+                if (http->has_waited_for_token) /* an early repeat finds the token kept */
+                        http->probe->has_reached = false;
                 break;
         default:
                 break;
@@ -421,6 +500,7 @@ static void on_transferred(void *userdata, CURL *easy, CURLcode code, const char
                 g_autofree char *challenges = http_head_values(head, "www-authenticate");
 
                 facts.digest = probe_request_challenge(http->request, http->url, challenges);
+                facts.may_renew_token = probe_request_token(http->request) && !http->has_renewed_token;
         }
         if (code != CURLE_OK || facts.verdict != RESPONSE_OK)
                 ending = ending_text(http, &facts, transfer, code);
@@ -597,6 +677,18 @@ static void on_dialled(void *userdata, const DialOutcome *outcome) {
         }
 }
 
+static Times times_of(const Probe *probe) {
+        return (Times){
+                .now = now_boottime(),
+                .began = probe->began_usec,
+                .resolve = probe->observation->resolve,
+                .connect = probe->observation->connect,
+                .tls = probe->observation->tls,
+                .first_byte = probe->observation->first_byte,
+                .own_delay = probe->own_delay,
+        };
+}
+
 static void http_ask(Http *http, AddressScope redirected) {
         Probe *probe = http->probe;
         RouteOptions options = {
@@ -608,15 +700,7 @@ static void http_ask(Http *http, AddressScope redirected) {
                 .patience_usec = probe->patience,
         };
 
-        http->before = (Times){
-                .now = now_boottime(),
-                .began = probe->began_usec,
-                .resolve = probe->observation->resolve,
-                .connect = probe->observation->connect,
-                .tls = probe->observation->tls,
-                .first_byte = probe->observation->first_byte,
-                .own_delay = probe->own_delay,
-        };
+        http->before = times_of(probe);
         http->excerpt = http_excerpt_free(http->excerpt);
         options.dial.redirected = http->redirected = redirected;
         http->route = route_start(&options, server_of(http), http->url->port, on_dialled, http);
@@ -649,7 +733,7 @@ static void on_dial_expired(void *userdata, const DialOutcome *outcome) {
 
         http->route = NULL;
         probe_note_dial(http->probe, outcome);
-        if (*outcome->address && outcome->result == DIAL_FAILED)
+        if ((*outcome->address || has_lost_time(http)) && outcome->result == DIAL_FAILED)
                 return time_out(http);
         http_finish(http, probe_result_of_dial(outcome->result), outcome->detail);
 }
@@ -657,6 +741,8 @@ static void on_dial_expired(void *userdata, const DialOutcome *outcome) {
 static void http_expired(Probe *probe) {
         Http *http = probe->work;
 
+        if (http->token_wait)
+                return end_without_token(http, TOKEN_PROBLEM "the token server does not answer");
         if (http->route && !route_awaits_tunnel(http->route))
                 return route_expire(http->route, on_dial_expired);
         time_out(http);
@@ -699,7 +785,11 @@ static int http_start(Probe *probe) {
         if (http->proxy)
                 http->proxy_control = proxy_control_new(probe->context->network, http->proxy,
                                 probe->deadline_usec - probe->timeout / 2, probe->deadline_usec);
-        http_ask(http, SCOPE_HOST);
+        if (text_is_set(probe->check->oauth_url)) {
+                http->before = times_of(probe);
+                get_token(http);
+        } else
+                http_ask(http, SCOPE_HOST);
         return 0;
 }
 
@@ -709,6 +799,7 @@ static void http_cancel(Probe *probe) {
         if (!http)
                 return;
         (void) sd_event_source_disable_unref(http->stream_timer);
+        (void) token_wait_cancel(http->token_wait);
         (void) route_cancel(http->route);
         (void) transfer_free(http->transfer);
         (void) proxy_control_free(http->proxy_control);

@@ -16,6 +16,7 @@ struct ProbeRequest {
         const Check *check;
         const char *method;
         const char *data; /* NULL: none */
+        char *token;
         bool left_origin;
         GPtrArray *lines;           /* of the headers */
         struct curl_slist *headers; /* an array that points to the lines */
@@ -49,8 +50,18 @@ ProbeRequest *probe_request_free(ProbeRequest *request) {
         (void) close_fd(request->key_fd);
         curl_slist_free_all(request->cookies);
         (void) http_digest_free(request->digest);
+        (void) secret_free(request->token);
         g_free(request);
         return NULL;
+}
+
+void probe_request_set_token(ProbeRequest *request, const char *token) {
+        (void) secret_free(request->token);
+        request->token = g_strdup(token);
+}
+
+const char *probe_request_token(const ProbeRequest *request) {
+        return request->left_origin ? NULL : request->token;
 }
 
 /* RFC 9110 section 15.4 */
@@ -165,8 +176,8 @@ static void add_secret_headers(ProbeRequest *request) {
 
         for (const char *p = check->secret_headers ?: ""; *(p += strspn(p, "\n")); p += strcspn(p, "\n"))
                 g_ptr_array_add(request->lines, g_strndup(p, strcspn(p, "\n")));
-        if (text_is_set(check->bearer))
-                add_default(request, "Authorization:", " Bearer ", check->bearer);
+        if (request->token || text_is_set(check->bearer))
+                add_default(request, "Authorization:", " Bearer ", request->token ?: check->bearer);
         if (text_is_set(check->user)) {
                 _cleanup_(secret_freep) char *pair = g_strconcat(check->user, ":", check->password, NULL);
                 _cleanup_(secret_freep) char *encoded = g_base64_encode((const guchar *) pair, strlen(pair));

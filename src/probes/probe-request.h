@@ -15,6 +15,10 @@ typedef struct ProbeRequest ProbeRequest;
 ProbeRequest *probe_request_new(const Check *check);     /* borrowed; its credentials are read already */
 ProbeRequest *probe_request_free(ProbeRequest *request); /* after its transfer */
 
+/* The OAuth token, which is sent like the check's bearer. Copied. */
+void probe_request_set_token(ProbeRequest *request, const char *token);
+const char *probe_request_token(const ProbeRequest *request); /* NULL: the present request has none */
+
 /* Whether it has a header that a forwarding proxy would replace or drop. */
 bool probe_request_needs_tunnel(const ProbeRequest *request, const HttpUrl *url);
 /* Sets the options of a transfer. The previous transfer must be gone. Errors are local problems.

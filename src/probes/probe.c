@@ -46,6 +46,7 @@ static Probe *probe_free(Probe *probe) {
         (void) observation_free(probe->observation);
         (void) check_free(probe->own_check);
         g_free(probe->dns_servers);
+        g_free(probe->token_proxy);
         g_free(probe);
         return NULL;
 }
@@ -113,6 +114,17 @@ static bool uses_proxy_of_cluster(const Check *check) {
                                                                     "https:", strlen("https:")) == 0));
 }
 
+/* The proxy of the cluster may suit only one of the target and the token server. */
+static const char *proxy_of_token(const ProbeContext *context, const Check *check) {
+        const Check request = { .type = CHECK_HTTP,
+                .target = check->oauth_url,
+                .proxy = check->proxy,
+                .resolvers = check->resolvers };
+
+        return text_is_set(context->proxy) && uses_proxy_of_cluster(&request) ? context->proxy
+                                                                              : check->proxy;
+}
+
 static Probe *probe_new(ProbeContext *context, const Check *check, uint64_t round, usec_t due_usec) {
         Probe *probe = g_new0(Probe, 1);
 
@@ -129,6 +141,8 @@ static Probe *probe_new(ProbeContext *context, const Check *check, uint64_t roun
                 g_free(check_to_change(probe)->proxy);
                 probe->own_check->proxy = g_strdup(context->proxy);
         }
+        if (text_is_set(check->oauth_url))
+                probe->token_proxy = g_strdup(proxy_of_token(context, check));
         probe->interval = check_interval(check);
         probe->timeout = check_timeout(check);
         /* The replies to the control questions must arrive within the limits of the check. */
@@ -367,6 +381,7 @@ int probe_context_new(Network *network, loop_stalled_t loop_stalled, void *userd
         context->userdata = userdata;
         context->units = unit_watches_new(context);
         context->registries = registries_new(context);
+        context->tokens = tokens_new(network, WEBHOOK_DEADLINE_USEC);
         context->readings = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, readings_free);
 
         r = sd_event_add_defer(event, &context->deliver, on_deliver, context);
@@ -444,6 +459,7 @@ ProbeContext *probe_context_free(ProbeContext *context) {
         (void) icmp_sockets_free(context->icmp);
         (void) unit_watches_free(context->units);
         (void) registries_free(context->registries);
+        (void) tokens_free(context->tokens);
         g_hash_table_unref(context->readings);
         (void) sd_event_source_disable_unref(context->deliver);
         (void) sd_event_source_disable_unref(context->begin);

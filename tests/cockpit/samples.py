@@ -27,6 +27,7 @@ CHECKS = {
          "data": "a\nb\n", "user": "ann", "password": SECRET, "secret_headers": f"X-Key: {SECRET}\nX-Other: 2",
          "all_addresses": True, **TLS},
         {"bearer": {"credential": "token"}, "secret_data": SECRET, "http_server_name": "example.com", **INVERTED},
+        {"oauth_url": "https://localhost:1/", "oauth_client": "id", "oauth_scope": "a b", "oauth_secret": SECRET},
         {"quote_body": True, "insecure": True, "proxy": "http://localhost:2", "ip": None, "resolvers": None},
     ]),
     "tcp": ("localhost:1", [{"all_addresses": True, **DIALOGUE, **SLOW}, INVERTED]),

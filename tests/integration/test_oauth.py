@@ -1,16 +1,20 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
-"""Mail with OAuth through Dovecot's submission service, with tokens from Glewlwyd. Both have a private CA."""
+"""OAuth with tokens from Glewlwyd, for mail through Dovecot's submission service and for a check. With a private CA."""
 
 import base64
 import contextlib
 import grp
 import http.cookiejar
+import http.server
+import itertools
 import json
 import os
 import pathlib
 import signal
 import sqlite3
 import subprocess
+import threading
+import urllib.parse
 import urllib.request
 
 import harness
@@ -27,7 +31,7 @@ TOKEN_SECONDS = 3600
 class Glewlwyd:
     """nginx adds TLS for quptime, while Dovecot asks it directly about each token."""
 
-    def __init__(self, servers):
+    def __init__(self, servers, token_seconds=TOKEN_SECONDS):
         self.servers, self.database = servers, servers.dir / "glewlwyd.db"
         self.url = f"http://127.0.0.1:{servers.port('glewlwyd')}"
         self.opener = urllib.request.build_opener(
@@ -57,7 +61,7 @@ class Glewlwyd:
         self.call("POST", "scope/", {"name": "smtp", "display_name": "smtp", "password_required": False})
         self.call("POST", "mod/plugin/", {"module": "oidc", "name": "oidc", "display_name": "oidc", "parameters": {
             "iss": "https://localhost", "jwt-type": "sha", "jwt-key-size": "256", "key": "k" * 32,
-            "code-duration": 600, "refresh-token-duration": 600, "access-token-duration": TOKEN_SECONDS,
+            "code-duration": 600, "refresh-token-duration": 600, "access-token-duration": token_seconds,
             "allow-non-oidc": True, "auth-type-client-enabled": True, "auth-type-code-enabled": True,
             # Dovecot 2.4 uses basic authentication. Without this, it could then inspect only its own tokens.
             "introspection-revocation-auth-scope": ["g_admin"],
@@ -69,6 +73,15 @@ class Glewlwyd:
         request = urllib.request.Request(f"{self.url}/api/{path}", json.dumps(body).encode(),
                                          {"Content-Type": "application/json"}, method=method)
         self.opener.open(request, timeout=60 * harness.PATIENCE).close()
+
+    def ask_about(self, token, path):
+        """path: introspect (RFC 7662) or revoke (RFC 7009)"""
+        form = urllib.parse.urlencode({"token": token, "client_id": CLIENT, "client_secret": SECRET}).encode()
+        with self.opener.open(f"{self.url}/api/oidc/{path}", form, timeout=60 * harness.PATIENCE) as answer:
+            return answer.read()
+
+    def is_active(self, token):
+        return json.loads(self.ask_about(token, "introspect"))["active"]
 
     @staticmethod
     def client(name, secret):
@@ -201,6 +214,93 @@ def test_dovecot_and_glewlwyd():
         for secret in SECRET, NEXT_SECRET, "eyJ0eXAi", "eyJhbGci":  # a token begins with one of the last two
             for form in secret, *(base64.b64encode(secret[i:i + 6].encode()).decode() for i in range(3)):
                 assert form not in everything, form
+
+
+class Api(http.server.BaseHTTPRequestHandler):
+    """Asks Glewlwyd about each token, and repeats the token where a careless server might."""
+
+    def do_GET(self):
+        api, token = self.server, self.headers.get("Authorization", "").removeprefix("Bearer ")
+        if api.revokes:
+            api.revokes = False
+            api.glewlwyd.ask_about(token, "revoke")
+        status = api.status if api.glewlwyd.is_active(token) else 401
+        api.answers.append((token, status))
+        self.send_response(status, token)
+        self.end_headers()
+        self.wfile.write(token.encode())
+
+    def log_message(self, *_):
+        pass
+
+
+def start_api(servers, glewlwyd):
+    api = servers.enter_context(http.server.ThreadingHTTPServer(("127.0.0.1", 0), Api))
+    api.glewlwyd, api.status, api.revokes, api.answers = glewlwyd, 200, False, []
+    threading.Thread(target=api.serve_forever, daemon=True).start()
+    servers.callback(api.shutdown)
+    return api
+
+
+def test_a_check():
+    with Servers() as servers, Cluster(1, timing="cannot-probe=3s") as cluster:
+        servers.issue("good")
+        relay = SmtpReceiver().start()
+        servers.callback(relay.stop)
+        glewlwyd = Glewlwyd(servers, token_seconds=6)
+        nginx = start_nginx(servers, glewlwyd.url)
+        api = start_api(servers, glewlwyd)
+        cluster.nodes[0].set_credentials(client=SECRET)
+        node = cluster.up().nodes[0]
+        shown = []
+
+        def quctl(*arguments, succeeds=True):
+            done = node.quctl(*arguments, check=False)
+            shown.append(done.stdout + done.stderr)
+            assert (done.returncode == 0) == succeeds, shown[-1]
+            return shown[-1]
+
+        add = ["check", "add", "http", "api", f"http://127.0.0.1:{api.server_port}/", "--interval", "2s",
+               "--ca", servers.ca, "--oauth-url", f"https://localhost:{servers.port('token')}/api/oidc/token",
+               "--oauth-client", CLIENT, "--oauth-scope", "smtp"]
+        quctl(*add, "--oauth-secret-credential", "client", "--dry-run")
+        assert "no OAuth token: status 40" in quctl(*add, "--oauth-secret", NEXT_SECRET, "--dry-run", succeeds=False)
+        quctl(*add, "--oauth-secret", SECRET)
+        cluster.all_see("api", "up")
+        quctl("alert", "add", "smtp", "ops", "--smtp-host", "127.0.0.1", "--smtp-port", relay.port, "--default",
+              "--smtp-starttls=false", "--smtp-from", CLIENT, "--smtp-to", "ops@example.org")
+
+        first, _ = api.answers[-1]
+        wait_for("the token has ended", lambda: not glewlwyd.is_active(first), 30, every=0.5)
+        api.answers.clear()
+        wait_for("another token passes", lambda: any(status == 200 for _, status in api.answers))
+        api.revokes = True
+        wait_for("a revoked token is replaced", lambda: (401, 200) in itertools.pairwise(s for _, s in api.answers))
+        assert node.check_state("api")["state"] == "up" and not relay.subjects("DOWN")
+
+        api.status = 503
+        wait_for("DOWN", lambda: relay.subjects("DOWN"), 40)
+        assert "status 503" in quctl("why", "api")
+        api.status = 200
+        wait_for("RECOVERED", lambda: relay.subjects("RECOVERED"), 40)
+
+        servers.signal(signal.SIGKILL, [nginx])
+        wait_for("CANNOT PROBE", lambda: relay.subjects("CANNOT PROBE"), 90)
+        assert "no OAuth token: connection refused" in quctl("why", "api")
+        assert len(relay.subjects("DOWN")) == 1
+
+        for command in ("check", "show", "api"), ("check", "list"), ("history", "api"), ("status",):
+            shown += [node.quctl(*form, *command, check=False).stdout for form in ((), ("--json=short",))]
+        shown += [quctl("config", "show"), quctl("history", "export")]
+        everything = "".join(shown) + node.text() + str([mail.raw for mail in relay.mails])
+        for secret in SECRET, NEXT_SECRET, "eyJ0eXAi", "eyJhbGci":
+            assert secret not in everything, secret
+        assert first.startswith("eyJ")
+        assert not [file for file in node.dir.rglob("*") if file.is_file() and first[:20].encode() in file.read_bytes()]
+
+        assert "enter the secret again" in quctl("check", "edit", "api", "--oauth-url", "https://localhost:1/",
+                                                 succeeds=False)
+        quctl("check", "edit", "api", "--oauth-url", "")
 
 
 if __name__ == "__main__":

@@ -217,6 +217,35 @@ static void test_merge_secrets(void) {
                         -ENOKEY, "alerts[0].url: there is no value to keep; enter the secret");
 }
 
+/* Only the client secret goes to the token server. */
+static void test_another_token_server(void) {
+        const Check base = { .type = CHECK_HTTP,
+                .target = (char *) "https://h/",
+                .secret_headers = (char *) "Key: hush",
+                .oauth_url = (char *) "https://one/",
+                .oauth_secret = (char *) "hush" };
+        Check moved = base, rotated = base;
+        _cleanup_(check_freep) Check *kept = NULL;
+        const Field *field = NULL;
+
+        moved.oauth_url = (char *) "https://other/";
+        kept = check_copy(&moved);
+        secret_mask(&check_type, kept);
+        g_assert_cmpint(secret_resolve(&check_type, kept, &base, &field), ==, -ENOKEY);
+        g_assert_cmpstr(field->name, ==, "oauth_secret");
+
+        moved.oauth_secret = (char *) "entered again";
+        g_assert_null(secret_redirected_by_merge(&base, &moved, &moved));
+
+        /* the cluster got a new secret during the edit */
+        rotated.oauth_secret = (char *) "louder";
+        g_free(kept->oauth_secret);
+        kept->oauth_secret = g_strdup("louder");
+        g_free(kept->secret_headers);
+        kept->secret_headers = g_strdup(base.secret_headers);
+        g_assert_true(secret_redirected_by_merge(&rotated, &moved, kept) == field);
+}
+
 /* These URLs are shown as a login at h, but the probe connects to the host before the "#". */
 static void test_host_within_login(void) {
         static const struct {
@@ -337,5 +366,6 @@ int main(int argc, char *argv[]) {
         g_test_add_func("/merge/places", test_merge_places);
         g_test_add_func("/merge/mine", test_merge_mine);
         g_test_add_func("/config/merge/host-within-login", test_host_within_login);
+        g_test_add_func("/config/merge/another-token-server", test_another_token_server);
         return g_test_run();
 }

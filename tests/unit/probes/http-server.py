@@ -19,6 +19,7 @@ import warnings
 import zlib
 
 ASKED = set()
+TOKENS = []  # in the order of issue; the first is "t1"
 
 
 def head(status, reason, *fields):
@@ -136,6 +137,18 @@ async def answer(path, fields, writer):
         right = "Basic " + base64.b64encode("us er:p@ss".encode()).decode()
         given = fields.get("authorization", "")
         writer.write(full(b"") if given == right else full(b"", 401, "Unauthorized"))
+    elif verb == "token":  # /token/LIFETIME/DELAY
+        lifetime, delay = rest.split("/")
+        await asyncio.sleep(float(delay))
+        TOKENS.append(f"t{len(TOKENS) + 1}")
+        writer.write(full(f'{{"access_token": "{TOKENS[-1]}", "expires_in": {lifetime}}}'.encode()))
+    elif verb == "no-tokens":
+        TOKENS.clear()
+        writer.write(full(b""))
+    elif verb == "bearer":  # /bearer/TOKEN accepts only that one
+        writer.write(full(b"", 200 if fields.get("authorization") == f"Bearer {rest}" else 401, ""))
+    elif verb == "n-tokens":
+        writer.write(full(b"", 200 if len(TOKENS) == int(rest) else 409, str(len(TOKENS))))
     elif verb == "noauth":
         writer.write(full(b"", 400 if "authorization" in fields else 200, "", "Content-Type: text/plain"))
     else:

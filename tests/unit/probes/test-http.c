@@ -650,6 +650,112 @@ static void test_proxy_of_cluster(void) {
         fixture_close(&f);
 }
 
+static char *oauth_url(const char *path) {
+        return url("https", "four.test", "good", path);
+}
+
+static void expect_with_oauth(Fixture *f, Check check, const char *token_path, const char *path,
+                ObservationResult result, const char *detail) {
+        g_autofree char *target = url("http", "127.0.0.1", "http", path), *issuer = oauth_url(token_path);
+
+        check.target = target;
+        check.oauth_url = check.oauth_url ?: issuer;
+        check.oauth_client = (char *) "app";
+        check.oauth_secret = check.oauth_secret ?: (char *) "client-secret";
+        expect(f, &check, result, detail);
+}
+
+static void test_oauth(void) {
+        g_autofree char *passed = g_strdup_printf(
+                        WITHHELD " (after a redirect to http://four.test:%u)", helper_port(&server, "http"));
+        g_autofree char *away =
+                        g_strdup_printf("to/http://four.test:%u/noauth", helper_port(&server, "http"));
+        g_autofree char *locked =
+                        g_strdup_printf("to/http://four.test:%u/bearer/t3", helper_port(&server, "http"));
+        g_autofree char *withheld = g_strdup_printf("status 401 Unauthorized; " WITHHELD
+                                                    "; renew the secret, or enter the final URL (after a "
+                                                    "redirect to http://four.test:%u)",
+                        helper_port(&server, "http"));
+        Check check = make_check(CHECK_HTTP, NULL);
+        Fixture f;
+
+        fixture_open(&f, &options);
+        expect_path(&f, "no-tokens", OBSERVATION_OK, "");
+        expect_with_oauth(&f, check, "token/3600/0", "bearer/t1", OBSERVATION_OK, "");
+        expect_with_oauth(&f, check, "token/3600/0", "to//bearer/t1", OBSERVATION_OK, "");
+        expect_with_oauth(
+                        &f, check, "token/3600/0", "status/403", OBSERVATION_FAILED, "status 403 Forbidden");
+        expect_path(&f, "n-tokens/1", OBSERVATION_OK, "");
+
+        /* one new token for each probe that gets 401 */
+        expect_with_oauth(&f, check, "token/3600/0", "bearer/t2", OBSERVATION_OK, "");
+        expect_with_oauth(&f, check, "token/3600/0", "bearer/none", OBSERVATION_FAILED,
+                        "status 401 Unauthorized");
+        expect_path(&f, "n-tokens/3", OBSERVATION_OK, "");
+
+        /* but none for the 401 of another server, or for an expected one */
+        expect_with_oauth(&f, check, "token/3600/0", away, OBSERVATION_OK, passed);
+        expect_with_oauth(&f, check, "token/3600/0", locked, OBSERVATION_ABSTAINED, withheld);
+        check.expect_status = (char *) "401";
+        expect_with_oauth(&f, check, "token/3600/0", "bearer/none", OBSERVATION_OK, "");
+        expect_path(&f, "n-tokens/3", OBSERVATION_OK, "");
+
+        /* the kept token is not for a check with another secret */
+        check = make_check(CHECK_HTTP, NULL);
+        check.oauth_secret = (char *) "another";
+        check.all_addresses = true;
+        expect_with_oauth(&f, check, "token/3600/0", "bearer/t4", OBSERVATION_OK, "");
+        expect_path(&f, "n-tokens/4", OBSERVATION_OK, "");
+        fixture_close(&f);
+}
+
+static void test_oauth_failures(void) {
+        g_autofree char *foreign = url("https", "four.test", "foreign", "token/3600/0");
+        Check check = make_check(CHECK_HTTP, NULL);
+        Fixture f;
+
+        fixture_open(&f, &options);
+        expect_with_oauth(
+                        &f, check, "status/503", "ok", OBSERVATION_ABSTAINED, "no OAuth token: status 503");
+        expect_with_oauth(&f, check, "to//token/3600/0", "ok", OBSERVATION_ABSTAINED,
+                        "no OAuth token: status 307: check --oauth-url");
+        expect_with_oauth(&f, check, "raw/HTTP/1.1%20400%20%0A%0A%7B%22error%22:%22client-secret%22%7D",
+                        "ok", OBSERVATION_ABSTAINED, "no OAuth token: status 400: ***");
+
+        check.invert = check.insecure = true; /* both are only about the target */
+        check.oauth_url = foreign;
+        expect_with_oauth(&f, check, "", "ok", OBSERVATION_ABSTAINED,
+                        "no OAuth token: TLS: certificate issuer is not trusted: \"stranger\"; the server "
+                        "may omit an intermediate certificate");
+
+        check = make_check(CHECK_HTTP, NULL);
+        probe_context_set_proxy(f.context, "http://127.0.0.1:1"); /* which the target does not use */
+        expect_with_oauth(&f, check, "token/3600/0", "ok", OBSERVATION_ABSTAINED,
+                        "no OAuth token: proxy 127.0.0.1:1: connection refused");
+        check.proxy = (char *) "none";
+        expect_with_oauth(&f, check, "token/3600/0", "ok", OBSERVATION_OK, "");
+        fixture_close(&f);
+}
+
+static void test_slow_token_server(void) {
+        Check check = make_check(CHECK_HTTP, NULL);
+        Fixture f;
+
+        fixture_open(&f, &options);
+        check.slower_than = 900 * USEC_PER_MSEC;
+        expect_with_oauth(&f, check, "token/3600/1", "ok", OBSERVATION_OK, "");
+
+        check.slower_than = 0;
+        check.timeout = 2 * USEC_PER_SEC;
+        expect_with_oauth(&f, check, "token/3600/0.3", "mute", OBSERVATION_ABSTAINED,
+                        "timeout after 2s, but getting the OAuth token took part of that time");
+        check.timeout = 300 * USEC_PER_MSEC;
+        expect_with_oauth(&f, check, "token/3600/0.3", "mute", OBSERVATION_FAILED, "timeout after 300ms");
+        expect_with_oauth(&f, check, "mute", "ok", OBSERVATION_ABSTAINED,
+                        "no OAuth token: the token server does not answer");
+        fixture_close(&f);
+}
+
 static void test_cache_of_proxy(void) {
         g_autofree char *proxy = g_strdup_printf("127.0.0.1:%u", helper_port(&server, "http"));
         g_autofree char *target = url("http", "four.test", "http", "cache");
@@ -1226,6 +1332,9 @@ int main(int argc, char **argv) {
         g_test_add_func("/probes/http/last-response", test_last_response);
         g_test_add_func("/probes/http/proxy-of-cluster", test_proxy_of_cluster);
         g_test_add_func("/probes/http/user", test_user);
+        g_test_add_func("/probes/http/oauth", test_oauth);
+        g_test_add_func("/probes/http/oauth-failures", test_oauth_failures);
+        g_test_add_func("/probes/http/slow-token-server", test_slow_token_server);
         g_test_add_func("/probes/http/moved-with-secret", test_moved_with_secret);
         g_test_add_func("/probes/http/repeated-secret", test_repeated_secret);
         g_test_add_func("/probes/http/tls", test_tls);
