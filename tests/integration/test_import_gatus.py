@@ -6,6 +6,7 @@ from importing import NOT_REDIRECTS, about_the_file, convert, expect, folder, nu
 
 import yaml
 
+OAUTH = {"token-url": "https://id.test/token", "client-id": "c", "client-secret": "hunter", "scopes": ["a", "b"]}
 HTTP, TCP = {"url": "https://a.test/"}, {"url": "tcp://a.test:1"}
 DNS = {"url": "192.0.2.53", "dns": {"query-name": "a.test", "query-type": "A"}}
 POST = {**HTTP, "method": "POST", "client": {"ignore-redirect": True}}
@@ -34,7 +35,12 @@ GATUS = [
     (HTTP, ["[RESPONSE_TIME] < 20000"], {"slower_than": None}, None),
     ({**HTTP, "interval": "5s"}, ["[STATUS] == 200"], {"timeout": "5s"}, "timeout"),
     ({**HTTP, "client": {"proxy-url": "http://p.test:3128"}}, [], {"proxy": "http://p.test:3128"}, None),
-    ({**HTTP, "client": {"oauth2": {"client-secret": "hunter"}}}, [], None, "oauth2"),
+    ({**HTTP, "client": {"oauth2": OAUTH}, "headers": {"authorization": "unused"}}, [],
+     {"oauth_url": "https://id.test/token", "oauth_client": "c", "oauth_secret": "hunter", "oauth_scope": "a b",
+      "secret_headers": None}, "after a redirect"),
+    ({**HTTP, "client": {"oauth2": OAUTH, "insecure": True}}, [], {"insecure": True}, "valid certificate"),
+    ({**HTTP, "client": {"oauth2": {**OAUTH, "token-url": "http://id.test/"}}}, [], None, "unencrypted"),
+    ({**HTTP, "client": {"oauth2": {"client-secret": "hunter"}}}, [], None, "token-url is missing"),
     ({**HTTP, "headers": {"X-Key": "${QUPTIME_UNSET}"}}, [], None, "QUPTIME_UNSET is not set"),
     ({**HTTP, "headers": {"X-Key": "a$hunter"}}, [], None, "a $ begins"),
     ({"url": "tcp://a.test:${QUPTIME_UNSET:-7}${a b}"}, [], {"target": "a.test:7"}, None),

@@ -19,6 +19,8 @@ NEW = {"type": "http", "url": "https://a.test", "method": "GET", "interval": 60,
        "ping_per_request_timeout": 2, "snmpVersion": "2c", "pathName": "a", "includeSensitiveData": True}
 ACCEPT = "Accept: text/html,application/xhtml+xml,application/xml;q=0.9,*/*;q=0.8"
 STAYS = {"maxredirects": 0}
+OAUTH = {"authMethod": "oauth2-cc", "oauth_token_url": "https://id.test/token", "oauth_client_id": "c",
+         "oauth_client_secret": "hunter", "oauth_scopes": "a b"}
 QUERY = {"type": "json-query", "jsonPath": "a", "expectedValue": "1"}
 PORT, SMTP = {"type": "port", "hostname": "a.test", "port": 143}, {"type": "smtp", "hostname": "a.test"}
 PING, DNS = {"type": "ping", "hostname": "a.test"}, {"type": "dns", "hostname": "a.test"}
@@ -63,7 +65,10 @@ MONITORS = [
     ({**STAYS, "authMethod": "bearer", "bearer_token": "hunter"}, {"bearer": "hunter"}, None),
     ({"authMethod": "mtls", "tlsCa": "a"}, None, "SKIPPED: ca"),
     ({"authMethod": "ntlm"}, None, "ntlm"),
-    ({"authMethod": "oauth2-cc"}, None, "oauth2-cc"),
+    (OAUTH, {"oauth_url": "https://id.test/token", "oauth_client": "c", "oauth_secret": "hunter", "oauth_scope": "a b"},
+     "after a redirect"),
+    ({**OAUTH, "oauth_audience": "api"}, {"oauth_client": "c"}, "oauth_audience is not carried over"),
+    ({**OAUTH, "authMethod": None}, {"oauth_url": None}, None),
     ({"type": "keyword", "keyword": "a/b"}, {"body_match": "a/b"}, None),
     ({"type": "keyword", "keyword": "a", "invertKeyword": True}, {"conditions": ["body !contains a"]}, None),
     (QUERY, {"json": ["a=1"]}, None),

@@ -73,6 +73,25 @@ def test_blackbox():
         })
 
 
+def test_blackbox_oauth():
+    login = {"token_url": "https://id.test/token", "client_id": "c", "client_secret_file": "key", "scopes": ["a", "b"]}
+    logins = {"plain": login, "audience": {**login, "endpoint_params": {"audience": "api"}},
+              "jwt": {**login, "grant_type": "urn:ietf:params:oauth:grant-type:jwt-bearer"}}
+    modules = {name: {"prober": "http", "http": {"oauth2": login}} for name, login in logins.items()}
+    jobs = [{"job_name": name, "metrics_path": "/probe", "params": {"module": [name], "target": [f"{name}.test"]},
+             "static_configs": [{"targets": ["exporter:9115"]}]} for name in logins]
+    with folder({"blackbox.yml": json.dumps({"modules": modules}), "key": "hunter\n",
+                 "prometheus.yaml": json.dumps({"scrape_configs": jobs})}) as place:
+        done = run("blackbox", place / "blackbox.yml")
+    expect(done, {
+        "plain.test": ({"oauth_url": "https://id.test/token", "oauth_client": "c", "oauth_secret": "hunter",
+                        "oauth_scope": "a b"}, "after a redirect"),
+        "audience.test": ({"oauth_client": "c"}, "endpoint_params is not carried over"),
+        "jwt.test": (None, "only the grant client_credentials"),
+    })
+    assert "client_secret_post" in about_the_file(done)
+
+
 def test_blackbox_name_that_must_not_exist():
     cases = {"any": (".*", ["NOERROR", "NXDOMAIN"], None, "--invert"),
              "type": (r"\tIN\tA\t", [], None, "--invert"),

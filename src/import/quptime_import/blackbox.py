@@ -7,7 +7,7 @@ import re
 from typing import Any
 
 from . import files, hosts, names, prometheus, regexes
-from .fields import Entry, comparison, dns_text, escaped, expect_body, headers, host_header, tag
+from .fields import Entry, comparison, dns_text, escaped, expect_body, headers, host_header, tag, without_authorization
 from .notices import Rank
 from .result import Result
 from .source import Skip, Source
@@ -76,13 +76,25 @@ def expect_response(result: Result, check: Entry, source: Source) -> None:
     expect_protocol(result, check, source)
 
 
+def log_in_with_oauth(result: Result, source: Source, check: Entry) -> None:
+    if source.text("grant_type", "client_credentials") != "client_credentials":
+        raise Skip("of http.oauth2, only the grant client_credentials is supported")
+    check.update(oauth_url=source.required("token_url"), oauth_client=source.required("client_id"),
+                 oauth_secret=value_or_file(result, source, "client_secret").strip(),
+                 oauth_scope=" ".join(source.texts("scopes")))
+    if source.mapping("endpoint_params"):
+        result.note_keys(["http.oauth2.endpoint_params"], Rank.LOST)
+    if check["ca"]:
+        result.note("the CA certificates of the check now also verify the token server; add its CA if it has another")
+
+
 def http(result: Result, source: Source, target: prometheus.Target) -> Entry:
-    if "oauth2" in source:
-        raise Skip("http.oauth2 is not supported")
     login, authorization = source.section("basic_auth"), source.section("authorization")
     sent = {**source.text_mapping("headers"), **({"Host": target.hostname} if target.hostname else {})}
     if credentials := value_or_file(result, authorization, "credentials"):
         sent["Authorization"] = f"{authorization.text('type', 'Bearer')} {credentials.strip()}"
+    if "oauth2" in source:
+        sent = without_authorization(sent)
     url = target.target if re.match("https?://", target.target, re.I) else f"http://{target.target}"
     stays = source.flag("no_follow_redirects") | (not source.flag("follow_redirects", True))
     method, body = source.text("method", "GET"), value_or_file(result, source, "body")
@@ -96,6 +108,8 @@ def http(result: Result, source: Source, target: prometheus.Target) -> Entry:
         "user": value_or_file(result, login, "username"), "password": value_or_file(result, login, "password"),
         "proxy": source.text("proxy_url"), "bearer": value_or_file(result, source, "bearer_token"), "conditions": [],
         "http_server_name": name, **headers(sent, defaults, method, body), **tls}
+    if "oauth2" in source:
+        log_in_with_oauth(result, source.section("oauth2"), check)
     expect_response(result, check, source)
     source.ignore("skip_resolve_phase_with_proxy")
     return check

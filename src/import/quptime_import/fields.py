@@ -102,6 +102,11 @@ def dns_text(text: str) -> str:
     return re.sub(r'[\\"*]', r"\\\g<0>", text)
 
 
+def without_authorization(sent: dict[str, str]) -> dict[str, str]:
+    """In Go, an OAuth token replaces that header. In a check, the header would replace the token."""
+    return {name: value for name, value in sent.items() if name.lower() != "authorization"}
+
+
 def mapped(source: Source, fields: str) -> Entry:
     """fields: "ours=theirs …" """
     entry: Entry = {ours: source.text(theirs) for ours, theirs in (pair.split("=") for pair in fields.split())}

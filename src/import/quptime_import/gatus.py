@@ -8,7 +8,7 @@ import re
 from typing import Any
 
 from . import files, gatus_files, hosts
-from .fields import Entry, duration, escaped, headers, tag, websocket
+from .fields import Entry, duration, escaped, headers, tag, websocket, without_authorization
 from .gatus_alerts import Alerts
 from .gatus_conditions import Conditions
 from .notices import Rank
@@ -53,9 +53,13 @@ def http(result: Result, source: Source, url: str, body: str) -> Entry:
     if url.startswith("ws"):
         result.note("only the handshake of the WebSocket is checked", Rank.LOST)
         return {**check, **websocket(url, {"Origin": "http://localhost/", **sent})}
-    for key in "oauth2", "identity-aware-proxy":
-        if key in client:
-            raise Skip(f"client.{key} is not supported")
+    if "identity-aware-proxy" in client:
+        raise Skip("client.identity-aware-proxy is not supported")
+    if "oauth2" in client:
+        login = client.section("oauth2")
+        check.update(oauth_url=login.required("token-url"), oauth_client=login.required("client-id"),
+                     oauth_secret=login.required("client-secret"), oauth_scope=" ".join(login.texts("scopes")))
+        sent = without_authorization(sent)
     if source.flag("graphql"):
         body, defaults = json.dumps({"query": body}), {"Content-Type": "application/json"}
     if client.flag("store-cookies"):

@@ -15,7 +15,9 @@ from .source import Skip, Source
 
 HTTP_KINDS = ("http", "keyword", "json-query")
 LOGINS = {"": "", "basic": "user=basic_auth_user password=basic_auth_pass", "bearer": "bearer=bearer_token",
-          "mtls": "ca=tls_ca client_cert=tls_cert client_key=tls_key"}
+          "mtls": "ca=tls_ca client_cert=tls_cert client_key=tls_key",
+          "oauth2-cc": "oauth_url=oauth_token_url oauth_client=oauth_client_id oauth_secret=oauth_client_secret "
+                       "oauth_scope=oauth_scopes"}
 CONTENT_TYPES = {"json": "application/json", "form": "application/x-www-form-urlencoded",
                  "xml": "text/xml; charset=utf-8"}
 ACCEPT = "text/html,application/xhtml+xml,application/xml;q=0.9,*/*;q=0.8"  # Kuma asks as a browser does
@@ -92,6 +94,8 @@ def log_in(result: Result, monitor: Source, row: Row) -> Entry:
         raise Skip(f"the authentication method {method} is not supported")
     if not method and "basic_auth_user" in monitor:
         result.note("basic_auth_user is not carried over, because no authentication method is selected")
+    if method == "oauth2-cc" and "oauth_audience" in monitor:
+        result.note_keys(["oauth_audience"], Rank.LOST)
     return mapped(monitor, LOGINS[method])
 
 
