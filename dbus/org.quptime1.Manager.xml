@@ -620,7 +620,7 @@
 
     <!--
       GetPage: Returns all that a status page shows, and nothing private. IDs are digests. The page has:
-      - id, name, title, description, url, time_zone, after, logo, css (s)
+      - id, name, title, description, url, time_zone, language, words, after, logo, css (s)
       - links (aa{sv}): text, url (s)
       - at (s): the time of the answer
       - unknown_since (s): since when this node has no master or lags, or empty
@@ -630,6 +630,7 @@
 
       Each service has:
       - id, label, group, since (s), badges (as)
+      - folded (b): its group is shown as one row
       - state (s): up, down, maintenance, paused or unknown
       - waiting (b): the state is unknown, but the first result is not overdue
       - degraded (b): the state is up, but a majority of the nodes sees some of its requests fail now

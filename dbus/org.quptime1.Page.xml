@@ -45,5 +45,11 @@
 
     <!-- After: How long an outage must last to be listed as an incident. "0s" means that all are listed. -->
     <property name="After" type="s" access="read"/>
+
+    <!-- Language: The language of the page, such as "de". Empty means English. -->
+    <property name="Language" type="s" access="read"/>
+
+    <!-- Folded: The names of the groups that are shown as one row. -->
+    <property name="Folded" type="as" access="read"/>
   </interface>
 </node>

@@ -168,6 +168,7 @@
 #define PAGE_AFTER_MAX_HOURS 24
 #define PAGE_TITLE_MAX_BYTES 256   /* also of a note */
 #define PAGE_ASSET_MAX_BYTES 32768 /* the logo and the style sheet, each */
+#define PAGE_WORDS_MAX_BYTES 20480 /* must fit EXTRA_FIELDS_MAX_BYTES, also with every byte escaped */
 #define NOTE_MAX_BYTES 2048        /* also the public text of a window */
 
 /* alerts */

@@ -220,6 +220,8 @@ static const Field page_info_fields[] = {
         FIELD(Page, description, FIELD_STRING),
         FIELD(Page, links, FIELD_LIST, .object = &page_link_type),
         FIELD_AS("after", Page, after_usec, FIELD_DURATION),
+        FIELD(Page, language, FIELD_STRING),
+        FIELD(Page, folded, FIELD_STRV),
 };
 const ObjectType page_info_type = OBJECT_TYPE(Page, "page", page_info_fields);
 

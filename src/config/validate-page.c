@@ -11,6 +11,7 @@
 #include "base/zone.h"
 #include "config/host.h"
 #include "config/validate.h"
+#include "model/page-words.h"
 #include "model/phrases.h"
 
 static int refuse(Diagnostic **reterr, const char *field, char *text_consumed) {
@@ -85,6 +86,46 @@ static int validate_look(const Page *page, Diagnostic **reterr) {
         return 0;
 }
 
+/* Like "de" or "pt-BR" (RFC 5646). */
+static bool is_language_tag(const char *tag) {
+        const size_t n_letters = strspn(tag, G_CSET_a_2_z G_CSET_A_2_Z);
+
+        return n_letters >= 2 && n_letters <= 3 && n_letters == strcspn(tag, "-") &&
+               !tag[strspn(tag, G_CSET_a_2_z G_CSET_A_2_Z G_CSET_DIGITS "-")];
+}
+
+static int validate_language(const Page *page, Diagnostic **reterr) {
+        g_autofree char *tags = page_language_tags();
+        char *mistake = text_is_set(page->words) ? page_words_mistake(page->words) : NULL;
+
+        if (mistake)
+                return refuse(reterr, "words", mistake);
+        if (!text_is_set(page->language))
+                return 0;
+        if (!is_language_tag(page->language))
+                return refuse(reterr, "language",
+                                g_strdup("not a language tag; use one such as de or pt-BR"));
+        if (!page_language_find(page->language) && !text_is_set(page->words))
+                return refuse(reterr, "language",
+                                g_strdup_printf("%s is not built in; use one of %s, or give the page its "
+                                                "own phrases",
+                                                page->language, tags));
+        return 0;
+}
+
+static int validate_folded(const Page *page, Diagnostic **reterr) {
+        for (char **name = page->folded; name && *name; name++) {
+                bool is_group = false;
+
+                FOREACH (const PageGroup, group, page->groups)
+                        is_group |= g_str_equal(group->name, *name);
+                if (!is_group)
+                        return refuse(reterr, "folded",
+                                        g_strdup_printf("the page has no group \"%s\"", *name));
+        }
+        return 0;
+}
+
 static int validate_group(const Page *page, unsigned index, Diagnostic **reterr) {
         const PageGroup *group = page->groups->pdata[index];
         char *text;
@@ -155,6 +196,8 @@ int page_validate(const Page *page, Diagnostic **reterr) {
                 r = validate_tags(page->tags, reterr);
         if (r >= 0)
                 r = validate_look(page, reterr);
+        if (r >= 0)
+                r = validate_language(page, reterr);
         if (r >= 0 && page->after_usec > PAGE_AFTER_MAX_HOURS * USEC_PER_HOUR)
                 r = refuse(reterr, "after", g_strdup_printf("must be at most %dh", PAGE_AFTER_MAX_HOURS));
         for (unsigned i = 0; r >= 0 && i < list_length(page->links); i++)
@@ -163,7 +206,7 @@ int page_validate(const Page *page, Diagnostic **reterr) {
                 r = in_list(validate_group(page, i, reterr), reterr, "groups", i);
         for (unsigned i = 0; r >= 0 && i < list_length(page->labels); i++)
                 r = in_list(validate_label(page, i, reterr), reterr, "labels", i);
-        return r;
+        return r < 0 ? r : validate_folded(page, reterr);
 }
 
 /* ---- references ---- */

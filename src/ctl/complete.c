@@ -17,6 +17,7 @@
 #include "ctl/verbs.h"
 #include "display/text.h"
 #include "model/kinds.h"
+#include "model/page-words.h"
 
 #define TIMEOUT_SEC 2
 
@@ -250,6 +251,9 @@ static void offer_value(Completion *c, const Flag *flag, size_t n_kept) {
                 offer_choices(c, n_kept, choices, " ");
         else if (g_strcmp0(flag->value, PROBES_VALUE) == 0)
                 offer_choices(c, n_kept, "3 5 " PROBES_ALL, " ");
+        else if (g_strcmp0(flag->value, "LANGUAGE") == 0)
+                for (const PageLanguage *language = page_languages; language->tag; language++)
+                        offer_choices(c, n_kept, language->tag, " ");
         else if (g_strcmp0(flag->value, "YYYY-MM") == 0)
                 offer_choices(c, n_kept, "last", " ");
         else if (g_strcmp0(flag->value, "CHECK,…") == 0)

@@ -27,6 +27,7 @@ room_sources = files(
         'observation.c',
         'page-css.c',
         'page-data.c',
+        'page-words.c',
         'page.c',
         'peer.c',
         'phrases.c',

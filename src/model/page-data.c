@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "model/page-data.h"
 
+#include "base/limits.h"
 #include "base/list.h"
 #include "model/page.h"
 
@@ -25,6 +26,7 @@ static const Field service_fields[] = {
         FIELD(PageService, id, FIELD_STRING),
         FIELD(PageService, label, FIELD_STRING),
         FIELD(PageService, group, FIELD_STRING),
+        FIELD(PageService, folded, FIELD_BOOL),
         FIELD(PageService, badges, FIELD_STRV),
         FIELD(PageService, state, FIELD_ENUM, .names = &service_state_table),
         FIELD(PageService, waiting, FIELD_BOOL),
@@ -113,6 +115,8 @@ static const Field data_fields[] = {
         FIELD(PageData, links, FIELD_LIST, .object = &page_link_type),
         FIELD(PageData, url, FIELD_STRING),
         FIELD(PageData, time_zone, FIELD_STRING),
+        FIELD(PageData, language, FIELD_STRING),
+        FIELD(PageData, words, FIELD_STRING, .max = PAGE_WORDS_MAX_BYTES, .flags = FIELD_TEXT),
         FIELD_AS("after", PageData, after_usec, FIELD_DURATION),
         FIELD(PageData, logo, FIELD_STRING),
         FIELD(PageData, css, FIELD_STRING, .flags = FIELD_TEXT),

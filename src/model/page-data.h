@@ -48,6 +48,7 @@ typedef struct PageService {
         char *id;
         char *label;
         char *group;   /* the services of a group are consecutive; empty: above the first group */
+        bool folded;   /* its group is shown as one row */
         char **badges; /* names, the preferred one first */
         ServiceState state;
         bool waiting;  /* the state is unknown, but the first result is not overdue */
@@ -135,6 +136,8 @@ typedef struct PageData {
         GPtrArray *links;
         char *url;
         char *time_zone;
+        char *language;
+        char *words;
         usec_t after_usec;
         char *logo;
         char *css;

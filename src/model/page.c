@@ -73,11 +73,17 @@ static const Field page_fields[] = {
                         .gate = { LEVEL_FOURTH_RELEASE, "A page can have links" }),
         FIELD(Page, url, FIELD_STRING, .max = TARGET_MAX_BYTES),
         FIELD(Page, time_zone, FIELD_STRING, .max = NAME_MAX_BYTES, .standard = "UTC"),
+        FIELD(Page, language, FIELD_STRING, .max = NAME_MAX_BYTES,
+                        .gate = { LEVEL_SIXTH_RELEASE, "A page can have a language" }),
+        FIELD(Page, words, FIELD_STRING, .max = PAGE_WORDS_MAX_BYTES, .flags = FIELD_TEXT,
+                        .gate = { LEVEL_SIXTH_RELEASE, "A page can have its own phrases" }),
         FIELD_AS("after", Page, after_usec, FIELD_DURATION,
                         .gate = { LEVEL_FOURTH_RELEASE, "A page can leave out short outages" }),
         FIELD(Page, checks, FIELD_STRV, .max = PAGE_CHECKS_MAX),
         FIELD(Page, tags, FIELD_STRV, .max = REFERENCES_MAX),
         FIELD(Page, groups, FIELD_LIST, .object = &page_group_type, .max = PAGE_GROUPS_MAX),
+        FIELD(Page, folded, FIELD_STRV, .max = PAGE_GROUPS_MAX,
+                        .gate = { LEVEL_SIXTH_RELEASE, "A page can fold groups" }),
         FIELD(Page, labels, FIELD_LIST, .object = &page_label_type, .max = PAGE_CHECKS_MAX),
         FIELD(Page, badges, FIELD_LIST, .object = &page_badge_type, .max = PAGE_BADGES_MAX),
         FIELD(Page, logo, FIELD_STRING, .max = PAGE_ASSET_MAX_BYTES),
@@ -88,6 +94,13 @@ static const Field page_fields[] = {
         FIELD(Page, extra, FIELD_EXTRA, .max = EXTRA_FIELDS_MAX_BYTES),
 };
 const ObjectType page_type = OBJECT_TYPE(Page, "page", page_fields);
+
+bool page_is_at_root(const Page *page) {
+        const char *host = strstr(page->url ?: "", "://");
+        const char *path = host ? strchr(host + strlen("://"), '/') : NULL;
+
+        return host && (!path || g_str_equal(path, "/"));
+}
 
 bool page_names_check(const Page *page, const char *id_or_name) {
         FOREACH (const PageGroup, group, page->groups)

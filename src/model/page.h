@@ -49,10 +49,13 @@ typedef struct Page {
         GPtrArray *links;  /* of PageLink */
         char *url;         /* where visitors reach the page */
         char *time_zone;   /* of tzdata; empty: UTC */
+        char *language;    /* a tag such as "de" or "pt-BR"; empty: English */
+        char *words;       /* phrases that replace those of the language: model/page-words.h */
         usec_t after_usec; /* shorter outages get no incident */
         char **checks;     /* with `tags`: the checks above the first group */
         char **tags;
         GPtrArray *groups; /* of PageGroup */
+        char **folded;     /* names of the groups that are shown as one row */
         GPtrArray *labels; /* of PageLabel */
         /* of PageBadge: addresses that the labels no longer give; cluster/plan-badges.c */
         GPtrArray *badges;
@@ -64,6 +67,9 @@ typedef struct Page {
         char *extra;
 } Page;
 DECLARE_OBJECT(Page, page);
+
+/* Whether the page's URL is the root of a host, as "https://status.example.org" is. */
+bool page_is_at_root(const Page *page);
 
 /* Whether a list of checks or a label has exactly this text. */
 bool page_names_check(const Page *page, const char *id_or_name);

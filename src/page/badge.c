@@ -58,16 +58,15 @@ static void put_half(Writer *out, unsigned x, const char *text, const char *colo
                         x + PADDING, width, text);
 }
 
-/* suffix: follows the name, also if that is shortened. */
-static void put_badge(Writer *out, View *view, const char *name, const char *suffix, const char *words,
+/* label: the name, which may be shortened */
+static void put_badge(Writer *out, View *view, const char *name, const char *label, const char *words,
                 const char *color) {
-        const char *label = view_text(view, "%s%s", shortened(view, name), suffix);
         const unsigned left = width_of(label) + 2 * PADDING, width = left + width_of(words) + 2 * PADDING;
 
         emit(out,
                         PAGE_BADGE_START " width=\"%u\" height=\"20\" role=\"img\">"
-                                         "<title>%s%s: %s</title>",
-                        width, name, suffix, words);
+                                         "<title>%s</title>",
+                        width, view_join(view, "colon", name, words));
         emit(out,
                         "<clipPath id=\"c\"><rect width=\"%u\" height=\"20\" rx=\"4\"/></clipPath>"
                         "<g clip-path=\"url(#c)\" fill=\"#fff\" font-family=\"Verdana,sans-serif\" "
@@ -81,7 +80,8 @@ static void put_badge(Writer *out, View *view, const char *name, const char *suf
 void badge_write(Writer *out, View *view, const PageService *service) {
         const ServiceState state = view_state(view, service);
 
-        put_badge(out, view, service->label, "", state_words(state), colors[state]);
+        put_badge(out, view, service->label, shortened(view, service->label), view_state_words(view, state),
+                        colors[state]);
 }
 
 static bool reaches(uint64_t part, uint64_t rest, unsigned percent) {
@@ -93,29 +93,32 @@ void availability_badge_write(Writer *out, View *view, const PageService *servic
         const char *words = view_availability(view, service), *color = GREY;
 
         if (view->data->unknown_since > 0)
-                words = "Unknown";
+                words = SAY(view, "badge-unknown");
         else if (!words)
-                words = "No data";
+                words = SAY(view, "no-data");
         else if (!reaches(service->up + service->down, service->blind, 99))
-                words = view_text(view, "%s (%s observed)", words, view_coverage(view, service) ?: "");
+                words = view_text(view, "%s (%s)", words,
+                                SAY(view, "share-observed", "percent", view_coverage(view, service)));
         else if (reaches(service->up, service->down, 99))
                 color = GREEN;
         else
                 color = reaches(service->up, service->down, 95) ? AMBER : RED;
-        put_badge(out, view, service->label, " availability", words, color);
+        put_badge(out, view, SAY(view, "badge-availability", "name", service->label),
+                        SAY(view, "badge-availability", "name", shortened(view, service->label)), words,
+                        color);
 }
 
 /* "Down" and "Not observed" are only said of all services. */
 void page_badge_write(Writer *out, View *view) {
         const ServiceState state = view_overall_state(view);
         const bool is_of_all = view->counts[state] + view->counts[SERVICE_PAUSED] == view_n_judged(view);
-        const char *words = state_words(state);
+        const char *words = view_state_words(view, state);
 
         if (state == SERVICE_PAUSED && view->counts[SERVICE_PAUSED] == 0)
-                words = state_words(SERVICE_WAITING);
+                words = view_state_words(view, SERVICE_WAITING);
         else if (state == SERVICE_DOWN && (!is_of_all || view->counts[SERVICE_DOWN] == 0))
-                words = state_words(SERVICE_DISRUPTED);
+                words = view_state_words(view, SERVICE_DISRUPTED);
         else if (state == SERVICE_UNKNOWN && !is_of_all && view->data->unknown_since == 0)
-                words = "Partly observed";
-        put_badge(out, view, view_title(view), "", words, colors[state]);
+                words = SAY(view, "badge-partly");
+        put_badge(out, view, view_title(view), shortened(view, view_title(view)), words, colors[state]);
 }

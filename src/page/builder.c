@@ -212,6 +212,8 @@ static PageData *data_of(const Page *page, const PagePresent *present) {
                         .after_usec = page->after_usec,
                         .url = page->url,
                         .time_zone = page->time_zone,
+                        .language = page->language,
+                        .words = page->words,
                         .logo = page->logo,
                         .css = page->css,
                         .at = present->now,
@@ -246,6 +248,8 @@ PageBuilder *page_builder_new(const Page *page, const PagePresent *present) {
 
         for (unsigned i = 0; i < shown->len; i++)
                 add_service(builder, present, holds, &g_array_index(shown, PageCheck, i));
+        FOREACH (PageService, service, builder->data->services)
+                service->folded = strv_has(page->folded, service->group);
         set_badges(builder, page, shown);
         add_announcements(builder, present, shown);
         return builder;

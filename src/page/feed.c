@@ -3,6 +3,7 @@
 /* feed.atom (RFC 4287): an entry for each incident and each announced maintenance. All nodes give an entry
  * the same ID, so a reader may reach any of them. */
 
+#include "base/text.h"
 #include "page/formats.h"
 #include "page/links.h"
 #include "page/page.h"
@@ -67,7 +68,7 @@ static void put_maintenance(Writer *out, View *view, const PageMaintenance *work
         emit(&content, "<p><b>%s</b>", view_range(view, work->from, work->until));
         put_lines(&content, work->text, /* is_by_user= */ true);
         put_entry(out, view, view_text(view, "#m-%s", work->id ?: ""),
-                        view_text(view, "Maintenance: %s", view_names(view, work->services)),
+                        SAY(view, "maintenance-of", "names", view_names(view, work->services)),
                         work->announced, MAX(work->announced, work->changed), &content);
 }
 
@@ -81,12 +82,15 @@ void feed_write(Writer *out, View *view) {
                 updated = MAX(updated, MAX(work->announced, work->changed));
 
         emit(out, "<?xml version=\"1.0\" encoding=\"utf-8\"?>\n<feed "
-                  "xmlns=\"http://www.w3.org/2005/Atom\">\n");
+                  "xmlns=\"http://www.w3.org/2005/Atom\"");
+        if (text_is_set(data->language))
+                emit(out, " xml:lang=\"%s\"", data->language);
+        emit(out, ">\n");
         emit(out, "<id>%s</id><title>%s</title><author><name>%s</name></author><updated>%s</updated>\n",
                         urn_of(view, ""), view_title(view), view_title(view),
                         view_rfc3339(view, updated ?: data->recorded_since ?: data->at));
         if (data->incomplete)
-                emit(out, "<subtitle>" INCOMPLETE_TEXT "</subtitle>\n");
+                emit(out, "<subtitle>%s</subtitle>\n", SAY(view, "incomplete"));
         emit(out, "<link rel=\"self\" href=\"%s\"/><link rel=\"alternate\" href=\"%s\"/>\n",
                         link_to(view, PAGE_FEED), link_to(view, ""));
         FOREACH (const PageIncident, incident, data->incidents)

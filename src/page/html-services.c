@@ -36,10 +36,13 @@ static const char *class_of(View *view, const PageDays *days) {
         return view_text(view, "%s", class);
 }
 
-static void append_part(GString *text, View *view, const char *name, uint64_t seconds) {
-        if (seconds > 0)
-                g_string_append_printf(text, "%s%s %s", text->len > 0 ? ", " : "", name,
-                                view_duration(view, seconds));
+static const char *with_part(View *view, const char *text, const char *phrase, uint64_t seconds) {
+        const char *part;
+
+        if (seconds == 0)
+                return text;
+        part = SAY(view, phrase, "duration", view_duration(view, seconds));
+        return text ? view_join(view, "list", text, part) : part;
 }
 
 static void put_bars(Writer *out, View *view, const PageService *service) {
@@ -47,16 +50,15 @@ static void put_bars(Writer *out, View *view, const PageService *service) {
 
         emit(out, "<span class=\"bars\" aria-hidden=\"true\">");
         FOREACH (const PageDays, days, service->days) {
-                g_autoptr(GString) title = g_string_new(NULL);
-                const char *class = class_of(view, days);
+                const char *class = class_of(view, days), *title = NULL;
 
-                append_part(title, view, "down", days->down);
-                append_part(title, view, "maintenance", days->maintenance);
-                append_part(title, view, "not observed", days->blind);
+                title = with_part(view, title, "bar-down", days->down);
+                title = with_part(view, title, "bar-maintenance", days->maintenance);
+                title = with_part(view, title, "bar-unknown", days->blind);
                 for (uint64_t i = 0; i < days->count && bar < PAGE_DAYS; i++, bar++)
-                        if (title->len > 0)
-                                emit(out, "<i class=\"%s\" title=\"%s: %s\"></i>", class,
-                                                view_bar_date(view, bar), title->str);
+                        if (title)
+                                emit(out, "<i class=\"%s\" title=\"%s\"></i>", class,
+                                                view_join(view, "colon", view_bar_date(view, bar), title));
                         else if (days->up)
                                 emit(out, "<i></i>");
                         else
@@ -110,12 +112,15 @@ static Plot plot_of(const View *view, const PageService *service) {
 
 static const char *milliseconds(View *view, usec_t usec) {
         const unsigned hundredths = (unsigned) MIN(usec / 10, G_MAXUINT);
+        const char *number;
 
         if (hundredths >= 1000)
-                return view_text(view, "%u ms", hundredths / 100);
-        if (hundredths >= 100)
-                return view_text(view, "%u.%u ms", hundredths / 100, hundredths / 10 % 10);
-        return view_text(view, "0.%02u ms", hundredths);
+                number = view_text(view, "%u", hundredths / 100);
+        else if (hundredths >= 100)
+                number = view_text(view, "%u.%u", hundredths / 100, hundredths / 10 % 10);
+        else
+                number = view_text(view, "0.%02u", hundredths);
+        return SAY(view, "milliseconds", "number", view_decimal(view, number));
 }
 
 static unsigned y_of(const Plot *plot, unsigned hour) {
@@ -175,14 +180,15 @@ static void put_plot(Writer *out, View *view, const PageService *service) {
 
         if (plot.most == 0)
                 return;
-        emit(out, "<figure><figcaption><b>Response time</b><span>average %s</span></figcaption>",
-                        milliseconds(view, plot.mean));
+        emit(out, "<figure><figcaption><b>%s</b><span>%s</span></figcaption>", SAY(view, "response-time"),
+                        SAY(view, "average", "duration", milliseconds(view, plot.mean)));
         emit(out,
                         "<div class=\"plot\"><span>%s</span><svg viewBox=\"0 0 %u %u\" "
                         "preserveAspectRatio=\"none\" role=\"img\" "
-                        "aria-label=\"Hourly averages between %s and %s\">",
+                        "aria-label=\"%s\">",
                         milliseconds(view, plot.top), PLOT_WIDTH, PLOT_HEIGHT,
-                        milliseconds(view, plot.least), milliseconds(view, plot.most));
+                        SAY(view, "hourly-averages", "least", milliseconds(view, plot.least), "most",
+                                        milliseconds(view, plot.most)));
         put_curve(out, &plot);
         put_outages(out, view, &plot, service);
         emit(out, "</svg></div><p class=\"x\">");
@@ -195,32 +201,35 @@ static void put_plot(Writer *out, View *view, const PageService *service) {
 
 /* ---- rows ---- */
 
-static void put_figure(Writer *out, View *view, const char *name, uint64_t seconds) {
-        emit(out, "<div><dt>%s</dt><dd>%s</dd></div>", name,
-                        seconds > 0 ? view_duration(view, seconds) : "none");
+static void put_figure(Writer *out, View *view, const char *phrase, uint64_t seconds) {
+        emit(out, "<div><dt>%s</dt><dd>%s</dd></div>", SAY(view, phrase),
+                        seconds > 0 ? view_duration(view, seconds) : SAY(view, "figure-zero"));
 }
 
 /* Without an observed second, there is no count of incidents either. */
 static void put_figures(Writer *out, View *view, const PageService *service) {
-        emit(out, "<dl><div><dt>%s in %u days</dt><dd>%s</dd></div>",
-                        view->data->after_usec > 0 ? "Outages" : "Incidents", PAGE_DAYS,
-                        service->up + service->down > 0
-                                        ? view_text(view, "%u", (unsigned) service->incidents)
-                                        : "no data");
+        emit(out, "<dl><div><dt>%s</dt><dd>%s</dd></div>",
+                        SAY_COUNTED(view, view->data->after_usec > 0 ? "figure-outages" : "figure-incidents",
+                                        PAGE_DAYS),
+                        service->up + service->down > 0 ? view_number(view, service->incidents)
+                                                        : SAY(view, "figure-no-data"));
         if (service->up + service->down > 0) {
-                put_figure(out, view, service->at_least ? "Longest, at least" : "Longest", service->longest);
-                put_figure(out, view, service->at_least ? "Down, at least" : "Down", service->down);
+                put_figure(out, view, service->at_least ? "figure-longest-at-least" : "figure-longest",
+                                service->longest);
+                put_figure(out, view, service->at_least ? "figure-down-at-least" : "figure-down",
+                                service->down);
         }
         if (service->days) {
-                put_figure(out, view, "Maintenance", service->maintenance);
-                put_figure(out, view, "Not observed", service->blind);
+                put_figure(out, view, "state-maintenance", service->maintenance);
+                put_figure(out, view, "state-unknown", service->blind);
         }
         if (service->badges && *service->badges)
                 emit(out,
-                                "<div><dt>Badges</dt><dd><a href=\"" PAGE_BADGES "/%s.svg\">State</a>, "
+                                "<div><dt>%s</dt><dd><a href=\"" PAGE_BADGES "/%s.svg\">%s</a>, "
                                 "<a href=\"" PAGE_BADGES "/%s" PAGE_AVAILABILITY_SUFFIX
-                                "\">Availability</a></dd></div>",
-                                *service->badges, *service->badges);
+                                "\">%s</a></dd></div>",
+                                SAY(view, "badges"), *service->badges, SAY(view, "badge-state"),
+                                *service->badges, SAY(view, "availability"));
         emit(out, "</dl>");
 }
 
@@ -233,8 +242,9 @@ static void put_service(Writer *out, View *view, const PageService *service) {
                         state == SERVICE_DOWN && view->counts[SERVICE_DOWN] <= 3 ? " open" : "",
                         service->label, html_class(state));
         html_icon(out, state);
-        emit(out, "%s</span><b class=\"fig\">%s</b><small class=\"cov\">%s%s</small>", state_words(state),
-                        availability ?: "No data", coverage, coverage ? " observed" : "");
+        emit(out, "%s</span><b class=\"fig\">%s</b><small class=\"cov\">%s</small>",
+                        view_state_words(view, state), availability ?: SAY(view, "no-data"),
+                        coverage ? SAY(view, "share-observed", "percent", coverage) : "");
         put_bars(out, view, service);
         emit(out, "</summary>\n<div class=\"more\">");
         put_plot(out, view, service);
@@ -242,41 +252,101 @@ static void put_service(Writer *out, View *view, const PageService *service) {
         emit(out, "</div></details>\n");
 }
 
-static void begin_group(Writer *out, View *view, const char *name) {
-        emit(out, "<section class=\"card group\"><div class=\"axis\"><h3><bdi>%s</bdi></h3>",
-                        text_is_set(name) ? name : "Services");
-        emit(out,
-                        "<p aria-hidden=\"true\"><span>%s</span><span>%s</span><span>%s</span></p>"
-                        "<small>Availability</small></div>\n",
-                        view_bar_date(view, 0), view_bar_date(view, PAGE_DAYS / 2),
-                        view_bar_date(view, PAGE_DAYS - 1));
+/* ---- groups ---- */
+
+/* Only a page with a folded group has these rules. */
+void html_fold_style(Writer *out, const View *view) {
+        bool has_folded = false;
+
+        FOREACH (const PageService, service, view->data->services)
+                has_folded |= service->folded;
+        if (has_folded)
+                emit_style(out, " .fold.group>summary { grid-template: \"n s v\"/1fr auto auto; }"
+                                " .fold>summary h3 { font-weight: 600; } .fold>.axis { padding-top: 0; }"
+                                " @media (max-width: 44rem) { .fold.group>summary {"
+                                " grid-template: \"n v\" \"s v\"/1fr .75rem; } }");
 }
 
-void html_key(Writer *out) {
-        static const char *const key[][2] = { { "u", "Up" }, { "s", "Down under 1 h" },
-                { "d", "Down longer" }, { "m", "Maintenance" }, { "b", "Not observed" } };
+/* The worst state, and how many services have it. As in the headline, a paused service counts least. */
+static void put_folded_row(Writer *out, View *view, const char *group) {
+        static const ServiceState worst_first[] = { SERVICE_DOWN, SERVICE_DISRUPTED, SERVICE_DEGRADED,
+                SERVICE_UNKNOWN, SERVICE_MAINTENANCE, SERVICE_WAITING, SERVICE_UP, SERVICE_PAUSED };
+        unsigned counts[_SERVICE_STATE_MAX] = {}, total = 0;
+        ServiceState worst = SERVICE_UNKNOWN;
+        const char *words;
+
+        FOREACH (const PageService, service, view->data->services)
+                if (g_strcmp0(service->group, group) == 0) {
+                        counts[view_state(view, service)]++;
+                        total++;
+                }
+        for (size_t i = G_N_ELEMENTS(worst_first); i-- > 0;)
+                if (counts[worst_first[i]] > 0)
+                        worst = worst_first[i];
+        words = view_state_words(view, worst);
+        if (counts[worst] < total)
+                words = SAY_COUNTED(view, "state-of-some", counts[worst], "state", words, "total",
+                                view_number(view, total));
+
+        emit(out, "<summary><h3 class=\"name\"><bdi>%s</bdi></h3><span class=\"state %s\">", group,
+                        html_class(worst));
+        html_icon(out, worst);
+        emit(out, "%s</span></summary>\n", words);
+}
+
+static void begin_group(Writer *out, View *view, const PageService *first) {
+        if (first->folded) {
+                emit(out, "<details class=\"card group fold\">");
+                put_folded_row(out, view, first->group);
+                emit(out, "<div class=\"axis\"><span></span>");
+        } else
+                emit(out, "<section class=\"card group\"><div class=\"axis\"><h3><bdi>%s</bdi></h3>",
+                                text_is_set(first->group) ? first->group : SAY(view, "services"));
+        emit(out,
+                        "<p aria-hidden=\"true\"><span>%s</span><span>%s</span><span>%s</span></p>"
+                        "<small>%s</small></div>\n",
+                        view_bar_date(view, 0), view_bar_date(view, PAGE_DAYS / 2),
+                        view_bar_date(view, PAGE_DAYS - 1), SAY(view, "availability"));
+}
+
+static void end_group(Writer *out, const PageService *first) {
+        if (first)
+                emit(out, "</%s>\n", first->folded ? "details" : "section");
+}
+
+static void put_key(Writer *out, View *view) {
+        static const char *const key[][2] = { { "u", "key-up" }, { "s", "key-short" }, { "d", "key-long" },
+                { "m", "state-maintenance" }, { "b", "state-unknown" } };
 
         emit(out, "<ul class=\"key\" aria-hidden=\"true\">");
         for (size_t i = 0; i < G_N_ELEMENTS(key); i++)
                 emit(out, "<li><span class=\"bars\"><i class=\"%s\"></i></span>%s</li>", key[i][0],
-                                key[i][1]);
+                                SAY(view, key[i][1]));
         emit(out, "</ul>");
 }
 
-void html_services(Writer *out, View *view) {
-        const char *group = NULL;
+void html_key(Writer *out) {
+        const PageData empty = {};
+        View english;
 
-        emit(out, "<div class=\"head\"><h2>The last %u days</h2>", PAGE_DAYS);
-        html_key(out);
+        view_init(&english, &empty);
+        put_key(out, &english);
+        view_done(&english);
+}
+
+void html_services(Writer *out, View *view) {
+        const PageService *first = NULL; /* of the current group */
+
+        emit(out, "<div class=\"head\"><h2>%s</h2>", SAY_COUNTED(view, "last-days", PAGE_DAYS));
+        put_key(out, view);
         emit(out, "</div>\n");
         FOREACH (const PageService, service, view->data->services) {
-                if (g_strcmp0(group, service->group ?: "") != 0) {
-                        if (group)
-                                emit(out, "</section>\n");
-                        group = service->group ?: "";
-                        begin_group(out, view, group);
+                if (!first || !g_str_equal(first->group ?: "", service->group ?: "")) {
+                        end_group(out, first);
+                        first = service;
+                        begin_group(out, view, first);
                 }
                 put_service(out, view, service);
         }
-        emit(out, "</section>\n");
+        end_group(out, first);
 }

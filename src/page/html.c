@@ -58,9 +58,12 @@ static const char *logo_of(const View *view) {
 }
 
 static void put_head(Writer *out, View *view, bool reloads) {
-        emit(out, "<!DOCTYPE html>\n<html lang=\"en\">\n<head>\n<meta charset=\"utf-8\">\n"
-                  "<meta name=\"viewport\" content=\"width=device-width,initial-scale=1\">\n"
-                  "<meta http-equiv=\"Content-Security-Policy\" content=\"" PAGE_SECURITY_POLICY "\">\n");
+        emit(out,
+                        "<!DOCTYPE html>\n<html lang=\"%s\">\n<head>\n<meta charset=\"utf-8\">\n"
+                        "<meta name=\"viewport\" content=\"width=device-width,initial-scale=1\">\n"
+                        "<meta http-equiv=\"Content-Security-Policy\" content=\"" PAGE_SECURITY_POLICY
+                        "\">\n",
+                        text_is_set(view->data->language) ? view->data->language : "en");
         /* Without a URL, a tab that was opened at an incident only scrolls there. */
         if (reloads)
                 emit(out, "<meta http-equiv=\"refresh\" content=\"%u; url=" PAGE_INDEX "\">\n", RELOAD_SEC);
@@ -68,9 +71,12 @@ static void put_head(Writer *out, View *view, bool reloads) {
                 emit(out, "<meta name=\"description\" content=\"%s\">\n", view->data->description);
         emit(out, "<title>%s · %s</title>\n", view_headline(view), view_title(view));
         emit(out, "<link rel=\"icon\" href=\"%s\">\n", logo_of(view) ?: "data:,");
-        emit(out, "<link rel=\"alternate\" type=\"application/atom+xml\" href=\"" PAGE_FEED
-                  "\" title=\"Incidents and maintenance\">\n<style>");
+        emit(out,
+                        "<link rel=\"alternate\" type=\"application/atom+xml\" href=\"" PAGE_FEED
+                        "\" title=\"%s\">\n<style>",
+                        SAY(view, "feed-title"));
         emit_style(out, html_style);
+        html_fold_style(out, view);
         emit(out, "\n");
         emit_style(out, view->data->css);
         emit(out, "</style>\n</head>\n");
@@ -79,8 +85,9 @@ static void put_head(Writer *out, View *view, bool reloads) {
 /* A reload throws a screen reader back to the top. So the way out is the first link. */
 static void put_navigation(Writer *out, View *view, bool reloads) {
         emit(out, "<nav><a href=\"%s\">%s</a>", reloads ? PAGE_STILL : PAGE_INDEX,
-                        reloads ? "Stop reloading" : "Reload every minute");
-        emit(out, "<a href=\"" PAGE_FEED "\">Feed</a><a href=\"" PAGE_SUMMARY "\">JSON</a>");
+                        SAY(view, reloads ? "stop-reloading" : "reload"));
+        emit(out, "<a href=\"" PAGE_FEED "\">%s</a><a href=\"" PAGE_SUMMARY "\">JSON</a>",
+                        SAY(view, "feed"));
         FOREACH (const PageLink, link, view->data->links)
                 emit_link(out, link->url, link->text);
         emit(out, "</nav>");
@@ -106,20 +113,22 @@ static void put_header(Writer *out, View *view, bool reloads) {
 
 static void put_hero(Writer *out, View *view) {
         const ServiceState state = view_overall_state(view);
+        /* The text before and after the element <time>. No phrase has a line break. */
+        g_auto(GStrv) as_of = g_strsplit(SAY(view, "as-of", "time", "\n"), "\n", 2);
 
         emit(out, "<div class=\"hero is-%s\">", html_class(state));
         html_icon(out, state);
-        emit(out,
-                        "<div><h1>%s</h1><p>%s%s <span>As of <time "
-                        "datetime=\"%s\">%s</time>.</span></p></div></div>\n",
-                        view_headline(view), view_counts(view),
-                        view->data->incomplete ? " " INCOMPLETE_TEXT : "",
-                        view_rfc3339(view, view->data->at), view_time(view, view->data->at, FORM_FULL));
+        emit(out, "<div><h1>%s</h1><p>%s", view_headline(view), view_counts(view));
+        if (view->data->incomplete)
+                emit(out, " %s", SAY(view, "incomplete"));
+        emit(out, " <span>%s<time datetime=\"%s\">%s</time>%s</span></p></div></div>\n", as_of[0],
+                        view_rfc3339(view, view->data->at), view_time(view, view->data->at, FORM_FULL),
+                        as_of[1]);
 }
 
 /* ---- incidents and maintenance ---- */
 
-/* The page's own sentences are English, also if they begin with a name in Arabic or Hebrew. */
+/* The page's own sentences run from left to right, also if they begin with a name in Arabic or Hebrew. */
 static const char *direction(bool is_by_user) {
         return is_by_user ? "auto" : "ltr";
 }
@@ -135,10 +144,11 @@ static void put_steps(Writer *out, View *view, const PageIncident *incident) {
         emit(out, "<ol class=\"notes\">");
         for (unsigned i = 0; i < steps->len; i++) {
                 const Step *step = &g_array_index(steps, Step, i);
+                const char *at = view_time(view, step->at, FORM_DAY | FORM_CLOCK | FORM_ZONE);
 
-                emit(out, "<li><b>%s</b> <small>%s%s</small><p dir=\"%s\">", step->heading,
-                                view_time(view, step->at, FORM_DAY | FORM_CLOCK | FORM_ZONE),
-                                step->edited > 0 ? " (edited)" : "", direction(step->is_note));
+                emit(out, "<li><b>%s</b> <small>%s</small><p dir=\"%s\">", step->heading,
+                                step->edited > 0 ? SAY(view, "edited", "time", at) : at,
+                                direction(step->is_note));
                 if (step->is_note)
                         emit_with_links(out, step->text);
                 else
@@ -163,11 +173,13 @@ static void put_since(Writer *out, View *view, const PageIncident *incident) {
                 if (is_down && outage->until == 0)
                         since = MIN(since, outage->again ?: outage->since);
         day = view_same_day(view, since, view->data->at) ? 0 : FORM_DAY;
-        emit(out, "<p class=\"dim\"><span>%s %s</span>", is_down ? "Down since" : "Since",
-                        view_time(view, since, day | FORM_CLOCK | FORM_ZONE));
+        emit(out, "<p class=\"dim\"><span>%s</span>",
+                        SAY(view, is_down ? "down-since" : "since", "time",
+                                        view_time(view, since, day | FORM_CLOCK | FORM_ZONE)));
         if (is_down && incident->confirmed > 0)
-                emit(out, " <span>Confirmed by %u of %u location%s</span>", (unsigned) incident->confirmed,
-                                (unsigned) incident->locations, incident->locations == 1 ? "" : "s");
+                emit(out, " <span>%s</span>",
+                                SAY_COUNTED(view, "confirmed", incident->locations, "some",
+                                                view_number(view, incident->confirmed)));
         emit(out, "</p>");
 }
 
@@ -183,7 +195,7 @@ static void put_open_incident(Writer *out, View *view, const PageIncident *incid
         const struct Look *look = incident_is_monitoring(incident) ? &monitoring : &looks[impact];
 
         emit(out, "<section class=\"card open%s\" id=\"i-%s\"><div>", look->card, incident->id);
-        put_tag(out, look->tag, view_incident_kind(incident));
+        put_tag(out, look->tag, view_incident_kind(view, incident));
         emit(out, "<h2>");
         if (impact == IMPACT_NONE && !text_is_set(incident->title))
                 emit(out, "%s", view_names(view, incident->services));
@@ -200,7 +212,7 @@ static void put_open_incident(Writer *out, View *view, const PageIncident *incid
 static void put_maintenance(Writer *out, View *view, const PageMaintenance *work) {
         emit(out, "<div id=\"m-%s\">", work->id);
         put_tag(out, html_class(SERVICE_MAINTENANCE),
-                        work->from <= view->data->at ? "Maintenance in progress" : "Planned maintenance");
+                        SAY(view, work->from <= view->data->at ? "maintenance-now" : "maintenance-planned"));
         emit(out, "<h2>%s</h2>\n<p class=\"dim\">%s</p><p dir=\"auto\">", view_names(view, work->services),
                         view_range(view, work->from, work->until));
         emit_with_links(out, work->text);
@@ -237,17 +249,17 @@ static const char *no_past_text(View *view) {
         const PageData *data = view->data;
 
         if (data->incomplete)
-                return INCOMPLETE_TEXT;
+                return SAY(view, "incomplete");
         if (usec_add(data->recorded_since, (PAGE_DAYS - 1) * USEC_PER_DAY) > data->at)
-                return view_text(view, "No past incidents since %s.",
+                return SAY(view, "past-none-since", "date",
                                 view_time(view, data->recorded_since, FORM_DAY | FORM_YEAR));
-        return view_text(view, "No past incidents in the last %u days.", PAGE_DAYS);
+        return SAY_COUNTED(view, "past-none", PAGE_DAYS);
 }
 
 static void put_past(Writer *out, View *view) {
         bool has_any = false;
 
-        emit(out, "<div class=\"head\"><h2>Past incidents</h2>");
+        emit(out, "<div class=\"head\"><h2>%s</h2>", SAY(view, "past"));
         if (view_after(view))
                 emit(out, "<small>%s</small>", view_after(view));
         emit(out, "</div>\n<div class=\"card past\">\n");
@@ -261,10 +273,14 @@ static void put_past(Writer *out, View *view) {
                 put_title(out, view, incident);
                 emit(out, "</span><small>");
                 if (incident->down > 0)
-                        emit(out, "down for %s%s", incident->at_least ? "at least " : "",
-                                        view_duration(view, incident->down));
+                        emit(out, "%s",
+                                        SAY(view, incident->at_least ? "past-down-at-least" : "past-down",
+                                                        "duration", view_duration(view, incident->down)));
                 else if (incident_impact(incident) != IMPACT_MAJOR)
-                        emit(out, "%s", incident_impact(incident) == IMPACT_NONE ? "notice" : "degraded");
+                        emit(out, "%s",
+                                        SAY(view, incident_impact(incident) == IMPACT_NONE
+                                                                        ? "past-notice"
+                                                                        : "past-degraded"));
                 emit(out, "</small></summary>");
                 put_steps(out, view, incident);
                 emit(out, "</details>\n");
@@ -275,14 +291,11 @@ static void put_past(Writer *out, View *view) {
 }
 
 static void put_footer(Writer *out, View *view) {
-        emit(out,
-                        "<footer><p><b>Availability</b>Time up, divided by time up and down. Maintenance is "
-                        "left out. Figures are rounded down, so %s means that we saw no outage.</p>\n"
-                        "<p><b>Observed</b>The share of time in which we could have noticed an outage. The "
-                        "rest counts as neither up nor down.</p>\n"
-                        "<p><b>Locations</b>A service is down if a majority of locations agrees. Days and "
-                        "times are in %s. Measured by quptime.</p></footer>\n",
-                        "100%", view_zone_name(view));
+        emit(out, "<footer><p><b>%s</b>%s</p>\n", SAY(view, "availability"),
+                        SAY(view, "about-availability", "percent", view_percent(view, "100")));
+        emit(out, "<p><b>%s</b>%s</p>\n", SAY(view, "observed"), SAY(view, "about-observed"));
+        emit(out, "<p><b>%s</b>%s</p></footer>\n", SAY(view, "locations"),
+                        SAY(view, "about-locations", "zone", view_zone_name(view)));
 }
 
 static void put_document(Writer *out, View *view, const Writer *content, bool reloads) {

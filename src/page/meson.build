@@ -3,6 +3,16 @@
 style = configuration_data()
 style.set_quoted('STYLE', ' '.join(import('fs').read('style.css').split('*/')[1].split()))
 
+# The programs contain the languages, because pure code reads no files. The installed ones are examples for --words.
+language_files = files('languages/de.txt', 'languages/en.txt', 'languages/es.txt', 'languages/fr.txt')
+install_data(language_files, install_dir: get_option('datadir') / 'quptime' / 'languages')
+languages = custom_target(
+        output: 'languages.c',
+        input: language_files,
+        command: [find_program('/usr/bin/python3'), files('languages/embed.py'), '@INPUT@'],
+        capture: true,
+)
+
 room_sources = files(
         'badge.c',
         'builder.c',
@@ -15,6 +25,7 @@ room_sources = files(
         'page.c',
         'summary.c',
         'view-time.c',
+        'view-words.c',
         'view.c',
         'writer.c',
-) + [configure_file(input: 'style.c.in', output: 'style.c', configuration: style)]
+) + [configure_file(input: 'style.c.in', output: 'style.c', configuration: style), languages]

@@ -63,18 +63,20 @@ GPtrArray *page_render(const PageData *data) {
         GPtrArray *files = g_ptr_array_new_with_free_func(page_file_free);
         g_autoptr(GHashTable) taken = g_hash_table_new(g_str_hash, g_str_equal);
         Writer html = writer_begin(SYNTAX_MARKUP), still = writer_begin(SYNTAX_MARKUP);
-        View view;
+        View view, english; /* programs read the JSON files, so these stay English */
 
         assert(data);
 
+        view_init(&english, data);
         view_init(&view, data);
+        view_translate(&view);
         html_write(&html, &still, &view);
         add_file(files, PAGE_INDEX, TYPE_HTML, &html);
         add_file(files, PAGE_STILL, TYPE_HTML, &still);
         for (size_t i = 0; i < G_N_ELEMENTS(formats); i++) {
                 Writer writer = writer_begin(formats[i].syntax);
 
-                formats[i].write(&writer, &view);
+                formats[i].write(&writer, formats[i].syntax == SYNTAX_JSON ? &english : &view);
                 add_file(files, formats[i].path, formats[i].content_type, &writer);
         }
         FOREACH (const PageService, service, data->services) {
@@ -84,6 +86,7 @@ GPtrArray *page_render(const PageData *data) {
                         add_badge(files, taken, &view, service, *name);
         }
         view_done(&view);
+        view_done(&english);
         return files;
 }
 

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-/* Times in English, whatever the locale of the program is. */
+/* Times in the view's language, whatever the locale of the program is. */
 
 #include "base/zone.h"
 #include "page/view.h"
@@ -8,30 +8,39 @@
 /* GDateTime ends with the year 9999, also in local time. */
 #define LAST_USEC (RFC3339_LAST_USEC - 2 * USEC_PER_DAY)
 
-static const char months[][4] = { "Jan", "Feb", "Mar", "Apr", "May", "Jun", "Jul", "Aug", "Sep", "Oct",
-        "Nov", "Dec" };
-static const char weekdays[][4] = { "Mon", "Tue", "Wed", "Thu", "Fri", "Sat", "Sun" };
-
 static int64_t seconds_of(usec_t instant) {
         return (int64_t) (MIN(instant, LAST_USEC) / USEC_PER_SEC);
 }
 
-static const char *format_time(View *view, GDateTime *time, unsigned form) {
-        g_autoptr(GString) text = g_string_new(NULL);
+static const char *format_date(View *view, GDateTime *time, unsigned form) {
+        const char *date = SAY(view, form & FORM_YEAR ? "date-with-year" : "date", "day",
+                        view_text(view, "%d", g_date_time_get_day_of_month(time)), "month",
+                        view_form(view, "months", (unsigned) g_date_time_get_month(time) - 1), "year",
+                        view_text(view, "%d", g_date_time_get_year(time)));
 
-        if (form & FORM_WEEKDAY)
-                g_string_append_printf(text, "%s ", weekdays[g_date_time_get_day_of_week(time) - 1]);
+        if (!(form & FORM_WEEKDAY))
+                return date;
+        return SAY(view, "date-with-weekday", "date", date, "weekday",
+                        view_form(view, "weekdays", (unsigned) g_date_time_get_day_of_week(time) - 1));
+}
+
+static const char *format_time(View *view, GDateTime *time, unsigned form) {
+        const char *text = "";
+
         if (form & FORM_DAY)
-                g_string_append_printf(text, "%d %s", g_date_time_get_day_of_month(time),
-                                months[g_date_time_get_month(time) - 1]);
-        if (form & FORM_YEAR)
-                g_string_append_printf(text, " %d", g_date_time_get_year(time));
-        if (form & FORM_CLOCK)
-                g_string_append_printf(text, "%s%02d:%02d", text->len > 0 ? ", " : "",
-                                g_date_time_get_hour(time), g_date_time_get_minute(time));
+                text = format_date(view, time, form);
+        else if (form & FORM_YEAR)
+                text = view_text(view, "%d", g_date_time_get_year(time));
+        if (form & FORM_CLOCK) {
+                const char *clock = SAY(view, "clock", "hour",
+                                view_text(view, "%02d", g_date_time_get_hour(time)), "minute",
+                                view_text(view, "%02d", g_date_time_get_minute(time)));
+
+                text = *text ? SAY(view, "date-with-clock", "date", text, "clock", clock) : clock;
+        }
         if (form & FORM_ZONE)
-                g_string_append_printf(text, " %s", g_date_time_get_timezone_abbreviation(time));
-        return view_text(view, "%s", text->str);
+                text = view_text(view, "%s %s", text, g_date_time_get_timezone_abbreviation(time));
+        return text;
 }
 
 const char *view_time(View *view, usec_t instant, unsigned form) {
@@ -53,7 +62,7 @@ const char *view_range(View *view, usec_t from, usec_t until) {
         const bool same_zone =
                         g_str_equal(view_time(view, from, FORM_ZONE), view_time(view, until, FORM_ZONE));
 
-        return view_text(view, "%s to %s",
+        return view_join(view, "range",
                         view_time(view, from, day | FORM_CLOCK | (same_zone ? 0 : FORM_ZONE)),
                         view_time(view, until,
                                         (view_same_day(view, from, until) ? 0 : day) | FORM_CLOCK |
@@ -73,18 +82,21 @@ const char *view_bar_date(View *view, unsigned bar) {
         return format_time(view, date, FORM_DAY);
 }
 
+/* "1 h 34 min", or "1 h" without a rest */
+static const char *in_units(View *view, const char *unit, uint64_t n, const char *smaller, uint64_t rest) {
+        const char *text = SAY_COUNTED(view, unit, n);
+
+        return rest == 0 ? text : view_text(view, "%s %s", text, SAY_COUNTED(view, smaller, rest));
+}
+
 const char *view_duration(View *view, uint64_t seconds) {
         const unsigned minutes = (unsigned) MIN(seconds / 60, G_MAXUINT), hours = minutes / 60;
 
         if (minutes == 0)
-                return view_text(view, "%u s", (unsigned) seconds);
+                return SAY_COUNTED(view, "seconds", seconds);
         if (hours == 0)
-                return seconds % 60 == 0
-                                       ? view_text(view, "%u min", minutes)
-                                       : view_text(view, "%u min %u s", minutes, (unsigned) (seconds % 60));
+                return in_units(view, "minutes", minutes, "seconds", seconds % 60);
         if (hours >= 48)
-                return hours % 24 == 0 ? view_text(view, "%u d", hours / 24)
-                                       : view_text(view, "%u d %u h", hours / 24, hours % 24);
-        return minutes % 60 == 0 ? view_text(view, "%u h", hours)
-                                 : view_text(view, "%u h %u min", hours, minutes % 60);
+                return in_units(view, "days", hours / 24, "hours", hours % 24);
+        return in_units(view, "hours", hours, "minutes", minutes % 60);
 }

@@ -3,7 +3,6 @@
 
 #include <string.h>
 
-#include "base/short-list.h"
 #include "base/text.h"
 #include "base/zone.h"
 #include "model/availability.h"
@@ -66,6 +65,7 @@ void view_done(View *view) {
         g_time_zone_unref(view->zone);
         g_hash_table_unref(view->services);
         g_hash_table_unref(view->impaired);
+        g_clear_pointer(&view->words, g_hash_table_unref);
         g_string_chunk_free(view->texts);
 }
 
@@ -91,19 +91,20 @@ ServiceState view_state(const View *view, const PageService *service) {
         return service->waiting && service->state == SERVICE_UNKNOWN ? SERVICE_WAITING : service->state;
 }
 
-const char *state_words(ServiceState state) {
-        static const char *const words[] = {
-                [SERVICE_UNKNOWN] = "Not observed",
-                [SERVICE_UP] = "Operational",
-                [SERVICE_DOWN] = "Down",
-                [SERVICE_MAINTENANCE] = "Maintenance",
-                [SERVICE_PAUSED] = "Paused",
-                [SERVICE_WAITING] = "No result yet",
-                [SERVICE_DEGRADED] = "Degraded",
-                [SERVICE_DISRUPTED] = "Disrupted",
-        };
+/* It ends the names of the phrases "state-…" and "is-…". */
+static const char *const state_names[] = {
+        [SERVICE_UNKNOWN] = "unknown",
+        [SERVICE_UP] = "up",
+        [SERVICE_DOWN] = "down",
+        [SERVICE_MAINTENANCE] = "maintenance",
+        [SERVICE_PAUSED] = "paused",
+        [SERVICE_WAITING] = "waiting",
+        [SERVICE_DEGRADED] = "degraded",
+        [SERVICE_DISRUPTED] = "disrupted",
+};
 
-        return words[state];
+const char *view_state_words(View *view, ServiceState state) {
+        return SAY(view, view_text(view, "state-%s", state_names[state]));
 }
 
 /* Cuts three decimals to two, which still rounds down. */
@@ -115,8 +116,9 @@ static const char *percent(View *view, const PageService *service, char *(*figur
 
         if (!text)
                 return NULL;
-        return g_str_equal(text, "100.000") ? "100%"
-                                            : view_text(view, "%.*s%%", (int) strlen(text) - 1, text);
+        return view_percent(view, g_str_equal(text, "100.000")
+                                                  ? "100"
+                                                  : view_text(view, "%.*s", (int) strlen(text) - 1, text));
 }
 
 const char *view_availability(View *view, const PageService *service) {
@@ -137,18 +139,18 @@ static const char *name_of(View *view, const PageService *service) {
 }
 
 const char *view_names(View *view, char *const *ids) {
-        const unsigned n = count(ids);
-        g_autoptr(GPtrArray) names = g_ptr_array_sized_new(n);
-        g_autoptr(GString) text = g_string_new(n == 0 ? "All services" : "");
+        const unsigned n = count(ids), n_named = n > NAMES_MAX ? NAMES_MAX - 1 : n;
+        const char *text = SAY(view, "all-services");
 
-        for (unsigned i = 0; i < MIN(n, NAMES_MAX); i++) {
+        for (unsigned i = 0; i < n_named; i++) {
                 const PageService *service = g_hash_table_lookup(view->services, ids[i]);
+                const char *name = service ? name_of(view, service) : "";
 
-                g_ptr_array_add(names, (char *) (service ? name_of(view, service) : ""));
+                text = i == 0 ? name : view_join(view, i + 1 == n ? "list-end" : "list", text, name);
         }
-        g_ptr_array_set_size(names, (int) n); /* the others are only counted */
-        short_list_append_prose(text, names, NAMES_MAX);
-        return view_text(view, "%s", text->str);
+        if (n == n_named)
+                return text;
+        return view_join(view, "list-end", text, SAY_COUNTED(view, "more-services", n - n_named));
 }
 
 /* ---- incidents ---- */
@@ -205,14 +207,15 @@ static bool is_impaired(const PageIncident *incident) {
                incident_impact(incident) != IMPACT_NONE && !incident_is_monitoring(incident);
 }
 
-const char *view_incident_kind(const PageIncident *incident) {
+const char *view_incident_kind(View *view, const PageIncident *incident) {
         static const char *const words[] = {
-                [IMPACT_NONE] = "Notice",
-                [IMPACT_MINOR] = "Degraded",
-                [IMPACT_MAJOR] = "Open incident",
+                [IMPACT_NONE] = "notice",
+                [IMPACT_MINOR] = "state-degraded",
+                [IMPACT_MAJOR] = "open-incident",
         };
 
-        return incident_is_monitoring(incident) ? "Monitoring" : words[incident_impact(incident)];
+        return SAY(view, incident_is_monitoring(incident) ? "step-monitoring"
+                                                          : words[incident_impact(incident)]);
 }
 
 usec_t incident_updated(const PageIncident *incident) {
@@ -304,10 +307,8 @@ static GArray *sightings_of(const PageIncident *incident, Outages which) {
 }
 
 /* "Website and API are down" */
-static const char *describe(
-                View *view, const Sighting *sightings, unsigned n, bool past, const char *state) {
+static const char *describe(View *view, const Sighting *sightings, unsigned n, const char *phrase) {
         g_autoptr(GPtrArray) ids = g_ptr_array_new();
-        const char *verb;
 
         for (unsigned i = 0; i < n; i++) {
                 char *id = sightings[i].outage->service;
@@ -315,30 +316,27 @@ static const char *describe(
                 if (id && !g_ptr_array_find_with_equal_func(ids, id, g_str_equal, NULL))
                         g_ptr_array_add(ids, id);
         }
-        if (past)
-                verb = ids->len == 1 ? "was" : "were";
-        else
-                verb = ids->len == 1 ? "is" : "are";
         g_ptr_array_add(ids, NULL);
-        return view_text(view, "%s %s %s", view_names(view, (char **) ids->pdata), verb, state);
+        return SAY_COUNTED(view, phrase, ids->len - 1, "names", view_names(view, (char **) ids->pdata));
 }
 
 /* A note may also name services that never were down. */
 static const char *describe_past(View *view, const PageIncident *incident) {
         g_autoptr(GArray) sightings = sightings_of(incident, OUTAGES_ALL);
 
-        return describe(view, (const Sighting *) sightings->data, sightings->len, /* past= */ true, "down");
+        return describe(view, (const Sighting *) sightings->data, sightings->len, "was-down");
 }
 
-/* "A is down, and B was last seen down". past: the verb of the first part. */
-static const char *describe_both(View *view, const GArray *observed, bool past, const GArray *last_seen) {
-        const char *first = describe(view, (const Sighting *) observed->data, observed->len, past, "down");
-        const char *second = describe(view, (const Sighting *) last_seen->data, last_seen->len,
-                        /* past= */ true, "last seen down");
+/* "A is down, and B was last seen down". phrase: of the first part. */
+static const char *describe_both(
+                View *view, const GArray *observed, const char *phrase, const GArray *last_seen) {
+        const char *first = describe(view, (const Sighting *) observed->data, observed->len, phrase);
+        const char *second = describe(
+                        view, (const Sighting *) last_seen->data, last_seen->len, "was-last-seen-down");
 
         if (observed->len == 0 || last_seen->len == 0)
                 return observed->len > 0 ? first : second;
-        return view_text(view, "%s, and %s", first, second);
+        return view_join(view, "last-clause", first, second);
 }
 
 /* An outage stays open while no location can probe, as behind a challenge for bots. */
@@ -357,7 +355,7 @@ static const char *describe_open(View *view, const PageIncident *incident) {
                         g_array_remove_index(observed, i);
                 }
         }
-        return describe_both(view, observed, /* past= */ false, last_seen);
+        return describe_both(view, observed, "is-down", last_seen);
 }
 
 /* The duration beside the title is the longest of all services, so the title names them all. */
@@ -365,14 +363,14 @@ static const char *describe_left_down(View *view, const PageIncident *incident) 
         g_autoptr(GArray) recovered = sightings_of(incident, OUTAGES_RECOVERED),
                           last_seen = sightings_of(incident, OUTAGES_LEFT_DOWN);
 
-        return describe_both(view, recovered, /* past= */ true, last_seen);
+        return describe_both(view, recovered, "was-down", last_seen);
 }
 
 const char *view_incident_title(View *view, const PageIncident *incident) {
         static const char *const words[][2] = {
-                [IMPACT_NONE] = { "Notice", "Notice about" },
-                [IMPACT_MINOR] = { "Degraded performance", "Degraded performance of" },
-                [IMPACT_MAJOR] = { "Service disruption", "Problems with" },
+                [IMPACT_NONE] = { "notice", "notice-about" },
+                [IMPACT_MINOR] = { "slow", "slow-services" },
+                [IMPACT_MAJOR] = { "disruption", "problems-with" },
         };
         const NoteImpact impact = incident_impact(incident);
         const bool is_down = incident_is_down(incident);
@@ -387,8 +385,8 @@ const char *view_incident_title(View *view, const PageIncident *incident) {
                         (impact == IMPACT_MAJOR || incident_is_monitoring(incident)))
                 return is_down ? describe_open(view, incident) : describe_past(view, incident);
         if (incident->all || count(services) == 0)
-                return words[impact][0];
-        return view_text(view, "%s %s", words[impact][1], view_names(view, services));
+                return SAY(view, words[impact][0]);
+        return SAY(view, words[impact][1], "names", view_names(view, services));
 }
 
 static int compare_steps(const void *a, const void *b) {
@@ -428,7 +426,8 @@ static const char *status_at(const PageIncident *incident, usec_t at) {
 
 typedef struct StepKind {
         Outages which;
-        const char *suffix, *heading, *words;
+        const char *suffix;
+        const char *heading, *phrase; /* their names */
 } StepKind;
 
 /* A start has the time of its first service, and all else that of its last one. */
@@ -442,12 +441,11 @@ static void add_observations(View *view, const PageIncident *incident, const Ste
         for (unsigned i = 0, n; i < sightings->len; i += n) {
                 const Sighting *first = &g_array_index(sightings, Sighting, i);
                 Step step = { .id = view_text(view, "%s-%s", incident->id ?: "", kind->suffix),
-                        .heading = kind->heading };
+                        .heading = SAY(view, kind->heading) };
 
                 n = count_together(first, sightings->len - i, kind->which);
                 step.at = first[is_start ? 0 : n - 1].at;
-                step.text = describe(
-                                view, first, n, /* past= */ kind->which == OUTAGES_UNOBSERVED, kind->words);
+                step.text = SAY(view, "sentence", "text", describe(view, first, n, kind->phrase));
                 if (i > 0)
                         step.id = view_text(
                                         view, "%s-%" G_GUINT64_FORMAT, step.id, first->at / USEC_PER_SEC);
@@ -466,12 +464,15 @@ static void add_observations(View *view, const PageIncident *incident, const Ste
 static const char *heading_of(View *view, const PageUpdate *update, const char *status) {
         if (note_impact_of(update->impact) == IMPACT_NONE &&
                         note_status_from_string(status) == NOTE_INVESTIGATING)
-                return "Posted";
+                return SAY(view, "step-posted");
+        if (note_status_from_string(status) >= 0 || !text_is_set(update->status))
+                return SAY(view, view_text(view, "step-%s", status));
+        /* a status of a newer version */
         return view_text(view, "%c%s", g_ascii_toupper(*status), status + 1);
 }
 
 /* A note that keeps the state also keeps the status that a recovery has brought. steps: newest first */
-static void continue_monitoring(GArray *steps) {
+static void continue_monitoring(View *view, GArray *steps) {
         for (unsigned i = steps->len; i > 1; i--) {
                 const Step *before = &g_array_index(steps, Step, i - 1);
                 Step *step = &g_array_index(steps, Step, i - 2);
@@ -479,18 +480,17 @@ static void continue_monitoring(GArray *steps) {
                 if (step->keeps_state && note_status_from_string(before->status) >= NOTE_MONITORING &&
                                 note_status_from_string(step->status) < NOTE_MONITORING) {
                         step->status = note_status_to_string(NOTE_MONITORING);
-                        step->heading = "Monitoring";
+                        step->heading = SAY(view, "step-monitoring");
                 }
         }
 }
 
 GArray *view_steps(View *view, const PageIncident *incident) {
         static const StepKind kinds[] = {
-                { OUTAGES_RECOVERED, "up", "Ended", "no longer down." },
-                { OUTAGES_UNOBSERVED, "unobserved", "Not observed",
-                                "still down when the monitoring stopped." },
-                { OUTAGES_AGAIN, "again", "Detected", "down again." },
-                { OUTAGES_FIRST, "down", "Detected", "down." },
+                { OUTAGES_RECOVERED, "up", "step-ended", "is-no-longer-down" },
+                { OUTAGES_UNOBSERVED, "unobserved", "state-unknown", "was-still-down" },
+                { OUTAGES_AGAIN, "again", "step-detected", "is-down-again" },
+                { OUTAGES_FIRST, "down", "step-detected", "is-down" },
         };
         GArray *steps = g_array_new(/* zero_terminated= */ FALSE, /* clear_= */ FALSE, sizeof(Step));
 
@@ -512,14 +512,14 @@ GArray *view_steps(View *view, const PageIncident *incident) {
         for (size_t i = 0; i < G_N_ELEMENTS(kinds); i++)
                 add_observations(view, incident, &kinds[i], steps);
         g_array_sort(steps, compare_steps); /* stable */
-        continue_monitoring(steps);
+        continue_monitoring(view, steps);
         return steps;
 }
 
 /* ---- the page ---- */
 
-const char *view_title(const View *view) {
-        return text_is_set(view->data->title) ? view->data->title : "Status";
+const char *view_title(View *view) {
+        return text_is_set(view->data->title) ? view->data->title : SAY(view, "title");
 }
 
 const char *view_zone_name(const View *view) {
@@ -556,19 +556,9 @@ uint64_t view_n_judged(const View *view) {
         return list_length(view->data->services) - view->counts[SERVICE_WAITING] + view->data->omitted;
 }
 
-static const char *predicate(ServiceState state) {
-        static const char *const words[] = {
-                [SERVICE_UNKNOWN] = "not observed",
-                [SERVICE_UP] = "operational",
-                [SERVICE_DOWN] = "down",
-                [SERVICE_MAINTENANCE] = "in maintenance",
-                [SERVICE_PAUSED] = "paused",
-                [SERVICE_WAITING] = "waiting for the first result",
-                [SERVICE_DEGRADED] = "degraded",
-                [SERVICE_DISRUPTED] = "disrupted",
-        };
-
-        return words[state];
+/* "Website and API are down" */
+static const char *say_state(View *view, ServiceState state, unsigned n, const char *names) {
+        return SAY_COUNTED(view, view_text(view, "is-%s", state_names[state]), n, "names", names);
 }
 
 /* Names up to two services, and counts more. */
@@ -578,46 +568,44 @@ static const char *describe_state(View *view, ServiceState state) {
         unsigned i = 0;
 
         if (n > 1 && n == view_n_judged(view))
-                return view_text(view, "All services are %s", predicate(state));
+                return say_state(view, state, n, SAY(view, "all-services"));
         if (n > 2)
-                return view_text(view, "%u services are %s", n, predicate(state));
+                return say_state(view, state, n, SAY_COUNTED(view, "some-services", n));
         FOREACH (const PageService, service, view->data->services)
                 if (view_state(view, service) == state)
                         ids[i++] = service->id ?: (char *) "";
-        return view_text(view, "%s %s %s", view_names(view, ids), n == 1 ? "is" : "are", predicate(state));
+        return say_state(view, state, n, view_names(view, ids));
 }
 
 const char *view_after(View *view) {
         const uint64_t seconds =
                         view->data->after_usec / USEC_PER_SEC + (view->data->after_usec % USEC_PER_SEC > 0);
         const char *rest = seconds > (uint64_t) SECONDS_PER_HOUR && seconds % 60 > 0
-                                           ? view_text(view, " %u s", (unsigned) (seconds % 60))
+                                           ? view_text(view, " %s", view_duration(view, seconds % 60))
                                            : "";
 
         if (seconds == 0)
                 return NULL;
-        return view_text(view,
-                        "Outages shorter than %s%s are not listed, but count in the bars and figures.",
-                        view_duration(view, seconds), rest);
+        return SAY(view, "past-short", "duration",
+                        view_text(view, "%s%s", view_duration(view, seconds), rest));
 }
 
 const char *view_headline(View *view) {
         const ServiceState state = view_overall_state(view);
 
         if (view->data->unknown_since > 0)
-                return view_text(view, "Status unknown since %s",
+                return SAY(view, "unknown-since", "time",
                                 view_time(view, view->data->unknown_since, FORM_FULL));
         if (view->open && view->counts[SERVICE_DOWN] == 0)
                 return view_incident_title(view, view->open);
         if (list_length(view->data->services) == 0)
-                return "No services are listed";
+                return SAY(view, "no-services");
         if (view_n_judged(view) == 0)
-                return "Waiting for the first results";
+                return SAY(view, "first-results");
         if (state == SERVICE_UNKNOWN && view->counts[SERVICE_UNKNOWN] == 0)
-                return view_text(view, "%u service%s not shown", (unsigned) view->data->omitted,
-                                view->data->omitted == 1 ? " is" : "s are");
+                return SAY_COUNTED(view, "not-shown", view->data->omitted);
         if (state == SERVICE_UP && view->counts[SERVICE_PAUSED] > 0)
-                return "All monitored services are operational";
+                return SAY(view, "all-monitored");
         return describe_state(view, state);
 }
 
@@ -626,20 +614,20 @@ const char *view_counts(View *view) {
                 SERVICE_UNKNOWN, SERVICE_PAUSED, SERVICE_WAITING };
         const unsigned total = list_length(view->data->services), up = view->counts[SERVICE_UP];
         unsigned left = total - up - view->counts[SERVICE_DOWN];
-        g_autoptr(GString) text = g_string_new(NULL);
+        const char *text;
 
         if (view->data->unknown_since > 0)
-                return "The monitoring is interrupted. The services themselves may be working.";
+                return SAY(view, "interrupted");
         if (total <= 1)
                 return "";
-        g_string_printf(text, "%u of %u services %s operational", up, total, up == 1 ? "is" : "are");
+        text = SAY_COUNTED(view, "count-up", up, "total", view_number(view, total));
         for (size_t i = 0; i < G_N_ELEMENTS(others); i++) {
                 const unsigned n = view->counts[others[i]];
 
                 left -= n;
                 if (n > 0)
-                        g_string_append_printf(text, ", %s%u %s %s", left == 0 ? "and " : "", n,
-                                        n == 1 ? "is" : "are", predicate(others[i]));
+                        text = view_join(view, left == 0 ? "last-clause" : "list", text,
+                                        say_state(view, others[i], n, view_number(view, n)));
         }
-        return view_text(view, "%s.", text->str);
+        return SAY(view, "sentence", "text", text);
 }

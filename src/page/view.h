@@ -7,8 +7,6 @@
 #include "model/page-data.h"
 #include "model/status-note.h"
 
-#define INCOMPLETE_TEXT "Past incidents and notes may be missing."
-
 typedef struct View {
         const PageData *data;
         GTimeZone *zone;
@@ -18,18 +16,35 @@ typedef struct View {
         /* The newest of the worst open incidents, or NULL. Notices and those that are monitoring do not
          * count. */
         const PageIncident *open;
+        GHashTable *words; /* of page_words_new(); NULL until a phrase is needed */
         GStringChunk *texts;
 } View;
 
 void view_init(View *view, const PageData *data); /* data: borrowed */
 void view_done(View *view);
+/* A view is English, unless this follows view_init(). */
+void view_translate(View *view);
 
 /* All returned texts live until view_done(). */
 const char *view_text(View *view, const char *format, ...) G_GNUC_PRINTF(2, 3);
 
+/* ---- phrases, by their names in languages/en.txt ---- */
+
+/* The name is followed by pairs of a placeholder and its value: SAY(view, "since", "time", "14:32"). */
+#define SAY(view, name, ...) SAY_COUNTED(view, name, 1, __VA_ARGS__)
+/* The count chooses the form, and is the value of {count}. */
+#define SAY_COUNTED(view, name, count, ...)                                                                 \
+        view_fill(view, name, count, (const char *const[]){ __VA_ARGS__ __VA_OPT__(, ) NULL })
+const char *view_fill(View *view, const char *name, uint64_t count, const char *const *values);
+const char *view_form(View *view, const char *name, unsigned index); /* of a list, such as "months" */
+const char *view_join(View *view, const char *name, const char *first, const char *second);
+const char *view_number(View *view, uint64_t number);
+const char *view_decimal(View *view, const char *number); /* number: "99.98" */
+const char *view_percent(View *view, const char *number);
+
 /* ---- the page ---- */
 
-const char *view_title(const View *view);
+const char *view_title(View *view);
 const char *view_zone_name(const View *view);
 /* The address of a path below the page. NULL: the page has no URL. */
 const char *view_url(View *view, const char *path);
@@ -46,7 +61,7 @@ const char *view_counts(View *view);   /* "5 of 7 services are operational, and 
 
 /* Without a master, no state is known. */
 ServiceState view_state(const View *view, const PageService *service);
-const char *state_words(ServiceState state); /* "Operational" */
+const char *view_state_words(View *view, ServiceState state); /* "Operational" */
 /* "99.98%", rounded down. NULL: there is no data. */
 const char *view_availability(View *view, const PageService *service);
 const char *view_coverage(View *view, const PageService *service);
@@ -78,7 +93,7 @@ bool incident_is_resolved(const PageIncident *incident);
 NoteImpact incident_impact(const PageIncident *incident);
 /* Whether its last note states an impact. Without one, notes do not change the states of services. */
 bool incident_has_impact(const PageIncident *incident);
-const char *view_incident_kind(const PageIncident *incident); /* of an open one: "Notice", "Monitoring" */
+const char *view_incident_kind(View *view, const PageIncident *incident); /* of an open one: "Notice" */
 
 /* ---- times ---- */
 

@@ -22,6 +22,7 @@ fuzz_targets = [
         ['mark', files('fuzz-mark.c'), shell_dep],
         ['message', files('fuzz-message.c'), shell_dep],
         ['page', files('fuzz-page.c'), pure_dep, '20'],
+        ['phrases', files('fuzz-phrases.c'), pure_dep, '20'],
         ['plugin', files('fuzz-plugin.c'), pure_dep],
         ['consensus', files('fuzz-consensus.c'), pure_dep],
         ['template', files('fuzz-template.c'), pure_dep],

@@ -54,6 +54,7 @@ def test_every_file_has_its_place():
             r".*/man7/quptime-journal\.7", r".*/man5/org\.quptime1\.5",
             r".*/man5/quptime-cluster\.yaml\.5", r".*/man5/quptime-node\.yaml\.5",
             r".*/man7/quptime-channels\.7", r".*/share/quptime/channels/slack\.yaml",
+            r".*/share/quptime/languages/en\.txt",
             # polkitd looks nowhere else, whatever the prefix is
             r"usr/share/polkit-1/actions/org\.quptime1\.policy",
             r".*lib/systemd/system/quptime\.service", r".*lib/systemd/system/quptime\.socket",

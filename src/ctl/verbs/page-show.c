@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-/* quctl page show: what visitors see, in the words of the page, and where they find it. */
+/* quctl page show: what visitors see, in the English words of the page, and where they find it. */
 
 #include <stdio.h>
 
@@ -44,11 +44,12 @@ static void add_head(GPtrArray *lines, View *view) {
         add_text(lines, "description", data->description);
         FOREACH (const PageLink, link, data->links)
                 add_text(lines, "link", view_text(view, "%s: %s", link->text ?: "", link->url ?: ""));
+        add_text(lines, "language", data->language);
         add_text(lines, "headline", view_headline(view));
         add_text(lines, "", view_counts(view));
         add_text(lines, "incidents", view_after(view));
         if (data->incomplete)
-                add_text(lines, "history", INCOMPLETE_TEXT);
+                add_text(lines, "history", SAY(view, "incomplete"));
         if (data->omitted > 0)
                 add_text(lines, "not shown",
                                 view_text(view, "%u of the selected checks", (unsigned) data->omitted));
@@ -68,7 +69,7 @@ static void add_service(GPtrArray *lines, View *view, const PageService *service
 
         line_printf(lines_add(lines), COLOR_NONE, "%s%s%s: %s%s", service->group ?: "",
                         text_is_set(service->group) ? " / " : "", service->label ?: "",
-                        state_words(view_state(view, service)),
+                        view_state_words(view, view_state(view, service)),
                         availability ? view_text(view, ", %s available, %s observed", availability,
                                                        view_coverage(view, service))
                                      : "");
@@ -86,7 +87,8 @@ static void add_incident(GPtrArray *lines, View *view, const PageIncident *incid
 
         line_printf(lines_add(lines), COLOR_NONE, "%s  %s%s", view_time(view, incident->since, FORM_FULL),
                         view_incident_title(view, incident),
-                        incident->until == 0 ? view_text(view, " [%s]", view_incident_kind(incident)) : "");
+                        incident->until == 0 ? view_text(view, " [%s]", view_incident_kind(view, incident))
+                                             : "");
         for (unsigned i = 0; i < steps->len; i++) {
                 const Step *step = &g_array_index(steps, Step, i);
 

@@ -125,6 +125,35 @@ static ExitStatus set_entry(Page *page, const ListOption *option, const char *te
         return STATUS_DONE;
 }
 
+static bool has_group(const Page *page, const char *name) {
+        FOREACH (const PageGroup, group, page->groups)
+                if (g_strcmp0(group->name, name) == 0)
+                        return true;
+        return false;
+}
+
+/* The name of a group may contain commas. Without the option, only a removed group leaves the list. */
+static void append_folded(GString *json, const Page *page, const Arguments *arguments) {
+        const bool is_given = arguments_given(arguments, "folded");
+        g_autoptr(GStrvBuilder) builder = g_strv_builder_new();
+        g_auto(GStrv) folded = NULL;
+
+        if (!is_given && !(page->folded && *page->folded && arguments_given(arguments, "group")))
+                return;
+        for (char *const *text = is_given ? arguments_list(arguments, "folded") : page->folded;
+                        text && *text; text++) {
+                g_auto(GStrv) names = g_strsplit(*text, ",", -1);
+
+                if (has_group(page, *text))
+                        g_strv_builder_add(builder, *text);
+                else if (is_given)
+                        for (char **name = names; *name; name++)
+                                g_strv_builder_add(builder, g_strstrip(*name));
+        }
+        folded = g_strv_builder_end(builder);
+        append_list(json, "folded", folded);
+}
+
 /* page: as it is now; its lists are changed. */
 static ExitStatus append_options(GString *json, Page *page, const Arguments *arguments) {
         for (size_t i = 0; i < G_N_ELEMENTS(list_options); i++) {
@@ -142,6 +171,7 @@ static ExitStatus append_options(GString *json, Page *page, const Arguments *arg
                 append_name(json, option->field);
                 codec_encode_field(object_field(&page_type, option->field), page, CODEC_PEOPLE, json);
         }
+        append_folded(json, page, arguments);
         return arguments_given(arguments, "logo") ? append_logo(json, arguments_text(arguments, "logo"))
                                                   : STATUS_DONE;
 }
@@ -263,14 +293,20 @@ static const Flag edit_flags[] = {
         { .name = "group", .type = FLAG_LIST, .bits = FLAG_REPEATED, .value = "NAME=LIST",
           .max = PAGE_ASSET_MAX_BYTES,
           .help = "Show checks under a heading, such as Shop=web," TAG_PREFIX "shop" },
+        { .name = "folded", .alias = "fold", .type = FLAG_LIST, .bits = FLAG_REPEATED, .value = "GROUP,…",
+          .max = PAGE_ASSET_MAX_BYTES, .help = "Show each of these groups as one row with its worst state" },
         { .name = "label", .type = FLAG_LIST, .bits = FLAG_REPEATED, .value = "CHECK=TEXT",
           .help = "Show a check under another name" },
         { .name = "after", .type = FLAG_TEXT, .value = "DURATION", .field = "after",
           .help = "List an outage as an incident only after this time, such as 2m" },
         { .name = "url", .type = FLAG_TEXT, .value = "URL", .field = "url", .max = TARGET_MAX_BYTES,
-          .help = "Link to this address of the page in the feed" },
+          .help = "Link to this address; the root of a host is served at /" },
         { .name = "time-zone", .type = FLAG_TEXT, .value = "ZONE", .field = "time_zone", .standard = "UTC",
           .help = "Show days and times in this zone" },
+        { .name = "language", .type = FLAG_TEXT, .value = "LANGUAGE", .field = "language", .standard = "en",
+          .help = "Use this language; de, es and fr are machine-translated" },
+        { .name = "words", .type = FLAG_TEXT, .bits = FLAG_FILE, .value = "FILE", .field = "words",
+          .max = PAGE_WORDS_MAX_BYTES, .help = "Correct phrases, or add a language" },
         { .name = "logo", .type = FLAG_TEXT, .value = "FILE", .help = "Show this image beside the title" },
         { .name = "css", .type = FLAG_TEXT, .bits = FLAG_FILE, .value = "FILE", .field = "css",
           .max = PAGE_ASSET_MAX_BYTES, .help = "Add this style sheet" },

@@ -975,8 +975,8 @@ static const char *states(Scene *scene) {
 
         view_init(&view, data);
         text = g_intern_string(view_text(&view, "%s: %s, %s", view_headline(&view),
-                        state_words(view_state(&view, data->services->pdata[A])),
-                        state_words(view_state(&view, data->services->pdata[B]))));
+                        view_state_words(&view, view_state(&view, data->services->pdata[A])),
+                        view_state_words(&view, view_state(&view, data->services->pdata[B]))));
         view_done(&view);
         return text;
 }
