@@ -19,6 +19,7 @@ static const uint64_t feature_levels[_FEATURE_MAX] = {
         [FEATURE_UNSTABLE] = LEVEL_SIXTH_RELEASE,
         [FEATURE_WORDING] = LEVEL_SIXTH_RELEASE,
         [FEATURE_FAILED_TESTS] = LEVEL_SIXTH_RELEASE,
+        [FEATURE_PAGE_AT_ROOT] = LEVEL_SIXTH_RELEASE,
 };
 
 static bool is_below(const Core *core, const char *node_id, uint64_t needed, bool with_unknown) {
@@ -45,12 +46,20 @@ bool feature_is_lacked(const Core *core, Feature feature) {
         return find_member_below(core, feature_levels[feature], /* with_unknown= */ false);
 }
 
-const char *core_older_sender(const Core *core) {
-        const Peer *peer = core->value ? find_member_below(core, feature_levels[FEATURE_ALERT_SETTINGS],
+static const char *name_of_member_without(const Core *core, Feature feature) {
+        const Peer *peer = core->value ? find_member_below(core, feature_levels[feature],
                                                          /* with_unknown= */ false)
                                        : NULL;
 
         return peer ? peer_name(peer) : NULL;
+}
+
+const char *core_older_sender(const Core *core) {
+        return name_of_member_without(core, FEATURE_ALERT_SETTINGS);
+}
+
+const char *core_older_page_server(const Core *core) {
+        return name_of_member_without(core, FEATURE_PAGE_AT_ROOT);
 }
 
 const FailedTest *core_failed_test(const Core *core, const char *alert_id) {

@@ -31,10 +31,13 @@ typedef struct PageCopy {
 
 struct HttpPages {
         ClientLoop *loop;
-        Refresh refresh; /* of the names */
-        char **names;    /* NULL: the daemon has never answered */
+        Refresh refresh;  /* of the names */
+        char **names;     /* NULL: the daemon has never answered */
+        GPtrArray *roots; /* of Page: those whose URL is the root of a host */
         uint64_t config_version, notes_version;
-        GHashTable *copies; /* name -> PageCopy */
+        uint64_t asked_version,
+                        listed_version; /* config_version when the names were asked for, and of `roots` */
+        GHashTable *copies;             /* name -> PageCopy */
 };
 
 static usec_t now_usec(void) {
@@ -167,8 +170,14 @@ static void on_names(void *userdata, const ClientError *error, const Answer *ans
         if (!error) {
                 g_autoptr(GStrvBuilder) names = g_strv_builder_new();
 
-                FOREACH (const Page, page, answer->pages)
+                g_ptr_array_set_size(pages->roots, 0);
+                FOREACH (const Page, page, answer->pages) {
                         g_strv_builder_add(names, page->name ?: "");
+                        if (page_is_at_root(page))
+                                g_ptr_array_add(pages->roots,
+                                                page_copy(&(Page){ .name = page->name, .url = page->url }));
+                }
+                pages->listed_version = pages->asked_version;
                 g_strfreev(pages->names);
                 pages->names = g_strv_builder_end(names);
                 (void) g_hash_table_foreach_remove(pages->copies, is_unused, /* user_data= */ NULL);
@@ -191,6 +200,47 @@ void http_pages_changed(HttpPages *pages) {
         g_hash_table_iter_init(&iter, pages->copies);
         while (g_hash_table_iter_next(&iter, NULL, &copy))
                 copy_discard(copy);
+}
+
+/* ---- pages at the root of a host ---- */
+
+/* "https://Status.example.org./" gives "status.example.org". NULL: it is no URL. *ret_port: -1 for none */
+static char *host_of(const char *url, int *ret_port) {
+        g_autofree char *host = NULL;
+        char *ascii;
+
+        if (!g_uri_split_network(
+                            url, G_URI_FLAGS_NONE, /* scheme= */ NULL, &host, ret_port, /* error= */ NULL))
+                return NULL;
+        ascii = g_hostname_to_ascii(host);
+        if (ascii && g_str_has_suffix(ascii, "."))
+                ascii[strlen(ascii) - 1] = '\0';
+        return ascii;
+}
+
+/* The name of the page at the root of the request's host, or NULL. Proxies may drop or add the port. */
+static const char *find_root(const HttpPages *pages, const Request *request) {
+        g_autofree char *url = g_strconcat("http://", request_header(request, "Host"), NULL);
+        int port, own_port;
+        g_autofree char *host = host_of(url, &port);
+
+        FOREACH (const Page, page, pages->roots) {
+                g_autofree char *own = host_of(page->url, &own_port);
+
+                if (host && own && g_ascii_strcasecmp(host, own) == 0 &&
+                                (port < 0 || own_port < 0 || port == own_port) &&
+                                strv_has(pages->names, page->name))
+                        return page->name;
+        }
+        return NULL;
+}
+
+/* Pages may be named "api" or "badge", but they have no such files. */
+static bool is_in_directory_of_root(const char *path) {
+        return g_str_has_prefix(path, "api/v2/") ||
+               (g_str_has_prefix(path, PAGE_BADGES "/") && g_str_has_suffix(path, ".svg") &&
+                               !strchr(path + strlen(PAGE_BADGES "/"), '/') &&
+                               !g_str_equal(path, PAGE_BADGES "/" PAGE_BADGE));
 }
 
 /* ---- responses ---- */
@@ -233,18 +283,6 @@ static void respond_file(PageCopy *copy, Request *request, const char *encoded_p
                 request_respond(request, SOUP_STATUS_OK, file->content_type, file->bytes);
 }
 
-static void serve_unknown_name(HttpPages *pages, Request *request) {
-        if (refresh_is_due(&pages->refresh))
-                refresh_begin(&pages->refresh, pages->loop, "ListPages", /* json= */ NULL, on_names, pages);
-
-        if (pages->refresh.running)
-                request_wait(request, &pages->refresh.waiting);
-        else if (pages->names)
-                respond_not_found(request);
-        else
-                respond_unavailable(request);
-}
-
 /* The visitor who causes a refresh waits for it. Others wait only if the copy is old. */
 static void serve_copy(PageCopy *copy, Request *request, const char *encoded_path) {
         Refresh *refresh = &copy->refresh;
@@ -260,14 +298,34 @@ static void serve_copy(PageCopy *copy, Request *request, const char *encoded_pat
                 respond_unavailable(request);
 }
 
+/* The path does not begin with the name of a page. */
+static void serve_unnamed(HttpPages *pages, Request *request, const char *path) {
+        const char *root = find_root(pages, request);
+        const bool is_certain = root && pages->listed_version == pages->config_version;
+
+        if (!is_certain && refresh_is_due(&pages->refresh)) {
+                pages->asked_version = pages->config_version;
+                refresh_begin(&pages->refresh, pages->loop, "ListPages", /* json= */ NULL, on_names, pages);
+        }
+
+        if (!is_certain && pages->refresh.running)
+                request_wait(request, &pages->refresh.waiting);
+        else if (root)
+                serve_copy(copy_get(pages, root), request, path);
+        else if (pages->names)
+                respond_not_found(request);
+        else
+                respond_unavailable(request);
+}
+
 void http_pages_serve(HttpPages *pages, Request *request) {
         const char *path = request_path(request) + 1, *slash = strchr(path, '/');
         g_autofree char *name = g_strndup(path, strcspn(path, "/"));
 
         if (!client_loop_client(pages->loop))
                 respond_unavailable(request);
-        else if (!strv_has(pages->names, name))
-                serve_unknown_name(pages, request);
+        else if (!strv_has(pages->names, name) || is_in_directory_of_root(path))
+                serve_unnamed(pages, request, path);
         else if (!slash)
                 respond_with_slash(request, name);
         else
@@ -280,6 +338,7 @@ HttpPages *http_pages_new(ClientLoop *loop) {
         HttpPages *pages = g_new0(HttpPages, 1);
 
         pages->loop = loop;
+        pages->roots = g_ptr_array_new_with_free_func(page_free_item);
         pages->copies = g_hash_table_new_full(g_str_hash, g_str_equal, NULL, copy_free);
         return pages;
 }
@@ -292,6 +351,7 @@ HttpPages *http_pages_free(HttpPages *pages) {
                 client_forget(client_loop_client(pages->loop), pages);
         g_hash_table_unref(pages->copies);
         g_strfreev(pages->names);
+        g_ptr_array_unref(pages->roots);
         g_free(pages);
         return NULL;
 }

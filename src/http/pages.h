@@ -1,8 +1,9 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* Serves the files of status pages below /NAME/. The daemon is asked for the list of pages, and for each
- * page, at most every 5 s, and only while there are visitors. All visitors share the rendered bytes. */
+/* Serves the files of status pages below /NAME/, and below / for the host in the URL of a page. The daemon
+ * is asked for the list of pages, and for each page, at most every 5 s, and only while there are visitors.
+ * All visitors share the rendered bytes. */
 
 #include "client/main-loop.h"
 #include "http/request.h"

@@ -5,6 +5,7 @@
 #include "base/list.h"
 #include "cluster/side-effects.h"
 #include "config/newer.h"
+#include "model/remedy.h"
 
 #define CHANGES_KEPT 64
 
@@ -81,8 +82,30 @@ static void warn_of_older_sender(Entry *entry, const Value *value, const char *n
                         entry->warnings);
 }
 
+/* Every release accepts such a URL, so it cannot have a gate. */
+static void warn_of_older_server(Entry *entry, const Value *value, const char *node) {
+        g_autoptr(GPtrArray) pages = value_in_order(value, RECORD_PAGE);
+
+        FOREACH (const Page, page, pages) {
+                const Page *before = value_object(entry->before, RECORD_PAGE, page->id);
+                Diagnostic *warning;
+
+                if (!page_is_at_root(page) || (before && g_strcmp0(before->url, page->url) == 0))
+                        continue;
+                warning = diagnostic_new(0, 0, /* field= */ NULL,
+                                g_strdup_printf("node %s runs an older version and serves page %s only at "
+                                                "/%s/, not at the root of its host; upgrade all nodes",
+                                                node, page->name, page->name));
+                warning->remedy = remedy_of(REMEDY_DIAGNOSE, /* subject= */ NULL);
+                g_ptr_array_add(entry->warnings, warning);
+        }
+}
+
 void recent_changes_answered(RecentChanges *recent, const ChangeAnswer *answer, Value *value,
-                const char *older_sender, usec_t now) {
+                const Core *core, usec_t now) {
+        const char *older_sender = core ? core_older_sender(core) : NULL;
+        const char *older_server = core ? core_older_page_server(core) : NULL;
+
         FOREACH (Entry, entry, recent->entries) {
                 if (!entry->before || !g_str_equal(entry->id, answer->id))
                         continue;
@@ -92,6 +115,8 @@ void recent_changes_answered(RecentChanges *recent, const ChangeAnswer *answer, 
                         change_warn_committed(entry->before, value, now, entry->warnings);
                         if (older_sender)
                                 warn_of_older_sender(entry, value, older_sender);
+                        if (older_server)
+                                warn_of_older_server(entry, value, older_server);
                 }
                 entry->before = value_unref(entry->before);
         }

@@ -5,6 +5,7 @@
  * the D-Bus methods cannot grow, so clients fetch the warnings with ListWarnings(). */
 
 #include "cluster/change.h"
+#include "core/core.h"
 
 typedef struct RecentChanges RecentChanges;
 
@@ -13,9 +14,9 @@ RecentChanges *recent_changes_free(RecentChanges *recent);
 
 /* value: the committed one at that time */
 void recent_changes_submitted(RecentChanges *recent, const Change *change, Value *value);
-/* older_sender: see core_older_sender() */
+/* core: knows which nodes are older; may be NULL */
 void recent_changes_answered(RecentChanges *recent, const ChangeAnswer *answer, Value *value,
-                const char *older_sender, usec_t now);
+                const Core *core, usec_t now);
 
 /* Of Diagnostic, borrowed. NULL: no such change is kept. */
 GPtrArray *recent_changes_warnings(const RecentChanges *recent, uint64_t version);

@@ -233,6 +233,24 @@ def test_private_view():
     return None
 
 
+def check_page_at_root(node, root):
+    """In French, with a folded group."""
+    def visit(path, host="Status.example.org:443"):
+        return get(root + path, headers={"Host": host})
+
+    node.quctl("check", "add", "beat", "job", "--every=1h")
+    node.quctl("page", "add", "api")
+    node.quctl("page", "add", "shop", "--url=https://status.example.org", "--language=fr", "--group=A, B=job",
+               "--folded=A, B")
+    wait_for("the page at the root", lambda: 'lang="fr"' in visit("/")[1])
+    assert "card group fold" in visit("/index.html")[1]
+    assert '"name":"shop"' in visit("/api/v2/status.json")[1] and '"name":"api"' in visit("/api/api/v2/status.json")[1]
+    assert {visit(path)[0] for path in ("/feed.atom", "/badge/job.svg", "/shop/", "/public/")} == {200}
+    assert visit("/x")[0] == visit("/", "example.org")[0] == visit("/feed.atom", "example.org")[0] == 404
+    node.quctl("page", "edit", "shop", "--url=https://status.example.org/shop/", "--group=A, B=")
+    wait_for("no page at the root", lambda: visit("/")[0] == 404)
+
+
 def test_page_while_the_master_dies():
     if not os.path.exists(HTTP):
         return "needs the package libsoup-3.0-dev"
@@ -242,6 +260,7 @@ def test_page_while_the_master_dies():
         wait_for("the page", lambda: "Before" in get(root + "/public/")[1])
         assert get(root + "/public")[0] == get(root + "/public/api/v2/summary.json")[0] == 200
         assert {get(root + path)[0] for path in ("/", "/other/", "/public/x", "/public/%ff", "/metrics")} == {404}
+        check_page_at_root(master, root)
 
         def visit_until(word):
             """Ten times a second."""
