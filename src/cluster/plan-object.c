@@ -237,7 +237,7 @@ bool plan_add(Plan *plan) {
         is_planned = object;
         if (!is_planned && codec_decode_as(list->type, body, strlen(body), CODEC_PEOPLE | CODEC_NEW, &object,
                                            &error) < 0)
-                return plan_refuse(plan, CHANGE_INVALID, "%s", error);
+                return plan_refuse_undecodable(plan, list->type, error);
         object_normalize(list->type, object);
         if (list->type == &peer_type)
                 return plan_add_peer(plan, object);
@@ -382,7 +382,7 @@ bool plan_edit(Plan *plan) {
         r = codec_update(list->type, body, strlen(body), object, named, &error);
         object_normalize(list->type, object);
         if (r < 0)
-                accepted = plan_refuse(plan, CHANGE_INVALID, "%s", error);
+                accepted = plan_refuse_undecodable(plan, list->type, error);
         else if (*document_list_revision(list, object) != *document_list_revision(list, base))
                 accepted = refuse_outdated(plan, list, base); /* the edit names a revision */
         else {

@@ -12,6 +12,7 @@
 #include "config/diagnostic.h"
 #include "model/error-parts.h"
 #include "model/remedy.h"
+#include "wire/codec.h"
 
 /* text: the whole error. parts: the same, with its field. */
 static bool refuse(Plan *plan, ChangeOutcome outcome, const char *text, const Diagnostic *parts) {
@@ -46,6 +47,17 @@ bool plan_refuse_diagnostic(Plan *plan, const Diagnostic *diagnostic) {
         g_autofree char *text = diagnostic_to_string(diagnostic, /* file= */ NULL);
 
         return refuse(plan, CHANGE_INVALID, text, diagnostic);
+}
+
+bool plan_refuse_undecodable(Plan *plan, const ObjectType *type, const char *text) {
+        _cleanup_(diagnostic_freep) Diagnostic *diagnostic = NULL;
+        const char *body = plan->change->body ?: "";
+        void *object = object_new(type);
+
+        (void) codec_update_input(type, body, strlen(body), object, &diagnostic);
+        (void) object_free(type, object);
+        return diagnostic ? refuse(plan, CHANGE_INVALID, text, diagnostic)
+                          : plan_refuse(plan, CHANGE_INVALID, "%s", text);
 }
 
 bool plan_refuse_field(Plan *plan, const char *field, const char *text) {
