@@ -6,6 +6,7 @@
 
 #define ANSWER "Expected answer"
 #define REQUEST "Request and login"
+#define LOGIN "Login with OAuth"
 #define TLS "TLS"
 #define NETWORK FORM_SECTION_NETWORK
 #define NOTIFICATIONS "Notifications"
@@ -50,6 +51,11 @@ static const FormWords check_words[] = {
         { "secret_data", "Secret request body", REQUEST },
         { "token", "Token", REQUEST },
 
+        { "oauth_url", "Token URL", LOGIN },
+        { "oauth_client", "Client ID", LOGIN },
+        { "oauth_scope", "Scope", LOGIN },
+        { "oauth_secret", "Client secret", LOGIN },
+
         { "server_name", "Server name", TLS, "Request and verify this name instead of the host" },
         { "http_server_name", "Server name", TLS },
         { "ca", "Trusted CAs", TLS },
@@ -76,7 +82,6 @@ static const FormWords check_words[] = {
 };
 
 #define TIMES "Tags, reminders and hours"
-#define LOGIN "Login with OAuth"
 #define TEXTS "Texts"
 
 static const FormWords alert_words[] = {
