@@ -307,6 +307,18 @@ def test_a_page_keeps_what_its_form_does_not_touch():
     for key in ("checks", "groups", "links"):
         assert after[key] == before[key], key
 
+    page.click("Edit", row="grouped")
+    page.activate("<u>A&amp;B")
+    page.type_into("language", "Deutsch")
+    page.submit("Save")
+    assert (stored_page()["folded"], stored_page()["language"]) == (["<u>A&amp;B"], "de")
+    page.click("Edit", row="grouped")
+    page.activate("Group of two")
+    page.press("Backspace")  # Tab has selected the text
+    page.type_into("language", "English")
+    page.submit("Save")
+    assert (stored_page()["groups"], stored_page()["folded"], stored_page()["language"]) == ([], [], "")
+
 
 def stored(noun):
     """Name -> fields, with the secrets."""

@@ -12,7 +12,7 @@ import { report, rowWithId } from "./object.js";
 
 const LOOKS = "Looks and links";
 const SERVING = "Address and times";
-const EMPTY_PAGE = { checks: [], tags: [], groups: [], labels: [], links: [] };
+const EMPTY_PAGE = { checks: [], tags: [], groups: [], labels: [], links: [], folded: [] };
 
 const allChecks = () => currentCluster()?.summary.checks ?? [];
 /** @param {string} reference an ID or a name */
@@ -62,6 +62,31 @@ const servicesWidget = groups => (field, value) => {
     return { content, follow, read: () => structuredClone(entries) };
 };
 
+/**
+ * A box for each group that the form has at this moment.
+ * @param {Row} page as it is stored
+ * @returns {Maker}
+ */
+const foldedWidget = page => (field, value) => {
+    const chosen = new Set(value);
+    const content = el("div", { class: "actions", role: "group", "aria-label": field.label });
+
+    /** @param {Row} group */
+    function checkbox({ name }) {
+        const oninput = () => chosen.has(name) ? chosen.delete(name) : chosen.add(name);
+        return el("label", { class: "chip", "data-key": name },
+            el("input", { type: "checkbox", checked: chosen.has(name), oninput }), name);
+    }
+
+    /** @param {Row} values */
+    function follow(values) {
+        const { groups } = selectionOf(values, page);
+        update(content, groups.length > 0 ? groups.map(checkbox) : el("p", { class: "dim" }, "There are no groups."));
+    }
+
+    return { content, follow, read: () => [...chosen] };
+};
+
 /** @param {Row} page @returns {Field[]} */
 const fieldsOf = page => [
     { name: "title", label: "Title", input: "line", example: "Example status" },
@@ -71,6 +96,14 @@ const fieldsOf = page => [
     {
         name: "labels", label: "Public", input: "line", make: servicesWidget(page.groups),
         help: "Targets, reasons and the names of users and nodes stay private",
+    },
+    {
+        name: "folded", label: "Fold", input: "commas", make: foldedWidget(page),
+        help: "A folded group is one row with its worst state, until a visitor opens it",
+    },
+    {
+        name: "language", label: "Language", input: "choice", help: "The translations were made by a machine",
+        choices: ["", "de", "fr", "es"], titles: ["English", "Deutsch", "Français", "Español"],
     },
     { name: "description", label: "Description", input: "text", section: LOOKS },
     { name: "links", label: "Links", input: "lines", section: LOOKS, example: "Support=mailto:help@example.org" },
@@ -98,7 +131,7 @@ function valuesOf(page) {
 }
 
 /** @param {Row} values of the whole form @param {Row} page as it is stored @returns {Row} */
-function selectionOf({ checks = [], tags = [], labels }, page) {
+function selectionOf({ checks = [], tags = [], labels = {} }, page) {
     const byTag = page.groups.map((/** @type {Row} */ group) => ({ ...group, checks: [] }));
     const tagged = servicesOf({ checks: [], tags, groups: byTag }, allChecks());
     const shown = new Set([...checks, ...tagged.map(({ name }) => name)]);
@@ -123,8 +156,14 @@ function storedFields(changes, values, page) {
         const [text, ...url] = line.split("=");
         return { text: text.trim(), url: url.join("=").trim() };
     });
-    const hasNewSelection = "checks" in changes || "labels" in changes;
-    return { ...changes, ...links && { links }, ...hasNewSelection && selectionOf(values, page) };
+    const selection = ("checks" in changes || "labels" in changes) && selectionOf(values, page);
+    /** @type {Row} */
+    const fields = { ...changes, ...links && { links }, ...selection };
+    if (selection && values.folded?.length > 0) { // the daemon refuses the name of a group that is gone
+        const names = selection.groups.map((/** @type {Row} */ group) => group.name);
+        fields.folded = values.folded.filter((/** @type {string} */ name) => names.includes(name));
+    }
+    return fields;
 }
 
 export async function addPage() {
