@@ -241,27 +241,25 @@ static void on_token(void *userdata, const TokenAnswer *answer) {
 }
 
 /* May free http. The wait is no response time, but it is part of the timeout, because a round of the master
- * does not wait longer. */
-static void get_token(Http *http) {
+ * does not wait longer. rejected: NULL, or the token that the target has rejected. */
+static void get_token(Http *http, const char *rejected) {
         Tokens *tokens = http->probe->context->tokens;
         const TokenClient client = token_client_of(http->probe);
         /* A trial is to show whether the secret still works. */
-        const char *kept = http->probe->is_trial ? NULL : tokens_find(tokens, &client);
+        const char *kept = http->probe->is_trial ? NULL : tokens_find_and_renew(tokens, &client);
 
-        if (kept)
+        if (kept && g_strcmp0(kept, rejected) != 0)
                 use_token(http, kept);
         else if (tokens_fetch(tokens, &client, on_token, http, &http->token_wait) < 0)
                 end_without_token(http, TOKEN_PROBLEM "cannot start the request");
 }
 
-/* The token may have been revoked. Another probe may have replaced it already. */
+/* The token may have been revoked. Another probe may have replaced it already. Until it is replaced, it is
+ * kept for other checks, whose targets may accept it. */
 static void renew_token(Http *http) {
-        const TokenClient client = token_client_of(http->probe);
-
         http->has_renewed_token = true;
         http->response = http_response_free(http->response);
-        tokens_drop(http->probe->context->tokens, &client, probe_request_token(http->request));
-        get_token(http);
+        get_token(http, probe_request_token(http->request));
 }
 
 /* ---- the vote ---- */
@@ -787,7 +785,7 @@ static int http_start(Probe *probe) {
                                 probe->deadline_usec - probe->timeout / 2, probe->deadline_usec);
         if (text_is_set(probe->check->oauth_url)) {
                 http->before = times_of(probe);
-                get_token(http);
+                get_token(http, /* rejected= */ NULL);
         } else
                 http_ask(http, SCOPE_HOST);
         return 0;

@@ -30,23 +30,35 @@ static void append_parameter(GString *form, const char *name, const char *value)
                         form, value, /* reserved_chars_allowed= */ NULL, /* allow_utf8= */ FALSE);
 }
 
-/* The secret is in the form, as in Microsoft's documents. In basic authentication, servers disagree on
- * whether it is percent-encoded. */
-HttpRequest *token_request_new(const TokenClient *client) {
+/* Unlike in other basic authentication, both parts are percent-encoded. */
+static void add_basic_login(HttpRequest *request, const TokenClient *client) {
+        g_autofree char *id = g_uri_escape_string(client->id ?: "", NULL, /* allow_utf8= */ FALSE);
+        _cleanup_(secret_freep) char *secret =
+                        g_uri_escape_string(client->secret ?: "", NULL, /* allow_utf8= */ FALSE);
+        _cleanup_(secret_freep) char *pair = g_strconcat(id, ":", secret, NULL);
+        char *encoded = g_base64_encode((const guchar *) pair, strlen(pair));
+
+        g_ptr_array_add(request->headers, g_strconcat("Authorization: Basic ", encoded, NULL));
+        g_ptr_array_add(request->secrets, encoded);
+}
+
+HttpRequest *token_request_new(const TokenClient *client, bool uses_basic) {
         HttpRequest *request = g_new0(HttpRequest, 1);
         GString *form = g_string_new("grant_type=client_credentials");
 
-        append_parameter(form, "client_id", client->id);
+        append_parameter(form, "client_id", uses_basic ? NULL : client->id);
         append_parameter(form, "scope", client->scope);
-        append_parameter(form, "client_secret", client->secret);
+        append_parameter(form, "client_secret", uses_basic ? NULL : client->secret);
 
         request->method = g_strdup("POST");
         request->url = g_strdup(client->url);
         request->body = g_string_free(form, /* free_segment= */ FALSE);
-        request->headers = g_ptr_array_new_with_free_func(g_free);
+        request->headers = g_ptr_array_new_with_free_func(secret_free_item);
         g_ptr_array_add(request->headers, g_strdup("Content-Type: application/x-www-form-urlencoded"));
         g_ptr_array_add(request->headers, g_strdup("Accept: application/json"));
         request->secrets = redact_forms(client->secret ?: "");
+        if (uses_basic)
+                add_basic_login(request, client);
         return request;
 }
 
@@ -114,6 +126,12 @@ static bool is_temporary(unsigned status, JsonObject *json) {
                g_strcmp0(string_member(json, "error"), "temporarily_unavailable") == 0;
 }
 
+/* Not every server says invalid_client, or sends JSON at all. */
+static bool rejects_client(unsigned status, JsonObject *json) {
+        return (status == 400 || status == 401 || status == 403) && !is_temporary(status, json) &&
+               g_strcmp0(string_member(json, "error"), "invalid_scope") != 0;
+}
+
 static const char *advice(unsigned status, JsonObject *json) {
         if (status == 200)
                 return token_fault(json);
@@ -138,6 +156,7 @@ TokenAnswer token_judge(const HttpRequest *request, const HttpHead *head, const 
                 answer.result = ATTEMPT_RETRY;
                 answer.retry_after_usec = head->value ? webhook_wait(head->value, now_realtime_usec) : 0;
         }
+        answer.rejects_client = rejects_client(head->status, json);
         refusal = refusal_text(request, json);
         reason = refusal ?: advice(head->status, json);
         answer.problem = g_strdup_printf(

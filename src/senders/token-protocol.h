@@ -24,11 +24,13 @@ typedef struct TokenAnswer {
         /* without a token */
         AttemptResult result;
         usec_t retry_after_usec;
-        char *problem; /* without secrets */
+        char *problem;       /* without secrets */
+        bool rejects_client; /* perhaps only because of where the secret was */
 } TokenAnswer;
 void token_answer_clear(TokenAnswer *answer);
 
-HttpRequest *token_request_new(const TokenClient *client);
+/* The secret is in basic authentication, or else in the form (RFC 6749 section 2.3.1). */
+HttpRequest *token_request_new(const TokenClient *client, bool uses_basic);
 /* head->value is Retry-After. */
 TokenAnswer token_judge(const HttpRequest *request, const HttpHead *head, const char *body, size_t size,
                 usec_t now_realtime_usec);

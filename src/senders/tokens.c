@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "senders/tokens.h"
 
+#include <string.h>
+
 #include "base/secret.h"
 #include "net/clock.h"
 #include "senders/http-post.h"
@@ -9,6 +11,7 @@ struct Tokens {
         Network *network;
         usec_t limit_usec;
         GQueue entries;
+        GHashTable *basic_logins; /* the Entry.login of each client that needs basic authentication */
 };
 
 /* Exists while it has a token or a request. */
@@ -17,12 +20,17 @@ typedef struct Entry {
         Tokens *tokens;
         char *key;    /* see key_of() */
         Alert *alert; /* NULL: of checks */
-        char *ca;
+        char *login;  /* the URL and the ID */
+        char *ca, *proxy, *dns_servers;
 
         char *token;
+        usec_t renew_usec; /* CLOCK_BOOTTIME */
         sd_event_source *expiry;
 
         HttpRequest *request;
+        bool uses_basic;
+        HttpRequest *other_request; /* with the other method; NULL: it is not to be tried */
+        char *first_problem;        /* once it is tried */
         HttpPost *post;
         GQueue waits;
 } Entry;
@@ -47,7 +55,10 @@ static Entry *entry_new(Tokens *tokens, const TokenClient *client) {
         entry->tokens = tokens;
         entry->key = key_of(client);
         entry->alert = client->alert ? alert_copy(client->alert) : NULL;
+        entry->login = g_strjoin("\n", client->url, client->id ?: "", NULL);
         entry->ca = g_strdup(client->ca);
+        entry->proxy = g_strdup(client->proxy);
+        entry->dns_servers = g_strdup(client->dns_servers);
         g_queue_push_tail_link(&tokens->entries, &entry->link);
         return entry;
 }
@@ -60,6 +71,8 @@ static void entry_forget_token(Entry *entry) {
 static void entry_end_request(Entry *entry) {
         entry->post = http_post_free(entry->post);
         entry->request = http_request_free(entry->request);
+        entry->other_request = http_request_free(entry->other_request);
+        g_clear_pointer(&entry->first_problem, g_free);
 }
 
 static void entry_free(Entry *entry) {
@@ -68,7 +81,10 @@ static void entry_free(Entry *entry) {
         entry_end_request(entry);
         (void) secret_free(entry->key);
         (void) alert_free(entry->alert);
+        g_free(entry->login);
         g_free(entry->ca);
+        (void) secret_free(entry->proxy);
+        g_free(entry->dns_servers);
         g_free(entry);
 }
 
@@ -100,9 +116,12 @@ static int on_expired(sd_event_source *source, uint64_t usec, void *userdata) {
 }
 
 static void entry_keep(Entry *entry, const TokenAnswer *answer) {
+        const usec_t reserve = entry->alert ? 0 : answer->kept_usec / 5 * 4;
+
         entry_forget_token(entry);
+        entry->renew_usec = now_boottime() + answer->kept_usec;
         if (sd_event_add_time(entry->tokens->network->event, &entry->expiry, CLOCK_BOOTTIME,
-                            now_boottime() + answer->kept_usec, 10 * USEC_PER_MSEC, on_expired, entry) >= 0)
+                            entry->renew_usec + reserve, 10 * USEC_PER_MSEC, on_expired, entry) >= 0)
                 entry->token = g_strdup(answer->token);
 }
 
@@ -114,39 +133,84 @@ static TokenAnswer answer_of(const Entry *entry, const HttpPostOutcome *outcome)
                         (usec_t) g_get_real_time());
 }
 
-static void on_posted(void *userdata, const HttpPostOutcome *outcome) {
-        Entry *entry = userdata;
-        _cleanup_(token_answer_clear) TokenAnswer answer = answer_of(entry, outcome);
+static void entry_answer(Entry *entry, const TokenAnswer *answer) {
         GQueue waits = entry->waits; /* a call-back may begin the next request */
 
         g_queue_init(&entry->waits);
         for (const GList *link = waits.head; link; link = link->next)
                 ((TokenWait *) link->data)->queue = &waits;
         entry_end_request(entry);
-        if (answer.token)
-                entry_keep(entry, &answer);
+        if (answer->token)
+                entry_keep(entry, answer);
         entry_free_if_idle(entry);
 
         while (waits.head) {
                 g_autofree TokenWait *wait = g_queue_pop_head_link(&waits)->data;
 
-                wait->done(wait->userdata, &answer);
+                wait->done(wait->userdata, answer);
         }
+}
+
+static void on_posted(void *userdata, const HttpPostOutcome *outcome);
+
+static int entry_post(Entry *entry) {
+        return http_post_new(&(HttpPostOptions){ .network = entry->tokens->network,
+                                             .ca = entry->ca,
+                                             .proxy = entry->proxy,
+                                             .dns_servers = entry->dns_servers,
+                                             .request = entry->request,
+                                             .limit_usec = entry->tokens->limit_usec,
+                                             .done = on_posted,
+                                             .userdata = entry },
+                        &entry->post);
+}
+
+static int entry_try_other_method(Entry *entry, const char *problem) {
+        HttpRequest *other = TAKE_PTR(entry->other_request);
+
+        entry_end_request(entry);
+        entry->request = other;
+        entry->uses_basic = !entry->uses_basic;
+        entry->first_problem = g_strdup(problem);
+        return entry_post(entry);
+}
+
+/* Either answer may be the one that names the cause, such as an expired secret. */
+static void add_first_problem(const Entry *entry, TokenAnswer *answer) {
+        g_autofree char *second = NULL;
+
+        if (!entry->first_problem || g_str_equal(entry->first_problem, answer->problem))
+                return;
+        second = TAKE_PTR(answer->problem);
+        answer->problem = g_strdup_printf("%s; with the secret in %s: %s", entry->first_problem,
+                        entry->uses_basic ? "basic authentication" : "the form",
+                        second + strlen(TOKEN_PROBLEM));
+}
+
+static void on_posted(void *userdata, const HttpPostOutcome *outcome) {
+        Entry *entry = userdata;
+        _cleanup_(token_answer_clear) TokenAnswer answer = answer_of(entry, outcome);
+
+        if (answer.rejects_client && entry->other_request &&
+                        entry_try_other_method(entry, answer.problem) >= 0)
+                return;
+        if (!answer.token)
+                add_first_problem(entry, &answer);
+        else if (entry->uses_basic)
+                g_hash_table_add(entry->tokens->basic_logins, g_strdup(entry->login));
+        else
+                g_hash_table_remove(entry->tokens->basic_logins, entry->login);
+        entry_answer(entry, &answer);
 }
 
 static int entry_begin_request(Entry *entry, const TokenClient *client) {
         int r;
 
-        entry->request = token_request_new(client);
-        r = http_post_new(&(HttpPostOptions){ .network = entry->tokens->network,
-                                          .ca = entry->ca,
-                                          .proxy = client->proxy,
-                                          .dns_servers = client->dns_servers,
-                                          .request = entry->request,
-                                          .limit_usec = entry->tokens->limit_usec,
-                                          .done = on_posted,
-                                          .userdata = entry },
-                        &entry->post);
+        entry->uses_basic = g_hash_table_contains(entry->tokens->basic_logins, entry->login);
+        entry->request = token_request_new(client, entry->uses_basic);
+        if (!entry->alert)
+                entry->other_request = token_request_new(client, !entry->uses_basic);
+        r = entry_post(entry);
         if (r < 0) {
                 entry_end_request(entry);
                 entry_free_if_idle(entry);
@@ -159,6 +223,7 @@ Tokens *tokens_new(Network *network, usec_t limit_usec) {
 
         tokens->network = network;
         tokens->limit_usec = limit_usec;
+        tokens->basic_logins = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
         return tokens;
 }
 
@@ -167,6 +232,7 @@ Tokens *tokens_free(Tokens *tokens) {
                 return NULL;
         while (tokens->entries.head)
                 entry_free(tokens->entries.head->data);
+        g_hash_table_unref(tokens->basic_logins);
         g_free(tokens);
         return NULL;
 }
@@ -174,7 +240,17 @@ Tokens *tokens_free(Tokens *tokens) {
 const char *tokens_find(const Tokens *tokens, const TokenClient *client) {
         const Entry *entry = entry_find(tokens, client);
 
-        return entry ? entry->token : NULL;
+        return entry && now_boottime() < entry->renew_usec ? entry->token : NULL;
+}
+
+const char *tokens_find_and_renew(Tokens *tokens, const TokenClient *client) {
+        Entry *entry = entry_find(tokens, client);
+
+        if (!entry || !entry->token)
+                return NULL;
+        if (now_boottime() >= entry->renew_usec && !entry->post)
+                (void) entry_begin_request(entry, client); /* the next caller tries again */
+        return entry->token;
 }
 
 void tokens_drop(Tokens *tokens, const TokenClient *client, const char *token) {

@@ -1,8 +1,12 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* The OAuth tokens of this node's mails, or of its probes. They stay in memory, for half of their lifetime.
- * Callers with an equal TokenClient share one token, and one request for it. */
+/* The OAuth tokens of this node's mails, or of its probes. They stay only in memory. Callers with an equal
+ * TokenClient share one token, and one request for it.
+ *
+ * The secret is sent in the form, as in Microsoft's documents, because servers disagree on its encoding in
+ * basic authentication. But some accept only the latter. So if the client of a check is rejected, the other
+ * method is tried once, and the one that works comes first from then on. */
 
 #include "senders/token-protocol.h"
 
@@ -15,7 +19,12 @@ typedef void (*token_done_t)(void *userdata, const TokenAnswer *answer);
 Tokens *tokens_new(Network *network, usec_t limit_usec); /* network: borrowed; the limit is of one request */
 Tokens *tokens_free(Tokens *tokens);                     /* after all waits have ended */
 
-const char *tokens_find(const Tokens *tokens, const TokenClient *client); /* borrowed; NULL: none is kept */
+/* Borrowed. NULL: none is kept that is in the first half of its lifetime. */
+const char *tokens_find(const Tokens *tokens, const TokenClient *client);
+/* Also finds an older token, and then requests its successor without waiting. A token for 300 s is renewed
+ * from 150 s on, and serves until 270 s if the token server fails. So an outage that takes both the token
+ * server and the target is still seen as one of the target. */
+const char *tokens_find_and_renew(Tokens *tokens, const TokenClient *client);
 /* A server has rejected the token. A newer one stays. */
 void tokens_drop(Tokens *tokens, const TokenClient *client, const char *token);
 /* Asks the token server, even if a token is kept. That one stays if the request fails. done is never called

@@ -89,7 +89,7 @@ def test_blackbox_oauth():
         "audience.test": ({"oauth_client": "c"}, "endpoint_params is not carried over"),
         "jwt.test": (None, "only the grant client_credentials"),
     })
-    assert "client_secret_post" in about_the_file(done)
+    assert "OAuth" not in about_the_file(done)
 
 
 def test_blackbox_name_that_must_not_exist():

@@ -108,11 +108,8 @@ class Result(Notices):
             del check["slower_than"]  # the timeout is the stricter limit
         if check["type"] == "http":
             check["target"] = check["target"].strip().replace(" ", "%20")
-        if check.get("oauth_url"):
-            self.note_for_all("the OAuth secret is now always sent in the form (client_secret_post); allow that "
-                              "for the client", Rank.CHANGED)
-            if check.get("insecure") or check.get("client_cert"):
-                self.note("the token server must now have a valid certificate, and gets no client certificate")
+        if check.get("oauth_url") and (check.get("insecure") or check.get("client_cert")):
+            self.note("the token server must now have a valid certificate, and gets no client certificate")
         if check.get("method") == "HEAD" and check.pop("secret_data", None):
             self.note("the request body is not carried over, because the method is HEAD")
         if check.get("method") == "GET" and not check.get("secret_data"):

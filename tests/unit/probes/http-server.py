@@ -142,6 +142,16 @@ async def answer(path, fields, writer):
         await asyncio.sleep(float(delay))
         TOKENS.append(f"t{len(TOKENS) + 1}")
         writer.write(full(f'{{"access_token": "{TOKENS[-1]}", "expires_in": {lifetime}}}'.encode()))
+    elif verb == "basic-token":  # a rejected login uses up a number, so that tests can count it
+        TOKENS.append(f"t{len(TOKENS) + 1}")
+        given = fields.get("authorization", "none")
+        if given == "Basic " + base64.b64encode(b"app:a%2Bb%3Ac%20d").decode():
+            writer.write(full(f'{{"access_token": "{TOKENS[-1]}"}}'.encode()))
+        else:
+            writer.write(full(f'{{"error": "invalid_client", "error_description": "{given}"}}'.encode(), 401, ""))
+    elif verb == "last-token":  # /last-token/LIFETIME fails from the second request on
+        TOKENS.append(f"t{len(TOKENS) + 1}")
+        writer.write(full(f'{{"access_token": "t1", "expires_in": {rest}}}'.encode(), 503 if TOKENS[1:] else 200, ""))
     elif verb == "no-tokens":
         TOKENS.clear()
         writer.write(full(b""))

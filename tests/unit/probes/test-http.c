@@ -737,6 +737,51 @@ static void test_oauth_failures(void) {
         fixture_close(&f);
 }
 
+static void test_oauth_basic(void) {
+        Check check = make_check(CHECK_HTTP, NULL);
+        Fixture f;
+
+        fixture_open(&f, &options);
+        expect_path(&f, "no-tokens", OBSERVATION_OK, "");
+        check.oauth_secret = (char *) "wrong+secret";
+        expect_with_oauth(&f, check, "basic-token", "ok", OBSERVATION_ABSTAINED,
+                        "no OAuth token: status 401: invalid_client: none; with the secret in basic "
+                        "authentication: status 401: invalid_client: Basic ***");
+        check.oauth_secret = (char *) "a+b:c d";
+        expect_with_oauth(&f, check, "basic-token", "bearer/t4", OBSERVATION_OK, "");
+        /* the next token takes one request */
+        expect_with_oauth(&f, check, "basic-token", "bearer/t5", OBSERVATION_OK, "");
+        fixture_close(&f);
+}
+
+static void turn_for(Fixture *f, usec_t usec) {
+        usec_t limit = now_boottime() + usec;
+
+        while (now_boottime() < limit)
+                g_assert_cmpint(sd_event_run(f->event, 10 * USEC_PER_MSEC), >=, 0);
+}
+
+static void test_token_outlasts_its_server(void) {
+        const Check check = make_check(CHECK_HTTP, NULL);
+        Fixture f;
+
+        fixture_open(&f, &options);
+        expect_path(&f, "no-tokens", OBSERVATION_OK, "");
+        expect_with_oauth(&f, check, "last-token/8", "bearer/t1", OBSERVATION_OK, "");
+        expect_with_oauth(&f, check, "last-token/8", "bearer/none", OBSERVATION_ABSTAINED,
+                        "no OAuth token: status 503");
+        expect_with_oauth(&f, check, "last-token/8", "bearer/t1", OBSERVATION_OK, "");
+
+        turn_for(&f, 4 * USEC_PER_SEC);
+        expect_with_oauth(&f, check, "last-token/8", "status/503", OBSERVATION_FAILED,
+                        "status 503 Service Unavailable");
+        turn_for(&f, 4 * USEC_PER_SEC);
+        expect_path(&f, "n-tokens/3", OBSERVATION_OK, "");
+        expect_with_oauth(&f, check, "last-token/8", "bearer/t1", OBSERVATION_ABSTAINED,
+                        "no OAuth token: status 503");
+        fixture_close(&f);
+}
+
 static void test_slow_token_server(void) {
         Check check = make_check(CHECK_HTTP, NULL);
         Fixture f;
@@ -1334,6 +1379,8 @@ int main(int argc, char **argv) {
         g_test_add_func("/probes/http/user", test_user);
         g_test_add_func("/probes/http/oauth", test_oauth);
         g_test_add_func("/probes/http/oauth-failures", test_oauth_failures);
+        g_test_add_func("/probes/http/oauth-basic", test_oauth_basic);
+        g_test_add_func("/probes/http/token-outlasts-its-server", test_token_outlasts_its_server);
         g_test_add_func("/probes/http/slow-token-server", test_slow_token_server);
         g_test_add_func("/probes/http/moved-with-secret", test_moved_with_secret);
         g_test_add_func("/probes/http/repeated-secret", test_repeated_secret);
