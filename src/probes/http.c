@@ -235,8 +235,7 @@ static void on_token(void *userdata, const TokenAnswer *answer) {
         http->has_waited_for_token = true;
         if (answer->token)
                 return use_token(http, answer->token);
-        /* An early repeat could lock the client out, or prolong a rate limit. */
-        http->probe->spares_target = answer->result == ATTEMPT_NEEDS_EDIT || answer->retry_after_usec > 0;
+        http->probe->spares_target = token_answer_is_refusal(answer);
         end_without_token(http, answer->problem);
 }
 
@@ -247,10 +246,14 @@ static void get_token(Http *http, const char *rejected) {
         const TokenClient client = token_client_of(http->probe);
         /* A trial is to show whether the secret still works. */
         const char *kept = http->probe->is_trial ? NULL : tokens_find_and_renew(tokens, &client);
+        const char *refusal = http->probe->is_trial ? NULL : tokens_refusal(tokens, &client);
 
         if (kept && g_strcmp0(kept, rejected) != 0)
                 use_token(http, kept);
-        else if (tokens_fetch(tokens, &client, on_token, http, &http->token_wait) < 0)
+        else if (refusal) {
+                http->probe->spares_target = true;
+                end_without_token(http, refusal);
+        } else if (tokens_fetch(tokens, &client, on_token, http, &http->token_wait) < 0)
                 end_without_token(http, TOKEN_PROBLEM "cannot start the request");
 }
 

@@ -20,6 +20,10 @@ void token_answer_clear(TokenAnswer *answer) {
         *answer = (TokenAnswer){};
 }
 
+bool token_answer_is_refusal(const TokenAnswer *answer) {
+        return answer->result == ATTEMPT_NEEDS_EDIT || answer->retry_after_usec > 0;
+}
+
 /* ---- the request ---- */
 
 static void append_parameter(GString *form, const char *name, const char *value) {

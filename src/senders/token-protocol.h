@@ -28,6 +28,8 @@ typedef struct TokenAnswer {
         bool rejects_client; /* perhaps only because of where the secret was */
 } TokenAnswer;
 void token_answer_clear(TokenAnswer *answer);
+/* An early repeat could lock the client out, or prolong a rate limit. */
+bool token_answer_is_refusal(const TokenAnswer *answer);
 
 /* The secret is in basic authentication, or else in the form (RFC 6749 section 2.3.1). */
 HttpRequest *token_request_new(const TokenClient *client, bool uses_basic);

@@ -7,6 +7,9 @@
 #include "net/clock.h"
 #include "senders/http-post.h"
 
+#define PAUSE_USEC (10 * USEC_PER_SEC)
+#define PAUSE_MAX_USEC USEC_PER_MINUTE /* a longer Retry-After would leave the checks blind */
+
 struct Tokens {
         Network *network;
         usec_t limit_usec;
@@ -14,7 +17,7 @@ struct Tokens {
         GHashTable *basic_logins; /* the Entry.login of each client that needs basic authentication */
 };
 
-/* Exists while it has a token or a request. */
+/* Exists while it has a token, a refusal or a request. */
 typedef struct Entry {
         GList link;
         Tokens *tokens;
@@ -26,6 +29,9 @@ typedef struct Entry {
         char *token;
         usec_t renew_usec; /* CLOCK_BOOTTIME */
         sd_event_source *expiry;
+
+        char *refusal; /* see tokens_refusal() */
+        sd_event_source *pause;
 
         HttpRequest *request;
         bool uses_basic;
@@ -68,6 +74,11 @@ static void entry_forget_token(Entry *entry) {
         entry->expiry = sd_event_source_disable_unref(entry->expiry);
 }
 
+static void entry_end_pause(Entry *entry) {
+        g_clear_pointer(&entry->refusal, g_free);
+        entry->pause = sd_event_source_disable_unref(entry->pause);
+}
+
 static void entry_end_request(Entry *entry) {
         entry->post = http_post_free(entry->post);
         entry->request = http_request_free(entry->request);
@@ -78,6 +89,7 @@ static void entry_end_request(Entry *entry) {
 static void entry_free(Entry *entry) {
         g_queue_unlink(&entry->tokens->entries, &entry->link);
         entry_forget_token(entry);
+        entry_end_pause(entry);
         entry_end_request(entry);
         (void) secret_free(entry->key);
         (void) alert_free(entry->alert);
@@ -89,7 +101,7 @@ static void entry_free(Entry *entry) {
 }
 
 static void entry_free_if_idle(Entry *entry) {
-        if (!entry->token && !entry->post)
+        if (!entry->token && !entry->refusal && !entry->post)
                 entry_free(entry);
 }
 
@@ -125,6 +137,20 @@ static void entry_keep(Entry *entry, const TokenAnswer *answer) {
                 entry->token = g_strdup(answer->token);
 }
 
+static int on_paused(sd_event_source *source, uint64_t usec, void *userdata) {
+        entry_end_pause(userdata);
+        entry_free_if_idle(userdata);
+        return 0;
+}
+
+static void entry_pause(Entry *entry, const TokenAnswer *answer) {
+        const usec_t pause = MIN(answer->retry_after_usec ?: PAUSE_USEC, PAUSE_MAX_USEC);
+
+        if (sd_event_add_time(entry->tokens->network->event, &entry->pause, CLOCK_BOOTTIME,
+                            now_boottime() + pause, 10 * USEC_PER_MSEC, on_paused, entry) >= 0)
+                entry->refusal = g_strdup(answer->problem);
+}
+
 static TokenAnswer answer_of(const Entry *entry, const HttpPostOutcome *outcome) {
         if (!outcome->head) /* whatever became of the request, no mail was sent */
                 return (TokenAnswer){ .result = ATTEMPT_UNREACHED,
@@ -140,8 +166,11 @@ static void entry_answer(Entry *entry, const TokenAnswer *answer) {
         for (const GList *link = waits.head; link; link = link->next)
                 ((TokenWait *) link->data)->queue = &waits;
         entry_end_request(entry);
+        entry_end_pause(entry);
         if (answer->token)
                 entry_keep(entry, answer);
+        else if (!entry->alert && token_answer_is_refusal(answer))
+                entry_pause(entry, answer);
         entry_free_if_idle(entry);
 
         while (waits.head) {
@@ -248,9 +277,15 @@ const char *tokens_find_and_renew(Tokens *tokens, const TokenClient *client) {
 
         if (!entry || !entry->token)
                 return NULL;
-        if (now_boottime() >= entry->renew_usec && !entry->post)
+        if (now_boottime() >= entry->renew_usec && !entry->post && !entry->refusal)
                 (void) entry_begin_request(entry, client); /* the next caller tries again */
         return entry->token;
+}
+
+const char *tokens_refusal(const Tokens *tokens, const TokenClient *client) {
+        const Entry *entry = entry_find(tokens, client);
+
+        return entry ? entry->refusal : NULL;
 }
 
 void tokens_drop(Tokens *tokens, const TokenClient *client, const char *token) {

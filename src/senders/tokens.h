@@ -25,6 +25,9 @@ const char *tokens_find(const Tokens *tokens, const TokenClient *client);
  * from 150 s on, and serves until 270 s if the token server fails. So an outage that takes both the token
  * server and the target is still seen as one of the target. */
 const char *tokens_find_and_renew(Tokens *tokens, const TokenClient *client);
+/* The problem of a check's last request, while the token server is left alone after it; else NULL. Otherwise
+ * each of a hundred checks would send the same wrong secret. Borrowed. */
+const char *tokens_refusal(const Tokens *tokens, const TokenClient *client);
 /* A server has rejected the token. A newer one stays. */
 void tokens_drop(Tokens *tokens, const TokenClient *client, const char *token);
 /* Asks the token server, even if a token is kept. That one stays if the request fails. done is never called

@@ -744,9 +744,10 @@ static void test_oauth_basic(void) {
         fixture_open(&f, &options);
         expect_path(&f, "no-tokens", OBSERVATION_OK, "");
         check.oauth_secret = (char *) "wrong+secret";
-        expect_with_oauth(&f, check, "basic-token", "ok", OBSERVATION_ABSTAINED,
-                        "no OAuth token: status 401: invalid_client: none; with the secret in basic "
-                        "authentication: status 401: invalid_client: Basic ***");
+        for (unsigned i = 0; i < 3; i++) /* only the first probe asks */
+                expect_with_oauth(&f, check, "basic-token", "ok", OBSERVATION_ABSTAINED,
+                                "no OAuth token: status 401: invalid_client: none; with the secret in basic "
+                                "authentication: status 401: invalid_client: Basic ***");
         check.oauth_secret = (char *) "a+b:c d";
         expect_with_oauth(&f, check, "basic-token", "bearer/t4", OBSERVATION_OK, "");
         /* the next token takes one request */
