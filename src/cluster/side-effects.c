@@ -266,6 +266,34 @@ static void compare_page(Comparison *c, const Page *old, const Page *page) {
         advise(c, limit, PAGE_LIMIT_REMEDY, remedy_of(REMEDY_EDIT_PAGE, page->name));
 }
 
+static bool have_same_root(const Page *a, const Page *b) {
+        const char *x = url_split(a->url ?: "", LOGIN_LIKELY).host,
+                   *y = url_split(b->url ?: "", LOGIN_LIKELY).host;
+        const size_t n = strcspn(x, "/");
+
+        return page_is_at_root(a) && page_is_at_root(b) && n == strcspn(y, "/") &&
+               g_ascii_strncasecmp(x, y, n) == 0;
+}
+
+static bool has_new_url(const Comparison *c, const Page *page) {
+        const Page *old = value_object(c->before, RECORD_PAGE, page->id);
+
+        return !old || g_strcmp0(old->url, page->url) != 0;
+}
+
+/* Of the pages with one host, the first gets its root. */
+static void compare_root(Comparison *c, const GPtrArray *pages, const Page *page) {
+        FOREACH (const Page, first, pages) {
+                if (!have_same_root(first, page))
+                        continue;
+                if (first != page && (has_new_url(c, first) || has_new_url(c, page)))
+                        say(c, g_strdup_printf("the URL of page %s shows page %s, which has the same host; "
+                                               "give one of them another URL",
+                                               page->name, first->name));
+                return;
+        }
+}
+
 static void compare_pages(Comparison *c) {
         g_autoptr(GPtrArray) pages = value_in_order(c->after, RECORD_PAGE);
         const Page none = {};
@@ -275,6 +303,7 @@ static void compare_pages(Comparison *c) {
 
                 if (page_may_differ(c, old, page))
                         compare_page(c, old, page);
+                compare_root(c, pages, page);
         }
 }
 

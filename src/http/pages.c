@@ -129,6 +129,8 @@ static void copy_discard(PageCopy *copy) {
                 copy->is_outdated = true;
         else if (strv_has(copy->pages->names, copy->name))
                 copy_refresh(copy);
+        else
+                copy->refresh.ended_usec = 0; /* a removed page may be back */
 }
 
 static void on_page(void *userdata, const ClientError *error, const Answer *answer) {
@@ -218,21 +220,26 @@ static char *host_of(const char *url, int *ret_port) {
         return ascii;
 }
 
-/* The name of the page at the root of the request's host, or NULL. Proxies may drop or add the port. */
+/* The name of the page at the root of the request's host, or NULL. Proxies may drop or add the port, so
+ * a missing one matches any. But a page with the same port comes first. */
 static const char *find_root(const HttpPages *pages, const Request *request) {
         g_autofree char *url = g_strconcat("http://", request_header(request, "Host"), NULL);
         int port, own_port;
         g_autofree char *host = host_of(url, &port);
+        const char *similar = NULL;
 
         FOREACH (const Page, page, pages->roots) {
                 g_autofree char *own = host_of(page->url, &own_port);
 
-                if (host && own && g_ascii_strcasecmp(host, own) == 0 &&
-                                (port < 0 || own_port < 0 || port == own_port) &&
-                                strv_has(pages->names, page->name))
+                if (!host || !own || g_ascii_strcasecmp(host, own) != 0 ||
+                                !strv_has(pages->names, page->name))
+                        continue;
+                if (port == own_port)
                         return page->name;
+                if (!similar && (port < 0 || own_port < 0))
+                        similar = page->name;
         }
-        return NULL;
+        return similar;
 }
 
 /* Pages may be named "api" or "badge", but they have no such files. */

@@ -247,6 +247,16 @@ def check_page_at_root(node, root):
     assert '"name":"shop"' in visit("/api/v2/status.json")[1] and '"name":"api"' in visit("/api/api/v2/status.json")[1]
     assert {visit(path)[0] for path in ("/feed.atom", "/badge/job.svg", "/shop/", "/public/")} == {200}
     assert visit("/x")[0] == visit("/", "example.org")[0] == visit("/feed.atom", "example.org")[0] == 404
+
+    warning = "the URL of page shop shows page api"
+    assert warning in node.quctl("page", "edit", "api", "--url=http://STATUS.example.org/").stderr
+    wait_for("the first page of the host", lambda: 'lang="en"' in visit("/")[1])
+    assert warning not in node.quctl("page", "edit", "shop", "--url=https://status.example.org:8443").stderr
+    wait_for("the page with the port", lambda: 'lang="fr"' in visit("/", "status.example.org.:8443")[1])
+    node.quctl("page", "remove", "api")
+    wait_for("no removed page", lambda: visit("/api/")[0] == 404)
+    node.quctl("page", "add", "api")
+    assert wait_for("the page is back", lambda: {visit("/api/")[0]} - {404}) == {200}
     node.quctl("page", "edit", "shop", "--url=https://status.example.org/shop/", "--group=A, B=")
     wait_for("no page at the root", lambda: visit("/")[0] == 404)
 
