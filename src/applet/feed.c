@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-/* Each host has a link, and normally only the link in use is started. If that fails or lacks a quorum, the
- * next one is started beside it, and so on in turn. A link that has failed retries by itself, so the feed
- * takes the first host that returns. */
+/* Each host has a link, and normally only the link in use is started. If that fails, is slow to connect or
+ * lacks a quorum, the next one is started beside it, and so on in turn. A link that has failed retries by
+ * itself, so the feed takes the first host that returns. */
 
 #include "applet/feed.h"
 
@@ -13,7 +13,8 @@
 #include "client/ssh.h"
 #include "client/summary.h"
 
-#define UPDATE_MSEC 100 /* a burst of signals costs one pass over the checks in this time */
+#define UPDATE_MSEC 100      /* a burst of signals costs one pass over the checks in this time */
+#define HEAD_START_MSEC 5000 /* before the next link; ssh has no time limit for a login that hangs */
 
 /* The later, the better. */
 typedef enum LinkState { LINK_STOPPED, LINK_FAILED, LINK_CONNECTING, LINK_NO_QUORUM, LINK_WELL } LinkState;
@@ -21,7 +22,8 @@ typedef enum LinkState { LINK_STOPPED, LINK_FAILED, LINK_CONNECTING, LINK_NO_QUO
 typedef struct Link {
         Feed *feed;
         char *where;
-        ClientLoop *loop; /* NULL: it is stopped */
+        ClientLoop *loop;    /* NULL: it is stopped */
+        unsigned head_start; /* a timer; 0: it is over */
         bool connected;
 } Link;
 
@@ -104,11 +106,20 @@ static void on_idle(void *userdata) {
         }
 }
 
+static gboolean on_head_start_over(void *userdata) {
+        Link *link = userdata;
+
+        link->head_start = 0;
+        update_soon(link->feed);
+        return G_SOURCE_REMOVE;
+}
+
 static void link_start(Link *link) {
         static const ClientObserver client_observer = { .frugal = true, .changed = on_changed };
         const ClientOptions options = { .way = link->feed->way, .where = link->where, .on_desktop = true };
 
         link->connected = false;
+        link->head_start = g_timeout_add(HEAD_START_MSEC, on_head_start_over, link);
         link->loop = client_loop_new(&options, &client_observer, on_idle, link);
         /* Input and drawing come first. A long list is read between frames. */
         client_loop_set_priority(link->loop, G_PRIORITY_DEFAULT_IDLE);
@@ -119,6 +130,7 @@ static void link_stop(Link *link) {
         if (link == link->feed->used)
                 link->feed->observer->disconnecting(link->feed->userdata);
         link->loop = client_loop_free(link->loop);
+        g_clear_handle_id(&link->head_start, g_source_remove);
 }
 
 /* ---- the choice of a link ---- */
@@ -145,11 +157,18 @@ static void use_best_link(Feed *feed) {
         link_set_polling(best);
 }
 
+static bool awaits_a_link(const Feed *feed) {
+        for (const Link *link = feed->links; link < feed->links + feed->n_links; link++)
+                if (link_state(link) == LINK_CONNECTING && link->head_start != 0)
+                        return true;
+        return false;
+}
+
 static void start_and_stop_links(Feed *feed) {
         Link *next = find_link(feed, LINK_STOPPED);
 
         if (link_state(feed->used) != LINK_WELL) {
-                if (next && !find_link(feed, LINK_CONNECTING))
+                if (next && !awaits_a_link(feed))
                         link_start(next);
                 return;
         }

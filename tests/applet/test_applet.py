@@ -143,9 +143,10 @@ def test_on_the_system_bus(d):
 
 @on_a_desktop
 def test_tries_its_hosts_in_turn(d):
-    """This ssh reaches one bus under every name, unless a file says that the host is dead."""
+    """This ssh reaches one bus under every name, unless a file says that the host is dead, or that the login hangs."""
     (d.base / "ssh").write_text(
         f"#!/bin/sh\nshift $(($# - 2))\n[ -e {d.base}/$1.dead ] && echo \"$1 is dead\" >&2 && exit 255\n"
+        f"[ -e {d.base}/$1.hangs ] && exec cat >/dev/null 3>&1\n"
         f"echo $$ >{d.base}/$1.pid\nexec systemd-stdio-bridge --bus-path={d.system.address}\n")
     (d.base / "ssh").chmod(0o755)
     d.env["PATH"] = f"{d.base}:{d.env['PATH']}"
@@ -189,6 +190,12 @@ def test_tries_its_hosts_in_turn(d):
         assert d.line("headline") == "No monitoring through a, b, c"
         (d.base / "a.dead").unlink()
         wait_until("the first that returns", lambda: uses("a"))
+
+        d.end()
+        (d.base / "a.hangs").touch()
+        (d.base / "b.dead").unlink()
+        d.start()
+        wait_until("the host after one that hangs", lambda: uses("b"))
 
 
 @on_a_desktop
