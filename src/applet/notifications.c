@@ -118,6 +118,9 @@ static void lack_connection(Notifications *notifications) {
         const bool is_new =
                         notifications->absence_due_usec == 0 || notifications->absence != summary->absence;
 
+        /* That this computer has gone offline too is no recovery. */
+        if (notifications->connection == TROUBLE_SHOWN && notifications->absence == ABSENCE_NO_ANSWER)
+                return;
         if (is_new) {
                 forget_trouble(notifications, ID_CONNECTION, &notifications->connection);
                 notifications->absence = summary->absence;

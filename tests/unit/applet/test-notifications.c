@@ -602,6 +602,14 @@ static void test_own_state_is_quiet(void) {
         w.absence = ABSENCE_NO_ANSWER;
         AFTER(&w, USEC_PER_MINUTE, "No monitoring through alpha");
         g_assert_cmpint(w.urgency, ==, URGENCY_URGENT);
+
+        w.absence = ABSENCE_OFFLINE; /* that does not end the alarm */
+        AFTER(&w, USEC_PER_HOUR, "No monitoring through alpha");
+        w.absence = ABSENCE_NO_ANSWER;
+        AFTER(&w, USEC_PER_HOUR, "No monitoring through alpha");
+        g_assert_cmpuint(w.n_banners, ==, 1);
+        w.problem = NULL;
+        AFTER(&w, 0, "The connection is restored");
 }
 
 static void set_detail(World *w, const char *detail) {
