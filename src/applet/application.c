@@ -145,8 +145,8 @@ static void on_disconnecting(void *userdata) {
 static void on_woken(void *userdata, bool has_slept) {
         const Applet *applet = userdata;
 
-        feed_set_network(applet->feed, wake_has_network());
-        if (has_slept || wake_has_network())
+        feed_set_network(applet->feed, wake_network());
+        if (has_slept || wake_network() != NETWORK_NO_ROUTE)
                 feed_wake(applet->feed, has_slept);
 }
 
@@ -162,7 +162,7 @@ static void follow(Applet *applet, ClientWay way, const char *where) {
         applet->notifications = notifications_new(&sink, applet);
         applet->feed = feed_new(applet->board, way, where, &observer, applet);
         feed_set_live(applet->feed, applet->window != NULL);
-        feed_set_network(applet->feed, wake_has_network());
+        feed_set_network(applet->feed, wake_network());
         g_free(applet->hosts);
         applet->hosts = way == CLIENT_HOST ? g_strdup(where) : NULL;
 }

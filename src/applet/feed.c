@@ -36,8 +36,8 @@ struct Feed {
         size_t n_links;
         Link *used; /* it is never stopped */
         unsigned timer;
+        Network network;
         bool live;
-        bool has_network;
         bool is_unchosen;
 };
 
@@ -179,13 +179,16 @@ static void start_and_stop_links(Feed *feed) {
 
 /* ---- the board ---- */
 
-/* Neither sign is enough alone. A network may lack a default route, and ssh also calls the network
- * unreachable if it has tried the IPv6 address of a dead host last. */
+/* The route and the error of ssh must agree. A working network may lack a default route, and ssh also calls
+ * the network unreachable if it has tried the IPv6 address of a dead host last. A portal causes any
+ * error. */
 static Absence absence_of(const Feed *feed) {
         if (feed->is_unchosen)
                 return ABSENCE_UNCHOSEN;
-        if (feed->has_network || feed->way != CLIENT_HOST)
+        if (feed->network == NETWORK_ONLINE || feed->way != CLIENT_HOST)
                 return ABSENCE_NO_ANSWER;
+        if (feed->network == NETWORK_PORTAL)
+                return ABSENCE_OFFLINE;
         for (const Link *link = feed->links; link < feed->links + feed->n_links; link++)
                 if (!ssh_fits_offline(link_problem(link)))
                         return ABSENCE_NO_ANSWER;
@@ -264,7 +267,7 @@ Feed *feed_new(Board *board, ClientWay way, const char *where, const FeedObserve
 
         assert(hosts || way != CLIENT_HOST);
 
-        *feed = (Feed){ board, observer, userdata, way, .used = feed->links, .has_network = true };
+        *feed = (Feed){ board, observer, userdata, way, .used = feed->links };
         feed->n_links = hosts ? g_strv_length(hosts) : 1;
         for (size_t i = 0; i < feed->n_links; i++)
                 feed->links[i] = (Link){ feed, g_strdup(hosts ? hosts[i] : where) };
@@ -303,8 +306,8 @@ void feed_refresh(Feed *feed) {
                         link_refresh(link);
 }
 
-void feed_set_network(Feed *feed, bool has_network) {
-        feed->has_network = has_network;
+void feed_set_network(Feed *feed, Network network) {
+        feed->network = network;
         update_soon(feed);
 }
 

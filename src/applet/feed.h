@@ -5,6 +5,7 @@
  * feed reconnects automatically. Of several hosts, it uses one for as long as that has a quorum. */
 
 #include "applet/board.h"
+#include "applet/wake.h"
 #include "client/client.h"
 
 typedef struct FeedObserver {
@@ -20,7 +21,7 @@ Feed *feed_free(Feed *feed);
 
 void feed_set_live(Feed *feed, bool live); /* whether to poll values without signals; initially false */
 void feed_refresh(Feed *feed);             /* reads or connects now */
-void feed_set_network(Feed *feed, bool has_network); /* initially true */
+void feed_set_network(Feed *feed, Network network); /* initially NETWORK_ONLINE */
 /* The daemon is only the default. Until it has answered, its absence is no trouble. */
 void feed_set_unchosen(Feed *feed);
 /* After sleep or a change of the network, connects again if that may help. */

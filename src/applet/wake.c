@@ -27,8 +27,16 @@ static void on_network(GNetworkMonitor *monitor, gboolean is_available, const Wa
         wake->woken(wake->userdata, /* has_slept= */ false);
 }
 
-bool wake_has_network(void) {
-        return g_network_monitor_get_network_available(g_network_monitor_get_default());
+static void on_connectivity(GNetworkMonitor *monitor, GParamSpec *property, const Wake *wake) {
+        wake->woken(wake->userdata, /* has_slept= */ false);
+}
+
+Network wake_network(void) {
+        GNetworkMonitor *monitor = g_network_monitor_get_default();
+
+        if (g_network_monitor_get_connectivity(monitor) == G_NETWORK_CONNECTIVITY_PORTAL)
+                return NETWORK_PORTAL;
+        return g_network_monitor_get_network_available(monitor) ? NETWORK_ONLINE : NETWORK_NO_ROUTE;
 }
 
 Wake *wake_new(wake_t woken, void *userdata) {
@@ -42,6 +50,8 @@ Wake *wake_new(wake_t woken, void *userdata) {
                                 G_DBUS_SIGNAL_FLAGS_NONE, on_sleep, wake, NULL);
         }
         g_signal_connect(g_network_monitor_get_default(), "network-changed", G_CALLBACK(on_network), wake);
+        g_signal_connect(g_network_monitor_get_default(), "notify::connectivity",
+                        G_CALLBACK(on_connectivity), wake);
         return wake;
 }
 

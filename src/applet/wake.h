@@ -5,10 +5,16 @@
 
 #include <stdbool.h>
 
+typedef enum Network {
+        NETWORK_ONLINE,
+        NETWORK_NO_ROUTE, /* there is no default route */
+        NETWORK_PORTAL    /* it waits for a login in the browser, as in a hotel */
+} Network;
+
 typedef struct Wake Wake;
 typedef void (*wake_t)(void *userdata, bool has_slept);
 
 Wake *wake_new(wake_t woken, void *userdata);
 Wake *wake_free(Wake *wake);
 
-bool wake_has_network(void); /* there is a default route */
+Network wake_network(void);

@@ -404,7 +404,7 @@ static void assert_login(const char *output, const char *shown, bool is_denied, 
         g_assert_cmpstr(board->summary.troubles[TROUBLE_CONNECTION].text, ==, shown);
         g_assert_cmpint(client_is_denied(feed_client(feed)), ==, is_denied);
 
-        feed_set_network(feed, /* has_network= */ false);
+        feed_set_network(feed, NETWORK_NO_ROUTE);
         if (absence == ABSENCE_OFFLINE)
                 wait_until(board->summary.absence == ABSENCE_OFFLINE);
 
@@ -422,6 +422,8 @@ static void assert_login(const char *output, const char *shown, bool is_denied, 
         }
         wait_until(n_logins(log) >= 2);
         g_assert_cmpint(board->summary.absence, ==, absence);
+        feed_set_network(feed, NETWORK_PORTAL);
+        wait_until(board->summary.absence == ABSENCE_OFFLINE);
 
         feed_free(feed);
         g_assert_true(g_setenv("PATH", path, /* overwrite= */ TRUE));
