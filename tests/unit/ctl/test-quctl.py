@@ -429,10 +429,10 @@ class Lists(Case):
 class Init(Case):
     def test_made_secret(self):
         self.daemon()
-        text = self.out("init", "--advertise", "alpha:9901")
-        for part in (SELF, FINGERPRINT, "/etc/quptime", "alpha:9901", "made-secret-made-secret"):
+        text = self.out("init", "--advertise", "192.0.2.1:9901")
+        for part in (SELF, FINGERPRINT, "/etc/quptime", "192.0.2.1:9901", "made-secret-made-secret"):
             self.assertIn(part, text)
-        self.assertEqual(self.last("Init"), [{"advertise": {"s": "alpha:9901"}}])
+        self.assertEqual(self.last("Init"), [{"advertise": {"s": "192.0.2.1:9901"}}])
 
     def test_all_options(self):
         self.daemon("--given-secret")
