@@ -10,6 +10,8 @@ import { showMessage } from "../ui/messages.js";
 import { badge, button, callout, icon, item } from "../ui/parts.js";
 import { secondsText, timeText } from "../ui/words.js";
 
+const SLACK_SECONDS = 10; // the time and the incidents are read one after the other
+
 export const incompleteHistory = () =>
     callout("notice", "This node lacks a part of the history, which counts as not observed.");
 
@@ -36,9 +38,19 @@ async function reinstate(incident) {
     showMessage("The outage counts again.");
 }
 
+/**
+ * If one outage was observed throughout and is not withdrawn, only maintenance keeps time from counting as down.
+ * @param {Row} incident
+ * @param {number} seconds from its start to its end
+ */
+function isPartlyPlanned({ outages, at_least: atLeast, withdrawn, down }, seconds) {
+    return outages === 1 && !atLeast && withdrawn === 0 && seconds - down > SLACK_SECONDS;
+}
+
 /** @param {Row} incident @param {string} now @returns {{tone: Tone, text: string}} */
 function describe(incident, now) {
-    const length = secondsText(Math.max(Date.parse(incident.end || now) - Date.parse(incident.start), 0) / 1000);
+    const seconds = Math.max(Date.parse(incident.end || now) - Date.parse(incident.start), 0) / 1000;
+    const length = secondsText(seconds);
     if (incident.kind === "unstable")
         return { tone: "notice", text: `unstable for ${length}` };
     if (incident.kind !== "outage")
@@ -47,6 +59,8 @@ function describe(incident, now) {
         return { tone: "dim", text: `false alarm of ${length}` };
     if (incident.planned)
         return { tone: "dim", text: `down in maintenance for ${length}` };
+    if (isPartlyPlanned(incident, seconds))
+        return { tone: "bad", text: `down for ${length}, ${secondsText(incident.down)} of it outside maintenance` };
     return { tone: "bad", text: `down for ${secondsText(incident.down, incident.at_least)}` };
 }
 
