@@ -74,6 +74,8 @@ export function scheduleText(schedule) {
 
 /** @param {Row} values of the form @returns {Row} the fields for the daemon */
 function windowOf({ when, days, time, zone, ...fields }) {
+    if (!fields.all && !fields.checks && !fields.tags)
+        throw Object.assign(new Error("choose checks, tags or all checks"), { field: "checks" });
     if (when === "later" && !fields.start)
         throw Object.assign(new Error("enter a date and a time"), { field: "start" });
     if (repeatsSimply({ when, days }))
