@@ -8,6 +8,7 @@ const TYPES = { critical: "error", warning: "warning" };
 
 const shell = /** @type {Window} */ (top).document; // Cockpit's own page, which has the same origin
 let outage = "";
+let lastSignal = "";
 
 function markTab() {
     const end = shell.title.startsWith(MARK) ? shell.title.lastIndexOf(SEPARATOR) + SEPARATOR.length : 0;
@@ -18,8 +19,15 @@ function markTab() {
 new MutationObserver(() => outage && !shell.title.startsWith(MARK) && markTab())
     .observe(shell.head, { childList: true, subtree: true });
 
-/** @param {string} severity @param {string} title */
+/**
+ * For each notification, Cockpit draws its menu and sets the address of this page again. So only a change is sent.
+ * @param {string} severity
+ * @param {string} title
+ */
 export function signal(severity, title) {
+    if (lastSignal === severity + title)
+        return;
+    lastSignal = severity + title;
     const type = TYPES[severity];
     cockpit.transport.control("notify", { page_status: type ? { type, title } : null });
     outage = severity === "critical" ? title : "";
