@@ -166,7 +166,8 @@ class CockpitPage(Browser):
                 if (input(name))
                     set(input(name), typed(name, value));
                 field(name).querySelectorAll("[type=search]").forEach(search => set(search, value[0]));
-                chips(name).filter(chip => value.includes(chip.dataset.key)).forEach(chip => chip.click());
+                chips(name).filter(chip => value.includes(chip.dataset.key) && !chip.control.checked)
+                    .forEach(chip => chip.click());
             }
             untick.forEach(name => chips("alert_ids").find(chip => chip.dataset.key == name).click());
             return true;""", values=values)
