@@ -131,7 +131,8 @@ static bool is_healthy(const CheckInfo *check, const ClusterReading *list) {
         g_autoptr(GPtrArray) problems = problem_list_new();
 
         problems_of_check(check, list, /* causes= */ NULL, problems);
-        return check_group(check) == GROUP_UP && problems->len == 0 && list_length(check->holds) == 0;
+        return check_group(check) == GROUP_UP && problems->len == 0 && list_length(check->holds) == 0 &&
+               !text_is_set(check->detail); /* a probe has just failed */
 }
 
 /* One line. The page of the check has the rest. */
