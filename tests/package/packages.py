@@ -82,8 +82,9 @@ def booted(suite, n, *folders, **environment):
     As on a user's host, apt also installs the recommended packages."""
     with bare_system(suite) as root:
         (root / "etc/apt/apt.conf.d/zz-defaults").write_text('APT::Install-Recommends "true";\n')
-        (root / "etc/apt/preferences.d/no-gnome").write_text(  # the applet's recommendation needs all of GNOME Shell
-            "Package: gnome-shell-extension-appindicator\nPin: version *\nPin-Priority: -1\n")
+        (root / "etc/apt/preferences.d/no-desktop").write_text(  # each recommendation of the applet needs one
+            "Package: gnome-shell-extension-appindicator plasma-workspace xfce4-panel cinnamon mate-panel lxqt-panel "
+            "lxpanel budgie-core waybar\nPin: version *\nPin-Priority: -1\n")
         run("cp", "-r", *folders, root / "srv")
         for folder in folders:
             run(DEBIAN_ROOT, root, folder, "sh", "-ec",
