@@ -53,9 +53,24 @@ static void repair(Sim *sim) {
         await(sim, is_not_marked, STEADY_USEC, "the end of the mark");
 }
 
+/* The mark can be turned off only if the version of every member is known. */
+static bool all_members_run(Sim *sim) {
+        size_t n;
+        Record *const *peers = value_slice(sim->oracle->newest, RECORD_PEER, &n);
+
+        for (size_t i = 0; i < n; i++) {
+                const SimNode *node = sim_find(sim, peers[i]->id);
+
+                if (!node || !node->core)
+                        return false;
+        }
+        return true;
+}
+
 static void stop_watching(Sim *sim) {
         static const char *const edits[] = { "{\"unstable\":\"off\"}", "{\"disabled\":true}", NULL };
-        const char *edit = edits[sim_random(sim, G_N_ELEMENTS(edits))];
+        const size_t lot = sim_random(sim, G_N_ELEMENTS(edits));
+        const char *edit = edits[all_members_run(sim) ? lot : MAX(lot, 1)];
 
         g_hash_table_add(sim->removable, g_strdup(SCENE_CHECK));
         scene_change(sim, edit ? CHANGE_EDIT : CHANGE_REMOVE, "check", SCENE_CHECK, edit);
