@@ -100,7 +100,7 @@ TESTS = {
         "includes.py", "client", "src/ctl/verb.c:2", "over the bus only", args=[ORDER]
     ),
     "an applet that uses code for terminals": in_tree(
-        "includes.py", "applet", "src/applet/window.c:3", "only applet and base and model and client", args=[ORDER]
+        "includes.py", "applet", "src/applet/window.c:3", "only applet and base and model and problems", args=[ORDER]
     ),
     "a file without licence": in_tree("spdx.py", "spdx", "src/nameless.c:1: no line"),
     "a script without licence": in_tree("spdx.py", "spdx", "src/script:1: no line"),
