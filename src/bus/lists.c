@@ -235,7 +235,7 @@ static RecentResults *make_recent_results(Manager *manager, const char *check_id
 
 int list_recent_probes(const Request *request, sd_bus_error *reterr) {
         _cleanup_(recent_filter_freep) RecentFilter *filter = NULL;
-        g_autoptr(GPtrArray) rows = object_list_new(&recent_results_type);
+        g_autoptr(GPtrArray) rows = g_ptr_array_new_with_free_func(recent_results_free_item);
         g_autofree char *error = NULL;
 
         if (codec_decode_as(&recent_filter_type, request->dictionary->str, request->dictionary->len,

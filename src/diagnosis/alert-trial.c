@@ -64,7 +64,7 @@ static void reply_if_complete(AlertTrial *trial) {
         const TestResult result = {
                 .alert = trial->alert->name, .delivered = trial->all_delivered, .answer = trial->answer->str
         };
-        g_autoptr(GPtrArray) results = object_list_new(&test_result_type);
+        g_autoptr(GPtrArray) results = g_ptr_array_new_with_free_func(test_result_free_item);
 
         if (trial->attempts->len > 0)
                 return;
