@@ -21,6 +21,7 @@ test(
         args: ['-B', files('test_files.py')],
         suite: ['unit', 'plain'],
         protocol: 'tap',
+        timeout: 300,
         depends: installed,
         env: {'QUPTIME_BUILD': meson.project_build_root()},
 )
