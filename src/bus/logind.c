@@ -38,6 +38,8 @@ static void retry(Logind *logind) {
 }
 
 static void warn_once(Logind *logind, const char *reason) {
+        if (sd_bus_is_open(logind->bus) <= 0)
+                return; /* the loss of the bus has its own message */
         if (!logind->has_warned)
                 journal_event(EVENT_WARNING, NULL,
                                 "Cannot delay shutdowns, so a reboot of this host may be reported as DOWN: "
