@@ -158,6 +158,18 @@ def test_tries_its_hosts_in_turn(d):
     def uses(host):
         return d.line("host") == host and d.line("figures")
 
+    def enter_hosts():
+        """A new window loses the keys that come before its entry has the focus. So this can be repeated."""
+        settings = d.base / ".config/quptime-applet/settings.ini"
+        d.keys("ctrl+comma")
+        wait_until("the preferences", lambda: d.window(title="Preferences"))
+        for _ in range(2):
+            d.keys("ctrl+a", "a", "comma", "space", "b", "comma", "c", title="Preferences")
+        (d.base / "c.pid").unlink(missing_ok=True)  # of an attempt that saved only "c"
+        d.keys("Escape", title="Preferences")  # without Enter
+        wait_until("closed preferences", lambda: d.window(title="Preferences") is None)
+        return settings.exists() and "Host=a, b,c\n" in settings.read_text()
+
     d.shell.terminate()  # and its tray
     d.shell.wait()
     d.system.start()
@@ -167,9 +179,7 @@ def test_tries_its_hosts_in_turn(d):
         d.start("--system")
         wait_until("the daemon", lambda: "quctl init" in d.line("troubles"))
         cluster.nodes[0].init(cluster.secret)
-        d.keys("ctrl+comma")
-        wait_until("the preferences", lambda: d.window(title="Preferences"))
-        d.keys("a", "comma", "space", "b", "comma", "c", "Escape", title="Preferences")  # without Enter
+        wait_until("the saved hosts", enter_hosts, every=1)
         wait_until("the second host", lambda: uses("b"))
         assert not (d.base / "c.pid").exists()
 
