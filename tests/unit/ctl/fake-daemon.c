@@ -167,9 +167,9 @@ static const char *truth(bool value) {
 }
 
 static char *answer_init(void) {
-        return g_strdup_printf(
-                        "{\"node_id\":\"" SELF "\",\"fingerprint\":\"" FINGERPRINT
-                        "\",\"directory\":\"/etc/quptime\",\"advertise\":\"192.0.2.1:9901\",\"secret\":\"%s\"}",
+        return g_strdup_printf("{\"node_id\":\"" SELF "\",\"fingerprint\":\"" FINGERPRINT
+                               "\",\"directory\":\"/etc/"
+                               "quptime\",\"advertise\":\"192.0.2.1:9901\",\"secret\":\"%s\"}",
                         opt_given_secret ? "" : "made-secret-made-secret");
 }
 
