@@ -15,7 +15,7 @@
 typedef void *show_t(Bus *bus, const void *object);
 show_t show_check, show_alert, show_peer, show_window, show_page;
 extern const ObjectType page_info_type; /* a Page without the parts that are too large for signals */
-/* Two parts of show_check(), for a row that needs no more. Call them in this order. */
+/* Two steps of show_check(), for a row with only the state and the holds. Call them in this order. */
 void show_check_state(Bus *bus, const Check *check, CheckInfo *info);
 void show_check_holds(Bus *bus, const Check *check, CheckInfo *info);
 /* Like show_check(), but only records the reading in bus/health.h. */

@@ -21,7 +21,7 @@ function copyable(title, text) {
 }
 
 /**
- * The URL for other hosts, and what stands in their way.
+ * Shows the URL for other hosts, and why they may not reach it.
  * @param {string} url
  * @param {string} command with that URL
  * @param {() => unknown} onServed

@@ -16,7 +16,7 @@ const URL_PATTERN = /(https?:\/\/[^\s<>"]*[^\s<>".,;:!?)])/;
 export const toneOf = word => TONES[word] ?? "dim";
 
 /**
- * Planned work is not red, and a problem that needs nobody takes no green away.
+ * Planned work is not red. A check that is up stays green if its problem needs no action.
  * @param {Check} check
  */
 export function toneOfCheck({ severity, group }) {
