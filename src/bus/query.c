@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "bus/query.h"
 
+#include <assert.h>
+
 #include "api/json.h"
 #include "base/limits.h"
 #include "base/names.h"
@@ -8,9 +10,9 @@
 #include "bus/error.h"
 #include "bus/internal.h"
 #include "bus/message-size.h"
+#include "bus/recent-errors.h"
 #include "bus/summary.h"
 #include "problems/query.h"
-#include "wire/codec.h"
 
 #define PENDING_MAX 32
 #define CHECKS_PER_STEP 16 /* the clock is read after each step */
@@ -114,11 +116,12 @@ static int query_step(void *state, sd_bus_message *reply, size_t *size) {
 
 static int read_query(const Request *request, CheckQuery **ret, sd_bus_error *reterr) {
         _cleanup_(check_query_freep) CheckQuery *query = NULL;
-        g_autofree char *error = NULL;
+        int r;
 
-        if (codec_decode_as(&check_query_type, request->dictionary->str, request->dictionary->len,
-                            CODEC_PEOPLE, (void **) &query, &error) < 0)
-                return bus_error_setf(reterr, BUS_ERROR_INVALID, "%s.", error);
+        r = bus_decode(request->connection->bus, &check_query_type, request->dictionary->str,
+                        (void **) &query, reterr);
+        if (r < 0)
+                return r;
         if (!check_query_knows_group(query))
                 return bus_error_setf(
                                 reterr, BUS_ERROR_INVALID, "There is no group \"%.64s\".", query->group);
@@ -138,6 +141,9 @@ const ReplyKind query_reply_kind = {
 int query_begin(const Request *request, void **ret_state, sd_bus_error *reterr) {
         Query query = { .bus = request->connection->bus };
         int r;
+
+        assert(request->dictionary);
+        assert(ret_state);
 
         r = read_query(request, &query.query, reterr);
         if (r < 0)
