@@ -80,6 +80,10 @@ def has_old_layout(node):
                                       "cat register.db* | tr -cd '[:print:]'")
 
 
+def is_marked(check):
+    return check["instability"] == "failing" and "502" in check["unstable_detail"]
+
+
 def upgrade_by_the_manual(node):
     block, = Page("docs/operations.md", "package test").take("Upgrade")
     node.sh(f"set -e; cd /root; ln -s /srv/{NEW} build-packages\n{block.text}", input="y\n", timeout=600)
@@ -140,7 +144,7 @@ class Shop:
             (self.flaky.requests_by_client - before)[node.address] >= UNSTABLE_WINDOW for node in self.bed.nodes), 120)
         for node in self.bed.nodes:
             check = node.check_state("flaky")
-            assert check["state"] == "up" and not check.get("unstable_detail"), (node.name, check)
+            assert (check["state"], check.get("instability", "none")) == ("up", "none"), (node.name, check)
         assert "UNSTABLE flaky" not in events(self.smtp)
 
     def upgrade(self, node, failing):
@@ -190,7 +194,7 @@ def test_upgrade_during_an_outage():
 
             shop.wait_for_mail("UNSTABLE flaky")
             for node in bed.nodes:
-                wait_for(f"the mark on {node.name}", lambda: "502" in node.check_state("flaky")["unstable_detail"])
+                wait_for(f"the mark on {node.name}", lambda: is_marked(node.check_state("flaky")))
             shop.flaky.is_flaky = False
             shop.busy_smtp.mode = "accept"
             wait_for("the DOWN from before the upgrade", lambda: shop.busy_smtp.mails, 300)
