@@ -22,15 +22,16 @@ bool check_is_unstable(const CheckInfo *check) {
         return check_is(check, CHECK_UP) && check->instability != INSTABILITY_NONE;
 }
 
-/* No signal announces the detail, so a client may have none yet, or one of an earlier phase. */
+/* No signal announces the detail, so a client may have none yet, or one of an earlier phase. After a
+ * restart, the mark also outlasts the failures that the nodes remember. */
 const char *instability_reason(Instability instability, const char *detail) {
         if (instability == INSTABILITY_SETTLING)
                 return "waiting for a run of good probes";
         if (text_is_set(detail))
                 return detail;
         if (instability == INSTABILITY_UPLINK)
-                return "some probes time out; the connection of the node may be the cause";
-        return "some probes fail";
+                return "some probes have timed out; the connection of the node may be the cause";
+        return "some probes have failed";
 }
 
 const char *check_dissent(const CheckInfo *check) {
