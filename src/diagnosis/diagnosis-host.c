@@ -294,6 +294,11 @@ static void check_cluster(LocalNode *local, GPtrArray *findings) {
                                 "run \"quctl node reset\"; to rejoin, run \"quctl node invite\" on another "
                                 "node",
                                 "this node was removed from its cluster");
+        else if (local_may_be_removed(local))
+                finding_add(findings, "cluster", GRADE_FAIL,
+                                "run \"quctl node list\" on the other nodes; if it is missing there, run "
+                                "\"quctl node reset\" here",
+                                "another node reports that this node was removed");
         else if (!status.quorum && status.n_voters == 1)
                 finding_add(findings, "cluster", GRADE_FAIL,
                                 "check that the disk works and has free space; see \"journalctl -u "

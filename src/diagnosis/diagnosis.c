@@ -109,7 +109,7 @@ static const Peer *find_successor(const LocalNode *local, const Peer *old) {
         return best;
 }
 
-static char *silence_advice(const Peer *peer, const Peer *successor) {
+static char *silence_advice(const LocalNode *local, const Peer *peer, const Peer *successor) {
         g_autofree char *edit = node_address_command(peer_name(peer));
         g_autofree char *removal = successor ? node_succession_advice(peer, successor) : NULL;
         GString *advice = g_string_new("check that quptimed is running on that node, and that ");
@@ -119,7 +119,9 @@ static char *silence_advice(const Peer *peer, const Peer *successor) {
         else
                 g_string_append_printf(advice, "no firewall blocks %s; if the address is wrong, run \"%s\"",
                                 peer->advertise, edit);
-        if (successor)
+        if (!*local_master(local)) /* then no node can be removed or replaced */
+                g_string_append(advice, "; if the node is lost, see \"man quptime-operations\"");
+        else if (successor)
                 g_string_append_printf(
                                 advice, "; if %s is the same host, %s", peer_name(successor), removal);
         else
@@ -134,7 +136,7 @@ static void report_silent_peer(Diagnosis *diagnosis, const char *name, const Pee
         const Peer *successor = find_successor(diagnosis->local, peer);
         const bool is_replaced = successor && node_succession(peer, successor) == SUCCESSION_BY_ADDRESS;
         g_autofree char *advice = is_replaced ? node_succession_advice(peer, successor)
-                                              : silence_advice(peer, successor);
+                                              : silence_advice(diagnosis->local, peer, successor);
 
         if (is_replaced)
                 finding_add(diagnosis->findings, name, GRADE_FAIL, advice,

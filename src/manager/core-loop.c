@@ -171,7 +171,7 @@ static void run_effect(Manager *m, CoreEffect *effect) {
                 show(m, effect);
                 break;
         case CORE_REMOVED:
-                m->removal_claimed = !effect->removal.confirmed;
+                m->local.removal_claimed = !effect->removal.confirmed;
                 break;
         default:
                 break;

@@ -146,7 +146,7 @@ void manager_reset(Manager *m, const char *node_id, Call *call) {
         m->local.transport = transport_free(m->local.transport);
         (void) value_unref(m->local.value);
         m->local.value = value_ref(nothing);
-        m->removal_claimed = false;
+        m->local.removal_claimed = false;
         r = identity_files_archive(m->local.files->paths, &where);
         if (r < 0) {
                 /* A partial reset is safe: node.yaml decides what the next start does. */

@@ -70,7 +70,6 @@ struct Manager {
         char *hint, *old_hint;          /* borrowed by the last two ManagerStatus */
         GPtrArray *problems;            /* borrowed by the last ManagerStatus */
         char *troubles;                 /* see manager_set_troubles() */
-        bool removal_claimed;           /* a minority reports that this node was removed */
         sd_event_source *status_source; /* end of turn: STATUS= and node_changed */
 
         unsigned n_edits; /* edits that clients wait for */

@@ -56,7 +56,7 @@ static const char *find_hints(
         const ClusterClock *clock = core_clock(core);
         const bool applies[_HINT_MAX] = {
                 [HINT_REMOVED] = core_is_removed(core),
-                [HINT_REMOVAL_CLAIMED] = m->removal_claimed && !*status->master && !core_is_removed(core),
+                [HINT_REMOVAL_CLAIMED] = local_may_be_removed(&m->local),
                 [HINT_DISK_FAILED] = consensus_disk_failed(core_consensus(core)),
                 [HINT_NO_QUORUM] = status->live < status->need,
                 [HINT_CLOCKS_DISAGREE] = clock->state == CLOCK_DISPUTED,

@@ -254,12 +254,18 @@ static bool is_in_cluster_of(const LocalNode *local, const JoinToken *token) {
 
 /* For a node that is already initialized. Returns NULL if it can join. */
 static char *why_not(const LocalNode *local, const InitOptions *options, const JoinToken *token) {
+        const bool counts_as_member = is_in_cluster_of(local, token) && !core_is_removed(local->core);
         g_autofree char *advice = invitee_repeat_advice(local, options);
 
         if (fingerprint_equal(&token->nodes[0].fingerprint, identity_fingerprint(local->files->identity)))
                 return g_strdup("This node is already in the cluster of the token. Run the command on the "
                                 "new host.");
-        if (is_in_cluster_of(local, token) && !core_is_removed(local->core))
+        /* Even with a master: the nodes that a recovery has removed can elect one among themselves. */
+        if (counts_as_member && local->removal_claimed)
+                return g_strdup("Another node reports that this node was removed from its cluster. If that "
+                                "is "
+                                "correct, run \"quctl node reset\" first.");
+        if (counts_as_member)
                 return g_strdup_printf("This node is already in the cluster of the token, as node %s. %s To "
                                        "add another host, run the command there.",
                                 local_node_name(local), advice);

@@ -27,6 +27,10 @@ const char *local_master(const LocalNode *local) {
         return local->core ? consensus_leader(core_consensus(local->core)) : "";
 }
 
+bool local_may_be_removed(const LocalNode *local) {
+        return local->removal_claimed && !*local_master(local) && !core_is_removed(local->core);
+}
+
 bool local_is_master(const LocalNode *local) {
         return local->core && core_is_master(local->core, instant_now());
 }

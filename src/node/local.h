@@ -33,7 +33,8 @@ typedef struct LocalNode {
         Network *network; /* not for probes */
         IdentityFiles *files;
         Calls *calls;
-        Value *value; /* the committed cluster state; never NULL */
+        Value *value;         /* the committed cluster state; never NULL */
+        bool removal_claimed; /* a minority reports that this node was removed */
 
         /* all NULL before init */
         Transport *transport;
@@ -57,6 +58,9 @@ const char *local_node_id(const LocalNode *local);
 const char *local_node_name(const LocalNode *local);
 /* The leader that this node knows, or "". */
 const char *local_master(const LocalNode *local);
+/* A minority reports its removal, and no master contradicts. After "quptimed --recover", that is all that an
+ * old node ever learns: the one survivor is no majority. */
+bool local_may_be_removed(const LocalNode *local);
 /* Checks the lease against the current time. */
 bool local_is_master(const LocalNode *local);
 uint64_t local_term(const LocalNode *local);

@@ -410,6 +410,9 @@ def test_recover():
         before = since(survivor)
         a.kill()
         b.kill()
+        wait_for("no master", lambda: not survivor.status()["master"])
+        lost, = findings(survivor, "peer node1")
+        assert "quptime-operations" in lost["remedy"] and "node replace" not in lost["remedy"], lost
         assert "systemctl stop" in recover(survivor, "yes\nnode3\n").stderr
         survivor.kill()
         for typed in ("", "no\nnode3\n", "yes\nyes\n"):
@@ -428,8 +431,13 @@ def test_recover():
 
         a.start()
         wait_for("the dead node is rejected", lambda: "a removed node tried to connect" in survivor.text())
+        wait_for("the dead node is told", lambda: "reports that this node was removed" in a.text())
+        told, = findings(a, "cluster")
+        assert "quctl node reset" in told["remedy"], told
+        token = invite(survivor)
+        refused(a, join_words(a, token), "quctl node reset")
         a.quctl("node", "reset", "--yes")
-        a.quctl(*join_words(a, invite(survivor)))
+        a.quctl(*join_words(a, token))
         healthy(survivor, a)
     target.stop()
 
