@@ -75,13 +75,13 @@ typedef struct Check {
         char *oauth_client, *oauth_scope, *oauth_secret;
         Follow follow;
         bool quote_body;
+        bool invert;
         char *body_regex;
         char **json;             /* wire/json-path.h */
         char **json_comparisons; /* config/json-entries.h */
         char **conditions;       /* config/condition.h */
         char *send, *match;      /* with the escapes of text_unescape() */
         usec_t slower_than;
-        bool invert;
         char *rdap_server;            /* a base URL, or a bootstrap file; empty: the file of IANA */
         char *expires;                /* of a domain, as YYYY-MM-DD; empty: the registry is asked */
         char *dns_record, *dns_rcode; /* model/dns.h */
@@ -91,12 +91,12 @@ typedef struct Check {
 
         uint64_t ip; /* 4 or 6; 0: both */
         bool all_addresses;
-        char *ca; /* PEM; replaces the CA certificates of the node */
         bool insecure;
         bool ignore_expiry;
-        char *client_cert; /* PEM */
-        char *client_key;  /* PEM */
         Starttls starttls;
+        char *ca;               /* PEM; replaces the CA certificates of the node */
+        char *client_cert;      /* PEM */
+        char *client_key;       /* PEM */
         char *server_name;      /* NULL: the host of the target */
         char *http_server_name; /* older nodes reject server_name in an http check */
         char *proxy;            /* model/proxy.h; empty: that of the cluster */

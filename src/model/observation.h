@@ -39,6 +39,11 @@ typedef struct Observation {
         uint64_t revision; /* of the check that was probed */
         uint64_t round;    /* the numbered round that asked for it, 0: the schedule's own */
         ObservationResult result;
+        bool http_over_tls; /* the last response */
+        /* The target has asked for a pause or refused a login, or an early probe would abstain alike. Only
+         * core_probed() reads this: it is neither copied nor sent. */
+        bool keeps_pace;
+        bool is_public; /* a lone voter has found only public addresses; neither copied nor sent */
         char *detail;   /* UTF-8, no control characters; "" when ok */
         char *address;  /* the numeric address used, "" when none */
         usec_t age;     /* since the probe ended, when sent; the receiver stamps now - age */
@@ -53,15 +58,10 @@ typedef struct Observation {
         char *certificate_name;      /* of the CA that ends then; NULL: the server's own certificate does */
         uint64_t http_status;        /* of the last response; 0: none */
         uint64_t http_version;       /* of that response, in tenths: 11 is HTTP/1.1 */
-        bool http_over_tls;          /* that response */
         /* The start of its body, in a failed answer to a round. It is no part of the detail, because votes
          * are grouped by that, and error pages contain request IDs. */
         char *excerpt;
         TrackRecord *track; /* NULL: the voter has nothing to say about the mark */
-        /* The target has asked for a pause or refused a login, or an early probe would abstain alike. Only
-         * core_probed() reads this: it is neither copied nor sent. */
-        bool keeps_pace;
-        bool is_public; /* a lone voter has found only public addresses; neither copied nor sent */
 } Observation;
 DECLARE_OBJECT(Observation, observation);
 
