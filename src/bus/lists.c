@@ -208,10 +208,10 @@ int list_probes(const Request *request, sd_bus_error *reterr) {
         results->total = n;
         results->probes = object_list_new(&probe_info_type);
         for (uint64_t i = request->offset; i < n && i - request->offset < limit; i++) {
-                const ProbeInfo *probe = manager_check_probe(request->manager, checks[i]->id);
+                ProbeInfo probe;
 
-                if (probe)
-                        g_ptr_array_add(results->probes, probe_info_copy(probe));
+                if (manager_check_probe(request->manager, checks[i]->id, &probe))
+                        g_ptr_array_add(results->probes, probe_info_copy(&probe));
         }
         results_send(request->connection, request->message, request->method, results);
         return 0;

@@ -133,9 +133,9 @@ void show_check_holds(Bus *bus, const Check *check, CheckInfo *info) {
 }
 
 usec_t show_response_time(Bus *bus, const Check *check) {
-        const ProbeInfo *probe = manager_check_probe(bus->manager, check->id);
+        ProbeInfo probe;
 
-        return probe && probe->ok ? probe->total : 0;
+        return manager_check_probe(bus->manager, check->id, &probe) && probe.ok ? probe.total : 0;
 }
 
 void *show_check(Bus *bus, const void *object) {

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* Keeps the last probe of each check, and counts this node's probes and deliveries. Only in memory. */
+/* Counts this node's probes and deliveries. Only in memory. */
 
 #include "api/measurements.h"
 #include "cluster/value.h"
@@ -17,10 +17,8 @@ Measurements *measurements_free(Measurements *measurements);
 void measurements_probed(Measurements *measurements, const Value *value, const Observation *observation);
 void measurements_sent(
                 Measurements *measurements, const Value *value, const char *alert_id, AttemptResult result);
-/* Forgets what belongs to a removed object, or to a check that is now probed differently. */
-void measurements_committed(Measurements *measurements, const Value *before, const Delta *delta);
+/* Forgets what belongs to a removed alert. */
+void measurements_committed(Measurements *measurements, const Delta *delta);
 
-/* Borrowed until the next step. NULL: this node has not probed the check, or abstains. */
-const ProbeInfo *measurements_probe(const Measurements *measurements, const char *check_id);
 /* All but probes_late. The caller frees. */
 Counters *measurements_counters(const Measurements *measurements, const Value *value);

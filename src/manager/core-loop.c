@@ -88,7 +88,7 @@ static void show(Manager *m, const CoreEffect *effect) {
         invitee_committed(m->invitee);
         rotation_committed(m->rotation);
         prober_committed(m->prober, effect->commit.before, delta);
-        measurements_committed(m->measurements, effect->commit.before, delta);
+        measurements_committed(m->measurements, delta);
         document_texts_committed(m->texts, effect->commit.before);
         if (m->file && (document || members))
                 document_file_committed(m->file, /* at_once= */ members);

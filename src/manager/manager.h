@@ -58,7 +58,8 @@ GPtrArray *manager_check_holds(Manager *manager, const Check *check);
 OutageInfo *manager_check_outage(Manager *manager, const Check *check); /* likewise */
 /* The performance data from the last probe of this node, or NULL. The caller frees. */
 char **manager_check_readings(Manager *manager, const char *check_id);
-const ProbeInfo *manager_check_probe(Manager *manager, const char *check_id); /* NULL: none */
+/* false: there is none. The texts are borrowed until the next step. */
+bool manager_check_probe(Manager *manager, const char *check_id, ProbeInfo *ret);
 GPtrArray *manager_check_recent_list(Manager *manager, const char *check_id); /* as recent_list() */
 RecentCounts manager_check_recent(Manager *manager, const char *check_id);    /* of this node's probes */
 Counters *manager_counters(Manager *manager); /* only after init; the caller frees */

@@ -13,7 +13,6 @@
 #include "base/limits.h"
 #include "base/names.h"
 #include "base/text.h"
-#include "cluster/voters.h"
 #include "effects/prober.h"
 #include "loop/timing.h"
 #include "manager/core-loop.h"
@@ -282,13 +281,30 @@ OutageInfo *manager_check_outage(Manager *m, const Check *check) {
         return m->hold_watch ? hold_watch_outage(m->hold_watch, check) : NULL;
 }
 
-/* The last probe of a check that has moved to other nodes would stay for ever. */
-const ProbeInfo *manager_check_probe(Manager *m, const char *check_id) {
-        const ProbeInfo *probe = m->measurements ? measurements_probe(m->measurements, check_id) : NULL;
-        const Value *value = probe && m->local.core ? verdict_value(core_verdict(m->local.core)) : NULL;
-        const Check *check = value ? value_object(value, RECORD_CHECK, check_id) : NULL;
+bool manager_check_probe(Manager *m, const char *check_id, ProbeInfo *ret) {
+        const Observation *probe;
+        usec_t at;
 
-        return check && votes_on_check(value, check, local_node_id(&m->local)) ? probe : NULL;
+        probe = m->local.core ? verdict_last_probe(core_verdict(m->local.core), check_id, &at) : NULL;
+        if (!probe)
+                return false;
+
+        *ret = (ProbeInfo){
+                .check_id = (char *) check_id,
+                .at = at,
+                .ok = probe->result == OBSERVATION_OK,
+                .address = probe->address,
+                .total = probe->total,
+                .resolve = probe->resolve,
+                .connect = probe->connect,
+                .tls = probe->tls,
+                .first_byte = probe->first_byte,
+                .certificate_expires = probe->certificate_end,
+                .http_status = probe->http_status,
+                .http_version = probe->http_version,
+                .http_over_tls = probe->http_over_tls,
+        };
+        return true;
 }
 
 static const Recent *find_recent(Manager *m, const char *check_id) {

@@ -50,6 +50,7 @@ typedef struct CheckVotes {
         usec_t incomplete_since; /* a change of the certificate waits for missing votes; 0: none does */
 
         Recent *recent;        /* the probes of this node; NULL: none yet */
+        usec_t probed_at;      /* CLOCK_REALTIME of the last one's end */
         unsigned host;         /* a hash of the address that they last used; 0: none */
         bool is_public;        /* one of them had Observation.is_public */
         bool may_repeat;       /* the last one had no Observation.keeps_pace */

@@ -3,6 +3,7 @@
 /* The voter's half of the mark "unstable": it remembers its probes, and says in its vote what they show. */
 
 #include <assert.h>
+#include <errno.h>
 
 #include "base/hash.h"
 #include "base/text.h"
@@ -129,6 +130,7 @@ void verdict_note_own_probe(Verdict *verdict, Observation *observation, usec_t c
         if (!votes)
                 return;
         votes->recent = votes->recent ?: recent_new(now_usec);
+        votes->probed_at = realtime_usec;
         votes->is_public |= observation->is_public;
         votes->may_repeat = !observation->keeps_pace;
         if (text_is_set(observation->address))
@@ -170,4 +172,20 @@ const Recent *verdict_recent(const Verdict *verdict, const char *check_id) {
         const CheckVotes *votes = verdict_find(verdict, check_id);
 
         return votes ? votes->recent : NULL;
+}
+
+const Observation *verdict_last_probe(
+                const Verdict *verdict, const char *check_id, usec_t *ret_realtime_usec) {
+        const CheckVotes *votes = verdict_find(verdict, check_id);
+        /* The votes on jobs and nodes are no probes, so they leave no Recent. */
+        const int own = votes && votes->recent ? check_votes_slot(verdict, votes, verdict->node_id)
+                                               : -ENOENT;
+        const Observation *vote = own >= 0 ? votes->ballot.slots[own].observation : NULL;
+
+        assert(ret_realtime_usec);
+
+        if (!vote || vote->result == OBSERVATION_ABSTAINED)
+                return NULL;
+        *ret_realtime_usec = votes->probed_at;
+        return vote;
 }

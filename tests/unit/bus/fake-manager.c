@@ -355,8 +355,8 @@ RecentCounts manager_check_recent(Manager *m, const char *check_id) {
         return (RecentCounts){};
 }
 
-const ProbeInfo *manager_check_probe(Manager *m, const char *check_id) {
-        return NULL;
+bool manager_check_probe(Manager *m, const char *check_id, ProbeInfo *ret) {
+        return false;
 }
 
 Counters *manager_counters(Manager *m) {

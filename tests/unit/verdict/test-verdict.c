@@ -598,6 +598,43 @@ static void set_disabled(bool disabled) {
         verdict_configure(sim.verdict, sim.value, sim.now);
 }
 
+static void probe_here(ObservationResult result, usec_t realtime) {
+        const Check *check = value_object(sim.value, RECORD_CHECK, CHECK);
+        Observation *observation = sim_observation(check->revision, 0, result, "");
+
+        verdict_note_own_probe(sim.verdict, observation, /* calm= */ 0, sim.now, realtime);
+        verdict_observe(sim.verdict, "node-0", observation, sim.now);
+}
+
+static void test_last_probe(void) {
+        usec_t at = 0;
+
+        start(3, CHECK_UP, world_silence);
+        answer(0, 0, OBSERVATION_OK); /* as for a job, which is not probed */
+        g_assert_null(verdict_last_probe(sim.verdict, CHECK, &at));
+
+        probe_here(OBSERVATION_FAILED, 77 * SEC);
+        answer(1, 0, OBSERVATION_OK);
+        run_for(10 * I);
+        g_assert_cmpint(verdict_last_probe(sim.verdict, CHECK, &at)->result, ==, OBSERVATION_FAILED);
+        g_assert_cmpuint(at, ==, 77 * SEC);
+
+        probe_here(OBSERVATION_ABSTAINED, 78 * SEC);
+        g_assert_null(verdict_last_probe(sim.verdict, CHECK, &at));
+
+        probe_here(OBSERVATION_OK, 79 * SEC);
+        edit(NULL, 2 * I);
+        g_assert_nonnull(verdict_last_probe(sim.verdict, CHECK, &at));
+        edit("192.0.2.9:80", 2 * I);
+        g_assert_null(verdict_last_probe(sim.verdict, CHECK, &at));
+
+        probe_here(OBSERVATION_OK, 80 * SEC);
+        g_assert_nonnull(verdict_last_probe(sim.verdict, CHECK, &at));
+        set_disabled(true);
+        g_assert_null(verdict_last_probe(sim.verdict, CHECK, &at));
+        finish();
+}
+
 /* disabled is what comes last, also in the middle of a suspicion or a round; whoever leads then */
 static void test_a_disabled_check_is_not_judged(void) {
         static const usec_t after[] = { 0, 1 * SEC, 3 * SEC };
@@ -1151,6 +1188,7 @@ int main(int argc, char **argv) {
         g_test_add_func("/verdict/master/round-numbers", test_round_numbers_differ_between_terms);
         g_test_add_func("/verdict/master/round-numbers-of-a-term", test_round_numbers_differ_within_a_term);
         g_test_add_func("/verdict/master/committed-elsewhere", test_a_state_committed_by_another_master);
+        g_test_add_func("/verdict/last-probe", test_last_probe);
         g_test_add_func("/verdict/why/rounds", test_judgement_tells_the_rounds);
         g_test_add_func("/verdict/why/open-round", test_judgement_of_an_open_round);
         g_test_add_func("/verdict/why/rounds-are-bounded", test_no_more_rounds_are_kept);
