@@ -262,9 +262,8 @@ static char *why_not(const LocalNode *local, const InitOptions *options, const J
                                 "new host.");
         /* Even with a master: the nodes that a recovery has removed can elect one among themselves. */
         if (counts_as_member && local->removal_claimed)
-                return g_strdup("Another node reports that this node was removed from its cluster. If that "
-                                "is "
-                                "correct, run \"quctl node reset\" first.");
+                return g_strdup("Another node reports that this node was removed from its cluster. "
+                                "If that is correct, run \"quctl node reset\" first.");
         if (counts_as_member)
                 return g_strdup_printf("This node is already in the cluster of the token, as node %s. %s To "
                                        "add another host, run the command there.",
