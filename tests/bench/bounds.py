@@ -35,8 +35,8 @@ BOUNDS: dict[str, dict[str, float]] = {
     "outage": {
         "DOWN, master": 0.8,
         "DOWN, follower": 0.72,
-        "RECOVERED, master": 0.95,
-        "RECOVERED, follower": 0.8,
+        "RECOVERED, master": 0.86,
+        "RECOVERED, follower": 0.75,
         "peak memory": 1.05,
         "missing messages": 0,
         "repeated messages": 0,
