@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 """The two promises to the users of every release: its files open whole, and what it offered still works.
 
-record.py made the folders format0/ to format4/ with the programs of the releases."""
+record.py made the folders format0/ to format5/ with the programs of the releases."""
 
 import contextlib
 import hashlib
@@ -22,7 +22,7 @@ from offers import MANAGER, busctl, offers  # noqa: E402
 from pipes import differences, transcript  # noqa: E402
 from tour import output, younger_offers  # noqa: E402
 
-FORMAT0, FORMAT1, FORMAT2, FORMAT3, FORMAT4 = (HERE / f"format{number}" for number in range(5))
+FORMAT0, FORMAT1, FORMAT2, FORMAT3, FORMAT4, FORMAT5 = (HERE / f"format{number}" for number in range(6))
 
 
 def lines(path):
@@ -45,8 +45,9 @@ def test_what_the_releases_offered():
     with Cluster(1) as cluster:
         node = cluster.up().nodes[0]
         today = offers(node, BUILD / "src", ROOT, SmtpReceiver().start().port) | younger_offers(BUILD / "src")
-        promised = (lines(FORMAT0 / "offers.txt") - superseded) | lines(FORMAT1 / "offers.txt")
-        promised |= lines(FORMAT2 / "offers.txt") | lines(FORMAT3 / "offers.txt") | lines(FORMAT4 / "offers.txt")
+        promised = lines(FORMAT0 / "offers.txt") - superseded
+        for release in FORMAT1, FORMAT2, FORMAT3, FORMAT4, FORMAT5:
+            promised |= lines(release / "offers.txt")
         assert not is_accepted(node, "option quctl alert edit --nothing")
         broken = sorted(line for line in promised - today if not is_accepted(node, line))
     assert not broken, "see docs/development/compatibility.md:\n" + "\n".join(broken)
@@ -201,6 +202,11 @@ def test_the_files_of_format_4():
                 more_pending={"office": 0})
 
 
+def test_the_files_of_format_5():
+    opens_whole(FORMAT5, paused="unknown", status=202, more_states={"shop": "down", "typo": "disabled"},
+                more_pending={"office": 0})
+
+
 def answers_as_recorded(release, node):
     for query, answer in map(json.loads, (release / "answers.txt").read_text().splitlines()):
         rows = output(node, *query)
@@ -239,6 +245,10 @@ def test_the_history_and_the_export_of_format_4():
     history_and_export_open(FORMAT4)
 
 
+def test_the_history_and_the_export_of_format_5():
+    history_and_export_open(FORMAT5)
+
+
 def backup_restores(release):
     def configuration(folder):
         """With its secrets, but without the lines that belong to one cluster."""
@@ -261,6 +271,10 @@ def test_the_backup_of_format_4():
     backup_restores(FORMAT4)
 
 
+def test_the_backup_of_format_5():
+    backup_restores(FORMAT5)
+
+
 def decodes_without_loss(objects):
     """Each object is the name of a method or record, "params" or "result", and JSON."""
     again = subprocess.run([BUILD / "tests" / "versions" / "formats", "-"], check=True, text=True,
@@ -270,17 +284,17 @@ def decodes_without_loss(objects):
         assert json.loads(new) == json.loads(old), f"{name}: {old} became {new}"
 
 
-def test_the_records_of_formats_3_and_4():
+def test_the_records_of_formats_3_to_5():
     """A daemon would not show those that have expired, such as the acknowledgement."""
-    for release in FORMAT3, FORMAT4:
+    for release in FORMAT3, FORMAT4, FORMAT5:
         with contextlib.closing(sqlite3.connect(":memory:")) as db:
             db.executescript((release / "register.sql").read_text())
             decodes_without_loss(db.execute("SELECT kind, 'params', CAST(body AS TEXT) FROM accepted").fetchall())
 
 
-def test_the_messages_of_formats_3_and_4():
+def test_the_messages_of_formats_3_to_5():
     objects = []
-    for line in sorted(lines(FORMAT3 / "messages.txt") | lines(FORMAT4 / "messages.txt")):
+    for line in sorted(lines(FORMAT3 / "messages.txt") | lines(FORMAT4 / "messages.txt") | lines(FORMAT5 / "messages.txt")):
         method, text = line.split(" ", 1)
         message = json.loads(text)
         objects.append(("envelope", "params", text))
@@ -289,9 +303,9 @@ def test_the_messages_of_formats_3_and_4():
     decodes_without_loss(objects)
 
 
-def test_the_pipes_of_formats_3_and_4():
+def test_the_pipes_of_formats_3_to_5():
     today = transcript(BUILD / "src")
-    for release in FORMAT3, FORMAT4:
+    for release in FORMAT3, FORMAT4, FORMAT5:
         broken = list(differences((release / "pipes.txt").read_text(), today))
         assert not broken, "see docs/development/compatibility.md:\n" + "\n".join(broken)
     assert "\x1b" not in today
