@@ -137,9 +137,9 @@ char *check_target_masked(const Check *check);
 /* The mark "unstable" on a check whose target fails some of its requests: verdict/recent.h. */
 typedef enum Instability {
         INSTABILITY_NONE,
-        INSTABILITY_FAILING,  /* a majority of the voters has enough drops now; a page shows "Degraded" */
-        INSTABILITY_SETTLING, /* it has fewer, but not yet enough good probes in a row */
-        INSTABILITY_UPLINK    /* the only voter suspects its own connection, so nothing is published */
+        INSTABILITY_FAILING,
+        INSTABILITY_SETTLING, /* the failures have stopped, and the mark waits for its end */
+        INSTABILITY_UPLINK    /* like FAILING; only a master of LEVEL_SIXTH_RELEASE sets it */
 } Instability;
 DECLARE_STRTAB(instability, Instability);
 
@@ -160,8 +160,11 @@ typedef struct CheckStatus {
         usec_t first_up;  /* when it came up, while up_alerts is not empty */
         char **up_alerts; /* IDs of the alerts to which UP is due */
         Instability instability;
-        usec_t unstable_since;   /* while it has the mark */
+        usec_t unstable_since;   /* while it has the mark: its first counted drop */
         char *unstable_incident; /* likewise: the ID of its INCIDENT_UNSTABLE */
+        /* The last failed probe of a mark that is settling or has ended; otherwise 0. An older master leaves
+         * it unchanged, so it may lie before unstable_since. */
+        usec_t unstable_until;
         /* of the check of a node: core/shutdown.c */
         uint64_t reboots;        /* announced in a row */
         usec_t reboot_at;        /* when the last one began or ended, by the master's clock */

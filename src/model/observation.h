@@ -16,13 +16,18 @@ DECLARE_STRTAB(observation_result, ObservationResult);
 /* What a voter says about its recent probes of a check: verdict/recent.h. */
 typedef struct TrackRecord {
         bool is_unstable;
-        bool is_calm;   /* enough probes show few drops */
-        bool is_steady; /* the mark may end */
+        bool is_erratic; /* it has had blips, so a few failed rounds prove no outage */
+        /* only if it is unstable, or the check has the mark */
+        bool is_calm;    /* the failures have stopped */
+        bool is_steady;  /* the mark may end */
+        bool has_failed; /* since this voter began to count */
+        usec_t calm_for; /* since the last failed probe, or else since it began to count */
         /* only if it is unstable */
-        uint64_t probes; /* the last ones, at most UNSTABLE_WINDOW */
-        uint64_t failed; /* of these */
-        char *reason;    /* the most frequent one */
-        bool doubts_uplink;
+        usec_t drops_for;   /* since the first counted drop */
+        uint64_t probes;    /* the last ones, at most UNSTABLE_WINDOW */
+        uint64_t failed;    /* of these */
+        char *reason;       /* the most frequent one */
+        bool doubts_uplink; /* only a voter of LEVEL_SIXTH_RELEASE sets it */
 } TrackRecord;
 DECLARE_OBJECT(TrackRecord, track_record);
 
