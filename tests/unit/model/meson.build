@@ -8,5 +8,6 @@ unit_tests += [
         ['model-peer', files('test-peer.c'), pure_dep],
         ['model-plugin-output', files('test-plugin-output.c'), pure_dep],
         ['model-phrases', files('test-phrases.c'), pure_dep],
+        ['model-reason', files('test-reason.c'), pure_dep],
         ['model-remedy', files('test-remedy.c'), pure_dep],
 ]

@@ -1,0 +1,121 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "model/from-phrase.h"
+
+#include <string.h>
+
+#include "base/text.h"
+#include "model/phrases.h"
+#include "model/to-phrase.h"
+
+static const char *after(const char *text, const char *prefix) {
+        return strncmp(text, prefix, strlen(prefix)) == 0 ? text + strlen(prefix) : NULL;
+}
+
+/* ---- reasons ---- */
+
+static ReasonKind kind_of_node(const char *detail) {
+        if (strstr(detail, PHRASE_BAD_DISK))
+                return REASON_DISK_FAILING;
+        if (strstr(detail, PHRASE_NODE_UNCOUNTED))
+                return REASON_NODE_UNCOUNTED;
+        if (strstr(detail, PHRASE_NODE_REBOOTS))
+                return REASON_NODE_REBOOTS;
+        return strstr(detail, PHRASE_NODE_SILENT) ? REASON_NODE_SILENT : REASON_OTHER;
+}
+
+static ReasonKind kind_of_job(const char *detail) {
+        if (after(detail, PHRASE_JOB_FAILED))
+                return REASON_JOB_FAILED;
+        return strstr(detail, PHRASE_RUN_UNKNOWN) ? REASON_RUN_UNKNOWN : REASON_OTHER;
+}
+
+static ReasonKind kind_of_probe(const char *detail, CheckKind kind) {
+        static const ReasonKind own_trouble[] = { REASON_NO_INTERNET, REASON_NO_ROUTE, REASON_RESOLVER_FAILS,
+                REASON_RESOLVER_SLOW, REASON_RESOLVER_DENIES, REASON_OVERLOADED, REASON_STALLED };
+
+        if (kind == CHECK_HTTP && after(detail, PHRASE_HTTP_STATUS))
+                return REASON_HTTP_STATUS;
+        for (size_t i = 0; i < G_N_ELEMENTS(own_trouble); i++)
+                if (after(detail, reason_kind_to_phrase(own_trouble[i])))
+                        return own_trouble[i];
+        return REASON_OTHER;
+}
+
+/* "no result from b arrives at …; too few nodes agree: 1 up, 1 down; timeout" */
+static bool tells_of_disagreement(const char *detail) {
+        return after(detail, PHRASE_DISAGREE) || strstr(detail, "; " PHRASE_DISAGREE);
+}
+
+static ReasonKind kind_of(const char *detail, CheckKind kind) {
+        const ReasonKind found = kind == CHECK_NODE   ? kind_of_node(detail)
+                                 : kind == CHECK_BEAT ? kind_of_job(detail)
+                                                      : kind_of_probe(detail, kind);
+
+        return found == REASON_OTHER && tells_of_disagreement(detail) ? REASON_NODES_DISAGREE : found;
+}
+
+/* "redirected to https://login.example.org, where any page passes" */
+static void read_redirect(Reason *reason) {
+        const char *origin = after(reason->text, PHRASE_REDIRECTED);
+        const char *end = origin ? strstr(origin, PHRASE_ANY_PAGE) : NULL;
+
+        if (!end)
+                return;
+        reason->kind = REASON_REDIRECTED;
+        reason->subject = g_strndup(origin, (size_t) (end - origin));
+}
+
+static void read_excerpt(Reason *reason) {
+        char *mark = strstr(reason->text, PHRASE_EXCERPT);
+
+        if (!mark)
+                return;
+        reason->quote = g_strdup(mark + strlen(PHRASE_EXCERPT));
+        reason->quotes_body = true;
+        *mark = '\0';
+}
+
+Reason *reason_from_phrase(const char *detail, CheckKind kind) {
+        Reason *reason = reason_new();
+
+        reason->text = g_strdup(detail ?: "");
+        if (kind == CHECK_HTTP)
+                read_excerpt(reason);
+        reason->kind = kind_of(reason->text, kind);
+        if (kind == CHECK_HTTP)
+                read_redirect(reason);
+        return reason;
+}
+
+/* "3 abstain: REASON" gives REASON, and any other text NULL. */
+static const char *after_abstentions(const char *detail, uint64_t *ret_n) {
+        char *end;
+
+        *ret_n = *detail >= '1' && *detail <= '9' ? g_ascii_strtoull(detail, &end, 10) : 0;
+        if (*ret_n == 0)
+                return NULL;
+        return after(end, *ret_n == 1 ? PHRASE_ABSTAIN "s: " : PHRASE_ABSTAIN ": ");
+}
+
+GPtrArray *reasons_from_phrase(const char *detail, CheckKind kind) {
+        GPtrArray *reasons;
+        const char *rest;
+        Reason *reason;
+        uint64_t n;
+
+        if (!text_is_set(detail))
+                return NULL;
+        rest = after_abstentions(detail, &n);
+        reason = reason_from_phrase(rest ?: detail, kind);
+        reason->abstains = rest;
+        reason->votes = rest ? n : 0;
+        reasons = reasons_new();
+        g_ptr_array_add(reasons, reason);
+        return reasons;
+}
+
+GPtrArray *reasons_of_detail(const GPtrArray *reasons, const char *detail, CheckKind kind) {
+        g_autofree char *made = reasons_to_phrase(reasons);
+
+        return g_str_equal(made, detail ?: "") ? reasons_copy(reasons) : reasons_from_phrase(detail, kind);
+}

@@ -1,0 +1,22 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+/* The door for texts of older nodes, of older daemons and of stored records: the only code that searches a
+ * sentence of quptime. It recovers just what a decision needs. The sentence itself is shown as it is.
+ *
+ * A new fact never passes this door: it gets a field. */
+
+#include "model/check.h"
+#include "model/reason.h"
+
+/* ---- reasons ---- */
+
+/* The reason of a `detail` of a check of this kind. reason_to_phrase() gives that detail again. */
+Reason *reason_from_phrase(const char *detail, CheckKind kind);
+/* Likewise for a summary of votes, of which it knows only the abstentions at the start. NULL if detail is
+ * empty. */
+GPtrArray *reasons_from_phrase(const char *detail, CheckKind kind);
+
+/* A copy of the reasons that came with a detail. They count only if they give that detail, because an older
+ * master replaces a detail and keeps the fields that it does not know. Otherwise reasons_from_phrase(). */
+GPtrArray *reasons_of_detail(const GPtrArray *reasons, const char *detail, CheckKind kind);

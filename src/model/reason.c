@@ -1,0 +1,106 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "model/reason.h"
+
+#include <assert.h>
+
+#include "base/limits.h"
+#include "base/text.h"
+
+static_assert(REASON_LIST_MAX >= PEERS_MAX + 8, "a summary has room for all voters");
+
+DEFINE_STRTAB(fault, Fault, "unknown", "target", "node", "settings", "service");
+static_assert(G_N_ELEMENTS(fault_names) == _FAULT_MAX, "each fault has a name");
+
+#define KIND_ROW(kind, name, fault) [kind] = { name, fault },
+static const struct {
+        const char *name;
+        Fault fault;
+} kinds[] = { REASON_KINDS(KIND_ROW) };
+DEFINE_STRTAB_OF(reason_kind, ReasonKind, kinds);
+
+/* Clients get the sentence in `text`, so they need no internal field. */
+static const Field reason_fields[] = {
+        FIELD(Reason, kind, FIELD_ENUM, .names = &reason_kind_table, .newer = offsetof(Reason, newer_kind)),
+        FIELD(Reason, fault, FIELD_ENUM, .names = &fault_table, .newer = offsetof(Reason, newer_fault)),
+        FIELD(Reason, text, FIELD_STRING),
+        FIELD(Reason, addition, FIELD_STRING, .flags = FIELD_INTERNAL),
+        FIELD(Reason, quote, FIELD_STRING, .flags = FIELD_INTERNAL),
+        FIELD(Reason, hint, FIELD_STRING, .flags = FIELD_INTERNAL),
+        FIELD(Reason, status, FIELD_UINT),
+        FIELD(Reason, limit, FIELD_USEC, .flags = FIELD_INTERNAL),
+        FIELD(Reason, subject, FIELD_STRING, .flags = FIELD_INTERNAL),
+        FIELD(Reason, field, FIELD_STRING, .max = NAME_MAX_BYTES),
+        FIELD(Reason, up, FIELD_UINT, .flags = FIELD_INTERNAL),
+        FIELD(Reason, down, FIELD_UINT, .flags = FIELD_INTERNAL),
+        FIELD(Reason, body_age, FIELD_STRING, .flags = FIELD_INTERNAL),
+        FIELD(Reason, quotes_body, FIELD_BOOL, .flags = FIELD_INTERNAL),
+        FIELD(Reason, abstains, FIELD_BOOL),
+        FIELD(Reason, votes, FIELD_UINT),
+};
+const ObjectType reason_type = OBJECT_TYPE(Reason, "reason", reason_fields);
+
+Fault reason_fault(const Reason *reason) {
+        assert(reason->kind < _REASON_KIND_MAX);
+        return reason->fault != FAULT_UNKNOWN ? reason->fault : kinds[reason->kind].fault;
+}
+
+bool reason_lacks_network(const Reason *reason) {
+        return reason->kind == REASON_NO_INTERNET || reason->kind == REASON_NO_ROUTE ||
+               reason->kind == REASON_RESOLVER_FAILS || reason->kind == REASON_RESOLVER_SILENT;
+}
+
+/* ---- lists ---- */
+
+GPtrArray *reasons_new(void) {
+        return g_ptr_array_new_full(/* reserved_size= */ 1, reason_free_item);
+}
+
+GPtrArray *reasons_copy(const GPtrArray *reasons) {
+        GPtrArray *copy = NULL;
+
+        FOREACH (const Reason, reason, reasons)
+                (void) reasons_add(&copy, reason);
+        return copy;
+}
+
+Reason *reasons_add(GPtrArray **reasons, const Reason *reason) {
+        Reason *copy = reason_copy(reason);
+
+        assert(reason);
+
+        if (!*reasons)
+                *reasons = reasons_new();
+        g_ptr_array_add(*reasons, copy);
+        return copy;
+}
+
+const Reason *reasons_find(const GPtrArray *reasons, ReasonKind kind) {
+        FOREACH (const Reason, reason, reasons)
+                if (reason->kind == kind)
+                        return reason;
+        return NULL;
+}
+
+static bool is_failing_vote(const Reason *reason) {
+        return reason->votes > 0 && !reason->abstains;
+}
+
+char *reasons_join(const GPtrArray *reasons, reason_word_t word, const void *userdata) {
+        g_autoptr(GString) line = g_string_new(NULL);
+        bool follows_failure = false;
+        unsigned n_failures = 0;
+
+        FOREACH (const Reason, reason, reasons)
+                n_failures += is_failing_vote(reason);
+        FOREACH (const Reason, reason, reasons) {
+                g_autofree char *sentence = word(reason, userdata);
+
+                if (line->len > 0)
+                        g_string_append(line, follows_failure && is_failing_vote(reason) ? ", " : "; ");
+                follows_failure = is_failing_vote(reason);
+                g_string_append(line, follows_failure && !*sentence ? "failed" : sentence);
+                if (follows_failure && n_failures > 1)
+                        g_string_append_printf(line, " (%" G_GUINT64_FORMAT ")", reason->votes);
+        }
+        return text_clean(line->str, DETAIL_MAX_BYTES);
+}

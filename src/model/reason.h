@@ -1,0 +1,117 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+/* Why something has failed, or why a node cannot tell. Code decides by the kind and the fault, and never by
+ * a sentence. Each reader words a reason once:
+ *
+ *   {"kind":"job-late","limit":90000000000}
+ *   no beat within 25h0m0s                   the released sentence: model/to-phrase.h
+ *   the job has not reported within 25 h     in a message: wording/reason.h
+ *
+ * Other headers should declare `struct Reason` instead of including this one. */
+
+#include "model/field.h"
+
+/* Where the cause lies. The advice follows from it. */
+typedef enum Fault {
+        FAULT_UNKNOWN,  /* in a Reason: as the row of its kind says */
+        FAULT_TARGET,   /* what is monitored: a server, a unit, a job or another node */
+        FAULT_NODE,     /* the node that has tried, or its network */
+        FAULT_SETTINGS, /* of the check or the alert */
+        FAULT_SERVICE,  /* a third party is away, such as a mail server or a token server */
+        _FAULT_MAX
+} Fault;
+DECLARE_STRTAB(fault, Fault);
+
+/* Each kind with its name and its usual fault. The names are released: they are in records, on the bus and
+ * in the JSON. A cause needs a kind only if a reader tells it from the others. */
+#define REASON_KINDS(X)                                                                                     \
+        X(REASON_OTHER, "other", FAULT_UNKNOWN) /* also a kind of a newer version */                        \
+        /* on the way to a server */                                                                        \
+        X(REASON_NO_SUCH_HOST, "no-such-host", FAULT_TARGET)                                                \
+        X(REASON_LOOKUP_FAILED, "lookup-failed", FAULT_TARGET)                                              \
+        X(REASON_CONNECTION_REFUSED, "connection-refused", FAULT_TARGET)                                    \
+        X(REASON_TIMEOUT, "timeout", FAULT_TARGET)                                                          \
+        X(REASON_BAD_CERTIFICATE, "bad-certificate", FAULT_TARGET)                                          \
+        /* its answer */                                                                                    \
+        X(REASON_HTTP_STATUS, "http-status", FAULT_TARGET)                                                  \
+        X(REASON_WRONG_ANSWER, "wrong-answer", FAULT_TARGET)                                                \
+        X(REASON_TOO_SLOW, "too-slow", FAULT_TARGET)                                                        \
+        X(REASON_REDIRECTED, "redirected", FAULT_SETTINGS)                                                  \
+        /* plug-ins, units and jobs */                                                                      \
+        X(REASON_PLUGIN_FAILED, "plugin-failed", FAULT_TARGET)                                              \
+        X(REASON_UNIT_FAILED, "unit-failed", FAULT_TARGET)                                                  \
+        X(REASON_UNIT_CRASHED, "unit-crashed", FAULT_TARGET)                                                \
+        X(REASON_JOB_FAILED, "job-failed", FAULT_TARGET)                                                    \
+        X(REASON_JOB_LATE, "job-late", FAULT_TARGET)                                                        \
+        X(REASON_JOB_UNFINISHED, "job-unfinished", FAULT_TARGET)                                            \
+        X(REASON_JOB_TOO_LONG, "job-too-long", FAULT_TARGET)                                                \
+        X(REASON_RUN_UNKNOWN, "run-unknown", FAULT_NODE)                                                    \
+        /* the trouble of the node that has tried */                                                        \
+        X(REASON_NO_INTERNET, "no-internet", FAULT_NODE)                                                    \
+        X(REASON_NO_ROUTE, "no-route", FAULT_NODE)                                                          \
+        X(REASON_RESOLVER_FAILS, "resolver-fails", FAULT_NODE)                                              \
+        X(REASON_RESOLVER_SILENT, "resolver-silent", FAULT_NODE)                                            \
+        X(REASON_RESOLVER_SLOW, "resolver-slow", FAULT_NODE)                                                \
+        X(REASON_RESOLVER_DENIES, "resolver-denies", FAULT_NODE)                                            \
+        X(REASON_OVERLOADED, "overloaded", FAULT_NODE)                                                      \
+        X(REASON_STALLED, "stalled", FAULT_NODE)                                                            \
+        /* the nodes of the cluster */                                                                      \
+        X(REASON_NODE_SILENT, "node-silent", FAULT_TARGET)                                                  \
+        X(REASON_NODE_REBOOTS, "node-reboots", FAULT_TARGET)                                                \
+        X(REASON_NODE_UNCOUNTED, "node-uncounted", FAULT_TARGET)                                            \
+        X(REASON_DISK_FAILING, "disk-failing", FAULT_TARGET)                                                \
+        X(REASON_NODES_UNREACHED, "nodes-unreached", FAULT_NODE)                                            \
+        X(REASON_NODES_DISAGREE, "nodes-disagree", FAULT_UNKNOWN)                                           \
+        /* end */
+
+#define REASON_KIND_VALUE(kind, name, fault) kind,
+typedef enum ReasonKind { REASON_KINDS(REASON_KIND_VALUE) _REASON_KIND_MAX } ReasonKind;
+DECLARE_STRTAB(reason_kind, ReasonKind);
+
+#define REASON_LIST_MAX 80 /* in a list: one for each voter, and a few for all of them */
+
+/* Its sentence is: the text, the addition, the quote, the hint. */
+typedef struct Reason {
+        ReasonKind kind;
+        Fault fault; /* read it with reason_fault() */
+        /* The sentence, if the kind and the values do not give it. It may name things that come from
+         * outside, such as a certificate. */
+        char *text;
+        char *addition; /* circumstances, with their punctuation: " (after a redirect to https://b)" */
+        char *quote; /* a job's output, a server's reply: never searched or filtered, and always escaped */
+        char *hint;  /* advice that only a reader with a shell gets: "use --ip" */
+
+        /* Values. Each kind has few of them. */
+        uint64_t status;   /* of HTTP, or an exit status */
+        usec_t limit;      /* that was exceeded */
+        char *subject;     /* what the sentence names: a scheduled run, an origin, nodes */
+        char *field;       /* the setting that is at fault, as in JSON: "smtp_port" */
+        uint64_t up, down; /* nodes */
+        char *body_age;    /* "5 min", if the error page is not new */
+        bool quotes_body;  /* the quote is the start of an error page */
+
+        /* In a summary of votes: how many nodes give this reason, and whether they abstain. */
+        bool abstains;
+        uint64_t votes;
+
+        char *newer_kind, *newer_fault; /* Field.newer */
+} Reason;
+DECLARE_OBJECT(Reason, reason);
+
+Fault reason_fault(const Reason *reason);
+/* The node cannot reach the internet, or no resolver answers it. */
+bool reason_lacks_network(const Reason *reason);
+
+/* ---- lists, for what several nodes say; NULL is an empty one ---- */
+
+GPtrArray *reasons_new(void); /* frees its elements */
+GPtrArray *reasons_copy(const GPtrArray *reasons);
+/* Appends a copy, and returns it. Creates the list if necessary. */
+Reason *reasons_add(GPtrArray **reasons, const Reason *reason);
+const Reason *reasons_find(const GPtrArray *reasons, ReasonKind kind); /* NULL: none */
+
+/* One line of at most DETAIL_MAX_BYTES from the sentences that `word` makes. Failing votes are counted only
+ * if they differ: "timeout (2), status 502 (1); 1 abstains: no ICMP permission". The caller frees. */
+typedef char *(*reason_word_t)(const Reason *reason, const void *userdata);
+char *reasons_join(const GPtrArray *reasons, reason_word_t word, const void *userdata);

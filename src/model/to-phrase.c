@@ -1,0 +1,102 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "model/to-phrase.h"
+
+#include "base/limits.h"
+#include "base/text.h"
+#include "model/phrases.h"
+
+/* ---- reasons ---- */
+
+const char *reason_kind_to_phrase(ReasonKind kind) {
+        static const char *const phrases[_REASON_KIND_MAX] = {
+                [REASON_RUN_UNKNOWN] = PHRASE_RUN_UNKNOWN,
+                [REASON_NO_INTERNET] = PHRASE_NO_INTERNET,
+                [REASON_NO_ROUTE] = PHRASE_NO_ROUTE,
+                [REASON_RESOLVER_FAILS] = PHRASE_RESOLVER_FAILS,
+                [REASON_RESOLVER_SILENT] = PHRASE_RESOLVER_SILENT,
+                [REASON_RESOLVER_SLOW] = "this node's resolver is slow",
+                [REASON_RESOLVER_DENIES] = "this node's resolver denies names that exist",
+                [REASON_OVERLOADED] = "this node cannot keep up with its checks",
+                [REASON_STALLED] = "this node stalled",
+                [REASON_NODE_SILENT] = PHRASE_NODE_SILENT,
+                [REASON_NODE_REBOOTS] = PHRASE_NODE_REBOOTS,
+        };
+
+        return phrases[kind];
+}
+
+static char *missing_beat(const Reason *reason, const char *end) {
+        g_autofree char *limit = usec_to_duration(reason->limit);
+
+        if (text_is_set(reason->subject))
+                return g_strconcat(PHRASE_NO_BEAT "for the run of ", reason->subject, end, NULL);
+        return g_strconcat(PHRASE_NO_BEAT "within ", limit, end, NULL);
+}
+
+/* Without a subject, it is about the node of the check. */
+static char *uncounted(const Reason *reason) {
+        return g_strdup_printf("%s %s not count", text_is_set(reason->subject) ? reason->subject : "node",
+                        reason->down > 1 ? "do" : "does");
+}
+
+static char *sentence_from_values(const Reason *reason) {
+        switch (reason->kind) {
+        case REASON_JOB_FAILED:
+                if (reason->status == 0)
+                        return g_strdup(PHRASE_JOB_FAILED);
+                return g_strdup_printf(PHRASE_JOB_FAILED ": exit status %" G_GUINT64_FORMAT, reason->status);
+        case REASON_JOB_LATE:
+                return missing_beat(reason, "");
+        case REASON_JOB_UNFINISHED:
+                return missing_beat(reason, PHRASE_JOB_RUNS);
+        case REASON_JOB_TOO_LONG:
+                return missing_beat(reason, " after the start");
+        case REASON_NODE_UNCOUNTED:
+        case REASON_DISK_FAILING:
+                return uncounted(reason);
+        case REASON_NODES_DISAGREE:
+                return g_strdup_printf(PHRASE_DISAGREE "%" G_GUINT64_FORMAT " up, %" G_GUINT64_FORMAT
+                                                       " down",
+                                reason->up, reason->down);
+        default:
+                return g_strdup(reason_kind_to_phrase(reason->kind) ?: "");
+        }
+}
+
+static void append_quote(GString *sentence, const Reason *reason) {
+        if (!reason->quotes_body)
+                g_string_append_printf(sentence, "%s%s", sentence->len > 0 ? ": " : "", reason->quote);
+        else if (text_is_set(reason->body_age))
+                g_string_append_printf(sentence, "; body %s ago: %s", reason->body_age, reason->quote);
+        else if (sentence->len + strlen(PHRASE_EXCERPT) < DETAIL_MAX_BYTES)
+                g_string_append_printf(sentence, PHRASE_EXCERPT "%s", reason->quote);
+}
+
+char *reason_to_phrase(const Reason *reason) {
+        g_autoptr(GString) sentence = NULL;
+        g_autofree char *made = NULL;
+
+        if (!reason)
+                return g_strdup("");
+        made = text_is_set(reason->text) ? NULL : sentence_from_values(reason);
+        sentence = g_string_new(made ?: reason->text);
+        g_string_append(sentence, reason->addition ?: "");
+        if (text_is_set(reason->quote))
+                append_quote(sentence, reason);
+        if (text_is_set(reason->hint))
+                g_string_append_printf(sentence, "; %s", reason->hint);
+        return text_clean(sentence->str, DETAIL_MAX_BYTES);
+}
+
+static char *vote_to_phrase(const Reason *reason, const void *unused) {
+        g_autofree char *sentence = reason_to_phrase(reason);
+
+        if (!reason->abstains)
+                return TAKE_PTR(sentence);
+        return g_strdup_printf("%" G_GUINT64_FORMAT PHRASE_ABSTAIN "%s%s%s", reason->votes,
+                        reason->votes == 1 ? "s" : "", *sentence ? ": " : "", sentence);
+}
+
+char *reasons_to_phrase(const GPtrArray *reasons) {
+        return reasons_join(reasons, vote_to_phrase, /* userdata= */ NULL);
+}

@@ -1,0 +1,16 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+/* Makes the released texts from values: `detail`, `note`, and a few errors. Scripts and older nodes read
+ * them, so they never change. The caller frees all results that are not const. */
+
+#include "model/reason.h"
+
+/* ---- reasons ---- */
+
+/* "the job failed: exit status 1: disk full", of at most DETAIL_MAX_BYTES. NULL gives "". */
+char *reason_to_phrase(const Reason *reason);
+/* "timeout (2), status 502 (1); 1 abstains: no ICMP permission" */
+char *reasons_to_phrase(const GPtrArray *reasons);
+/* The sentence of a kind that has no values, such as REASON_NO_ROUTE. Otherwise NULL. */
+const char *reason_kind_to_phrase(ReasonKind kind);

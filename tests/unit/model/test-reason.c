@@ -1,0 +1,134 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+/* The sentences are those of 1.2.0. */
+
+#include "base/limits.h"
+#include "model/from-phrase.h"
+#include "model/to-phrase.h"
+#include "wire/codec.h"
+
+static void assert_phrase(const Reason *reason, const char *expected) {
+        g_autofree char *phrase = reason_to_phrase(reason);
+
+        g_assert_cmpstr(phrase, ==, expected);
+}
+
+static void assert_summary(const GPtrArray *reasons, const char *expected) {
+        g_autofree char *phrase = reasons_to_phrase(reasons);
+
+        g_assert_cmpstr(phrase, ==, expected);
+}
+
+static void test_sentences(void) {
+        assert_phrase(NULL, "");
+        assert_phrase(&(Reason){ .kind = REASON_JOB_FAILED }, "the job failed");
+        assert_phrase(&(Reason){ .kind = REASON_JOB_FAILED, .status = 137, .quote = "a; b --c" },
+                        "the job failed: exit status 137: a; b --c");
+        assert_phrase(&(Reason){ .kind = REASON_JOB_LATE, .limit = 25 * USEC_PER_HOUR },
+                        "no beat within 25h0m0s");
+        assert_phrase(&(Reason){ .kind = REASON_JOB_UNFINISHED, .subject = "Mon 02:00" },
+                        "no beat for the run of Mon 02:00; the job has started, but has not finished");
+        assert_phrase(&(Reason){ .kind = REASON_JOB_TOO_LONG, .limit = USEC_PER_HOUR },
+                        "no beat within 1h0m0s after the start");
+        assert_phrase(&(Reason){ .kind = REASON_NO_INTERNET, .addition = ": dial timeout" },
+                        "this node cannot reach the internet: dial timeout");
+        assert_phrase(&(Reason){ .kind = REASON_NODES_DISAGREE, .up = 1, .down = 2 },
+                        "too few nodes agree: 1 up, 2 down");
+        assert_phrase(&(Reason){ .text = "no date", .hint = "enter it with --expires" },
+                        "no date; enter it with --expires");
+        assert_phrase(&(Reason){ .text = "status 503", .quote = "locked", .quotes_body = true },
+                        "status 503; body: locked");
+}
+
+static void test_summary(void) {
+        g_autoptr(GPtrArray) reasons = NULL;
+
+        assert_summary(reasons, "");
+        (void) reasons_add(&reasons, &(Reason){ .text = "timeout", .votes = 2 });
+        assert_summary(reasons, "timeout");
+        (void) reasons_add(&reasons, &(Reason){ .votes = 1 });
+        (void) reasons_add(&reasons, &(Reason){ .kind = REASON_NO_ROUTE, .votes = 1, .abstains = true });
+        (void) reasons_add(&reasons, &(Reason){ .votes = 2, .abstains = true });
+        assert_summary(reasons, "timeout (2), failed (1); 1 abstains: no route from this node; 2 abstain");
+}
+
+static void test_sentence_is_one_short_line(void) {
+        g_autofree char *output = g_strnfill(DETAIL_MAX_BYTES, '\n');
+        g_autofree char *phrase = reason_to_phrase(&(Reason){ .kind = REASON_JOB_FAILED, .quote = output });
+
+        g_assert_cmpuint(strlen(phrase), ==, DETAIL_MAX_BYTES);
+        g_assert_null(strchr(phrase, '\n'));
+}
+
+static void test_fault(void) {
+        g_assert_cmpint(reason_fault(&(Reason){}), ==, FAULT_UNKNOWN);
+        g_assert_cmpint(reason_fault(&(Reason){ .kind = REASON_NO_ROUTE }), ==, FAULT_NODE);
+        g_assert_cmpint(reason_fault(&(Reason){ .kind = REASON_TIMEOUT, .fault = FAULT_SERVICE }), ==,
+                        FAULT_SERVICE);
+}
+
+static void test_newer_kind(void) {
+        static const char json[] =
+                        "{\"kind\":\"on-fire\",\"fault\":\"weather\",\"text\":\"hot\",\"kelvin\":9}";
+        _cleanup_(reason_freep) Reason *reason = NULL;
+        g_autofree char *again = NULL;
+
+        g_assert_cmpint(codec_decode(&reason_type, json, strlen(json), (void **) &reason, NULL), >=, 0);
+        g_assert_cmpint(reason->kind, ==, REASON_OTHER);
+        g_assert_cmpint(reason_fault(reason), ==, FAULT_UNKNOWN);
+        assert_phrase(reason, "hot");
+        again = codec_encode_text(&reason_type, reason);
+        g_assert_cmpstr(again, ==, "{\"kind\":\"on-fire\",\"fault\":\"weather\",\"text\":\"hot\"}");
+}
+
+static void test_older_sentences(void) {
+        static const struct {
+                const char *detail;
+                CheckKind check;
+                ReasonKind kind;
+        } cases[] = {
+                { "status 503 Service Unavailable; body: a; body: b", CHECK_HTTP, REASON_HTTP_STATUS },
+                { "status 503", CHECK_EXEC, REASON_OTHER },
+                { "redirected to https://b, where any page passes", CHECK_HTTP, REASON_REDIRECTED },
+                { "the job failed: the last run is unknown", CHECK_BEAT, REASON_JOB_FAILED },
+                { "1 abstains: the last run is unknown: why", CHECK_BEAT, REASON_RUN_UNKNOWN },
+                { "12 abstain: this node's resolver fails", CHECK_TCP, REASON_RESOLVER_FAILS },
+                { "1 abstain: no route from this node", CHECK_TCP, REASON_OTHER },
+                { "too few nodes agree: 1 up, 1 down; timeout", CHECK_TCP, REASON_NODES_DISAGREE },
+                { "node does not count: disk full or failing", CHECK_NODE, REASON_DISK_FAILING },
+                { "node does not count: two hosts use one identity", CHECK_NODE, REASON_NODE_UNCOUNTED },
+                { "node reboots repeatedly", CHECK_NODE, REASON_NODE_REBOOTS },
+                { "node does not respond", CHECK_NODE, REASON_NODE_SILENT },
+        };
+
+        for (size_t i = 0; i < G_N_ELEMENTS(cases); i++) {
+                g_autoptr(GPtrArray) reasons = reasons_from_phrase(cases[i].detail, cases[i].check);
+
+                g_assert_nonnull(reasons_find(reasons, cases[i].kind));
+                assert_summary(reasons, cases[i].detail);
+        }
+}
+
+static void test_stale_reasons_do_not_count(void) {
+        g_autoptr(GPtrArray) stored = NULL, same = NULL, other = NULL;
+
+        (void) reasons_add(&stored, &(Reason){ .kind = REASON_TIMEOUT, .text = "timeout" });
+        same = reasons_of_detail(stored, "timeout", CHECK_HTTP);
+        g_assert_nonnull(reasons_find(same, REASON_TIMEOUT));
+        other = reasons_of_detail(stored, "status 500", CHECK_HTTP);
+        g_assert_null(reasons_find(other, REASON_TIMEOUT));
+        assert_summary(other, "status 500");
+        g_assert_null(reasons_of_detail(stored, NULL, CHECK_HTTP));
+}
+
+int main(int argc, char **argv) {
+        g_test_init(&argc, &argv, NULL);
+        g_test_add_func("/model/reason/sentences", test_sentences);
+        g_test_add_func("/model/reason/summary", test_summary);
+        g_test_add_func("/model/reason/one-short-line", test_sentence_is_one_short_line);
+        g_test_add_func("/model/reason/fault", test_fault);
+        g_test_add_func("/model/reason/newer-kind", test_newer_kind);
+        g_test_add_func("/model/reason/older-sentences", test_older_sentences);
+        g_test_add_func("/model/reason/stale", test_stale_reasons_do_not_count);
+        return g_test_run();
+}
