@@ -4,8 +4,8 @@
 
 #include <string.h>
 
-#include "api/form-words.h"
 #include "base/text.h"
+#include "model/form-words.h"
 #include "model/kinds.h"
 #include "model/node-check.h"
 

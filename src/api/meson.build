@@ -2,7 +2,6 @@
 room_sources = files(
         'answer.c',
         'form-fields.c',
-        'form-words.c',
         'history.c',
         'json.c',
         'measurements.c',

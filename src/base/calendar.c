@@ -228,7 +228,7 @@ static int from_expression(const char *text, Calendar **ret, char **reterr_messa
         error = parse(calendar, text);
         if (error) {
                 *reterr_message = g_strdup(error);
-                return -EINVAL;
+                return calendar->names_zone ? -ENOENT : -EINVAL; /* the zone is read last */
         }
 
         *ret = TAKE_PTR(calendar);

@@ -19,7 +19,8 @@
 
 typedef struct Calendar Calendar;
 
-/* -EINVAL: not an expression, or an unknown zone. reterr_message may be NULL; it gets full sentences. */
+/* -EINVAL: not an expression; -ENOENT: an unknown zone. reterr_message may be NULL; it gets full
+ * sentences. */
 int calendar_new(const char *text, Calendar **ret, char **reterr_message);
 Calendar *calendar_free(Calendar *calendar);
 DEFINE_CLEANUP(Calendar, calendar_free);

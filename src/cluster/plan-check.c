@@ -178,10 +178,9 @@ bool plan_beat(Plan *plan) {
         if (!check)
                 return plan_refuse(plan, CHANGE_NOT_FOUND, "The check was removed.");
         if (check->type != CHECK_BEAT)
-                return plan_refuse(plan, CHANGE_INVALID,
-                                "The check \"%s\" is of type %s and takes no beats." SHELL_ONLY(
-                                                " Add one with \"quctl check add beat\"."),
-                                check->name, check_type_name(check));
+                return plan_refuse_with_hint(plan, CHANGE_INVALID, " Add one with \"quctl check add beat\".",
+                                "The check \"%s\" is of type %s and takes no beats.", check->name,
+                                check_type_name(check));
         if (check->disabled) /* the job must not fail because of that */
                 return true;
 

@@ -82,14 +82,16 @@ bool plan_respects_node_check(Plan *plan, const Check *base, const Check *check)
         if ((base ?: check)->type != CHECK_NODE)
                 return true;
         if (!base)
-                return plan_refuse(plan, CHANGE_INVALID,
-                                "Checks of type node are built in." SHELL_ONLY(
-                                                " To list them, run \"quctl check list --all\"."));
-        if (!check)
-                return plan_refuse(plan, CHANGE_REFUSED,
-                                "The check of a node cannot be removed." SHELL_ONLY(
-                                                " To turn it off, run \"quctl check disable %s\"."),
-                                base->name ?: "");
+                return plan_refuse_with_hint(plan, CHANGE_INVALID,
+                                " To list them, run \"quctl check list --all\".",
+                                "Checks of type node are built in.");
+        if (!check) {
+                g_autofree char *hint = g_strdup_printf(
+                                " To turn it off, run \"quctl check disable %s\".", base->name ?: "");
+
+                return plan_refuse_with_hint(
+                                plan, CHANGE_REFUSED, hint, "The check of a node cannot be removed.");
+        }
         field = node_check_fixed_difference(base, check);
         return !field || plan_refuse_field(plan, field->name, NODE_CHECK_FIXED_TEXT);
 }

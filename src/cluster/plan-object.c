@@ -23,11 +23,12 @@ const void *plan_find(const Plan *plan, const DocumentList *list, const char *id
 
 static bool refuse_taken_name(Plan *plan, const DocumentList *list, const void *other) {
         const char *name = document_list_label(list, other);
+        g_autofree char *claim = g_strdup_printf("There is already %s %s named \"%s\"",
+                        list->type == &alert_type ? "an" : "a", list->type->name, name);
+        g_autofree char *text = g_strdup_printf("%s (%s).", claim, document_list_id(list, other)),
+                        *fact = g_strconcat(claim, ".", NULL);
 
-        (void) plan_refuse(plan, CHANGE_EXISTS,
-                        "There is already %s %s named \"%s\"" SHELL_ONLY(" (%s)") ".",
-                        list->type == &alert_type ? "an" : "a", list->type->name, name,
-                        document_list_id(list, other));
+        (void) plan_refuse_worded(plan, CHANGE_EXISTS, text, fact);
         return plan_blame(plan, "name", remedy_of(remedy_action_to_edit(list->type->name), name));
 }
 
@@ -49,14 +50,13 @@ static bool plan_may_be_named(Plan *plan, const DocumentList *list, const void *
 static bool references_exist(Plan *plan, const Check *check, char **references, const char *field) {
         for (char **p = references; p && *p; p++)
                 if (!value_alert(plan->value, *p)) {
-                        (void) plan_refuse(plan, CHANGE_INVALID,
-                                        SHELL_ONLY("%s of check \"%s\": ") "there is no alert "
-                                                                           "\"%s\"" SHELL_ONLY(
-                                                                                           "; add it first, "
-                                                                                           "or use a name "
-                                                                                           "from \"quctl "
-                                                                                           "alert list\""),
-                                        field, check->name ?: "", *p);
+                        g_autofree char *fact = g_strdup_printf("there is no alert \"%s\"", *p);
+                        g_autofree char *text = g_strdup_printf(
+                                        "%s of check \"%s\": %s; add it first, or use a name from "
+                                        "\"quctl alert list\"",
+                                        field, check->name ?: "", fact);
+
+                        (void) plan_refuse_worded(plan, CHANGE_INVALID, text, fact);
                         return plan_blame(plan, field, /* remedy_consumed= */ NULL);
                 }
         return true;

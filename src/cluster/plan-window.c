@@ -87,11 +87,10 @@ static bool change_occurrence(Plan *plan, Maintenance window, usec_t more) {
                         last = last && last->end > period->end ? last : period;
                 }
         if (!last)
-                return plan_refuse(plan, CHANGE_REFUSED,
-                                "The recurring window \"%s\" is not active now." SHELL_ONLY(" To %s."),
-                                window.name,
-                                more > 0 ? "change its duration, run \"quctl maintenance edit\""
-                                         : "delete it, run \"quctl maintenance remove\"");
+                return plan_refuse_with_hint(plan, CHANGE_REFUSED,
+                                more > 0 ? " To change its duration, run \"quctl maintenance edit\"."
+                                         : " To delete it, run \"quctl maintenance remove\".",
+                                "The recurring window \"%s\" is not active now.", window.name);
         return more > 0 ? change_period(plan, *last, more) : put_window(plan, &window);
 }
 
@@ -133,11 +132,10 @@ static bool prefer_active(Plan *plan, const Maintenance **window) {
         if (!active && named && plan->change->kind == CHANGE_END &&
                         named->start > usec_add(plan->change->asked_at, CLOCKS_DIFFER_USEC) &&
                         g_str_equal(covered_name(plan, named), target))
-                return plan_refuse(plan, CHANGE_REFUSED,
-                                "No window for \"%s\" is active." SHELL_ONLY(
-                                                " To delete the planned window, run \"quctl maintenance "
-                                                "remove\"."),
-                                target);
+                return plan_refuse_with_hint(plan, CHANGE_REFUSED,
+                                " To delete the planned window, run \"quctl maintenance "
+                                "remove\".",
+                                "No window for \"%s\" is active.", target);
         return true;
 }
 
@@ -158,9 +156,8 @@ bool plan_window_end(Plan *plan) {
         }
         if (period && !text_is_set(period->window_id))
                 return change_period(plan, *period, more);
-        return plan_refuse(plan, CHANGE_NOT_FOUND,
-                        "There is no window \"%s\"." SHELL_ONLY(
-                                        " Run \"quctl maintenance list\" to list the windows."),
+        return plan_refuse_with_hint(plan, CHANGE_NOT_FOUND,
+                        " Run \"quctl maintenance list\" to list the windows.", "There is no window \"%s\".",
                         change->target ?: "");
 }
 

@@ -35,12 +35,30 @@ bool plan_refuse(Plan *plan, ChangeOutcome outcome, const char *format, ...) {
         return refuse(plan, outcome, diagnostic->text, diagnostic);
 }
 
+bool plan_refuse_with_hint(Plan *plan, ChangeOutcome outcome, const char *hint, const char *format, ...) {
+        _cleanup_(diagnostic_freep) Diagnostic *diagnostic = NULL;
+        va_list args;
+
+        va_start(args, format);
+        diagnostic = diagnostic_new(0, 0, /* field= */ NULL, g_strdup_vprintf(format, args));
+        va_end(args);
+        (void) diagnostic_add_shell_hint(diagnostic, hint);
+        return refuse(plan, outcome, diagnostic->text, diagnostic);
+}
+
+bool plan_refuse_worded(Plan *plan, ChangeOutcome outcome, const char *text, const char *fact) {
+        _cleanup_(diagnostic_freep) Diagnostic *diagnostic =
+                        diagnostic_new_worded(/* field= */ NULL, text, fact);
+
+        return refuse(plan, outcome, diagnostic->text, diagnostic);
+}
+
 bool plan_refuse_missing(Plan *plan, const ObjectType *type, const char *name) {
         const char *noun = type == &peer_type ? "node" : type->name;
+        g_autofree char *hint = g_strdup_printf(" Run \"quctl %s list\" to list the %ss.",
+                        type == &maintenance_type ? "maintenance" : noun, noun);
 
-        return plan_refuse(plan, CHANGE_NOT_FOUND,
-                        "There is no %s \"%s\"." SHELL_ONLY(" Run \"quctl %s list\" to list the %ss."), noun,
-                        name, type == &maintenance_type ? "maintenance" : noun, noun);
+        return plan_refuse_with_hint(plan, CHANGE_NOT_FOUND, hint, "There is no %s \"%s\".", noun, name);
 }
 
 bool plan_refuse_diagnostic(Plan *plan, const Diagnostic *diagnostic) {

@@ -29,6 +29,11 @@ const void *plan_find(const Plan *plan, const DocumentList *list, const char *id
 
 /* Keeps the first refusal only. Always returns false, for `return plan_refuse(…)`. */
 bool plan_refuse(Plan *plan, ChangeOutcome outcome, const char *format, ...) G_GNUC_PRINTF(3, 4);
+/* The hint follows the sentence, but only for a shell. */
+bool plan_refuse_with_hint(Plan *plan, ChangeOutcome outcome, const char *hint, const char *format, ...)
+                G_GNUC_PRINTF(4, 5);
+/* For a sentence that a form needs in other words. */
+bool plan_refuse_worded(Plan *plan, ChangeOutcome outcome, const char *text, const char *fact);
 /* CHANGE_NOT_FOUND, with the command that lists the objects of the type. */
 bool plan_refuse_missing(Plan *plan, const ObjectType *type, const char *name);
 /* CHANGE_INVALID, as "field: text". */

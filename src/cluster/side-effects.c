@@ -51,6 +51,19 @@ static void say_list(Comparison *c, const char *subject, const char *verb, const
         say(c, g_string_free(text, /* free_segment= */ FALSE));
 }
 
+/* A shell can also report a beat by the name of its check. */
+static void say_lost_names(Comparison *c, const GPtrArray *names) {
+        g_autoptr(GString) predicate = g_string_new(" stops working if it has the name ");
+        g_autofree char *text = NULL, *fact = NULL;
+
+        if (names->len == 0)
+                return;
+        short_list_append(predicate, names, NAMED_MAX);
+        text = g_strconcat("a beat URL or \"quctl beat\"", predicate->str, NULL);
+        fact = g_strconcat("a beat URL", predicate->str, NULL);
+        g_ptr_array_add(c->warnings, diagnostic_new_worded(/* field= */ NULL, text, fact));
+}
+
 static GPtrArray *entries_new(void) {
         return g_ptr_array_new_with_free_func(g_free);
 }
@@ -471,8 +484,7 @@ static void compare_beats(Comparison *c) {
         }
         say_list(c, "the previous beat URL", "stops working for", all);
         say_list(c, "a beat URL", "stops working if it has the ID of", by_id);
-        say_list(c, "a beat URL" SHELL_ONLY(" or \"quctl beat\""), "stops working if it has the name",
-                        by_name);
+        say_lost_names(c, by_name);
 }
 
 bool side_effects_are_possible(const Value *before) {

@@ -1,6 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "config/condition.h"
-#include "model/diagnostic.h"
 
 #include <string.h>
 
@@ -55,8 +54,6 @@ static char *with_examples(const char *problem, CheckKind kind) {
                         g_string_append_printf(text, "%s '%s'", separator, subjects[i].example);
                         separator = " or";
                 }
-        if (kind == CHECK_HTTP)
-                g_string_append(text, "; compare JSON values in json" SHELL_ONLY(" (--json)"));
         return g_string_free(text, /* free_segment= */ FALSE);
 }
 
@@ -103,6 +100,12 @@ static char *condition_init(Condition *condition, CheckKind kind, const char *te
                 return NULL;
         return g_strdup_printf("not a limit that a healthy target passes; write it like '%s'",
                         subjects[condition->subject].example);
+}
+
+bool condition_has_subject(CheckKind kind, const char *text) {
+        _cleanup_(condition_done) Condition condition = {};
+
+        return comparison_init(&condition.comparison, text) && find_subject(&condition, kind);
 }
 
 char *condition_problem(CheckKind kind, const char *text) {

@@ -24,6 +24,8 @@ typedef struct Condition {
 
 /* Why the entry is invalid for this kind, or NULL. The caller frees. */
 char *condition_problem(CheckKind kind, const char *text);
+/* Whether the entry compares something that this kind measures. */
+bool condition_has_subject(CheckKind kind, const char *text);
 
 /* The valid conditions about one subject, as an array of Condition. The caller unrefs it. */
 GArray *conditions_about(const Check *check, Subject subject);

@@ -9,9 +9,23 @@
 
 /* lifecycle; text is consumed, field copied (NULL allowed) */
 Diagnostic *diagnostic_new(unsigned line, unsigned column, const char *field, char *text_consumed);
+/* For a sentence that a form needs in other words. All texts are copied. */
+Diagnostic *diagnostic_new_worded(const char *field, const char *text, const char *fact);
 /* The text is "fact; advice". field and the remedy may be NULL. */
 Diagnostic *diagnostic_new_advised(
                 const char *field, const char *fact, const char *advice, struct Remedy *remedy_consumed);
+/* For a sentence that names other fields of a check or an alert. Each reader gets them in its own words:
+ *
+ *   in the format     in the text                  in the fact    remedy
+ *   {quote_body}      quote_body                   "Quote error pages"
+ *   {smtp_port=}      smtp_port (--smtp-port)      "Port"         edit that field
+ *   {hours_for=8h}    hours_for (--hours-for 8h)   "Hours for"    set it to 8h
+ *
+ * Braces in the arguments mean nothing. */
+Diagnostic *diagnostic_new_naming(const ObjectType *type, const char *field, const char *format, ...)
+                G_GNUC_PRINTF(3, 4);
+/* Appends words that help only in a shell, such as a command, to the text. Returns the diagnostic. */
+Diagnostic *diagnostic_add_shell_hint(Diagnostic *diagnostic, const char *hint);
 /* An unknown key may be the rest of a secret that lacks quotes, so only its position names it. See
  * diagnostic_unknown_text(). */
 Diagnostic *diagnostic_new_unknown(const ObjectType *type, const char *key, const char *advice);

@@ -162,8 +162,7 @@ Paste near_miss_of_paste(const Check *check) {
                 if (c != 0)
                         return (Paste){ .field = field->name,
                                 .text = g_strdup_printf(
-                                                "has the typographic or invisible character U+%04X in %s", c,
-                                                field->name) };
+                                                "has the typographic or invisible character U+%04X", c) };
         }
         return (Paste){};
 }
@@ -174,8 +173,7 @@ Paste near_miss_of_settings(const Alert *alert) {
 
                 if (is_exact && find_pasted(setting->value, /* is_prose= */ false) != 0)
                         return (Paste){ .field = setting->name,
-                                .text = g_strdup_printf("has a typographic or invisible character in %s",
-                                                setting->name) };
+                                .text = g_strdup("has a typographic or invisible character") };
         }
         return (Paste){};
 }

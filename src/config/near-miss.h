@@ -13,7 +13,7 @@ char *near_miss_of_tag(const Check *check, const char *tag, GHashTable *selected
 char *near_miss_of_json(const char *entry);
 
 typedef struct Paste {
-        char *text;        /* as above */
+        char *text;        /* as above, without the field */
         const char *field; /* borrowed */
 } Paste;
 

@@ -267,12 +267,15 @@ int secret_resolve(const ObjectType *type, void *object, const void *base, const
 
 /* The texts for files name fields, which a form calls otherwise. */
 Diagnostic *secret_nothing_kept_in(const Field *field, const char *path) {
-        Diagnostic *diagnostic = diagnostic_new(0, 0, path, g_strdup(secret_nothing_kept(field)));
+        const char *text = secret_nothing_kept(field);
+        const bool is_of_alert =
+                        field->flags & FIELD_SECRET && field == object_field(&alert_type, field->name);
 
-        if (field->flags & FIELD_SECRET && field == object_field(&alert_type, field->name))
-                diagnostic->fact = g_strdup("enter it again, because a secret is kept only for the same "
-                                            "server and connection settings");
-        return diagnostic;
+        return diagnostic_new_worded(path, text,
+                        is_of_alert || g_str_equal(field->name, "oauth_secret")
+                                        ? "enter it again, because a secret is kept only for the same "
+                                          "server and connection settings"
+                                        : text);
 }
 
 static Diagnostic *nothing_kept(const Field *field) {

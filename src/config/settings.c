@@ -91,8 +91,8 @@ static char *setting_problem(const Preset *preset, const PresetField *field, con
 
 static Diagnostic *unknown_field(const Preset *preset, const char *name) {
         _cleanup_(preset_table_freep) PresetTable *table = preset_table_new(preset);
-        g_autofree char *advice = g_strdup_printf(
-                        SHELL_ONLY("\"quctl alert add %s -h\" lists the fields"), preset->name);
+        g_autofree char *advice =
+                        g_strdup_printf("\"quctl alert add %s -h\" lists the fields", preset->name);
 
         return diagnostic_new_unknown(&table->type, name, advice);
 }
@@ -131,8 +131,10 @@ static int find_preset(const char *name, const char *stored, const GPtrArray *pr
                 return 0;
         }
         if (!text)
-                return refuse(reterr, -EINVAL, "type",
-                                g_strdup("unknown" SHELL_ONLY("; \"quctl alert types\" lists the types")));
+                return validate_refuse(
+                                reterr, diagnostic_new_worded("type",
+                                                        "unknown; \"quctl alert types\" lists the types",
+                                                        "unknown"));
         if (preset_parse(name, text, ret, /* ret_tree= */ NULL, &fault) < 0)
                 return refuse(reterr, -EINVAL, "type", diagnostic_to_string(fault, "the preset"));
         return 0;

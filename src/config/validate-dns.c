@@ -7,7 +7,7 @@
 #include "config/host.h"
 #include "model/dns-answer.h"
 
-#define REFUSE(field, ...) diagnostic_new(0, 0, field, g_strdup_printf(__VA_ARGS__))
+#define REFUSE(field, ...) diagnostic_new_naming(&check_type, field, __VA_ARGS__)
 
 static Diagnostic *refuse_unknown(const char *field, const StrTab *names) {
         g_autofree char *known = strtab_to_list(names);
@@ -23,8 +23,7 @@ static Diagnostic *address_answers_problem(const Check *check, const DnsRecordTy
                 if (!is_address && !strchr(*p, '*') && !dns_answer_is_possible(type, *p))
                         return REFUSE("dns_answers",
                                         "entry %td is not an %s record; enter one address in each answer, "
-                                        "or "
-                                        "set dns_record" SHELL_ONLY(" (--record)"),
+                                        "or set {dns_record=}",
                                         p - check->dns_answers + 1, type->name);
         }
         return NULL;
@@ -53,15 +52,14 @@ Diagnostic *dns_settings_problem(const Check *check) {
                 return REFUSE("dns_answers",
                                 "only NOERROR has answers; remove the answers or the response code");
         if (check->dns_exact && !has_answers)
-                return REFUSE("dns_exact",
-                                "needs the expected records; set dns_answers" SHELL_ONLY(" (--answer)"));
+                return REFUSE("dns_exact", "needs the expected records; set {dns_answers=}");
         if (total_bytes(check->dns_answers) > DNS_ANSWERS_MAX_BYTES)
                 return REFUSE("dns_answers", "longer than %d bytes together; replace parts with *",
                                 DNS_ANSWERS_MAX_BYTES);
         if (check->type == CHECK_DNS && g_hostname_is_ip_address(check->target ?: "") &&
                         !g_str_equal(type->name, "PTR"))
                 return REFUSE("target", "an address has only PTR records; enter the name to query, and set "
-                                        "the name server in resolvers" SHELL_ONLY(" (--resolver)"));
+                                        "the name server in {resolvers=}");
         return g_ascii_tolower(*type->layout) == 'a' ? address_answers_problem(check, type) : NULL;
 }
 

@@ -6,8 +6,10 @@
 #include "base/text.h"
 #include "base/url-login.h"
 #include "config/host.h"
+#include "model/check.h"
 
-#define REFUSE(field, ...) diagnostic_new(0, 0, field, g_strdup_printf(__VA_ARGS__))
+/* An alert has the same fields, with the same labels. */
+#define REFUSE(field, ...) diagnostic_new_naming(&check_type, field, __VA_ARGS__)
 
 /* The URL is public, but a mistake may put the secret there. So it is not quoted. */
 static Diagnostic *url_problem(const char *url) {
@@ -22,8 +24,8 @@ static Diagnostic *url_problem(const char *url) {
         if (strpbrk(url, " #"))
                 return REFUSE("oauth_url", "the URL contains a space or #; percent-encode it");
         if (url_split(url, LOGIN_STRICT).login_end)
-                return REFUSE("oauth_url", "the URL cannot contain a user and password; use oauth_client "
-                                           "and oauth_secret");
+                return REFUSE("oauth_url", "the URL cannot contain a user and password; use {oauth_client} "
+                                           "and {oauth_secret}");
         return NULL;
 }
 

@@ -74,9 +74,7 @@ static int validate_look(const Page *page, Diagnostic **reterr) {
         g_autoptr(GTimeZone) zone = zone_from_name(text_is_set(page->time_zone) ? page->time_zone : "UTC");
 
         if (!zone)
-                return refuse(reterr, "time_zone",
-                                g_strdup("unknown time zone; use a name such as Europe/Berlin, as listed by "
-                                         "\"timedatectl list-timezones\""));
+                return validate_refuse(reterr, time_zone_refusal());
         if (text_is_set(page->logo) && !is_image(page->logo))
                 return refuse(reterr, "logo",
                                 g_strdup("not a PNG, JPEG, GIF, WebP or SVG image; use a URL that begins "

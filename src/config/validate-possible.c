@@ -20,7 +20,7 @@
 
 #define LABEL_MAX_BYTES 63 /* RFC 1035 section 2.3.4 */
 
-#define REFUSE(field, ...) diagnostic_new(0, 0, field, g_strdup_printf(__VA_ARGS__))
+#define REFUSE(field, ...) diagnostic_new_naming(&check_type, field, __VA_ARGS__)
 
 /* ---- the target ---- */
 
@@ -45,10 +45,7 @@ static Diagnostic *other_family(const Check *check) {
         if (!host || check->ip == 0 || check->ip == family ||
                         (family == 4 && !g_hostname_is_ip_address(host)))
                 return NULL;
-        return REFUSE("ip",
-                        "the target is an IPv%u address; remove ip" SHELL_ONLY(
-                                        " (--ip 0)") ", or use a name",
-                        family);
+        return REFUSE("ip", "the target is an IPv%u address; remove {ip=0}, or use a name", family);
 }
 
 static Diagnostic *impossible_name(const char *host) {

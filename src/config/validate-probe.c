@@ -22,7 +22,7 @@
 /* RFC 9110 section 5.6.2 */
 #define TOKEN_CHARACTERS G_CSET_a_2_z G_CSET_A_2_Z G_CSET_DIGITS "!#$%&'*+-.^_`|~"
 
-#define REFUSE(field, ...) diagnostic_new(0, 0, field, g_strdup_printf(__VA_ARGS__))
+#define REFUSE(field, ...) diagnostic_new_naming(&check_type, field, __VA_ARGS__)
 
 /* Only a node that has a credential can validate its value. */
 static bool is_literal(const char *secret) {
@@ -49,11 +49,9 @@ static Diagnostic *validate_header(const char *line, bool is_secret) {
         if (g_str_equal(name, "content-length") || g_str_equal(name, "transfer-encoding"))
                 return REFUSE(field, "the probe sets %s itself; remove it", name);
         if (is_secret && g_str_equal(name, "host"))
-                return REFUSE(field, "Host cannot be secret; use headers" SHELL_ONLY(" (--header)"));
+                return REFUSE(field, "Host cannot be secret; use {headers=}");
         if (!is_secret && looks_secret(name))
-                return REFUSE(field,
-                                "every local user could read the header %.*s; use secret_headers" SHELL_ONLY(
-                                                " (--secret-header)"),
+                return REFUSE(field, "every local user could read the header %.*s; use {secret_headers=}",
                                 (int) n, line);
         return NULL;
 }
@@ -83,7 +81,7 @@ static Diagnostic *validate_request(const Check *check) {
                                         check_has_condition(check, SUBJECT_BODY)))
                 return REFUSE("method", "HEAD sends and receives no body; use GET or POST");
         if (text_is_set(check->data) && text_is_set(check->secret_data))
-                return REFUSE("secret_data", "a request has one body; remove data or secret_data");
+                return REFUSE("secret_data", "a request has one body; remove {data} or {secret_data}");
         return NULL;
 }
 
@@ -92,17 +90,16 @@ static Diagnostic *validate_login(const Check *check) {
         const bool has_user = text_is_set(check->user), has_bearer = text_is_set(check->bearer);
 
         if (has_user && strchr(check->user, ':'))
-                return REFUSE("user", "contains a colon; set the password in password" SHELL_ONLY(
-                                                      " (--password)"));
+                return REFUSE("user", "contains a colon; set the password in {password=}");
         if (!has_user && text_is_set(check->password))
                 return REFUSE("user", "missing; a password needs a user");
         if (has_user + has_bearer + has_url_login > 1)
                 return REFUSE(has_bearer ? "bearer" : "user",
-                                "use only one of user, bearer and a user in the URL");
+                                "use only one of {user}, {bearer} and a user in the URL");
         if (is_literal(check->bearer) && strchr(check->bearer, ' '))
                 return REFUSE("bearer", "contains a space; enter only the token, without \"Bearer\"");
         if (text_is_set(check->oauth_url) && (has_user || has_bearer || has_url_login))
-                return REFUSE("oauth_url", "use only one of OAuth, user, bearer and a user in the URL");
+                return REFUSE("oauth_url", "use only one of OAuth, {user}, {bearer} and a user in the URL");
         return oauth_problem(check->oauth_url, check->oauth_client, check->oauth_scope, check->oauth_secret);
 }
 
@@ -145,6 +142,9 @@ static Diagnostic *validate_conditions(const Check *check) {
         for (char **p = check->conditions; p && *p; p++) {
                 g_autofree char *problem = condition_problem(check->type, *p);
 
+                if (problem && check->type == CHECK_HTTP && !condition_has_subject(check->type, *p))
+                        return REFUSE("conditions", "entry '%s': %s; compare JSON values in {json=}", *p,
+                                        problem);
                 if (problem)
                         return REFUSE("conditions", "entry '%s': %s", *p, problem);
         }
@@ -227,24 +227,23 @@ static Diagnostic *validate_connection(const Check *check) {
         if (text_is_set(check->http_server_name) && !text_is_host(check->http_server_name))
                 return REFUSE("server_name", "not a host name; for example www.example.com");
         if (check->ip != 0 && proxy_is_set(check->proxy))
-                return REFUSE("ip", "the proxy chooses the IP version; remove ip or proxy");
+                return REFUSE("ip", "the proxy chooses the IP version; remove {ip} or {proxy}");
         if (check->all_addresses && proxy_is_set(check->proxy))
                 return REFUSE("all_addresses",
-                                "the proxy chooses the address; remove all_addresses or proxy");
+                                "the proxy chooses the address; remove {all_addresses} or {proxy}");
         if (check->all_addresses && check->invert)
                 return REFUSE("all_addresses",
-                                "with invert, one closed address would hide the open ones; remove one");
+                                "with {invert}, one closed address would hide the open ones; remove one");
         if (check->ip != 0 && check->ip != 4 && check->ip != 6)
                 return REFUSE("ip", "not an IP version; use 4 or 6, or 0 for both");
         if (check->slower_than >= check_timeout(check))
                 return REFUSE("slower_than",
                                 "not shorter than the timeout; use a shorter time, or a longer timeout");
         if (check->invert && check->slower_than > 0)
-                return REFUSE("slower_than", "with invert, a slow target would count as closed; remove one");
+                return REFUSE("slower_than",
+                                "with {invert}, a slow target would count as closed; remove one");
         if (check->type == CHECK_UDP && !text_is_set(check->send))
-                return REFUSE("send",
-                                "missing; a UDP service replies only to a request, so set send" SHELL_ONLY(
-                                                " (--send)"));
+                return REFUSE("send", "missing; a UDP service replies only to a request, so set {send=}");
         return NULL;
 }
 
@@ -253,11 +252,11 @@ static Diagnostic *validate_quote(const Check *check) {
                 return NULL;
         if (check_has_secret(check, /* or_credential= */ true))
                 return REFUSE("quote_body", "an error page could repeat a secret of this check; remove "
-                                            "quote_body or the secret");
+                                            "{quote_body} or the secret");
         if (g_str_equal(check_method(check), "HEAD"))
                 return REFUSE("quote_body",
-                                "a response to HEAD has no body; remove quote_body or the method");
-        return REFUSE("quote_body", "with invert, an error page counts as up; remove one");
+                                "a response to HEAD has no body; remove {quote_body} or the method");
+        return REFUSE("quote_body", "with {invert}, an error page counts as up; remove one");
 }
 
 int probe_settings_validate(const Check *check, Diagnostic **reterr) {

@@ -60,6 +60,20 @@ int window_schedule_validate(const char *schedule, usec_t duration, char **reter
         return -EINVAL;
 }
 
+Diagnostic *schedule_refusal(const char *field, int r, char *text_consumed) {
+        g_autofree char *text = text_consumed;
+
+        return diagnostic_new_worded(field, text,
+                        r == -ENOENT ? "unknown time zone; use UTC, or a name such as Europe/Berlin" : text);
+}
+
+Diagnostic *time_zone_refusal(void) {
+        return diagnostic_add_shell_hint(
+                        diagnostic_new(0, 0, "time_zone",
+                                        g_strdup("unknown time zone; use a name such as Europe/Berlin")),
+                        ", as listed by \"timedatectl list-timezones\"");
+}
+
 int beat_schedule_validate(const Check *check, const Check *base, usec_t now, Diagnostic **reterr) {
         _cleanup_(calendar_freep) Calendar *calendar = NULL;
 

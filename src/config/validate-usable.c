@@ -60,18 +60,21 @@ static Diagnostic *command_problem(const char *field, const char *command, const
 static Diagnostic *hours_problem(const Alert *alert, const Alert *base) {
         _cleanup_(calendar_freep) Calendar *calendar = NULL;
         char *text = NULL;
+        int r;
 
         if (!text_is_set(alert->hours) || g_strcmp0(alert->hours, base->hours) == 0)
                 return NULL;
-        if (calendar_new(alert->hours, &calendar, &text) >= 0 && !calendar_names_zone(calendar))
+        r = calendar_new(alert->hours, &calendar, &text);
+        if (r >= 0 && !calendar_names_zone(calendar))
                 text = g_strdup_printf("the time zone is missing; use \"%s %s\", or another zone",
                                 alert->hours, text_is_set(alert->time_zone) ? alert->time_zone : "UTC");
         if (text && near_miss_of_schedule(alert->hours)) {
                 g_free(text);
-                return REFUSE("hours", "a range is not possible; enter the start, such as \"Mon..Fri 09:00 "
-                                       "UTC\", and the length in hours_for" SHELL_ONLY(" (--hours-for 8h)"));
+                return diagnostic_new_naming(&alert_type, "hours",
+                                "a range is not possible; enter the start, such as \"Mon..Fri 09:00 "
+                                "UTC\", and the length in {hours_for=8h}");
         }
-        return text ? diagnostic_new(0, 0, "hours", text) : NULL;
+        return text ? schedule_refusal("hours", r, text) : NULL;
 }
 
 static Diagnostic *zone_problem(const char *name, const char *before) {
@@ -80,10 +83,7 @@ static Diagnostic *zone_problem(const char *name, const char *before) {
         if (!text_is_set(name) || g_strcmp0(name, before) == 0)
                 return NULL;
         zone = zone_from_name(name);
-        return zone ? NULL
-                    : REFUSE("time_zone",
-                                      "unknown time zone; use a name such as Europe/Berlin, as listed by "
-                                      "\"timedatectl list-timezones\"");
+        return zone ? NULL : time_zone_refusal();
 }
 
 /* ---- mail ---- */

@@ -29,6 +29,23 @@ static int refuse(Diagnostic **reterr, const char *field, const char *format, ..
         return -EINVAL;
 }
 
+int validate_refuse(Diagnostic **reterr, Diagnostic *diagnostic_consumed) {
+        if (reterr)
+                *reterr = diagnostic_consumed;
+        else
+                (void) diagnostic_free(diagnostic_consumed);
+        return -EINVAL;
+}
+
+static int refuse_with_hint(
+                Diagnostic **reterr, const char *field, char *fact_consumed, const char *shell_hint) {
+        return validate_refuse(reterr,
+                        diagnostic_add_shell_hint(diagnostic_new(0, 0, field, fact_consumed), shell_hint));
+}
+
+#define REFUSE_ALERT(reterr, field, format)                                                                 \
+        validate_refuse(reterr, diagnostic_new_naming(&alert_type, field, format))
+
 static int refuse_text(Diagnostic **reterr, const char *field, char *text_consumed) {
         if (reterr)
                 *reterr = diagnostic_new(0, 0, field, text_consumed);
@@ -238,6 +255,7 @@ static int validate_times(const Check *check, Diagnostic **reterr) {
 static int validate_beat(const Check *check, Diagnostic **reterr) {
         _cleanup_(calendar_freep) Calendar *calendar = NULL;
         char *text = NULL;
+        int r;
 
         if (check->every == 0 && is_empty(check->schedule))
                 return refuse(reterr, "every", "missing; enter a duration such as 1d, or a schedule");
@@ -251,9 +269,8 @@ static int validate_beat(const Check *check, Diagnostic **reterr) {
         if (!is_empty(check->token) && strlen(check->token) < SECRET_MIN_CHARS)
                 return refuse(reterr, "token", "too short; use at least %d random characters",
                                 SECRET_MIN_CHARS);
-        if (check->every == 0 && calendar_new(check->schedule, &calendar, &text) < 0)
-                return refuse_text(reterr, "schedule", text);
-        return 0;
+        r = check->every == 0 ? calendar_new(check->schedule, &calendar, &text) : 0;
+        return r < 0 ? validate_refuse(reterr, schedule_refusal("schedule", r, text)) : 0;
 }
 
 int check_validate(const Check *check, Diagnostic **reterr) {
@@ -281,9 +298,8 @@ int check_validate(const Check *check, Diagnostic **reterr) {
         if (r >= 0)
                 r = probes_validate(check->probes, reterr);
         if (r >= 0 && check->type == CHECK_UNIT && (!check->nodes || g_strv_length(check->nodes) != 1))
-                r = refuse(reterr, "nodes",
-                                "name the one node that runs the unit" SHELL_ONLY(
-                                                "; \"quctl node list\" shows the names"));
+                r = refuse_with_hint(reterr, "nodes", g_strdup("name the one node that runs the unit"),
+                                "; \"quctl node list\" shows the names");
         if (r >= 0 && check->type == CHECK_BEAT)
                 r = validate_beat(check, reterr);
         if (r >= 0)
@@ -306,7 +322,7 @@ static int validate_oauth(const Alert *alert, Diagnostic **reterr) {
                         alert->oauth_url, alert->oauth_client, alert->oauth_scope, alert->oauth_secret);
 
         if (problem)
-                return refuse(reterr, problem->field, "%s", problem->text);
+                return validate_refuse(reterr, TAKE_PTR(problem));
         if (is_empty(alert->oauth_url))
                 return 0;
         if (is_empty(alert->smtp_user))
@@ -326,9 +342,8 @@ static int validate_smtp(const Alert *alert, Diagnostic **reterr) {
         if (is_empty(alert->smtp_host))
                 return refuse(reterr, "smtp_host", "missing; enter the name or address of the mail server");
         if (!text_is_host(alert->smtp_host))
-                return refuse(reterr, "smtp_host",
-                                "not a host name or address; set the port in smtp_port" SHELL_ONLY(
-                                                " (--smtp-port)"));
+                return REFUSE_ALERT(reterr, "smtp_host",
+                                "not a host name or address; set the port in {smtp_port=}");
         if (alert->smtp_port > UINT16_MAX)
                 return refuse(reterr, "smtp_port",
                                 "%" G_GUINT64_FORMAT " is not a port; use 1 to 65535 (default: 587)",
@@ -356,9 +371,9 @@ static int validate_command(const char *command, Diagnostic **reterr) {
 /* The time zones are left to validate-usable.c, because a node that sends may lack them. */
 static int validate_hours(const Alert *alert, Diagnostic **reterr) {
         if (is_empty(alert->hours) && alert->hours_for_usec > 0)
-                return refuse(reterr, "hours",
+                return REFUSE_ALERT(reterr, "hours",
                                 "missing; enter when each period starts, such as "
-                                "\"Mon..Fri 08:00 UTC\", or remove hours_for");
+                                "\"Mon..Fri 08:00 UTC\", or remove {hours_for}");
         if (!is_empty(alert->hours) && alert->hours_for_usec == 0)
                 return refuse(reterr, "hours_for", "missing; enter the length of each period, such as 10h");
         if (!is_empty(alert->hours) &&
@@ -373,8 +388,8 @@ static int validate_ca(const Alert *alert, Diagnostic **reterr) {
         if (problem)
                 return refuse(reterr, "ca", "%s", problem->text);
         if (!is_empty(alert->ca) && alert_kind(alert) == ALERT_SMTP && !alert_smtp_uses_tls(alert))
-                return refuse(reterr, "ca",
-                                "the alert verifies no certificate; set smtp_starttls to true, or "
+                return REFUSE_ALERT(reterr, "ca",
+                                "the alert verifies no certificate; set {smtp_starttls} to true, or "
                                 "use implicit TLS");
         return 0;
 }
@@ -385,8 +400,8 @@ int alert_validate(const Alert *alert, Diagnostic **reterr) {
         assert(alert);
 
         if (is_empty(alert->type_name))
-                return refuse(reterr, "type",
-                                "missing" SHELL_ONLY("; \"quctl alert types\" lists the types"));
+                return refuse_with_hint(reterr, "type", g_strdup("missing"),
+                                "; \"quctl alert types\" lists the types");
         r = validate_name(alert->name, reterr);
         if (r >= 0)
                 r = validate_texts(&alert_type, alert, reterr);
@@ -468,10 +483,10 @@ static int maintenance_validate(const Maintenance *window, Diagnostic **reterr) 
         if (text_is_set(window->schedule) == (window->start > 0))
                 return refuse(reterr, "start",
                                 "set either start for a one-off window, or schedule for a recurring one");
-        if (window->start == 0 &&
-                        window_schedule_validate(window->schedule, maintenance_duration(window), &text) < 0)
-                return refuse_text(reterr, "schedule", text);
-        return 0;
+        r = window->start == 0
+                            ? window_schedule_validate(window->schedule, maintenance_duration(window), &text)
+                            : 0;
+        return r < 0 ? validate_refuse(reterr, schedule_refusal("schedule", r, text)) : 0;
 }
 
 /* any object */
@@ -493,10 +508,9 @@ int object_validate_nodes(const ObjectType *type, const void *object, const void
                 before = base ? *FIELD_AT(const char *const *const, field, base) : NULL;
                 for (char **p = *FIELD_AT(char **const, field, object); p && *p; p++)
                         if (!is_a_peer(peers, *p) && !(before && g_strv_contains(before, *p)))
-                                return refuse(reterr, field->name,
-                                                "there is no node \"%s\"" SHELL_ONLY(
-                                                                "; use a name from \"quctl node list\""),
-                                                *p);
+                                return refuse_with_hint(reterr, field->name,
+                                                g_strdup_printf("there is no node \"%s\"", *p),
+                                                "; use a name from \"quctl node list\"");
         }
         return 0;
 }

@@ -63,5 +63,10 @@ int dependencies_validate(
 int name_validate(const char *name, char **reterr_text);
 int target_validate(CheckKind type, const char *target, char **reterr_text);
 int window_schedule_validate(const char *schedule, usec_t duration, char **reterr_text);
+/* r and the text are those of calendar_new() or window_schedule_validate(). */
+Diagnostic *schedule_refusal(const char *field, int r, char *text_consumed);
+Diagnostic *time_zone_refusal(void); /* of an unknown name in the field time_zone */
+/* Returns -EINVAL. reterr may be NULL. */
+int validate_refuse(Diagnostic **reterr, Diagnostic *diagnostic_consumed);
 int mail_address_validate(const char *address, char **reterr_text);
 int webhook_validate(const char *url, char **reterr_text);

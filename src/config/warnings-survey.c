@@ -4,6 +4,7 @@
 #include "base/list.h"
 #include "base/text.h"
 #include "model/document-list.h"
+#include "model/form-words.h"
 
 #define ATTACH_ADVICE "run \"quctl alert default ALERT on\" or \"quctl check edit CHECK --alerts ALERT\""
 
@@ -97,6 +98,7 @@ void warning_free_item(void *p) {
 
         g_free(warning->topic);
         g_free(warning->fact);
+        g_free(warning->form_fact);
         g_free(warning->advice);
         remedy_free(warning->remedy);
         g_free(warning);
@@ -217,13 +219,18 @@ const Calendar *survey_calendar(Survey *survey, const char *schedule) {
 /* ---- for objects of several types ---- */
 
 void survey_paste(Survey *survey, const char *noun, const char *id, const char *name, Paste paste) {
-        g_autofree char *text = paste.text;
+        g_autofree char *claim = paste.text,
+                        *text = claim ? g_strconcat(claim, " in ", paste.field, NULL) : NULL;
+        const ObjectType *type = g_str_equal(noun, "check") ? &check_type : &alert_type;
         ConfigWarning *warning;
 
         if (!text || !survey_is_new(survey, WARNING_PASTED, id, text))
                 return;
         warning = survey_report(survey, WARNING_PASTED, noun, name, "%s %s %s", noun, name, text);
         warning_set_field(warning, paste.field);
+        if (warning)
+                warning->form_fact = g_strdup_printf(
+                                "%s %s %s in \"%s\"", noun, name, claim, form_label(type, paste.field));
 }
 
 void survey_tags(Survey *survey, const char *noun, const char *id, const char *name, char *const *tags) {

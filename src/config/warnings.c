@@ -86,7 +86,11 @@ GPtrArray *warnings_find(const Document *document, const Document *before, usec_
 }
 
 Diagnostic *warning_to_diagnostic(const ConfigWarning *warning, const char *field) {
-        return diagnostic_new_advised(field, warning->fact, warning->advice, remedy_copy(warning->remedy));
+        g_autofree char *text = g_strconcat(warning->fact, "; ", warning->advice, NULL);
+        Diagnostic *diagnostic = diagnostic_new_worded(field, text, warning->form_fact ?: warning->fact);
+
+        diagnostic->remedy = remedy_copy(warning->remedy);
+        return diagnostic;
 }
 
 void warnings_append(const Document *document, const Document *before, usec_t now, GPtrArray *diagnostics) {

@@ -53,6 +53,7 @@ typedef struct ConfigWarning {
         WarningKind kind;
         char *topic;           /* the name of the finding: "check web" */
         char *fact;            /* names no command and no option, so any client can show it */
+        char *form_fact;       /* the same with the label of a field; NULL: the fact names none */
         char *advice;          /* what to do, in the words of a terminal */
         struct Remedy *remedy; /* the same as data; NULL if no single action helps */
         const char *field;     /* of the object, or NULL; valid as long as the document */

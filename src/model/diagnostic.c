@@ -1,8 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "model/diagnostic.h"
 
-#include <string.h>
-
 #include "model/remedy.h"
 
 Diagnostic *diagnostic_free(Diagnostic *diagnostic) {
@@ -15,26 +13,6 @@ Diagnostic *diagnostic_free(Diagnostic *diagnostic) {
         remedy_free(diagnostic->remedy);
         g_free(diagnostic);
         return NULL;
-}
-
-void diagnostic_set_text(Diagnostic *diagnostic, const char *marked) {
-        GString *text = g_string_new(NULL), *fact = g_string_new(NULL);
-        bool is_for_shell = false;
-
-        for (const char *p = marked; *p; p++)
-                if (*p == *SHELL_ONLY_BEGIN || *p == *SHELL_ONLY_END)
-                        is_for_shell = *p == *SHELL_ONLY_BEGIN;
-                else if (is_for_shell)
-                        g_string_append_c(text, *p);
-                else {
-                        g_string_append_c(text, *p);
-                        g_string_append_c(fact, *p);
-                }
-
-        g_free(diagnostic->fact);
-        g_free(diagnostic->text);
-        diagnostic->fact = g_string_free(fact, /* free_segment= */ fact->len == text->len);
-        diagnostic->text = g_string_free(text, /* free_segment= */ FALSE);
 }
 
 /* Keys of other programs. For some, the field with the nearest name means the opposite. */
@@ -67,6 +45,5 @@ char *diagnostic_unknown_text(const ObjectType *type, const char *key, const cha
                         return g_strconcat("no such field; ", foreign_keys[i].advice, NULL);
         if (meant)
                 return g_strdup_printf("no such field; did you mean \"%s\"?", meant);
-        return advice ? g_strdup_printf("no such field" SHELL_ONLY("; %s"), advice)
-                      : g_strdup("no such field");
+        return advice ? g_strdup_printf("no such field; %s", advice) : g_strdup("no such field");
 }

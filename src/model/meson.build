@@ -17,6 +17,7 @@ room_sources = files(
         'field.c',
         'fingerprint.c',
         'from-phrase.c',
+        'form-words.c',
         'history.c',
         'incident.c',
         'info.c',

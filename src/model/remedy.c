@@ -121,6 +121,15 @@ static const char *append_option_name(GString *command, const Remedy *remedy, co
         return placeholder;
 }
 
+char *remedy_to_option(const Remedy *remedy) {
+        GString *option = g_string_new(NULL);
+
+        assert(actions[remedy->action].edits && text_is_set(remedy->field));
+
+        (void) append_option_name(option, remedy, edited_field(remedy));
+        return g_strchug(g_string_free(option, /* free_segment= */ FALSE));
+}
+
 static void append_option(GString *command, const Remedy *remedy) {
         const Field *field = edited_field(remedy);
         const char *placeholder = append_option_name(command, remedy, field);

@@ -61,6 +61,9 @@ Remedy *remedy_of_edit(RemedyAction action, const char *subject, const char *fie
 /* The action that edits an object of this type, such as "check". REMEDY_NONE: there is none. */
 RemedyAction remedy_action_to_edit(const char *type_name);
 
+/* "--smtp-port": the option that sets the field of an edit. The caller frees the result. */
+char *remedy_to_option(const Remedy *remedy);
+
 /* One line that can be pasted into a shell. Words in capitals stand for what the remedy leaves to the user.
  * NULL if remedy is NULL or has no known action. The caller frees the result. */
 char *remedy_to_command(const Remedy *remedy);

@@ -3,9 +3,9 @@
 #include <string.h>
 
 #include "api/form-fields.h"
-#include "api/form-words.h"
 #include "config/preset.h"
 #include "model/check.h"
+#include "model/form-words.h"
 
 static GPtrArray *list(const char *object, const char *kind) {
         g_autoptr(GPtrArray) presets = g_ptr_array_new_with_free_func(preset_free_item);

@@ -224,7 +224,8 @@ static void test_cron_mistakes(void) {
                 g_autofree char *message = NULL;
                 Calendar *calendar = NULL;
 
-                g_assert_cmpint(calendar_new(cases[i][0], &calendar, &message), ==, -EINVAL);
+                g_assert_cmpint(calendar_new(cases[i][0], &calendar, &message), ==,
+                                g_str_equal(cases[i][1], "time zone") ? -ENOENT : -EINVAL);
                 if (!strstr(message ?: "", cases[i][1]))
                         g_test_fail_printf("%s: %s", cases[i][0], message);
         }

@@ -2,6 +2,7 @@
 unit_tests += [
         ['config-error-text', files('test-error-text.c'), pure_dep],
         ['config-warnings', files('test-warnings.c'), pure_dep],
+        ['config-form-refusals', files('test-form-refusals.c'), pure_dep],
         ['config-hand-edit', files('test-hand-edit.c'), pure_dep],
         ['config-input', files('test-input.c'), pure_dep],
         ['config-merge', files('test-merge.c'), pure_dep],

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
-"""A form shows the fact of a warning or an error, so no fact may name a command or an option.
+"""A form shows the fact of a warning or an error, so no fact may name a command, an option or a stored name.
 
-This reads the sources, and so covers the texts that no other test provokes.
+This reads the sources, and so covers the texts that test-form-refusals.c does not provoke.
 """
 
 import pathlib
@@ -9,24 +9,39 @@ import re
 import sys
 
 SOURCES = pathlib.Path(__file__).resolve().parents[3] / "src"
-FILES = ["config/warnings-*.c", "config/near-miss.c", "config/validate*.c", "config/secrets.c", "config/settings.c",
-         "config/condition.c", "config/newer.c", "cluster/side-effects.c", "cluster/plan-object.c",
-         "cluster/plan-note.c", "alerts/change-warnings.c"]
+FILES = ["config/warnings-*.c", "config/near-miss.c", "config/validate*.c", "config/settings.c", "config/condition.c",
+         "config/newer.c", "cluster/side-effects.c", "cluster/plan-object.c", "cluster/plan-note.c",
+         "cluster/plan-check.c", "cluster/plan-window.c", "alerts/change-warnings.c"]
 STRING = r'"(?:\\.|[^"\\\n])*"'
 STRINGS = rf"(?:{STRING}\s*)+"
-ADVICE = rf"(?:SHELL_ONLY\(|\.advice =|warning_set_advice\(\w+,|#define \w+_ADVICE)[\s\\]*{STRINGS}"
-TOKEN = re.compile(rf"/\*.*?\*/|'(?:\\.|[^'\\])'|{ADVICE}|({STRINGS})", re.S)
-SHELL_WORDS = re.compile(r"\b(quctl|systemctl|journalctl)\b|(?<![\w-])--[a-z]")
+ARGUMENT = rf'(?:{STRING}|[^";])*?'
+# What only a shell or a file gets: advice, a hint, and the first text of a sentence in two wordings.
+FOR_SHELL = "|".join([
+    rf"(?:\.advice =|advice =\s*\w+\(|warning_set_advice\(\w+,|#define \w+_ADVICE)[\s\\]*{STRINGS}",
+    rf"(?:refuse_with_hint\(reterr|diagnostic_add_shell_hint\(){ARGUMENT}{STRINGS}\);",
+    rf"plan_refuse_with_hint\(\s*plan, \w+,\s*(?:[^\"]*\? {STRINGS}: )?{STRINGS}",
+    rf"diagnostic_new_worded\(\s*{STRING},\s*{STRINGS}",
+    rf"\btext = g_str\w+\(\s*{STRINGS}(?={ARGUMENT};{ARGUMENT};?\s*[^;]*_worded\()",
+])
+TOKEN = re.compile(rf"/\*.*?\*/|'(?:\\.|[^'\\])'|{FOR_SHELL}|({STRINGS})", re.S)
+SHELL_WORDS = re.compile(r"\b(quctl|systemctl|journalctl|timedatectl)\b|(?<![\w-])--[a-z]")
+# A warning about a file, a setting that no form has, and the setting of another program.
+NO_FIELDS = re.compile(r"smtp_starttls: true|election_timeout|max_connect_errors")
+
+
+def names_key(text):
+    """A key in braces becomes a label, and a text without a space is no sentence."""
+    return " " in text and re.search(r"(?<![{\w])[a-z]+_[a-z_]+\b", NO_FIELDS.sub("", text))
 
 
 def shell_facts(code):
     texts = ("".join(part[1:-1] for part in re.findall(STRING, literals)) for literals in TOKEN.findall(code))
-    return [text for text in texts if SHELL_WORDS.search(text)]
+    return [text for text in texts if SHELL_WORDS.search(text) or names_key(text)]
 
 
 def main():
-    example = 'f("a" SHELL_ONLY(" (--b)")); /* "quctl" */ g("use -" "-c");'
-    assert shell_facts(example) == ["use --c"]
+    example = 'f("set {a_b=}"); /* "quctl" */ g("use -" "-c"); h("set a_b"); .advice = "use --d";'
+    assert shell_facts(example) == ["use --c", "set a_b"]
 
     print(f"1..{len(FILES)}")
     for number, pattern in enumerate(FILES, 1):

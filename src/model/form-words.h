@@ -20,3 +20,7 @@ typedef struct FormWords {
  * where the row FORM_PRESET_FIELDS is. */
 const FormWords *form_words_of(const ObjectType *type);
 #define FORM_PRESET_FIELDS "*"
+
+/* "Mail server" for smtp_host. A field without a row, such as that of a preset, has its name as its
+ * label. */
+const char *form_label(const ObjectType *type, const char *field);

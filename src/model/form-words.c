@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-#include "api/form-words.h"
+#include "model/form-words.h"
 
 #include "model/check.h"
 
@@ -123,4 +123,11 @@ static const FormWords alert_words[] = {
 
 const FormWords *form_words_of(const ObjectType *type) {
         return type == &check_type ? check_words : alert_words;
+}
+
+const char *form_label(const ObjectType *type, const char *field) {
+        for (const FormWords *words = form_words_of(type); words->name; words++)
+                if (words->label && g_str_equal(words->name, field))
+                        return words->label;
+        return field;
 }
