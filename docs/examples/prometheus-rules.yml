@@ -22,11 +22,11 @@ groups:
           summary: "{{ $labels.check }} is down"
           description: 'Run "quctl why" with the name of the check to see the result of each node.'
 
-      # The mark lasts until a long run of good probes, so this alert does not flap. An outage has its own alert.
+      # The mark lasts until a run of good probes, also through an outage, so this alert does not flap.
       - alert: QuptimeCheckUnstable
         expr: |
           max by (job, name) (quptime_check_unstable and on (job, instance) quptime_quorum == 1) == 1
-          unless on (job, name) (quptime_check_up == 0 or quptime_check_held{reason=~"maintenance|after-maintenance|behind"})
+          unless on (job, name) quptime_check_held{reason=~"maintenance|after-maintenance|behind"}
         labels:
           severity: warning
         annotations:

@@ -120,14 +120,14 @@ def test_hours_of_an_alert_do_not_silence_prometheus():
     return None
 
 
-def test_unstable_yields_to_an_outage_and_to_maintenance():
+def test_unstable_lasts_through_an_outage_and_yields_to_maintenance():
     """The mark lasts from minute 1 to 4. The check is down in minute 2, and in a window in minute 3."""
     labels = 'job="q",instance="a",name="web",type="http"'
     assert_fires([{"series": 'quptime_quorum{job="q",instance="a"}', "values": "1 1 1 1 1 1"},
                   {"series": f"quptime_check_unstable{{{labels}}}", "values": "0 1 1 1 1 0"},
                   {"series": f"quptime_check_up{{{labels}}}", "values": "1 1 0 1 1 1"},
                   {"series": f'quptime_check_held{{{labels},reason="maintenance"}}', "values": "_ _ _ 1 stale"}],
-                 (False, True, False, False, True, False), "QuptimeCheckUnstable", "name")
+                 (False, True, True, False, True, False), "QuptimeCheckUnstable", "name")
     return None
 
 
