@@ -423,7 +423,8 @@
 
     <!--
       TestCheck: Sends a test notification through every alert that applies to a check. Its title starts with
-      "TEST". The state is "down", "recovered" or "up". An empty state means "down". Each row of results has:
+      "TEST". The state is "down", "recovered", "up", "unstable" or "stable". An empty state means "down".
+      Each row of results has:
       - alert (s): the name of the alert
       - delivered (b): whether the notification was delivered
       - answer (s): one line for each recipient

@@ -171,6 +171,7 @@ Notice *alerts_check_test_notice(const Value *value, const Alert *alert, const C
                 NoticeEvent event, const char *test_id, const char *node_id, uint64_t term,
                 usec_t realtime_usec) {
         _cleanup_(transition_freep) Transition *transition = NULL;
+        g_autofree char *detail = NULL;
         Notice *notice;
         size_t n;
         bool is_up;
@@ -182,6 +183,7 @@ Notice *alerts_check_test_notice(const Value *value, const Alert *alert, const C
 
         n = check_voters(value, check).n;
         transition = sample_transition(check->type, event, node_id, realtime_usec);
+        detail = sample_detail(check->type, event);
         is_up = transition->to == CHECK_UP;
         (void) check_free(transition->check);
         transition->check = check_for_message(check);
@@ -190,7 +192,7 @@ Notice *alerts_check_test_notice(const Value *value, const Alert *alert, const C
         transition->ok = is_up ? n : 0;
         transition->not_ok = is_up ? 0 : n;
         g_free(transition->detail);
-        transition->detail = g_strdup_printf(TEST_MARK "%s", sample_detail(check->type, event));
+        transition->detail = g_strconcat(TEST_MARK, detail, NULL);
         transition->term = term;
         transition->node_name = g_strdup(value_node_name(value, node_id));
         notice = notice_compose(alert, transition, event);

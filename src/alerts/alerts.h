@@ -37,7 +37,7 @@ bool alert_failure(const Value *value, const Alert *alert, AlertFailure *ret);
 void alert_failure_add(AlertFailure *failure, const Value *value, const Alert *alert, const Notice *notice);
 
 /* For `quctl check test`: an uncommitted notification about a simulated transition of a real check (copied).
- * event: NOTICE_DOWN, NOTICE_RECOVERED or NOTICE_UP. The detail starts with "[test]". test_id becomes the
+ * event: DOWN, RECOVERED, UP, UNSTABLE or STABLE. The detail starts with "[test]". test_id becomes the
  * notification's ID. */
 Notice *alerts_check_test_notice(const Value *value, const Alert *alert, const Check *check,
                 NoticeEvent event, const char *test_id, const char *node_id, uint64_t term,

@@ -27,6 +27,7 @@ room_sources = files(
         'secrets.c',
         'settings.c',
         'spelling.c',
+        'unstable-fit.c',
         'validate-address.c',
         'validate-dependencies.c',
         'validate-dns.c',

@@ -222,7 +222,7 @@ static bool read_request(Reader *reader, const Tree *tree) {
 }
 
 static bool read_event(Reader *reader, const char *name, const Tree *tree) {
-        static const char events[] = "down, reminder, acknowledged, recovered, up, expiring, test";
+        static const char events[] = "down, reminder, acknowledged, recovered, up, expiring, unstable, test";
 
         if (!is_one_of(events, name))
                 return refuse(reader, tree, name, "no such event; use %s", events);

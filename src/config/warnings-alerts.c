@@ -5,6 +5,7 @@
 #include "base/list.h"
 #include "base/text.h"
 #include "config/ended-services.h"
+#include "config/unstable-fit.h"
 #include "config/warnings-survey.h"
 
 Occurrence alert_hours_at(const Alert *alert, const Calendar *calendar, usec_t instant) {
@@ -37,12 +38,36 @@ static void survey_hours(Survey *survey, const Alert *alert) {
                                 alert->hours, alert->name);
 }
 
+static void survey_unstable(Survey *survey, const Alert *alert) {
+        const UnstableFit fit = alert_unstable_fit(alert);
+        const bool is_subject = fit == UNSTABLE_MISREAD_BY_SUBJECT;
+        ConfigWarning *warning;
+
+        if (fit == UNSTABLE_LACKS_BLOCK &&
+                        survey_is_new(survey, WARNING_PRESET_LACKS_UNSTABLE, alert->id, NULL))
+                survey_report(survey, WARNING_PRESET_LACKS_UNSTABLE, "alert", alert->name,
+                                "alert %s gets UNSTABLE only if no other alert does, because its preset has "
+                                "the event \"expiring\" but not \"unstable\"",
+                                alert->name);
+        if ((!is_subject && fit != UNSTABLE_MISREAD_BY_BODY) ||
+                        !survey_is_new(survey, WARNING_TEMPLATE_LACKS_UNSTABLE, alert->id,
+                                        is_subject ? "subject" : "body"))
+                return;
+        warning = survey_report(survey, WARNING_TEMPLATE_LACKS_UNSTABLE, "alert", alert->name,
+                        "alert %s gets UNSTABLE only if no other alert does, because its %s template uses "
+                        ".Event but does not name UNSTABLE",
+                        alert->name, is_subject ? "subject" : "body");
+        if (is_subject)
+                warning_set_field(warning, "subject_template");
+}
+
 static void survey_alert(Survey *survey, const Alert *alert) {
         const EndedService *ended = ended_service_of(alert);
         ConfigWarning *warning;
 
         survey_nodes(survey, WARNING_NO_SENDER, alert->id, alert->name, alert->senders);
         survey_hours(survey, alert);
+        survey_unstable(survey, alert);
         survey_paste(survey, "alert", alert->id, alert->name, near_miss_of_settings(alert));
         if (!alert->is_default)
                 survey_tags(survey, "alert", alert->id, alert->name, alert->tags);

@@ -46,6 +46,11 @@ static const KindInfo kinds[_WARNING_KIND_MAX] = {
                         .advice = "remove the tags, or run \"quctl alert default ALERT off\"" },
         [WARNING_NEEDLESS_CA] = { .field = "ca", .value = "", .advice = "use an https URL, or remove --ca" },
         [WARNING_TOPIC_IN_SERVER] = { .field = "server", .advice = "remove the topic from --server" },
+        [WARNING_TEMPLATE_LACKS_UNSTABLE] = { .field = "body_template",
+                        .advice = "give it a text for {{if eq .Verb \"UNSTABLE\"}}, or add {{/* UNSTABLE "
+                                  "*/}} if it fits already" },
+        [WARNING_PRESET_LACKS_UNSTABLE] = { .advice = "add \"unstable\" to the events of its file, then "
+                                                      "edit the alert with --reload-preset" },
         [WARNING_TOO_MANY_PAIRS] = { .topic = "size",
                         .advice = "use fewer default alerts, or a large outage takes much time and memory" },
         [WARNING_NO_PROBER] = { .field = "nodes",

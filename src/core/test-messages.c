@@ -144,11 +144,12 @@ static void start(Core *core, Instant now, Delivery *delivery, char *sender_cons
         deliveries_start(core, now, delivery);
 }
 
-/* A service that keeps incidents needs RECOVERED, or the incident of the test stays open. */
+/* A service that keeps incidents needs RECOVERED or STABLE, or the incident of the test stays open. */
 static bool must_close(const Core *core, const Delivery *delivery, const AttemptOutcome *outcome) {
         const Alert *alert = value_object(core->value, RECORD_ALERT, delivery->params->alert);
 
-        return alert && alert_is_per_incident(alert) && delivery->params->event == NOTICE_DOWN &&
+        return alert && alert_is_per_incident(alert) &&
+               notice_event_begins((NoticeEvent) delivery->params->event) &&
                (outcome->result == ATTEMPT_DELIVERED || outcome->result == ATTEMPT_UNKNOWN);
 }
 
@@ -158,14 +159,17 @@ void test_message_ended(Core *core, Instant now, Delivery *delivery, const Attem
         char *next;
 
         if (must_close(core, delivery, outcome)) {
+                const NoticeEvent end = delivery->params->event == NOTICE_UNSTABLE ? NOTICE_STABLE
+                                                                                   : NOTICE_RECOVERED;
+                g_autofree char *follows = g_strdup_printf("%s, %s follows",
+                                outcome->result == ATTEMPT_DELIVERED ? "delivered" : "unconfirmed",
+                                notice_event_to_string(end));
+
                 delivery->test->all_delivered &= outcome->result == ATTEMPT_DELIVERED;
-                say(delivery,
-                                outcome->result == ATTEMPT_DELIVERED ? "delivered, RECOVERED follows"
-                                                                     : "unconfirmed, RECOVERED follows",
-                                outcome->answer);
+                say(delivery, follows, outcome->answer);
                 g_free(delivery->params->notice);
                 delivery->params->notice = uuid_new(&core->seed);
-                delivery->params->event = NOTICE_RECOVERED;
+                delivery->params->event = (int) end;
                 start(core, now, delivery, g_strdup(delivery->sender));
                 return;
         }

@@ -337,7 +337,7 @@ static int event_from_state(const char *state) {
                 const char *state;
                 NoticeEvent event;
         } table[] = { { "", NOTICE_DOWN }, { "down", NOTICE_DOWN }, { "recovered", NOTICE_RECOVERED },
-                { "up", NOTICE_UP } };
+                { "up", NOTICE_UP }, { "unstable", NOTICE_UNSTABLE }, { "stable", NOTICE_STABLE } };
 
         for (size_t i = 0; i < G_N_ELEMENTS(table); i++)
                 if (g_ascii_strcasecmp(table[i].state, state) == 0)
@@ -358,7 +358,8 @@ void test_messages_check(TestMessages *tests, const char *id_or_name, const char
                                 id_or_name);
         else if (event < 0)
                 call_fail(request.caller, CHANGE_INVALID,
-                                "Invalid state \"%.64s\". Use one of down, recovered, up.", state);
+                                "Invalid state \"%.64s\". Use one of down, recovered, up, unstable, stable.",
+                                state);
         else if (alerts->len == 0) {
                 g_autofree char *word = text_shell_word(check->name);
 

@@ -113,11 +113,11 @@ typedef enum QuestionKind {
         ASK_GET_DOCUMENT,  /* the cluster configuration as YAML without secrets, and its version */
         ASK_EXPLAIN_CHECK, /* id: an explanation within EXPLAIN_ASK_USEC, even without a master */
         ASK_TEST_ALERT,    /* id: one TestResult of a test DOWN notification from the master */
-        ASK_TEST_CHECK,  /* id, state ("down", "recovered" or "up"): the same for each alert of the check */
-        ASK_TRY_CHECK,   /* id ("": a new check), fields: a Trial, and the warnings about that change */
-        ASK_TRY_ALERT,   /* id ("": a new alert), fields: one TestResult of a message from this node */
-        ASK_PROBE_CHECK, /* id: the names of the nodes that probe it now */
-        ASK_GET_PAGE,    /* id: the public data of a status page, even without a master */
+        ASK_TEST_CHECK,    /* id, state (such as "down"): the same for each alert of the check */
+        ASK_TRY_CHECK,     /* id ("": a new check), fields: a Trial, and the warnings about that change */
+        ASK_TRY_ALERT,     /* id ("": a new alert), fields: one TestResult of a message from this node */
+        ASK_PROBE_CHECK,   /* id: the names of the nodes that probe it now */
+        ASK_GET_PAGE,      /* id: the public data of a status page, even without a master */
         ASK_LIST_NOTES,
         ASK_PROBE_NODE,  /* address: the ID, fingerprint and description of that node, without trusting it */
         ASK_ADD_NODE,    /* address, fingerprint: answers when the node votes */

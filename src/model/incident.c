@@ -2,6 +2,7 @@
 #include "model/incident.h"
 
 #include "base/limits.h"
+#include "model/phrases.h"
 
 static const char *const kind_names[] = { "outage", "certificate", "alert", "unprobed", "unstable" };
 static const StrTab kinds = { kind_names, sizeof *kind_names, G_N_ELEMENTS(kind_names) };
@@ -115,6 +116,27 @@ static const Field certificate_fields[] = {
         FIELD(Certificate, name, FIELD_STRING, .max = NAME_MAX_BYTES),
 };
 const ObjectType certificate_type = OBJECT_TYPE(Certificate, "certificate", certificate_fields);
+
+IncidentKind incident_kind_of_item(const NoticeItem *item) {
+        switch (item->event) {
+        case NOTICE_EXPIRING:
+        case NOTICE_RENEWED:
+                return INCIDENT_CERTIFICATE;
+        case NOTICE_ALERT_FAILING:
+        case NOTICE_ALERT_WORKING:
+                return INCIDENT_ALERT;
+        case NOTICE_CANNOT_PROBE:
+        case NOTICE_PROBED_AGAIN:
+                return INCIDENT_UNPROBED;
+        case NOTICE_UNSTABLE:
+        case NOTICE_STABLE:
+                return INCIDENT_UNSTABLE;
+        case NOTICE_CLOSED:
+                return phrase_incident_kind(item->incident ?: "");
+        default:
+                return INCIDENT_OUTAGE;
+        }
+}
 
 IncidentAlert *incident_find_alert(const Incident *incident, const char *alert_id) {
         FOREACH (IncidentAlert, sent, incident->alerts)

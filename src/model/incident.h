@@ -19,6 +19,11 @@ typedef enum IncidentKind {
         INCIDENT_UNSTABLE     /* a check has the mark "unstable" */
 } IncidentKind;
 
+/* A warning is about a check that still works. It never holds back an outage: delivery/README.md. */
+static inline bool incident_kind_is_warning(IncidentKind kind) {
+        return kind == INCIDENT_CERTIFICATE || kind == INCIDENT_UNSTABLE;
+}
+
 typedef enum IncidentPhase {
         INCIDENT_OPEN,
         INCIDENT_UP,        /* the check is up, and the incident can still reopen */
@@ -102,6 +107,10 @@ typedef struct Incident {
         char *extra;
 } Incident;
 DECLARE_OBJECT(Incident, incident);
+
+/* The kind of the incident that an item is about. Events without an incident, such as UP, count as
+ * outages. */
+IncidentKind incident_kind_of_item(const NoticeItem *item);
 
 IncidentAlert *incident_find_alert(const Incident *incident, const char *alert_id); /* NULL: none */
 bool incident_is_known(const Incident *incident);                                   /* to any alert */

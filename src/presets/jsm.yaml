@@ -16,6 +16,7 @@ json:
 events:
   up: none
   expiring: {json: {priority: P4}}
+  unstable: {json: {priority: P4}}
   test: {json: {priority: P5}}
   acknowledged:
     url: https://api.atlassian.com/jsm/ops/integration/v2/alerts/{{.Incident}}/acknowledge?identifierType=alias

@@ -43,15 +43,18 @@ released_preset_files = files(
         'released/mattermost.yaml',
         'released/nextcloud-talk.yaml',
         'released/opsgenie.yaml',
+        'released/pagerduty.yaml',
         'released/rocketchat.yaml',
         'released/seven.yaml',
         'released/signal.yaml',
         'released/slack.yaml',
+        'released/splunk.yaml',
         'released/teams.yaml',
         'released/twilio.yaml',
         'released/vonage.yaml',
         'released/webex.yaml',
         'released/webhook.yaml',
+        'released/zenduty.yaml',
         'released/zulip.yaml',
 )
 preset_dir = get_option('prefix') / get_option('datadir') / 'quptime' / 'channels'

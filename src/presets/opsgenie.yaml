@@ -17,6 +17,7 @@ json:
 events:
   up: none
   expiring: {json: {priority: P4}}
+  unstable: {json: {priority: P4}}
   test: {json: {priority: P5}}
   acknowledged:
     url: "{{.server}}/v2/alerts/{{.Incident}}/acknowledge?identifierType=alias"

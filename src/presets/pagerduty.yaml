@@ -20,6 +20,7 @@ json:
 events:
   up: none
   expiring: {json: {payload: {severity: warning}}}
+  unstable: {json: {payload: {severity: warning}}}
   test: {json: {payload: {severity: info}}}
   acknowledged: {json: {event_action: acknowledge}}
   recovered: {json: {event_action: resolve}}

@@ -12,6 +12,7 @@ json:
 events:
   up: none
   expiring: {json: {message_type: WARNING}}
+  unstable: {json: {message_type: WARNING}}
   test: {json: {message_type: INFO}}
   acknowledged: {json: {message_type: ACKNOWLEDGEMENT}}
   recovered: {json: {message_type: RECOVERY}}

@@ -12,6 +12,7 @@ headers:
 json:
   id: "{{.ID}}"
   event: "{{.Event}}"
+  verb: "{{.Verb}}"
   incident: "{{.Incident}}"
   title: "{{.Title}}"
   text: "{{.Text}}"

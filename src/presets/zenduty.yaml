@@ -12,6 +12,7 @@ json:
 events:
   up: none
   expiring: {json: {alert_type: warning}}
+  unstable: {json: {alert_type: warning}}
   test: {json: {alert_type: info}}
   acknowledged: {json: {alert_type: acknowledged}}
   recovered: {json: {alert_type: resolved}}

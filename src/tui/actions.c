@@ -201,7 +201,7 @@ static void remove_row(ActionContext *context, Tab tab, const void *row) {
 
 /* ---- test notifications ---- */
 
-static const char *const test_states[] = { "down", "recovered", "up", NULL };
+static const char *const test_states[] = { "down", "recovered", "up", "unstable", "stable", NULL };
 
 static void on_tested(void *userdata, const ClientError *error, const Answer *answer) {
         g_autofree char *results = NULL, *text = NULL;

@@ -2,7 +2,6 @@
 #include "wording/preset-variables.h"
 
 #include "wording/opening.h"
-#include "wording/texts.h"
 
 /* leaves room for what a preset writes around a text */
 #define TEXT_MAX_BYTES (TEMPLATE_OUTPUT_MAX_BYTES - 1024)
@@ -51,8 +50,8 @@ static void fit(PresetVariables *variables, TemplateString *text, const char *li
         *text = message_context_keep(variables->storage, g_string_free(s, /* free_segment= */ FALSE));
 }
 
-static void add_message(
-                PresetVariables *variables, const Message *message, const Tree *escape, Markdown markdown) {
+static void add_message(PresetVariables *variables, const Message *message, const Tree *escape,
+                TextOptions options) {
         const char *escapes[2 * PRESET_ESCAPES_MAX + 1] = {}, *line_end = "\n";
 
         for (size_t i = 0, n = 0; escape && i < tree_n_pairs(escape); i++)
@@ -62,9 +61,8 @@ static void add_message(
                         escapes[n++] = tree_key(escape, i)->text;
                         escapes[n++] = tree_value(escape, i)->text;
                 }
-        variables->storage = texts_render(
-                        message, &(TextOptions){ .escapes = *escapes ? (char *const *) escapes : NULL,
-                                                 .markdown = markdown });
+        options.escapes = *escapes ? (char *const *) escapes : NULL;
+        variables->storage = texts_render(message, &options);
         variables->message = *message_context_get(variables->storage);
         fit(variables, &variables->message.title, line_end);
         fit(variables, &variables->message.summary, line_end);
@@ -99,12 +97,12 @@ static void add_incident(PresetVariables *variables, const Preset *preset, const
 }
 
 PresetVariables *preset_variables_new(const Preset *preset, const Alert *alert, const char *recipient,
-                const Message *message, const Tree *escape, Markdown markdown) {
+                const Message *message, const Tree *escape, TextOptions options) {
         PresetVariables *variables = g_new0(PresetVariables, 1);
         DatumField *fields = g_new0(DatumField,
                         type_context.n_fields + G_N_ELEMENTS(incident_fields) + preset->fields->len);
 
-        add_message(variables, message, escape, markdown);
+        add_message(variables, message, escape, options);
         add_incident(variables, preset, alert, notice_first(message->notice));
         variables->type = type_context;
         variables->type.fields = memcpy(fields, type_context.fields, type_context.n_fields * sizeof *fields);

@@ -6,8 +6,7 @@
 #include "base/limits.h"
 #include "config/preset.h"
 #include "template/datum.h"
-#include "wording/markdown.h"
-#include "wording/template-variables.h"
+#include "wording/texts.h"
 
 typedef struct TemplateOpening {
         TemplateString name, target, event, severity;
@@ -25,9 +24,10 @@ typedef struct PresetVariables {
         MessageContext *storage;
 } PresetVariables;
 
-/* escape: that mapping of the preset, or NULL. Preset, alert and recipient are borrowed. */
+/* escape: that mapping of the preset, or NULL; it replaces options.escapes. Preset, alert and recipient are
+ * borrowed. */
 PresetVariables *preset_variables_new(const Preset *preset, const Alert *alert, const char *recipient,
-                const Message *message, const Tree *escape, Markdown markdown);
+                const Message *message, const Tree *escape, TextOptions options);
 PresetVariables *preset_variables_free(PresetVariables *variables);
 DEFINE_CLEANUP(PresetVariables, preset_variables_free);
 

@@ -7,6 +7,7 @@
 #include "base/secret.h"
 #include "base/text.h"
 #include "base/url-login.h"
+#include "config/unstable-fit.h"
 #include "template/template.h"
 #include "wire/codec.h"
 #include "wording/mentions.h"
@@ -115,11 +116,20 @@ static GArray *body_members(const Builder *builder, Layers layers, bool is_outer
         return more ? g_array_append_vals(members, more->data, more->len) : members;
 }
 
-/* What the event changes in the request: NULL, a mapping, or the scalar "none". */
-static const Tree *event_of(const Tree *preset, const char *name) {
-        const Tree *events = tree_get(preset, "events");
+static bool is_declined(const Tree *block) {
+        return block && block->kind != TREE_MAPPING;
+}
 
-        return tree_get(events, name) ?: g_str_equal(name, "reminder") ? tree_get(events, "down") : NULL;
+/* What the event changes in the request: NULL, a mapping, or the scalar "none". */
+static const Tree *block_of(const Tree *preset, NoticeEvent event) {
+        const Tree *events = tree_get(preset, "events");
+        const Tree *block = tree_get(events, event_class_to_string(wordings[event].event_class));
+
+        if (event == NOTICE_UNSTABLE)
+                return preset_unstable_block(preset);
+        if (event == NOTICE_STABLE && is_declined(preset_unstable_block(preset)))
+                return preset_unstable_block(preset);
+        return !block && event == NOTICE_REMINDER ? tree_get(events, "down") : block;
 }
 
 /* ---- texts ---- */
@@ -403,9 +413,12 @@ static void list_secrets(Builder *builder) {
 }
 
 static void use_variables(Builder *builder, const Tree *escape, Markdown markdown) {
+        const TextOptions options = { .markdown = markdown,
+                .omits_stable = is_declined(block_of(builder->tree, NOTICE_STABLE)) };
+
         (void) preset_variables_free(builder->variables);
         builder->variables = preset_variables_new(builder->preset, builder->alert, builder->recipient,
-                        builder->message, escape, markdown);
+                        builder->message, escape, options);
 }
 
 static void build(Builder *builder) {
@@ -413,7 +426,7 @@ static void build(Builder *builder) {
         const Markdown markdown = markdown_of(builder);
 
         use_variables(builder, escape, markdown);
-        builder->event = event_of(builder->tree, builder->variables->message.event.bytes);
+        builder->event = block_of(builder->tree, message_context_event(builder->variables->storage));
         set_header(builder->request, "Content-Type", build_body(builder));
         if (escape || markdown != MARKDOWN_NONE)
                 use_variables(builder, /* escape= */ NULL, MARKDOWN_NONE);
@@ -428,13 +441,9 @@ static void build(Builder *builder) {
 static GPtrArray *items_to_send(const Tree *preset, const Notice *notice) {
         GPtrArray *items = g_ptr_array_new();
 
-        FOREACH (NoticeItem, item, notice->items) {
-                const Tree *event =
-                                event_of(preset, event_class_to_string(wordings[item->event].event_class));
-
-                if (!event || event->kind == TREE_MAPPING)
+        FOREACH (NoticeItem, item, notice->items)
+                if (!is_declined(block_of(preset, item->event)))
                         g_ptr_array_add(items, item);
-        }
         return items;
 }
 
@@ -487,8 +496,8 @@ int http_request_new(const Alert *alert, const char *recipient, const Message *m
         return http_request_new_cached(/* cache= */ NULL, alert, recipient, message, ret, reterr);
 }
 
-/* One of each class. */
-static const NoticeEvent sample_events[] = { NOTICE_DOWN, NOTICE_REMINDER, NOTICE_EXPIRING,
+/* One for each block of a preset. */
+static const NoticeEvent sample_events[] = { NOTICE_DOWN, NOTICE_REMINDER, NOTICE_EXPIRING, NOTICE_UNSTABLE,
         NOTICE_ACKNOWLEDGED, NOTICE_RECOVERED, NOTICE_UP, NOTICE_TEST };
 
 int preset_try(const Preset *preset, Diagnostic **reterr) {

@@ -12,11 +12,13 @@
 
 enum { SAMPLE_NODES = 3 };
 
-const char *sample_detail(CheckKind kind, NoticeEvent event) {
+char *sample_detail(CheckKind kind, NoticeEvent event) {
+        const bool is_good_news = event == NOTICE_RECOVERED || event == NOTICE_UP || event == NOTICE_STABLE;
+
         assert((size_t) kind < _CHECK_KIND_MAX);
 
-        return event == NOTICE_RECOVERED || event == NOTICE_UP ? check_kinds[kind].example.up
-                                                               : check_kinds[kind].example.down;
+        return g_strconcat(event == NOTICE_UNSTABLE ? "12 of the last 40 probes failed: " : "",
+                        is_good_news ? check_kinds[kind].example.up : check_kinds[kind].example.down, NULL);
 }
 
 Transition *sample_transition(CheckKind kind, NoticeEvent event, const char *node_id, usec_t when) {
@@ -68,8 +70,7 @@ Notice *sample_event(CheckKind kind, NoticeEvent event, const char *node_id, use
                 item->until = when + (event == NOTICE_EXPIRING ? 14 : 90) * USEC_PER_DAY;
         else if (event == NOTICE_UNSTABLE) {
                 g_free(item->transition->detail);
-                item->transition->detail = g_strconcat(
-                                "12 of the last 40 probes failed: ", check_kinds[kind].example.down, NULL);
+                item->transition->detail = sample_detail(kind, event);
                 item->note = g_strdup("confirmed by alpha, bravo");
         }
         return notice;

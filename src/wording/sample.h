@@ -7,8 +7,8 @@
 
 /* A transition of the kind's example check, seen by three nodes. */
 Transition *sample_transition(CheckKind kind, NoticeEvent event, const char *node_id, usec_t when);
-/* A typical probe detail for such a transition; static. */
-const char *sample_detail(CheckKind kind, NoticeEvent event);
+/* A typical probe detail for such a transition. The caller frees it. */
+char *sample_detail(CheckKind kind, NoticeEvent event);
 /* id: of the notification, copied */
 Notice *sample_notice(Transition *transition_consumed, NoticeEvent event, const char *id);
 

@@ -13,6 +13,7 @@
 struct MessageContext {
         TemplateContext context;
         TemplateCheck check;
+        NoticeEvent event;
         GPtrArray *texts;     /* owned: strings, and arrays of TemplateString */
         char *const *escapes; /* borrowed */
 };
@@ -140,6 +141,7 @@ MessageContext *message_context_new(const Message *message, const NoticeItem *it
 
         context->texts = g_ptr_array_new_with_free_func(g_free);
         context->escapes = escapes;
+        context->event = item->event;
         fill_check(context, transition->check);
         context->context = (TemplateContext){
                 .check = &context->check,
@@ -194,4 +196,8 @@ MessageContext *message_context_free(MessageContext *context) {
 
 TemplateContext *message_context_get(const MessageContext *context) {
         return (TemplateContext *) &context->context;
+}
+
+NoticeEvent message_context_event(const MessageContext *context) {
+        return context->event;
 }

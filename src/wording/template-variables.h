@@ -19,6 +19,7 @@ MessageContext *message_context_free(MessageContext *context);
 DEFINE_CLEANUP(MessageContext, message_context_free);
 
 TemplateContext *message_context_get(const MessageContext *context); /* borrowed */
+NoticeEvent message_context_event(const MessageContext *context);    /* of its item */
 /* For a message about several checks: .Link becomes the list of the private view. */
 void message_context_link_to_list(MessageContext *context, const Message *message);
 /* Makes a value for a variable. The text lives as long as the context. */

@@ -6,6 +6,7 @@
 #include "base/limits.h"
 #include "base/short-list.h"
 #include "base/text.h"
+#include "config/unstable-fit.h"
 #include "model/incident.h"
 #include "model/phrases.h"
 #include "template/template.h"
@@ -22,6 +23,7 @@ enum {
         LINE_UNITS = 200,              /* of a title, and of a line of a default text */
         DESCRIBED_IN_CHAT_MAX = 3,     /* events in the message */
         DESCRIBED_IN_CHAT_BYTES = 600, /* of the text so far; Pushover cuts at 1,024 */
+        NAMES_AFTER_BYTES = 400,       /* likewise: see must_name_all() */
         NAMED_IN_SUBJECT_MAX = 3,      /* checks with one verb */
         GATHERED_LINE_UNITS = 100
 };
@@ -64,11 +66,11 @@ static void add_part(GString *text, const char *separator, char *part) {
         g_free(part);
 }
 
-/* Consumes the text. */
+/* Consumes the text, which may be NULL. */
 static char *quote(const Writer *writer, char *text) {
         g_autofree char *plain = text;
 
-        return markdown_quote(plain, writer->options->markdown);
+        return plain ? markdown_quote(plain, writer->options->markdown) : NULL;
 }
 
 static void quote_variable(const Writer *writer, MessageContext *context, TemplateString *variable) {
@@ -187,6 +189,16 @@ static char *calm_text(const NoticeItem *item) {
         return g_strconcat("the all-clear follows once it has been up for ", calm, NULL);
 }
 
+/* NULL: the item is no UNSTABLE. */
+static char *outlook_text(const Writer *writer, const NoticeItem *item) {
+        const bool gets_stable = !writer->options->omits_stable && !item->is_test;
+
+        if (item->event != NOTICE_UNSTABLE)
+                return NULL;
+        return g_strconcat("it is up, but some requests fail",
+                        gets_stable ? "; STABLE follows when that has ended" : "", NULL);
+}
+
 /* ---- one check ---- */
 
 /* Default texts show three variables differently than templates do. */
@@ -230,6 +242,7 @@ static char *default_text(Writer *writer, const NoticeItem *item, MessageContext
         if (item->event == NOTICE_DOWN)
                 add_part(text, "\n", shorten_line(lateness_text(item, variables.note.bytes, writer->zones)));
         add_part(text, "\n", calm_text(item));
+        add_part(text, "\n", outlook_text(writer, item));
         add_part(text, "\n", sequel_text(item, &variables));
         add_part(text, "\n", unwatched_text(item, writer->zones));
         if (item->collapsed > 0)
@@ -272,12 +285,24 @@ static bool is_blank(const char *text) {
         return true;
 }
 
-/* Templates for qu end in "{{else}} is online", which would be wrong for a reminder. And one that words the
- * event "expiring" may mean certificates alone. */
+/* Templates for qu end in "{{else}} is online", which would be wrong for a reminder. */
 static bool knows_event(const char *template, NoticeEvent event) {
-        if (notice_event_is_about_stability(event))
-                return strstr(template, wordings[NOTICE_UNSTABLE].verb);
-        return wordings[event].is_of_qu || strstr(template, ".Event");
+        if (!text_is_set(template))
+                return false;
+        return wordings[event].is_of_qu || strstr(template, ".Event") ||
+               (notice_event_is_about_stability(event) && template_names_unstable(template));
+}
+
+/* A template may hide the target and the reason from its readers, and its author may never have heard of
+ * UNSTABLE. So if it gives no text for that event, the replacement tells no more than the template would.
+ * NULL: the default text may replace it. */
+static char *discreet_text(const Writer *writer, const NoticeItem *item, const MessageContext *context,
+                const char *template) {
+        const TemplateContext *v = message_context_get(context);
+
+        if (!notice_event_is_about_stability(item->event) || !template_may_misread_unstable(template))
+                return NULL;
+        return quote(writer, g_strdup(strstr(template, ".Check.Name") ? v->title.bytes : v->verb.bytes));
 }
 
 /* A template keeps its own Markdown, and the names that it may compare or put into a link. Only text from
@@ -309,7 +334,7 @@ static char *own_text(
         _cleanup_(message_context_freep) MessageContext *quoted = NULL;
         g_autofree char *text = NULL;
 
-        if (!text_is_set(source) || !knows_event(source, item->event))
+        if (!knows_event(source, item->event))
                 return NULL;
         quoted = describe_quoted(writer, item, source);
         if ((is_subject ? template_render_subject : template_render_body)(
@@ -322,7 +347,7 @@ static char *own_text(
         if (writer->options->faults && !*failed)
                 g_ptr_array_add(writer->options->faults, TAKE_PTR(fault));
         *failed = true;
-        return NULL;
+        return discreet_text(writer, item, context, source);
 }
 
 static MessageContext *write_one(Writer *writer, const NoticeItem *item) {
@@ -451,30 +476,70 @@ static bool has_room_in_chat(const GString *text, const GPtrArray *items, const 
                text->len + variables->check->description.n <= DESCRIBED_IN_CHAT_BYTES;
 }
 
+/* The names of the checks of items[from] and later that have this event: "also UNSTABLE: db, web". NULL:
+ * there are none. */
+static char *names_line(const Writer *writer, const GPtrArray *items, unsigned from, NoticeEvent event) {
+        g_autoptr(GString) names = g_string_new(NULL);
+
+        for (unsigned i = from; i < items->len; i++) {
+                const NoticeItem *item = items->pdata[i];
+                _cleanup_(message_context_freep) MessageContext *context = NULL;
+
+                if (item->event != event)
+                        continue;
+                context = message_context_new(writer->message, item, writer->options->escapes);
+                add_part(names, ", ", g_strdup(message_context_get(context)->check->name.bytes));
+        }
+        return names->len > 0 ? g_strdup_printf("also %s: %s", wordings[event].verb, names->str) : NULL;
+}
+
+/* An alert gets few messages about stability, so each must name all its checks, even in a chat. But a
+ * template that shows no names keeps them hidden. */
+static bool must_name_all(const Writer *writer, const GPtrArray *items) {
+        const char *template = writer->message->body_template;
+
+        FOREACH (const NoticeItem, item, items)
+                if (incident_kind_of_item(item) != INCIDENT_UNSTABLE)
+                        return false;
+        return !template_may_misread_unstable(template) || strstr(template, ".Check.Name");
+}
+
+/* Whether a chat has room for the line of a further event, after n lines with this text. */
+static bool has_room_for_line(const GString *text, unsigned n, bool names_follow) {
+        return n < GATHERED_LINES && (!names_follow || text->len < NAMES_AFTER_BYTES);
+}
+
 static char *gather_lines(Writer *writer, const GPtrArray *items, bool *ret_used_template) {
-        const bool names_all = writer->options->names_all;
-        const unsigned n = names_all ? items->len : MIN(items->len, GATHERED_LINES);
+        const bool names_all = writer->options->names_all, names_follow = must_name_all(writer, items);
         GString *text = g_string_new(NULL);
+        unsigned n;
 
         *ret_used_template = false;
-        for (unsigned i = 0; i < n; i++) {
-                _cleanup_(message_context_freep) MessageContext *context = describe(writer, items->pdata[i]);
+        for (n = 0; n < items->len && (names_all || has_room_for_line(text, n, names_follow)); n++) {
+                const NoticeItem *item = items->pdata[n];
+                _cleanup_(message_context_freep) MessageContext *context = describe(writer, item);
                 g_autofree char *line = NULL;
 
-                if (i < GATHERED_LINES && text->len < TEMPLATE_OUTPUT_MAX_BYTES)
-                        line = own_text(writer, items->pdata[i], context, /* is_subject= */ false);
+                if (n < GATHERED_LINES && text->len < TEMPLATE_OUTPUT_MAX_BYTES)
+                        line = own_text(writer, item, context, /* is_subject= */ false);
+                else
+                        line = discreet_text(writer, item, context, writer->message->body_template);
                 if (line) {
                         *ret_used_template = true;
                         g_string_append(separate(text, "\n"), line);
                 } else {
-                        add_part(text, "\n", quote(writer, default_line(writer, items->pdata[i], context)));
+                        add_part(text, "\n", quote(writer, default_line(writer, item, context)));
                         if (names_all || has_room_in_chat(text, items, message_context_get(context)))
-                                add_description(writer, text, items->pdata[i], message_context_get(context));
+                                add_description(writer, text, item, message_context_get(context));
                 }
                 while (text->str[text->len - 1] == '\n')
                         g_string_truncate(text, text->len - 1);
         }
-        if (n < items->len)
+        if (names_follow) {
+                add_part(text, "\n", quote(writer, names_line(writer, items, n, NOTICE_UNSTABLE)));
+                add_part(text, "\n", quote(writer, names_line(writer, items, n, NOTICE_STABLE)));
+                add_part(text, "\n", quote(writer, names_line(writer, items, n, NOTICE_CLOSED)));
+        } else if (n < items->len)
                 g_string_append_printf(text, "\nand %u more", items->len - n);
         return g_string_free(text, /* free_segment= */ FALSE);
 }

@@ -17,6 +17,7 @@ typedef struct TextOptions {
         Markdown markdown;    /* applies to default texts, and to the free text in the alert's templates */
         bool names_all;       /* a line for every check, as mail has room */
         bool is_mail;         /* default texts have room for more times, and always a footer */
+        bool omits_stable;    /* the service gets no STABLE, so UNSTABLE must not promise it */
         GPtrArray *faults;    /* receives one Diagnostic for each template that fails; may be NULL */
 } TextOptions;
 

@@ -64,8 +64,7 @@ const Wording wordings[_NOTICE_EVENT_MAX] = {
                         "result\n" TARGET },
         [NOTICE_UNSTABLE] = { CLASS_EXPIRING, "UNSTABLE", "🟡 ",
                         "{{.Snapshot.Detail}}\n" TARGET "\n"
-                        "{{.Note}}\n"
-                        "it is up, but some requests fail; STABLE follows when that has ended" },
+                        "{{.Note}}" },
         [NOTICE_STABLE] = { CLASS_RECOVERED, "STABLE", "🟢 ",
                         "probes have stopped failing; it was unstable for {{.For}}\n" TARGET },
 };

@@ -159,7 +159,7 @@ ALERT = members({"status": one_of("firing", "resolved"), "labels": LABELS, "anno
 # host, method, path and query, sign-in, kind of body, what it is, more rules, the answer when all is well
 SERVICES = [
     ("hooks.example.org", "(POST|PUT)", "/in/[a-z0-9]+", header("Idempotency-Key", "[0-9a-f]{25}"), "json", members(
-        {"id": text(), "event": text(), "incident": text(), "title": text(), "text": text(), "alert": text(),
+        {"id": text(), "event": text(), "verb": text(), "incident": text(), "title": text(), "text": text(), "alert": text(),
          "check": members({"id": text(), "name": text(), "type": text()}, {"target": text()}),
          "votes": members({"ok": whole(0, 64), "failing": whole(0, 64)}), "when": instant, "node": text()},
         {"state": text(), "previous": text(), "detail": text(), "note": text(), "since": instant, "until": instant,

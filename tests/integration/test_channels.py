@@ -173,6 +173,21 @@ def test_a_sender_needs_all_credentials():
     hook.stop()
 
 
+def test_check_test_sends_unstable_and_stable():
+    hook = Webhook().start()
+    with Cluster(1) as cluster:
+        node = cluster.up().nodes[0]
+        node.quctl("alert", "add", "webhook", "hook", "--url", hook.url, "--default")
+        node.quctl("check", "add", "beat", "job", "--every", "1h")
+        assert "delivered, STABLE follows" in node.quctl("check", "test", "job", "--state", "unstable").stdout
+        node.quctl("check", "test", "job", "--state", "stable")
+    hook.stop()
+    bodies = [request[2] for request in hook.requests]
+    assert [(body["event"], body["verb"], body["title"]) for body in bodies] == [
+        ("expiring", "UNSTABLE", "TEST UNSTABLE job"), *2 * [("recovered", "STABLE", "TEST STABLE job")]]
+    assert bodies[0]["incident"] == bodies[1]["incident"] and "until" not in bodies[0]
+
+
 def members(value, prefix=""):
     """dotted name -> JSON type"""
     if not isinstance(value, dict):

@@ -149,7 +149,7 @@ def test_check_test():
         first.quctl("check", "add", "tcp", "db", f"127.0.0.1:{tcp.port}", *FAST)
         refused(second, 1, "No alert applies to check db", "check", "test", "db")
         refused(second, 1, "No check named", "check", "test", "nothing")
-        refused(second, 2, "down, recovered or up", "check", "test", "db", "--state=sideways")
+        refused(second, 2, "down, recovered, up, unstable or stable", "check", "test", "db", "--state=sideways")
         attach_mail(first, "ops", smtp.port)
         first.quctl("check", "edit", "db", "--alerts", "ops")
         cluster.all_see("db", "up")

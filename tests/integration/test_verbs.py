@@ -474,7 +474,7 @@ ALERTS = [
     no(REFUSED, "check probe nobody", '"nobody"'),
     ok("-q check test page --state=up"),
     no(REFUSED, "check test nobody", '"nobody"'),
-    no(USAGE, "check test page --state=sideways", "--state must be down, recovered or up"),
+    no(USAGE, "check test page --state=sideways", "--state must be down, recovered, up, unstable or stable"),
     no(USAGE, "check test", "Too few arguments"),
     no(REFUSED, "monitor nobody", '"nobody"'),
     no(USAGE, "monitor --jsn=short", "Did you mean --json"),

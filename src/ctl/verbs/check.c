@@ -131,9 +131,9 @@ static const Flag test_flags[] = {
         { .name = "state",
                         .type = FLAG_TEXT,
                         .value = "STATE",
-                        .choices = "down recovered up",
+                        .choices = "down recovered up unstable stable",
                         .standard = "down",
-                        .help = "Simulate this event: down, recovered or up" },
+                        .help = "Simulate this event: down, recovered, up, unstable or stable" },
         {},
 };
 

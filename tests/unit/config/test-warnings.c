@@ -66,6 +66,17 @@ static void test_alerts(void) {
                         "no alert applies to 1 check: db");
 }
 
+#define PASSED_OVER "alert ops gets UNSTABLE only if no other alert does, because its "
+
+static void test_unstable(void) {
+        assert_warnings(WITH("", ", body_template: '{{.Verb}}'"), "");
+        assert_warnings(WITH("", ", body_template: '{{/* UNSTABLE */}}{{.Event}}'"), "");
+        assert_warnings(WITH("", ", body_template: '{{.Event}}'"),
+                        PASSED_OVER "body template uses .Event but does not name UNSTABLE");
+        assert_warnings(WITH("", ", subject_template: '{{.Event}}', body_template: UNSTABLE"),
+                        PASSED_OVER "subject template uses .Event but does not name UNSTABLE");
+}
+
 #define TAGGED(check, tags)                                                                                 \
         "checks: [" WEB check "}]\nalerts: [{id: a1, name: ops, type: command, tags: " tags "}]"
 #define DAY ", hours: '08:00 UTC', hours_for: 10h"
@@ -362,6 +373,7 @@ int main(int argc, char **argv) {
         g_test_add_func("/warnings/endless-windows", test_endless_windows);
         g_test_add_func("/warnings/sizes", test_sizes);
         g_test_add_func("/warnings/tags", test_tags);
+        g_test_add_func("/warnings/unstable", test_unstable);
         g_test_add_func("/warnings/delays-and-hours", test_delays_and_hours);
         g_test_add_func("/warnings/shifts", test_shifts_leave_no_gap);
         g_test_add_func("/warnings/shared-checks", test_shared_checks);

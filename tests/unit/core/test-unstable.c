@@ -439,8 +439,9 @@ static void test_templates(void) {
         cluster_play(65 * MINUTE);
         g_assert_cmpuint(cluster.mails->len, ==, 4);
         for (unsigned i = 0; i < 4; i++) {
-                static const char *const subjects[2][2] = { { "UNSTABLE web", "UNSTABLE as expiring" },
-                        { "STABLE web", "STABLE as recovered" } };
+                static const char *const subjects[2][2] = { { "expiring certificate",
+                                                                            "UNSTABLE as expiring" },
+                        { "recovered certificate", "STABLE as recovered" } };
                 const Message *mail = cluster.mails->pdata[i];
 
                 g_assert_cmpstr(mail->subject, ==,

@@ -1621,7 +1621,7 @@ class CheckTest(Case):
         self.out("check", "test", "homepage", "--state", "recovered")
         self.assertEqual(self.last("TestCheck"), ["homepage", "recovered"])
         self.assertEqual(self.out("check", "test", "-q", "homepage", "--state=up"), "")
-        self.assertIn("down, recovered or up", self.error("check", "test", "x", "--state=sideways", status=2))
+        self.assertIn("down, recovered, up, unstable or stable", self.error("check", "test", "x", "--state=sideways", status=2))
 
     def test_failed(self):
         self.daemon("--evil")

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* What tests/data/channels/ cannot show, because the built-in presets do not need it. */
 #include "base/limits.h"
+#include "config/unstable-fit.h"
 #include "wording/request.h"
 #include "wording/sample.h"
 
@@ -161,6 +162,71 @@ static void test_limit_keeps_count(void) {
         assert_cut_body(12, NULL, "{\"a\":\"DOWN database and 11 more\\nDOWN database…\"}");
 }
 
+/* expected: NULL if nothing is sent */
+static void assert_request(const Alert *alert, NoticeEvent event, const char *expected) {
+        _cleanup_(notice_freep) Notice *notice = sample_event(CHECK_TCP, event, "n", USEC_PER_DAY);
+        _cleanup_(http_request_freep) HttpRequest *request = NULL;
+        _cleanup_(diagnostic_freep) Diagnostic *fault = NULL;
+
+        g_assert_cmpint(http_request_new(alert, "", &(Message){ .notice = notice }, &request, &fault), ==,
+                        0);
+        if (!expected)
+                g_assert_null(request);
+        else if (!strstr(request->body, expected))
+                g_assert_cmpstr(request->body, ==, expected);
+}
+
+static void test_block_for_unstable(void) {
+        static const struct {
+                const char *events;
+                UnstableFit fit;
+                const char *unstable, *stable;
+        } cases[] = {
+                { "{}", UNSTABLE_FITS, "plain", "plain" },
+                { "{expiring: {json: {a: certificate}}}", UNSTABLE_LACKS_BLOCK, "plain", "plain" },
+                { "{expiring: {json: {a: certificate}}, unstable: {json: {a: flaky}}, recovered: {json: {a: "
+                  "ok}}}",
+                                UNSTABLE_FITS, "flaky", "ok" },
+                { "{expiring: none}", UNSTABLE_DECLINED, NULL, NULL },
+                { "{unstable: none}", UNSTABLE_DECLINED, NULL, NULL },
+                { "{expiring: none, unstable: {json: {a: flaky}}}", UNSTABLE_FITS, "flaky", "plain" },
+                { "{up: none} # no block for expiring", UNSTABLE_FITS, "plain", "plain" },
+        };
+
+        for (size_t i = 0; i < G_N_ELEMENTS(cases); i++) {
+                g_autofree char *text = g_strconcat(BODY "{a: plain}\nevents: ", cases[i].events, NULL);
+                const Alert alert = { .type_name = "own", .preset = text };
+
+                g_assert_cmpint(alert_unstable_fit(&alert), ==, cases[i].fit);
+                assert_request(&alert, NOTICE_UNSTABLE, cases[i].unstable);
+                assert_request(&alert, NOTICE_STABLE, cases[i].stable);
+        }
+}
+
+/* A built-in preset treats both warnings alike. */
+static void test_built_in_has_both_blocks(void) {
+        for (const BuiltInPreset *p = built_in_presets; p->name; p++) {
+                _cleanup_(preset_freep) Preset *preset = NULL;
+                _cleanup_(tree_freep) Tree *tree = NULL;
+
+                g_assert_cmpint(preset_parse(p->name, p->text, &preset, &tree, NULL), ==, 0);
+                g_assert_true(alert_words_unstable(&(Alert){ .preset = preset->text }));
+                g_assert_cmpint(!preset_unstable_block(tree), ==,
+                                !tree_get(tree_get(tree, "events"), "expiring"));
+        }
+        assert_request(&(Alert){ .type_name = "pagerduty" }, NOTICE_UNSTABLE, "\"severity\":\"warning\"");
+        assert_request(&(Alert){ .type_name = "webhook" }, NOTICE_UNSTABLE,
+                        "\"event\":\"expiring\",\"verb\":\"UNSTABLE\"");
+}
+
+static void test_stable_is_promised_only_if_sent(void) {
+        assert_request(&(Alert){ .type_name = "own", .preset = BODY "['{{.Text}}']" }, NOTICE_UNSTABLE,
+                        "some requests fail; STABLE follows");
+        assert_request(&(Alert){ .type_name = "own",
+                                       .preset = BODY "['{{.Text}}']\nevents: {recovered: none}" },
+                        NOTICE_UNSTABLE, "some requests fail\\nsince");
+}
+
 int main(int argc, char **argv) {
         g_test_init(&argc, &argv, NULL);
         g_test_add_func("/wording/request/built-in", test_built_in);
@@ -171,5 +237,8 @@ int main(int argc, char **argv) {
         g_test_add_func("/wording/request/cache", test_cache);
         g_test_add_func("/wording/request/covers-all-events", test_covers_all_events);
         g_test_add_func("/wording/request/limit-keeps-count", test_limit_keeps_count);
+        g_test_add_func("/wording/request/unstable-block", test_block_for_unstable);
+        g_test_add_func("/wording/request/unstable-built-in", test_built_in_has_both_blocks);
+        g_test_add_func("/wording/request/stable-promised", test_stable_is_promised_only_if_sent);
         return g_test_run();
 }

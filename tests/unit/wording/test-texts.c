@@ -169,6 +169,60 @@ static void test_end_is_the_only_time(void) {
                         "mail\n");
 }
 
+static void assert_template_gives(AlertKind kind, const char *template, const char *expected) {
+        g_autofree char *body = body_for(kind, template);
+
+        g_assert_cmpstr(body, ==, expected);
+}
+
+static void test_template_is_not_bypassed(void) {
+        (void) begin(CHECK_TCP, NOTICE_UNSTABLE, "secret reason");
+        assert_template_gives(ALERT_PRESET, "{{.Event}} {{.Verb}}", "expiring UNSTABLE");
+        assert_template_gives(ALERT_PRESET, "{{if eq .Verb \"UNSTABLE\"}}flaky{{end}}", "flaky");
+        assert_template_gives(ALERT_PRESET, "{{if eq .Event \"down\"}}trouble{{end}}", "UNSTABLE");
+        assert_template_gives(ALERT_PRESET, "{{if eq .Event \"down\"}}{{.Check.Name}}{{end}}",
+                        "UNSTABLE database");
+        (void) begin(CHECK_TCP, NOTICE_STABLE, "");
+        assert_template_gives(ALERT_SMTP, "{{if eq .Event \"down\"}}trouble{{end}}", "STABLE");
+}
+
+static void add_checks(NoticeEvent event, unsigned n) {
+        for (unsigned i = 0; i < n; i++) {
+                NoticeItem *item = notice_item_copy(notice_first(notice));
+
+                item->event = event;
+                g_free(item->transition->check->name);
+                item->transition->check->name = g_strdup_printf("shop-%02u", notice->items->len);
+                g_ptr_array_add(notice->items, item);
+        }
+}
+
+static void test_unstable_names_all_checks(void) {
+        g_autofree char *chat = NULL, *discreet = NULL;
+
+        (void) begin(CHECK_TCP, NOTICE_UNSTABLE, "12 of the last 40 probes failed: connection refused");
+        add_checks(NOTICE_UNSTABLE, 24);
+        add_checks(NOTICE_STABLE, 5);
+        chat = body_for(ALERT_PRESET, /* template= */ NULL);
+        FOREACH (const NoticeItem, item, notice->items)
+                g_assert_nonnull(strstr(chat, item->transition->check->name));
+        assert_chat_has("shop-24\nalso STABLE: shop-25, shop-26, ");
+        g_assert_cmpuint(strlen(chat), <, 1024); /* the limit of Pushover */
+
+        for (AlertKind kind = 0; kind < _ALERT_KIND_MAX; kind++) {
+                g_free(discreet);
+                discreet = body_for(kind, "something is {{.Event}}");
+                g_assert_null(strstr(discreet, "shop"));
+        }
+}
+
+static void test_stable_has_true_times(void) {
+        begin(CHECK_TCP, NOTICE_STABLE, "")->since = NOW - 6 * USEC_PER_MINUTE;
+        assert_body(ALERT_SMTP,
+                        "probes have stopped failing; it was unstable for 6 min\ndb.example.com:5432\n\n"
+                        "last failed probe at " AT_NOW "\nfor details, run: quctl why database\n");
+}
+
 /* tests/data/channels/ does the same for the services. */
 static void test_older_mail_keeps_its_bytes(void) {
         NoticeItem *item = begin(CHECK_BEAT, NOTICE_DOWN, "no beat within 25h0m0s");
@@ -198,6 +252,9 @@ int main(int argc, char **argv) {
         g_test_add_func("/wording/texts/advice", test_advice_fits_the_cause);
         g_test_add_func("/wording/texts/end", test_end_is_the_only_time);
         g_test_add_func("/wording/texts/older-mail", test_older_mail_keeps_its_bytes);
+        g_test_add_func("/wording/texts/template-not-bypassed", test_template_is_not_bypassed);
+        g_test_add_func("/wording/texts/unstable-names-all", test_unstable_names_all_checks);
+        g_test_add_func("/wording/texts/stable-times", test_stable_has_true_times);
         r = g_test_run();
         (void) notice_free(notice);
         return r;

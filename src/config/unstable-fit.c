@@ -1,0 +1,54 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "config/unstable-fit.h"
+
+#include <string.h>
+
+#include "config/preset.h"
+
+bool template_names_unstable(const char *text) {
+        return text && strstr(text, "UNSTABLE");
+}
+
+bool template_may_misread_unstable(const char *text) {
+        return text && strstr(text, ".Event") && !template_names_unstable(text);
+}
+
+static const Tree *block_of(const Tree *preset, const char *event) {
+        return tree_get(tree_get(preset, "events"), event);
+}
+
+/* "expiring: none" declines all warnings. Any other block of that name is about certificates. */
+const Tree *preset_unstable_block(const Tree *preset) {
+        const Tree *expiring = block_of(preset, "expiring");
+
+        return block_of(preset, "unstable") ?: expiring && expiring->kind == TREE_SCALAR ? expiring : NULL;
+}
+
+static UnstableFit fit_of_preset(const char *text) {
+        _cleanup_(diagnostic_freep) Diagnostic *fault = NULL;
+        _cleanup_(tree_freep) Tree *tree = NULL;
+        const Tree *block;
+
+        if (!text || (!strstr(text, "expiring") && !strstr(text, "unstable")))
+                return UNSTABLE_FITS;
+        if (preset_text_corrected(text) != text) /* it is built in */
+                return UNSTABLE_FITS;
+        if (tree_parse(text, strlen(text), &tree, &fault) < 0) /* the sender reports that */
+                return UNSTABLE_FITS;
+
+        block = preset_unstable_block(tree);
+        if (block)
+                return block->kind == TREE_MAPPING ? UNSTABLE_FITS : UNSTABLE_DECLINED;
+        return block_of(tree, "expiring") ? UNSTABLE_LACKS_BLOCK : UNSTABLE_FITS;
+}
+
+UnstableFit alert_unstable_fit(const Alert *alert) {
+        const UnstableFit fit = fit_of_preset(alert->preset);
+
+        if (fit != UNSTABLE_FITS)
+                return fit;
+        if (template_may_misread_unstable(alert->body_template))
+                return UNSTABLE_MISREAD_BY_BODY;
+        return template_may_misread_unstable(alert->subject_template) ? UNSTABLE_MISREAD_BY_SUBJECT
+                                                                      : UNSTABLE_FITS;
+}

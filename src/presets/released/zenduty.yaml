@@ -1,0 +1,19 @@
+# Not tried against an account.
+title: Zenduty
+docs: https://zenduty.com/docs/generic-integration/
+fields:
+  url: {help: Generic Integration's address, secret: true}
+url: "{{.url}}"
+json:
+  alert_type: critical
+  message: "{{.Summary}}"
+  summary: "{{.Text}}"
+  entity_id: "{{.Incident}}"
+events:
+  up: none
+  expiring: {json: {alert_type: warning}}
+  test: {json: {alert_type: info}}
+  acknowledged: {json: {alert_type: acknowledged}}
+  recovered: {json: {alert_type: resolved}}
+per_incident: true
+repeat: merged
