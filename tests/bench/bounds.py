@@ -2,7 +2,8 @@
 """The most that each figure may be: part -> figure -> bound. A figure without a line here is only reported.
 
 The bound of a ratio applies to the median of its rounds. Set it just above the medians of several runs. A ratio is to
-the last release, unless its name says "against". So after a release, measure those ratios again: they are then near 1.
+the last release, unless its name says "against". Those bounds say "no slower than it": 1 plus the spread between
+identical builds. So they keep each gain of a release.
 """
 
 BOUNDS: dict[str, dict[str, float]] = {
@@ -32,11 +33,12 @@ BOUNDS: dict[str, dict[str, float]] = {
         "disk": 145,
         "new terms": 0,
     },
+    # These three parts allow for the spread of the CPU time at rest. Their own is not measured with identical builds.
     "outage": {
-        "DOWN, master": 0.8,
-        "DOWN, follower": 0.72,
-        "RECOVERED, master": 0.86,
-        "RECOVERED, follower": 0.75,
+        "DOWN, master": 1.05,  # four runs were within 3 % of their mean
+        "DOWN, follower": 1.08,
+        "RECOVERED, master": 1.08,
+        "RECOVERED, follower": 1.08,
         "peak memory": 1.05,
         "missing messages": 0,
         "repeated messages": 0,
@@ -44,17 +46,17 @@ BOUNDS: dict[str, dict[str, float]] = {
         "new terms": 0,
     },
     "lists": {
-        "`check list`": 0.22,
-        "`check list --json`": 0.24,
-        "`status`": 0.22,
-        "`status` on a terminal": 0.09,
+        "`check list`": 1.08,
+        "`check list --json`": 1.08,
+        "`status`": 1.08,
+        "`status` on a terminal": 1.08,
         "peak memory of the daemon": 1.05,
         "first byte of `status` against `fingerprint`": 1.35,
         "peak memory of quctl": 40,
     },
     "report": {
-        "CSV": 0.55,
-        "JSON": 0.65,
+        "CSV": 1.08,
+        "JSON": 1.08,
     },
     "probes": {
         "HTTP against blackbox_exporter": 0.21,
