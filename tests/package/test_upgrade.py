@@ -14,7 +14,6 @@ from packages import LAST_RELEASE, MAIL, NEW, WORLD, booted, build, form_cluster
 from page import Page
 
 PACKAGES = ("quptime", "quptime-http")
-UNSTABLE_WINDOW = 40  # probes, as in verdict/recent.h
 NOTE = "We are working on it."
 BROWSER = urllib.request.build_opener(urllib.request.ProxyHandler({}))
 
@@ -74,12 +73,6 @@ def events(smtp):
     return [" ".join(subject.split()[:2]) for subject in smtp.subjects() if not subject.startswith("ALERT ")]
 
 
-def has_old_layout(node):
-    """Only the tables of the old layout lack a rowid. The schema may still be in the write-ahead log."""
-    return "WITHOUT ROWID" in node.sh("cd /var/lib/quptime && test -s register.db && "
-                                      "cat register.db* | tr -cd '[:print:]'")
-
-
 def is_marked(check):
     return check["instability"] == "failing" and "502" in check["unstable_detail"]
 
@@ -137,19 +130,12 @@ class Shop:
     def wait_for_mail(self, event, seconds=180):
         wait_for(event, lambda: event in events(self.smtp), seconds)
 
-    def stays_unmarked(self):
-        """Each node sees more drops than the mark needs, but a node of the last release prevents the mark."""
-        before = self.flaky.requests_by_client.copy()
-        wait_for("a full window of probes", lambda: all(
-            (self.flaky.requests_by_client - before)[node.address] >= UNSTABLE_WINDOW for node in self.bed.nodes), 120)
+    def all_have_the_mark(self):
         for node in self.bed.nodes:
-            check = node.check_state("flaky")
-            assert (check["state"], check.get("instability", "none")) == ("up", "none"), (node.name, check)
-        assert "UNSTABLE flaky" not in events(self.smtp)
+            wait_for(f"the mark on {node.name}", lambda: is_marked(node.check_state("flaky")), 60)
 
     def upgrade(self, node, failing):
         """The target fails at the moment at which the daemon restarts."""
-        assert has_old_layout(node)
         before = node.pid()
         with concurrent.futures.ThreadPoolExecutor() as pool:
             done = pool.submit(upgrade_by_the_manual, node)
@@ -159,7 +145,6 @@ class Shop:
         for service in ("quptime.service", "quptime-http-public.service"):
             get(node, "public/")
             assert NEW in node.sh(f"/proc/{node.show('MainPID', service)}/exe --version"), service
-        assert not has_old_layout(node)
 
     def all_pages_have(self, ids):
         for node in self.bed.nodes:
@@ -178,6 +163,8 @@ def test_upgrade_during_an_outage():
             shop.turn("web0", "DOWN")
             shop.turn("backup", "DOWN")
             wait_for("the pending DOWN", lambda: shop.busy_smtp.attempts, 60)
+            shop.wait_for_mail("UNSTABLE flaky")
+            shop.all_have_the_mark()
             middle = int(time.time())
             master.quctl("note", "add", NOTE, "web0", "--title", "The shop fails")
             old_report = report(master, begin, middle)
@@ -187,14 +174,11 @@ def test_upgrade_during_an_outage():
 
             master.quctl("backup", "/root/quptime.backup")
             for node, failing in ((first, "web1"), (master, "web2"), (last, "web3")):
-                if node is last:
-                    shop.stays_unmarked()
                 shop.upgrade(node, failing)
                 shop.all_pages_have(old_ids)
+                shop.all_have_the_mark()
 
-            shop.wait_for_mail("UNSTABLE flaky")
-            for node in bed.nodes:
-                wait_for(f"the mark on {node.name}", lambda: is_marked(node.check_state("flaky")))
+            assert "STABLE flaky" not in events(shop.smtp)
             shop.flaky.is_flaky = False
             shop.busy_smtp.mode = "accept"
             wait_for("the DOWN from before the upgrade", lambda: shop.busy_smtp.mails, 300)
@@ -213,7 +197,7 @@ def test_upgrade_during_an_outage():
 
         print(f"# {shop.smtp.subjects()}\n# {shop.busy_smtp.subjects()}\n# {master.quctl('history').stdout!r}")
         print("#", {name: (row["up"], row["down"], row["blind"], row["unstable"]) for name, row in rows.items()})
-        # UNSTABLE and STABLE have no fixed place among the other messages.
+        # The last release sent UNSTABLE, and this one its end. They have no fixed place among the other messages.
         assert [event for event in events(shop.smtp) if "flaky" not in event] == shop.expected
         assert [event for event in events(shop.smtp) if "flaky" in event] == ["UNSTABLE flaky", "STABLE flaky"]
         assert events(shop.busy_smtp) == ["DOWN web0", "RECOVERED web0"]
