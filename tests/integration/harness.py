@@ -121,6 +121,24 @@ def die_with_parent():
     ctypes.CDLL(None).prctl(1, signal.SIGKILL)  # PR_SET_PDEATHSIG
 
 
+def take_precedence(nice):
+    """Lets this process and its later children run before other work of a busy machine. Only root may do that.
+
+    A kernel with autogroups shares the time among sessions, and nice(2) counts only within one (sched(7)). A session
+    that this process does not lead is the user's shell, and stays as it is."""
+    with contextlib.suppress(OSError):
+        os.setpriority(os.PRIO_PROCESS, 0, nice)
+        if os.getsid(0) == os.getpid():
+            pathlib.Path("/proc/self/autogroup").write_text(str(nice))
+
+
+def measure_undisturbed(nodes):
+    """For a test that judges delays. The test and these daemons, once started, run as if the machine were idle."""
+    take_precedence(-15)
+    for node in nodes:
+        node.nice = -15
+
+
 def generated(prefix, payload):
     """A secret or token in the format of docs/development/wire.md."""
     checksum = hashlib.sha256(prefix.encode() + payload).digest()[:4]
@@ -141,6 +159,8 @@ class Node:
         self.namespace = namespace
         self.timing = timing
         self.election = "election=1s"  # for quick failovers; None: as in a new cluster
+        # Patience stretches the waits of a test, but no lease: a master that gets no processor for 750 ms loses it.
+        self.nice = -5 if PATIENCE > 1 else None
         self.more_env = {}  # of the daemon
         self.programs = None  # a folder with another quptimed and quctl
         self.credentials = False  # whether it has a $CREDENTIALS_DIRECTORY
@@ -182,6 +202,11 @@ class Node:
     def _inside(self, command):
         return (["ip", "netns", "exec", self.namespace] if self.namespace else []) + [str(c) for c in command]
 
+    def _before_exec(self):
+        die_with_parent()
+        if self.nice is not None:
+            take_precedence(self.nice)
+
     def start(self, wait=True, **more_env):
         if self.process and self.process.poll() is None:
             raise Failure(f"{self.name} runs already")
@@ -189,7 +214,7 @@ class Node:
             self.process = subprocess.Popen(
                 self._inside([self.programs / "quptimed" if self.programs else QUPTIMED, "--private-only"]),
                 env={**self.env(), **self.more_env, **more_env}, stdin=subprocess.DEVNULL, stdout=log, stderr=log,
-                start_new_session=True, preexec_fn=None if self.outlives else die_with_parent)
+                start_new_session=True, preexec_fn=None if self.outlives else self._before_exec)
         if wait:
             wait_for(f"{self.name} answers", lambda: self.alive() and self.quctl("--json=short", "status",
                      check=False).returncode != 3)

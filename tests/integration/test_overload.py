@@ -2,11 +2,11 @@
 """Nodes with more checks than they can probe keep their master, answer their users, and say what they leave out."""
 
 import socket
-import sys
 import threading
 import time
 
-from harness import Cluster, Failure, wait_for
+import harness
+from harness import Cluster, wait_for
 
 CHECKS = 4000
 INTERVAL = 1  # second: 4,000 TLS handshakes a second and node are too many for any host
@@ -36,29 +36,29 @@ def overload(node, port):
     node.quctl("config", "apply", draft, "--yes")
 
 
-def main():
+def test_overloaded_nodes_keep_their_master():
+    def keeps_the_master():
+        for node in cluster.nodes:
+            status = node.status()
+            assert (status["term"], status["master"]) == (term, master), f"{node.name} has lost the master"
+        return True
+
+    def says_so(*command):
+        return keeps_the_master() and "cannot keep up" in leader.quctl(*command, check=False).stdout
+
     with Cluster(3) as cluster:
+        harness.measure_undisturbed(cluster.nodes)  # the checks must be the only load
         cluster.up()
         leader = cluster.nodes[0]
         term, master = leader.status()["term"], leader.status()["master"]
         overload(leader, Rude().port)
+        wait_for("status names the overload", lambda: says_so("status"))
         end = time.monotonic() + WATCHED
         while time.monotonic() < end:
-            for node in cluster.nodes:
-                status = node.status()
-                if (status["term"], status["master"]) != (term, master):
-                    raise Failure(f"{node.name}: the master was lost: term {term} -> {status['term']}, {status['master']!r}")
-        text = leader.quctl("status", "--check=quorum").stdout
-        if "cannot keep up" not in text:
-            raise Failure(f"status says nothing of it:\n{text[:1000]}")
-        if not any("keep up" in line for line in leader.quctl("doctor", check=False).stdout.splitlines()):
-            raise Failure("doctor says nothing of it")
-    print("ok 1 overload\n1..1")
+            keeps_the_master()
+        assert "cannot keep up" in leader.quctl("status", "--check=quorum").stdout
+        assert says_so("doctor")
 
 
 if __name__ == "__main__":
-    try:
-        main()
-    except Failure as failure:
-        print(f"not ok 1 overload: {failure}\n1..1")
-        sys.exit(1)
+    harness.main(globals())

@@ -23,7 +23,7 @@ from harness import Cluster, Node, wait_for
 N_SILENT = 200
 # seconds; a silent probe lasts its whole interval, so that all of them are in flight at every moment
 HEALTHY, SILENT = 1.0, 5.0
-WATCHED = 20
+WATCHED = 20  # probes of the calm daemon
 N_STATUS = 20
 
 
@@ -188,6 +188,10 @@ def judge(busy, calm):
 
 def test_two_hundred_silent_targets_delay_no_healthy_probe():
     with tempfile.TemporaryDirectory() as folder, contextlib.ExitStack() as stack:
+        cluster = stack.enter_context(Cluster(0))
+        cluster.nodes = [TrustingNode(cluster.base, name) for name in ("busy", "calm")]
+        # Other load would delay the busy daemon more than the calm one, because it needs more of a processor.
+        harness.measure_undisturbed(cluster.nodes)
         context = None
         # without root the healthy target speaks plain HTTP; the silent ones are TLS all the same
         if can_mount() and shutil.which("openssl"):
@@ -198,8 +202,6 @@ def test_two_hundred_silent_targets_delay_no_healthy_probe():
         silent, targets = Silent(N_SILENT), [Healthy(context), Healthy(context)]
         for server in (silent, *targets):
             stack.callback(server.stop)
-        cluster = stack.enter_context(Cluster(0))
-        cluster.nodes = [TrustingNode(cluster.base, name) for name in ("busy", "calm")]
         for node, target in zip(cluster.nodes, targets):
             start_alone(node, target)
         node = cluster.nodes[0]
@@ -210,9 +212,13 @@ def test_two_hundred_silent_targets_delay_no_healthy_probe():
         silent.most_open = 0
         begin = time.monotonic()
         seconds = []
-        while time.monotonic() - begin < WATCHED:
-            seconds += statuses(node)
+
+        def ask_and_count():
+            seconds.extend(statuses(node))
             time.sleep(1)
+            return sum(accepted >= begin for accepted, _ in list(targets[1].arrivals)) >= WATCHED
+
+        harness.wait_until("enough probes to compare", ask_and_count)
         judge(targets[0].since(begin), targets[1].since(begin))
         print(f"# {len(seconds)} times status, {N_STATUS} at once: the slowest took {max(seconds):.2f} s; "
               f"at most {silent.most_open} silent connections at once", flush=True)
