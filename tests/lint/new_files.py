@@ -8,18 +8,22 @@
     new_files.py ROOT mypy               Python outside tests/, by .mypy.ini
     new_files.py ROOT shellcheck         shell
 
-With QUPTIME_LINT_CHANGED=1, clang-tidy reads only the files that differ from the last commit, because all of them take
-minutes. Skipped (77) where the linter is not installed.
+clang-tidy takes minutes for all files, so it skips those that are unchanged since their last pass (tidy.py). With
+QUPTIME_LINT_CHANGED=1, it also skips those that are as in the last commit. Skipped (77) where the linter is not
+installed.
 """
 
+import json
 import os
 import re
 import shutil
 import subprocess
 import sys
+import tempfile
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
+import tidy
 from rooms import report, walk
 
 PROJECT = os.path.normpath(os.path.join(os.path.dirname(os.path.abspath(__file__)), "..", ".."))
@@ -89,16 +93,7 @@ def new_files(root, linter):
     return files
 
 
-def commands(root, linter, files, build):
-    if linter == "clang-tidy":
-        # A header is checked as a file of its own, and never through a file that includes it: old ones stay exempt.
-        # Compiler warnings are the matter of the build.
-        options = [f"--config-file={PROJECT}/.clang-tidy", "-p", build, "--quiet", "--extra-arg=-w"]
-        # Its start is a third of the time for a file. But after its first file, the analyzer misjudges va_start().
-        single = [path for path in files if "va_list" in Path(root, path).read_text(encoding="utf-8")]
-        others = [path for path in files if path not in single]
-        groups = [[path] for path in single] + [others[i:i + 10] for i in range(0, len(others), 10)]
-        return [[linter, *options, *group] for group in groups]
+def commands(linter, files):
     if linter == "mypy":
         # One by one, because mypy takes two scripts without a suffix for the same module. A package is one run.
         packages = {os.path.dirname(path) for path in files if os.path.basename(path) == "__init__.py"}
@@ -109,20 +104,54 @@ def commands(root, linter, files, build):
     return [[linter, "--norc", "--external-sources", "--format=gcc", *files]] if files else []
 
 
+def complaint_of(root, command):
+    """None if the command passes."""
+    done = subprocess.run(command, cwd=root, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True,
+                          errors="replace")
+    return None if done.returncode == 0 else done.stdout.strip() or f"{' '.join(command)}: exit {done.returncode}"
+
+
+def complaints_of(function, items):
+    with ThreadPoolExecutor(len(os.sched_getaffinity(0))) as pool:
+        return list(filter(None, pool.map(function, items)))
+
+
+def tidy_groups(root, files):
+    """The start is a third of the time for a file. But after its first file, the analyzer misjudges va_start()."""
+    single = [path for path in files if "va_list" in Path(root, path).read_text(encoding="utf-8")]
+    others = [path for path in files if path not in single]
+    return [[path] for path in single] + [others[i:i + 10] for i in range(0, len(others), 10)]
+
+
+def run_clang_tidy(root, files, build):
+    database = tidy.read_database(build)
+    passes = tidy.Passes(root, build, database, settings=[f"{PROJECT}/.clang-tidy", __file__, tidy.__file__])
+    unchecked = [path for path in files if not passes.has(path)]
+
+    def check(group):
+        # A header is checked as a file of its own, and never through a file that includes it: old ones stay exempt.
+        # Compiler warnings are the matter of the build.
+        complaint = complaint_of(root, ["clang-tidy", f"--config-file={PROJECT}/.clang-tidy", "-p", folder, "--quiet",
+                                        "--extra-arg=-w", *group])
+        if not complaint:
+            for path in group:
+                passes.add(path)
+        return complaint
+
+    with tempfile.TemporaryDirectory() as folder:
+        Path(folder, "compile_commands.json").write_text(json.dumps(list(database.values())), encoding="utf-8")
+        complaints = complaints_of(check, tidy_groups(root, unchecked))
+    return report(complaints, f"clang-tidy on {len(unchecked)} of {len(files)} new files")
+
+
 def run_linter(root, linter, build):
     if not shutil.which(linter):
         print(f"needs the package {linter}; run tools/setup --linters")
         return SKIP
-
-    def run(command):
-        return subprocess.run(
-            command, cwd=root, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, errors="replace"
-        )
-
     files = new_files(root, linter)
-    with ThreadPoolExecutor(len(os.sched_getaffinity(0))) as pool:
-        runs = list(pool.map(run, commands(root, linter, files, build)))
-    complaints = [r.stdout.strip() or f"{' '.join(r.args)}: exit {r.returncode}" for r in runs if r.returncode != 0]
+    if linter == "clang-tidy":
+        return run_clang_tidy(root, files, build)
+    complaints = complaints_of(lambda command: complaint_of(root, command), commands(linter, files))
     return report(complaints, f"{linter} on {len(files)} new files")
 
 

@@ -7,6 +7,7 @@
 
 import json
 import os
+import pathlib
 import subprocess
 import sys
 import tempfile
@@ -83,6 +84,41 @@ def in_new_files(linter, *words, spared):
     return run
 
 
+def tidy_after_changes():
+    """A pass must not outlive a change of the file, of a header that it reaches, or of its options."""
+    with tempfile.TemporaryDirectory() as folder:
+        tree = pathlib.Path(folder)
+        for name in "src", "tests/lint":
+            (tree / name).mkdir(parents=True)
+        (tree / "tests/lint/old-files.txt").write_text("outer.h\nsrc/inner.h\n")
+
+        def database(options):
+            return json.dumps([{"directory": folder, "file": "new.c", "command": f"cc -Isrc {options} -c new.c"}])
+
+        good = {
+            "new.c": '#include "outer.h"\nint share(int n) { return n / (PARTS - LESS); }\n',
+            "outer.h": "#include <inner.h>\n",
+            "src/inner.h": "#define PARTS 2\n",
+            "compile_commands.json": database("-include libraries.h -DLESS=1"),
+        }
+        by_zero = "core.DivideZero"
+        for change, expected in (
+            ({}, "on 1 of 1 new files: 0"),
+            ({}, "on 0 of 1 new files: 0"),
+            ({"new.c": good["new.c"].replace("LESS", "2")}, by_zero),
+            ({"compile_commands.json": database("-DLESS=2")}, by_zero),
+            ({"src/inner.h": "#define PARTS 1\n"}, by_zero),
+            ({"src/inner.h": "#define PARTS 1\n"}, by_zero),
+            ({}, "on 0 of 1 new files: 0"),
+        ):
+            for name, text in (good | change).items():
+                (tree / name).write_text(text)
+            code, output = run_lint("new_files.py", folder, "clang-tidy", folder)
+            if code == 77 or expected not in output:
+                return must_refuse((code, output), expected)
+    return None
+
+
 CC = sys.argv[1:]
 PURITY = os.path.join(BAD, "purity", "src")
 TESTS = {
@@ -145,6 +181,7 @@ TESTS = {
         "clang-tidy", "src/new.c:6", "core.NullDereference", "src/new.h:1", "bugprone-macro-parentheses",
         "tests/test-new.c:2", spared=["old.c", "old.h"]
     ),
+    "a fault after a pass of clang-tidy": tidy_after_changes,
     "faults in new Python": in_new_files(
         "flake8", "tools/new-python:2:1: F401", "tests/test_new.py:6:121: E501", spared=["old.py", "test_new.py:5"]
     ),
@@ -189,4 +226,6 @@ def main():
 
 
 if __name__ == "__main__":
-    sys.exit(main())
+    with tempfile.TemporaryDirectory() as cache:
+        os.environ["XDG_CACHE_HOME"] = cache
+        sys.exit(main())
