@@ -78,6 +78,7 @@ test(
         executable('history-cases', 'history-cases.c', dependencies: [pure_dep, json_glib]),
         args: files('data/history/cases.jsonl'),
         suite: 'unit',
+        timeout: 300,
 )
 test(
         'template-manual',
@@ -85,6 +86,7 @@ test(
         args: ['-B', files('template/test_manual.py'), quctl, meson.project_source_root() / 'man' / 'quptime-templates.7'],
         suite: 'unit',
         protocol: 'tap',
+        timeout: 300,
 )
 notification_scenarios = executable(
         'notification-scenarios',

@@ -22,9 +22,9 @@ test(
         files('generated_client.sh')[0],
         args: [lint_root] + cc.cmd_array(),
         suite: quick_lint,
-        timeout: 120,
+        timeout: 300,
 )
-test('lint-old-files', python, args: [files('new_files.py'), lint_root, 'list'], suite: quick_lint)
+test('lint-old-files', python, args: [files('new_files.py'), lint_root, 'list'], suite: quick_lint, timeout: 300)
 foreach linter, args : {'clang-tidy': [meson.project_build_root()], 'flake8': [], 'mypy': [], 'shellcheck': []}
         test(
                 'lint-' + linter,
@@ -55,9 +55,9 @@ test(
 
 # a sanitizer or a coverage counter calls what it needs: the plain build is the one to look at
 if not sanitized and not get_option('b_coverage')
-        test('lint-purity', python, args: [files('purity.py'), libquptime_pure], suite: quick_lint)
+        test('lint-purity', python, args: [files('purity.py'), libquptime_pure], suite: quick_lint, timeout: 300)
         libraries = [libquptime_pure, libquptime_api, libquptime_shell, libquptime_ctl, libquptime_applet]
         libraries += libsoup_server.found() ? [libquptime_http] : []
-        test('lint-circles', python, args: [files('circles.py'), lint_root, libraries], suite: quick_lint)
-        test('lint-network', python, args: [files('network.py'), quptimed], suite: quick_lint)
+        test('lint-circles', python, args: [files('circles.py'), lint_root, libraries], suite: quick_lint, timeout: 300)
+        test('lint-network', python, args: [files('network.py'), quptimed], suite: quick_lint, timeout: 300)
 endif

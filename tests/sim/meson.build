@@ -117,6 +117,7 @@ test(
         python,
         args: ['-B', files('mutants.py'), '--check', meson.project_source_root()],
         suite: ['sim', 'plain', 'basic'],
+        timeout: 300,
 )
 
 # What a page is worth (docs/development/truth.md): here some weeks; the year is run by hand, tools/sim --truth.

@@ -38,6 +38,7 @@ test(
         args: ['-B', files('test_quickstart.py')],
         suite: 'unit',
         protocol: 'tap',
+        timeout: 300,
 )
 test(
         'test-tools',

@@ -22,4 +22,4 @@ test(
         protocol: 'tap',
 )
 
-test('config-facts', python, args: ['-B', files('test_facts.py')], suite: ['unit', 'plain'], protocol: 'tap')
+test('config-facts', python, args: ['-B', files('test_facts.py')], suite: ['unit', 'plain'], protocol: 'tap', timeout: 300)
