@@ -39,6 +39,7 @@ static const Field slot_fields[] = {
         FIELD_AS("blind_sec", SlotFigures, seconds.of[TIME_BLIND], FIELD_UINT),
         FIELD_AS("disabled_sec", SlotFigures, seconds.of[TIME_DISABLED], FIELD_UINT),
         FIELD_AS("absent_sec", SlotFigures, seconds.of[TIME_ABSENT], FIELD_UINT),
+        FIELD_AS("unstable_sec", SlotFigures, seconds.unstable, FIELD_UINT),
 };
 const ObjectType slot_figures_type = OBJECT_TYPE(SlotFigures, "figures", slot_fields);
 
@@ -56,7 +57,7 @@ static const Field report_fields[] = {
         FIELD(ReportRow, incidents, FIELD_UINT),
         FIELD(ReportRow, longest, FIELD_UINT),
         FIELD(ReportRow, withdrawn, FIELD_UINT),
-        FIELD(ReportRow, unstable, FIELD_UINT),
+        FIELD_AS("unstable", ReportRow, seconds.unstable, FIELD_UINT),
         FIELD(ReportRow, at_least, FIELD_BOOL),
         FIELD(ReportRow, node, FIELD_BOOL),
         FIELD(ReportRow, removed, FIELD_BOOL),
@@ -74,7 +75,27 @@ char *report_slot_format(const char *label, const Seconds *seconds) {
 
         for (TimeClass i = 0; i < _TIME_CLASS_MAX; i++)
                 text_append_number(g_string_append_c(text, ' '), seconds->of[i]);
+        if (seconds->unstable > 0)
+                text_append_number(g_string_append_c(text, ' '), seconds->unstable);
         return g_string_free(text, /* free_segment= */ FALSE);
+}
+
+static bool has_number(const char *p) {
+        return *p == ' ' && g_ascii_isdigit(p[1]);
+}
+
+/* Reads " 60", and moves *p behind it. */
+static bool take_number(const char **p, uint64_t *ret) {
+        uint64_t n = 0;
+
+        if (!has_number(*p))
+                return false;
+        for ((*p)++; g_ascii_isdigit(**p) && n <= UINT32_MAX; (*p)++)
+                n = n * 10 + (uint64_t) (**p - '0');
+        if (n > UINT32_MAX)
+                return false;
+        *ret = n;
+        return true;
 }
 
 /* Ignores what a later version appends. */
@@ -86,17 +107,11 @@ int report_slot_parse(const char *text, ReportSlot *ret) {
         if (length == 0 || length >= sizeof slot.label)
                 return -EBADMSG;
         memcpy(slot.label, text, length);
-        for (size_t i = 0; i < _TIME_CLASS_MAX; i++) {
-                uint64_t n = 0;
-
-                if (*p != ' ' || !g_ascii_isdigit(p[1]))
+        for (size_t i = 0; i < _TIME_CLASS_MAX; i++)
+                if (!take_number(&p, &slot.seconds.of[i]))
                         return -EBADMSG;
-                for (p++; g_ascii_isdigit(*p) && n <= UINT32_MAX; p++)
-                        n = n * 10 + (uint64_t) (*p - '0');
-                if (n > UINT32_MAX)
-                        return -EBADMSG;
-                slot.seconds.of[i] = n;
-        }
+        if (has_number(p) && !take_number(&p, &slot.seconds.unstable))
+                return -EBADMSG;
         *ret = slot;
         return 0;
 }

@@ -24,7 +24,9 @@ typedef struct HistoryFilter {
         bool days;       /* fill ReportRow.days */
         bool hours;      /* fill ReportRow.hours */
         bool structured; /* fill day_figures and hour_figures instead */
-        bool unstable;   /* also list INCIDENT_ROW_UNSTABLE; a client that counts rows does not expect it */
+        /* Also list INCIDENT_ROW_UNSTABLE, and put the unstable seconds into the texts of days and hours. A
+         * client that counts rows or numbers does not expect these. */
+        bool unstable;
 } HistoryFilter;
 DECLARE_OBJECT(HistoryFilter, history_filter);
 
@@ -50,14 +52,13 @@ DECLARE_OBJECT(SlotFigures, slot_figures);
 typedef struct ReportRow {
         char *name; /* the newest one */
         char *id;
-        Seconds seconds;    /* the fields up, down, maintenance, blind, disabled and absent */
+        Seconds seconds;    /* the fields up, down, maintenance, blind, disabled, absent and unstable */
         char *availability; /* empty: no figure */
         char *coverage;
         uint64_t incidents;
         uint64_t longest;
         bool at_least;      /* the seconds down and `longest` are lower bounds */
         uint64_t withdrawn; /* the blind seconds that belong to withdrawn outages */
-        uint64_t unstable;  /* the seconds up in which the check had the mark "unstable" */
         bool node;          /* the built-in check of a node */
         bool removed;       /* the cluster no longer has it */
         char **days;        /* for report_slot_parse(), oldest first */
@@ -71,7 +72,7 @@ DECLARE_OBJECT(ReportRow, report_row);
 void report_row_structure(ReportRow *row);
 
 /* A day or an hour. It travels as one text, because a month of 10,000 checks has 300,000 days:
- * "2026-11-03 86340 60 0 0 0 0". */
+ * "2026-11-03 86340 60 0 0 0 0". The unstable seconds follow, if there are any. */
 typedef struct ReportSlot {
         char label[sizeof "2026-11-03T04:00:00Z"]; /* a local date, or the start of an hour in RFC 3339 */
         Seconds seconds;
@@ -86,7 +87,8 @@ typedef enum IncidentRowKind {
         INCIDENT_ROW_OUTAGE,
         INCIDENT_ROW_BLIND, /* one check got no verdict */
         INCIDENT_ROW_GAP,   /* no check was observed; the row has only start and end */
-        /* one check had that mark; of the details, it has `unstable` and `unobserved` */
+        /* one check had that mark; of the details, it has `unstable`, `unobserved`, `cause` and
+         * `notified` */
         INCIDENT_ROW_UNSTABLE
 } IncidentRowKind;
 DECLARE_STRTAB(incident_row_kind, IncidentRowKind);
@@ -105,7 +107,7 @@ typedef struct IncidentRow {
         bool planned;     /* it was down only in maintenance, so it is no incident of a report */
         uint64_t outages; /* how often the check went down */
         char *cause;
-        char **notified; /* the alerts for which a DOWN was created */
+        char **notified; /* the alerts for which a DOWN or UNSTABLE was created */
         char *acknowledged_by;
         char *acknowledged_reason;
         char **later_causes; /* of its later outages, if they differ */

@@ -162,6 +162,7 @@ static int fill_report(Part *part) {
                 slot_labels_init_days(&days, part->query->zone, &part->range);
         if (filter->hours)
                 slot_labels_init_hours(&hours, part->query->zone, &part->range);
+        days.with_marks = hours.with_marks = filter->unstable || filter->structured;
 
         report = part->answer->report = object_list_new(&report_row_type);
         while (report->len < limit && n_read < n_readable) { /* a subject may have no row */

@@ -39,12 +39,14 @@ void slot_labels_done(SlotLabels *labels) {
         g_clear_pointer(&labels->labels, g_ptr_array_unref);
 }
 
-static char **format_slots(SlotLabels *labels, const GArray *segments) {
+static char **format_slots(SlotLabels *labels, const CheckPast *past, const GArray *segments) {
         char **texts;
 
         if (!labels->slots)
                 return NULL;
         slots_fill(labels->slots, segments);
+        if (labels->with_marks)
+                slots_add_marks(labels->slots, segments, past->marks);
         texts = g_new0(char *, labels->slots->len + 1);
         for (unsigned i = 0; i < labels->slots->len; i++)
                 texts[i] = report_slot_format(
@@ -68,11 +70,11 @@ ReportRow *report_row_of(const Subject *subject, const CheckPast *past, const In
                 .longest = figures.longest,
                 .at_least = figures_have_lower_bound(past, segments),
                 .withdrawn = figures.withdrawn,
-                .unstable = past_marks_seconds(past->marks, segments),
                 .node = past->is_node,
-                .days = format_slots(days, segments),
-                .hours = format_slots(hours, segments),
+                .days = format_slots(days, past, segments),
+                .hours = format_slots(hours, past, segments),
         };
+        row->seconds.unstable = past_marks_seconds(past->marks, segments);
         return row;
 }
 
@@ -184,6 +186,8 @@ GPtrArray *incident_rows_of_marks(
                 row = add_row(rows, INCIDENT_ROW_UNSTABLE, subject, &mark->time);
                 row->unstable = past_mark_seconds(mark, segments, &next);
                 row->unobserved = mark->unobserved;
+                row->cause = g_strdup(mark->cause);
+                row->notified = g_strdupv(mark->notified);
                 if (row->unobserved)
                         row->end = usec_of(last_observed(segments, next, &mark->time));
         }

@@ -10,6 +10,7 @@
 typedef struct SlotLabels {
         GArray *slots;     /* of Slot; NULL: not asked for */
         GPtrArray *labels; /* one for each slot */
+        bool with_marks;   /* the slots get their unstable seconds */
 } SlotLabels;
 
 void slot_labels_init_days(SlotLabels *labels, GTimeZone *zone, const Interval *range);

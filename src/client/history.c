@@ -49,6 +49,19 @@ static int read_parts(Client *client, const char *method, size_t list, const His
         return 0;
 }
 
+/* Without HistoryFilter.unstable, if the daemon is too old for it. */
+static int read_rows(Client *client, const char *method, size_t list, const HistoryFilter *filter,
+                GPtrArray *rows, ReportRange *ret_range, ClientError *reterr) {
+        const int r = read_parts(client, method, list, filter, rows, ret_range, reterr);
+        HistoryFilter older = *filter;
+
+        if (r >= 0 || rows->len > 0 || !client_history_may_retry(filter, reterr))
+                return r;
+        older.unstable = false;
+        client_error_done(reterr);
+        return read_parts(client, method, list, &older, rows, ret_range, reterr);
+}
+
 static int compare_report_rows(const void *a, const void *b) {
         const ReportRow *x = *(ReportRow *const *) a, *y = *(ReportRow *const *) b;
 
@@ -60,7 +73,7 @@ int client_read_report(Client *client, const HistoryFilter *filter, GPtrArray **
         g_autoptr(GPtrArray) rows = g_ptr_array_new_with_free_func(report_row_free_item);
         int r;
 
-        r = read_parts(client, "GetReport", offsetof(Answer, report), filter, rows, ret_range, reterr);
+        r = read_rows(client, "GetReport", offsetof(Answer, report), filter, rows, ret_range, reterr);
         if (r < 0)
                 return r;
         g_ptr_array_sort(rows, compare_report_rows);
@@ -79,16 +92,7 @@ int client_read_incidents(Client *client, const HistoryFilter *filter, GPtrArray
         g_autoptr(GPtrArray) rows = g_ptr_array_new_with_free_func(incident_row_free_item);
         int r;
 
-        r = read_parts(client, "ListIncidents", offsetof(Answer, incidents), filter, rows, ret_range,
-                        reterr);
-        if (r < 0 && rows->len == 0 && client_history_may_retry(filter, reterr)) {
-                HistoryFilter older = *filter;
-
-                older.unstable = false;
-                client_error_done(reterr);
-                r = read_parts(client, "ListIncidents", offsetof(Answer, incidents), &older, rows, ret_range,
-                                reterr);
-        }
+        r = read_rows(client, "ListIncidents", offsetof(Answer, incidents), filter, rows, ret_range, reterr);
         if (r < 0)
                 return r;
         g_ptr_array_sort(rows, compare_incident_rows);

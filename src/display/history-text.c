@@ -45,7 +45,7 @@ char *text_response_time(usec_t usec) {
 char *text_figures(const ReportRow *row) {
         g_autofree char *availability = text_percent(row->availability);
         g_autofree char *coverage = text_percent(row->coverage);
-        g_autofree char *unstable = row->unstable > 0 ? text_seconds(row->unstable) : NULL;
+        g_autofree char *unstable = row->seconds.unstable > 0 ? text_seconds(row->seconds.unstable) : NULL;
 
         return g_strdup_printf("availability %s, observed %s%s%s", availability, coverage,
                         unstable ? ", unstable for " : "", unstable ?: "");
@@ -106,7 +106,8 @@ static char *unstable_text(const IncidentRow *row, uint64_t seconds) {
         g_autofree char *length = text_seconds(seconds), *counted = text_seconds(row->unstable);
         GString *text = g_string_new(NULL);
 
-        g_string_printf(text, "unstable for %s: probes failed repeatedly", length);
+        g_string_printf(text, "unstable for %s: %s", length,
+                        text_is_set(row->cause) ? row->cause : "probes failed repeatedly");
         if (row->unstable < seconds)
                 g_string_append_printf(text, " (reports count %s)", counted);
         if (row->unobserved)

@@ -33,6 +33,7 @@ typedef struct Reader {
         uint64_t last;      /* its last entry */
         int64_t lost_since; /* a hole hides the time from then on; TIME_OPEN: none does */
         bool ends_loss;     /* the step is a complete snapshot */
+        char **warned;      /* the alerts that the step names for UNSTABLE; it may also begin the mark */
         int64_t absent_since, disabled_since, tagged_since, unknown_since, down_since, state_since;
 } Reader;
 
@@ -129,6 +130,10 @@ static void read_state(Reader *reader, const HistoryEvent *event) {
 static void read_response(Reader *reader, const HistoryEvent *event) {
         PastIncident *incident = incident_at(reader, find_incident(reader, event->incident));
 
+        if (event->kind == HISTORY_NOTIFIED && event->unstable_since > 0) {
+                add_once(&reader->warned, event->name, G_MAXUINT);
+                return;
+        }
         if (!incident)
                 return;
         if (event->kind == HISTORY_NOTIFIED) {
@@ -222,8 +227,11 @@ static void settle_mark(Reader *reader) {
                 .is_snapshot = reader->ends_loss,
                 .follows_hole = reader->lost_since != TIME_OPEN,
         };
+        g_auto(GStrv) warned = TAKE_PTR(reader->warned);
+        PastMark *mark = past_marks_follow(reader->past->marks, &step);
 
-        past_marks_follow(reader->past->marks, &step);
+        for (char **name = warned; mark && name && *name; name++)
+                add_once(&mark->notified, *name, G_MAXUINT);
 }
 
 static void settle(Reader *reader) {

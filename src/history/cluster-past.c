@@ -113,7 +113,7 @@ static void keep_restarts_for(ClusterPast *past, int64_t from, int64_t to) {
                         past->numbers.first = restart.numbers.first;
                         past->from = restart.at;
                         n_earlier = i;
-                } else if (restart.at - HISTORY_BACKDATE_MAX_SEC > to) {
+                } else if (restart.at - HISTORY_MARK_BACKDATE_SEC > to) {
                         past->numbers.last = restart.numbers.last;
                         past->until = restart.at;
                         past->is_cut = true;

@@ -82,11 +82,23 @@ static bool has_mark(const CheckStatus *status) {
         return status && status->instability != INSTABILITY_NONE;
 }
 
-/* status may be NULL. An older master leaves the mark on a check that it disables. */
-static HistoryEvent event_of_check(const Check *check, const CheckStatus *status) {
-        const bool is_marked = has_mark(status) && !check->disabled;
+static const Incident *incident_of_mark(const Value *value, const CheckStatus *status) {
+        return value_object(value, RECORD_INCIDENT, status->unstable_incident);
+}
 
-        return (HistoryEvent){
+static void describe_mark(const Value *value, const CheckStatus *status, HistoryEvent *event) {
+        const Incident *incident = incident_of_mark(value, status);
+
+        event->unstable_since = status->unstable_since;
+        event->unstable_until = check_status_settled_at(status);
+        event->dates_mark = true;
+        event->uplink = status->instability == INSTABILITY_UPLINK;
+        event->detail = incident ? incident->transition->detail : NULL;
+}
+
+/* status may be NULL. An older master leaves the mark on a check that it disables. */
+static HistoryEvent event_of_check(const Value *value, const Check *check, const CheckStatus *status) {
+        HistoryEvent event = {
                 .kind = HISTORY_CHECK,
                 .check = check->id,
                 .name = check->name,
@@ -95,9 +107,11 @@ static HistoryEvent event_of_check(const Check *check, const CheckStatus *status
                 .is_node = check->type == CHECK_NODE,
                 .is_beat = check->type == CHECK_BEAT,
                 .waits = true,
-                .unstable_since = is_marked ? status->unstable_since : 0,
-                .uplink = is_marked && status->instability == INSTABILITY_UPLINK,
         };
+
+        if (has_mark(status) && !check->disabled)
+                describe_mark(value, status, &event);
+        return event;
 }
 
 static HistoryEvent event_in(const Value *value, const char *check_id) {
@@ -105,12 +119,17 @@ static HistoryEvent event_in(const Value *value, const char *check_id) {
 
         if (!check)
                 return (HistoryEvent){ .kind = HISTORY_CHECK, .check = (char *) check_id, .removed = true };
-        return event_of_check(check, value_object(value, RECORD_STATUS, check_id));
+        return event_of_check(value, check, value_object(value, RECORD_STATUS, check_id));
 }
 
 static void add_check(Entries *entries, const Value *before, const Value *after, const char *id) {
-        const HistoryEvent was = event_in(before, id), event = event_in(after, id);
+        const CheckStatus *status = value_object(after, RECORD_STATUS, id);
+        const HistoryEvent was = event_in(before, id);
+        HistoryEvent event = event_in(after, id);
+        const bool ends_mark = was.unstable_since > 0 && status && !has_mark(status);
 
+        if (ends_mark && status->unstable_until >= was.unstable_since)
+                event.unstable_until = status->unstable_until;
         if (!history_event_equal(&was, &event))
                 entries_add(entries, &event);
 }
@@ -198,12 +217,15 @@ static void add_blind(Entries *entries, const char *check_id, const Blind *blind
         entries_add(entries, &event);
 }
 
-/* Fills in the check and the incident. Only outages are history. */
+/* Fills in the check and the incident. Only outages and unstable periods are history. */
 static void add_about(Entries *entries, const Incident *incident, HistoryEvent event) {
         HistoryIncident key = { incident->id, incident->since };
+        const bool is_mark = incident->kind == INCIDENT_UNSTABLE;
 
-        if (incident->kind != INCIDENT_OUTAGE || incident->newer_kind || !incident->transition->check)
+        if ((incident->kind != INCIDENT_OUTAGE && !is_mark) || incident->newer_kind ||
+                        !incident->transition->check)
                 return;
+        event.unstable_since = is_mark ? incident->since : 0;
         event.check = incident->transition->check->id;
         event.incident = &key;
         entries_add(entries, &event);
@@ -212,8 +234,10 @@ static void add_about(Entries *entries, const Incident *incident, HistoryEvent e
 static void add_notified(
                 Entries *entries, const Value *value, const Incident *incident, const IncidentAlert *sent) {
         const Alert *alert = value_object(value, RECORD_ALERT, sent->alert_id);
+        /* The incident of a mark can reopen for the next period. */
+        const usec_t since = incident->kind == INCIDENT_UNSTABLE ? incident->since : 1;
 
-        if (alert && sent->down_at > 0)
+        if (alert && sent->down_at >= since)
                 add_about(entries, incident,
                                 (HistoryEvent){ .kind = HISTORY_NOTIFIED, .name = alert->name });
 }
@@ -325,12 +349,22 @@ void entries_add_marks(Entries *entries, const Value *value) {
 
 /* ---- snapshots ---- */
 
+/* incident may be NULL. */
+static void add_responses(Entries *entries, const Value *value, const Incident *incident) {
+        if (!incident || incident->phase != INCIDENT_OPEN)
+                return;
+
+        FOREACH (const IncidentAlert, sent, incident->alerts)
+                add_notified(entries, value, incident, sent);
+        add_acknowledged(entries, incident);
+}
+
 /* Most checks are up. One event for each keeps the snapshot small, and its commit short. */
 static void add_whole_check(
                 Entries *entries, const Value *value, const Check *check, const CheckStatus *status) {
         const Incident *incident = status ? value_object(value, RECORD_INCIDENT, status->incident) : NULL;
         const Blind *blind = value_object(value, RECORD_BLIND, check->id);
-        HistoryEvent event = event_of_check(check, status);
+        HistoryEvent event = event_of_check(value, check, status);
 
         if (status && status->state == CHECK_UP)
                 event.state = CHECK_UP;
@@ -339,12 +373,9 @@ static void add_whole_check(
                 add_state(entries, value, check->id, entries->at, /* lead= */ 0);
         if (blind)
                 add_blind(entries, check->id, blind);
-        if (!incident || incident->phase != INCIDENT_OPEN)
-                return;
-
-        FOREACH (const IncidentAlert, sent, incident->alerts)
-                add_notified(entries, value, incident, sent);
-        add_acknowledged(entries, incident);
+        add_responses(entries, value, incident);
+        if (event.unstable_since > 0)
+                add_responses(entries, value, incident_of_mark(value, status));
 }
 
 /* Both slices are sorted by ID. Walking them is much faster than searching for each status. */

@@ -141,3 +141,22 @@ void slots_fill(GArray *slots, const GArray *segments) {
                 }
         }
 }
+
+void slots_add_marks(GArray *slots, const GArray *segments, const GPtrArray *marks) {
+        g_autoptr(GArray) stretches = past_marks_stretches(marks, segments);
+        unsigned next = 0;
+
+        for (unsigned i = 0; i < slots->len; i++) {
+                Slot *slot = &g_array_index(slots, Slot, i);
+
+                for (; next < stretches->len; next++) {
+                        const Interval *time = &g_array_index(stretches, Interval, next);
+
+                        if (time->start < slot->end)
+                                slot->seconds.unstable += (uint64_t) (MIN(time->end, slot->end) -
+                                                                      MAX(time->start, slot->start));
+                        if (time->end > slot->end)
+                                break;
+                }
+        }
+}

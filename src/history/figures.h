@@ -40,3 +40,5 @@ GArray *slots_of_days(GTimeZone *zone, int64_t from, int64_t to);
 GArray *slots_of_hours(GTimeZone *zone, int64_t from, int64_t to);
 /* Replaces the seconds of all slots. The segments are those of the same range. */
 void slots_fill(GArray *slots, const GArray *segments);
+/* Then adds Seconds.unstable. marks: of PastMark. */
+void slots_add_marks(GArray *slots, const GArray *segments, const GPtrArray *marks);

@@ -7,14 +7,17 @@
 #include "model/availability.h"
 #include "model/history.h"
 
-/* It has the ends of the mark, and so the duration that STABLE gives. */
+/* It runs from the first counted drop to the last failed probe, and so has the duration that STABLE gives.
+ * It has an end as soon as the mark is settling, and loses that end if the failures return. */
 typedef struct PastMark {
         usec_t key; /* HistoryEvent.unstable_since */
         Interval time;
-        bool unobserved; /* it ended with the monitoring, and not because the check was stable */
-        /* Of Interval: the parts that count, in order. Empty if a node's own connection was always the
-         * suspect. */
+        bool unobserved; /* it ended with the monitoring, and not because the failures stopped */
+        /* Of Interval, in order: only these parts of `time` count. Empty if a node's own connection was
+         * always the suspect. */
         GArray *counted;
+        char *cause; /* may be NULL */
+        char **notified;
 } PastMark;
 
 /* One step of the history, as check-past.c reads it. */
@@ -26,9 +29,12 @@ typedef struct MarkStep {
 } MarkStep;
 
 GPtrArray *past_marks_new(void); /* of PastMark, oldest first; it frees them */
-void past_marks_follow(GPtrArray *marks, const MarkStep *step);
+/* Returns the mark that the check has after the step, or NULL. */
+PastMark *past_marks_follow(GPtrArray *marks, const MarkStep *step);
 
 /* The counted seconds that have the class up. segments: of Segment. Ask oldest first, beginning with
  * *next = 0. No segment before *next touches a later mark. */
 uint64_t past_mark_seconds(const PastMark *mark, const GArray *segments, unsigned *next);
-uint64_t past_marks_seconds(const GPtrArray *marks, const GArray *segments); /* of all */
+/* Of Interval: all such seconds of all marks, in order. The caller frees the array. */
+GArray *past_marks_stretches(const GPtrArray *marks, const GArray *segments);
+uint64_t past_marks_seconds(const GPtrArray *marks, const GArray *segments); /* their sum */

@@ -8,6 +8,7 @@ DEFINE_STRTAB(time_class, TimeClass, "up", "down", "maintenance", "blind", "disa
 void seconds_add(Seconds *total, const Seconds *more) {
         for (size_t i = 0; i < _TIME_CLASS_MAX; i++)
                 total->of[i] += more->of[i];
+        total->unstable += more->unstable;
 }
 
 /* 64 bits are enough for 20,000 checks and 290 years. */

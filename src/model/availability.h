@@ -28,6 +28,7 @@ typedef struct Interval {
 
 typedef struct Seconds {
         uint64_t of[_TIME_CLASS_MAX];
+        uint64_t unstable; /* a part of the seconds up: history/past-marks.h */
 } Seconds;
 
 void seconds_add(Seconds *total, const Seconds *more);

@@ -172,3 +172,6 @@ typedef struct CheckStatus {
         char *extra;
 } CheckStatus;
 DECLARE_OBJECT(CheckStatus, check_status);
+
+/* The last failed probe of a mark that only waits for its end. 0: it does not, or that is not known. */
+usec_t check_status_settled_at(const CheckStatus *status);

@@ -32,6 +32,8 @@ static const Field history_event_fields[] = {
         FIELD(HistoryEvent, waits, FIELD_BOOL),
         FIELD(HistoryEvent, keeps_ids, FIELD_BOOL),
         FIELD(HistoryEvent, unstable_since, FIELD_USEC),
+        FIELD(HistoryEvent, unstable_until, FIELD_USEC),
+        FIELD(HistoryEvent, dates_mark, FIELD_BOOL),
         FIELD(HistoryEvent, uplink, FIELD_BOOL),
         FIELD(HistoryEvent, lead, FIELD_UINT),
         FIELD(HistoryEvent, onset, FIELD_ENUM, .names = &onset_table),

@@ -15,7 +15,8 @@
 #define HISTORY_MONTHS 25                         /* monthly snapshots that are kept */
 #define HISTORY_BLIND_MIN_USEC (5 * USEC_PER_SEC) /* shorter blind spans are not recorded */
 #define HISTORY_BACKDATE_MAX_SEC 60               /* of the start of a check's blind time */
-#define HISTORY_FIRST_RESULT_SEC 60      /* a shorter wait for the first result of a check is not blind */
+#define HISTORY_MARK_BACKDATE_SEC 86400 /* of the ends of an unstable period, as far as readers look ahead */
+#define HISTORY_FIRST_RESULT_SEC 60     /* a shorter wait for the first result of a check is not blind */
 #define HISTORY_ENTRY_BYTES (256 * 1024) /* about; further events go into the next entry */
 #define HISTORY_EVENTS_MAX 8192          /* of one entry */
 #define HISTORY_WITHDRAWALS_MAX 256      /* of one commit */
@@ -44,9 +45,10 @@ static inline bool onset_is_late(Onset onset, bool is_node) {
 
 /* Each kind lists the members of HistoryEvent that it uses. */
 typedef enum HistoryEventKind {
-        /* check, name, tags, disabled, is_node, is_beat, waits, unstable_since, uplink: it was added, or one
-         * of these has changed. In a snapshot also state, if up.
-         * check, removed: it was removed. If it returns, it is unknown and not blind. */
+        /* check, name, tags, disabled, is_node, is_beat, waits: it was added, or one of these has changed.
+         * In a snapshot also state, if up. Likewise for its mark "unstable": unstable_since, unstable_until,
+         * dates_mark, uplink and detail (the reason). check, removed: it was removed. If it returns, it is
+         * unknown and not blind. */
         HISTORY_CHECK,
         /* check, state; if it is down also incident, detail, keeps_ids and onset. A check
          * is unknown before its first one. An outage began `lead` seconds before the entry, but not before
@@ -64,7 +66,9 @@ typedef enum HistoryEventKind {
         HISTORY_BLIND,
         /* since, until: all checks were blind. It lies between the previous entry and this one. */
         HISTORY_GAP,
-        HISTORY_NOTIFIED,     /* check, incident, name: a DOWN was created for the alert of that name */
+        /* check, incident, name: a DOWN was created for the alert of that name.
+         * With unstable_since, it was an UNSTABLE about the present mark. */
+        HISTORY_NOTIFIED,
         HISTORY_ACKNOWLEDGED, /* check, incident, name (the user), detail (the reason), until */
         HISTORY_NOTE,         /* note: a planner puts a RECORD_NOTE, and the same commit moves it here */
         /* entries, monthly: the first event of an entry. This entry and the next `entries` - 1 have the same
@@ -98,8 +102,12 @@ typedef struct HistoryEvent {
         bool keeps_ids;
         /* CheckStatus.unstable_since, in microseconds: the key of its mark "unstable"; 0: it has none */
         usec_t unstable_since;
-        bool uplink; /* that mark is INSTABILITY_UPLINK */
-        Onset onset; /* of its incident; the newest event counts */
+        /* The last failed probe of that mark while it is settling, or of the mark that this event ends.
+         * Otherwise 0. In microseconds too. */
+        usec_t unstable_until;
+        bool dates_mark; /* the period begins at unstable_since; without this, at the entry */
+        bool uplink;     /* that mark is INSTABILITY_UPLINK */
+        Onset onset;     /* of its incident; the newest event counts */
         bool removed;
         CheckState state;
         HistoryIncident *incident;

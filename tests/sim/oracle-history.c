@@ -290,37 +290,79 @@ static uint64_t seconds_up_between(const GArray *segments, int64_t from, int64_t
         return seconds;
 }
 
-static usec_t period_at(const CheckPast *past, int64_t second) {
-        FOREACH (const PastMark, mark, past->marks)
-                if (mark->time.start <= second && second < mark->time.end)
-                        return mark->key;
-        return 0;
+/* What the committed values say about one mark. */
+typedef struct CommittedMark {
+        usec_t key;
+        Interval time;
+        uint64_t excluded; /* seconds up with INSTABILITY_UPLINK */
+} CommittedMark;
+
+static int64_t second_within(usec_t instant, int64_t earliest, int64_t latest) {
+        return CLAMP((int64_t) (instant / USEC_PER_SEC), earliest, latest);
 }
 
-/* Between two commits, the history has the period of the committed mark, and no other. A report counts the
- * seconds up of these periods, apart from a node's own trouble. */
+/* A period begins at unstable_since, and ends at the last failed probe that the state names. If the state
+ * names none, it ends with the mark. */
+static GArray *committed_marks(const GPtrArray *values, const char *check_id, const GArray *segments) {
+        GArray *marks = g_array_new(FALSE, FALSE, sizeof(CommittedMark));
+        const CheckStatus *before = NULL;
+        CommittedMark *mark = NULL;
+
+        for (unsigned v = 0; v < values->len; v++) {
+                const CheckStatus *stored = value_object(values->pdata[v], RECORD_STATUS, check_id);
+                const CheckStatus *status = marked_status(values->pdata[v], check_id);
+                const int64_t at = (int64_t) value_history(values->pdata[v])->until;
+                const bool continues = before && status && before->unstable_since == status->unstable_since;
+
+                if (before && !continues && !status && stored && stored->unstable_until >= mark->key)
+                        mark->time.end = second_within(stored->unstable_until, mark->time.start, at);
+                else if (before && !continues)
+                        mark->time.end = MIN(mark->time.end, at);
+                before = status;
+                if (!status)
+                        continue;
+
+                if (!continues) {
+                        const int64_t start =
+                                        second_within(status->unstable_since, mark ? mark->time.end : 0, at);
+
+                        g_array_append_vals(marks, &(CommittedMark){ status->unstable_since, { start } }, 1);
+                        mark = &g_array_index(marks, CommittedMark, marks->len - 1);
+                }
+                mark->time.end = TIME_OPEN;
+                if (status->instability == INSTABILITY_SETTLING && status->unstable_until >= mark->key)
+                        mark->time.end = second_within(status->unstable_until, mark->time.start, at);
+                if (status->instability == INSTABILITY_UPLINK && v + 1 < values->len)
+                        mark->excluded += seconds_up_between(
+                                        segments, at, (int64_t) value_history(values->pdata[v + 1])->until);
+        }
+        return marks;
+}
+
+/* The history has the periods of the committed marks, and no others. A report counts their seconds up. */
 static void compare_marks(Sim *sim, const char *check_id, const CheckPast *past, const GArray *segments) {
-        const GPtrArray *values = sim->oracle->chronicle.values;
+        g_autoptr(GArray) marks = committed_marks(sim->oracle->chronicle.values, check_id, segments);
         const uint64_t reported = past_marks_seconds(past->marks, segments);
         uint64_t expected = 0;
 
-        for (unsigned v = 0; v + 1 < values->len; v++) {
-                const CheckStatus *status = marked_status(values->pdata[v], check_id);
-                const usec_t key = status ? status->unstable_since : 0;
-                const int64_t from = (int64_t) value_history(values->pdata[v])->until;
-                const int64_t to = (int64_t) value_history(values->pdata[v + 1])->until;
+        if (marks->len != past->marks->len) {
+                sim_fail(sim, "%s had %u marks, and its history has %u", check_id, marks->len,
+                                past->marks->len);
+                return;
+        }
+        for (unsigned i = 0; i < marks->len; i++) {
+                const CommittedMark *mark = &g_array_index(marks, CommittedMark, i);
+                const PastMark *period = past->marks->pdata[i];
 
-                if (from == to)
-                        continue;
-                if (period_at(past, from) != key || period_at(past, to - 1) != key) {
+                if (period->key != mark->key || period->time.start != mark->time.start ||
+                                period->time.end != mark->time.end) {
                         sim_fail(sim,
                                         "the history has not the committed mark of %s from second "
                                         "%" G_GINT64_FORMAT,
-                                        check_id, from - (int64_t) (WALL_USEC / USEC_PER_SEC));
+                                        check_id, mark->time.start - (int64_t) (WALL_USEC / USEC_PER_SEC));
                         return;
                 }
-                if (status && status->instability != INSTABILITY_UPLINK)
-                        expected += seconds_up_between(segments, from, to);
+                expected += seconds_up_between(segments, mark->time.start, mark->time.end) - mark->excluded;
         }
         if (reported != expected)
                 sim_fail(sim,

@@ -51,7 +51,7 @@ static void add_row(Table *table, const char *label, const ReportRow *row) {
         add_seconds(table, row->seconds.of[TIME_BLIND]);
         add_seconds(table, row->seconds.of[TIME_MAINTENANCE]);
         add_seconds(table, row->withdrawn);
-        add_seconds(table, row->unstable);
+        add_seconds(table, row->seconds.unstable);
 }
 
 static bool has_withdrawn_time(const GPtrArray *rows) {
@@ -63,7 +63,7 @@ static bool has_withdrawn_time(const GPtrArray *rows) {
 
 static bool has_unstable_time(const GPtrArray *rows) {
         FOREACH (const ReportRow, row, rows)
-                if (row->unstable > 0)
+                if (row->seconds.unstable > 0)
                         return true;
         return false;
 }
@@ -122,7 +122,6 @@ static void add_total(Table *table, const GPtrArray *rows) {
                 total->incidents += row->incidents;
                 total->at_least |= row->at_least;
                 total->withdrawn += row->withdrawn;
-                total->unstable += row->unstable;
                 total->longest = MAX(total->longest, row->longest);
         }
         total->availability = seconds_availability(&total->seconds);
@@ -295,6 +294,7 @@ static ExitStatus run_report(Context *context, const Arguments *arguments) {
                 status = daemon_connect(context);
         if (status != STATUS_DONE)
                 return status;
+        filter->unstable = bars != NULL;
         if (client_read_report(context->client, filter, &rows, &range, &error) < 0)
                 return error_print(&error);
 
@@ -327,7 +327,7 @@ const Verb verb_report = {
         .more = "AVAILABILITY is the share of the observed time in which a check was up.\n"
                 "OBSERVED is the share of the time with a verdict. Both are rounded down.\n"
                 "Withdrawn outages count as not observed.\n"
-                "UNSTABLE is the time up with that mark, which outlasts the last failure.",
+                "UNSTABLE is the time up in which the check failed some of its requests.",
         .flags = report_flags,
         .run = run_report,
 };

@@ -149,7 +149,6 @@ static void test_episode(void) {
                 g_assert_cmpint(reading.unstable, ==, stable - start);
                 g_assert_cmpuint(reading.seconds.of[TIME_DOWN], ==, 0);
         }
-        g_assert_cmpuint(count_events_with_mark(0), ==, 1); /* settling needs none */
         end();
 }
 

@@ -254,6 +254,71 @@ static void test_marks_without_their_start(void) {
         assert_marks(ENTRIES(START, "2 500 " MARKED(200)), "500.. 500");
 }
 
+#define FAILING(since) CHECK(",'dates_mark':true,'unstable_since':" #since "000000")
+#define SETTLING(since, until)                                                                              \
+        CHECK(",'dates_mark':true,'unstable_since':" #since "000000,'unstable_until':" #until "000000")
+#define ENDED(until) CHECK(",'unstable_until':" #until "000000")
+
+static void test_marks_have_true_times(void) {
+        assert_marks(ENTRIES(START, "2 300 " FAILING(200)), "200.. 800");
+        assert_marks(ENTRIES(START, "2 300 " FAILING(200), "3 500 " SETTLING(200, 400)), "200..400 200");
+        assert_marks(ENTRIES(START, "2 300 " FAILING(200), "3 500 " SETTLING(200, 400), "4 700 " ENDED(410),
+                                     "5 800 " FAILING(600)),
+                        "200..410 210, 600.. 400");
+        /* The calm time counts once the failures return. */
+        assert_marks(ENTRIES(START, "2 300 " FAILING(200), "3 500 " SETTLING(200, 400),
+                                     "4 600 " FAILING(200), "5 900 " ENDED(650)),
+                        "200..650 450");
+        /* Neither a snapshot nor an edit moves the end. */
+        assert_marks(ENTRIES(START, "2 300 " FAILING(200), "3 500 " SETTLING(200, 400),
+                                     "4 550 " SNAPSHOT "," SETTLING(200, 400) "," UP,
+                                     "5 600 " CHECK(",'disabled':true")),
+                        "200..400 200");
+        /* A master of 1.2.0 ends the period with the mark, as its STABLE does. */
+        assert_marks(ENTRIES(START, "2 300 " FAILING(200), "3 500 " SETTLING(200, 400), "4 600 " MARKED(200),
+                                     "5 700 " CHECK("")),
+                        "200..700 500");
+}
+
+static void test_marks_with_wrong_clocks(void) {
+        assert_marks(ENTRIES(START, "2 300 " FAILING(5000), "3 400 " ENDED(6000)), "300..400 100");
+        assert_marks(ENTRIES(START, "2 300 " FAILING(200), "3 400 " ENDED(350), "4 500 " FAILING(250),
+                                     "5 600 " ENDED(260)),
+                        "200..350 150, 350..350 0");
+}
+
+#define WARNED(name) "{'kind':'notified','name':'" name "','unstable_since':200," OF("u", 200) "}"
+#define MARKED_FOR(reason) CHECK(",'unstable_since':200000000,'detail':'" reason "'")
+
+static void test_marks_say_why_and_who(void) {
+        _cleanup_(fixture_done) Fixture f = play(ENTRIES(START,
+                        "2 200 " WARNED("mail") "," MARKED_FOR("status 502"), "3 250 " DOWN("x", 250),
+                        "4 260 " WARNED("chat"),
+                        "5 300 " SNAPSHOT "," MARKED_FOR("other") "," DOWN("x", 250) "," WARNED("mail"),
+                        "6 400 " CHECK("")));
+        const PastMark *mark = f.past->marks->pdata[0];
+
+        g_assert_cmpstr(mark->cause, ==, "status 502");
+        g_assert_cmpstrv(mark->notified, ENTRIES("mail", "chat"));
+        g_assert_null(((const PastIncident *) f.past->incidents->pdata[0])->notified);
+}
+
+static void test_marks_in_slots(void) {
+        _cleanup_(fixture_done) Fixture f =
+                        play(ENTRIES(START, "2 300 " FAILING(150), "3 410 " DOWN("x", 410), "4 420 " UP,
+                                        "5 500 " ENDED(430), "6 600 " FAILING(450), "7 700 " ENDED(500)));
+        static const uint64_t expected[] = { 50, 100, 100, 70, 0 };
+        g_autoptr(GArray) segments = timeline_segments(f.past->timeline, 100, 600);
+        g_autoptr(GArray) slots = g_array_new(FALSE, FALSE, sizeof(Slot));
+
+        for (int64_t start = 100; start < 600; start += 100)
+                g_array_append_vals(slots, &(Slot){ .start = start, .end = start + 100 }, 1);
+        slots_fill(slots, segments);
+        slots_add_marks(slots, segments, f.past->marks);
+        for (unsigned i = 0; i < G_N_ELEMENTS(expected); i++)
+                g_assert_cmpuint(g_array_index(slots, Slot, i).seconds.unstable, ==, expected[i]);
+}
+
 static void test_hours_are_local(void) {
         g_autoptr(GTimeZone) zone = zone_from_name("Asia/Kolkata");
         g_autoptr(GArray) slots = slots_of_hours(zone, 0, 7200);
@@ -280,6 +345,10 @@ int main(int argc, char **argv) {
         g_test_add_func("/history/replay/marks-of-an-older-master", test_marks_of_an_older_master);
         g_test_add_func("/history/replay/marks-end-with-their-cluster", test_marks_end_with_their_cluster);
         g_test_add_func("/history/replay/marks-without-their-start", test_marks_without_their_start);
+        g_test_add_func("/history/replay/marks-have-true-times", test_marks_have_true_times);
+        g_test_add_func("/history/replay/marks-with-wrong-clocks", test_marks_with_wrong_clocks);
+        g_test_add_func("/history/replay/marks-say-why-and-who", test_marks_say_why_and_who);
+        g_test_add_func("/history/replay/marks-in-slots", test_marks_in_slots);
         g_test_add_func("/history/replay/hours-are-local", test_hours_are_local);
         return g_test_run();
 }
