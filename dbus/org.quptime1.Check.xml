@@ -261,13 +261,16 @@
 
     <!--
       Instability: The mark "unstable" of a target that fails some of its requests. It is "none" without the mark, and
-      "failing" while a majority of the nodes sees enough failures. "settling" means that there are fewer now.
-      With "uplink", the only node that probes suspects its own connection.
+      "failing" while a majority of the nodes sees enough failures. With "settling", the failures have stopped, and the
+      mark waits for its end. "uplink" is like "failing", and only an older master sets it.
     -->
     <property name="Instability" type="s" access="read"/>
 
-    <!-- UnstableSince: The time since which the check has that mark, or empty. -->
+    <!-- UnstableSince: The time of the first failed probe that counts for that mark, or empty. -->
     <property name="UnstableSince" type="s" access="read"/>
+
+    <!-- UnstableUntil: The time of the last failed probe while the mark is "settling", or empty. -->
+    <property name="UnstableUntil" type="s" access="read"/>
 
     <!-- UnstableDetail: The share of failed probes and their reason, while a majority sees enough failures. -->
     <property name="UnstableDetail" type="s" access="read">

@@ -51,6 +51,7 @@ static void fill_status(Explanation *e, const ExplanationSources *from) {
         if (status->instability != INSTABILITY_NONE)
                 e->instability = g_strdup(instability_to_string(status->instability));
         e->unstable_since = status->unstable_since;
+        e->unstable_until = check_status_settled_at(status);
         e->could_quote_body = status->state == CHECK_DOWN && !from->check->quote_body &&
                               check_can_quote_body(from->check) && status->detail &&
                               g_str_has_prefix(status->detail, PHRASE_HTTP_STATUS);

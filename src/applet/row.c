@@ -45,7 +45,7 @@ char *row_state_text(const Row *row, bool is_current, usec_t now_realtime) {
                 return g_strdup_printf("Was %s", check_state_to_string(row->last_state));
 
         if (row->unstable_since_usec > 0)
-                text = unstable_phrase(usec_sub(now_realtime, row->unstable_since_usec));
+                text = unstable_phrase(row->unstable_since_usec, row->unstable_until_usec, now_realtime);
         else
                 text = state_phrase(row->last_state, row->stale, usec_sub(now_realtime, since));
         *text = g_ascii_toupper(*text);
@@ -103,6 +103,7 @@ RowChange row_update(Row *row, const CheckInfo *check, usec_t now_realtime) {
         bool moved = row->state != state || row->is_hidden != is_hidden, changed = row->stale != stale;
 
         moved |= row->unstable_since_usec != unstable_since;
+        changed |= row->unstable_until_usec != check->unstable_until;
         changed |= update_text(&row->name, check->check.name);
         changed |= update_text(&row->type, check_type_name(&check->check));
         changed |= update_text(&row->target, check->check.target);
@@ -114,6 +115,7 @@ RowChange row_update(Row *row, const CheckInfo *check, usec_t now_realtime) {
         row->since_usec = check->since;
         row->stale_since_usec = check->stale_since;
         row->unstable_since_usec = unstable_since;
+        row->unstable_until_usec = check->unstable_until;
         row->has_dependencies = check->check.depends_on && *check->check.depends_on;
         row->is_hidden = is_hidden;
 

@@ -118,6 +118,7 @@ void show_check_state(Bus *bus, const Check *check, CheckInfo *info) {
                 info->since = status->since;
                 info->instability = status->instability;
                 info->unstable_since = status->unstable_since;
+                info->unstable_until = check_status_settled_at(status);
         }
         info->ok = view.ok;
         info->total = view.total;

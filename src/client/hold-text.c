@@ -5,13 +5,23 @@
 
 #include "base/text.h"
 
-char *local_time_text(usec_t realtime_usec, usec_t now_realtime) {
+#define NEAR_USEC (20 * USEC_PER_HOUR) /* the time of day is enough */
+
+static char *clock_text(usec_t realtime_usec, bool is_near) {
         g_autoptr(GDateTime) time =
                         g_date_time_new_from_unix_local((int64_t) (realtime_usec / USEC_PER_SEC));
-        bool is_soon = realtime_usec >= now_realtime && realtime_usec - now_realtime < 20 * USEC_PER_HOUR;
 
-        return time && realtime_usec > 0 ? g_date_time_format(time, is_soon ? "%R" : "%F %R")
+        return time && realtime_usec > 0 ? g_date_time_format(time, is_near ? "%R" : "%F %R")
                                          : g_strdup("-");
+}
+
+char *local_time_text(usec_t realtime_usec, usec_t now_realtime) {
+        return clock_text(realtime_usec,
+                        realtime_usec >= now_realtime && realtime_usec - now_realtime < NEAR_USEC);
+}
+
+char *past_time_text(usec_t realtime_usec, usec_t now_realtime) {
+        return clock_text(realtime_usec, usec_sub(now_realtime, realtime_usec) < NEAR_USEC);
 }
 
 char *duration_text(usec_t usec) {

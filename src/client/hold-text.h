@@ -7,6 +7,7 @@
 
 /* In the client's time zone: "04:00" within the next 20 hours, else "2027-01-03 04:00". */
 char *local_time_text(usec_t realtime_usec, usec_t now_realtime);
+char *past_time_text(usec_t realtime_usec, usec_t now_realtime); /* likewise, within the last 20 hours */
 /* "1m", "1h30m", "7s", "500ms" */
 char *duration_text(usec_t usec);
 /* As a pipe and --full have it: "DOWN at 03:06" */

@@ -38,12 +38,20 @@ char *check_votes_text(const CheckInfo *check) {
         return g_strdup_printf("%" G_GUINT64_FORMAT "/%" G_GUINT64_FORMAT, check->ok, check->total);
 }
 
+char *unstable_reason(Instability instability, const char *detail, usec_t until, usec_t now_realtime) {
+        g_autofree char *last_failure = until > 0 ? past_time_text(until, now_realtime) : NULL;
+
+        return instability_reason(instability, detail, last_failure);
+}
+
 char *check_detail_text(const CheckInfo *check, usec_t now_realtime) {
         g_autofree char *text = NULL;
 
-        if (check_is_unstable(check))
-                return g_strconcat("unstable: ",
-                                instability_reason(check->instability, check->unstable_detail), NULL);
+        if (check_is_unstable(check)) {
+                text = unstable_reason(check->instability, check->unstable_detail, check->unstable_until,
+                                now_realtime);
+                return g_strconcat("unstable: ", text, NULL);
+        }
         if (check_dissent(check))
                 return g_strdup(check->dissent);
         if (text_is_set(check->detail))

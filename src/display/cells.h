@@ -17,6 +17,8 @@ char *check_state_text(const CheckInfo *check, usec_t now_realtime);
 char *check_votes_text(const CheckInfo *check);
 /* What fails, or else what is worth knowing about a healthy check. */
 char *check_detail_text(const CheckInfo *check, usec_t now_realtime);
+/* instability_reason() in the client's time zone. until: CheckInfo.unstable_until. */
+char *unstable_reason(Instability instability, const char *detail, usec_t until, usec_t now_realtime);
 
 Color vote_color(const ExplainedVote *vote);
 Color severity_color(Severity severity);

@@ -50,22 +50,27 @@ static char *doubt_text(const Explanation *e, const char *failures) {
         return g_strdup_printf("%s has no state yet%s%s", e->name, *reason ? ": " : ".", reason);
 }
 
-const char *why_unstable(const Explanation *explanation) {
-        if (!text_is_set(explanation->instability))
+char *why_unstable(const Explanation *e, usec_t now_realtime) {
+        g_autofree char *length = NULL, *reason = NULL;
+
+        if (!text_is_set(e->instability))
                 return NULL;
-        if (explanation->stale || !explanation->quorum)
-                return "too few votes to know whether probes still fail";
-        return instability_reason((Instability) instability_from_string(explanation->instability),
-                        explanation->unstable_detail);
+        length = text_age(usec_sub(e->unstable_until ?: now_realtime, e->unstable_since));
+        if (e->stale || !e->quorum)
+                reason = g_strdup("too few votes to know whether probes still fail");
+        else
+                reason = unstable_reason((Instability) instability_from_string(e->instability),
+                                e->unstable_detail, e->unstable_until, now_realtime);
+        return g_strdup_printf("for %s: %s", length, reason);
 }
 
 static char *up_text(const Explanation *e, const char *age, const char *failures, usec_t now_realtime) {
-        g_autofree char *marked = text_age(usec_sub(now_realtime, e->unstable_since));
+        g_autofree char *unstable = why_unstable(e, now_realtime);
         const char *objections = text_is_set(e->dissent) ? e->dissent : failures;
 
-        if (why_unstable(e))
-                return g_strdup_printf("%s is up, but has been unstable for %s: %s", e->name, marked,
-                                why_unstable(e));
+        if (unstable)
+                return g_strdup_printf("%s is up, but %s unstable %s", e->name,
+                                e->unstable_until > 0 ? "was" : "has been", unstable);
         return g_strdup_printf("%s has been up for %s%s%s", e->name, age,
                         *objections ? ", but probes fail: " : ".", objections);
 }
@@ -91,10 +96,10 @@ char *why_cause(const Explanation *e, usec_t now_realtime) {
 void why_prepend_cause(GPtrArray *lines, const Explanation *explanation, usec_t now_realtime) {
         g_autofree char *cause = why_cause(explanation, now_realtime);
         const CheckState state = current_state(explanation);
+        const bool is_unstable = state == CHECK_UP && text_is_set(explanation->instability);
         Line *line = line_new();
 
-        line_add(line, state == CHECK_UP && why_unstable(explanation) ? COLOR_NOTICE : headline_color(state),
-                        cause);
+        line_add(line, is_unstable ? COLOR_NOTICE : headline_color(state), cause);
         g_ptr_array_insert(lines, 0, line_new());
         g_ptr_array_insert(lines, 0, line);
 }

@@ -129,22 +129,21 @@ static void add_last_change(Page *page) {
 
 static void add_stability(Page *page) {
         const Explanation *e = page->e;
-        g_autofree char *age = text_age(usec_sub(page->style->now_realtime, e->unstable_since));
+        g_autofree char *unstable = why_unstable(e, page->style->now_realtime);
         g_autofree char *name = text_shell_word(e->name ?: "");
 
         if (text_is_set(e->dissent))
                 line_printf(add_label(page, "disagrees"), COLOR_NONE, "%s (a minority, so no alert)",
                                 e->dissent);
-        if (!why_unstable(e))
+        if (!unstable)
                 return;
-        line_printf(add_label(page, "unstable"), COLOR_NOTICE, "for %s: %s", age, why_unstable(e));
+        line_add(add_label(page, "unstable"), COLOR_NOTICE, unstable);
         line_printf(add_label(page, ""), COLOR_NONE,
-                        "The mark means that probes have failed repeatedly, with good ones in between. It "
-                        "ends "
-                        "when a majority of the nodes has had %" G_GUINT64_FORMAT
-                        " good probes in a row, or a day "
-                        "without a failure. To turn it off, run \"quctl check edit %s --unstable off\".",
-                        e->steady_probes, name);
+                        "The mark means that probes have failed repeatedly, with good ones in between. "
+                        "It ends after enough good probes in a row: 10 to 60 minutes at the default "
+                        "interval, sooner after heavy failures. "
+                        "To turn it off, run \"quctl check edit %s --unstable off\".",
+                        name);
 }
 
 static bool is_domain(const Page *page) {

@@ -25,8 +25,9 @@ void why_add_escalation(GPtrArray *lines, const Explanation *explanation, const 
 /* The table of the recent probes. It needs a why_count_probes() above 0. */
 void why_add_probes(GPtrArray *lines, const Explanation *explanation, const WhyStyle *style);
 unsigned why_count_probes(const Explanation *explanation); /* the most that a voter has */
-/* Why the check has the mark "unstable", borrowed. NULL: it has none. */
-const char *why_unstable(const Explanation *explanation);
+/* For how long the check is or was unstable, and why: "for 6m: some probes have failed". NULL: it has no
+ * such mark. The caller frees the text. */
+char *why_unstable(const Explanation *explanation, usec_t now_realtime);
 /* "website has been down for 1m: connection refused (alpha, bravo)". The caller frees it. */
 char *why_cause(const Explanation *explanation, usec_t now_realtime);
 void why_prepend_cause(GPtrArray *lines, const Explanation *explanation, usec_t now_realtime);

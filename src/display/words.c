@@ -37,17 +37,17 @@ char *state_phrase(CheckState last_state, const char *stale, usec_t age) {
         return g_strdup("waiting for the first result");
 }
 
-char *unstable_phrase(usec_t age) {
-        g_autofree char *span = text_age(age);
+char *unstable_phrase(usec_t since, usec_t until, usec_t now_realtime) {
+        g_autofree char *span = text_age(usec_sub(until ?: now_realtime, since));
 
-        return g_strconcat(UNSTABLE_WORDS " for ", span, NULL);
+        return g_strconcat(until > 0 ? "up, was unstable" : UNSTABLE_WORDS, " for ", span, NULL);
 }
 
 char *check_phrase(const CheckInfo *check, usec_t now_realtime) {
         if (check->check.disabled)
                 return g_strdup(check_word(check));
         if (check_is_unstable(check))
-                return unstable_phrase(usec_sub(now_realtime, check->unstable_since));
+                return unstable_phrase(check->unstable_since, check->unstable_until, now_realtime);
         if (check->stale_since > 0)
                 return state_phrase(check->state, check_info_stale_words(check),
                                 usec_sub(now_realtime, check->stale_since));
@@ -70,7 +70,8 @@ char *check_reason(const CheckInfo *check, usec_t now_realtime) {
         g_autofree char *detail = check_detail_text(check, now_realtime);
 
         if (check_is_unstable(check)) /* the state has the word already */
-                return g_strdup(instability_reason(check->instability, check->unstable_detail));
+                return unstable_reason(check->instability, check->unstable_detail, check->unstable_until,
+                                now_realtime);
         return plain_reason(check->check.disabled ? "" : detail, check->check.type == CHECK_BEAT);
 }
 

@@ -13,7 +13,8 @@ usec_t check_word_since(const CheckInfo *check);
 char *check_phrase(const CheckInfo *check, usec_t now_realtime);
 /* The same from its parts. stale: the reason, or NULL. age: of that, or else of the state. */
 char *state_phrase(CheckState last_state, const char *stale, usec_t age);
-char *unstable_phrase(usec_t age); /* likewise, if check_is_unstable() */
+/* Likewise, if check_is_unstable(). With an `until`, the time no longer grows: "up, was unstable for 6m". */
+char *unstable_phrase(usec_t since, usec_t until, usec_t now_realtime);
 /* What fails, or else what is worth knowing. May be empty. */
 char *check_reason(const CheckInfo *check, usec_t now_realtime);
 /* "acknowledged by ann until 07:10, behind gateway", or "" */

@@ -85,6 +85,7 @@ static const Field explanation_fields[] = {
         FIELD(Explanation, decided_detail, FIELD_STRING, .max = DETAIL_MAX_BYTES),
         FIELD(Explanation, instability, FIELD_STRING, .max = NAME_MAX_BYTES),
         FIELD(Explanation, unstable_since, FIELD_TIME),
+        FIELD(Explanation, unstable_until, FIELD_TIME),
         FIELD(Explanation, could_quote_body, FIELD_BOOL),
         FIELD(Explanation, certificate_expires, FIELD_TIME),
         FIELD(Explanation, certificate_name, FIELD_STRING, .max = NAME_MAX_BYTES),

@@ -103,6 +103,7 @@ typedef struct Explanation {
         char *decided_detail;
         char *instability; /* a name of Instability; empty: it has no mark */
         usec_t unstable_since;
+        usec_t unstable_until;      /* as in CheckInfo */
         bool could_quote_body;      /* it is down by a wrong status, and may get quote_body */
         usec_t certificate_expires; /* 0: none */
         char *certificate_name;     /* of the CA that ends then; empty: the server's own certificate does */
@@ -138,7 +139,7 @@ typedef struct Explanation {
         uint64_t rounds_needed;
         uint64_t voters;
         uint64_t majority;
-        uint64_t steady_probes; /* good ones in a row, which end the mark "unstable" */
+        uint64_t steady_probes; /* the most good ones in a row that the mark "unstable" waits for */
 
         /* the votes */
         uint64_t ok; /* fresh ones */

@@ -24,14 +24,17 @@ bool check_is_unstable(const CheckInfo *check) {
 
 /* No signal announces the detail, so a client may have none yet, or one of an earlier phase. After a
  * restart, the mark also outlasts the failures that the nodes remember. */
-const char *instability_reason(Instability instability, const char *detail) {
+char *instability_reason(Instability instability, const char *detail, const char *last_failure) {
+        if (instability == INSTABILITY_SETTLING && last_failure)
+                return g_strdup_printf(
+                                "no probe has failed since %s; waiting for more good probes", last_failure);
         if (instability == INSTABILITY_SETTLING)
-                return "waiting for a run of good probes";
+                return g_strdup("waiting for a run of good probes");
         if (text_is_set(detail))
-                return detail;
+                return g_strdup(detail);
         if (instability == INSTABILITY_UPLINK)
-                return "some probes have timed out; the connection of the node may be the cause";
-        return "some probes have failed";
+                return g_strdup("some probes have timed out; the connection of the node may be the cause");
+        return g_strdup("some probes have failed");
 }
 
 const char *check_dissent(const CheckInfo *check) {

@@ -27,8 +27,9 @@ const char *check_word(const CheckInfo *check); /* "down", "up", "unknown" or "d
 bool check_has_state(const CheckInfo *check, char *const *states);
 /* It is up, and has the mark "unstable". An outage or a stale state is the greater news. */
 bool check_is_unstable(const CheckInfo *check);
-/* Why a check has that mark. detail: CheckInfo.unstable_detail; the result may borrow from it. */
-const char *instability_reason(Instability instability, const char *detail);
+/* Why a check has that mark. detail: CheckInfo.unstable_detail. last_failure: CheckInfo.unstable_until as
+ * text, or NULL. The caller frees the result. */
+char *instability_reason(Instability instability, const char *detail, const char *last_failure);
 /* The nodes that keep failing while it is up, or NULL. */
 const char *check_dissent(const CheckInfo *check);
 const HoldInfo *check_find_hold(const CheckInfo *check, HoldKind kind); /* NULL: it has none */

@@ -147,10 +147,19 @@ static bool is_unstable(const Subject *subject) {
         return check_is_unstable(subject->check);
 }
 
+/* A fact is the same on every client, so it has no local time. */
+static char *utc_text(usec_t instant) {
+        g_autoptr(GDateTime) time = g_date_time_new_from_unix_utc((int64_t) (instant / USEC_PER_SEC));
+
+        return time ? g_date_time_format(time, "%F %R UTC") : NULL;
+}
+
 static void add_unstable(const Subject *subject) {
         const CheckInfo *check = subject->check;
-        char *fact = fact_with_reason(g_strconcat(subject->name, " is up, but unstable", NULL),
-                        instability_reason(check->instability, check->unstable_detail));
+        g_autofree char *last_failure = check->unstable_until > 0 ? utc_text(check->unstable_until) : NULL;
+        g_autofree char *reason =
+                        instability_reason(check->instability, check->unstable_detail, last_failure);
+        char *fact = fact_with_reason(g_strconcat(subject->name, " is up, but unstable", NULL), reason);
         Problem *problem = add_warning(
                         subject, PROBLEM_CHECK_UNSTABLE, fact, check->unstable_since, /* delay= */ 0);
 

@@ -104,12 +104,12 @@ static void print_transition(const char *time, const char *event, const ClientTr
 static void print_stability(const char *time, const char *event, const ClientTransition *t) {
         const Instability mark = (Instability) instability_from_string(t->to);
         g_autofree char *words = g_strconcat(t->check, ": ", NULL);
+        g_autofree char *reason = instability_reason(mark, t->detail, /* last_failure= */ NULL);
 
         if (mark == INSTABILITY_NONE)
                 print_text(time, event, words, COLOR_GOOD, "no longer unstable", /* more= */ NULL);
         else
-                print_text(time, event, words, COLOR_NOTICE, "unstable",
-                                instability_reason(mark, t->detail));
+                print_text(time, event, words, COLOR_NOTICE, "unstable", reason);
 }
 
 static void print_check_event(const Monitor *monitor, const char *event, const ClientTransition *t,

@@ -33,6 +33,7 @@ static const Situation situations[] = {
                         "12 of the last 40 probes failed: status 502" },
         { "f", "", CHECK_UP, "svc0 is up, but unstable", "0", "p, unstable" },
         { "cu", "", CHECK_UP, "svc0 is up, but unstable", "01", "waiting for a run of good probes" },
+        { "e", "", CHECK_UP, "svc0 is up, but unstable", "0", "no probe has failed since " },
         { "t", "", CHECK_UP, "svc0 is up, but unstable", "0",
                         "the connection of the node may be the cause" },
         { "uff", "", CHECK_UP, "2 checks are up, but unstable", "" },
@@ -65,6 +66,7 @@ static const struct {
         const char *detail, *hold, *doubt;
         Instability instability;
         const char *unstable_detail, *dissent;
+        usec_t unstable_until;
 } samples[] = {
         { 'u', CHECK_UP },
         { 'p', CHECK_UP, "timeout" },
@@ -72,6 +74,7 @@ static const struct {
         { 'f', CHECK_UP, .instability = INSTABILITY_FAILING,
                         .unstable_detail = "12 of the last 40 probes failed: status 502" },
         { 'c', CHECK_UP, .instability = INSTABILITY_SETTLING, .unstable_detail = "of an earlier reading" },
+        { 'e', CHECK_UP, .instability = INSTABILITY_SETTLING, .unstable_until = NOW - 20 * USEC_PER_SEC },
         { 't', CHECK_UP, .instability = INSTABILITY_UPLINK },
         { 'F', CHECK_DOWN, "refused", .instability = INSTABILITY_FAILING },
         { 'w', CHECK_UNKNOWN },
@@ -100,6 +103,7 @@ static CheckInfo *new_check(char letter, unsigned number) {
         check->detail = g_strdup(samples[i].detail);
         check->instability = samples[i].instability;
         check->unstable_since = samples[i].instability != INSTABILITY_NONE ? NOW - USEC_PER_MINUTE : 0;
+        check->unstable_until = samples[i].unstable_until;
         check->unstable_detail = g_strdup(samples[i].unstable_detail);
         check->dissent = g_strdup(samples[i].dissent);
         check->stale_reason = g_strdup(samples[i].doubt);

@@ -96,10 +96,30 @@ static void test_only_a_pipe_keeps_the_key_ladder(void) {
         assert_escalation(explanation, (WhyStyle){}, "ladder    ops at once\n          sms after 10m\n");
 }
 
+static void test_time_unstable_stops_with_the_failures(void) {
+        const usec_t ten = 10 * USEC_PER_HOUR, now = ten + 30 * USEC_PER_MINUTE;
+        Explanation e = { .name = (char *) "web",
+                .state = (char *) "up",
+                .quorum = true,
+                .instability = (char *) "failing",
+                .unstable_since = ten };
+        g_autofree char *failing = why_cause(&e, now), *settling = NULL;
+
+        e.instability = (char *) "settling";
+        e.unstable_until = ten + 6 * USEC_PER_MINUTE;
+        settling = why_cause(&e, now);
+        g_assert_cmpstr(failing, ==, "web is up, but has been unstable for 30m: some probes have failed");
+        g_assert_cmpstr(settling, ==,
+                        "web is up, but was unstable for 6m: no probe has failed since 10:06; waiting for "
+                        "more good probes");
+}
+
 int main(int argc, char *argv[]) {
+        g_setenv("TZ", "UTC", /* overwrite= */ TRUE);
         g_test_init(&argc, &argv, NULL);
         g_test_add_func("/why/probes/aligned", test_newest_probes_share_a_column);
         g_test_add_func("/why/probes/narrow", test_narrow_terminals_lose_the_oldest);
         g_test_add_func("/why/escalation", test_only_a_pipe_keeps_the_key_ladder);
+        g_test_add_func("/why/unstable", test_time_unstable_stops_with_the_failures);
         return g_test_run();
 }
