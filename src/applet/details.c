@@ -103,6 +103,7 @@ static void on_votes(void *userdata, const ClientError *error, const Answer *ans
 
 static char *day_text(const ReportSlot *slot) {
         GString *text = g_string_new(slot->label);
+        g_autofree char *unstable = text_seconds(slot->seconds.unstable);
 
         for (TimeClass kind = 0; kind < TIME_ABSENT; kind++) {
                 g_autofree char *length = text_seconds(slot->seconds.of[kind]);
@@ -113,6 +114,9 @@ static char *day_text(const ReportSlot *slot) {
                                                            : time_class_to_string(kind),
                                         length);
         }
+        if (slot->seconds.unstable > 0)
+                g_string_append_printf(
+                                text, "\n%s %s of the time up", mark_meaning(MARK_UNSTABLE), unstable);
         return g_string_free(text, /* free_segment= */ FALSE);
 }
 

@@ -77,7 +77,6 @@ static void append_incidents(GString *json, Client *client, char *id, usec_t now
 
         past_filter_days(filter, now);
         filter->checks = g_strdupv((char *[]){ id, NULL });
-        filter->unstable = true;
         if (client_read_incidents(client, filter, &incidents, &range, &error) < 0)
                 line_add(lines_add(lines), COLOR_NOTICE, error.text);
         else

@@ -15,6 +15,7 @@ static const struct {
         const char *meaning;
 } marks[_MARK_MAX] = {
         [MARK_UP] = { "▄", "_", COLOR_GOOD, "up" },
+        [MARK_UNSTABLE] = { "▒", "~", COLOR_NOTICE, "unstable" },
         [MARK_DOWN] = { "█", "#", COLOR_BAD, "down" },
         [MARK_MAINTENANCE] = { "m", "m", COLOR_NONE, "maintenance" },
         [MARK_PARTLY_BLIND] = { "▖", ":", COLOR_GOOD, "partly observed" },
@@ -32,6 +33,8 @@ Mark mark_of_seconds(const Seconds *seconds) {
 
         if (of[TIME_DOWN] > 0)
                 return MARK_DOWN;
+        if (seconds->unstable > 0)
+                return MARK_UNSTABLE;
         if (of[TIME_BLIND] > 0)
                 return of[TIME_BLIND] >= of[TIME_UP] ? MARK_BLIND : MARK_PARTLY_BLIND;
         if (of[TIME_MAINTENANCE] > 0)
@@ -42,12 +45,11 @@ Mark mark_of_seconds(const Seconds *seconds) {
 }
 
 char *chart_slot_classes(const Seconds *seconds, bool is_hour) {
-        const uint64_t *of = seconds->of, scale = is_hour ? SECONDS_PER_DAY / SECONDS_PER_HOUR : 1;
+        PageDays day = page_days_of(seconds);
 
-        return html_bar_class(&(PageDays){ .up = of[TIME_UP] > 0,
-                        .down = of[TIME_DOWN] * scale,
-                        .maintenance = of[TIME_MAINTENANCE],
-                        .blind = of[TIME_BLIND] });
+        if (is_hour)
+                day.down *= SECONDS_PER_DAY / SECONDS_PER_HOUR;
+        return html_bar_class(&day);
 }
 
 static void append_part(GString *text, Mark mark, uint64_t seconds) {
@@ -62,6 +64,7 @@ char *chart_slot_text(const Seconds *seconds) {
         GString *text = g_string_new(NULL);
 
         append_part(text, MARK_DOWN, seconds->of[TIME_DOWN]);
+        append_part(text, MARK_UNSTABLE, seconds->unstable);
         append_part(text, MARK_MAINTENANCE, seconds->of[TIME_MAINTENANCE]);
         append_part(text, MARK_BLIND, seconds->of[TIME_BLIND]);
         if (text->len == 0)

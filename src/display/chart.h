@@ -9,6 +9,7 @@
 
 typedef enum Mark {
         MARK_UP,
+        MARK_UNSTABLE,
         MARK_DOWN,
         MARK_MAINTENANCE,
         MARK_PARTLY_BLIND,
@@ -28,7 +29,7 @@ char *chart_slot_classes(const Seconds *seconds, bool is_hour);
 char *chart_slot_text(const Seconds *seconds);
 
 /* Appends one character for each slot. slots: n_slots of ReportRow.days or ReportRow.hours.
- * A single second of down or blind time is visible. */
+ * A single second that was down, unstable or blind keeps a slot from looking up. */
 void chart_add_bar(Line *line, char *const *slots, size_t n_slots, bool ascii);
 /* Appends the meaning of the characters that these slots have with per_mark 1. */
 void chart_add_legend(Line *line, char *const *slots, size_t n_slots, bool ascii);

@@ -75,11 +75,6 @@ static void ask_incidents(PastReader *reader);
 static void on_incidents(void *userdata, const ClientError *error, const Answer *answer) {
         PastReader *reader = userdata;
 
-        if (error && client_history_may_retry(reader->filter, error)) {
-                reader->filter->unstable = false;
-                ask_incidents(reader);
-                return;
-        }
         if (!take_answer(reader, error))
                 return;
         FOREACH (const IncidentRow, row, answer->incidents) {
@@ -122,14 +117,20 @@ static void on_response_times(void *userdata, const ClientError *error, const An
         g_clear_pointer(&reader->incidents, g_ptr_array_unref);
         reader->incidents = g_ptr_array_new_with_free_func(incident_row_free_item);
         reader->n_incidents = 0;
-        reader->filter->unstable = true;
         ask_incidents(reader);
 }
+
+static void ask_report(PastReader *reader);
 
 static void on_report(void *userdata, const ClientError *error, const Answer *answer) {
         PastReader *reader = userdata;
         g_autofree char *json = NULL;
 
+        if (error && client_history_may_retry(reader->filter, error)) {
+                reader->filter->unstable = false;
+                ask_report(reader);
+                return;
+        }
         if (!take_answer(reader, error))
                 return;
         if (answer->range && answer->report && answer->report->len > 0) {
@@ -142,6 +143,12 @@ static void on_report(void *userdata, const ClientError *error, const Answer *an
         client_ask(reader->client, "GetResponseTimes", json, on_response_times, reader);
 }
 
+static void ask_report(PastReader *reader) {
+        g_autofree char *json = client_history_arguments(reader->filter, /* cursor= */ NULL);
+
+        client_ask(reader->client, "GetReport", json, on_report, reader);
+}
+
 void past_filter_days(HistoryFilter *filter, usec_t now_realtime) {
         g_autoptr(GTimeZone) local = g_time_zone_new_local();
         const char *name = zone_to_name(local) ?: "UTC";
@@ -150,14 +157,13 @@ void past_filter_days(HistoryFilter *filter, usec_t now_realtime) {
 
         g_free(filter->time_zone);
         filter->time_zone = g_strdup(name);
-        filter->days = true;
+        filter->days = filter->unstable = true;
         filter->from = (usec_t) MAX(zone_day_start(zone, tomorrow - PAST_DAYS), 0) * USEC_PER_SEC;
         filter->to = (usec_t) zone_day_start(zone, tomorrow) * USEC_PER_SEC;
 }
 
 void past_reader_read(PastReader *reader, usec_t now_realtime) {
         const usec_t next_hour = (now_realtime / USEC_PER_HOUR + 1) * USEC_PER_HOUR;
-        g_autofree char *json = NULL;
 
         if (reader->is_reading)
                 return;
@@ -165,9 +171,7 @@ void past_reader_read(PastReader *reader, usec_t now_realtime) {
         g_clear_pointer(&reader->past.problem, g_free);
         reader->response_from = usec_sub(next_hour, PAST_RESPONSE_HOURS * USEC_PER_HOUR);
         past_filter_days(reader->filter, now_realtime);
-        reader->filter->unstable = false;
-        json = client_history_arguments(reader->filter, /* cursor= */ NULL);
-        client_ask(reader->client, "GetReport", json, on_report, reader);
+        ask_report(reader);
 }
 
 const Past *past_reader_past(const PastReader *reader) {

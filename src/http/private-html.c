@@ -76,16 +76,16 @@ void private_paragraph(Writer *out, const char *class, const char *text) {
 
 /* Only a day with trouble has a title, because a list has 45,000 days. */
 static void put_day(Writer *out, const ReportSlot *slot) {
-        const uint64_t *of = slot->seconds.of;
-        const PageDays day = { .up = of[TIME_UP] > 0,
-                .down = of[TIME_DOWN],
-                .maintenance = of[TIME_MAINTENANCE],
-                .blind = of[TIME_BLIND] };
+        const PageDays day = page_days_of(&slot->seconds);
         g_autofree char *class = html_bar_class(&day), *down = day.down > 0 ? text_seconds(day.down) : NULL;
+        g_autofree char *unstable = day.unstable > 0 ? text_seconds(day.unstable) : NULL;
 
         emit(out, "<i class=\"%s\"", class);
-        if (down)
-                emit(out, " title=\"%s: down for %s\"", slot->label, down);
+        if (down && unstable)
+                emit(out, " title=\"%s: down for %s, unstable for %s\"", slot->label, down, unstable);
+        else if (down || unstable)
+                emit(out, " title=\"%s: %s for %s\"", slot->label, down ? "down" : "unstable",
+                                down ?: unstable);
         else if (day.maintenance > 0 || day.blind > 0)
                 emit(out, " title=\"%s: %s\"", slot->label, mark_meaning(mark_of_seconds(&slot->seconds)));
         emit(out, "></i>");

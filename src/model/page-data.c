@@ -13,8 +13,19 @@ static const Field days_fields[] = {
         FIELD(PageDays, down, FIELD_UINT),
         FIELD(PageDays, maintenance, FIELD_UINT),
         FIELD(PageDays, blind, FIELD_UINT),
+        FIELD(PageDays, unstable, FIELD_UINT),
 };
 const ObjectType page_days_type = OBJECT_TYPE(PageDays, "days", days_fields);
+
+PageDays page_days_of(const Seconds *seconds) {
+        return (PageDays){
+                .up = seconds->of[TIME_UP] > 0,
+                .down = seconds->of[TIME_DOWN],
+                .maintenance = seconds->of[TIME_MAINTENANCE],
+                .blind = seconds->of[TIME_BLIND],
+                .unstable = seconds->unstable,
+        };
+}
 
 static const Field hour_fields[] = {
         FIELD(PageHour, at, FIELD_USEC),
@@ -36,6 +47,7 @@ static const Field service_fields[] = {
         FIELD(PageService, down, FIELD_UINT),
         FIELD(PageService, maintenance, FIELD_UINT),
         FIELD(PageService, blind, FIELD_UINT),
+        FIELD(PageService, unstable, FIELD_UINT),
         FIELD(PageService, incidents, FIELD_UINT),
         FIELD(PageService, longest, FIELD_UINT),
         FIELD(PageService, at_least, FIELD_BOOL),

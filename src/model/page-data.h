@@ -6,6 +6,7 @@
  *
  * Instants are CLOCK_REALTIME. Other times are whole seconds, unless they are a usec_t. */
 
+#include "model/availability.h"
 #include "model/field.h"
 
 #define PAGE_DAYS 90
@@ -34,8 +35,11 @@ typedef struct PageDays {
         uint64_t down;
         uint64_t maintenance;
         uint64_t blind;
+        uint64_t unstable; /* a part of the time up; visitors read "degraded" */
 } PageDays;
 DECLARE_OBJECT(PageDays, page_days);
+
+PageDays page_days_of(const Seconds *seconds); /* the figures of one day, without the count */
 
 typedef struct PageHour {
         usec_t at;      /* its start */
@@ -52,13 +56,14 @@ typedef struct PageService {
         char **badges; /* names, the preferred one first */
         ServiceState state;
         bool waiting;  /* the state is unknown, but the first result is not overdue */
-        bool degraded; /* the state is up, but some requests fail: INSTABILITY_FAILING */
+        bool degraded; /* the state is up, but the check has the mark "unstable" */
         usec_t since;  /* of the last change between up and down; 0: none */
         /* of all days */
         uint64_t up;
         uint64_t down;
         uint64_t maintenance;
         uint64_t blind;
+        uint64_t unstable;
         uint64_t incidents;
         uint64_t longest;
         bool at_least;    /* `down` and `longest` are lower bounds */

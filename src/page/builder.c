@@ -92,7 +92,7 @@ static void add_service(
         service->state = state_of(&known, covered != TIME_OPEN);
         service->waiting = service->state == SERVICE_UNKNOWN && known.doubt == DOUBT_WAITING;
         service->degraded =
-                        service->state == SERVICE_UP && status && status->instability == INSTABILITY_FAILING;
+                        service->state == SERVICE_UP && status && status->instability != INSTABILITY_NONE;
         service->since = known.since;
         g_ptr_array_add(builder->data->services, service);
 
@@ -298,20 +298,18 @@ static GArray *segments_until_now(
         return segments;
 }
 
-static void set_days(const PageBuilder *builder, PageService *service, const GArray *segments) {
+static void set_days(const PageBuilder *builder, PageService *service, const CheckPast *past,
+                const GArray *segments) {
         g_autoptr(GArray) slots = slots_of_days(builder->zone, builder->range.start, builder->range.end);
         PageDays days[PAGE_DAYS] = {}, *run = NULL;
 
         slots_fill(slots, segments);
+        slots_add_marks(slots, segments, past->marks);
         for (unsigned i = 0; i < slots->len; i++) {
                 const Slot *slot = &g_array_index(slots, Slot, i);
-                const uint64_t *of = slot->seconds.of;
 
                 if (slot->day >= builder->first_day && slot->day < builder->first_day + PAGE_DAYS)
-                        days[slot->day - builder->first_day] = (PageDays){ .up = of[TIME_UP] > 0,
-                                .down = of[TIME_DOWN],
-                                .maintenance = of[TIME_MAINTENANCE],
-                                .blind = of[TIME_BLIND] };
+                        days[slot->day - builder->first_day] = page_days_of(&slot->seconds);
         }
         object_clear_field(object_field(&page_service_type, "days"), service);
         service->days = object_list_new(&page_days_type);
@@ -469,10 +467,11 @@ void page_builder_set_past(PageBuilder *builder, unsigned index, const CheckPast
         service->down = figures.seconds.of[TIME_DOWN];
         service->maintenance = figures.seconds.of[TIME_MAINTENANCE];
         service->blind = figures.seconds.of[TIME_BLIND];
+        service->unstable = past_marks_seconds(past->marks, segments);
         service->incidents = figures.incidents;
         service->longest = figures.longest;
         service->at_least = figures_have_lower_bound(past, segments);
-        set_days(builder, service, segments);
+        set_days(builder, service, past, segments);
         if (builder->outages_from < builder->range.start) {
                 g_array_unref(segments);
                 segments = segments_until_now(

@@ -27,6 +27,6 @@ const char *html_class(ServiceState state);
 void html_icon(Writer *out, ServiceState state);
 void html_symbols(Writer *out);             /* once in each document that has icons */
 char *html_bar_class(const PageDays *days); /* the caller frees */
-void html_key(Writer *out);                 /* what the bars mean */
+void html_key(Writer *out);                 /* what the bars mean, in the words for operators */
 void html_fold_style(Writer *out, const View *view);
 void html_services(Writer *out, View *view);

@@ -26,8 +26,8 @@ char *html_bar_class(const PageDays *days) {
                 base = "b";
         else if (days->maintenance > 0)
                 base = "w";
-        return g_strdup_printf("%s%s%s", base, days->down > 0 && *base != 'd' ? " s" : "",
-                        days->maintenance > 0 ? " m" : "");
+        return g_strdup_printf("%s%s%s%s", base, days->unstable > 0 && *base != 'd' ? " a" : "",
+                        days->down > 0 && *base != 'd' ? " s" : "", days->maintenance > 0 ? " m" : "");
 }
 
 static const char *class_of(View *view, const PageDays *days) {
@@ -53,6 +53,7 @@ static void put_bars(Writer *out, View *view, const PageService *service) {
                 const char *class = class_of(view, days), *title = NULL;
 
                 title = with_part(view, title, "bar-down", days->down);
+                title = with_part(view, title, "bar-degraded", days->unstable);
                 title = with_part(view, title, "bar-maintenance", days->maintenance);
                 title = with_part(view, title, "bar-unknown", days->blind);
                 for (uint64_t i = 0; i < days->count && bar < PAGE_DAYS; i++, bar++)
@@ -219,6 +220,8 @@ static void put_figures(Writer *out, View *view, const PageService *service) {
                 put_figure(out, view, service->at_least ? "figure-down-at-least" : "figure-down",
                                 service->down);
         }
+        if (service->unstable > 0)
+                put_figure(out, view, "state-degraded", service->unstable);
         if (service->days) {
                 put_figure(out, view, "state-maintenance", service->maintenance);
                 put_figure(out, view, "state-unknown", service->blind);
@@ -314,14 +317,15 @@ static void end_group(Writer *out, const PageService *first) {
                 emit(out, "</%s>\n", first->folded ? "details" : "section");
 }
 
-static void put_key(Writer *out, View *view) {
-        static const char *const key[][2] = { { "u", "key-up" }, { "s", "key-short" }, { "d", "key-long" },
-                { "m", "state-maintenance" }, { "b", "state-unknown" } };
+static void put_key(Writer *out, View *view, const char *amber) {
+        const char *const key[][2] = { { "u", SAY(view, "key-up") }, { "a", amber },
+                { "s", SAY(view, "key-short") }, { "d", SAY(view, "key-long") },
+                { "m", SAY(view, "state-maintenance") }, { "b", SAY(view, "state-unknown") } };
 
         emit(out, "<ul class=\"key\" aria-hidden=\"true\">");
         for (size_t i = 0; i < G_N_ELEMENTS(key); i++)
                 emit(out, "<li><span class=\"bars\"><i class=\"%s\"></i></span>%s</li>", key[i][0],
-                                SAY(view, key[i][1]));
+                                key[i][1]);
         emit(out, "</ul>");
 }
 
@@ -330,7 +334,7 @@ void html_key(Writer *out) {
         View english;
 
         view_init(&english, &empty);
-        put_key(out, &english);
+        put_key(out, &english, "Unstable");
         view_done(&english);
 }
 
@@ -338,7 +342,7 @@ void html_services(Writer *out, View *view) {
         const PageService *first = NULL; /* of the current group */
 
         emit(out, "<div class=\"head\"><h2>%s</h2>", SAY_COUNTED(view, "last-days", PAGE_DAYS));
-        put_key(out, view);
+        put_key(out, view, SAY(view, "state-degraded"));
         emit(out, "</div>\n");
         FOREACH (const PageService, service, view->data->services) {
                 if (!first || !g_str_equal(first->group ?: "", service->group ?: "")) {

@@ -253,6 +253,10 @@ def test_unstable_periods_move_with_the_history():
             assert periods == [(600, 4200, 3600, False), (6000, 6300, 300, True)], periods
             (report,) = ask(node, "report", "web")
             assert (report["unstable"], report["incidents"], report["availability"]) == (3900, 0, "100.000"), report
+            (report,) = ask(node, "report", "web", "--bars=hours", "--days=3")
+            amber = [bar["text"] for bar in report["bars"] if "a" in bar["classes"].split()]
+            assert len(amber) in (2, 3) and all(text.startswith("unstable ") for text in amber), report
+            assert {len(day) for day in report["days"]} <= {8}, report
 
             text = node.quctl("history", "web", "--unstable").stdout
             assert "unstable for 1h: " in text and "No incidents, and 2 unstable periods, from" in text, text

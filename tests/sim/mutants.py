@@ -572,13 +572,13 @@ MUTANTS = {
     "the end of a mark is not recorded": (
         "history/entries.c", "has_mark(event->old) || has_mark(event->new)", "has_mark(event->new)"),
     "a snapshot omits the marks": (
-        "history/entries.c", "event = event_of_check(check, status);", "event = event_of_check(check, NULL);"),
+        "history/entries.c", "event_of_check(value, check, status);", "event_of_check(value, check, NULL);"),
     "a new master does not repeat the marks": (
         "history/recorder.c", "entries_add_marks(entries, value);", ""),
     "a node's own trouble counts as time unstable": (
         "history/past-marks.c", " && !check->uplink", ""),
-    "a page shows a settling check as degraded": (
-        "page/builder.c", "status->instability == INSTABILITY_FAILING", "status->instability != INSTABILITY_NONE"),
+    "a page shows a settling check as operational": (
+        "page/builder.c", "status->instability != INSTABILITY_NONE", "status->instability == INSTABILITY_FAILING"),
     "one copy of an entry is enough": (
         "history/retention.c", "* 2 > value_n_voters(value)", "> 0"),
     "a failed write of the history counts": (

@@ -83,15 +83,15 @@ static bool was_committed(const Sim *sim, const char *check_id, CheckState state
         return false;
 }
 
-/* Whether a value that was the newest within that time had the mark INSTABILITY_FAILING, or lacked it. */
-static bool was_failing(const Sim *sim, const char *check_id, bool is_failing, usec_t within) {
+/* Whether a value that was the newest within that time had the mark "unstable", or lacked it. */
+static bool was_marked(const Sim *sim, const char *check_id, bool is_marked, usec_t within) {
         const GPtrArray *eras = sim->oracle->eras;
 
         for (unsigned i = eras->len; i > 0; i--) {
                 const Era *era = g_ptr_array_index(eras, i - 1);
                 const CheckStatus *status = value_object(era->value, RECORD_STATUS, check_id);
 
-                if (status && (status->instability == INSTABILITY_FAILING) == is_failing)
+                if (status && (status->instability != INSTABILITY_NONE) == is_marked)
                         return true;
                 if (era->start + within < sim->now)
                         break;
@@ -254,7 +254,7 @@ static void set_pasts(const Question *question, PageBuilder *builder, const Hist
 static void judge_degraded(const Question *question, const PageService *service, const Check *check) {
         Sim *sim = question->sim;
         const bool is_right = service->state == SERVICE_UP
-                                              ? was_failing(sim, check->id, service->degraded, lag_of(sim))
+                                              ? was_marked(sim, check->id, service->degraded, lag_of(sim))
                                               : !service->degraded;
 
         if (!is_right)

@@ -53,6 +53,7 @@ static int read_report(
                 .to = history_filter_time(zone_day_start(named, today + 1)),
                 .time_zone = (char *) zone_to_name(named),
                 .days = true,
+                .unstable = true,
         };
         g_autoptr(GPtrArray) rows = NULL;
         ReportRange range;

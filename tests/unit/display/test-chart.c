@@ -41,7 +41,11 @@ static Line *bar(char *const *slots, size_t n_slots, bool ascii) {
 
 static void test_bar(void) {
         char *const damaged[] = { (char *) "2026-11-04 86400" };
+        char *const unstable[] = { (char *) "2026-11-04 86400 0 0 0 0 0 1",
+                (char *) "2026-11-05 86399 1 0 0 0 0 60" };
 
+        assert_line(bar(unstable, 2, /* ascii= */ false), "▒█");
+        assert_line(bar(unstable, 2, /* ascii= */ true), "~#");
         assert_line(bar(days, G_N_ELEMENTS(days), /* ascii= */ false), "·▄█▄▖?m-█");
         assert_line(bar(days, G_N_ELEMENTS(days), /* ascii= */ true), "._#_:?m-#");
         assert_line(bar(NULL, 0, /* ascii= */ true), "");
@@ -58,6 +62,9 @@ static void test_slots(void) {
                 { "2026-11-01 82800 3600 0 0 0 0", "d", "down 1h" },
                 { "2026-11-01 86000 5 395 0 0 0", "u s m", "down 5s, maintenance 6m35s" },
                 { "2026-11-01 0 0 0 0 0 86400", "n", "no data" },
+                { "2026-11-01 86400 0 0 0 0 0 960", "u a", "unstable 16m" },
+                { "2026-11-01 86390 5 0 5 0 0 60 7", "p a s", "down 5s, unstable 1m, not observed 5s" },
+                { "2026-11-01 82800 3600 0 0 0 0 60", "d", "down 1h, unstable 1m" },
                 { "2026-11-01 3451 149 0 0 0 0", "u s", "down 2m29s", .is_hour = true },
                 { "2026-11-01 3450 150 0 0 0 0", "d", "down 2m30s",
                                 .is_hour = true }, /* a 24th, as an hour of a day */

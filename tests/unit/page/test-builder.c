@@ -1009,10 +1009,13 @@ static void test_unstable(Scene *scene, const void *unused) {
         const uint64_t up = service(scene, A)->up;
 
         mark(scene, PRIVATE, INSTABILITY_FAILING);
-        mark(scene, A, INSTABILITY_SETTLING);
-        mark(scene, B, INSTABILITY_UPLINK);
         assert_states(scene, "All services are operational: Operational, Operational");
 
+        mark(scene, A, INSTABILITY_SETTLING);
+        mark(scene, B, INSTABILITY_UPLINK);
+        assert_states(scene, "All services are degraded: Degraded, Degraded");
+
+        mark(scene, B, INSTABILITY_NONE);
         mark(scene, A, INSTABILITY_FAILING);
         assert_states(scene, "A is degraded: Degraded, Operational");
         assert_incidents(scene, "");
@@ -1021,6 +1024,23 @@ static void test_unstable(Scene *scene, const void *unused) {
 
         set_impact(note(scene, "t", -10, A, NOTE_INVESTIGATING, "broken"), "major");
         assert_states(scene, "Problems with A: Disrupted, Operational");
+}
+
+static void test_unstable_days(Scene *scene, const void *unused) {
+        const HistoryEvent began = { .unstable_since = USEC_AT(-13 * 60), .dates_mark = true };
+        const HistoryEvent ended = { .unstable_until = USEC_AT(-10 * 60) };
+        g_autoptr(GPtrArray) marks = past_marks_new();
+        const PageDays *const *days;
+        const PageService *a;
+
+        (void) past_marks_follow(marks, &(MarkStep){ .now = &began, .at = AT(-12 * 60) });
+        (void) past_marks_follow(marks, &(MarkStep){ .before = &began, .now = &ended, .at = AT(-9 * 60) });
+        scene->pasts[A].marks = marks;
+        a = service(scene, A);
+        days = (const PageDays *const *) a->days->pdata;
+        g_assert_cmpuint(a->days->len, ==, 3);
+        g_assert_true(days[0]->unstable == 0 && days[1]->unstable == 3600 && days[2]->unstable == 7200);
+        g_assert_true(a->unstable == 10800 && a->down == 0 && a->incidents == 0);
 }
 
 static void test_unstable_but_not_up(Scene *scene, const void *unused) {
@@ -1539,6 +1559,7 @@ int main(int argc, char **argv) {
         g_test_init(&argc, &argv, NULL);
         ADD("/page/builder/states", test_states);
         ADD("/page/builder/unstable", test_unstable);
+        ADD("/page/builder/unstable-days", test_unstable_days);
         ADD("/page/builder/unstable-but-not-up", test_unstable_but_not_up);
         ADD("/page/builder/days", test_days);
         ADD("/page/builder/unrecorded-time", test_unrecorded_time);

@@ -313,8 +313,12 @@ static void test_unstable(void) {
         /* Known trouble goes before doubt and planned work. */
         EXPECT(NOW ",'services':[{'id':'b'},{'id':'m','state':'maintenance'}," FLAKY "]", PAGE_STATUS,
                         "'description':'Search is degraded'");
-        EXPECT(NOW ",'unknown_since':'2026-11-17T13:00:00Z','services':[" FLAKY "]", PAGE_INDEX, "!Degraded",
-                        "<h1>Status unknown");
+        EXPECT(NOW ",'unknown_since':'2026-11-17T13:00:00Z','services':[" FLAKY "]", PAGE_INDEX,
+                        "!Degraded</span>", "<h1>Status unknown");
+        EXPECT(NOW ",'services':[{'id':'s','state':'up','up':5000,'unstable':960,'days':[{'count':1,'up':"
+                   "true,'unstable':960}]}]",
+                        PAGE_INDEX, "<i class='u a' title='", ": degraded 16 min'",
+                        "<dt>Degraded</dt><dd>16 min</dd>", ">100%<");
 }
 
 static void test_disruption(void) {

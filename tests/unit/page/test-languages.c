@@ -13,9 +13,10 @@
 #define SERVICE(id, more) "{'id':'" id "','label':'" id "','badges':['" id "']," more "}"
 #define UP(id) SERVICE(id, "'state':'up'")
 #define FIGURES                                                                                             \
-        "'up':900,'down':10,'blind':100,'maintenance':200000,'hours':[{'at':1794920400000000,'average':"    \
+        "'up':900,'down':10,'blind':100,'unstable':60,'maintenance':200000,'hours':[{'at':"                 \
+        "1794920400000000,'average':"                                                                       \
         "1500}],"                                                                                           \
-        "'days':[{'count':1,'down':61,'maintenance':3600,'blind':5}]"
+        "'days':[{'count':1,'down':61,'maintenance':3600,'blind':5,'unstable':60}]"
 #define OUTAGE(id, more) "{'service':'" id "','since':" T("13:00") more "}"
 #define ENDED ",'until':" T("13:10")
 #define NOTE(status, impact) "{'at':" T("13:05") ",'status':'" status "','impact':'" impact "','text':'…'}"
