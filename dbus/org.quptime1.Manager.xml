@@ -301,7 +301,7 @@
       - transitions (t): the number of state changes
       - decided_by, decided_by_name (s), decided_term (t): the master and term of the last state change
       - decided_ok, decided_not_ok (t), decided_detail (s): the result of the deciding round, until it had a majority
-      - instability, unstable_since (s): as in org.quptime1.Check, but empty without the mark "unstable"
+      - instability, unstable_since, unstable_until (s): as in org.quptime1.Check, but empty without the mark "unstable"
       - could_quote_body (b): true if the check is down by a wrong status, and quote_body could be set
       - certificate_expires (s): as in org.quptime1.Check
       - certificate_name (s): the CA certificate that ends first, or empty if the server's own certificate does
@@ -335,7 +335,7 @@
       - confirm_delay (s): the delay between two rounds
       - rounds_needed (t): how many consecutive rounds must agree
       - voters, majority (t): the number of voters, and how many must agree
-      - steady_probes (t): how many good probes in a row end the mark "unstable"
+      - steady_probes (t): the most good probes in a row that the mark "unstable" waits for
 
       The votes:
       - ok, not_ok, abstained (t): the numbers of fresh votes
@@ -352,7 +352,8 @@
       - age (s): the time since the probe ended
       - total, resolve, connect, tls, first_byte (s): the duration of the probe and its phases
       - certificate_expires (s): the end of the certificate that this node was served
-      - recent (aa{sv}): the last 60 probes of this node, oldest first, each with result and total (s). It is empty if
+      - recent (aa{sv}): the last 60 probes of this node, oldest first, each with result, total and detail (s).
+        detail is the reason of a failure, if the node still knows it. The list is empty if
         the node did not answer or runs an older version. A restart, or an edit that changes the probe, clears it
 
       The decision in progress, if there is a master:
@@ -684,12 +685,13 @@
       - folded (b): its group is shown as one row
       - state (s): up, down, maintenance, paused or unknown
       - waiting (b): the state is unknown, but the first result is not overdue
-      - degraded (b): the state is up, but a majority of the nodes sees some of its requests fail now
+      - degraded (b): the state is up, but the check has the mark "unstable"
       - up, down, maintenance, blind, longest (t): seconds in 90 days; blind is the time that was not observed
+      - unstable (t): the part of up in which the check was unstable
       - incidents (t): their number
       - at_least (b): down and longest are lower bounds
-      - days (aa{sv}): runs of equal days, with count (t), up (b), and the seconds of one day in down, maintenance
-        and blind (t)
+      - days (aa{sv}): runs of equal days, with count (t), up (b), and the seconds of one day in down, maintenance,
+        blind and unstable (t)
       - hours (aa{sv}): the start as at (t), in microseconds since 1970, and the average (t) response time in
         microseconds
 
@@ -794,7 +796,8 @@
       - days, hours (b): also return the figures of each day, or of each hour
       - structured (b): return these figures as dictionaries, in day_figures and hour_figures
       - time_zone (s): the zone of these days and hours (default: UTC)
-      - unstable (b): ListIncidents() also returns the periods in which checks were unstable
+      - unstable (b): ListIncidents() also returns the periods in which checks were unstable, and the days and hours
+        of GetReport() have their unstable seconds
 
       Each row has:
       - name, id (s): the check; checks that did not exist in the range are omitted, unless the filter names them
@@ -806,12 +809,13 @@
       - longest (t): the most such seconds of one incident
       - at_least (b): one of them was not fully observed, so down and longest are lower bounds
       - withdrawn (t): the part of blind that belongs to withdrawn outages
-      - unstable (t): the part of up in which the check was unstable, unless a node suspected its own connection
+      - unstable (t): the part of up in which the check was unstable
       - node, removed (b): whether it is the check of a node, and whether the cluster no longer has it
       - days, hours (as): one text each, such as "2026-11-03 86340 60 0 0 0 0". It has the date, or the start of the
-        hour in RFC 3339, and then the six numbers of seconds in the order above.
+        hour in RFC 3339, and then the six numbers of seconds in the order above. If the filter has unstable, and
+        there are unstable seconds, these follow as a seventh number.
       - day_figures, hour_figures (aa{sv}): the same with structured. Each has the date or time as start (s), and the
-        seconds as up_sec, down_sec, maintenance_sec, blind_sec, disabled_sec and absent_sec (t).
+        seconds as up_sec, down_sec, maintenance_sec, blind_sec, disabled_sec, absent_sec and unstable_sec (t).
 
       The answer comes in parts. Pass an empty cursor first, and then each next_cursor with the same filter, until
       next_cursor is empty. All parts describe the same moment. A part has at most "limit" rows (0: 1000) and 20,000
@@ -846,8 +850,8 @@
       - unobserved (b): the check was still down, or unstable, when it was disabled or removed
       - planned (b): the check was down only in maintenance
       - outages (t): how often the check went down during the incident
-      - cause (s): why the check first went down
-      - notified (as): the alerts for which a DOWN was created; the journal shows whether it was delivered
+      - cause (s): why the check first went down, or the most frequent reason when it became unstable
+      - notified (as): the alerts for which a DOWN or UNSTABLE was created; the journal shows whether it was delivered
       - acknowledged_by, acknowledged_reason (s): the latest acknowledgement
       - later_causes (as): the first eight other causes, if the check went down again
       - withdrawn (t): the seconds that count as not observed instead of down; see WithdrawOutage()

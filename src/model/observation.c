@@ -28,6 +28,7 @@ static const Field recent_probe_fields[] = {
         FIELD(RecentProbe, result, FIELD_ENUM, .names = &observation_result_table,
                         .flags = FIELD_KEEP_EMPTY),
         FIELD(RecentProbe, total, FIELD_DURATION),
+        FIELD(RecentProbe, detail, FIELD_STRING, .max = DETAIL_MAX_BYTES),
 };
 const ObjectType recent_probe_type = OBJECT_TYPE(RecentProbe, "probe", recent_probe_fields);
 

@@ -36,6 +36,7 @@ DECLARE_OBJECT(TrackRecord, track_record);
 typedef struct RecentProbe {
         ObservationResult result;
         usec_t total; /* its duration, within 0.2 % or 10 µs */
+        char *detail; /* why it failed, if the node still knows that */
 } RecentProbe;
 DECLARE_OBJECT(RecentProbe, recent_probe);
 

@@ -190,14 +190,25 @@ const char *recent_reason(const Recent *recent) {
         return most->text;
 }
 
+/* place: in the window, where 0 is the latest probe */
+static char *reason_at(const Recent *recent, unsigned place) {
+        for (size_t i = 0; recent->reasons && place < UNSTABLE_WINDOW && i < REASONS_MAX; i++)
+                if (recent->reasons[i].probes >> place & 1)
+                        return recent->reasons[i].text;
+        return NULL;
+}
+
 GPtrArray *recent_list(const Recent *recent) {
         GPtrArray *list = object_list_new(&recent_probe_type);
+        unsigned place = 0;
 
-        for (unsigned age = recent ? recent->n_in_ring : 0; age > 0; age--) {
-                const RecentProbe probe = unpack(
+        for (unsigned age = 1; recent && age <= recent->n_in_ring; age++) {
+                RecentProbe probe = unpack(
                                 recent->ring[(recent->next + RECENT_PROBES_MAX - age) % RECENT_PROBES_MAX]);
 
-                g_ptr_array_add(list, recent_probe_copy(&probe));
+                if (probe.result != OBSERVATION_ABSTAINED)
+                        probe.detail = reason_at(recent, place++);
+                g_ptr_array_insert(list, 0, recent_probe_copy(&probe));
         }
         return list;
 }

@@ -107,6 +107,22 @@ export function explainOutage({ id, start, end, check: name, check_id: checkId }
 }
 
 /**
+ * Such a period is no incident on a page, so the note stands alone.
+ * @param {Row} period a row of ListIncidents()
+ */
+export function explainUnstablePeriod({ start, end, check: name, check_id: checkId }) {
+    if (!end)
+        return writeNote({ id: checkId, name });
+    return openForm({
+        title: `Explain why ${name} was unstable`,
+        intro: `Status pages list this note under today's date, so mention the time: ${timeText(start)}.`,
+        fields: NOTE_FIELDS.slice(0, 2),
+        verb: "Publish",
+        submit: values => publish({ ...values, status: "resolved", checks: [checkId] }),
+    });
+}
+
+/**
  * The note keeps its time, and feeds show no new entry.
  * @param {Row} note
  */

@@ -6,7 +6,10 @@ import { dayText, millisecondsText, resultText, timeText } from "./words.js";
 
 /** @type {Record<string, string>} */
 const PROBE_CLASSES = { ok: "u", failed: "d" };
-const LEGEND = [["u", "up"], ["u s", "short outage"], ["d", "down"], ["u m", "maintenance"], ["b", "not observed"]];
+const LEGEND = [
+    ["u", "up"], ["u a", "unstable"], ["u s", "short outage"], ["d", "down"], ["u m", "maintenance"],
+    ["b", "not observed"],
+];
 const CHART_WIDTH = 1000;
 const CHART_HEIGHT = 100;
 const OUTAGE_MIN_WIDTH = 3;
@@ -22,7 +25,7 @@ export function historyBars(report) {
     /** @param {string} start a date, or the time at which an hour begins */
     const startText = start => start.includes("T") ? timeText(start) : dayText(`${start}T12:00`);
     const marks = report.bars.map(bar => ({ classes: bar.classes, text: `${startText(bar.start)}: ${bar.text}` }));
-    const troubled = marks.filter(mark => /[ds]/.test(mark.classes));
+    const troubled = marks.filter(mark => /[ads]/.test(mark.classes));
     return drawBars(marks, troubled.map(mark => mark.text).join("; ") || "No outage");
 }
 
@@ -30,12 +33,13 @@ export function historyBars(report) {
  * The newest is on the right, also while there are fewer than `length`.
  * @param {string[]} results oldest first
  * @param {number} length
+ * @param {string[]} texts one for each result
  */
-export function probeBars(results, length) {
+export function probeBars(results, length, texts = results.map(resultText)) {
     const shown = results.slice(-length);
     const blanks = Array(length - shown.length).fill({ classes: "n", text: "" });
-    const marks = shown.map(result => ({ classes: PROBE_CLASSES[result] ?? "b", text: resultText(result) }));
-    return drawBars([...blanks, ...marks], failuresText(shown));
+    const marks = results.map((result, index) => ({ classes: PROBE_CLASSES[result] ?? "b", text: texts[index] }));
+    return drawBars([...blanks, ...marks.slice(-length)], failuresText(shown));
 }
 
 /** @param {string[]} results */

@@ -8,7 +8,7 @@ import { barsLegend, failuresText, historyBars, probeBars, responseChart } from 
 import { el } from "../ui/dom.js";
 import { actions, callout, card, chip, toneOf } from "../ui/parts.js";
 import {
-    countText, dayText, millisecondsOf, millisecondsText, percentText, secondsText, timeText,
+    countText, dayText, millisecondsOf, millisecondsText, percentText, resultText, secondsText, timeText,
 } from "../ui/words.js";
 import { incidentRow, incompleteHistory } from "./incidents.js";
 
@@ -32,6 +32,7 @@ function figure(title, value, remark, tone = "") {
 function availabilityFigure(title, report) {
     const remarks = report && [
         report.down > 0 ? `down for ${secondsText(report.down, report.at_least)}` : report.availability && "no outage",
+        report.unstable > 0 && `unstable for ${secondsText(report.unstable)}`,
         report.blind > 0 && `${percentText(report.coverage)} observed`,
     ];
     const remark = remarks?.filter(Boolean).join(", ") || "nothing recorded yet";
@@ -69,19 +70,31 @@ function figures(page, day, month) {
 
 /* ---- probes and response times ---- */
 
+/**
+ * "3 probes ago: failed after 12ms: status 502". A node keeps the order of its probes, but not their times.
+ * @param {Row} probe @param {number} index @param {Row[]} probes
+ */
+function probeText({ result, total, detail }, index, probes) {
+    const age = probes.length - 1 - index;
+    const outcome = result === "abstained" ? resultText(result)
+        : `${resultText(result)} after ${millisecondsText(millisecondsOf(total))}`;
+    return [age > 0 ? `${countText(age, "probe")} ago` : "Last probe", outcome, detail].filter(Boolean).join(": ");
+}
+
 /** @param {Row} vote */
 function probesRow({ node_id: id, name, recent }) {
     const results = recent.map((/** @type {Row} */ probe) => probe.result);
     return el("div", { class: "probes", "data-key": id },
-        el("b", {}, name), probeBars(results, PROBES_KEPT), el("p", { class: "small dim" }, failuresText(results)));
+        el("b", {}, name), probeBars(results, PROBES_KEPT, recent.map(probeText)),
+        el("p", { class: "small dim" }, failuresText(results)));
 }
 
 /** @param {Row} vote @returns {Chart} */
 function chartOfProbes({ name, recent }) {
     /** @type {(Stretch & {ms: number, result: string})[]} */
-    const probes = recent.map((/** @type {Row} */ { result, total }, /** @type {number} */ index) => {
-        const ms = millisecondsOf(total);
-        return { from: index, to: index + 1, ms, result, text: result === "ok" ? millisecondsText(ms) : result };
+    const probes = recent.map((/** @type {Row} */ probe, /** @type {number} */ index) => {
+        const text = probeText(probe, index, recent);
+        return { from: index, to: index + 1, ms: millisecondsOf(probe.total), result: probe.result, text };
     });
     return {
         from: Math.min(probes.length - PROBES_KEPT / 2, 0),

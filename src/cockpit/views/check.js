@@ -53,15 +53,16 @@ function settingsButtons(check) {
 }
 
 /**
- * The alerts that got DOWN for the present outage, and those that have not taken it.
+ * The alerts that got DOWN for the present outage, or else UNSTABLE for the mark, and those that have not taken it.
  * @param {Row} explanation
  */
-function whoWasTold({ state, since, deliveries, alerts }) {
+function whoWasTold({ state, since, unstable_since: unstableSince, deliveries, alerts }) {
+    const [event, start] = state === "down" ? ["DOWN", since] : ["UNSTABLE", unstableSince];
     /** @type {Row[]} */
-    const downs = deliveries.filter((/** @type {Row} */ row) =>
-        state === "down" && row.event === "DOWN" && Date.parse(row.created) >= Date.parse(since));
-    const told = new Set(downs.filter(row => row.result === "delivered").map(row => row.alert));
-    const failed = downs.filter(row => row.result !== "delivered" && !told.has(row.alert));
+    const sent = deliveries.filter((/** @type {Row} */ row) =>
+        start && row.event === event && Date.parse(row.created) >= Date.parse(start));
+    const told = new Set(sent.filter(row => row.result === "delivered").map(row => row.alert));
+    const failed = sent.filter(row => row.result !== "delivered" && !told.has(row.alert));
     return [
         told.size > 0 ? [el("dt", {}, "Told"), el("dd", {}, [...told].join(", "))]
             : [el("dt", {}, "Notifies"), el("dd", {}, alerts.join(", ") || "nobody")],

@@ -11,7 +11,7 @@ import { readRecentProbes, readReports } from "../past.js";
 import { historyBars, probeBars } from "../ui/charts.js";
 import { el } from "../ui/dom.js";
 import { actions, badge, button, chip, emptyState, icon, toneOfCheck } from "../ui/parts.js";
-import { percentText } from "../ui/words.js";
+import { percentText, secondsText } from "../ui/words.js";
 import { groupButtons, toolbar } from "./check-filter.js";
 import { maySelect, readSelected, selectAllBox, selectionBar, selectionBox } from "./check-selection.js";
 import { otherProblems, problemsOf } from "./problems.js";
@@ -44,7 +44,8 @@ function pastOf(check) {
     const report = past.reports.find(({ id }) => id === check.id);
     const probes = past.probes.find(({ check_id: id }) => id === check.id);
     const title = report && `Up for ${percentText(report.availability)} of the time that was observed, ` +
-        `which is ${percentText(report.coverage)} of the last ${past.span === "30d" ? "30 days" : "24 hours"}`;
+        `which is ${percentText(report.coverage)} of the last ${past.span === "30d" ? "30 days" : "24 hours"}` +
+        (report.unstable > 0 ? `. Unstable for ${secondsText(report.unstable)}` : "");
     const bars = past.span === "probes" ? probes && probeBars(probes.results, PROBES_SHOWN)
         : report && historyBars(report);
     return el("div", { class: "past" }, el("div", {}, bars),

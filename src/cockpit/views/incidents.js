@@ -4,7 +4,7 @@
 import { change, may } from "../access.js";
 import { addressOfCheck } from "../address.js";
 import { openForm } from "../forms/form.js";
-import { explainOutage } from "../forms/note.js";
+import { explainOutage, explainUnstablePeriod } from "../forms/note.js";
 import { el } from "../ui/dom.js";
 import { showMessage } from "../ui/messages.js";
 import { badge, button, callout, icon, item } from "../ui/parts.js";
@@ -79,6 +79,8 @@ function remarks(incident) {
 
 /** @param {Row} incident */
 function buttonsOf(incident) {
+    if (incident.kind === "unstable")
+        return may("announce") && button("Write a note", () => explainUnstablePeriod(incident), "quiet");
     if (incident.kind !== "outage" || incident.planned)
         return null;
     if (isWithdrawn(incident))

@@ -169,6 +169,20 @@ static void test_list(void) {
         }
 }
 
+static void test_list_has_reasons(void) {
+        _cleanup_(recent_freep) Recent *recent = begin();
+        g_autoptr(GString) reasons = g_string_new(NULL);
+        g_autoptr(GPtrArray) list = NULL;
+
+        play(recent, ".a-.b-a.", 1);
+        list = recent_list(recent);
+        FOREACH (RecentProbe, probe, list) {
+                g_string_append(reasons, probe->detail ?: "_");
+                (void) recent_probe_free(probe);
+        }
+        g_assert_cmpstr(reasons->str, ==, "_a__b_a_");
+}
+
 int main(int argc, char **argv) {
         g_test_init(&argc, &argv, NULL);
         g_test_add_func("/recent/drops", test_drops);
@@ -179,5 +193,6 @@ int main(int argc, char **argv) {
         g_test_add_func("/recent/steady", test_steady);
         g_test_add_func("/recent/reason", test_reason);
         g_test_add_func("/recent/list", test_list);
+        g_test_add_func("/recent/list-has-reasons", test_list_has_reasons);
         return g_test_run();
 }
