@@ -320,7 +320,8 @@
       There are none if the master does not answer.
       - alert, event (s): the name of the alert, and the event as in AlertDelivered
       - reason (s): "down unconfirmed" for DOWN; "up unconfirmed" or "down again" for RECOVERED;
-        "end unconfirmed" or "renewing" for EXPIRING; "awaits votes" or
+        "end unconfirmed" or "renewing" for EXPIRING; "spaced" for UNSTABLE
+        and STABLE; "awaits votes" or
         "nodes down" for CANNOT PROBE; "other checks" for DOWN, RECOVERED and PROBED AGAIN;
         empty if this node does not know the reason
 

@@ -229,28 +229,24 @@ static void describe_instability(const Holds *holds, const Check *check, NoticeI
                         verdict_view(holds->verdict, check->id, /* with_votes= */ false, holds->boottime);
         g_autofree char *nodes = verdict_unstable_nodes(holds->verdict, check->id, holds->boottime);
 
-        g_free(item->transition->detail);
-        item->transition->detail = TAKE_PTR(view->unstable_detail);
+        if (view->unstable_detail) {
+                g_free(item->transition->detail);
+                item->transition->detail = TAKE_PTR(view->unstable_detail);
+        }
         if (value_n_voters(holds->value) > 1)
                 item->note = g_strconcat("confirmed by ", nodes, NULL);
 }
 
-/* RECOVERED must not sound like the end of all trouble. It takes the place of UNSTABLE, except for a service
- * that keeps incidents: that needs one to stay open. */
-static void note_instability(
-                Holds *holds, const Alert *alert, const Check *check, NoticeItem *item, Draft *draft) {
-        const Record *unstable = instability_find(holds->value, check->id);
+/* RECOVERED must not sound like the end of all trouble to an alert that still waits for STABLE. */
+static void note_instability(Holds *holds, const Alert *alert, const Check *check, NoticeItem *item) {
         g_autofree char *rest = NULL;
 
-        if (!unstable)
+        if (!instability_is_known(holds->value, check->id, alert))
                 return;
         rest = TAKE_PTR(item->note);
         add_note(item, PHRASE_STILL_UNSTABLE);
         if (rest)
                 add_note(item, rest);
-        if (alert_applies(alert, check) && alert_is_first_level(holds, check, alert) &&
-                        !alert_is_per_incident(alert))
-                gather_entry(draft, unstable, alert)->knows = true;
 }
 
 static NoticeItem *take(
@@ -272,7 +268,7 @@ static NoticeItem *take(
         if (due->event == NOTICE_UNSTABLE)
                 describe_instability(holds, due->check, item);
         if (due->event == NOTICE_RECOVERED && due->check)
-                note_instability(holds, alert, due->check, item, draft);
+                note_instability(holds, alert, due->check, item);
         opening_apply(alert, sent, item, is_first, holds->has_older_nodes);
         return item;
 }

@@ -638,10 +638,33 @@ static void update_unprobed(Holds *holds, GHashTable *open, const Transition *by
         }
 }
 
+/* STABLE may still wait for a pause, hours or an outage when the next mark begins, and would then be false.
+ * So that incident reopens. ended: NULL if no alert waits for STABLE. */
+static void begin_mark(Holds *holds, const Check *check, const Incident *ended, const Transition *by,
+                CheckStatus *status, Delta *delta) {
+        Incident *incident = ended ? incident_copy(ended)
+                                   : open_incident(holds->value, INCIDENT_UNSTABLE, check, by,
+                                                     by->when / USEC_PER_SEC);
+
+        set_phase(incident, INCIDENT_OPEN, by, check);
+        incident->since = status->unstable_since;
+        g_free(incident->transition->detail);
+        incident->transition->detail = verdict_unstable_reason(holds->verdict, check->id, holds->boottime);
+        set_text(&status->unstable_incident, incident->id);
+        delta_put_object(delta, RECORD_INCIDENT, incident);
+}
+
+static void end_mark(const Incident *open, usec_t last_failure, const Transition *by, Delta *delta) {
+        Transition end = *by;
+
+        end.lead = usec_sub(by->when, last_failure);
+        put_as(open, INCIDENT_RECOVERED, /* expires= */ 0, &end, delta);
+}
+
 /* If the mark was turned off, its incident stays in `open`, and is closed without STABLE. */
 static void update_mark(Holds *holds, const Check *check, const CheckStatus *committed, GHashTable *open,
-                const Transition *by, Delta *delta) {
-        const Instability mark = instability_next(holds, check, committed);
+                GHashTable *ended, const Transition *by, Delta *delta) {
+        const Mark mark = instability_next(holds, check, committed);
         const Incident *old = g_hash_table_lookup(open, check->id);
         const bool has_incident = old && g_strcmp0(old->id, committed->unstable_incident) == 0;
         /* A transition that is being committed writes the same record, and goes first. */
@@ -651,34 +674,39 @@ static void update_mark(Holds *holds, const Check *check, const CheckStatus *com
 
         if (has_incident && (check_can_be_unstable(check) || must_wait))
                 (void) g_hash_table_remove(open, check->id);
-        if (mark == committed->instability || must_wait)
+        if (mark.instability == committed->instability || must_wait)
                 return;
 
         status = check_status_copy(committed);
-        status->instability = mark;
-        if (mark == INSTABILITY_NONE) {
+        if (mark.instability == INSTABILITY_NONE)
                 instability_clear(status);
-                if (has_incident && check_can_be_unstable(check))
-                        put_as(old, INCIDENT_RECOVERED, /* expires= */ 0, by, delta);
-        } else if (committed->instability == INSTABILITY_NONE) {
-                Incident *incident = open_incident(
-                                holds->value, INCIDENT_UNSTABLE, check, by, by->when / USEC_PER_SEC);
-
-                status->unstable_since = incident->since;
-                set_text(&status->unstable_incident, incident->id);
-                delta_put_object(delta, RECORD_INCIDENT, incident);
-        }
+        status->instability = mark.instability;
+        status->unstable_since = mark.since;
+        status->unstable_until = mark.until;
+        if (committed->instability == INSTABILITY_NONE)
+                begin_mark(holds, check, g_hash_table_lookup(ended, check->id), by, status, delta);
+        else if (mark.instability == INSTABILITY_NONE && has_incident && check_can_be_unstable(check))
+                end_mark(old, mark.until, by, delta);
         delta_put_object(delta, RECORD_STATUS, status);
 }
 
-static void update_unstable(Holds *holds, GHashTable *open, const Transition *by, Delta *delta) {
+static void update_unstable(
+                Holds *holds, const GPtrArray *awake, GHashTable *open, const Transition *by, Delta *delta) {
         g_autoptr(GPtrArray) checks = verdict_unsteady_checks(holds->verdict);
+        g_autoptr(GHashTable) ended = g_hash_table_new(g_str_hash, g_str_equal);
 
+        FOREACH (const Record, record, awake) {
+                Incident *incident = record->object;
+
+                if (incident->kind == INCIDENT_UNSTABLE && incident->phase == INCIDENT_RECOVERED &&
+                                incident->transition->check->id && incident_is_known(incident))
+                        (void) g_hash_table_insert(ended, incident->transition->check->id, incident);
+        }
         FOREACH (const Check, check, checks) {
                 const CheckStatus *status = value_object(holds->value, RECORD_STATUS, check->id);
 
                 if (status)
-                        update_mark(holds, check, status, open, by, delta);
+                        update_mark(holds, check, status, open, ended, by, delta);
         }
 }
 
@@ -723,7 +751,7 @@ void incidents_update(Holds *holds, const GPtrArray *awake, const Transition *by
                 else if (kind == INCIDENT_UNPROBED)
                         update_unprobed(holds, open, by, delta);
                 else
-                        update_unstable(holds, open, by, delta);
+                        update_unstable(holds, awake, open, by, delta);
                 /* The check or alert of the others was disabled or removed. */
                 g_hash_table_iter_init(&iter, open);
                 while (delta->ops->len < TRANSITION_OPS_MAX &&

@@ -3,27 +3,44 @@
 
 #include <assert.h>
 
-#include "alerts/waits.h"
-#include "cluster/voters.h"
+#define FAILURES_POLL_USEC (5 * USEC_PER_SEC) /* one more failed probe causes no pass by itself */
 
-#define FAILING_CALM_FACTOR 6
+/* A voter that has restarted knows only since when it has seen no failure. That is the best date unless an
+ * earlier master has committed one. */
+static usec_t find_last_failure(const Holds *holds, const FailureAges *ages, const CheckStatus *status) {
+        const usec_t committed = status->instability == INSTABILITY_SETTLING ? status->unstable_until : 0;
+        const usec_t seen = MAX(committed, usec_sub(holds->now, ages->end));
 
-Instability instability_next(const Holds *holds, const Check *check, const CheckStatus *status) {
-        const Instability mark = status->instability;
-        const bool may_begin = holds->may_mark && status->state != CHECK_UNKNOWN;
+        if (seen >= status->unstable_since)
+                return seen;
+        return MAX(usec_sub(holds->now, ages->clean), status->unstable_since);
+}
 
-        if (!check_can_be_unstable(check) || (mark == INSTABILITY_NONE && !may_begin))
-                return INSTABILITY_NONE;
+Mark instability_next(const Holds *holds, const Check *check, const CheckStatus *status) {
+        const Mark mark = { status->instability, status->unstable_since, status->unstable_until };
+        const Steadiness steadiness = verdict_steadiness(holds->verdict, check->id, holds->boottime);
+        const FailureAges ages = verdict_failure_ages(holds->verdict, check->id, holds->boottime);
 
-        switch (verdict_steadiness(holds->verdict, check->id, holds->boottime)) {
+        if (!check_can_be_unstable(check))
+                return (Mark){};
+        if (mark.instability == INSTABILITY_NONE) {
+                const bool may_begin = holds->may_mark && status->state != CHECK_UNKNOWN;
+                /* Two periods neither overlap nor share their start, which is their key. */
+                const usec_t since = MAX(usec_sub(holds->now, ages.first), mark.until + 1);
+
+                if (!may_begin || steadiness != STEADINESS_UNSTABLE)
+                        return mark;
+                return (Mark){ INSTABILITY_FAILING, MIN(since, holds->now) };
+        }
+
+        switch (steadiness) {
         case STEADINESS_UNSTABLE:
-                return INSTABILITY_FAILING;
-        case STEADINESS_UPLINK:
-                return INSTABILITY_UPLINK;
+        case STEADINESS_FAILING:
+                return (Mark){ INSTABILITY_FAILING, mark.since };
         case STEADINESS_CALM:
-                return mark == INSTABILITY_FAILING ? INSTABILITY_SETTLING : mark;
+                return (Mark){ INSTABILITY_SETTLING, mark.since, find_last_failure(holds, &ages, status) };
         case STEADINESS_STEADY:
-                return INSTABILITY_NONE;
+                return (Mark){ .until = find_last_failure(holds, &ages, status) };
         case STEADINESS_UNKNOWN:
                 break;
         }
@@ -32,61 +49,65 @@ Instability instability_next(const Holds *holds, const Check *check, const Check
 
 void instability_clear(CheckStatus *status) {
         status->instability = INSTABILITY_NONE;
-        status->unstable_since = 0;
+        status->unstable_since = status->unstable_until = 0;
         g_clear_pointer(&status->unstable_incident, g_free);
 }
 
-const Record *instability_find(const Value *value, const char *check_id) {
-        const CheckStatus *status = value_object(value, RECORD_STATUS, check_id);
+/* ---- who is notified ---- */
 
-        if (!status || !status->unstable_incident)
-                return NULL;
-        return value_find(value, RECORD_INCIDENT, status->unstable_incident);
-}
+/* incident may be NULL. */
+static bool is_known_to(const Incident *incident, const Alert *alert) {
+        const IncidentAlert *sent = incident ? incident_find_alert(incident, alert->id) : NULL;
 
-bool instability_is_known(const Value *value, const char *check_id, const Alert *alert) {
-        const Record *record = instability_find(value, check_id);
-        const IncidentAlert *sent;
-
-        if (!record)
-                return false;
-        if (!alert)
-                return incident_is_known(record->object);
-        sent = incident_find_alert(record->object, alert->id);
         return sent && sent->knows;
 }
 
-/* If a target fails 30 % of its requests, two rounds fail by chance about four times an hour. With the usual
- * 10 minutes, most of these outages would get a DOWN and a RECOVERED. So RECOVERED waits for an hour while
- * the probes keep failing. It must not wait for the end of the mark, or its open DOWN could hide real
- * outages for weeks. */
-usec_t instability_calm(const Holds *holds, const Check *check) {
-        const CheckStatus *status = value_object(holds->value, RECORD_STATUS, check->id);
+bool instability_is_known(const Value *value, const char *check_id, const Alert *alert) {
+        const CheckStatus *status = value_object(value, RECORD_STATUS, check_id);
 
-        assert(status);
-        return holds->timing->calm * (status->instability == INSTABILITY_FAILING ? FAILING_CALM_FACTOR : 1);
+        return status && status->unstable_incident &&
+               is_known_to(value_object(value, RECORD_INCIDENT, status->unstable_incident), alert);
 }
 
-/* An outage also counts after its RECOVERED, while it can reopen. Otherwise a flapping check would get
- * UNSTABLE between its first RECOVERED and its second DOWN. */
-static bool is_in_outage(const Value *value, const Check *check, const Alert *alert) {
+bool instability_yields_to_outage(const Value *value, const Check *check, const Alert *alert) {
         const Incident *outage = value_incident(value, check->id);
-        const IncidentAlert *sent = outage ? incident_find_alert(outage, alert->id) : NULL;
 
-        if (outage && outage->phase == INCIDENT_OPEN)
+        return (outage && outage->phase == INCIDENT_OPEN) || is_known_to(outage, alert);
+}
+
+/* Only the alerts' own delays count. A long delay of the check makes all levels equal for DOWN, and must not
+ * make a warning reach more people. Alerts that are passed over come last. */
+static bool is_first_level(Holds *holds, const Check *check, const Alert *alert) {
+        const GPtrArray *others = holds_alerts_of(holds, check);
+
+        FOREACH (const Alert, other, others)
+                if (other->after_usec < alert->after_usec && !holds_is_off_duty(holds, other))
+                        return false;
+        return true;
+}
+
+/* A bad deployment of five minutes keeps its mark for ten more. So the delay is over only if a probe fails
+ * after it, as for an outage. Likewise, the failures from before an outage are no news after it. */
+static bool has_failed_late_enough(
+                Holds *holds, const Check *check, const Alert *alert, const CheckStatus *status) {
+        const usec_t from =
+                        MAX(usec_add(status->unstable_since, down_delay(check, alert)), status->down_end);
+        const usec_t age = verdict_failure_ages(holds->verdict, check->id, holds->boottime).last;
+
+        if (age == USEC_INFINITY)
+                return false;
+        if (usec_sub(holds->now, age) >= from || !holds_has_happened(holds, status->unstable_since))
                 return true;
-        return sent && (sent->knows || sent->again) && outage->phase == INCIDENT_UP;
+        (void) holds_before(holds, MAX(from, holds->now + FAILURES_POLL_USEC));
+        return false;
 }
 
 /* As for DOWN, the hold has a limit, or a gateway that keeps its mark would hide its dependents for good. A
  * dependency that is settling explains only the drops that it has explained before. */
-static const Check *find_known_dependency(
-                Holds *holds, const Check *check, const Alert *alert, const IncidentAlert *sent) {
-        const CheckStatus *own = value_object(holds->value, RECORD_STATUS, check->id);
+static const Check *find_known_dependency(Holds *holds, const Check *check, const Alert *alert,
+                const IncidentAlert *sent, const CheckStatus *own) {
         g_autoptr(GPtrArray) dependencies = dependencies_of(holds->value, check);
 
-        if (!own)
-                return NULL;
         FOREACH (const Check, other, dependencies) {
                 const CheckStatus *status = value_object(holds->value, RECORD_STATUS, other->id);
 
@@ -99,47 +120,40 @@ static const Check *find_known_dependency(
         return NULL;
 }
 
-/* A check of the same lone voter, whose UNSTABLE has named that node's connection. */
-static const Check *find_known_uplink(const Value *value, const Check *check, const Alert *alert) {
-        const Voters voters = check_voters(value, check);
-        size_t n;
-        Record *const *records = value_slice(value, RECORD_STATUS, &n);
-
-        for (size_t i = 0; i < n; i++) {
-                const CheckStatus *status = records[i]->object;
-                const Check *other;
-
-                if (status->instability != INSTABILITY_UPLINK ||
-                                !instability_is_known(value, status->check_id, alert))
-                        continue;
-                other = value_object(value, RECORD_CHECK, status->check_id);
-                if (other && other != check && check_voters(value, other).mask == voters.mask)
-                        return other;
-        }
-        return NULL;
-}
-
 UnstableNews instability_news(Holds *holds, const Check *check, const Alert *alert,
                 const IncidentAlert *sent, const Check **ret_cause) {
-        Steadiness steadiness;
+        const CheckStatus *status = value_object(holds->value, RECORD_STATUS, check->id);
 
         assert(holds->verdict);
 
         *ret_cause = NULL;
-        if (!alert_is_first_level(holds, check, alert))
+        if (!is_first_level(holds, check, alert))
                 return UNSTABLE_FOR_FIRST_LEVEL;
-        steadiness = verdict_steadiness(holds->verdict, check->id, holds->boottime);
-        if (!steadiness_is_bad(steadiness))
-                return UNSTABLE_NOT_SEEN;
-        if (is_in_outage(holds->value, check, alert))
+        if (instability_yields_to_outage(holds->value, check, alert))
                 return UNSTABLE_IN_OUTAGE;
-        /* A check with a long interval still has its drops when the one that was reported is stable. */
-        if (steadiness == STEADINESS_UPLINK && sent && sent->behind)
-                return UNSTABLE_HAS_CAUSE;
-        if (holds_is_off_duty(holds, alert)) /* the search for a cause can wait */
-                return UNSTABLE_IS_NEWS;
-
-        *ret_cause = steadiness == STEADINESS_UPLINK ? find_known_uplink(holds->value, check, alert)
-                                                     : find_known_dependency(holds, check, alert, sent);
+        if (!status || !has_failed_late_enough(holds, check, alert, status))
+                return UNSTABLE_NOT_SEEN;
+        *ret_cause = find_known_dependency(holds, check, alert, sent, status);
         return *ret_cause ? UNSTABLE_HAS_CAUSE : UNSTABLE_IS_NEWS;
+}
+
+/* ---- spacing ---- */
+
+void spacing_note(Spacing *spacing, Holds *holds, const IncidentAlert *sent) {
+        const bool had_stable = sent->again && !sent->knows;
+
+        if (holds_within(holds, sent->down_at, holds->timing->calm))
+                spacing->unstable_at = MAX(spacing->unstable_at, sent->down_at);
+        if (had_stable && holds_within(holds, sent->last_at, holds->timing->calm))
+                spacing->stable_at = MAX(spacing->stable_at, sent->last_at);
+}
+
+bool spacing_needs(Holds *holds, const Incident *incident) {
+        Spacing spacing = {};
+
+        if (incident->kind != INCIDENT_UNSTABLE || incident->phase != INCIDENT_RECOVERED)
+                return false;
+        FOREACH (const IncidentAlert, sent, incident->alerts)
+                spacing_note(&spacing, holds, sent);
+        return spacing.unstable_at > 0 || spacing.stable_at > 0;
 }

@@ -8,25 +8,38 @@
 
 #include "alerts/holds.h"
 
+/* The fields of CheckStatus. */
+typedef struct Mark {
+        Instability instability;
+        usec_t since, until;
+} Mark;
 /* The mark that the check should have now. status: its committed one. Only for the notifier. */
-Instability instability_next(const Holds *holds, const Check *check, const CheckStatus *status);
+Mark instability_next(const Holds *holds, const Check *check, const CheckStatus *status);
 void instability_clear(CheckStatus *status);
 
-/* The open INCIDENT_UNSTABLE of the check. NULL: it has no mark. */
-const Record *instability_find(const Value *value, const char *check_id);
-/* Whether the alert waits for the STABLE of the check. alert: NULL for any alert. */
+/* Whether the alert waits for the STABLE of the check. */
 bool instability_is_known(const Value *value, const char *check_id, const Alert *alert);
-/* How long a check with the mark must be up before an alert that knows the mark gets RECOVERED. */
-usec_t instability_calm(const Holds *holds, const Check *check);
+/* Whether DOWN and RECOVERED speak about the check to this alert. Then UNSTABLE and STABLE wait. */
+bool instability_yields_to_outage(const Value *value, const Check *check, const Alert *alert);
 
 /* Whether an alert that does not know the mark needs UNSTABLE, unless a window or its hours hold it back. */
 typedef enum UnstableNews {
         UNSTABLE_IS_NEWS,
         UNSTABLE_FOR_FIRST_LEVEL, /* and this alert comes later */
-        UNSTABLE_NOT_SEEN,        /* no majority has enough drops now */
-        UNSTABLE_IN_OUTAGE,       /* DOWN and RECOVERED speak about the check */
-        UNSTABLE_HAS_CAUSE,       /* the alert has had UNSTABLE for the same cause */
+        UNSTABLE_IN_OUTAGE,
+        UNSTABLE_NOT_SEEN,  /* no majority has failed since the delay or an outage ended */
+        UNSTABLE_HAS_CAUSE, /* the alert has had UNSTABLE for a dependency */
 } UnstableNews;
-/* sent may be NULL. *ret_cause: with UNSTABLE_HAS_CAUSE, the check of that message if it is still known. */
+/* sent may be NULL. *ret_cause: with UNSTABLE_HAS_CAUSE, that dependency; otherwise NULL. */
 UnstableNews instability_news(Holds *holds, const Check *check, const Alert *alert,
                 const IncidentAlert *sent, const Check **ret_cause);
+
+/* When an alert was last sent UNSTABLE and STABLE, about any check. It gets each at most once in
+ * RuleTiming.calm. The incidents are the memory, so a new master continues the wait. */
+typedef struct Spacing {
+        usec_t unstable_at, stable_at; /* 0: not lately */
+} Spacing;
+/* sent: the alert's entry in an INCIDENT_UNSTABLE. */
+void spacing_note(Spacing *spacing, Holds *holds, const IncidentAlert *sent);
+/* Whether the ended incident is still needed as such a memory. */
+bool spacing_needs(Holds *holds, const Incident *incident);

@@ -168,6 +168,8 @@ static NoticeItem *make_item(Holds *holds, const Incident *incident, const Check
         item->note = make_note(holds, incident, check, alert, sent, event);
         item->transition = transition_copy(incident->transition);
         item->transition->lead = 0;
+        if (event == NOTICE_STABLE)
+                item->transition->when = transition_began(incident->transition);
         if (check) { /* it may have been renamed */
                 (void) check_free(item->transition->check);
                 item->transition->check = check_for_message(check);

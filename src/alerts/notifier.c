@@ -9,6 +9,7 @@
 #include "alerts/gather.h"
 #include "alerts/incidents.h"
 #include "alerts/inherited.h"
+#include "alerts/instability.h"
 #include "alerts/missed-beats.h"
 #include "alerts/rests.h"
 #include "alerts/rules.h"
@@ -17,6 +18,7 @@
 #include "base/text.h"
 #include "model/withheld.h"
 #include "verdict/certificates.h"
+#include "wording/request.h"
 
 /* A DOWN waits at most this long for its confirming round. The confirmation then counts as long again. */
 #define CONFIRM_USEC USEC_PER_MINUTE
@@ -92,6 +94,7 @@ typedef struct Batch {
         const Record *seen; /* the last incident that was collected */
         AlertFailure failure;
         Together together;
+        Spacing spacing;
         GArray *deferred; /* of Deferred */
 } Batch;
 
@@ -332,7 +335,9 @@ static bool awaits_other_verdicts(const Pass *pass, const Incident *ended) {
 /* The rules have said RULE_SEND. Unless this finds a reason, the event joins the alert's next notification.
  * It asks for the round that a confirmation needs, and each reason sets its own wake-up. */
 static WithholdReason find_withhold_reason(Pass *pass, const Incident *incident, const Check *check,
-                const Alert *alert, const IncidentAlert *sent, const RuleResult *due) {
+                const Batch *batch, const IncidentAlert *sent, const RuleResult *due) {
+        const Alert *alert = batch->alert;
+
         if (due->held_until > 0 && check && !is_recovery_confirmed(pass, check, due->held_until))
                 return WITHHOLD_UP_UNCONFIRMED;
 
@@ -359,6 +364,10 @@ static WithholdReason find_withhold_reason(Pass *pass, const Incident *incident,
                 if (awaits_other_verdicts(pass, incident))
                         return WITHHOLD_OTHER_CHECKS;
                 break;
+        case NOTICE_UNSTABLE:
+                return batch->spacing.unstable_at > 0 ? WITHHOLD_SPACED : WITHHOLD_NONE;
+        case NOTICE_STABLE:
+                return batch->spacing.stable_at > 0 ? WITHHOLD_SPACED : WITHHOLD_NONE;
         case NOTICE_ALERT_FAILING:
                 if (!alert->is_default && !needs_stand_in(pass, incident))
                         return WITHHOLD_DEFAULT_ALERT_WORKS;
@@ -397,8 +406,7 @@ static void forget_withheld(Notifier *notifier) {
 static void collect_due(Pass *pass, const Record *record, const Check *check, Batch *batch,
                 const IncidentAlert *sent, const RuleResult *result) {
         const Incident *incident = draft_get(pass->draft, record);
-        const WithholdReason reason =
-                        find_withhold_reason(pass, incident, check, batch->alert, sent, result);
+        const WithholdReason reason = find_withhold_reason(pass, incident, check, batch, sent, result);
 
         if (reason != WITHHOLD_NONE)
                 withhold(pass, batch, check, result->event, reason);
@@ -596,7 +604,32 @@ static void collect_resting(Pass *pass) {
                         collect_incident(pass, records[i], check_of(value, records[i]->object));
 }
 
+/* If one message cannot name all checks, spacing would make each wait ten minutes longer than the last. */
+static void find_spacing(Pass *pass) {
+        FOREACH (const Record, record, pass->awake) {
+                const Incident *incident = record->object;
+                const GPtrArray *entries = incident->kind == INCIDENT_UNSTABLE ? incident->alerts : NULL;
+
+                FOREACH (const IncidentAlert, sent, entries) {
+                        Batch *batch = g_hash_table_lookup(pass->by_id, sent->alert_id ?: "");
+
+                        if (batch && !sent->repeat)
+                                spacing_note(&batch->spacing, pass->holds, sent);
+                }
+        }
+        FOREACH (Batch, batch, pass->batches) {
+                const Alert *alert = batch->alert;
+
+                if (batch->spacing.unstable_at == 0 && batch->spacing.stable_at == 0)
+                        continue;
+                if (alert_is_per_incident(alert) || !preset_covers_all_events(alert) ||
+                                g_hash_table_contains(pass->notifier->crowded, alert->id))
+                        batch->spacing = (Spacing){};
+        }
+}
+
 static void collect_incidents(Pass *pass) {
+        find_spacing(pass);
         FOREACH (const Record, record, pass->awake) {
                 const Incident *incident = record->object;
 

@@ -166,9 +166,6 @@ static usec_t recovery_delay(Holds *holds, const Incident *incident, const Check
                 const IncidentAlert *sent) {
         if (incident->phase != INCIDENT_UP)
                 return 0;
-        /* An unstable check is known to flap, so its first outage counts as a second one. */
-        if (check && instability_is_known(holds->value, check->id, alert))
-                return instability_calm(holds, check);
         if (incident->reopened && !has_seen_one_outage(check, alert, sent))
                 return holds->timing->calm;
         if (incident->ack_until > 0 || (check && holds_period(holds, check, /* longer= */ 0)))
@@ -263,6 +260,9 @@ static RuleResult apply_end(Holds *holds, const Incident *incident, const Check 
 
         if (holds_within(holds, incident_up_since(incident), delay))
                 return (RuleResult){};
+        if (incident->kind == INCIDENT_UNSTABLE && check &&
+                        instability_yields_to_outage(holds->value, check, alert))
+                return (RuleResult){};
         if (is_recovery_outdated(holds, incident, check, alert))
                 return (RuleResult){ .action = RULE_SEND, .event = NOTICE_CLOSED };
         return (RuleResult){
@@ -336,7 +336,8 @@ bool rules_acknowledges(
 
 bool rules_is_over(Holds *holds, const Incident *incident) {
         if (incident->phase == INCIDENT_OPEN || incident_is_known(incident) ||
-                        incident_needs_late_down(incident, /* sent= */ NULL))
+                        incident_needs_late_down(incident, /* sent= */ NULL) ||
+                        spacing_needs(holds, incident))
                 return false;
         return incident->phase != INCIDENT_UP ||
                !holds_within(holds, incident_up_since(incident), holds->timing->calm);

@@ -164,6 +164,8 @@ static const char *withhold_reason_text(const char *name) {
                 return "waits for a probe that confirms the expiry date";
         case WITHHOLD_RENEWING:
                 return "waits while the nodes confirm a renewal";
+        case WITHHOLD_SPACED:
+                return "waits, because the alert gets one such message in 10 minutes";
         default: /* of a newer master */
                 return "is held back";
         }

@@ -5,7 +5,7 @@
 
 DEFINE_STRTAB(withhold_reason, WithholdReason, "none", "default alert works", "awaits votes", "nodes down",
                 "other checks", "up unconfirmed", "down again", "down unconfirmed", "end unconfirmed",
-                "renewing");
+                "renewing", "spaced");
 
 static const Field withheld_fields[] = {
         FIELD(Withheld, alert, FIELD_STRING, .max = NAME_MAX_BYTES),

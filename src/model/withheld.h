@@ -18,6 +18,7 @@ typedef enum WithholdReason {
         WITHHOLD_DOWN_UNCONFIRMED,    /* DOWN waits for its confirming round */
         WITHHOLD_END_UNCONFIRMED,     /* EXPIRING waits for its round */
         WITHHOLD_RENEWING,            /* EXPIRING waits while the nodes confirm a later end */
+        WITHHOLD_SPACED,              /* UNSTABLE or STABLE: the alert has had that event lately */
 } WithholdReason;
 DECLARE_STRTAB(withhold_reason, WithholdReason);
 

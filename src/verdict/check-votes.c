@@ -49,9 +49,11 @@ usec_t check_votes_fresh_after(const Verdict *verdict, const CheckVotes *votes, 
         return vote_instant(now_usec, MAX(span, verdict->timing.stale_min));
 }
 
-usec_t check_votes_time_for_rounds(const Verdict *verdict, const CheckVotes *votes) {
-        return (ROUNDS_NEEDED + 1) *
-               (verdict->timing.confirm_delay + check_timeout(votes->check) + verdict->timing.round_slack);
+usec_t check_votes_time_for_rounds(const Verdict *verdict, const CheckVotes *votes, bool is_erratic) {
+        const usec_t delay = verdict->timing.confirm_delay;
+        const usec_t round = delay + check_timeout(votes->check) + verdict->timing.round_slack;
+
+        return (ROUNDS_NEEDED + 1) * round + (is_erratic ? ERRATIC_DELAYS_MAX * delay : 0);
 }
 
 CheckVotes *verdict_locate(const Verdict *verdict, const char *check_id, guint *ret_position) {

@@ -21,7 +21,13 @@ typedef enum CheckPhase {
         CHECK_PHASE_PROPOSED /* the transition is being committed */
 } CheckPhase;
 
-enum { ROUNDS_NEEDED = 2 }; /* consecutive rounds that agree */
+/* The rounds that must agree. rounds.c explains those of an erratic check. */
+enum {
+        ROUNDS_NEEDED = 2,
+        ERRATIC_ROUNDS_UP = 5,
+        ERRATIC_ROUNDS_DOWN = 20,
+        ERRATIC_DELAYS_MAX = 60 /* of confirm_delay: its rounds are also enough after two minutes */
+};
 
 #define ROUNDS_KEPT 8 /* closed ones, per check */
 
@@ -51,10 +57,7 @@ typedef struct CheckVotes {
 
         Recent *recent;        /* the probes of this node; NULL: none yet */
         usec_t probed_at;      /* CLOCK_REALTIME of the last one's end */
-        unsigned host;         /* a hash of the address that they last used; 0: none */
-        bool is_public;        /* one of them had Observation.is_public */
         bool may_repeat;       /* the last one had no Observation.keeps_pace */
-        bool doubts_uplink;    /* at their last drop */
         Steadiness steadiness; /* at the last vote */
 
         CheckPhase phase;
@@ -73,6 +76,9 @@ typedef struct CheckVotes {
         size_t n_past;
         CheckState candidate; /* the state that the last rounds agreed on */
         unsigned n_agreed;    /* rounds in a row */
+        bool is_erratic;      /* when the first of the present rounds opened */
+        bool may_slip;        /* the last answer of the majority has contradicted the state */
+        usec_t rounds_began;
         /* first vote of this sequence that no round has refuted; USEC_INFINITY: none yet */
         usec_t first_unrefuted_at;
         uint64_t refuted_round; /* answers to this one that come late and contradict are refuted too */
@@ -99,12 +105,6 @@ typedef enum Queue {
         _QUEUE_MAX
 } Queue;
 
-/* Whether the probes of this node time out with most hosts. */
-typedef struct HostSurvey {
-        usec_t until; /* the result is used */
-        bool most_time_out;
-} HostSurvey;
-
 struct Verdict {
         char *node_id;
         VerdictTiming timing;
@@ -128,7 +128,6 @@ struct Verdict {
         bool certificates_differ; /* votes may differ from the committed certificates */
         usec_t certificates_at;   /* when to compare them next, at the earliest */
         uint64_t n_steadiness_changes;
-        HostSurvey surveys[2]; /* by CheckVotes.is_public */
 };
 
 /* check-votes.c */
@@ -140,7 +139,7 @@ usec_t vote_instant(usec_t now_usec, usec_t age); /* for BallotSlot.at */
 /* Votes from this instant on are fresh. */
 usec_t check_votes_fresh_after(const Verdict *verdict, const CheckVotes *votes, usec_t now_usec);
 /* The longest time from a suspicion to the result of its rounds. */
-usec_t check_votes_time_for_rounds(const Verdict *verdict, const CheckVotes *votes);
+usec_t check_votes_time_for_rounds(const Verdict *verdict, const CheckVotes *votes, bool is_erratic);
 /* ret_position: where the check is or belongs in Verdict.checks */
 CheckVotes *verdict_locate(const Verdict *verdict, const char *check_id, guint *ret_position);
 CheckVotes *verdict_find(const Verdict *verdict, const char *check_id);
@@ -170,6 +169,8 @@ bool certificates_need_probes(const Verdict *verdict, const CheckVotes *votes);
 
 /* steadiness.c */
 bool check_votes_is_marked(const CheckVotes *votes); /* as unstable */
+/* Whether it is known to fail at random. That does not change during its rounds. */
+bool check_votes_is_erratic(const Verdict *verdict, const CheckVotes *votes, usec_t now_usec);
 /* Call this when the votes change. Returns whether the mark may have to change. */
 bool steadiness_update(Verdict *verdict, CheckVotes *votes, usec_t now_usec);
 /* CheckView.unstable_detail and CheckView.dissent; both may be NULL. */
@@ -177,6 +178,7 @@ char *steadiness_detail(const Verdict *verdict, const CheckVotes *votes, usec_t 
 char *steadiness_dissent(const Verdict *verdict, const CheckVotes *votes, usec_t now_usec);
 
 /* rounds.c */
+unsigned check_votes_rounds_needed(const CheckVotes *votes, bool is_erratic);
 /* Decides from the current votes whether the check is a suspect. */
 void check_votes_judge(Verdict *verdict, CheckVotes *votes, usec_t now_usec);
 /* Forgets suspicion and rounds, then judges. */

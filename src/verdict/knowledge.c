@@ -47,7 +47,7 @@ static bool is_from_before(const KnowledgeNow *now, const CheckVotes *votes, con
 
 /* Votes that do not confirm the state get the time that the rounds may take to change it. */
 static bool is_overdue(const Verdict *verdict, const CheckVotes *votes, const CheckView *view) {
-        const usec_t rounds = check_votes_time_for_rounds(verdict, votes);
+        const usec_t rounds = check_votes_time_for_rounds(verdict, votes, view->erratic);
 
         if (view->state == CHECK_UNKNOWN)
                 return view->unprobed_for > MAX(rounds, verdict->timing.stale_min);

@@ -5,6 +5,9 @@
 
 #define WINDOW_MASK ((UINT64_C(1) << UNSTABLE_WINDOW) - 1)
 #define REASONS_MAX 4
+#define BLIP_PROBES_MAX 2 /* an outage has a failed probe and two failed rounds */
+#define GAP_UNITS 64      /* in one probe */
+#define GAPS_MEAN_MAX 16  /* the gap is the mean of about so many */
 
 /* A probe takes 16 bits: 2 for its result, and a floating-point number of 14 for its duration. */
 #define MANTISSA_BITS 10
@@ -16,26 +19,45 @@
 /* A set of the probes in the window. Bit 0 is the latest probe. */
 typedef uint64_t ProbeSet;
 
-typedef struct Reason {
+typedef struct FailureCount {
         char *text;
         ProbeSet probes; /* empty: the place is free */
-} Reason;
+} FailureCount;
+
+/* The failed probes since the last good one. Only the next good probe shows what they were. */
+typedef struct Run {
+        uint32_t first_sec, last_sec;
+        uint8_t length; /* 0: the last probe was good; it stops at BLIP_PROBES_MAX + 1 */
+        bool began_down, may_drop;
+} Run;
 
 struct Recent {
-        ProbeSet failed, drops, timeouts;
-        Reason *reasons;                   /* REASONS_MAX of them; NULL while `failed` is empty */
-        uint32_t drop_sec[UNSTABLE_DROPS]; /* of the last drops, the latest first */
-        uint32_t failed_sec;               /* of the last failed probe, or else of recent_new() */
+        ProbeSet failed, drops;
+        FailureCount *reasons; /* REASONS_MAX of them; NULL while `failed` is empty */
+        uint32_t blips;        /* like a ProbeSet, of ERRATIC_WINDOW */
+        Run run;
+        uint32_t drop_sec[UNSTABLE_DROPS]; /* when the last drops began, the latest first */
+        uint32_t since_sec;  /* the first counted drop; 0: it has not been unstable since it was steady */
+        uint32_t failed_sec; /* of the last failed probe outside an outage, or else of recent_new() */
         uint16_t ring[RECENT_PROBES_MAX];
+        uint16_t calm_sec;
+        uint16_t gap; /* in GAP_UNITS */
+        uint8_t n_gaps;
         uint8_t next, n_in_ring, n_in_window;
-        uint8_t n_good; /* in a row, at most STEADY_PROBES */
+        uint8_t n_good; /* since failed_sec, at most STEADY_PROBES */
+        bool has_failed;
 };
 G_STATIC_ASSERT(sizeof(Recent) <= 200); /* a node may have 10,000 checks */
 
-Recent *recent_new(usec_t now_usec) {
+static uint32_t seconds_of(usec_t usec) {
+        return (uint32_t) (usec / USEC_PER_SEC);
+}
+
+Recent *recent_new(usec_t calm, usec_t now_usec) {
         Recent *recent = g_new0(Recent, 1);
 
-        recent->failed_sec = (uint32_t) (now_usec / USEC_PER_SEC);
+        recent->calm_sec = (uint16_t) MIN(seconds_of(calm), UINT16_MAX);
+        recent->failed_sec = seconds_of(now_usec);
         return recent;
 }
 
@@ -87,11 +109,11 @@ static RecentProbe unpack(uint16_t packed) {
 
 /* If all places are taken, the rarest reason gives way. */
 static void note_reason(Recent *recent, const char *text) {
-        Reason *rarest;
+        FailureCount *rarest;
 
-        recent->reasons = recent->reasons ?: g_new0(Reason, REASONS_MAX);
+        recent->reasons = recent->reasons ?: g_new0(FailureCount, REASONS_MAX);
         rarest = recent->reasons;
-        for (Reason *reason = recent->reasons; reason < recent->reasons + REASONS_MAX; reason++) {
+        for (FailureCount *reason = recent->reasons; reason < recent->reasons + REASONS_MAX; reason++) {
                 if (g_strcmp0(reason->text, text) == 0) {
                         reason->probes |= 1;
                         return;
@@ -100,74 +122,142 @@ static void note_reason(Recent *recent, const char *text) {
                         rarest = reason;
         }
         g_free(rarest->text);
-        *rarest = (Reason){ g_strdup(text), 1 };
+        *rarest = (FailureCount){ g_strdup(text), 1 };
 }
-
-bool recent_would_drop(const Recent *recent) {
-        return recent->n_good > 0;
-}
-
-bool recent_add(Recent *recent, const Observation *observation, FailureFlags flags, usec_t now_usec) {
-        const bool has_failed = observation->result == OBSERVATION_FAILED;
-        const bool is_drop = has_failed && recent_would_drop(recent) && !(flags & FAILURE_EXCUSED);
-
-        assert(has_failed || flags == 0);
-
-        recent->ring[recent->next] = pack(observation);
-        recent->next = (recent->next + 1) % RECENT_PROBES_MAX;
-        recent->n_in_ring = MIN(recent->n_in_ring + 1, RECENT_PROBES_MAX);
-        if (observation->result == OBSERVATION_ABSTAINED)
-                return false;
-
-        recent->n_good = has_failed ? 0 : MIN(recent->n_good + 1, STEADY_PROBES);
-        recent->n_in_window = MIN(recent->n_in_window + 1, UNSTABLE_WINDOW);
-        recent->failed = with_next(recent->failed, has_failed);
-        recent->drops = with_next(recent->drops, is_drop);
-        recent->timeouts = with_next(recent->timeouts, is_drop && (flags & FAILURE_TIMEOUT));
-        for (size_t i = 0; recent->reasons && i < REASONS_MAX; i++)
-                recent->reasons[i].probes = with_next(recent->reasons[i].probes, /* is_member= */ false);
-        if (recent->failed == 0)
-                forget_reasons(recent);
-        if (!has_failed)
-                return false;
-
-        recent->failed_sec = (uint32_t) (now_usec / USEC_PER_SEC);
-        note_reason(recent, observation->detail ?: "");
-        if (is_drop) {
-                for (size_t i = UNSTABLE_DROPS - 1; i > 0; i--)
-                        recent->drop_sec[i] = recent->drop_sec[i - 1];
-                recent->drop_sec[0] = recent->failed_sec;
-        }
-        return is_drop;
-}
-
-/* ---- questions ---- */
 
 static usec_t time_since(uint32_t sec, usec_t now_usec) {
         return usec_sub(now_usec, sec * USEC_PER_SEC);
 }
 
-static bool is_quiet(const Recent *recent, usec_t now_usec) {
-        return recent->n_good >= QUIET_PROBES && time_since(recent->failed_sec, now_usec) >= QUIET_USEC;
+/* Whether the part 1/n of the wait for steadiness has passed. */
+static bool has_waited(const Recent *recent, unsigned n, usec_t now_usec) {
+        const usec_t without_failure = time_since(recent->failed_sec, now_usec);
+        const bool knows_gap = recent->n_gaps >= UNSTABLE_DROPS - 1;
+        const unsigned needed = knows_gap ? STEADY_GAPS * recent->gap / GAP_UNITS : STEADY_PROBES;
+
+        if (recent->n_good > 0 && without_failure >= UNSTABLE_MEMORY_USEC)
+                return true;
+        return recent->n_good >= CLAMP(needed, STEADY_PROBES_MIN, STEADY_PROBES) / n &&
+               without_failure >= recent->calm_sec * USEC_PER_SEC / n;
 }
 
-bool recent_is_unstable(const Recent *recent, usec_t now_usec) {
-        return size_of(recent->drops) >= UNSTABLE_DROPS && !is_quiet(recent, now_usec) &&
+static bool is_steady(const Recent *recent, usec_t now_usec) {
+        return recent->run.length == 0 && has_waited(recent, 1, now_usec);
+}
+
+static bool has_enough_drops(const Recent *recent, usec_t now_usec) {
+        return size_of(recent->drops) >= UNSTABLE_DROPS &&
                time_since(recent->drop_sec[UNSTABLE_DROPS - 1], now_usec) < UNSTABLE_MEMORY_USEC;
 }
 
-bool recent_is_calm(const Recent *recent, usec_t now_usec) {
-        return recent->n_good >= QUIET_PROBES && !recent_is_unstable(recent, now_usec);
+/* The good probes before the first drop of an episode are no gap. */
+static void note_gap(Recent *recent) {
+        if (recent->drops == 0 && recent->since_sec == 0) {
+                recent->n_gaps = 0;
+                return;
+        }
+        recent->n_gaps = MIN(recent->n_gaps + 1, GAPS_MEAN_MAX);
+        recent->gap = (uint16_t) (recent->gap + (recent->n_good * GAP_UNITS - recent->gap) / recent->n_gaps);
 }
 
-bool recent_is_steady(const Recent *recent, usec_t calm, usec_t now_usec) {
-        const usec_t without_failure = time_since(recent->failed_sec, now_usec);
+/* The last probe of the run is the latest one in the sets. */
+static void note_drop(Recent *recent, usec_t now_usec) {
+        note_gap(recent);
+        recent->drops |= 1;
+        recent->blips |= recent->run.length <= BLIP_PROBES_MAX;
+        for (size_t i = UNSTABLE_DROPS - 1; i > 0; i--)
+                recent->drop_sec[i] = recent->drop_sec[i - 1];
+        recent->drop_sec[0] = recent->run.first_sec;
+        if (recent->since_sec == 0 && has_enough_drops(recent, now_usec))
+                recent->since_sec = MAX(recent->drop_sec[UNSTABLE_DROPS - 1], 1);
+}
 
-        if (recent->n_good == 0)
-                return false;
-        if (without_failure >= UNSTABLE_MEMORY_USEC)
-                return true;
-        return recent->n_good >= STEADY_PROBES && without_failure >= calm;
+/* A run that begins while the check is down is no outage of its own: the target has answered in between. */
+static void end_run(Recent *recent, RecentFlags flags, usec_t now_usec) {
+        const bool was_outage = !recent->run.began_down && (flags & RECENT_DOWN);
+
+        if (!was_outage) {
+                if (recent->run.may_drop)
+                        note_drop(recent, now_usec);
+                recent->has_failed = true;
+                recent->failed_sec = recent->run.last_sec;
+                recent->n_good = 0;
+        }
+        recent->run = (Run){};
+}
+
+static void extend_run(Recent *recent, RecentFlags flags, usec_t now_usec) {
+        if (recent_would_drop(recent))
+                recent->run = (Run){
+                        .first_sec = seconds_of(now_usec),
+                        .began_down = flags & RECENT_DOWN,
+                        .may_drop = !(flags & RECENT_EXCUSED),
+                };
+        recent->run.last_sec = seconds_of(now_usec);
+        recent->run.length = MIN(recent->run.length + 1, BLIP_PROBES_MAX + 1);
+}
+
+static void shift_sets(Recent *recent, bool has_failed) {
+        recent->n_in_window = MIN(recent->n_in_window + 1, UNSTABLE_WINDOW);
+        recent->failed = with_next(recent->failed, has_failed);
+        recent->drops = with_next(recent->drops, /* is_member= */ false);
+        recent->blips = recent->blips << 1 & ((UINT32_C(1) << ERRATIC_WINDOW) - 1);
+        for (size_t i = 0; recent->reasons && i < REASONS_MAX; i++)
+                recent->reasons[i].probes = with_next(recent->reasons[i].probes, /* is_member= */ false);
+        if (recent->failed == 0)
+                forget_reasons(recent);
+}
+
+bool recent_would_drop(const Recent *recent) {
+        return recent->n_in_window > 0 && recent->run.length == 0;
+}
+
+void recent_add(Recent *recent, const Observation *observation, RecentFlags flags, usec_t now_usec) {
+        assert(recent);
+
+        recent->ring[recent->next] = pack(observation);
+        recent->next = (recent->next + 1) % RECENT_PROBES_MAX;
+        recent->n_in_ring = MIN(recent->n_in_ring + 1, RECENT_PROBES_MAX);
+        if (observation->result == OBSERVATION_ABSTAINED)
+                return;
+
+        if (observation->result == OBSERVATION_FAILED) {
+                extend_run(recent, flags, now_usec);
+                shift_sets(recent, /* has_failed= */ true);
+                note_reason(recent, observation->detail ?: "");
+                return;
+        }
+
+        if (recent->run.length > 0)
+                end_run(recent, flags, now_usec);
+        shift_sets(recent, /* has_failed= */ false);
+        recent->n_good = MIN(recent->n_good + 1, STEADY_PROBES);
+        /* The window may still have the drops, and one more must not bring the mark back. */
+        if (recent->since_sec > 0 && is_steady(recent, now_usec)) {
+                recent->since_sec = 0;
+                recent->drops = recent->blips = 0;
+        }
+}
+
+/* ---- questions ---- */
+
+TrackRecord recent_track(const Recent *recent, usec_t now_usec) {
+        TrackRecord track = {
+                .is_erratic = size_of(recent->blips) >= ERRATIC_BLIPS,
+                .is_calm = has_waited(recent, 2, now_usec),
+                .is_steady = is_steady(recent, now_usec),
+                .has_failed = recent->has_failed,
+                .calm_for = time_since(recent->failed_sec, now_usec),
+        };
+
+        if (track.is_calm)
+                return track;
+        track.is_unstable = has_enough_drops(recent, now_usec);
+        track.drops_for = track.is_unstable ? time_since(recent->since_sec, now_usec) : 0;
+        track.probes = recent->n_in_window;
+        track.failed = size_of(recent->failed);
+        track.reason = (char *) recent_reason(recent);
+        return track;
 }
 
 RecentCounts recent_count(const Recent *recent) {
@@ -175,12 +265,11 @@ RecentCounts recent_count(const Recent *recent) {
                 .probes = recent->n_in_window,
                 .failed = size_of(recent->failed),
                 .drops = size_of(recent->drops),
-                .timeouts = size_of(recent->timeouts),
         };
 }
 
 const char *recent_reason(const Recent *recent) {
-        const Reason *most = recent->reasons;
+        const FailureCount *most = recent->reasons;
 
         if (!most)
                 return NULL;

@@ -14,7 +14,15 @@
  * A voter with a bad uplink contradicts all the time, and causes a round once per interval. That round may
  * coincide with a short restart of the target. So a vote that a round has refuted does not start the delay.
  * If only such votes caused the first round, the second waits twice the delay from another voter's first
- * contradiction. */
+ * contradiction.
+ *
+ * Two rounds prove nothing about an erratic check, which is known to fail at random. If half of its requests
+ * fail, so do the probe and both rounds in one interval of eight. So it goes down after 20 failed rounds in
+ * a row, which take 40 seconds. If they time out, the 10 rounds of two minutes are enough.
+ *
+ * It comes up after 5 good rounds, so that it does not flap while most requests fail. But these need not be
+ * in a row: a failed round is forgiven if it follows a good answer. Otherwise a balancer that takes turns,
+ * and has one dead server, would stay down for good. */
 
 static void push_effect(
                 Verdict *verdict, VerdictEffectKind kind, CheckVotes *votes, Transition *transition) {
@@ -138,6 +146,9 @@ static void open_round(Verdict *verdict, CheckVotes *votes, usec_t now_usec) {
 
 static void open_first_round(Verdict *verdict, CheckVotes *votes, usec_t now_usec) {
         votes->n_agreed = 0;
+        votes->is_erratic = check_votes_is_erratic(verdict, votes, now_usec);
+        votes->may_slip = votes->suspected_by_many;
+        votes->rounds_began = now_usec;
         votes->first_unrefuted_at = votes->forced || votes->suspected_by_many || votes->has_unrefuted
                                                     ? votes->suspected_at
                                                     : USEC_INFINITY;
@@ -154,7 +165,8 @@ static void open_first_round(Verdict *verdict, CheckVotes *votes, usec_t now_use
 static usec_t time_to_confirm(const Verdict *verdict, const CheckVotes *votes, usec_t now_usec) {
         const usec_t since = ballot_failing_since(
                         &votes->ballot, check_votes_fresh_after(verdict, votes, now_usec));
-        const usec_t longest = check_timeout(votes->check) + check_votes_time_for_rounds(verdict, votes);
+        const usec_t longest = check_timeout(votes->check) +
+                               check_votes_time_for_rounds(verdict, votes, votes->is_erratic);
         const usec_t lead = usec_sub(vote_instant(now_usec, 0), since);
 
         return MIN(MIN(lead, longest), usec_sub(now_usec, verdict->led_since));
@@ -181,6 +193,20 @@ static void propose(Verdict *verdict, CheckVotes *votes, const Tally *tally, use
         push_effect(verdict, VERDICT_TRANSITION, votes, transition);
 }
 
+unsigned check_votes_rounds_needed(const CheckVotes *votes, bool is_erratic) {
+        if (!is_erratic)
+                return ROUNDS_NEEDED;
+        return check_votes_state(votes) == CHECK_DOWN ? ERRATIC_ROUNDS_UP : ERRATIC_ROUNDS_DOWN;
+}
+
+static bool has_enough_rounds(const Verdict *verdict, const CheckVotes *votes, usec_t now_usec) {
+        const usec_t longest = ERRATIC_DELAYS_MAX * verdict->timing.confirm_delay;
+
+        if (votes->n_agreed >= check_votes_rounds_needed(votes, votes->is_erratic))
+                return true;
+        return votes->n_agreed >= ROUNDS_NEEDED && now_usec >= usec_add(votes->rounds_began, longest);
+}
+
 static void round_agreed(
                 Verdict *verdict, CheckVotes *votes, const Tally *tally, CheckState said, usec_t now_usec) {
         usec_t delay = verdict->timing.confirm_delay;
@@ -192,7 +218,9 @@ static void round_agreed(
 
         if (said == CHECK_DOWN)
                 probe_dependencies(verdict, votes, votes->round_opened_at, now_usec);
-        if (++votes->n_agreed >= ROUNDS_NEEDED) {
+        votes->n_agreed++;
+        votes->may_slip = true;
+        if (has_enough_rounds(verdict, votes, now_usec)) {
                 propose(verdict, votes, tally, now_usec);
                 return;
         }
@@ -221,6 +249,13 @@ static void close_round(Verdict *verdict, CheckVotes *votes, usec_t now_usec) {
         remember(votes, &tally, said);
         if (said != CHECK_UNKNOWN && said != state) {
                 round_agreed(verdict, votes, &tally, said, now_usec);
+                return;
+        }
+
+        if (said == CHECK_DOWN && votes->is_erratic && votes->may_slip) {
+                votes->may_slip = false;
+                check_votes_set_phase(verdict, votes, CHECK_PHASE_BETWEEN,
+                                usec_add(now_usec, verdict->timing.confirm_delay));
                 return;
         }
 

@@ -107,7 +107,7 @@ int verdict_judgement(const Verdict *verdict, const char *check_id, usec_t now_u
                 .phase = phases[votes->phase],
                 .candidate = votes->n_agreed > 0 ? votes->candidate : CHECK_UNKNOWN,
                 .agreed = votes->n_agreed,
-                .needed = ROUNDS_NEEDED,
+                .needed = check_votes_rounds_needed(votes, check_votes_is_erratic(verdict, votes, now_usec)),
                 .due_in = votes->due == USEC_INFINITY ? USEC_INFINITY : usec_sub(votes->due, now_usec),
                 .fresh_for = vote_instant(now_usec, 0) - check_votes_fresh_after(verdict, votes, now_usec),
                 .confirm_delay = verdict->timing.confirm_delay,
@@ -169,6 +169,7 @@ static CheckView *view_from_votes(
         view->not_ok = tally.not_ok;
         view->abstained = tally.abstained;
         view->detail = ballot_detail(&votes->ballot, fresh_after);
+        view->erratic = check_votes_is_erratic(verdict, votes, now_usec);
         view->unstable_detail = steadiness_detail(verdict, votes, now_usec);
         view->dissent = steadiness_dissent(verdict, votes, now_usec);
         view->unprobed_for = unprobed_duration(votes, now_usec);

@@ -3,6 +3,7 @@
 /* The master's half of the mark "unstable": what a majority of the track records says, and its words. */
 
 #include <assert.h>
+#include <stdlib.h>
 
 #include "base/limits.h"
 #include "base/text.h"
@@ -20,29 +21,39 @@ static const Observation *vote_of(
         return vote->result == OBSERVATION_ABSTAINED ? NULL : vote;
 }
 
-/* vote may be NULL. */
-static bool says_unstable(const Observation *vote) {
-        return vote && vote->track && vote->track->is_unstable;
+/* Never NULL: it is empty if the voter says nothing. */
+static const TrackRecord *track_of(
+                const Verdict *verdict, const CheckVotes *votes, size_t slot, usec_t now_usec) {
+        static const TrackRecord nothing = {};
+        const Observation *vote = vote_of(verdict, votes, slot, now_usec);
+
+        return vote && vote->track ? vote->track : &nothing;
+}
+
+static bool is_calm(const TrackRecord *track) {
+        return track->is_calm || track->is_steady;
+}
+
+static bool is_failing(const TrackRecord *track) {
+        return track->is_unstable || (track->has_failed && !is_calm(track));
 }
 
 static Steadiness find_steadiness(const Verdict *verdict, const CheckVotes *votes, usec_t now_usec) {
         const size_t majority = majority_of(votes->ballot.n);
-        size_t n_unstable = 0, n_calm = 0, n_steady = 0;
-        bool doubts_uplink = false;
+        size_t n_unstable = 0, n_failing = 0, n_calm = 0, n_steady = 0;
 
         for (size_t i = 0; i < votes->ballot.n; i++) {
-                const Observation *vote = vote_of(verdict, votes, i, now_usec);
+                const TrackRecord *track = track_of(verdict, votes, i, now_usec);
 
-                if (says_unstable(vote)) {
-                        n_unstable++;
-                        doubts_uplink = vote->track->doubts_uplink && votes->ballot.n == 1;
-                } else if (vote && vote->track) {
-                        n_calm += vote->track->is_calm || vote->track->is_steady;
-                        n_steady += vote->track->is_steady;
-                }
+                n_unstable += track->is_unstable;
+                n_failing += is_failing(track);
+                n_calm += is_calm(track);
+                n_steady += track->is_steady;
         }
         if (n_unstable >= majority)
-                return doubts_uplink ? STEADINESS_UPLINK : STEADINESS_UNSTABLE;
+                return STEADINESS_UNSTABLE;
+        if (n_failing >= majority)
+                return STEADINESS_FAILING;
         if (n_steady >= majority)
                 return STEADINESS_STEADY;
         return n_calm >= majority ? STEADINESS_CALM : STEADINESS_UNKNOWN;
@@ -53,12 +64,24 @@ bool check_votes_is_marked(const CheckVotes *votes) {
                ((const CheckStatus *) votes->status->object)->instability != INSTABILITY_NONE;
 }
 
+bool check_votes_is_erratic(const Verdict *verdict, const CheckVotes *votes, usec_t now_usec) {
+        size_t n = 0;
+
+        if (votes->phase > CHECK_PHASE_SUSPECT)
+                return votes->is_erratic;
+        if (check_votes_state(votes) == CHECK_UNKNOWN || !check_can_be_unstable(votes->check))
+                return false;
+        for (size_t i = 0; i < votes->ballot.n; i++)
+                n += track_of(verdict, votes, i, now_usec)->is_erratic;
+        return check_votes_is_marked(votes) || n >= majority_of(votes->ballot.n);
+}
+
 bool steadiness_update(Verdict *verdict, CheckVotes *votes, usec_t now_usec) {
         const Steadiness before = votes->steadiness;
         bool matters;
 
         votes->steadiness = find_steadiness(verdict, votes, now_usec);
-        matters = check_votes_is_marked(votes) || steadiness_is_bad(votes->steadiness);
+        matters = check_votes_is_marked(votes) || votes->steadiness == STEADINESS_UNSTABLE;
         if (votes->steadiness == before || !matters)
                 return false;
         verdict->n_steadiness_changes++;
@@ -80,9 +103,53 @@ GPtrArray *verdict_unsteady_checks(const Verdict *verdict) {
         GPtrArray *checks = g_ptr_array_new();
 
         FOREACH (const CheckVotes, votes, verdict->checks)
-                if (check_votes_is_marked(votes) || steadiness_is_bad(votes->steadiness))
+                if (check_votes_is_marked(votes) || votes->steadiness == STEADINESS_UNSTABLE)
                         g_ptr_array_add(checks, (Check *) votes->check);
         return checks;
+}
+
+/* ---- times ---- */
+
+static int compare_ages(const void *p, const void *q) {
+        const usec_t a = *(const usec_t *) p, b = *(const usec_t *) q;
+
+        return (a > b) - (a < b);
+}
+
+/* One voter with a poor path may have had failures for days, and may go on having them. So it must date
+ * neither the start nor the last failure. The end comes only from calm voters, so each of them may date
+ * it. */
+FailureAges verdict_failure_ages(const Verdict *verdict, const char *check_id, usec_t now_usec) {
+        const CheckVotes *votes = verdict_find(verdict, check_id);
+        FailureAges ages = { .first = USEC_INFINITY, .last = USEC_INFINITY, .end = USEC_INFINITY };
+        usec_t first[PEERS_MAX], last[PEERS_MAX];
+        size_t n_first = 0, n_last = 0, majority;
+
+        assert(votes && votes->ballot.n <= PEERS_MAX);
+
+        for (size_t i = 0; i < votes->ballot.n; i++) {
+                const TrackRecord *track = track_of(verdict, votes, i, now_usec);
+                const usec_t age = usec_sub(vote_instant(now_usec, 0), votes->ballot.slots[i].at);
+                const usec_t calm_for = usec_add(age, track->calm_for);
+
+                if (track->is_unstable)
+                        first[n_first++] = usec_add(age, track->drops_for);
+                if (is_failing(track))
+                        last[n_last++] = calm_for;
+                else if (is_calm(track)) {
+                        ages.end = track->has_failed ? MIN(ages.end, calm_for) : ages.end;
+                        ages.clean = MAX(ages.clean, calm_for);
+                }
+        }
+
+        majority = majority_of(votes->ballot.n);
+        qsort(first, n_first, sizeof *first, compare_ages);
+        qsort(last, n_last, sizeof *last, compare_ages);
+        if (n_first >= majority)
+                ages.first = first[n_first - majority];
+        if (n_last >= majority)
+                ages.last = last[majority - 1];
+        return ages;
 }
 
 /* ---- words ---- */
@@ -103,28 +170,38 @@ static char *cleaned(const GString *text) {
         return text->len > 0 ? text_clean(text->str, DETAIL_MAX_BYTES) : NULL;
 }
 
-/* It gives the lowest figure, so that no single voter can make it look worse. */
-char *steadiness_detail(const Verdict *verdict, const CheckVotes *votes, usec_t now_usec) {
-        const Steadiness steadiness = find_steadiness(verdict, votes, now_usec);
+/* The voter with the lowest figure, so that no single one can make it look worse. NULL: no majority
+ * fails. */
+static const TrackRecord *find_mildest(const Verdict *verdict, const CheckVotes *votes, usec_t now_usec) {
         const TrackRecord *mildest = NULL;
-        g_autoptr(GString) text = NULL;
 
-        if (!steadiness_is_bad(steadiness))
+        if (find_steadiness(verdict, votes, now_usec) < STEADINESS_FAILING)
                 return NULL;
         for (size_t i = 0; i < votes->ballot.n; i++) {
-                const Observation *vote = vote_of(verdict, votes, i, now_usec);
+                const TrackRecord *track = track_of(verdict, votes, i, now_usec);
 
-                if (says_unstable(vote) && (!mildest || vote->track->failed < mildest->failed))
-                        mildest = vote->track;
+                if (is_failing(track) && track->failed > 0 && (!mildest || track->failed < mildest->failed))
+                        mildest = track;
         }
-        assert(mildest);
+        return mildest;
+}
+
+char *steadiness_detail(const Verdict *verdict, const CheckVotes *votes, usec_t now_usec) {
+        const TrackRecord *mildest = find_mildest(verdict, votes, now_usec);
+        g_autoptr(GString) text = NULL;
+
+        if (!mildest)
+                return NULL;
         text = g_string_new(NULL);
         append_track(text, mildest);
-        if (steadiness == STEADINESS_UPLINK)
-                g_string_append_printf(text,
-                                "; most hosts time out, so the connection of %s may be the cause",
-                                name_of(verdict, votes, 0));
         return cleaned(text);
+}
+
+char *verdict_unstable_reason(const Verdict *verdict, const char *check_id, usec_t now_usec) {
+        const TrackRecord *mildest = find_mildest(verdict, verdict_find(verdict, check_id), now_usec);
+
+        return mildest && text_is_set(mildest->reason) ? text_clean(mildest->reason, DETAIL_MAX_BYTES)
+                                                       : NULL;
 }
 
 char *verdict_unstable_nodes(const Verdict *verdict, const char *check_id, usec_t now_usec) {
@@ -132,7 +209,7 @@ char *verdict_unstable_nodes(const Verdict *verdict, const char *check_id, usec_
         g_autoptr(GString) names = g_string_new(NULL);
 
         for (size_t i = 0; votes && i < votes->ballot.n; i++)
-                if (says_unstable(vote_of(verdict, votes, i, now_usec)))
+                if (is_failing(track_of(verdict, votes, i, now_usec)))
                         g_string_append_printf(names, "%s%s", names->len > 0 ? ", " : "",
                                         name_of(verdict, votes, i));
         return cleaned(names);
@@ -147,13 +224,13 @@ char *steadiness_dissent(const Verdict *verdict, const CheckVotes *votes, usec_t
         g_autoptr(GString) text = NULL;
 
         if (check_votes_state(votes) != CHECK_UP || check_votes_is_marked(votes) ||
-                        steadiness_is_bad(find_steadiness(verdict, votes, now_usec)))
+                        find_steadiness(verdict, votes, now_usec) == STEADINESS_UNSTABLE)
                 return NULL;
         for (size_t i = 0; i < votes->ballot.n; i++) {
                 const Observation *vote = vote_of(verdict, votes, i, now_usec);
                 const bool always_fails = vote && has_failed_for_long(&votes->ballot.slots[i]);
 
-                if (!always_fails && !says_unstable(vote))
+                if (!always_fails && !track_of(verdict, votes, i, now_usec)->is_unstable)
                         continue;
                 text = text ? g_string_append(text, "; ") : g_string_new(NULL);
                 g_string_append_printf(text, "%s: ", name_of(verdict, votes, i));

@@ -70,7 +70,9 @@ usec_t unprobed_duration(const CheckVotes *votes, usec_t now_usec) {
 usec_t unprobed_time_to_decide(const Verdict *verdict, const CheckVotes *votes, usec_t now_usec) {
         Tally tally = ballot_tally(&votes->ballot, check_votes_fresh_after(verdict, votes, now_usec));
 
-        return tally_majority(&tally) == CHECK_UNKNOWN ? 0 : check_votes_time_for_rounds(verdict, votes);
+        if (tally_majority(&tally) == CHECK_UNKNOWN)
+                return 0;
+        return check_votes_time_for_rounds(verdict, votes, check_votes_is_erratic(verdict, votes, now_usec));
 }
 
 GArray *verdict_unprobed(const Verdict *verdict, usec_t now_usec) {

@@ -129,8 +129,6 @@ static void change_check(Verdict *verdict, CheckVotes *votes, Record *record, us
         votes->majority_at = 0;
         ballot_clear(&votes->ballot);
         votes->recent = recent_free(votes->recent);
-        votes->is_public = false;
-        votes->host = 0;
         check_votes_changed(verdict, votes, now_usec);
         votes->forced = verdict->leading && !votes->check->disabled;
         if (votes->phase != CHECK_PHASE_PROPOSED)

@@ -9,6 +9,7 @@
  *   2. A vote that contradicts the committed state makes the check a suspect.
  *   3. After confirm_delay, a numbered round asks every voter for one probe.
  *   4. The state changes if a majority of the check's voters agrees in two consecutive rounds.
+ *      A check that is known to fail at random needs more.
  * Silence, abstention, a tie or a lost majority never changes a state.
  *
  * This is a pure state machine; now_usec is CLOCK_BOOTTIME. A state counts as changed only once
@@ -134,7 +135,7 @@ usec_t verdict_led_since(const Verdict *verdict);
 /* the mark "unstable": see verdict/recent.h */
 
 /* Call this for each probe that this node has made, before it becomes a vote. Sets Observation.track. calm:
- * as in recent_is_steady(). */
+ * as in recent_new(). */
 void verdict_note_own_probe(Verdict *verdict, Observation *observation, usec_t calm, usec_t now_usec,
                 usec_t realtime_usec);
 /* Call this next. A balancer that takes turns can give its dead server to the same node or the same round
@@ -151,14 +152,23 @@ const Observation *verdict_last_probe(
 typedef enum Steadiness {
         STEADINESS_UNKNOWN, /* there is no majority */
         STEADINESS_STEADY,  /* the mark may end */
-        STEADINESS_CALM,    /* enough probes show few drops */
-        STEADINESS_UNSTABLE,
-        STEADINESS_UPLINK /* unstable, says a lone voter that suspects its own connection */
+        STEADINESS_CALM,    /* the failures have stopped */
+        STEADINESS_FAILING, /* they have not, which is known only of a check that has the mark */
+        STEADINESS_UNSTABLE /* likewise, and there are enough drops to begin a mark */
 } Steadiness;
-static inline bool steadiness_is_bad(Steadiness steadiness) {
-        return steadiness == STEADINESS_UNSTABLE || steadiness == STEADINESS_UPLINK;
-}
 Steadiness verdict_steadiness(const Verdict *verdict, const char *check_id, usec_t now_usec);
+
+/* How long ago the failures of a check began and ended. USEC_INFINITY: the votes do not say it. */
+typedef struct FailureAges {
+        usec_t first; /* the first counted drop that a majority has seen */
+        usec_t last;  /* a majority has had a failed probe then or later */
+        /* Of the calm voters: */
+        usec_t end;   /* their last failed probe */
+        usec_t clean; /* the longest time for which one has seen none */
+} FailureAges;
+FailureAges verdict_failure_ages(const Verdict *verdict, const char *check_id, usec_t now_usec);
+/* The most frequent reason of these failures, or NULL. The caller frees the text. */
+char *verdict_unstable_reason(const Verdict *verdict, const char *check_id, usec_t now_usec);
 /* Of Check: those that have the mark or may need it. The caller frees the array. */
 GPtrArray *verdict_unsteady_checks(const Verdict *verdict);
 uint64_t verdict_n_steadiness_changes(const Verdict *verdict); /* of these checks */

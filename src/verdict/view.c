@@ -11,6 +11,7 @@ static const Field check_view_fields[] = {
                         .flags = FIELD_REQUIRED | FIELD_KEEP_EMPTY),
         FIELD(CheckView, live, FIELD_BOOL),
         FIELD(CheckView, suspect, FIELD_BOOL),
+        FIELD(CheckView, erratic, FIELD_BOOL),
         FIELD(CheckView, total, FIELD_UINT),
         FIELD(CheckView, ok, FIELD_UINT),
         FIELD(CheckView, not_ok, FIELD_UINT),

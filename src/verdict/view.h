@@ -14,6 +14,7 @@ typedef struct CheckView {
         CheckState state; /* committed */
         bool live;        /* votes are the master's; false: no master, only the committed state is known */
         bool suspect;     /* a fresh vote contradicts the state; rounds follow */
+        bool erratic;     /* the check is known to fail at random, so it needs more of them */
         uint64_t total;   /* configured voters */
         uint64_t ok;      /* fresh votes by result */
         uint64_t not_ok;

@@ -16,7 +16,6 @@ typedef struct World {
         unsigned percent;    /* of the requests fail at random */
         const Host *only_on; /* NULL: on all nodes */
         bool times_out;
-        const char *public_checks; /* a pattern */
 } World;
 static World world;
 static unsigned n_requests;
@@ -40,9 +39,6 @@ static bool probe(Host *host, const CoreEffect *effect) {
                 return false;
         observation = observation_new();
         observation->total = 20 * USEC_PER_MSEC;
-        observation->address = g_strdup(check->description ?: check->name);
-        observation->is_public =
-                        world.public_checks && g_pattern_match_simple(world.public_checks, check->name);
         if (request_fails(host, check)) {
                 observation->result = OBSERVATION_FAILED;
                 observation->detail = g_strdup(world.times_out ? "timeout" : "status 502");
@@ -98,11 +94,20 @@ static void fail_for(usec_t lasts) {
         world = (World){};
 }
 
-static Instability mark_of(const char *name) {
-        const CheckStatus *status =
-                        value_object(cluster_value(), RECORD_STATUS, value_check(cluster_value(), name)->id);
+static const CheckStatus *status_of(const char *name) {
+        return value_object(cluster_value(), RECORD_STATUS, value_check(cluster_value(), name)->id);
+}
 
-        return status->instability;
+static Instability mark_of(const char *name) {
+        return status_of(name)->instability;
+}
+
+static usec_t time_until_state(CheckState state) {
+        const usec_t began = cluster.now;
+
+        while (cluster_state("web") != state && cluster.now < began + HOUR)
+                cluster_play(SEC);
+        return cluster.now - began;
 }
 
 /* As this node shows it. */
@@ -139,11 +144,10 @@ static void test_episode(void) {
         g_assert_null(view->dissent);
 
         world = (World){};
-        assert_mails(20 * MINUTE, "");
+        assert_mails(12 * MINUTE, "");
         g_assert_cmpint(mark_of("web"), ==, INSTABILITY_SETTLING);
-        assert_mails(35 * MINUTE, "");
-        assert_mails(6 * MINUTE, "STABLE web");
-        assert_mail_says(0, "it was unstable for 3 h");
+        assert_mails(8 * MINUTE, "STABLE web");
+        assert_mail_says(0, "it was unstable for 2 h\n");
         g_assert_cmpint(mark_of("web"), ==, INSTABILITY_NONE);
         cluster_end();
 }
@@ -171,8 +175,27 @@ static void test_one_node(void) {
         begin_unstable(1);
         assert_mail_says(0, "status 502\nweb:80\nit is up");
         world = (World){};
-        assert_mails(65 * MINUTE, "STABLE web");
+        assert_mails(11 * MINUTE, "STABLE web");
         cluster_end();
+}
+
+static void test_true_period(void) {
+        for (unsigned n_nodes = 1; n_nodes <= 3; n_nodes += 2) {
+                usec_t began, ended;
+
+                begin(n_nodes);
+                began = cluster_now().realtime;
+                break_one_of_three();
+                assert_mails(6 * MINUTE, "UNSTABLE web");
+                ended = cluster_now().realtime;
+                world = (World){};
+                g_assert_cmpuint(status_of("web")->unstable_since - began, <=, 2 * MINUTE);
+                assert_mails(20 * MINUTE, "STABLE web");
+                g_assert_cmpuint(ended - status_of("web")->unstable_until, <=, MINUTE);
+                assert_mail_says(
+                                0, n_nodes == 1 ? "it was unstable for 5 min" : "it was unstable for 4 min");
+                cluster_end();
+        }
 }
 
 static void test_long_outage(void) {
@@ -235,7 +258,6 @@ static void test_dependency(void) {
         add_check("web-shop", ",'depends_on':['web'],'interval':'1m'");
         cluster_play(2 * MINUTE);
         world = (World){ "web*", .percent = 20 };
-        edit("alert", "ops", "{'after':'1h'}"); /* some rounds fail too */
         assert_mails(HOUR, "UNSTABLE web");
         g_assert_cmpint(mark_of("web-shop"), !=, INSTABILITY_NONE);
         assert_mails(HOUR, "UNSTABLE web-shop");
@@ -246,45 +268,96 @@ static void test_dependency_without_alert(void) {
         begin(1);
         edit("check", "web", "{'suppress_alert_ids':['ops']}");
         add_check("web-shop", ",'depends_on':['web'],'interval':'1m'");
-        edit("alert", "ops", "{'after':'1h'}");
         world = (World){ "web*", .percent = 20 };
         assert_mails(HOUR, "UNSTABLE web-shop");
         cluster_end();
 }
 
-static void test_poor_uplink(void) {
-        static const char *const names[] = { "lan1", "lan2", "lan3", "lan4", "lan5", "web2", "web3" };
-
+static void test_lone_node_with_timeouts(void) {
         begin(1);
-        edit("alert", "ops", "{'after':'1h'}");
-        for (size_t i = 0; i < G_N_ELEMENTS(names); i++)
-                add_check(names[i], "");
-        add_check("web-slow", ",'interval':'4m'");
-        world = (World){ "web*", .percent = 25, .times_out = true, .public_checks = "web*" };
-        cluster_play(3 * HOUR);
-        g_assert_cmpuint(cluster.mails->len, ==, 1);
-        assert_mail_says(0, "timeout; most hosts time out, so the connection of a may be the cause");
-        g_assert_cmpint(mark_of("web"), ==, INSTABILITY_UPLINK);
-        g_assert_cmpint(mark_of("web-slow"), ==, INSTABILITY_UPLINK);
-
-        world.percent = 0;
-        for (unsigned i = 0; i < 60; i++) {
-                cluster_play(10 * MINUTE);
-                g_assert_cmpint(mark_of("web-slow"), !=, INSTABILITY_FAILING);
-        }
-        g_assert_cmpuint(cluster.mails->len, ==, 2);
-        g_assert_true(g_str_has_prefix(((const Message *) cluster.mails->pdata[1])->subject, "STABLE web"));
-        cluster_end();
-}
-
-static void test_one_host_times_out(void) {
-        begin(1);
-        add_check("mail", "");
-        add_check("web2", ",'description':'web'"); /* the same address */
-        edit("alert", "ops", "{'after':'1h'}");
+        add_check("web2", "");
         world = (World){ "web*", .percent = 25, .times_out = true };
         cluster_play(HOUR);
         g_assert_cmpint(mark_of("web"), ==, INSTABILITY_FAILING);
+        g_assert_cmpint(mark_of("web2"), ==, INSTABILITY_FAILING);
+        cluster_end();
+}
+
+/* ---- never louder than an outage ---- */
+
+/* By event. */
+typedef struct Inbox {
+        unsigned n_named[_NOTICE_EVENT_MAX];
+        usec_t sent_at[_NOTICE_EVENT_MAX];
+} Inbox;
+
+static void assert_spaced(Inbox *inbox, usec_t lasts) {
+        for (const usec_t end = cluster.now + lasts; cluster.now < end;) {
+                g_free(cluster_play_for_mails(SEC));
+                FOREACH (const Message, mail, cluster.mails) {
+                        const NoticeEvent event = notice_first(mail->notice)->event;
+
+                        if (!notice_event_is_about_stability(event))
+                                continue;
+                        g_assert_cmpuint(cluster.now + SEC, >=, inbox->sent_at[event] + 10 * MINUTE);
+                        inbox->sent_at[event] = cluster.now;
+                        inbox->n_named[event] += mail->notice->items->len;
+                }
+        }
+}
+
+static void test_many_checks(void) {
+        Inbox inbox = {};
+
+        begin(3);
+        edit("alert", "ops", "{'after':'3m'}");
+        for (unsigned i = 1; i < 12; i++) {
+                g_autofree char *name = g_strdup_printf("web%u", i);
+
+                add_check(name, "");
+        }
+        assert_mails(MINUTE, "");
+        world = (World){ "web*", .percent = 30 };
+        assert_spaced(&inbox, 8 * MINUTE);
+        host_stop(0); /* the next master continues the wait */
+        assert_spaced(&inbox, 10 * SEC);
+        host_start(0);
+        assert_spaced(&inbox, 22 * MINUTE);
+        world = (World){};
+        assert_spaced(&inbox, 45 * MINUTE);
+        g_assert_cmpuint(inbox.n_named[NOTICE_UNSTABLE], ==, 12);
+        g_assert_cmpuint(inbox.n_named[NOTICE_STABLE], ==, 12);
+        cluster_end();
+}
+
+static void test_delay_of_check(void) {
+        begin(3);
+        add_alert("boss", ",'after':'5m'");
+        edit("check", "web", "{'after':'15m'}");
+        break_one_of_three();
+        assert_mails(12 * MINUTE, "");
+        g_assert_cmpint(mark_of("web"), ==, INSTABILITY_FAILING);
+        world = (World){};
+        assert_mails(HOUR, "");
+
+        break_one_of_three();
+        assert_mails(15 * MINUTE, "");
+        assert_mails(3 * MINUTE, "UNSTABLE web");
+        g_assert_cmpstr(((const Message *) cluster.mails->pdata[0])->notice->alert_name, ==, "ops");
+        cluster_end();
+}
+
+/* The mark returns while its STABLE waits for the alert's hours. The tests begin at about 08:17 UTC. */
+static void test_stable_is_overtaken(void) {
+        begin_unstable(1);
+        edit("alert", "ops", "{'hours':'09:30 UTC','hours_for':'5h'}");
+        world = (World){};
+        assert_mails(20 * MINUTE, "");
+        g_assert_cmpint(mark_of("web"), ==, INSTABILITY_NONE);
+        break_one_of_three();
+        assert_mails(HOUR, "");
+        world = (World){};
+        assert_mails(11 * MINUTE, "STABLE web");
         cluster_end();
 }
 
@@ -292,18 +365,19 @@ static void test_one_host_times_out(void) {
 
 static void flap(unsigned times) {
         for (; times > 0; times--) {
-                fail_for(MINUTE);
+                fail_for(90 * SEC);
                 cluster_play(MINUTE);
         }
 }
 
+/* Each of these failures is an outage, so none is a drop. */
 static void test_flapping(void) {
         begin(3);
         edit("alert", "ops", "{'after':'0s'}");
         flap(10);
+        g_assert_cmpint(mark_of("web"), ==, INSTABILITY_NONE);
         cluster_play(2 * HOUR);
-        assert_mails_so_far("DOWN web; RECOVERED web; DOWN web; RECOVERED web; STABLE web");
-        assert_mail_says(3, "it is up but unstable");
+        assert_mails_so_far("DOWN web; RECOVERED web; DOWN web; RECOVERED web");
         cluster_end();
 }
 
@@ -312,26 +386,56 @@ static void test_flapping_after_unstable(void) {
         edit("alert", "ops", "{'after':'0s'}");
         flap(10);
         cluster_play(2 * HOUR);
-        assert_mails_so_far("UNSTABLE web; DOWN web; RECOVERED web; STABLE web");
+        assert_mails_so_far("UNSTABLE web; DOWN web; RECOVERED web; DOWN web; RECOVERED web; STABLE web");
         cluster_end();
 }
 
-/* If requests fail at random, some rounds fail too. */
-static void test_recovered_waits_while_failing(void) {
-        begin_unstable(3);
-        edit("alert", "ops", "{'after':'0s'}");
-        for (unsigned i = 0; i < 3; i++) {
-                fail_for(MINUTE);
-                break_one_of_three();
-                cluster_play(25 * MINUTE);
-        }
-        cluster_play(30 * MINUTE);
-        assert_mails_so_far("UNSTABLE web; DOWN web");
-        assert_mails(10 * MINUTE, "RECOVERED web");
-        assert_mail_says(0, "it is up but unstable");
+static void test_then_dies(void) {
+        for (unsigned times_out = 0; times_out < 2; times_out++) {
+                usec_t died;
 
-        fail_for(MINUTE);
-        assert_mails(20 * MINUTE, "RECOVERED web"); /* no request fails any more */
+                begin_unstable(1);
+                world = (World){ "web", .percent = 40, .times_out = times_out };
+                assert_mails(2 * HOUR, "");
+                g_assert_cmpuint(status_of("web")->down_end, ==, 0);
+
+                world.percent = 100;
+                died = cluster_now().realtime;
+                g_assert_cmpuint(time_until_state(CHECK_DOWN), <=, 75 * SEC);
+                g_assert_cmpuint(value_incident(cluster_value(), status_of("web")->check_id)->since, <=,
+                                died + 30 * SEC);
+                assert_mails(35 * SEC, "DOWN web");
+                cluster_end();
+        }
+}
+
+static void test_recovered_does_not_wait(void) {
+        begin_unstable(3);
+        for (unsigned i = 0; i < 3; i++) {
+                world = (World){ "web", .percent = 100 };
+                assert_mails(3 * MINUTE, "DOWN web");
+                break_one_of_three();
+                assert_mails(MINUTE, "RECOVERED web");
+                assert_mail_says(0, "it is up but unstable");
+                assert_mails(11 * MINUTE, "");
+        }
+        cluster_end();
+}
+
+static void test_outage_while_settling(void) {
+        usec_t until;
+
+        begin_unstable(1);
+        world = (World){};
+        assert_mails(7 * MINUTE, "");
+        until = status_of("web")->unstable_until;
+        world = (World){ "web", .percent = 100 };
+        assert_mails(20 * MINUTE, "DOWN web");
+        g_assert_cmpint(mark_of("web"), ==, INSTABILITY_SETTLING);
+        world = (World){};
+        cluster_play(4 * MINUTE);
+        assert_mails_so_far("DOWN web; RECOVERED web; STABLE web");
+        g_assert_cmpuint(status_of("web")->unstable_until, ==, until);
         cluster_end();
 }
 
@@ -340,33 +444,33 @@ static void test_unstable_after_recovered(void) {
         fail_for(2 * MINUTE);
         break_one_of_three();
         cluster_play(9 * MINUTE);
-        g_assert_cmpint(mark_of("web"), ==, INSTABILITY_FAILING);
-        assert_mails_so_far("DOWN web; RECOVERED web");
-        assert_mails(2 * MINUTE, "UNSTABLE web");
+        assert_mails_so_far("DOWN web; RECOVERED web; UNSTABLE web");
         cluster_end();
 }
 
 static void test_two_of_three_return(void) {
-        for (unsigned first = 0; first < 3; first++) {
-                begin(1);
-                fail_for(5 * MINUTE);
-                break_one_of_three();
-                n_requests = first;
-                assert_mails(10 * MINUTE, "RECOVERED web");
-                assert_mail_says(0, "it is up but unstable");
-                cluster_end();
-        }
+        for (unsigned n_servers = 2; n_servers <= 3; n_servers++)
+                for (unsigned first = 0; first < n_servers; first++) {
+                        begin(1);
+                        fail_for(5 * MINUTE);
+                        world = (World){ "web", .n_servers = n_servers };
+                        n_requests = first;
+                        cluster_play(10 * MINUTE);
+                        assert_mails_so_far("DOWN web; RECOVERED web; UNSTABLE web");
+                        cluster_end();
+                }
 }
 
 static void test_later_level_gets_no_stable(void) {
         begin_unstable(1);
         add_alert("boss", ",'after':'5m'");
         fail_for(10 * MINUTE);
-        assert_mails(MINUTE, "RECOVERED web");
-        g_assert_cmpstr(((const Message *) cluster.mails->pdata[0])->notice->alert_name, ==, "boss");
-        assert_mail_says(0, "it is up but unstable");
-        assert_mails(2 * HOUR, "RECOVERED web; STABLE web");
-        g_assert_cmpstr(((const Message *) cluster.mails->pdata[1])->notice->alert_name, ==, "ops");
+        assert_mails(MINUTE, "RECOVERED web; RECOVERED web");
+        FOREACH (const Message, mail, cluster.mails)
+                g_assert_cmpint(strstr(mail->body, "STABLE will follow") != NULL, ==,
+                                g_str_equal(mail->notice->alert_name, "ops"));
+        assert_mails(2 * HOUR, "STABLE web");
+        g_assert_cmpstr(((const Message *) cluster.mails->pdata[0])->notice->alert_name, ==, "ops");
         cluster_end();
 }
 
@@ -423,7 +527,6 @@ static void test_hours(void) {
         assert_mails(30 * MINUTE, "");
         world = (World){};
         assert_mails(50 * MINUTE, ""); /* the probes no longer fail when the hours begin */
-        g_assert_cmpint(mark_of("web"), ==, INSTABILITY_SETTLING);
         break_one_of_three();
         assert_mails(15 * MINUTE, "UNSTABLE web");
         cluster_end();
@@ -471,6 +574,7 @@ static void test_restarts(void) {
         cluster_play(55 * MINUTE);
         assert_mails_so_far("UNSTABLE web");
         assert_mails(10 * MINUTE, "STABLE web");
+        assert_mail_says(0, "it was unstable for 4");
         cluster_end();
 }
 
@@ -518,11 +622,16 @@ int main(int argc, char **argv) {
         g_test_add_func("/unstable/not/planned-work", test_planned_work);
         g_test_add_func("/unstable/not/one-poor-path", test_one_poor_path);
         g_test_add_func("/unstable/cause/dependency", test_dependency);
-        g_test_add_func("/unstable/cause/poor-uplink", test_poor_uplink);
-        g_test_add_func("/unstable/cause/one-host", test_one_host_times_out);
+        g_test_add_func("/unstable/true-period", test_true_period);
+        g_test_add_func("/unstable/cause/timeouts", test_lone_node_with_timeouts);
+        g_test_add_func("/unstable/quiet/many-checks", test_many_checks);
+        g_test_add_func("/unstable/quiet/delay-of-check", test_delay_of_check);
+        g_test_add_func("/unstable/quiet/stable-is-overtaken", test_stable_is_overtaken);
+        g_test_add_func("/unstable/outage/then-dies", test_then_dies);
+        g_test_add_func("/unstable/outage/while-settling", test_outage_while_settling);
         g_test_add_func("/unstable/outage/flapping", test_flapping);
         g_test_add_func("/unstable/outage/flapping-later", test_flapping_after_unstable);
-        g_test_add_func("/unstable/outage/still-failing", test_recovered_waits_while_failing);
+        g_test_add_func("/unstable/outage/still-failing", test_recovered_does_not_wait);
         g_test_add_func("/unstable/outage/after-recovered", test_unstable_after_recovered);
         g_test_add_func("/unstable/outage/later-level", test_later_level_gets_no_stable);
         g_test_add_func("/unstable/settings/off", test_off);

@@ -10,42 +10,64 @@ static usec_t now, interval;
 static Recent *begin(void) {
         now = USEC_PER_HOUR;
         interval = INTERVAL;
-        return recent_new(now);
+        return recent_new(CALM, now);
 }
 
-/* "." is a good probe, "-" an abstention, "w" a failure in a window, "t" a timeout, and any other letter a
- * failure with that reason. */
+/* "." is a good probe, "-" an abstention, "w" a failure in a window, and any other letter a failure with
+ * that reason. "," and "X" are a good and a failed probe while the check is down. */
 static void play(Recent *recent, const char *probes, unsigned times) {
         for (; times > 0; times--)
                 for (const char *p = probes; *p; p++) {
                         Observation observation = { .result = OBSERVATION_FAILED,
                                 .detail = (char[]){ *p, '\0' } };
-                        FailureFlags flags = 0;
+                        RecentFlags flags = *p == 'w' ? RECENT_EXCUSED : 0;
 
-                        if (*p == '.' || *p == '-')
-                                observation.result = *p == '.' ? OBSERVATION_OK : OBSERVATION_ABSTAINED;
-                        if (*p == 'w' || *p == 't')
-                                flags = *p == 'w' ? FAILURE_EXCUSED : FAILURE_TIMEOUT;
+                        if (*p == '.' || *p == ',' || *p == '-')
+                                observation.result = *p == '-' ? OBSERVATION_ABSTAINED : OBSERVATION_OK;
+                        if (*p == ',' || *p == 'X')
+                                flags = RECENT_DOWN;
                         now += interval;
-                        (void) recent_add(recent, &observation, flags, now);
+                        recent_add(recent, &observation, flags, now);
                 }
 }
 
-static bool is_unstable_after(const char *probes, unsigned times) {
+static TrackRecord track_after(const char *probes, unsigned times) {
         _cleanup_(recent_freep) Recent *recent = begin();
 
         play(recent, probes, times);
-        return recent_is_unstable(recent, now);
+        play(recent, ".", 1);
+        return recent_track(recent, now);
+}
+
+static unsigned probes_until_steady(Recent *recent) {
+        unsigned n = 0;
+
+        for (; !recent_track(recent, now).is_steady; n++)
+                play(recent, ".", 1);
+        return n;
 }
 
 static void test_drops(void) {
-        g_assert_false(is_unstable_after("..x", 4));
-        g_assert_true(is_unstable_after("..x", 5));
-        g_assert_true(is_unstable_after(".-x-", 5));
-        g_assert_false(is_unstable_after(".xxxxxxxxx", 4));
-        g_assert_false(is_unstable_after("x-", 20));
-        g_assert_false(is_unstable_after("x.", 5)); /* the first failure follows no good probe */
-        g_assert_false(is_unstable_after("..w", 10));
+        g_assert_false(track_after("..x", 4).is_unstable);
+        g_assert_true(track_after("..x", 5).is_unstable);
+        g_assert_true(track_after(".-x-", 5).is_unstable);
+        g_assert_false(track_after(".xxxxxxxxx", 4).is_unstable);
+        g_assert_false(track_after("x-", 20).is_unstable);
+        g_assert_false(track_after("x.", 5).is_unstable); /* the first failure follows no good probe */
+        g_assert_false(track_after("..w", 10).is_unstable);
+        g_assert_false(track_after(".xxx,,", 10).is_unstable); /* outages */
+        g_assert_true(track_after(",XX", 5).is_unstable);      /* it is down, but answers now and then */
+}
+
+static void test_blips(void) {
+        g_assert_false(track_after(".x", 1).is_erratic);
+        g_assert_true(track_after(".x", 2).is_erratic);
+        g_assert_true(track_after(".xx", 2).is_erratic);
+        g_assert_false(track_after(".xxx", 4).is_erratic);
+        g_assert_false(track_after(".xx,", 4).is_erratic); /* this node has seen only the rounds */
+        g_assert_false(track_after(".w", 4).is_erratic);
+        g_assert_true(track_after(".....................x", 2).is_erratic);
+        g_assert_false(track_after("......................x", 2).is_erratic);
 }
 
 static void test_window(void) {
@@ -55,9 +77,9 @@ static void test_window(void) {
         play(recent, ".x", 5);
         play(recent, ".", UNSTABLE_WINDOW - 9);
         play(recent, "-", 100);
-        g_assert_true(recent_is_unstable(recent, now));
+        g_assert_true(recent_track(recent, now).is_unstable);
         play(recent, ".", 1);
-        g_assert_false(recent_is_unstable(recent, now));
+        g_assert_false(recent_track(recent, now).is_unstable);
 }
 
 static void test_counts(void) {
@@ -69,7 +91,6 @@ static void test_counts(void) {
         g_assert_cmpuint(counts.probes, ==, 7);
         g_assert_cmpuint(counts.failed, ==, 4);
         g_assert_cmpuint(counts.drops, ==, 2);
-        g_assert_cmpuint(counts.timeouts, ==, 1);
         play(recent, "x-", 300);
         g_assert_cmpuint(recent_count(recent).probes, ==, UNSTABLE_WINDOW);
         g_assert_cmpuint(recent_count(recent).drops, ==, 0);
@@ -79,58 +100,97 @@ static void test_old_drops(void) {
         _cleanup_(recent_freep) Recent *recent = begin();
 
         interval = USEC_PER_HOUR;
-        play(recent, ".....x", 6);
-        g_assert_false(recent_is_unstable(recent, now));
+        play(recent, "....x.", 6);
+        g_assert_false(recent_track(recent, now).is_unstable);
+        play(recent, "x.", 1);
+        g_assert_true(recent_track(recent, now).is_unstable);
+        g_assert_false(recent_track(recent, now + 4 * USEC_PER_HOUR).is_unstable);
+}
+
+static void test_times(void) {
+        _cleanup_(recent_freep) Recent *recent = begin();
+
         play(recent, ".x", 1);
-        g_assert_true(recent_is_unstable(recent, now));
-        g_assert_false(recent_is_unstable(recent, now + 4 * USEC_PER_HOUR));
+        play(recent, ".", UNSTABLE_WINDOW);
+        play(recent, "xx..", 30);
+        g_assert_cmpuint(recent_track(recent, now).drops_for, ==, 119 * INTERVAL);
+        g_assert_cmpuint(recent_track(recent, now).calm_for, ==, 2 * INTERVAL);
 }
 
 static void test_calm(void) {
         _cleanup_(recent_freep) Recent *recent = begin();
 
-        play(recent, ".", QUIET_PROBES - 1);
-        g_assert_false(recent_is_calm(recent, now));
+        play(recent, ".", STEADY_PROBES / 2 - 1);
+        g_assert_false(recent_track(recent, now).is_calm);
         play(recent, ".", 1);
-        g_assert_true(recent_is_calm(recent, now));
-        play(recent, ".w", 1);
-        g_assert_false(recent_is_calm(recent, now));
-        play(recent, ".x", 5);
-        play(recent, ".", QUIET_PROBES);
-        g_assert_false(recent_is_calm(recent, now));
+        g_assert_true(recent_track(recent, now).is_calm);
+        g_assert_false(recent_track(recent, now).has_failed);
+        play(recent, "w.", 1);
+        g_assert_false(recent_track(recent, now).is_calm);
 
-        interval = USEC_PER_HOUR;
-        play(recent, ".x", 5);
-        play(recent, ".", QUIET_PROBES - 1);
-        g_assert_true(recent_is_unstable(recent, now));
+        play(recent, "...x", 8);
+        play(recent, ".", 14);
+        g_assert_true(recent_track(recent, now).is_unstable);
         play(recent, ".", 1);
-        g_assert_false(recent_is_unstable(recent, now));
-        g_assert_true(recent_is_calm(recent, now));
+        g_assert_false(recent_track(recent, now).is_unstable);
+        g_assert_true(recent_track(recent, now).is_calm);
 }
 
 static void test_steady(void) {
+        static const struct {
+                const char *probes;
+                unsigned times, needed;
+        } cases[] = {
+                { ".-", 1, STEADY_PROBES - 1 },
+                { ".x", 4, STEADY_PROBES }, /* too few gaps */
+                { ".x", 30, STEADY_PROBES_MIN },
+                { "...xxx", 30, 30 },
+                { ".......x", 30, 70 },
+                { "....................x", 30, STEADY_PROBES },
+        };
+
+        for (size_t i = 0; i < G_N_ELEMENTS(cases); i++) {
+                _cleanup_(recent_freep) Recent *recent = begin();
+
+                g_assert_false(recent_track(recent, now + 2 * USEC_PER_DAY).is_steady);
+                play(recent, cases[i].probes, cases[i].times);
+                g_assert_cmpuint(probes_until_steady(recent), ==, cases[i].needed);
+        }
+}
+
+static void test_steady_by_time(void) {
         _cleanup_(recent_freep) Recent *recent = begin();
 
-        g_assert_false(recent_is_steady(recent, CALM, now + 2 * USEC_PER_DAY));
-        play(recent, ".-", STEADY_PROBES - 1);
-        g_assert_false(recent_is_steady(recent, CALM, now));
-        play(recent, ".", 1);
-        g_assert_true(recent_is_steady(recent, CALM, now));
-        play(recent, "w", 1);
-        g_assert_false(recent_is_steady(recent, CALM, now + 2 * USEC_PER_DAY));
-
         interval = USEC_PER_SEC;
-        play(recent, ".", 599);
-        g_assert_false(recent_is_steady(recent, CALM, now));
-        play(recent, ".", 1);
-        g_assert_true(recent_is_steady(recent, CALM, now));
-
+        play(recent, ".x", 10);
+        g_assert_cmpuint(probes_until_steady(recent), ==, CALM / USEC_PER_SEC);
         interval = USEC_PER_HOUR;
         play(recent, "x", 1);
-        play(recent, ".", 23);
-        g_assert_false(recent_is_steady(recent, CALM, now));
-        play(recent, ".", 1);
-        g_assert_true(recent_is_steady(recent, CALM, now));
+        g_assert_false(recent_track(recent, now + 2 * USEC_PER_DAY).is_steady);
+        g_assert_cmpuint(probes_until_steady(recent), ==, 24);
+}
+
+static void test_steady_forgets(void) {
+        _cleanup_(recent_freep) Recent *recent = begin();
+
+        play(recent, ".x", 10);
+        (void) probes_until_steady(recent);
+        play(recent, "x.", 1);
+        g_assert_false(recent_track(recent, now).is_unstable);
+        g_assert_false(recent_track(recent, now).is_erratic);
+}
+
+static void test_outage_counts_for_nothing(void) {
+        _cleanup_(recent_freep) Recent *recent = begin();
+
+        play(recent, "...x", 30);
+        play(recent, ".", 20);
+        play(recent, "x", 21);
+        play(recent, "X", 50);
+        g_assert_true(recent_track(recent, now).is_calm);
+        play(recent, ",", 1);
+        g_assert_cmpuint(recent_track(recent, now).calm_for, ==, 92 * INTERVAL);
+        g_assert_cmpuint(probes_until_steady(recent), ==, 9);
 }
 
 static void test_reason(void) {
@@ -157,7 +217,7 @@ static void test_list(void) {
 
         for (size_t i = 0; i < G_N_ELEMENTS(made); i++, total += total / 4) { /* up to a minute */
                 made[i] = (Observation){ .result = (ObservationResult) (i % 3), .total = total };
-                (void) recent_add(recent, &made[i], /* flags= */ 0, now);
+                recent_add(recent, &made[i], /* flags= */ 0, now);
         }
         list = recent_list(recent);
         g_assert_cmpuint(list->len, ==, RECENT_PROBES_MAX);
@@ -191,6 +251,11 @@ int main(int argc, char **argv) {
         g_test_add_func("/recent/old-drops", test_old_drops);
         g_test_add_func("/recent/calm", test_calm);
         g_test_add_func("/recent/steady", test_steady);
+        g_test_add_func("/recent/steady-by-time", test_steady_by_time);
+        g_test_add_func("/recent/steady-forgets", test_steady_forgets);
+        g_test_add_func("/recent/outage", test_outage_counts_for_nothing);
+        g_test_add_func("/recent/blips", test_blips);
+        g_test_add_func("/recent/times", test_times);
         g_test_add_func("/recent/reason", test_reason);
         g_test_add_func("/recent/list", test_list);
         g_test_add_func("/recent/list-has-reasons", test_list_has_reasons);
