@@ -47,7 +47,9 @@ async function read() {
     if (!lists)
         return null;
     const [summary, alerts] = lists;
-    const hasQuorum = node.Quorum && (await readProperties()).Quorum; // it may have been lost in between
+    // The quorum may be lost or regained between any two calls, and the overview is the source of the headline.
+    const hasQuorum = node.Quorum && !overview.problems.some(({ kind }) => kind === "no-quorum") &&
+        (await readProperties()).Quorum;
     return { phase: "ready", cluster: { overview, summary, summaries, alerts, node, hasQuorum } };
 }
 

@@ -220,11 +220,14 @@ class CockpitPage(Browser):
     def buttons(self):
         return self.run("return [...scope.querySelectorAll('main button:not(.chip)')].map(button => button.innerText)")
 
-    def has_green(self):
-        return self.run(r"""
+    def has_green(self, headline=""):
+        """At a moment at which the headline has that text. The page may draw a newer reading between two calls."""
+        return self.until(r"""
             const isGreen = color => {
                 const [red, green, blue] = color.match(/\d+/g).map(Number);
                 return green > Math.max(red, blue) + 20;
             };
-            return [...document.querySelectorAll("header *, main *")].map(element => window.getComputedStyle(element))
-                .some(style => isGreen(style.color) || isGreen(style.backgroundColor));""")
+            const styles = [...document.querySelectorAll("header *, main *")].map(one => window.getComputedStyle(one));
+            return (document.querySelector("h1")?.innerText ?? "").includes(headline) &&
+                { found: styles.some(style => isGreen(style.color) || isGreen(style.backgroundColor)) };""",
+                          headline=headline)["found"]

@@ -459,11 +459,21 @@ def test_nothing_is_green_without_a_quorum_a_connection_or_a_daemon():
         world.hosts.testbed("resume", node.name)
     wait_for("green again", page.has_green, 90)
 
+    # The pause also costs the quorum for a moment, and the page may still show that.
+    wait_for("both have a quorum", lambda: node.status()["quorum"] and other.status()["quorum"], 60)
     other.power_off()
-    page.sees("no quorum", "h1")
+    wait_for("the quorum is lost", lambda: not node.status()["quorum"], 60)
     for path in ("checks/shop", "nodes", "checks"):
         page.go(path)
-        assert not page.has_green(), path
+        assert not page.has_green("no quorum"), path
+
+    # As if the quorum were lost only between two calls: the properties have it, and the summary does not.
+    page.run("""const parse = window.realParse = window.JSON.parse;
+        window.nForged = 0;
+        window.JSON.parse = text => parse(text, (key, value) => key == "Quorum" ? { v: !!++window.nForged } : value)""")
+    page.until("return window.nForged > 4")  # a reading asks twice
+    assert not page.has_green("no quorum")
+    page.run("window.JSON.parse = window.realParse")
 
     # Each change of the address makes the page call the daemon, also while that stops.
     page.run("""let n = 0;
