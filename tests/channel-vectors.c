@@ -7,6 +7,7 @@
 
 #include "base/list.h"
 #include "config/settings.h"
+#include "model/to-phrase.h"
 #include "senders/webhook-answer.h"
 #include "wire/codec.h"
 #include "wording/message.h"
@@ -97,13 +98,15 @@ static JsonNode *run_answer(const Alert *alert, JsonObject *answer) {
         _cleanup_(diagnostic_freep) Diagnostic *fault = NULL;
         g_autofree char *reason = NULL;
         AttemptResult result;
+        _cleanup_(reason_freep) Reason *judged = NULL;
         JsonObject *made;
         usec_t wait;
 
         if (http_request_new(alert, "", /* message= */ NULL, &request, &fault) < 0)
                 return failure(NULL, fault);
         result = webhook_judge(request, &head, body, strlen(body),
-                        date ? (usec_t) curl_getdate(date, NULL) * USEC_PER_SEC : 0, &wait, &reason);
+                        date ? (usec_t) curl_getdate(date, NULL) * USEC_PER_SEC : 0, &wait, &judged);
+        reason = reason_to_phrase(judged);
         made = json_object_new();
         json_object_set_string_member(made, "outcome",
                         result == ATTEMPT_DELIVERED ? "delivered"

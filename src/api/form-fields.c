@@ -90,21 +90,6 @@ static char *help_of(const Field *field, const char *help) {
         }
 }
 
-/* For a field of a preset: "api_url" becomes "API URL". */
-static char *label_of(const Field *field) {
-        static const char *const spellings[] = { "API", "ID", "SID", "URL" };
-        g_auto(GStrv) words = g_strsplit_set(field->option ?: field->alias ?: field->name, "-_", -1);
-        char *label;
-
-        for (char **word = words; *word; word++)
-                for (size_t i = 0; i < G_N_ELEMENTS(spellings); i++)
-                        if (g_ascii_strcasecmp(*word, spellings[i]) == 0)
-                                (void) g_strlcpy(*word, spellings[i], strlen(*word) + 1);
-        label = g_strjoinv(" ", words);
-        *label = g_ascii_toupper(*label);
-        return label;
-}
-
 static const char *referent_of(const Field *field) {
         if (field->flags & FIELD_ALERTS)
                 return "alerts";
@@ -127,7 +112,7 @@ static FormField *describe_field(const Field *field, const FormWords *words) {
 
         *row = (FormField){
                 .name = g_strdup(field->name),
-                .label = words->label ? g_strdup(words->label) : label_of(field),
+                .label = words->label ? g_strdup(words->label) : form_label(/* type= */ NULL, field->option ?: field->alias ?: field->name),
                 .section = g_strdup(words->section),
                 .input = g_strdup(input_names[form_field_input(field)]),
                 .help = referent_of(field) ? g_strdup(help) : help_of(field, help),

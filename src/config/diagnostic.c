@@ -53,12 +53,12 @@ typedef struct Naming {
 static void naming_add_field(Naming *naming, const ObjectType *type, const char *mention) {
         g_auto(GStrv) parts = g_strsplit(mention, "=", 2);
         const char *key = parts[0], *value = parts[1];
-        g_autofree char *option = NULL;
+        g_autofree char *label = form_label(type, key), *option = NULL;
 
         assert(object_field(type, key));
 
         g_string_append(naming->text, key);
-        g_string_append_printf(naming->fact, "\"%s\"", form_label(type, key));
+        g_string_append_printf(naming->fact, "\"%s\"", label);
         if (!value)
                 return;
 

@@ -227,6 +227,7 @@ void survey_paste(Survey *survey, const char *noun, const char *id, const char *
         g_autofree char *claim = paste.text,
                         *text = claim ? g_strconcat(claim, " in ", paste.field, NULL) : NULL;
         const ObjectType *type = g_str_equal(noun, "check") ? &check_type : &alert_type;
+        g_autofree char *label = claim ? form_label(type, paste.field) : NULL;
         ConfigWarning *warning;
 
         if (!text || !survey_is_new(survey, WARNING_PASTED, id, text))
@@ -234,8 +235,7 @@ void survey_paste(Survey *survey, const char *noun, const char *id, const char *
         warning = survey_report(survey, WARNING_PASTED, noun, name, "%s %s %s", noun, name, text);
         warning_set_field(warning, paste.field);
         if (warning)
-                warning->form_fact = g_strdup_printf(
-                                "%s %s %s in \"%s\"", noun, name, claim, form_label(type, paste.field));
+                warning->form_fact = g_strdup_printf("%s %s %s in \"%s\"", noun, name, claim, label);
 }
 
 void survey_tags(Survey *survey, const char *noun, const char *id, const char *name, char *const *tags) {

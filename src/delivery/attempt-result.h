@@ -31,6 +31,7 @@ typedef struct AttemptOutcome {
         bool may_have_arrived;   /* although it was redirected; so it is sent only a few times */
         bool skipped;       /* delivered, but the service takes no such event. So it may still be failing. */
         const char *answer; /* secrets removed; cut at DETAIL_MAX_BYTES */
+        const struct Reason *reason; /* of a failure, as in model/answer-reason.h; may be NULL */
 } AttemptOutcome;
 
 typedef struct FinishedAttempt {

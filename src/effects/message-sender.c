@@ -3,6 +3,7 @@
 
 #include <assert.h>
 
+#include "model/reason.h"
 #include "node/credentials.h"
 #include "senders/sender.h"
 
@@ -89,7 +90,8 @@ void message_sender_start(MessageSender *sender, const CoreEffect *effect) {
                                 may_send, on_sent, delivery, &delivery->sending);
         if (r < 0)
                 finish(delivery, &(AttemptOutcome){ .result = ATTEMPT_UNREACHED,
-                                                 .answer = error ?: g_strerror(-r) });
+                                                 .answer = error ?: g_strerror(-r),
+                                                 .reason = &(Reason){ .fault = FAULT_NODE } });
 }
 
 void message_sender_cancel(MessageSender *sender, uint64_t number) {

@@ -2,6 +2,8 @@
 
 #include "model/form-words.h"
 
+#include <string.h>
+
 #include "model/check.h"
 
 #define ANSWER "Expected answer"
@@ -125,9 +127,23 @@ const FormWords *form_words_of(const ObjectType *type) {
         return type == &check_type ? check_words : alert_words;
 }
 
-const char *form_label(const ObjectType *type, const char *field) {
-        for (const FormWords *words = form_words_of(type); words->name; words++)
+static char *label_from_name(const char *name) {
+        static const char *const spellings[] = { "API", "ID", "SID", "URL" };
+        g_auto(GStrv) words = g_strsplit_set(name, "-_", -1);
+        char *label;
+
+        for (char **word = words; *word; word++)
+                for (size_t i = 0; i < G_N_ELEMENTS(spellings); i++)
+                        if (g_ascii_strcasecmp(*word, spellings[i]) == 0)
+                                (void) g_strlcpy(*word, spellings[i], strlen(*word) + 1);
+        label = g_strjoinv(" ", words);
+        *label = g_ascii_toupper(*label);
+        return label;
+}
+
+char *form_label(const ObjectType *type, const char *field) {
+        for (const FormWords *words = type ? form_words_of(type) : NULL; words && words->name; words++)
                 if (words->label && g_str_equal(words->name, field))
-                        return words->label;
-        return field;
+                        return g_strdup(words->label);
+        return label_from_name(field);
 }

@@ -21,6 +21,6 @@ typedef struct FormWords {
 const FormWords *form_words_of(const ObjectType *type);
 #define FORM_PRESET_FIELDS "*"
 
-/* "Mail server" for smtp_host. A field without a row, such as that of a preset, has its name as its
- * label. */
-const char *form_label(const ObjectType *type, const char *field);
+/* "Mail server" for smtp_host. A field without a row, such as that of a preset, gets a label from its name:
+ * "API URL" for api_url. type may be NULL. The caller frees the result. */
+char *form_label(const ObjectType *type, const char *field);

@@ -119,3 +119,52 @@ GPtrArray *reasons_of_detail(const GPtrArray *reasons, const char *detail, Check
 
         return g_str_equal(made, detail ?: "") ? reasons_copy(reasons) : reasons_from_phrase(detail, kind);
 }
+
+/* ---- answers of senders ---- */
+
+typedef struct AnswerPhrase {
+        const char *phrase;
+        Reason reason;
+} AnswerPhrase;
+
+/* In each table, the first phrase that an answer contains counts. */
+static const AnswerPhrase mail_answers[] = {
+        { "--smtp-implicit-tls", { .fault = FAULT_SERVICE, .field = "smtp_implicit_tls" } },
+        { "--smtp-port", { .fault = FAULT_SETTINGS, .field = "smtp_port" } },
+        { "--oauth-secret", { REASON_TOKEN_REFUSED, .field = "oauth_secret" } },
+        { "--oauth-url", { REASON_TOKEN_REFUSED, .field = "oauth_url" } },
+        { "no OAuth token", { REASON_OTHER } }, /* what follows is not about the mail server */
+        { "OAuth token", { REASON_LOGIN_REFUSED, .field = "oauth_scope" } },
+        { "authentication failed: 535", { REASON_LOGIN_REFUSED, .field = "smtp_password" } },
+        { "530 ", { REASON_LOGIN_REFUSED, .field = "smtp_user" } },
+        {},
+};
+
+static const AnswerPhrase webhook_answers[] = {
+        { "status 401", { REASON_HTTP_STATUS, FAULT_SETTINGS, .status = 401 } },
+        { "status 403", { REASON_HTTP_STATUS, FAULT_SETTINGS, .status = 403 } },
+        { "status 404", { REASON_HTTP_STATUS, FAULT_SETTINGS, .status = 404 } },
+        { "redirects are not followed", { REASON_REDIRECTED } },
+        {},
+};
+
+static const AnswerPhrase connection_answers[] = {
+        { "no such host", { REASON_NO_SUCH_HOST, FAULT_SERVICE } },
+        { "is not valid for", { REASON_BAD_CERTIFICATE, .subject = "the host" } },
+        { "connection refused", { REASON_CONNECTION_REFUSED, FAULT_SERVICE } },
+        {},
+};
+
+static const Reason *find_answer(const AnswerPhrase *table, const char *answer) {
+        for (; table->phrase; table++)
+                if (strstr(answer, table->phrase))
+                        return &table->reason;
+        return NULL;
+}
+
+Reason *reason_from_answer(const char *answer, bool is_mail) {
+        const Reason *found = find_answer(is_mail ? mail_answers : webhook_answers, answer)
+                                              ?: find_answer(connection_answers, answer);
+
+        return found ? reason_copy(found) : reason_new();
+}

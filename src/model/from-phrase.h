@@ -20,3 +20,8 @@ GPtrArray *reasons_from_phrase(const char *detail, CheckKind kind);
 /* A copy of the reasons that came with a detail. They count only if they give that detail, because an older
  * master replaces a detail and keeps the fields that it does not know. Otherwise reasons_from_phrase(). */
 GPtrArray *reasons_of_detail(const GPtrArray *reasons, const char *detail, CheckKind kind);
+
+/* ---- answers of senders ---- */
+
+/* The kind, fault, status and field of a failed attempt. model/answer-reason.h completes them. */
+Reason *reason_from_answer(const char *answer, bool is_mail);

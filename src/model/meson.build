@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 room_sources = files(
         'alert.c',
+        'answer-reason.c',
         'availability.c',
         'beat.c',
         'check.c',

@@ -38,6 +38,11 @@ DECLARE_STRTAB(fault, Fault);
         X(REASON_WRONG_ANSWER, "wrong-answer", FAULT_TARGET)                                                \
         X(REASON_TOO_SLOW, "too-slow", FAULT_TARGET)                                                        \
         X(REASON_REDIRECTED, "redirected", FAULT_SETTINGS)                                                  \
+        /* logins and mails */                                                                              \
+        X(REASON_NO_TOKEN, "no-token", FAULT_SERVICE)                                                       \
+        X(REASON_TOKEN_REFUSED, "token-refused", FAULT_SETTINGS)                                            \
+        X(REASON_LOGIN_REFUSED, "login-refused", FAULT_SETTINGS)                                            \
+        X(REASON_MAIL_STATUS, "mail-status", FAULT_UNKNOWN)                                                 \
         /* plug-ins, units and jobs */                                                                      \
         X(REASON_PLUGIN_FAILED, "plugin-failed", FAULT_TARGET)                                              \
         X(REASON_UNIT_FAILED, "unit-failed", FAULT_TARGET)                                                  \
@@ -80,10 +85,11 @@ typedef struct Reason {
         char *text;
         char *addition; /* circumstances, with their punctuation: " (after a redirect to https://b)" */
         char *quote; /* a job's output, a server's reply: never searched or filtered, and always escaped */
-        char *hint;  /* advice that only a reader with a shell gets: "use --ip" */
+        /* advice that only a reader with a shell gets: "use --ip"; it may begin with ". " etc. */
+        char *hint;
 
         /* Values. Each kind has few of them. */
-        uint64_t status;   /* of HTTP, or an exit status */
+        uint64_t status;   /* of HTTP or SMTP, or an exit status */
         usec_t limit;      /* that was exceeded */
         char *subject;     /* what the sentence names: a scheduled run, an origin, nodes */
         char *field;       /* the setting that is at fault, as in JSON: "smtp_port" */

@@ -84,7 +84,8 @@ char *reason_to_phrase(const Reason *reason) {
         if (text_is_set(reason->quote))
                 append_quote(sentence, reason);
         if (text_is_set(reason->hint))
-                g_string_append_printf(sentence, "; %s", reason->hint);
+                g_string_append_printf(
+                                sentence, "%s%s", strchr(".,:", *reason->hint) ? "" : "; ", reason->hint);
         return text_clean(sentence->str, DETAIL_MAX_BYTES);
 }
 

@@ -100,7 +100,7 @@ static Trust verify_by_text(const char *ca, const ServerChain *chain, time_t now
         g_autoptr(GPtrArray) anchors = anchor_list_new(ca);
 
         if (!anchors)
-                return (Trust){ TRUST_UNABLE, g_strdup("cannot read the CA certificates of --ca") };
+                return (Trust){ TRUST_UNABLE, g_strdup("cannot read the configured CA certificates") };
         return chain_verify(chain, anchors, now);
 }
 
@@ -133,17 +133,6 @@ Trust authorities_trust(Authorities *authorities, const char *ca, const TlsPeer 
                 name[strlen(name) - 1] = 0;
 
         return authorities_trust_chain(authorities, ca, &chain, time(NULL));
-}
-
-TrustResult authorities_verify(Authorities *authorities, const char *ca, const TlsPeer *peer,
-                const char *host, char **reterr_text) {
-        _cleanup_(trust_clear) Trust trust = authorities_trust(authorities, ca, peer, host);
-
-        assert(reterr_text);
-
-        if (trust.problem)
-                *reterr_text = TAKE_PTR(trust.problem);
-        return trust.result;
 }
 
 Trust tls_peer_trust_blindly(const TlsPeer *peer) {

@@ -4,7 +4,7 @@
 /* The trusted CA certificates, cached until the file changes. Each verification looks for a change.
  *
  * libcurl reads the bundle for each connection, which costs ten times the handshake. So
- * libcurl's verification is off, and callers must call authorities_verify() before they send anything. */
+ * libcurl's verification is off, and callers must call authorities_trust() before they send anything. */
 
 #include <gnutls/gnutls.h>
 
@@ -29,10 +29,7 @@ void authorities_reload(Authorities *authorities);
 unsigned authorities_count(Authorities *authorities, const char **ret_file);
 
 /* host: name or numeric address that the certificate has to be for. ca: if it is set, PEM that replaces
- * the file. reterr_text: what is wrong, caller frees. */
-TrustResult authorities_verify(Authorities *authorities, const char *ca, const TlsPeer *peer,
-                const char *host, char **reterr_text);
-/* The same, with the end of the verified chain. Release the result with trust_clear(). */
+ * the file. Release the result with trust_clear(). */
 Trust authorities_trust(Authorities *authorities, const char *ca, const TlsPeer *peer, const char *host);
 Trust authorities_trust_chain(
                 Authorities *authorities, const char *ca, const ServerChain *chain, time_t now);

@@ -436,7 +436,8 @@ Trust chain_verify(const ServerChain *chain, GPtrArray *anchors, time_t now) {
                                                  g_strdup("TLS: the server sent no readable certificate") };
         search.is_named = is_valid_for(search.sent[0], chain->host);
         if (!search.is_named && !chain_may_name_host(search.sent[0], chain->host))
-                return (Trust){ TRUST_BAD, wrong_name(search.sent[0], chain->host) };
+                return (Trust){ TRUST_BAD, wrong_name(search.sent[0], chain->host),
+                        .is_for_other_host = true };
 
         search.is_incomplete = n_sent > CHAIN_CERTIFICATES_MAX;
         for (unsigned i = 1; i < MIN(n_sent, CHAIN_CERTIFICATES_MAX); i++)

@@ -25,8 +25,9 @@ typedef struct Trust {
         /* With TRUST_GOOD and TRUST_EXPIRED: the earliest end in the path, as CLOCK_REALTIME. Of several
          * paths, the one that lasts longest counts. */
         usec_t end;
-        usec_t lifetime; /* of the certificate that ends then */
-        char *end_name;  /* of the CA that ends then; NULL: the server's own certificate does */
+        usec_t lifetime;        /* of the certificate that ends then */
+        char *end_name;         /* of the CA that ends then; NULL: the server's own certificate does */
+        bool is_for_other_host; /* with TRUST_BAD */
 } Trust;
 
 void trust_clear(Trust *trust);

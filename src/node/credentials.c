@@ -44,7 +44,8 @@ static int resolve(Alert *alert, const Alert *original, char **text, char **rete
         r = alert_bind(alert, original, /* presets= */ NULL, &diagnostic);
         if (r >= 0)
                 r = alert_validate(alert, &diagnostic);
-        return r < 0 ? FAIL(r, reterr_text, "the credential \"%s\": %s", name, diagnostic->text) : 0;
+        return r < 0 ? FAIL(r, reterr_text, "the credential \"%s\": %s", name, diagnostic_fact(diagnostic))
+                     : 0;
 }
 
 int credentials_resolve(const Alert *alert, Alert **ret, char **reterr_text) {

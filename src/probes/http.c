@@ -10,6 +10,7 @@
 #include "base/text.h"
 #include "config/condition.h"
 #include "model/phrases.h"
+#include "model/to-phrase.h"
 #include "net/clock.h"
 #include "net/curl-loop.h"
 #include "net/http-url.h"
@@ -52,7 +53,7 @@ typedef struct Http {
 
         TokenWait *token_wait;
         bool has_waited_for_token, has_renewed_token;
-        char *token_outage; /* why the request goes without its token; NULL: it does not */
+        Reason *token_outage; /* why the request goes without its token; NULL: it does not */
 
         Route *route;
         Transfer *transfer;
@@ -219,9 +220,11 @@ static TokenClient token_client_of(const Probe *probe) {
 }
 
 /* That says nothing about the target. Frees http. */
-static void end_without_token(Http *http, const char *problem) {
+static void end_without_token(Http *http, const Reason *problem) {
+        g_autofree char *detail = reason_to_phrase(problem);
+
         http->probe->has_reached = false;
-        probe_finish(http->probe, OBSERVATION_ABSTAINED, problem);
+        probe_finish(http->probe, OBSERVATION_ABSTAINED, detail);
 }
 
 static void use_token(Http *http, const char *token) {
@@ -247,7 +250,7 @@ static void get_token(Http *http, const char *rejected) {
         const TokenClient client = token_client_of(http->probe);
         /* A trial is to show whether the secret still works. */
         const char *kept = http->probe->is_trial ? NULL : tokens_find_and_renew(tokens, &client);
-        const char *refusal = http->probe->is_trial ? NULL : tokens_refusal(tokens, &client);
+        const Reason *refusal = http->probe->is_trial ? NULL : tokens_refusal(tokens, &client);
 
         if (kept && g_strcmp0(kept, rejected) != 0)
                 use_token(http, kept);
@@ -255,7 +258,7 @@ static void get_token(Http *http, const char *rejected) {
                 http->probe->spares_target = true;
                 end_without_token(http, refusal);
         } else if (tokens_fetch(tokens, &client, on_token, http, &http->token_wait) < 0)
-                end_without_token(http, TOKEN_PROBLEM "cannot start the request");
+                end_without_token(http, REASON_OF_TOKEN(FAULT_NODE, "cannot start the request"));
 }
 
 /* May free http. The token server and the target often fail together, as behind one proxy. So while that
@@ -266,7 +269,7 @@ static void ask_with_oauth(Http *http) {
         const TokenClient client = token_client_of(http->probe);
 
         if (!http->probe->is_trial && !tokens_find_and_renew(tokens, &client))
-                http->token_outage = g_strdup(tokens_outage_and_retry(tokens, &client));
+                http->token_outage = reason_copy(tokens_outage_and_retry(tokens, &client));
         if (!http->token_outage)
                 return get_token(http, /* rejected= */ NULL);
         http->probe->spares_target = tokens_refusal(tokens, &client);
@@ -762,7 +765,8 @@ static void http_expired(Probe *probe) {
         Http *http = probe->work;
 
         if (http->token_wait)
-                return end_without_token(http, TOKEN_PROBLEM "the token server does not answer");
+                return end_without_token(
+                                http, REASON_OF_TOKEN(FAULT_SERVICE, "the token server does not answer"));
         if (http->route && !route_awaits_tunnel(http->route))
                 return route_expire(http->route, on_dial_expired);
         time_out(http);
@@ -833,7 +837,7 @@ static void http_cancel(Probe *probe) {
         g_free(http->origin);
         g_free(http->server_name);
         g_free(http->server);
-        g_free(http->token_outage);
+        (void) reason_free(http->token_outage);
         g_free(http->unable);
         g_free(http->failure);
         g_free(http);

@@ -64,25 +64,32 @@ static char *input_of(const Message *message) {
 
 /* The program's output is not part of the answer: it may contain secrets that the daemon cannot
  * recognize. */
+static void on_exited(Sending *sending, uint64_t status) {
+        g_autofree char *text = g_strdup_printf("exit status %" G_GUINT64_FORMAT, status);
+        const Reason reason = {
+                .text = text,
+                .status = (int64_t) status,
+                .fault = status == EX_TEMPFAIL ? FAULT_SERVICE : FAULT_UNKNOWN,
+                .hint = status != 0 ? ", see \"journalctl -u quptime-runner@" RUNNER_ALERTS "\"" : NULL,
+        };
+
+        sending_finish(sending,
+                        status == 0            ? ATTEMPT_DELIVERED
+                        : status == EX_DATAERR ? ATTEMPT_REFUSED
+                                               : ATTEMPT_RETRY,
+                        /* retry_after_usec= */ 0, &reason);
+}
+
 static void on_done(void *userdata, const RunResult *result) {
         Sending *sending = userdata;
-        g_autofree char *status = g_strdup_printf("exit status %" G_GUINT64_FORMAT "%s", result->status,
-                        result->status != 0 ? ", see \"journalctl -u quptime-runner@" RUNNER_ALERTS "\""
-                                            : "");
-        AttemptResult outcome;
 
         if (result->end == RUN_EXITED)
-                outcome = result->status == 0            ? ATTEMPT_DELIVERED
-                          : result->status == EX_DATAERR ? ATTEMPT_REFUSED
-                                                         : ATTEMPT_RETRY;
+                on_exited(sending, result->status);
         else if (result->end == RUN_NOT_STARTED)
-                outcome = ATTEMPT_UNREACHED;
-        else if (result->end == RUN_NOT_ALLOWED)
-                outcome = ATTEMPT_RETRY;
+                sending_finish(sending, ATTEMPT_UNREACHED, 0, REASON_OF(FAULT_NODE, result->errors));
         else
-                outcome = ATTEMPT_UNKNOWN;
-        sending_finish(sending, outcome, /* retry_after_usec= */ 0,
-                        result->end == RUN_EXITED ? status : result->errors);
+                sending_finish(sending, result->end == RUN_NOT_ALLOWED ? ATTEMPT_RETRY : ATTEMPT_UNKNOWN, 0,
+                                REASON_OF(FAULT_UNKNOWN, result->errors));
 }
 
 static const char *on_starting(void *userdata) {

@@ -5,6 +5,7 @@
 
 #include <glib.h>
 
+#include "senders/reasons.h"
 #include "senders/sender.h"
 #include "senders/smtp-slots.h"
 #include "senders/tokens.h"
@@ -41,11 +42,13 @@ struct Sending {
         bool skipped;
         bool may_have_arrived;
         char *answer;
-        void *work; /* private to the kind */
+        Reason *reason; /* brief; NULL if the message was delivered */
+        void *work;     /* private to the kind */
 };
 
-/* Ends the attempt. answer is copied, cleaned and redacted. done is called asynchronously. */
-void sending_finish(Sending *sending, AttemptResult result, usec_t retry_after_usec, const char *answer);
+/* Ends the attempt. The reason is copied, cleaned and redacted, and gives the answer: also that of a
+ * success. done is called asynchronously. */
+void sending_finish(Sending *sending, AttemptResult result, usec_t retry_after_usec, const Reason *reason);
 /* The same if the service takes no such event. */
 void sending_skip(Sending *sending);
 bool sending_is_allowed(Sending *sending);

@@ -5,10 +5,10 @@
 #include <string.h>
 
 #include "base/limits.h"
-#include "net/authorities.h"
 #include "net/clock.h"
 #include "net/curl-loop.h"
 #include "net/route.h"
+#include "senders/reasons.h"
 
 struct HttpPost {
         HttpPostOptions options;
@@ -25,7 +25,7 @@ struct HttpPost {
         size_t n_left;       /* of it, not yet with libcurl */
         bool reached;        /* connected, and the certificate is valid */
         bool forbidden;      /* to send the content */
-        char *tls_error;     /* what is wrong with the certificate */
+        Reason *distrust;    /* what is wrong with the certificate */
         /* HTTP/1.1 comes first. If libcurl rejected a response of HTTP/2, each message would arrive
          * twice. */
         bool offers_http2;
@@ -38,8 +38,8 @@ static void post_connect(HttpPost *post);
 /* ---- the result ---- */
 
 /* Frees post. */
-static void post_end(HttpPost *post, AttemptResult result, const char *text) {
-        post->options.done(post->options.userdata, &(HttpPostOutcome){ .result = result, .text = text });
+static void post_end(HttpPost *post, AttemptResult result, const Reason *reason) {
+        post->options.done(post->options.userdata, &(HttpPostOutcome){ .result = result, .reason = reason });
 }
 
 static bool is_released(const HttpPost *post) {
@@ -47,8 +47,8 @@ static bool is_released(const HttpPost *post) {
 }
 
 /* Without a reply, the result depends on whether the whole message was sent. */
-static void post_lost(HttpPost *post, const char *text) {
-        post_end(post, is_released(post) ? ATTEMPT_UNKNOWN : ATTEMPT_UNREACHED, text);
+static void post_lost(HttpPost *post, const Reason *reason) {
+        post_end(post, is_released(post) ? ATTEMPT_UNKNOWN : ATTEMPT_UNREACHED, reason);
 }
 
 static void post_answered(HttpPost *post) {
@@ -74,21 +74,22 @@ static void on_transferred(void *userdata, CURL *easy, CURLcode code, const char
         const Transfer *transfer = TAKE_PTR(post->transfer);
         g_autofree char *text = NULL;
 
-        if (post->tls_error)
-                return post_end(post, ATTEMPT_UNREACHED, post->tls_error);
+        if (post->distrust)
+                return post_end(post, ATTEMPT_UNREACHED, post->distrust);
         if (post->forbidden)
-                return post_end(post, ATTEMPT_RETRY, ANSWER_NOT_ALLOWED);
+                return post_end(post, ATTEMPT_RETRY, REASON_OF(FAULT_UNKNOWN, ANSWER_NOT_ALLOWED));
         if (post->reached && !post->content)
-                return post_end(post, ATTEMPT_DELIVERED, "");
+                return post_end(post, ATTEMPT_DELIVERED, &(Reason){});
         if (proxy_forwards(post->proxy, post->url) && proxy_has_refused(&post->head)) {
                 g_autofree char *status = http_head_status_text(&post->head);
 
                 text = proxy_text(post->proxy, status);
-                return post_end(post, ATTEMPT_UNREACHED, text);
+                return post_end(post, ATTEMPT_UNREACHED,
+                                &(Reason){ .fault = FAULT_SERVICE, .field = "proxy", .text = text });
         }
         if (http_head_challenger(&post->head)) {
                 text = http_head_challenge_text(&post->head);
-                return post_end(post, ATTEMPT_UNREACHED, text);
+                return post_end(post, ATTEMPT_UNREACHED, REASON_OF(FAULT_UNKNOWN, text));
         }
         if (needs_http2(post, transfer, code)) {
                 post->offers_http2 = true;
@@ -99,7 +100,7 @@ static void on_transferred(void *userdata, CURL *easy, CURLcode code, const char
                 return post_answered(post);
 
         text = transfer_error_text(transfer, code);
-        post_lost(post, text);
+        post_lost(post, REASON_OF(FAULT_SERVICE, text));
 }
 
 /* ---- libcurl's call-backs ---- */
@@ -108,9 +109,10 @@ static void on_transferred(void *userdata, CURL *easy, CURLcode code, const char
 static int on_connected(void *userdata, char *to, char *from, int to_port, int from_port) {
         HttpPost *post = userdata;
 
-        if (post->url->tls && authorities_verify(post->options.network->authorities, post->options.ca,
-                                              transfer_tls(post->transfer), post->url->host,
-                                              &post->tls_error) != TRUST_GOOD)
+        if (post->url->tls)
+                post->distrust = reason_to_distrust(post->options.network, post->options.ca,
+                                transfer_tls(post->transfer), post->url->host);
+        if (post->distrust)
                 return CURL_PREREQFUNC_ABORT;
         post->reached = true;
         return post->content ? CURL_PREREQFUNC_OK : CURL_PREREQFUNC_ABORT;
@@ -171,8 +173,11 @@ static void on_dialled(void *userdata, const DialOutcome *outcome) {
         int r;
 
         post->route = NULL;
-        if (outcome->result != DIAL_CONNECTED)
-                return post_end(post, ATTEMPT_UNREACHED, outcome->detail);
+        if (outcome->result != DIAL_CONNECTED) {
+                _cleanup_(reason_freep) Reason *reason = reason_of_failed_dial(outcome);
+
+                return post_end(post, ATTEMPT_UNREACHED, reason);
+        }
 
         r = transfer_new(post->options.network->curl, outcome->address, TAKE_FD(*outcome->fd),
                         on_transferred, post, &post->transfer);
@@ -184,7 +189,8 @@ static void on_dialled(void *userdata, const DialOutcome *outcome) {
                 r = transfer_start(post->transfer);
         }
         if (r < 0)
-                post_end(post, ATTEMPT_UNREACHED, "this node has no memory left for a connection");
+                post_end(post, ATTEMPT_UNREACHED,
+                                REASON_OF(FAULT_NODE, "this node has no memory left for a connection"));
 }
 
 static usec_t connect_deadline(const HttpPost *post) {
@@ -217,7 +223,7 @@ static int on_expired(sd_event_source *source, uint64_t usec, void *userdata) {
         if (post->route)
                 route_expire(post->route, on_dialled);
         else if (!is_released(post) || usec >= end)
-                post_lost(post, text);
+                post_lost(post, REASON_OF_TIMEOUT(text));
         else {
                 (void) sd_event_source_set_time(source, end);
                 return sd_event_source_set_enabled(source, SD_EVENT_ONESHOT);
@@ -267,7 +273,7 @@ HttpPost *http_post_free(HttpPost *post) {
         (void) http_url_free(post->url);
         http_head_clear(&post->head);
         g_string_free(post->body, TRUE);
-        g_free(post->tls_error);
+        (void) reason_free(post->distrust);
         g_free(post);
         return NULL;
 }

@@ -4,6 +4,7 @@
 /* One HTTP request to a webhook or a token server, on a new connection. It follows no redirect. The URL may
  * be secret and appears in no text. */
 
+#include "model/reason.h"
 #include "net/http-head.h"
 #include "senders/sender.h"
 #include "wording/request.h"
@@ -15,7 +16,7 @@ typedef struct HttpPostOutcome {
         const GString *body;  /* with a head; at most RELAY_ANSWER_MAX_BYTES, and perhaps incomplete */
         bool is_released;     /* with a head; the whole request was sent */
         AttemptResult result; /* these two without a head */
-        const char *text;
+        const Reason *reason;
 } HttpPostOutcome;
 
 /* outcome: borrowed until the post is freed, which this function must do. */

@@ -3,6 +3,7 @@ room_sources = files(
         'command.c',
         'http-post.c',
         'mail.c',
+        'reasons.c',
         'redact.c',
         'relay-reply.c',
         'sender.c',

@@ -3,6 +3,7 @@
 
 #include <assert.h>
 #include <glib.h>
+#include <string.h>
 
 #include "base/limits.h"
 
@@ -73,6 +74,42 @@ AttemptResult relay_result(unsigned code) {
         default:
                 return code < 400 ? ATTEMPT_DELIVERED : code < 500 ? ATTEMPT_RETRY : ATTEMPT_REFUSED;
         }
+}
+
+/* Only the enhanced code (RFC 3463, RFC 7505) tells which address is wrong. Postfix refuses a recipient with
+ * "550 5.1.1", but it answers RCPT also if it dislikes the sender or the client. */
+static const char *field_of_address(const char *reply) {
+        static const struct {
+                const char *code, *field;
+        } codes[] = {
+                { "5.1.1 ", "smtp_to" },
+                { "5.1.2 ", "smtp_to" },
+                { "5.1.3 ", "smtp_to" },
+                { "5.1.6 ", "smtp_to" },
+                { "5.1.10 ", "smtp_to" },
+                { "5.1.7 ", "smtp_from" },
+                { "5.1.8 ", "smtp_from" },
+        };
+
+        for (size_t i = 0; strlen(reply) > strlen("550 ") && i < G_N_ELEMENTS(codes); i++)
+                if (g_str_has_prefix(reply + strlen("550 "), codes[i].code))
+                        return codes[i].field;
+        return NULL;
+}
+
+Reason relay_reason(unsigned code, const char *reply) {
+        Reason reason = { REASON_MAIL_STATUS, .quote = (char *) reply, .status = code };
+
+        if (relay_result(code) == ATTEMPT_NEEDS_EDIT) {
+                reason.kind = REASON_LOGIN_REFUSED;
+                reason.field = code == 530 ? "smtp_user" : code == 538 ? "smtp_starttls" : "smtp_password";
+        } else if (relay_result(code) == ATTEMPT_RETRY)
+                reason.fault = FAULT_SERVICE;
+        else if (field_of_address(reply)) {
+                reason.fault = FAULT_SETTINGS;
+                reason.field = (char *) field_of_address(reply);
+        }
+        return reason;
 }
 
 const char *relay_reply_text(const RelayReply *reply) {

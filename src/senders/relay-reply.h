@@ -7,6 +7,7 @@
 #include <stdbool.h>
 #include <stddef.h>
 
+#include "model/reason.h"
 #include "senders/sender.h"
 
 typedef struct RelayReply RelayReply;
@@ -20,6 +21,8 @@ void relay_reply_line(RelayReply *reply, const char *line, size_t n);
 
 /* Classifies the final reply code. */
 AttemptResult relay_result(unsigned code);
+/* The reply is its quote, and stays borrowed. */
+Reason relay_reason(unsigned code, const char *reply);
 
 /* questions */
 unsigned relay_reply_code(const RelayReply *reply);    /* three digits, or 0 */

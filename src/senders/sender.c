@@ -4,6 +4,8 @@
 #include <assert.h>
 
 #include "base/limits.h"
+#include "model/answer-reason.h"
+#include "model/to-phrase.h"
 #include "senders/context.h"
 #include "senders/redact.h"
 #include "wording/preset-cache.h"
@@ -30,6 +32,7 @@ static Sending *sending_free(Sending *sending) {
         (void) message_free(sending->message);
         g_free(sending->recipient);
         g_free(sending->answer);
+        (void) reason_free(sending->reason);
         g_free(sending);
         return NULL;
 }
@@ -41,18 +44,33 @@ bool sending_is_allowed(Sending *sending) {
 
 void sending_skip(Sending *sending) {
         sending->skipped = true;
-        sending_finish(sending, ATTEMPT_DELIVERED, /* retry_after_usec= */ 0, ANSWER_NOT_NEEDED);
+        sending_finish(sending, ATTEMPT_DELIVERED, /* retry_after_usec= */ 0,
+                        REASON_OF(FAULT_UNKNOWN, ANSWER_NOT_NEEDED));
 }
 
-void sending_finish(Sending *sending, AttemptResult result, usec_t retry_after_usec, const char *answer) {
+static void redact_part(const Alert *alert, char **part) {
+        g_autofree char *raw = *part;
+
+        *part = raw ? redact_answer(alert, raw) : NULL;
+}
+
+void sending_finish(Sending *sending, AttemptResult result, usec_t retry_after_usec, const Reason *reason) {
+        _cleanup_(reason_freep) Reason *safe = reason_copy(reason);
         SenderContext *context = sending->context;
 
         assert(!sending->finished);
-        assert(answer);
+        assert(reason);
+
+        /* before the sentence is cut, which could leave a part of a secret */
+        redact_part(sending->alert, &safe->text);
+        redact_part(sending->alert, &safe->addition);
+        redact_part(sending->alert, &safe->quote);
+        reason_blame_alert(safe, sending->alert);
 
         sending->result = result;
         sending->retry_after_usec = retry_after_usec;
-        sending->answer = redact_answer(sending->alert, answer);
+        sending->answer = reason_to_phrase(safe);
+        sending->reason = result == ATTEMPT_DELIVERED ? NULL : reason_brief(safe);
 
         sending->vtable->cancel(sending);
         g_queue_unlink(&context->running, &sending->link);
@@ -121,6 +139,7 @@ static int on_deliver(sd_event_source *source, void *userdata) {
                         .skipped = sending->skipped,
                         .may_have_arrived = sending->may_have_arrived,
                         .answer = sending->answer,
+                        .reason = sending->reason,
                 };
 
                 sending->done(sending->userdata, &outcome);

@@ -12,7 +12,8 @@
 typedef struct SenderContext SenderContext;
 typedef struct Sending Sending; /* one attempt in flight */
 
-/* The outcome has a result, an answer without secrets, and perhaps retry_after_usec and skipped. */
+/* The outcome has a result, an answer and a reason without secrets, and perhaps retry_after_usec and
+ * skipped. */
 typedef void (*send_done_t)(void *userdata, const AttemptOutcome *outcome);
 /* Called right before the last bytes are sent; false aborts with ATTEMPT_RETRY. Must not start or cancel a
  * Sending. */

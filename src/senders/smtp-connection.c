@@ -15,6 +15,7 @@
 #include "net/clock.h"
 #include "net/hosts.h"
 #include "net/route.h"
+#include "senders/reasons.h"
 #include "senders/relay-reply.h"
 #include "senders/smtp-offer.h"
 
@@ -42,7 +43,7 @@ struct SmtpConnection {
         SmtpOffer secure;
         bool is_greeted;
         bool has_tls;          /* a reply came over TLS */
-        char *tls_error;       /* what is wrong with the certificate */
+        Reason *distrust;      /* what is wrong with the certificate */
         bool refuses_starttls; /* although it offered it */
         bool needs_hashed;
         bool is_ready;
@@ -83,8 +84,8 @@ static SmtpMode next_mode(const SmtpConnection *connection) {
         return may_go_bare(connection) ? SMTP_MODE_BARE : SMTP_MODE_USUAL;
 }
 
-static void fail(SmtpConnection *connection, AttemptResult result, const char *text) {
-        connection->opened(connection->userdata, &(SmtpFailure){ result, text, next_mode(connection) });
+static void fail(SmtpConnection *connection, AttemptResult result, const Reason *reason) {
+        connection->opened(connection->userdata, &(SmtpFailure){ result, reason, next_mode(connection) });
 }
 
 /* Gmail and Dovecot reject a token with 334 and JSON in base64. libcurl does not ask for the 535 after
@@ -104,17 +105,23 @@ static void fail_token(SmtpConnection *connection) {
         const SmtpOffer *offer = last_offer(connection);
         const unsigned status = relay_reply_code(connection->reply);
         const bool is_rejected = status >= 500 || status == 334;
-        g_autofree char *reason = rejection_text(connection->reply), *text = NULL;
+        g_autofree char *quote = rejection_text(connection->reply), *text = NULL;
+        Reason reason = { REASON_LOGIN_REFUSED, .text = "authentication with the OAuth token failed",
+                .quote = quote, .status = status };
 
         if (!offer->has_xoauth2) {
                 text = g_strdup_printf("authentication failed: the mail server does not offer XOAUTH2 "
                                        "(offered: %s)",
                                 *offer->mechanisms ? offer->mechanisms : "none");
-                return fail(connection, ATTEMPT_UNREACHED, text);
+                return fail(connection, ATTEMPT_UNREACHED,
+                                &(Reason){ REASON_LOGIN_REFUSED, .text = text, .field = "oauth_url" });
         }
-        text = g_strdup_printf("authentication with the OAuth token failed: %s", reason);
+        if (is_rejected)
+                reason.field = "oauth_scope";
+        else
+                reason.fault = FAULT_SERVICE;
         connection->opened(connection->userdata,
-                        &(SmtpFailure){ is_rejected ? ATTEMPT_NEEDS_EDIT : ATTEMPT_RETRY, text,
+                        &(SmtpFailure){ is_rejected ? ATTEMPT_NEEDS_EDIT : ATTEMPT_RETRY, &reason,
                                         .rejects_token = true });
 }
 
@@ -123,62 +130,71 @@ static void fail_login(SmtpConnection *connection) {
         const SmtpMechanism *mechanism = smtp_offer_mechanism(offer, connection->has_tls);
         const unsigned status = relay_reply_code(connection->reply);
         g_autofree char *text = NULL;
+        Reason reason;
 
         if (!mechanism) {
                 text = g_strdup_printf(
                                 "authentication failed: the mail server offers no login with a password "
-                                "(offered: %s); see MAIL in quctl(1)",
+                                "(offered: %s)",
                                 *offer->mechanisms ? offer->mechanisms : "none");
-                return fail(connection, ATTEMPT_UNREACHED, text);
+                return fail(connection, ATTEMPT_UNREACHED,
+                                &(Reason){ REASON_LOGIN_REFUSED, .text = text,
+                                                .hint = "see MAIL in quctl(1)" });
         }
-        text = g_strdup_printf("authentication failed: %s (mechanism: %s; offered: %s)",
-                        relay_reply_text(connection->reply), mechanism->name, offer->mechanisms);
+        text = g_strdup_printf("%s (mechanism: %s; offered: %s)", relay_reply_text(connection->reply),
+                        mechanism->name, offer->mechanisms);
+        reason = relay_reason(status, text);
+        reason.text = "authentication failed";
         fail(connection,
                         status >= 500   ? ATTEMPT_NEEDS_EDIT
                         : status >= 400 ? ATTEMPT_RETRY
                                         : ATTEMPT_UNREACHED,
-                        text);
+                        &reason);
 }
 
-static void fail_starttls(SmtpConnection *connection, const char *reason) {
+static void fail_starttls(SmtpConnection *connection, const char *cause) {
         const bool withholds = connection->options.logs_in && !requires_tls(connection);
         g_autofree char *text = g_strdup_printf("TLS: STARTTLS failed: %s%s",
-                        g_str_has_prefix(reason, "TLS: ") ? reason + strlen("TLS: ") : reason,
+                        g_str_has_prefix(cause, "TLS: ") ? cause + strlen("TLS: ") : cause,
                         withholds ? "; the password is not sent without TLS" : "");
 
-        fail(connection, ATTEMPT_UNREACHED, text);
+        fail(connection, ATTEMPT_UNREACHED, REASON_OF(FAULT_SERVICE, text));
 }
 
 /* A server that expects TLS from the first byte waits for the client, and the client for its greeting. */
-static char *with_greeting_hint(const SmtpConnection *connection, const char *text) {
+static Reason *with_greeting_hint(const SmtpConnection *connection, Reason *reason) {
         if (connection->is_greeted || alert_smtp_is_implicit_tls(connection->options.alert))
-                return g_strdup(text);
-        return g_strdup_printf(
-                        "%s; the mail server sent no greeting. If this port expects implicit TLS, use "
-                        "--smtp-implicit-tls",
-                        text);
+                return reason;
+        reason->addition = "; the mail server sent no greeting";
+        reason->hint = ". If this port expects implicit TLS, use --smtp-implicit-tls";
+        reason->field = "smtp_implicit_tls";
+        return reason;
 }
 
 static void fail_transfer(SmtpConnection *connection, CURLcode code) {
-        g_autofree char *text = transfer_error_text(connection->transfer, code), *hinted = NULL;
+        g_autofree char *text = transfer_error_text(connection->transfer, code);
         const char *reply = relay_reply_text(connection->reply);
+        const Reason replied = relay_reason(relay_reply_code(connection->reply), reply);
 
         if (code == CURLE_LOGIN_DENIED)
                 return connection->options.token ? fail_token(connection) : fail_login(connection);
         if (code == CURLE_UNSUPPORTED_PROTOCOL)
-                return fail(connection, ATTEMPT_UNREACHED, "the libcurl of this node has no SMTP");
-        if (connection->tls_error)
-                return fail(connection, ATTEMPT_UNREACHED, connection->tls_error);
+                return fail(connection, ATTEMPT_UNREACHED,
+                                REASON_OF(FAULT_NODE, "the libcurl of this node has no SMTP"));
+        if (connection->distrust)
+                return fail(connection, ATTEMPT_UNREACHED, connection->distrust);
         if (awaits_tls(connection))
                 return fail_starttls(connection, connection->refuses_starttls ? reply : text);
         if (code == CURLE_USE_SSL_FAILED)
                 return fail(connection, ATTEMPT_UNREACHED,
-                                "TLS: the mail server does not offer STARTTLS; check --smtp-port, or send "
-                                "unencrypted with --smtp-starttls=false");
-        if (relay_reply_code(connection->reply) >= 400)
-                return fail(connection, ATTEMPT_RETRY, reply);
-        hinted = with_greeting_hint(connection, text);
-        fail(connection, ATTEMPT_UNREACHED, hinted);
+                                &(Reason){ .fault = FAULT_SETTINGS,
+                                                .field = "smtp_port",
+                                                .text = "TLS: the mail server does not offer STARTTLS",
+                                                .hint = "check --smtp-port, or send unencrypted with "
+                                                        "--smtp-starttls=false" });
+        if (replied.status >= 400)
+                return fail(connection, ATTEMPT_RETRY, &replied);
+        fail(connection, ATTEMPT_UNREACHED, with_greeting_hint(connection, REASON_OF(FAULT_SERVICE, text)));
 }
 
 /* ---- libcurl's dialogue ---- */
@@ -190,7 +206,8 @@ static void on_transferred(void *userdata, CURL *easy, CURLcode code, const char
         if (code != CURLE_OK)
                 return fail_transfer(connection, code);
         if (requires_tls(connection) && !connection->has_tls)
-                return fail(connection, ATTEMPT_UNREACHED, "TLS: the certificate was not verified");
+                return fail(connection, ATTEMPT_UNREACHED,
+                                REASON_OF(FAULT_UNKNOWN, "TLS: the certificate was not verified"));
         connection->is_ready = true;
         connection->opened(connection->userdata, NULL);
 }
@@ -206,10 +223,12 @@ static int on_starttls_expired(sd_event_source *source, uint64_t usec, void *use
 }
 
 static bool is_trusted(SmtpConnection *connection, const TlsPeer *tls) {
-        return !requires_tls(connection) ||
-               authorities_verify(connection->options.network->authorities, connection->options.alert->ca,
-                               tls, connection->options.alert->smtp_host,
-                               &connection->tls_error) == TRUST_GOOD;
+        const SmtpConnectionOptions *options = &connection->options;
+
+        if (requires_tls(connection))
+                connection->distrust = reason_to_distrust(
+                                options->network, options->alert->ca, tls, options->alert->smtp_host);
+        return !connection->distrust;
 }
 
 /* Returns whether libcurl may act on the offer. */
@@ -305,11 +324,13 @@ static void set_options(SmtpConnection *connection, CURL *easy) {
 static void fail_dial(SmtpConnection *connection, const DialOutcome *outcome, bool is_silent) {
         const Alert *alert = connection->options.alert;
         g_autofree char *server = address_join(alert->smtp_host, (uint16_t) alert_smtp_port(alert));
-        g_autofree char *text = g_strdup_printf("%s (%s)", outcome->detail, server);
+        _cleanup_(reason_freep) Reason *reason = reason_of_failed_dial(outcome);
+        g_autofree char *before = reason->addition;
 
+        reason->addition = g_strdup_printf("%s (%s)", before ?: "", server);
         connection->route = NULL;
         connection->opened(connection->userdata,
-                        &(SmtpFailure){ ATTEMPT_UNREACHED, text, .is_silent = is_silent });
+                        &(SmtpFailure){ ATTEMPT_UNREACHED, reason, .is_silent = is_silent });
 }
 
 static void on_dialled(void *userdata, const DialOutcome *outcome) {
@@ -323,7 +344,8 @@ static void on_dialled(void *userdata, const DialOutcome *outcome) {
         connection->timer = sd_event_source_disable_unref(connection->timer);
         connection->fd = fcntl(*outcome->fd, F_DUPFD_CLOEXEC, 3);
         if (connection->fd < 0)
-                return fail(connection, ATTEMPT_UNREACHED, "no file descriptors left");
+                return fail(connection, ATTEMPT_UNREACHED,
+                                REASON_OF(FAULT_NODE, "no file descriptors left"));
         r = transfer_new(connection->options.network->curl, outcome->address, TAKE_FD(*outcome->fd),
                         on_transferred, connection, &connection->transfer);
         if (r >= 0) {
@@ -332,7 +354,8 @@ static void on_dialled(void *userdata, const DialOutcome *outcome) {
                 r = transfer_start(connection->transfer);
         }
         if (r < 0)
-                fail(connection, ATTEMPT_UNREACHED, "this node has no memory left for a connection");
+                fail(connection, ATTEMPT_UNREACHED,
+                                REASON_OF(FAULT_NODE, "this node has no memory left for a connection"));
 }
 
 static void on_not_dialled(void *userdata, const DialOutcome *outcome) {
@@ -394,14 +417,12 @@ SmtpConnection *smtp_connection_free(SmtpConnection *connection) {
         (void) transfer_free(connection->transfer);
         (void) close_fd(connection->fd);
         (void) relay_reply_free(connection->reply);
-        g_free(connection->tls_error);
+        (void) reason_free(connection->distrust);
         g_free(connection);
         return NULL;
 }
 
 void smtp_connection_expire(SmtpConnection *connection, const char *timeout) {
-        g_autofree char *text = NULL;
-
         assert(connection);
         assert(!connection->is_ready);
 
@@ -409,9 +430,10 @@ void smtp_connection_expire(SmtpConnection *connection, const char *timeout) {
                 return route_expire(connection->route, on_not_dialled);
         if (awaits_tls(connection))
                 return fail_starttls(connection, timeout);
-        text = with_greeting_hint(connection, timeout);
         connection->opened(connection->userdata,
-                        &(SmtpFailure){ ATTEMPT_UNREACHED, text, .is_silent = !connection->is_greeted });
+                        &(SmtpFailure){ ATTEMPT_UNREACHED,
+                                        with_greeting_hint(connection, REASON_OF_TIMEOUT(timeout)),
+                                        .is_silent = !connection->is_greeted });
 }
 
 CURL *smtp_connection_easy(const SmtpConnection *connection) {

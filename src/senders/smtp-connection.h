@@ -8,6 +8,7 @@
  * - If the server offers STARTTLS, no password is sent without TLS. */
 
 #include "model/alert.h"
+#include "model/reason.h"
 #include "net/network.h"
 #include "senders/sender.h"
 
@@ -22,7 +23,7 @@ typedef enum SmtpMode {
 
 typedef struct SmtpFailure {
         AttemptResult result;
-        const char *text;
+        const Reason *reason;
         SmtpMode next_mode; /* that may succeed at once; SMTP_MODE_USUAL: none */
         bool is_silent;     /* the time ran out before the server said anything */
         bool rejects_token; /* also after a 4xx, which may be about this token alone */

@@ -22,7 +22,7 @@ struct SmtpSlot {
         char *server;
         smtp_slot_ready_t ready; /* NULL: was called */
         void *userdata;
-        char *problem;
+        Reason *problem;
         bool is_taken;
 
         /* after the release */
@@ -42,7 +42,7 @@ static void smtp_slot_free(SmtpSlot *slot) {
         (void) sd_event_source_disable_unref(slot->timer);
         (void) close_fd(slot->fd);
         g_free(slot->server);
-        g_free(slot->problem);
+        (void) reason_free(slot->problem);
         g_free(slot);
 }
 
@@ -69,7 +69,7 @@ static int on_dispatch(sd_event_source *source, void *userdata) {
         for (const GList *link = slots->all.head; link; link = link->next) {
                 SmtpSlot *slot = link->data;
                 smtp_slot_ready_t ready = slot->ready;
-                g_autofree char *problem = NULL;
+                _cleanup_(reason_freep) Reason *problem = NULL;
 
                 if (!ready || (!slot->problem && !has_room(slot)))
                         continue;
@@ -132,7 +132,7 @@ SmtpSlot *smtp_slot_request(SmtpSlots *slots, const char *server, smtp_slot_read
         return slot;
 }
 
-void smtp_slot_dismiss_waiting(SmtpSlot *slot, const char *problem) {
+void smtp_slot_dismiss_waiting(SmtpSlot *slot, const Reason *problem) {
         assert(slot);
         assert(problem);
 
@@ -140,7 +140,7 @@ void smtp_slot_dismiss_waiting(SmtpSlot *slot, const char *problem) {
                 SmtpSlot *other = link->data;
 
                 if (other->ready && !other->problem && is_same_server(slot, other))
-                        other->problem = g_strdup(problem);
+                        other->problem = reason_copy(problem);
         }
         dispatch_soon(slot->slots);
 }

@@ -5,11 +5,13 @@
 
 #include <systemd/sd-event.h>
 
+#include "model/reason.h"
+
 typedef struct SmtpSlots SmtpSlots;
 typedef struct SmtpSlot SmtpSlot; /* the place of one mail */
 
 /* problem: borrowed for the call; NULL: the mail may connect now. May release the slot. */
-typedef void (*smtp_slot_ready_t)(void *userdata, const char *problem);
+typedef void (*smtp_slot_ready_t)(void *userdata, const Reason *problem);
 
 int smtp_slots_new(sd_event *event, SmtpSlots **ret);
 SmtpSlots *smtp_slots_free(SmtpSlots *slots); /* after all slots were released */
@@ -18,7 +20,7 @@ SmtpSlots *smtp_slots_free(SmtpSlots *slots); /* after all slots were released *
 SmtpSlot *smtp_slot_request(SmtpSlots *slots, const char *server, smtp_slot_ready_t ready, void *userdata);
 /* The server is silent. The mails that wait for it get this problem, instead of one timeout after
  * another. */
-void smtp_slot_dismiss_waiting(SmtpSlot *slot, const char *problem);
+void smtp_slot_dismiss_waiting(SmtpSlot *slot, const Reason *problem);
 /* fd: the connection, consumed; -1 for none. The server counts the connection until it has closed its side,
  * so the slot stays taken until then, for at most MAIL_CLOSE_USEC. No call-back follows; returns NULL. */
 SmtpSlot *smtp_slot_release(SmtpSlot *slot, int fd);

@@ -43,15 +43,19 @@ typedef struct Smtp {
         bool is_late;
 
         /* why the connection with optional STARTTLS failed, if the mail goes without it */
-        char *tls_problem;
+        Reason *tls_problem;
         AttemptResult tls_result;
 } Smtp;
 
-static void smtp_finish(Smtp *smtp, AttemptResult result, const char *answer) {
+static void smtp_finish(Smtp *smtp, AttemptResult result, const Reason *reason) {
         g_autoptr(GPtrArray) secrets = smtp->token ? redact_forms(smtp->token) : NULL;
-        g_autofree char *redacted = secrets ? redact_echo(answer, secrets) : NULL;
+        g_autofree char *text = secrets && reason->text ? redact_echo(reason->text, secrets) : NULL;
+        g_autofree char *quote = secrets && reason->quote ? redact_echo(reason->quote, secrets) : NULL;
+        Reason redacted = *reason;
 
-        sending_finish(smtp->sending, result, 0, redacted ?: answer); /* frees smtp */
+        redacted.text = text ?: reason->text;
+        redacted.quote = quote ?: reason->quote;
+        sending_finish(smtp->sending, result, 0, &redacted); /* frees smtp */
 }
 
 static bool has_login(const Smtp *smtp) {
@@ -61,8 +65,8 @@ static bool has_login(const Smtp *smtp) {
 /* ---- time limits ---- */
 
 /* Without a reply, the result depends on whether the whole message was sent. */
-static void smtp_lost(Smtp *smtp, const char *text) {
-        smtp_finish(smtp, smtp_session_is_complete(smtp->session) ? ATTEMPT_UNKNOWN : ATTEMPT_RETRY, text);
+static void smtp_lost(Smtp *smtp, const Reason *reason) {
+        smtp_finish(smtp, smtp_session_is_complete(smtp->session) ? ATTEMPT_UNKNOWN : ATTEMPT_RETRY, reason);
 }
 
 static int on_expired(sd_event_source *source, uint64_t usec, void *userdata) {
@@ -72,14 +76,16 @@ static int on_expired(sd_event_source *source, uint64_t usec, void *userdata) {
 
         smtp->is_late = true;
         if (smtp->is_open)
-                smtp_lost(smtp, text);
+                smtp_lost(smtp, REASON_OF_TIMEOUT(text));
         else if (smtp->connection)
                 smtp_connection_expire(smtp->connection, text);
         else if (smtp->token_wait)
-                smtp_finish(smtp, ATTEMPT_UNREACHED, TOKEN_PROBLEM "the token server does not answer");
+                smtp_finish(smtp, ATTEMPT_UNREACHED,
+                                REASON_OF_TOKEN(FAULT_SERVICE, "the token server does not answer"));
         else
                 smtp_finish(smtp, ATTEMPT_RETRY,
-                                "not sent: earlier mails occupy all connections to the mail server");
+                                REASON_OF(FAULT_SERVICE, "not sent: earlier mails occupy all connections to "
+                                                         "the mail server"));
         return 0;
 }
 
@@ -143,19 +149,29 @@ static void smtp_quit(Smtp *smtp) {
         (void) curl_easy_send(smtp_connection_easy(smtp->connection), "QUIT\r\n", 6, &sent);
 }
 
+/* The missing TLS or login may be the reason for a refusal. The first failure then counts. */
+static void smtp_blame_tls(Smtp *smtp, const char *reply) {
+        const Reason *first = smtp->tls_problem;
+        g_autofree char *text = g_strconcat(first->text ?: "", first->addition ?: "",
+                        first->text && first->quote ? ": " : "", first->quote, NULL);
+        Reason both = *first;
+
+        both.text = text;
+        both.addition = "; without TLS";
+        both.quote = (char *) reply;
+        smtp_finish(smtp, smtp->tls_result, &both);
+}
+
 static void smtp_conclude(Smtp *smtp) {
         const AttemptResult result = relay_result(smtp_session_code(smtp->session));
-        const char *reply = smtp_session_reply(smtp->session);
-        g_autofree char *both = NULL;
+        const Reason reason =
+                        relay_reason(smtp_session_code(smtp->session), smtp_session_reply(smtp->session));
 
         smtp_quit(smtp);
-        /* The missing TLS or login may be the reason for a refusal. The first failure then counts. */
         if (smtp->tls_problem && result != ATTEMPT_DELIVERED &&
-                        (result == ATTEMPT_NEEDS_EDIT || has_login(smtp))) {
-                both = g_strdup_printf("%s; without TLS: %s", smtp->tls_problem, reply);
-                return smtp_finish(smtp, smtp->tls_result, both);
-        }
-        smtp_finish(smtp, result, reply);
+                        (result == ATTEMPT_NEEDS_EDIT || has_login(smtp)))
+                return smtp_blame_tls(smtp, reason.quote);
+        smtp_finish(smtp, result, &reason);
 }
 
 static void smtp_pump(Smtp *smtp) {
@@ -165,18 +181,21 @@ static void smtp_pump(Smtp *smtp) {
         do {
                 w = write_some(smtp);
                 if (w == -EPERM)
-                        return smtp_finish(smtp, ATTEMPT_RETRY, ANSWER_NOT_ALLOWED);
+                        return smtp_finish(
+                                        smtp, ATTEMPT_RETRY, REASON_OF(FAULT_UNKNOWN, ANSWER_NOT_ALLOWED));
                 r = read_some(smtp); /* a reply may be readable even if writing failed */
                 if (smtp_session_is_over(smtp->session))
                         return smtp_conclude(smtp);
                 if (w < 0 || r < 0)
-                        return smtp_lost(smtp, "connection lost before the mail server replied");
+                        return smtp_lost(smtp,
+                                        REASON_OF(FAULT_SERVICE,
+                                                        "connection lost before the mail server replied"));
         } while (w > 0 && smtp_session_has_output(smtp->session));
 
         /* The server probably delivers the mail now, and a retry would be a duplicate. */
         if (!was_complete && smtp_session_is_complete(smtp->session) &&
                         arm(smtp, smtp->sending->context->mail_reply_usec) < 0)
-                return smtp_lost(smtp, "out of memory");
+                return smtp_lost(smtp, REASON_NO_MEMORY);
         (void) sd_event_source_set_io_events(smtp->io, EPOLLIN | (w == 0 ? EPOLLOUT : 0));
 }
 
@@ -191,11 +210,11 @@ static void smtp_begin(Smtp *smtp) {
                 /* only a mail can show whether the server accepts mail without the login */
                 if (smtp->tls_problem && has_login(smtp))
                         return smtp_finish(smtp, smtp->tls_result, smtp->tls_problem);
-                return smtp_finish(smtp, ATTEMPT_DELIVERED, "");
+                return smtp_finish(smtp, ATTEMPT_DELIVERED, &(Reason){});
         }
         if (sd_event_add_io(smtp->sending->context->network->event, &smtp->io,
                             smtp_connection_fd(smtp->connection), EPOLLIN, on_ready, smtp) < 0)
-                return smtp_finish(smtp, ATTEMPT_UNREACHED, "out of memory");
+                return smtp_finish(smtp, ATTEMPT_UNREACHED, REASON_NO_MEMORY);
         smtp->is_open = true;
         smtp_pump(smtp);
 }
@@ -237,11 +256,11 @@ static void on_opened(void *userdata, const SmtpFailure *failure) {
         if (failure->rejects_token && replace_token(smtp))
                 return;
         if (failure->is_silent)
-                smtp_slot_dismiss_waiting(smtp->slot, failure->text);
+                smtp_slot_dismiss_waiting(smtp->slot, failure->reason);
         if (failure->next_mode == SMTP_MODE_USUAL || smtp->is_late)
-                return smtp_finish(smtp, failure->result, failure->text);
+                return smtp_finish(smtp, failure->result, failure->reason);
         if (failure->next_mode == SMTP_MODE_BARE) {
-                smtp->tls_problem = g_strdup(failure->text);
+                smtp->tls_problem = reason_copy(failure->reason);
                 smtp->tls_result = failure->result;
         }
         smtp_connect(smtp, failure->next_mode);
@@ -260,16 +279,16 @@ static void smtp_connect(Smtp *smtp, SmtpMode mode) {
 
         smtp->connection = smtp_connection_free(smtp->connection);
         if (smtp_connection_new(&options, on_opened, smtp, &smtp->connection) < 0)
-                smtp_finish(smtp, ATTEMPT_UNREACHED, "out of memory");
+                smtp_finish(smtp, ATTEMPT_UNREACHED, REASON_NO_MEMORY);
 }
 
-static void on_slot(void *userdata, const char *problem) {
+static void on_slot(void *userdata, const Reason *problem) {
         Smtp *smtp = userdata;
 
         if (problem)
                 return smtp_finish(smtp, ATTEMPT_UNREACHED, problem);
         if (arm(smtp, smtp->sending->context->mail_deadline_usec) < 0)
-                return smtp_finish(smtp, ATTEMPT_UNREACHED, "out of memory");
+                return smtp_finish(smtp, ATTEMPT_UNREACHED, REASON_NO_MEMORY);
         smtp_connect(smtp, SMTP_MODE_USUAL);
 }
 
@@ -281,7 +300,7 @@ static void smtp_queue(Smtp *smtp) {
         smtp->slot = smtp_slot_request(context->mail_slots, server, on_slot, smtp);
         /* a little longer than the mails before it need to find that the server is silent */
         if (arm(smtp, context->mail_deadline_usec + MAIL_CLOSE_USEC) < 0)
-                smtp_finish(smtp, ATTEMPT_UNREACHED, "out of memory");
+                smtp_finish(smtp, ATTEMPT_UNREACHED, REASON_NO_MEMORY);
 }
 
 /* ---- OAuth ---- */
@@ -316,9 +335,10 @@ static void smtp_get_token(Smtp *smtp) {
                 smtp_use_token(smtp, kept, /* is_kept= */ true);
         else if (tokens_fetch(context->tokens, &client, on_token, smtp, &smtp->token_wait) < 0)
                 smtp_finish(smtp, ATTEMPT_NEEDS_EDIT,
-                                TOKEN_PROBLEM "the URL of the token server or proxy is invalid");
+                                REASON_OF_TOKEN(FAULT_SETTINGS,
+                                                "the URL of the token server or proxy is invalid"));
         else if (arm(smtp, smtp->session ? context->mail_deadline_usec : TOKEN_TRIAL_USEC) < 0)
-                smtp_finish(smtp, ATTEMPT_UNREACHED, "out of memory");
+                smtp_finish(smtp, ATTEMPT_UNREACHED, REASON_NO_MEMORY);
 }
 
 /* ---- the sender ---- */
@@ -346,7 +366,9 @@ static int smtp_start(Sending *sending) {
         smtp->end_usec = is_test(sending->message) ? now_boottime() + MAIL_TEST_USEC : USEC_INFINITY;
         smtp->session = sending->message ? make_session(sending) : NULL;
         if ((sending->message && !smtp->session) || !text_is_set(alert->smtp_host)) {
-                smtp_finish(smtp, ATTEMPT_REFUSED, "not sent: invalid mail server, sender or recipient");
+                smtp_finish(smtp, ATTEMPT_REFUSED,
+                                REASON_OF(FAULT_SETTINGS,
+                                                "not sent: invalid mail server, sender or recipient"));
                 return 0;
         }
 
@@ -373,7 +395,7 @@ static void smtp_cancel(Sending *sending) {
         (void) smtp_session_free(smtp->session);
         (void) token_wait_cancel(smtp->token_wait);
         (void) secret_free(smtp->token);
-        g_free(smtp->tls_problem);
+        (void) reason_free(smtp->tls_problem);
         g_free(smtp);
 }
 

@@ -16,7 +16,7 @@
 
 void token_answer_clear(TokenAnswer *answer) {
         (void) secret_free(answer->token);
-        g_free(answer->problem);
+        (void) reason_free(answer->problem);
         *answer = (TokenAnswer){};
 }
 
@@ -105,7 +105,7 @@ static const char *token_fault(JsonObject *json) {
         const char *token = string_member(json, "access_token"), *type = string_member(json, "token_type");
 
         if (!text_is_set(token))
-                return "the answer contains no access_token; check --oauth-url";
+                return "the answer contains no access_token";
         if (strlen(token) > OAUTH_TOKEN_MAX_BYTES)
                 return "the token is longer than 16 KiB";
         for (const char *p = token; *p; p++)
@@ -136,20 +136,59 @@ static bool rejects_client(unsigned status, JsonObject *json) {
                g_strcmp0(string_member(json, "error"), "invalid_scope") != 0;
 }
 
-static const char *advice(unsigned status, JsonObject *json) {
+static bool is_no_token_server(unsigned status, JsonObject *json) {
         if (status == 200)
-                return token_fault(json);
+                return !text_is_set(string_member(json, "access_token"));
+        return !is_temporary(status, json) && status != 400 && status != 401 && status != 403;
+}
+
+/* By the errors of RFC 6749 section 5.2. NULL: the answer points to no setting. */
+static const char *field_at_fault(unsigned status, JsonObject *json) {
+        const char *error = string_member(json, "error") ?: "";
+
+        if (is_no_token_server(status, json))
+                return "oauth_url";
+        if (is_temporary(status, json))
+                return NULL;
+        if (g_str_equal(error, "invalid_scope"))
+                return "oauth_scope";
+        if (g_str_equal(error, "unauthorized_client"))
+                return "oauth_client";
+        return status != 400 || g_str_equal(error, "invalid_client") ? "oauth_secret" : NULL;
+}
+
+/* For an answer that explains nothing itself. */
+static const char *shell_hint(unsigned status, JsonObject *json) {
         if (status == 401 || status == 403)
-                return "check --oauth-client and --oauth-secret";
-        return is_temporary(status, json) || status == 400 ? NULL : "check --oauth-url";
+                return ": check --oauth-client and --oauth-secret";
+        if (!is_no_token_server(status, json))
+                return NULL;
+        return status == 200 ? "check --oauth-url" : ": check --oauth-url";
+}
+
+static Reason *problem_of(const HttpRequest *request, unsigned status, JsonObject *json) {
+        g_autofree char *quote = refusal_text(request, json);
+        const char *fault = status == 200 && !quote ? token_fault(json) : NULL;
+        g_autofree char *details =
+                        g_strdup_printf(": status %u%s%s", status, fault ? ": " : "", fault ?: "");
+        const char *field = field_at_fault(status, json);
+
+        return reason_copy(&(Reason){
+                        .kind = is_temporary(status, json) && !field ? REASON_NO_TOKEN
+                                                                     : REASON_TOKEN_REFUSED,
+                        .text = TOKEN_PROBLEM,
+                        .addition = details,
+                        .quote = quote,
+                        .hint = quote ? NULL : (char *) shell_hint(status, json),
+                        .status = status,
+                        .field = (char *) field,
+        });
 }
 
 TokenAnswer token_judge(const HttpRequest *request, const HttpHead *head, const char *body, size_t size,
                 usec_t now_realtime_usec) {
         g_autoptr(JsonParser) parser = json_parser_new();
         JsonObject *json = parse_object(parser, body, size);
-        g_autofree char *refusal = NULL;
-        const char *reason;
         TokenAnswer answer = { .result = ATTEMPT_NEEDS_EDIT };
 
         if (json && head->status == 200 && !token_fault(json))
@@ -161,9 +200,6 @@ TokenAnswer token_judge(const HttpRequest *request, const HttpHead *head, const 
                 answer.retry_after_usec = head->value ? webhook_wait(head->value, now_realtime_usec) : 0;
         }
         answer.rejects_client = rejects_client(head->status, json);
-        refusal = refusal_text(request, json);
-        reason = refusal ?: advice(head->status, json);
-        answer.problem = g_strdup_printf(
-                        TOKEN_PROBLEM "status %u%s%s", head->status, reason ? ": " : "", reason ?: "");
+        answer.problem = problem_of(request, head->status, json);
         return answer;
 }

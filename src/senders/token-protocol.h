@@ -3,11 +3,15 @@
 
 /* The request and the answer of OAuth's client credentials grant (RFC 6749 sections 4.4 and 5). No I/O. */
 
+#include "model/reason.h"
 #include "net/http-head.h"
 #include "senders/sender.h"
 #include "wording/request.h"
 
-#define TOKEN_PROBLEM "no OAuth token: "
+/* The text of each reason without a token. Its addition has the details. */
+#define TOKEN_PROBLEM "no OAuth token"
+#define REASON_OF_TOKEN(whose_fault, details)                                                               \
+        (&(Reason){ REASON_NO_TOKEN, (whose_fault), .text = TOKEN_PROBLEM, .addition = ": " details })
 
 /* The settings of an alert or a check that lead to a token. All are borrowed. */
 typedef struct TokenClient {
@@ -24,7 +28,7 @@ typedef struct TokenAnswer {
         /* without a token */
         AttemptResult result;
         usec_t retry_after_usec;
-        char *problem;       /* without secrets */
+        Reason *problem;     /* without secrets */
         bool rejects_client; /* perhaps only because of where the secret was */
 } TokenAnswer;
 void token_answer_clear(TokenAnswer *answer);

@@ -31,16 +31,16 @@ typedef struct Entry {
         usec_t renew_usec; /* CLOCK_BOOTTIME */
         sd_event_source *expiry;
 
-        char *refusal; /* see tokens_refusal() */
+        Reason *refusal; /* see tokens_refusal() */
         sd_event_source *pause;
 
-        char *outage; /* see tokens_outage_and_retry() */
+        Reason *outage; /* see tokens_outage_and_retry() */
         sd_event_source *outage_end;
 
         HttpRequest *request;
         bool uses_basic;
         HttpRequest *other_request; /* with the other method; NULL: it is not to be tried */
-        char *first_problem;        /* once it is tried */
+        Reason *first_problem;      /* once it is tried */
         HttpPost *post;
         GQueue waits;
 } Entry;
@@ -79,12 +79,12 @@ static void entry_forget_token(Entry *entry) {
 }
 
 static void entry_end_pause(Entry *entry) {
-        g_clear_pointer(&entry->refusal, g_free);
+        entry->refusal = reason_free(entry->refusal);
         entry->pause = sd_event_source_disable_unref(entry->pause);
 }
 
 static void entry_forget_outage(Entry *entry) {
-        g_clear_pointer(&entry->outage, g_free);
+        entry->outage = reason_free(entry->outage);
         entry->outage_end = sd_event_source_disable_unref(entry->outage_end);
 }
 
@@ -92,7 +92,7 @@ static void entry_end_request(Entry *entry) {
         entry->post = http_post_free(entry->post);
         entry->request = http_request_free(entry->request);
         entry->other_request = http_request_free(entry->other_request);
-        g_clear_pointer(&entry->first_problem, g_free);
+        entry->first_problem = reason_free(entry->first_problem);
 }
 
 static void entry_free(Entry *entry) {
@@ -158,7 +158,7 @@ static void entry_pause(Entry *entry, const TokenAnswer *answer) {
 
         if (sd_event_add_time(entry->tokens->network->event, &entry->pause, CLOCK_BOOTTIME,
                             now_boottime() + pause, 10 * USEC_PER_MSEC, on_paused, entry) >= 0)
-                entry->refusal = g_strdup(answer->problem);
+                entry->refusal = reason_copy(answer->problem);
 }
 
 static int on_outage_end(sd_event_source *source, uint64_t usec, void *userdata) {
@@ -170,13 +170,24 @@ static int on_outage_end(sd_event_source *source, uint64_t usec, void *userdata)
 static void entry_note_outage(Entry *entry, const TokenAnswer *answer) {
         if (sd_event_add_time(entry->tokens->network->event, &entry->outage_end, CLOCK_BOOTTIME,
                             now_boottime() + OUTAGE_KEPT_USEC, USEC_PER_SEC, on_outage_end, entry) >= 0)
-                entry->outage = g_strdup(answer->problem);
+                entry->outage = reason_copy(answer->problem);
+}
+
+static Reason *problem_without_answer(const Reason *cause) {
+        g_autofree char *details = g_strconcat(": ", cause->text, cause->addition, NULL);
+        const bool may_be_mistyped = cause->kind == REASON_NO_SUCH_HOST ||
+                                     cause->kind == REASON_LOOKUP_FAILED ||
+                                     cause->kind == REASON_CONNECTION_REFUSED;
+
+        return reason_copy(&(Reason){ REASON_NO_TOKEN, cause->fault, .text = TOKEN_PROBLEM,
+                        .addition = details, .quote = cause->quote, .hint = cause->hint,
+                        .field = may_be_mistyped ? "oauth_url" : cause->field });
 }
 
 static TokenAnswer answer_of(const Entry *entry, const HttpPostOutcome *outcome) {
         if (!outcome->head) /* whatever became of the request, no mail was sent */
                 return (TokenAnswer){ .result = ATTEMPT_UNREACHED,
-                        .problem = g_strconcat(TOKEN_PROBLEM, outcome->text, NULL) };
+                        .problem = problem_without_answer(outcome->reason) };
         return token_judge(entry->request, outcome->head, outcome->body->str, outcome->body->len,
                         (usec_t) g_get_real_time());
 }
@@ -219,26 +230,34 @@ static int entry_post(Entry *entry) {
                         &entry->post);
 }
 
-static int entry_try_other_method(Entry *entry, const char *problem) {
+static int entry_try_other_method(Entry *entry, const Reason *problem) {
         HttpRequest *other = TAKE_PTR(entry->other_request);
 
         entry_end_request(entry);
         entry->request = other;
         entry->uses_basic = !entry->uses_basic;
-        entry->first_problem = g_strdup(problem);
+        entry->first_problem = reason_copy(problem);
         return entry_post(entry);
 }
 
 /* Either answer may be the one that names the cause, such as an expired secret. */
 static void add_first_problem(const Entry *entry, TokenAnswer *answer) {
-        g_autofree char *second = NULL;
+        const Reason *first = entry->first_problem;
+        _cleanup_(reason_freep) Reason *second = NULL;
+        g_autofree char *details = NULL;
+        Reason both;
 
-        if (!entry->first_problem || g_str_equal(entry->first_problem, answer->problem))
+        if (!first || reason_equal(first, answer->problem))
                 return;
         second = TAKE_PTR(answer->problem);
-        answer->problem = g_strdup_printf("%s; with the secret in %s: %s", entry->first_problem,
-                        entry->uses_basic ? "basic authentication" : "the form",
-                        second + strlen(TOKEN_PROBLEM));
+        details = g_strdup_printf("%s%s%s; with the secret in %s%s", first->addition,
+                        first->quote ? ": " : "", first->quote ?: "",
+                        entry->uses_basic ? "basic authentication" : "the form", second->addition);
+        both = first->field ? *first : *second;
+        both.addition = details;
+        both.quote = second->quote;
+        both.hint = second->hint;
+        answer->problem = reason_copy(&both);
 }
 
 static void on_posted(void *userdata, const HttpPostOutcome *outcome) {
@@ -307,13 +326,13 @@ const char *tokens_find_and_renew(Tokens *tokens, const TokenClient *client) {
         return entry->token;
 }
 
-const char *tokens_refusal(const Tokens *tokens, const TokenClient *client) {
+const Reason *tokens_refusal(const Tokens *tokens, const TokenClient *client) {
         const Entry *entry = entry_find(tokens, client);
 
         return entry ? entry->refusal : NULL;
 }
 
-const char *tokens_outage_and_retry(Tokens *tokens, const TokenClient *client) {
+const Reason *tokens_outage_and_retry(Tokens *tokens, const TokenClient *client) {
         Entry *entry = entry_find(tokens, client);
 
         if (!entry || !entry->outage)

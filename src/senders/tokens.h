@@ -26,10 +26,10 @@ const char *tokens_find(const Tokens *tokens, const TokenClient *client);
 const char *tokens_find_and_renew(Tokens *tokens, const TokenClient *client);
 /* The problem of a check's last request, while the token server is left alone after it; else NULL. Otherwise
  * each of a hundred checks would send the same wrong secret. Borrowed. */
-const char *tokens_refusal(const Tokens *tokens, const TokenClient *client);
+const Reason *tokens_refusal(const Tokens *tokens, const TokenClient *client);
 /* The problem of a check's last request, if the token server was unreachable or out of order; else NULL.
  * Then it also asks that server again, without waiting. Borrowed. */
-const char *tokens_outage_and_retry(Tokens *tokens, const TokenClient *client);
+const Reason *tokens_outage_and_retry(Tokens *tokens, const TokenClient *client);
 /* A server has rejected the token. A newer one stays. */
 void tokens_drop(Tokens *tokens, const TokenClient *client, const char *token);
 /* Asks the token server, even if a token is kept. That one stays if the request fails. done is never called

@@ -8,6 +8,7 @@
 #include "base/limits.h"
 #include "base/list.h"
 #include "base/text.h"
+#include "net/http-url.h"
 #include "senders/redact.h"
 #include "wire/codec.h"
 #include "wording/texts.h"
@@ -176,35 +177,74 @@ static AttemptResult result_of_rule(const Tree *rule) {
         return g_str_equal(name, "blocked") ? ATTEMPT_NEEDS_EDIT : ATTEMPT_REFUSED;
 }
 
-static char *reason_of(const HttpRequest *request, JsonNode *json, const char *body, size_t size) {
+static char *quote_of(const HttpRequest *request, JsonNode *json, const char *body, size_t size) {
         g_autofree char *whole = g_strchug(g_utf8_make_valid(body, (gssize) size));
         g_autofree char *line = text_clean(find_reason(json)
                                                            ?: *whole == '<' ? ""
                                                                             : whole,
                         REASON_READ_BYTES);
         g_autofree char *redacted = redact_parts(g_strstrip(line), request->secrets);
-        g_autofree char *reason = text_shorten(redacted, REASON_UNITS);
-        const double new_chat =
-                        number(member(member(json, "parameters"), "migrate_to_chat_id")); /* of Telegram */
 
-        return new_chat < 0 ? g_strdup_printf("%s; set --to %.0f", reason, new_chat) : TAKE_PTR(reason);
+        return text_shorten(redacted, REASON_UNITS);
+}
+
+/* Telegram gives a group another ID when it becomes a supergroup. */
+static void note_new_chat(Reason *reason, JsonNode *json) {
+        const double id = number(member(member(json, "parameters"), "migrate_to_chat_id"));
+
+        if (!(id < 0))
+                return;
+        reason->fault = FAULT_SETTINGS;
+        reason->field = g_strdup("to");
+        reason->subject = g_strdup_printf("%.0f", id);
+        reason->hint = g_strconcat("set --to ", reason->subject, NULL);
+}
+
+/* Only the origin is named, because the rest of a location may repeat the secret URL. */
+static void note_redirect(Reason *reason, const HttpRequest *request, const HttpHead *head) {
+        _cleanup_(http_url_freep) HttpUrl *from = NULL, *to = NULL;
+        const char *location = http_head_value(head, "location");
+        g_autofree char *origin = NULL;
+
+        reason->kind = REASON_REDIRECTED;
+        reason->fault = FAULT_SETTINGS;
+        if (!reason->hint)
+                reason->hint = g_strdup("redirects are not followed, so enter the final URL if this lasts");
+        if (!location || http_url_new(request->url, &from) < 0 ||
+                        http_url_follow(from, location, &to, &(const char *){ NULL }) < 0)
+                return;
+        origin = http_url_same_origin(from, to) ? g_strdup("another path") : http_url_origin(to);
+        reason->addition = g_strdup_printf(" (a redirect to %s)", origin);
+}
+
+static Fault fault_of(AttemptResult result) {
+        if (result == ATTEMPT_RETRY)
+                return FAULT_SERVICE;
+        return result == ATTEMPT_NEEDS_EDIT ? FAULT_SETTINGS : FAULT_UNKNOWN;
 }
 
 AttemptResult webhook_judge(const HttpRequest *request, const HttpHead *head, const char *body,
-                size_t body_size, usec_t now_realtime_usec, usec_t *ret_retry_after_usec, char **ret_text) {
+                size_t body_size, usec_t now_realtime_usec, usec_t *ret_retry_after_usec,
+                Reason **ret_reason) {
         g_autoptr(JsonParser) parser = json_parser_new();
         JsonNode *json = parse_body(body, body_size, parser);
         const Tree *wanted = tree_get(request->preset->tree, "answer");
         const Tree *rule = find_rule(request, head->status, json, body, body_size);
         AttemptResult result = rule ? result_of_rule(rule) : result_of_head(head);
-        g_autofree char *reason = NULL;
+        Reason *reason = reason_new();
 
         if (!rule && result == ATTEMPT_DELIVERED && wanted && !contains(json, wanted))
                 result = ATTEMPT_REFUSED;
-        if (rule || result != ATTEMPT_DELIVERED)
-                reason = reason_of(request, json, body, body_size);
+
+        *reason = (Reason){ REASON_HTTP_STATUS, fault_of(result),
+                .text = g_strdup_printf("status %u", head->status), .status = head->status };
+        if (rule || result != ATTEMPT_DELIVERED) {
+                reason->quote = quote_of(request, json, body, body_size);
+                note_new_chat(reason, json);
+        }
+        if (result != ATTEMPT_DELIVERED && head->status / 100 == 3)
+                note_redirect(reason, request, head);
         *ret_retry_after_usec = result == ATTEMPT_RETRY ? asked_to_wait(head, json, now_realtime_usec) : 0;
-        *ret_text = g_strdup_printf(
-                        "status %u%s%s", head->status, text_is_set(reason) ? ": " : "", reason ?: "");
+        *ret_reason = reason;
         return result;
 }

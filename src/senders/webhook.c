@@ -15,33 +15,27 @@ typedef struct Webhook {
 } Webhook;
 
 static void webhook_finish(
-                Webhook *webhook, AttemptResult result, usec_t retry_after_usec, const char *answer) {
-        sending_finish(webhook->sending, result, retry_after_usec, answer); /* frees webhook */
+                Webhook *webhook, AttemptResult result, usec_t retry_after_usec, const Reason *reason) {
+        sending_finish(webhook->sending, result, retry_after_usec, reason); /* frees webhook */
 }
 
 static void on_posted(void *userdata, const HttpPostOutcome *outcome) {
         Webhook *webhook = userdata;
-        g_autofree char *text = NULL, *advice = NULL;
+        _cleanup_(reason_freep) Reason *reason = NULL;
         usec_t retry_after_usec;
         AttemptResult result;
 
         if (!outcome->head)
-                return webhook_finish(webhook, outcome->result, 0, outcome->text);
+                return webhook_finish(webhook, outcome->result, 0, outcome->reason);
         result = webhook_judge(webhook->request, outcome->head, outcome->body->str, outcome->body->len,
-                        (usec_t) g_get_real_time(), &retry_after_usec, &text);
+                        (usec_t) g_get_real_time(), &retry_after_usec, &reason);
         /* after a 5xx (RFC 9110 section 15.6), the message may still have been delivered */
         if (result == ATTEMPT_RETRY && outcome->head->status >= 500 && outcome->is_released)
                 result = ATTEMPT_UNKNOWN;
-        if (result != ATTEMPT_DELIVERED && outcome->head->status / 100 == 3) {
-                /* RFC 9110, section 15.4: these two may point to the result of a request that was carried
-                 * out. */
-                const bool may_be_done = outcome->head->status == 302 || outcome->head->status == 303;
-
-                webhook->sending->may_have_arrived = may_be_done && result == ATTEMPT_NEEDS_EDIT;
-                advice = g_strconcat(text,
-                                "; redirects are not followed, so enter the final URL if this lasts", NULL);
-        }
-        webhook_finish(webhook, result, retry_after_usec, advice ?: text);
+        /* RFC 9110, section 15.4: these two may point to the result of a request that was carried out. */
+        if (outcome->head->status == 302 || outcome->head->status == 303)
+                webhook->sending->may_have_arrived = result == ATTEMPT_NEEDS_EDIT;
+        webhook_finish(webhook, result, retry_after_usec, reason);
 }
 
 static bool is_allowed(void *userdata) {
@@ -64,9 +58,13 @@ static int webhook_post(Webhook *webhook) {
         const int r = http_post_new(&options, &webhook->post);
 
         if (r == -EINVAL)
-                webhook_finish(webhook, ATTEMPT_NEEDS_EDIT, 0, "not sent: the webhook URL is invalid");
+                webhook_finish(webhook, ATTEMPT_NEEDS_EDIT, 0,
+                                REASON_OF(FAULT_SETTINGS, "not sent: the webhook URL is invalid"));
         else if (r == -EDESTADDRREQ)
-                webhook_finish(webhook, ATTEMPT_NEEDS_EDIT, 0, "not sent: the URL of the proxy is invalid");
+                webhook_finish(webhook, ATTEMPT_NEEDS_EDIT, 0,
+                                &(Reason){ .fault = FAULT_SETTINGS,
+                                                .field = "proxy",
+                                                .text = "not sent: the URL of the proxy is invalid" });
         else
                 return r;
         return 0;
@@ -82,7 +80,7 @@ static int webhook_start(Sending *sending) {
         if (http_request_new_cached(sending->context->presets, sending->alert, sending->recipient,
                             sending->message, &webhook->request, &fault) < 0) {
                 text = diagnostic_to_string(fault, "not sent: preset");
-                webhook_finish(webhook, ATTEMPT_NEEDS_EDIT, 0, text);
+                webhook_finish(webhook, ATTEMPT_NEEDS_EDIT, 0, REASON_OF(FAULT_SETTINGS, text));
         } else if (!webhook->request)
                 sending_skip(sending);
         else

@@ -10,11 +10,11 @@
 #include "wording/sample.h"
 
 static void try_answer(const HttpRequest *request, unsigned status, const char *body) {
-        g_autofree char *text = NULL;
+        _cleanup_(reason_freep) Reason *reason = NULL;
         usec_t wait;
 
         PROMISE(webhook_judge(request, &(HttpHead){ .status = status }, body, strlen(body), 0, &wait,
-                                &text) != ATTEMPT_UNKNOWN);
+                                &reason) != ATTEMPT_UNKNOWN);
 }
 
 static void try_event(const Alert *alert, NoticeEvent event) {

@@ -3,6 +3,7 @@
  * phrase and Retry-After a line each, then the body), else the size of the pieces in which a relay's replies
  * come. Secrets that they repeat are in no word of what people are told. */
 #include "base/limits.h"
+#include "model/to-phrase.h"
 #include "promise.h"
 #include "senders/redact.h"
 #include "senders/relay-reply.h"
@@ -47,9 +48,12 @@ static void try_webhook(Input *input) {
                 .reason = phrase,
                 .value = *retry_after ? retry_after : NULL,
         };
+        _cleanup_(reason_freep) Reason *reason = NULL;
         usec_t wait = USEC_INFINITY;
         AttemptResult result = webhook_judge(the_request(), &head, input->p,
-                        MIN(input->n, RELAY_ANSWER_MAX_BYTES), 1700000000 * USEC_PER_SEC, &wait, &words);
+                        MIN(input->n, RELAY_ANSWER_MAX_BYTES), 1700000000 * USEC_PER_SEC, &wait, &reason);
+
+        words = reason_to_phrase(reason);
 
         PROMISE(wait <= RETRY_AFTER_MAX_USEC);
         PROMISE((result == ATTEMPT_DELIVERED) == (head.status / 100 == 2));

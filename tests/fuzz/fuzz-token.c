@@ -1,18 +1,20 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* The answer of a token server: its status and Retry-After, a line each, then the body. */
 #include "base/limits.h"
+#include "model/to-phrase.h"
 #include "promise.h"
 #include "senders/token-protocol.h"
 
 #define SECRET "hunter2+secret"
 
 static void check_failure(const TokenAnswer *answer) {
+        g_autofree char *problem = reason_to_phrase(answer->problem);
+
         PROMISE(answer->result == ATTEMPT_RETRY || answer->result == ATTEMPT_NEEDS_EDIT);
         PROMISE(answer->retry_after_usec <= RETRY_AFTER_MAX_USEC);
-        PROMISE(g_str_has_prefix(answer->problem, TOKEN_PROBLEM) &&
-                        g_utf8_validate(answer->problem, -1, NULL));
-        PROMISE(!strstr(answer->problem, SECRET) && !strstr(answer->problem, "hunter2%2Bsecret") &&
-                        !strstr(answer->problem, "aHVudGVyMitzZWNyZXQ"));
+        PROMISE(g_str_has_prefix(problem, TOKEN_PROBLEM) && g_utf8_validate(problem, -1, NULL));
+        PROMISE(!strstr(problem, SECRET) && !strstr(problem, "hunter2%2Bsecret") &&
+                        !strstr(problem, "aHVudGVyMitzZWNyZXQ"));
 }
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size) {

@@ -9,7 +9,9 @@
 #include "../net/certs.h"
 #include "../net/helper.h"
 #include "../net/support.h"
+#include "../no-shell.h"
 #include "loop/loop.h"
+#include "model/answer-reason.h"
 #include "senders/sender.h"
 
 static Helper server;
@@ -89,6 +91,7 @@ typedef struct Sent {
         AttemptResult result;
         usec_t retry_after_usec;
         char *answer;
+        Reason *reason;
         unsigned n_asked;
         unsigned refused_at; /* the asking from which on the answer is no; 0: never */
         Sending *sending;
@@ -101,7 +104,9 @@ static inline bool sent_allowed(void *userdata) {
         return sent->refused_at == 0 || sent->n_asked < sent->refused_at;
 }
 
+/* Every error of every test also goes to a reader without a shell. */
 static inline void sent_done(void *userdata, const AttemptOutcome *outcome) {
+        g_autofree char *in_form = answer_for_form(outcome->answer, outcome->reason);
         Sent *sent = userdata;
 
         g_assert_false(sent->done);
@@ -110,10 +115,17 @@ static inline void sent_done(void *userdata, const AttemptOutcome *outcome) {
         sent->result = outcome->result;
         sent->retry_after_usec = outcome->retry_after_usec;
         sent->answer = g_strdup(outcome->answer);
+        sent->reason = reason_copy(outcome->reason);
+        g_assert_true(!outcome->reason == (outcome->result == ATTEMPT_DELIVERED));
+        if (outcome->reason)
+                g_test_message("%s, %s: %s", reason_kind_to_string(outcome->reason->kind),
+                                fault_to_string(outcome->reason->fault), in_form);
+        assert_needs_no_shell(in_form);
 }
 
 static inline void sent_clear(Sent *sent) {
         g_free(sent->answer);
+        (void) reason_free(sent->reason);
         *sent = (Sent){};
 }
 

@@ -2,6 +2,7 @@
 
 /* Answers whose meaning a preset's "results" changes, and similar ones that keep their meaning. */
 
+#include "model/to-phrase.h"
 #include "senders/webhook-answer.h"
 #include "wording/sample.h"
 
@@ -67,6 +68,7 @@ static void test_results(const void *is_corrected) {
         ((NoticeItem *) notice->items->pdata[0])->is_corrected = is_corrected;
         for (size_t i = 0; i < G_N_ELEMENTS(cases); i++) {
                 _cleanup_(http_request_freep) HttpRequest *request = NULL;
+                _cleanup_(reason_freep) Reason *reason = NULL;
                 g_autofree char *text = NULL;
                 usec_t wait;
 
@@ -76,8 +78,9 @@ static void test_results(const void *is_corrected) {
                                                 &request, &(Diagnostic *){ NULL }),
                                 ==, 0);
                 g_assert_cmpint(webhook_judge(request, &(HttpHead){ .status = cases[i].status },
-                                                cases[i].body, strlen(cases[i].body), 0, &wait, &text),
+                                                cases[i].body, strlen(cases[i].body), 0, &wait, &reason),
                                 ==, cases[i].result);
+                text = reason_to_phrase(reason);
                 if (cases[i].text)
                         g_assert_cmpstr(text, ==, cases[i].text);
         }

@@ -68,8 +68,11 @@ static void test_answers(void) {
                 { "challenge", ATTEMPT_UNREACHED, 0, NULL },
                 { "migrated", ATTEMPT_REFUSED, 0, "status 400: upgraded; set --to -1001234567890" },
                 { "moved", ATTEMPT_NEEDS_EDIT, 0,
-                                "status 302; redirects are not followed, so enter the final URL if this "
-                                "lasts" },
+                                "status 302 (a redirect to another path); redirects are not followed, so "
+                                "enter the final URL if this lasts" },
+                { "login", ATTEMPT_NEEDS_EDIT, 0,
+                                "status 302 (a redirect to https://login.example.org); redirects are not "
+                                "followed, so enter the final URL if this lasts" },
                 { "deep", ATTEMPT_REFUSED, 0, "status 400: [[[[*[…" },
                 { "huge", ATTEMPT_REFUSED, 0, "status 400: xxxx*x…" },
                 { "close", ATTEMPT_UNKNOWN, 0, NULL },

@@ -29,6 +29,7 @@ ANSWERS = {
     "broken": (500, "", b"<html>oops</html>"),
     "busy": (503, "Retry-After: 3\r\n", b""),
     "moved": (302, "Location: /hooks/ok\r\n", b""),
+    "login": (302, "Location: https://login.example.org/authorize?next=/hooks/login\r\n", b""),
     "script": (302, "Location: https://script.googleusercontent.com/macros/echo\r\n", b""),
     "sloppy": (200, "Pragma no-cache\r\n", b""),
     "challenge": (202, "x-amzn-waf-action: challenge\r\n", b""),

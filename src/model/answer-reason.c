@@ -1,0 +1,107 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "model/answer-reason.h"
+
+#include <assert.h>
+
+#include "base/limits.h"
+#include "base/list.h"
+#include "base/text.h"
+#include "model/form-words.h"
+#include "model/from-phrase.h"
+#include "model/setting.h"
+#include "model/to-phrase.h"
+
+#define BRIEF_TEXT_MAX_BYTES 256 /* JSON may double it */
+static_assert(2 * BRIEF_TEXT_MAX_BYTES + NAME_MAX_BYTES + 200 <= STATE_EXTRA_MAX_BYTES,
+                "an older node keeps a brief reason");
+
+/* NULL: the alert has no secret, or several. */
+static const char *only_secret(const Alert *alert) {
+        const char *name = NULL;
+        unsigned n = 0;
+
+        FOREACH (const Setting, setting, alert->settings)
+                if (!setting->is_public) {
+                        name = setting->name;
+                        n++;
+                }
+        return n == 1 ? name : NULL;
+}
+
+/* NULL: the preset has a fixed URL. */
+static const char *address_field(const Alert *alert, const char *of_mail) {
+        if (alert_kind(alert) == ALERT_SMTP)
+                return of_mail;
+        if (alert_setting(alert, "url"))
+                return "url";
+        return alert_setting(alert, "server") ? "server" : NULL;
+}
+
+static const char *field_of_kind(const Reason *reason, const Alert *alert) {
+        switch (reason->kind) {
+        case REASON_NO_SUCH_HOST:
+        case REASON_LOOKUP_FAILED:
+        case REASON_REDIRECTED:
+                return address_field(alert, "smtp_host");
+        case REASON_BAD_CERTIFICATE: /* its subject is a host that the certificate is not for */
+                return text_is_set(reason->subject) ? address_field(alert, "smtp_host") : NULL;
+        case REASON_CONNECTION_REFUSED:
+                return address_field(alert, "smtp_port");
+        case REASON_HTTP_STATUS: /* a service answers so to a wrong token or URL */
+                return reason->status == 401 || reason->status == 403 || reason->status == 404
+                                       ? only_secret(alert)
+                                       : NULL;
+        default:
+                return NULL;
+        }
+}
+
+void reason_blame_alert(Reason *reason, const Alert *alert) {
+        if (!reason->field)
+                reason->field = g_strdup(field_of_kind(reason, alert));
+}
+
+/* If a hint proposes a value, the subject has it. */
+static char *sentence_without_hint(const Reason *reason) {
+        const bool proposes = reason->fault == FAULT_SETTINGS && reason->field && reason->subject;
+        g_autofree char *value = proposes ? g_strconcat("the new value is ", reason->subject, NULL) : NULL;
+        g_autofree char *sentence = NULL;
+        Reason plain = *reason;
+
+        plain.hint = value;
+        sentence = reason_to_phrase(&plain);
+        return text_clean(sentence, BRIEF_TEXT_MAX_BYTES);
+}
+
+Reason *reason_brief(const Reason *reason) {
+        g_autofree char *text = text_is_set(reason->hint) ? sentence_without_hint(reason) : NULL;
+
+        return reason_copy(&(Reason){ .kind = reason->kind,
+                        .fault = reason_fault(reason),
+                        .status = reason->status,
+                        .field = reason->field,
+                        .text = text });
+}
+
+Reason *answer_reason(const Alert *alert, const char *answer, const Reason *reason) {
+        _cleanup_(reason_freep) Reason *read = NULL;
+
+        if (reason && !reason_equal(reason, &(Reason){}))
+                return reason_copy(reason);
+        read = reason_from_answer(answer ?: "", alert_kind(alert) == ALERT_SMTP);
+        reason_blame_alert(read, alert);
+        return reason_brief(read);
+}
+
+const char *answer_fact(const char *answer, const Reason *reason) {
+        return reason && text_is_set(reason->text) ? reason->text : answer ?: "";
+}
+
+char *answer_for_form(const char *answer, const Reason *reason) {
+        g_autofree char *label = NULL;
+
+        if (!reason || !text_is_set(reason->field))
+                return g_strdup(answer_fact(answer, reason));
+        label = form_label(&alert_type, reason->field);
+        return g_strdup_printf("%s; check \"%s\"", answer_fact(answer, reason), label);
+}

@@ -1,0 +1,32 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+/* Why a message was not delivered. Records and clients have the released sentence, the `answer`, and beside
+ * it a brief reason:
+ *
+ *   answer   TLS: the mail server does not offer STARTTLS; check --smtp-port, or …
+ *   reason   {"fault":"settings","field":"smtp_port","text":"TLS: the mail server does not offer STARTTLS"}
+ *
+ * A reason with a field but another fault says which setting to check if the alert has never worked. A
+ * refused connection is a wrong port then, and otherwise a server that is away.
+ *
+ * The caller frees all results that are not const. */
+
+#include "model/alert.h"
+#include "model/reason.h"
+
+/* Gives a reason without a field the one that its kind points to, if there is one. */
+void reason_blame_alert(Reason *reason, const Alert *alert);
+
+/* The kind, fault, status and field. It has a text only if the sentence has a hint for a shell. The result
+ * always fits into what an older node keeps of unknown fields. */
+Reason *reason_brief(const Reason *reason);
+
+/* A copy of the brief reason. An older node gives none, so reason may be NULL or empty: then it is read
+ * from the answer. */
+Reason *answer_reason(const Alert *alert, const char *answer, const Reason *reason);
+
+/* These accept NULL for the answer and for the brief reason. */
+const char *answer_fact(const char *answer, const Reason *reason); /* names no option and no command */
+/* Of a test message, for a form: the fact, and the label of the setting to check. */
+char *answer_for_form(const char *answer, const Reason *reason);

@@ -1,0 +1,34 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "senders/reasons.h"
+
+#include "base/text.h"
+#include "net/authorities.h"
+
+Reason *reason_of_failed_dial(const DialOutcome *outcome) {
+        Reason *reason = reason_copy(REASON_OF(
+                        outcome->result == DIAL_UNABLE ? FAULT_NODE : FAULT_SERVICE, outcome->detail));
+
+        if (outcome->is_refused)
+                reason->kind = REASON_CONNECTION_REFUSED;
+        else if (outcome->result == DIAL_FAILED && !*outcome->address)
+                reason->kind = REASON_LOOKUP_FAILED;
+        return reason;
+}
+
+Reason *reason_to_distrust(Network *network, const char *ca, const TlsPeer *peer, const char *host) {
+        _cleanup_(trust_clear) Trust trust = authorities_trust(network->authorities, ca, peer, host);
+        Reason reason = { REASON_BAD_CERTIFICATE, .text = trust.problem };
+
+        if (trust.result == TRUST_GOOD)
+                return NULL;
+        if (trust.result == TRUST_EXPIRED)
+                reason.fault = FAULT_SERVICE;
+        else if (trust.result == TRUST_UNABLE && text_is_set(ca)) {
+                reason.fault = FAULT_SETTINGS;
+                reason.field = "ca";
+        } else if (trust.result == TRUST_UNABLE)
+                reason.fault = FAULT_NODE;
+        else if (trust.is_for_other_host)
+                reason.subject = (char *) host;
+        return reason_copy(&reason);
+}
