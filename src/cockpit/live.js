@@ -48,8 +48,8 @@ async function read() {
         return null;
     const [summary, alerts] = lists;
     // The quorum may be lost or regained between any two calls, and the overview is the source of the headline.
-    const hasQuorum = node.Quorum && !overview.problems.some(({ kind }) => kind === "no-quorum") &&
-        (await readProperties()).Quorum;
+    const saysNoQuorum = overview.problems.some((/** @type {Problem} */ problem) => problem.kind === "no-quorum");
+    const hasQuorum = node.Quorum && !saysNoQuorum && (await readProperties()).Quorum;
     return { phase: "ready", cluster: { overview, summary, summaries, alerts, node, hasQuorum } };
 }
 
