@@ -414,7 +414,7 @@ static void sanitize(Explanation *other) {
         FOREACH (Withheld, withheld, other->withheld) {
                 if (notice_event_from_string(withheld->event) < 0)
                         blank(&withheld->event);
-                if (withhold_reason_from_string(withheld->reason) < 0)
+                if (!hold_kind_is_in(hold_kind_from_string(withheld->reason), HOLD_IN_WITHHELD))
                         blank(&withheld->reason);
         }
         for (guint i = other->deliveries ? other->deliveries->len : 0; i > 0; i--)

@@ -8,17 +8,12 @@
 
 static void plan_down(Holds *holds, const Incident *incident, const Check *check, const Alert *alert,
                 LadderStep *step) {
-        static char *const held[] = {
-                [RULE_MAINTENANCE] = "maintenance",
-                [RULE_BEHIND] = "behind",
-                [RULE_ACKNOWLEDGED] = "acknowledged",
-                [RULE_NOT_OBSERVED] = "not observed",
-        };
         const RuleResult down = rules_plan_first(
                         holds, incident, check, alert, incident_find_alert(incident, alert->id));
 
         step->next = (char *) notice_event_to_string(down.event);
-        step->held = held[down.reason];
+        if (hold_kind_is_in(down.reason, HOLD_IN_LADDER))
+                step->held = (char *) hold_kind_to_string(down.reason);
         step->next_at = down.at;
 }
 

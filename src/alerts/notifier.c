@@ -16,7 +16,7 @@
 #include "alerts/together.h"
 #include "base/limits.h"
 #include "base/text.h"
-#include "model/withheld.h"
+#include "model/hold.h"
 #include "verdict/certificates.h"
 #include "wording/request.h"
 
@@ -38,7 +38,7 @@ typedef struct WithheldEvent {
         const Check *check;
         const Alert *alert;
         NoticeEvent event;
-        WithholdReason reason;
+        HoldKind reason;
 } WithheldEvent;
 
 /* Its instants are CLOCK_BOOTTIME. */
@@ -260,22 +260,22 @@ static bool is_recovery_confirmed(Pass *pass, const Check *check, usec_t held_un
 /* The committed end may be an interval old, so a round comes first. If that round finds no majority, the
  * warning is sent all the same. If it finds a later end, the warning waits until the renewal counts or the
  * old certificate returns. */
-static WithholdReason confirm_expiry(Pass *pass, const Incident *incident, const Check *check) {
+static HoldKind confirm_expiry(Pass *pass, const Incident *incident, const Check *check) {
         Notifier *notifier = pass->notifier;
         g_autofree char *key = NULL;
         usec_t asked;
 
         if (verdict_sees_renewal(notifier->verdict, check->id, pass->now)) {
                 (void) is_before(pass, pass->now + RENEWAL_POLL_USEC);
-                return WITHHOLD_RENEWING;
+                return HOLD_RENEWING;
         }
         key = g_strdup_printf("%s expiring", incident->id);
         ask_round(pass, check, key);
         asked = first_seen(pass, notifier->confirming, key);
         if (!verdict_is_deciding(notifier->verdict, check->id) || !is_before(pass, asked + CONFIRM_USEC))
-                return WITHHOLD_NONE;
+                return HOLD_NONE;
         pass->holds->until_round = true;
-        return WITHHOLD_END_UNCONFIRMED;
+        return HOLD_END_UNCONFIRMED;
 }
 
 static void note_hold(Pass *pass, const Record *record, const Alert *alert, const IncidentAlert *sent,
@@ -334,60 +334,59 @@ static bool awaits_other_verdicts(const Pass *pass, const Incident *ended) {
 
 /* The rules have said RULE_SEND. Unless this finds a reason, the event joins the alert's next notification.
  * It asks for the round that a confirmation needs, and each reason sets its own wake-up. */
-static WithholdReason find_withhold_reason(Pass *pass, const Incident *incident, const Check *check,
+static HoldKind find_withhold_reason(Pass *pass, const Incident *incident, const Check *check,
                 const Batch *batch, const IncidentAlert *sent, const RuleResult *due) {
         const Alert *alert = batch->alert;
 
         if (due->held_until > 0 && check && !is_recovery_confirmed(pass, check, due->held_until))
-                return WITHHOLD_UP_UNCONFIRMED;
+                return HOLD_UP_UNCONFIRMED;
 
         switch (due->event) {
         case NOTICE_DOWN:
                 /* The DOWN of an outage that has ended only waited behind a queue. */
                 if (incident->phase == INCIDENT_OPEN &&
                                 !is_confirmed(pass, incident, check, sent, due->waited_until))
-                        return WITHHOLD_DOWN_UNCONFIRMED;
+                        return HOLD_DOWN_UNCONFIRMED;
                 break;
         case NOTICE_RECOVERED:
                 if (awaits_next_down(pass, incident, check, alert))
-                        return WITHHOLD_DOWN_AGAIN;
+                        return HOLD_DOWN_AGAIN;
                 break;
         case NOTICE_EXPIRING:
                 return confirm_expiry(pass, incident, check);
         case NOTICE_CANNOT_PROBE:
                 if (!holds_lacks_verdict(pass->holds, check))
-                        return WITHHOLD_AWAITS_VOTES;
+                        return HOLD_AWAITS_VOTES;
                 if (alert_knows_cause(pass->holds, alert, check))
-                        return WITHHOLD_NODES_DOWN;
+                        return HOLD_NODES_DOWN;
                 break;
         case NOTICE_PROBED_AGAIN:
                 if (awaits_other_verdicts(pass, incident))
-                        return WITHHOLD_OTHER_CHECKS;
+                        return HOLD_OTHER_CHECKS;
                 break;
         case NOTICE_UNSTABLE:
-                return batch->spacing.unstable_at > 0 ? WITHHOLD_SPACED : WITHHOLD_NONE;
+                return batch->spacing.unstable_at > 0 ? HOLD_SPACED : HOLD_NONE;
         case NOTICE_STABLE:
-                return batch->spacing.stable_at > 0 ? WITHHOLD_SPACED : WITHHOLD_NONE;
+                return batch->spacing.stable_at > 0 ? HOLD_SPACED : HOLD_NONE;
         case NOTICE_ALERT_FAILING:
                 if (!alert->is_default && !needs_stand_in(pass, incident))
-                        return WITHHOLD_DEFAULT_ALERT_WORKS;
+                        return HOLD_DEFAULT_ALERT_WORKS;
                 break;
         default:
                 break;
         }
-        return WITHHOLD_NONE;
+        return HOLD_NONE;
 }
 
 /* Whether a round is about to release the event, so that the alert's other events should wait for it. */
-static bool follows_soon(const Verdict *verdict, const Check *check, WithholdReason reason) {
-        if (reason == WITHHOLD_UP_UNCONFIRMED)
+static bool follows_soon(const Verdict *verdict, const Check *check, HoldKind reason) {
+        if (reason == HOLD_UP_UNCONFIRMED)
                 return verdict_is_deciding(verdict, check->id) &&
                        !verdict_is_contradicted(verdict, check->id);
-        return reason == WITHHOLD_DOWN_UNCONFIRMED || reason == WITHHOLD_END_UNCONFIRMED;
+        return reason == HOLD_DOWN_UNCONFIRMED || reason == HOLD_END_UNCONFIRMED;
 }
 
-static void withhold(
-                Pass *pass, Batch *batch, const Check *check, NoticeEvent event, WithholdReason reason) {
+static void withhold(Pass *pass, Batch *batch, const Check *check, NoticeEvent event, HoldKind reason) {
         Notifier *notifier = pass->notifier;
 
         if (!check)
@@ -406,9 +405,9 @@ static void forget_withheld(Notifier *notifier) {
 static void collect_due(Pass *pass, const Record *record, const Check *check, Batch *batch,
                 const IncidentAlert *sent, const RuleResult *result) {
         const Incident *incident = draft_get(pass->draft, record);
-        const WithholdReason reason = find_withhold_reason(pass, incident, check, batch, sent, result);
+        const HoldKind reason = find_withhold_reason(pass, incident, check, batch, sent, result);
 
-        if (reason != WITHHOLD_NONE)
+        if (reason != HOLD_NONE)
                 withhold(pass, batch, check, result->event, reason);
         else if (result->event == NOTICE_DOWN && incident->phase != INCIDENT_OPEN)
                 collect_late_down(record, check, batch);
@@ -425,7 +424,7 @@ static void collect_deferred(Pass *pass, Batch *batch) {
                                 incident_find_alert(draft_get(pass->draft, due->record), batch->alert->id);
 
                 if (together_waits(&batch->together, pass->holds, sent, due->result.event))
-                        withhold(pass, batch, due->check, due->result.event, WITHHOLD_OTHER_CHECKS);
+                        withhold(pass, batch, due->check, due->result.event, HOLD_OTHER_CHECKS);
                 else
                         collect_due(pass, due->record, due->check, batch, sent, &due->result);
         }
@@ -936,7 +935,7 @@ GPtrArray *notifier_withheld(const Notifier *notifier, const char *check_id) {
                 const Withheld withheld = {
                         .alert = found->alert->name,
                         .event = (char *) notice_event_to_string(found->event),
-                        .reason = (char *) withhold_reason_to_string(found->reason),
+                        .reason = (char *) hold_kind_to_string(found->reason),
                 };
 
                 if (g_str_equal(found->check->id, check_id))

@@ -74,18 +74,18 @@ static usec_t waited_until(Holds *holds, const Incident *incident, const Alert *
         return wait->delay > 0 && incident->ack_by ? down : 0; /* an acknowledgement may have held it */
 }
 
-static RuleReason find_reason(Holds *holds, const RuleResult *down) {
+static HoldKind find_reason(Holds *holds, const RuleResult *down) {
         if (down->hold.maintenance)
-                return RULE_MAINTENANCE;
+                return HOLD_MAINTENANCE;
         if (down->hold.behind)
-                return RULE_BEHIND;
+                return HOLD_BEHIND;
         if (down->wait.is_acknowledged)
-                return RULE_ACKNOWLEDGED;
+                return HOLD_ACKNOWLEDGED;
         if (down->wait.due == USEC_INFINITY)
-                return RULE_NOT_OBSERVED;
+                return HOLD_NOT_OBSERVED;
         if (holds->now < down->wait.due)
-                return RULE_DELAY;
-        return down->hold.is_probing ? RULE_PROBING : RULE_DUE;
+                return HOLD_WAITING;
+        return down->hold.is_probing ? HOLD_PROBING : HOLD_NONE;
 }
 
 usec_t rules_on_duty_from(Holds *holds, const Alert *alert, usec_t due) {
@@ -104,7 +104,7 @@ RuleResult rules_plan_first(Holds *holds, const Incident *incident, const Check 
         usec_t due;
 
         result.reason = find_reason(holds, &result);
-        result.action = result.reason == RULE_DUE ? RULE_SEND : RULE_HOLD;
+        result.action = result.reason == HOLD_NONE ? RULE_SEND : RULE_HOLD;
         result.waited_until = waited_until(holds, incident, alert, &result.wait);
         due = MAX(result.wait.due, result.hold.until);
         if (due != USEC_INFINITY && !result.wait.is_acknowledged)
@@ -121,7 +121,7 @@ static RuleResult apply_unstable(Holds *holds, const Incident *incident, const C
         if (!cause)
                 return (RuleResult){};
         return (RuleResult){
-                .action = RULE_HOLD, .event = NOTICE_UNSTABLE, .reason = RULE_BEHIND, .hold.behind = cause
+                .action = RULE_HOLD, .event = NOTICE_UNSTABLE, .reason = HOLD_BEHIND, .hold.behind = cause
         };
 }
 

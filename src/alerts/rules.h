@@ -8,6 +8,7 @@
  * had no room in the alert's queue: it is sent even if its outage has ended. */
 
 #include "alerts/waits.h"
+#include "model/hold.h"
 
 typedef enum RuleAction {
         RULE_NOTHING,
@@ -16,22 +17,11 @@ typedef enum RuleAction {
         RULE_FORGET /* the incident has ended, and the alert never received its DOWN */
 } RuleAction;
 
-/* Why the first message of an incident waits, apart from the alert's hours. */
-typedef enum RuleReason {
-        RULE_DUE,
-        RULE_DELAY,
-        RULE_PROBING, /* a dependency */
-        RULE_MAINTENANCE,
-        RULE_BEHIND,
-        RULE_ACKNOWLEDGED,
-        RULE_NOT_OBSERVED,
-} RuleReason;
-
 typedef struct RuleResult {
         RuleAction action;
         NoticeEvent event;
-        RuleReason reason;
-        usec_t at; /* when a first message leaves, with the alert's hours; 0: that is not known */
+        HoldKind reason; /* with RULE_HOLD: why a first message waits; HOLD_NONE: for hours alone */
+        usec_t at;       /* when a first message leaves, with the alert's hours; 0: that is not known */
         Hold hold;
         Wait wait;
         usec_t waited_until; /* of a DOWN: the end of its wait for a delay or hours; 0: there was none */

@@ -67,7 +67,7 @@ static bool note_down(Together *together, Holds *holds, const Check *check, cons
         if (down->action == RULE_SEND)
                 return offer(together, holds, GROUP_OF_DOWNS, down->at,
                                 patience_of_down(holds, check, alert));
-        if (down->reason == RULE_DELAY)
+        if (down->reason == HOLD_WAITING)
                 expect(together, GROUP_OF_DOWNS, down->at);
         return false;
 }

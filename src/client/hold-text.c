@@ -35,44 +35,31 @@ char *duration_text(usec_t usec) {
         return text;
 }
 
-/* Its time passes while a round confirms the state, or if there is no master. */
-static char *waiting_text(const HoldInfo *hold, usec_t now_realtime) {
-        const char *subject = hold->kind == HOLD_WAITING ? "DOWN" : hold->name ?: "";
-        g_autofree char *until = local_time_text(hold->until, now_realtime);
+/* The time passes while a round confirms the state, or if there is no master. */
+static const char *find_sentence(const HoldInfo *hold, usec_t now_realtime) {
+        const bool is_delay = hold->kind == HOLD_WAITING || hold->kind == HOLD_ESCALATING;
 
-        if (!text_is_set(hold->name))
-                return g_strconcat("waiting until ", until, NULL);
-        if (hold->until == 0)
-                return g_strconcat(subject, " waits", NULL);
-        return hold->until < now_realtime ? g_strconcat(subject, " is due", NULL)
-                                          : g_strconcat(subject, " at ", until, NULL);
+        if (!hold_kind_is_in(hold->kind, HOLD_IN_CHECK))
+                return "held back"; /* of a newer daemon */
+        if (is_delay && !text_is_set(hold->name))
+                return "waiting until UNTIL";
+        if (is_delay && hold->until == 0)
+                return hold->kind == HOLD_WAITING ? "DOWN waits" : "NAME waits";
+        if (is_delay && hold->until < now_realtime)
+                return hold->kind == HOLD_WAITING ? "DOWN is due" : "NAME is due";
+        if (hold->kind == HOLD_RECOVERING && hold->until < now_realtime)
+                return "RECOVERED waits for votes";
+        return hold_kind_sentence(hold->kind);
 }
 
 char *hold_text(const HoldInfo *hold, usec_t now_realtime) {
-        g_autofree char *until = hold->kind == HOLD_MAINTENANCE || hold->kind == HOLD_RECOVERING
-                                                 ? local_time_text(hold->until, now_realtime)
-                                                 : NULL;
+        GString *text = g_string_new(find_sentence(hold, now_realtime));
+        g_autofree char *until = local_time_text(hold->until, now_realtime);
 
-        switch (hold->kind) {
-        case HOLD_MAINTENANCE:
-                return g_strconcat("maintenance until ", until, NULL);
-        case HOLD_AFTER_MAINTENANCE:
-                return g_strdup("maintenance just ended");
-        case HOLD_ACKNOWLEDGED:
-                return g_strconcat("acknowledged by ", hold->name, NULL);
-        case HOLD_BEHIND:
-                return g_strconcat("behind ", hold->name, NULL);
-        case HOLD_NO_ALERT:
-                return g_strdup("no alert attached");
-        case HOLD_RECOVERING: /* its time passes if no round can confirm the state */
-                return hold->until < now_realtime ? g_strdup("RECOVERED waits for votes")
-                                                  : g_strconcat("RECOVERED at ", until, NULL);
-        case HOLD_WAITING:
-        case HOLD_ESCALATING:
-                return waiting_text(hold, now_realtime);
-        default: /* of a newer daemon */
-                return g_strdup("held back");
-        }
+        /* The name comes last, because it may contain either word. */
+        (void) g_string_replace(text, "UNTIL", until, /* limit= */ 1);
+        (void) g_string_replace(text, "NAME", hold->name ?: "", /* limit= */ 1);
+        return g_string_free(text, /* free_segment= */ FALSE);
 }
 
 char *hold_phrase(const HoldInfo *hold, usec_t now_realtime) {
@@ -146,32 +133,11 @@ char *ladder_step_text(const LadderStep *step, usec_t now_realtime) {
         return g_string_free(text, /* free_segment= */ FALSE);
 }
 
-static const char *withhold_reason_text(const char *name) {
-        switch (withhold_reason_from_string(name)) {
-        case WITHHOLD_AWAITS_VOTES:
-                return "waits for new votes, which may give the check a verdict again";
-        case WITHHOLD_NODES_DOWN:
-                return "is not sent, because the outage of the check's nodes is reported instead";
-        case WITHHOLD_OTHER_CHECKS:
-                return "waits for other checks, so that one message names them all";
-        case WITHHOLD_UP_UNCONFIRMED:
-                return "waits until a majority confirms that the check is still up";
-        case WITHHOLD_DOWN_AGAIN:
-                return "waits for the next DOWN, because the check is down again";
-        case WITHHOLD_DOWN_UNCONFIRMED:
-                return "waits for a round that confirms the outage";
-        case WITHHOLD_END_UNCONFIRMED:
-                return "waits for a probe that confirms the expiry date";
-        case WITHHOLD_RENEWING:
-                return "waits while the nodes confirm a renewal";
-        case WITHHOLD_SPACED:
-                return "waits, because the alert gets one such message in 10 minutes";
-        default: /* of a newer master */
-                return "is held back";
-        }
-}
-
 char *withheld_text(const Withheld *withheld) {
+        const int kind = hold_kind_from_string(withheld->reason);
+        const bool is_known = hold_kind_is_in(kind, HOLD_IN_WITHHELD); /* the master may be newer */
+
         return g_strdup_printf("%s to %s %s", text_is_set(withheld->event) ? withheld->event : "a message",
-                        withheld->alert ?: "", withhold_reason_text(withheld->reason));
+                        withheld->alert ?: "",
+                        is_known ? hold_kind_sentence((HoldKind) kind) : "is held back");
 }

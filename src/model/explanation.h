@@ -5,9 +5,9 @@
  * table, so enumerations are texts. It contains no secrets: the target is masked, and server answers are
  * redacted. alerts/explanation.h fills it. */
 
+#include "model/hold.h"
 #include "model/info.h"
 #include "model/observation.h"
-#include "model/withheld.h"
 
 /* One numbered round of a check, as the master remembers it. */
 typedef struct RoundView {

@@ -10,18 +10,6 @@ static const Field notified_alert_fields[] = {
 };
 const ObjectType notified_alert_type = OBJECT_TYPE(NotifiedAlert, "alert", notified_alert_fields);
 
-DEFINE_STRTAB(hold_kind, HoldKind, "maintenance", "after-maintenance", "acknowledged", "behind", "no-alert",
-                "recovering", "waiting", "escalating");
-
-static const Field hold_info_fields[] = {
-        FIELD(HoldInfo, kind, FIELD_ENUM, .names = &hold_kind_table),
-        FIELD(HoldInfo, name, FIELD_STRING),
-        FIELD(HoldInfo, until, FIELD_TIME),
-        FIELD(HoldInfo, reason, FIELD_STRING),
-        FIELD(HoldInfo, only_hours, FIELD_BOOL),
-};
-const ObjectType hold_info_type = OBJECT_TYPE(HoldInfo, "hold", hold_info_fields);
-
 static const Field outage_info_fields[] = {
         FIELD(OutageInfo, id, FIELD_STRING),
         FIELD(OutageInfo, due_at, FIELD_TIME),

@@ -20,6 +20,7 @@ room_sources = files(
         'from-phrase.c',
         'form-words.c',
         'history.c',
+        'hold.c',
         'incident.c',
         'info.c',
         'invitation.c',
@@ -46,5 +47,4 @@ room_sources = files(
         'stand-in.c',
         'status-note.c',
         'to-phrase.c',
-        'withheld.c',
 )

@@ -3,7 +3,7 @@
 /* One cause, one message: the waits of alerts/together.h. */
 
 #include "master.h"
-#include "model/withheld.h"
+#include "model/hold.h"
 
 #define A CHECK
 #define B "check-0001"

@@ -4,7 +4,7 @@
  * lasts. */
 
 #include "master.h"
-#include "model/withheld.h"
+#include "model/hold.h"
 
 #define OTHER "check-0001"
 
