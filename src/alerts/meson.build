@@ -23,4 +23,5 @@ room_sources = files(
         'rules.c',
         'together.c',
         'waits.c',
+        'withhold.c',
 )

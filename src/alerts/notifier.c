@@ -5,7 +5,6 @@
 
 #include "alerts/account.h"
 #include "alerts/alerts.h"
-#include "alerts/causes.h"
 #include "alerts/gather.h"
 #include "alerts/incidents.h"
 #include "alerts/inherited.h"
@@ -14,19 +13,16 @@
 #include "alerts/rests.h"
 #include "alerts/rules.h"
 #include "alerts/together.h"
+#include "alerts/withhold.h"
 #include "base/limits.h"
 #include "base/text.h"
 #include "model/hold.h"
-#include "verdict/certificates.h"
 #include "wording/request.h"
 
-/* A DOWN waits at most this long for its confirming round. The confirmation then counts as long again. */
-#define CONFIRM_USEC USEC_PER_MINUTE
-/* Other events wait this long for such a DOWN, so that they leave in one message. */
+/* Other events wait this long for a DOWN that is being confirmed, so that they leave in one message. */
 #define TOGETHER_USEC (2 * USEC_PER_SEC)
-#define RENEWAL_POLL_USEC (10 * USEC_PER_SEC) /* a vote with another certificate causes no pass by itself */
-#define AGAIN_USEC (500 * USEC_PER_MSEC)      /* after a change that failed */
-#define CLOCK_CHECK_USEC USEC_PER_MINUTE      /* the wall clock may be set meanwhile */
+#define AGAIN_USEC (500 * USEC_PER_MSEC) /* after a change that failed */
+#define CLOCK_CHECK_USEC USEC_PER_MINUTE /* the wall clock may be set meanwhile */
 /* With many incidents, a pause after each pass leaves most of the time to other work. */
 #define PAUSE_USEC_PER_RECORD 50
 #define PAUSE_MIN_USEC (20 * USEC_PER_MSEC)
@@ -48,11 +44,11 @@ struct Notifier {
         Verdict *verdict;
         const Outbox *outbox;
         Rests *rests;
-        GHashTable *confirming; /* ID of an incident -> usec_t *, when its round was asked for */
-        GHashTable *waiting;    /* ID of an alert -> usec_t *, since when its events wait for such a round */
-        GHashTable *crowded;    /* IDs of the alerts whose last notification had no room for all events */
-        GArray *withheld;       /* of WithheldEvent, from the last pass that looked at the incidents */
-        Value *withheld_in;     /* what they borrow from; NULL if there are none */
+        Withholder withholder;
+        GHashTable *waiting; /* ID of an alert -> usec_t *, since when its events wait for a round */
+        GHashTable *crowded; /* IDs of the alerts whose last notification had no room for all events */
+        GArray *withheld;    /* of WithheldEvent, from the last pass that looked at the incidents */
+        Value *withheld_in;  /* what they borrow from; NULL if there are none */
         GPtrArray *open_notes;
         usec_t resumed; /* CLOCK_REALTIME: the end of the last time without a master */
         Skipped skipped;
@@ -128,12 +124,12 @@ Notifier *notifier_new(
                 .verdict = verdict,
                 .outbox = outbox,
                 .rests = rests_new(),
-                .confirming = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, g_free),
                 .waiting = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, g_free),
                 .crowded = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL),
                 .withheld = g_array_new(FALSE, FALSE, sizeof(WithheldEvent)),
                 .deadline = USEC_INFINITY,
         };
+        withholder_init(&notifier->withholder, verdict);
         return notifier;
 }
 
@@ -142,7 +138,7 @@ Notifier *notifier_free(Notifier *notifier) {
                 return NULL;
 
         (void) rests_free(notifier->rests);
-        g_hash_table_unref(notifier->confirming);
+        withholder_done(&notifier->withholder);
         g_hash_table_unref(notifier->waiting);
         g_hash_table_unref(notifier->crowded);
         g_array_unref(notifier->withheld);
@@ -186,97 +182,6 @@ static bool has_room(const Pass *pass) {
 }
 
 /* ---- what is due ---- */
-
-static gboolean is_outdated(gpointer id, gpointer since, gpointer now) {
-        return *(const usec_t *) now >= *(const usec_t *) since + 2 * CONFIRM_USEC;
-}
-
-/* A DOWN that was held back may be outdated. And a new master does not know whether the old one was still
- * probing the dependencies. A round that reaches no majority leaves the state, so DOWN is sent. */
-static bool is_confirmed(Pass *pass, const Incident *incident, const Check *check, const IncidentAlert *sent,
-                usec_t waited_until) {
-        Notifier *notifier = pass->notifier;
-        bool was_held = waited_until > 0 || (sent && (sent->maintenance || sent->behind));
-        g_autofree char *key = NULL;
-        usec_t asked;
-
-        if (!was_held && (incident->transition->term == pass->term || !check->depends_on ||
-                                         !*check->depends_on))
-                return true;
-        key = g_strdup_printf("%s down %" G_GUINT64_FORMAT, incident->id, waited_until);
-        if (!g_hash_table_contains(notifier->confirming, key))
-                verdict_confirm(notifier->verdict, check->id, pass->now);
-        asked = first_seen(pass, notifier->confirming, key);
-        pass->holds->until_round = true;
-        return !verdict_is_deciding(notifier->verdict, check->id) || !is_before(pass, asked + CONFIRM_USEC);
-}
-
-/* While a RECOVERED waited for the alert's hours, the check's next incident may have begun. RECOVERED is
- * then true only together with the new DOWN. So it waits while the rules hold that DOWN back, and then for
- * the round that confirms it. It does not wait for hours that never begin again. */
-static bool awaits_next_down(Pass *pass, const Incident *ended, const Check *check, const Alert *alert) {
-        const Incident *next = check ? value_incident(pass->holds->value, check->id) : NULL;
-        const IncidentAlert *sent;
-        RuleResult down;
-
-        if (!text_is_set(alert->hours) || ended->phase != INCIDENT_RECOVERED || !next ||
-                        next->phase != INCIDENT_OPEN)
-                return false;
-        sent = incident_find_alert(next, alert->id);
-        down = rules_apply(pass->holds, next, check, alert, sent);
-        if (down.action == RULE_HOLD)
-                return holds_hours_start(pass->holds, alert, pass->holds->now) != USEC_INFINITY;
-        return down.action == RULE_SEND && down.event == NOTICE_DOWN &&
-               !is_confirmed(pass, next, check, sent, down.waited_until);
-}
-
-/* Hurries the votes on a check. Requests with the same key are repeated only rarely. */
-static void ask_round(Pass *pass, const Check *check, const char *key) {
-        Notifier *notifier = pass->notifier;
-
-        if (verdict_is_deciding(notifier->verdict, check->id) ||
-                        g_hash_table_contains(notifier->confirming, key))
-                return;
-        verdict_ask_round(notifier->verdict, check->id, pass->now);
-        (void) first_seen(pass, notifier->confirming, key);
-}
-
-/* Unlike a DOWN, a RECOVERED that was held back needs a majority. The round only hurries the votes. Without
- * them it waits, and CANNOT PROBE says why. */
-static bool is_recovery_confirmed(Pass *pass, const Check *check, usec_t held_until) {
-        Notifier *notifier = pass->notifier;
-        g_autofree char *key = g_strdup_printf("%s up %" G_GUINT64_FORMAT, check->id, held_until);
-        usec_t due = usec_sub(pass->now, usec_sub(pass->holds->now, held_until));
-
-        /* A clock that was set can put the end of the hold into the future. Then all votes are too old. */
-        if (holds_is_confirmed(pass->holds, check, held_until > pass->holds->now ? 0 : due))
-                return true;
-        ask_round(pass, check, key);
-        if (verdict_is_deciding(notifier->verdict, check->id))
-                pass->holds->until_round = true;
-        return false;
-}
-
-/* The committed end may be an interval old, so a round comes first. If that round finds no majority, the
- * warning is sent all the same. If it finds a later end, the warning waits until the renewal counts or the
- * old certificate returns. */
-static HoldKind confirm_expiry(Pass *pass, const Incident *incident, const Check *check) {
-        Notifier *notifier = pass->notifier;
-        g_autofree char *key = NULL;
-        usec_t asked;
-
-        if (verdict_sees_renewal(notifier->verdict, check->id, pass->now)) {
-                (void) is_before(pass, pass->now + RENEWAL_POLL_USEC);
-                return HOLD_RENEWING;
-        }
-        key = g_strdup_printf("%s expiring", incident->id);
-        ask_round(pass, check, key);
-        asked = first_seen(pass, notifier->confirming, key);
-        if (!verdict_is_deciding(notifier->verdict, check->id) || !is_before(pass, asked + CONFIRM_USEC))
-                return HOLD_NONE;
-        pass->holds->until_round = true;
-        return HOLD_END_UNCONFIRMED;
-}
 
 static void note_hold(Pass *pass, const Record *record, const Alert *alert, const IncidentAlert *sent,
                 const Hold *hold) {
@@ -326,72 +231,12 @@ static bool needs_stand_in(const Pass *pass, const Incident *failing) {
         return true;
 }
 
-/* The other checks may be about to get their verdicts too, and one message should name them all. */
-static bool awaits_other_verdicts(const Pass *pass, const Incident *ended) {
-        return pass->has_unprobed &&
-               holds_within(pass->holds, ended->transition->when, rule_timing_spread(pass->holds->timing));
-}
-
-/* The rules have said RULE_SEND. Unless this finds a reason, the event joins the alert's next notification.
- * It asks for the round that a confirmation needs, and each reason sets its own wake-up. */
-static HoldKind find_withhold_reason(Pass *pass, const Incident *incident, const Check *check,
-                const Batch *batch, const IncidentAlert *sent, const RuleResult *due) {
-        const Alert *alert = batch->alert;
-
-        if (due->held_until > 0 && check && !is_recovery_confirmed(pass, check, due->held_until))
-                return HOLD_UP_UNCONFIRMED;
-
-        switch (due->event) {
-        case NOTICE_DOWN:
-                /* The DOWN of an outage that has ended only waited behind a queue. */
-                if (incident->phase == INCIDENT_OPEN &&
-                                !is_confirmed(pass, incident, check, sent, due->waited_until))
-                        return HOLD_DOWN_UNCONFIRMED;
-                break;
-        case NOTICE_RECOVERED:
-                if (awaits_next_down(pass, incident, check, alert))
-                        return HOLD_DOWN_AGAIN;
-                break;
-        case NOTICE_EXPIRING:
-                return confirm_expiry(pass, incident, check);
-        case NOTICE_CANNOT_PROBE:
-                if (!holds_lacks_verdict(pass->holds, check))
-                        return HOLD_AWAITS_VOTES;
-                if (alert_knows_cause(pass->holds, alert, check))
-                        return HOLD_NODES_DOWN;
-                break;
-        case NOTICE_PROBED_AGAIN:
-                if (awaits_other_verdicts(pass, incident))
-                        return HOLD_OTHER_CHECKS;
-                break;
-        case NOTICE_UNSTABLE:
-                return batch->spacing.unstable_at > 0 ? HOLD_SPACED : HOLD_NONE;
-        case NOTICE_STABLE:
-                return batch->spacing.stable_at > 0 ? HOLD_SPACED : HOLD_NONE;
-        case NOTICE_ALERT_FAILING:
-                if (!alert->is_default && !needs_stand_in(pass, incident))
-                        return HOLD_DEFAULT_ALERT_WORKS;
-                break;
-        default:
-                break;
-        }
-        return HOLD_NONE;
-}
-
-/* Whether a round is about to release the event, so that the alert's other events should wait for it. */
-static bool follows_soon(const Verdict *verdict, const Check *check, HoldKind reason) {
-        if (reason == HOLD_UP_UNCONFIRMED)
-                return verdict_is_deciding(verdict, check->id) &&
-                       !verdict_is_contradicted(verdict, check->id);
-        return reason == HOLD_DOWN_UNCONFIRMED || reason == HOLD_END_UNCONFIRMED;
-}
-
 static void withhold(Pass *pass, Batch *batch, const Check *check, NoticeEvent event, HoldKind reason) {
         Notifier *notifier = pass->notifier;
 
         if (!check)
                 return;
-        batch->is_incomplete |= follows_soon(notifier->verdict, check, reason);
+        batch->is_incomplete |= withhold_ends_soon(notifier->verdict, check, reason);
         if (!notifier->withheld_in)
                 notifier->withheld_in = value_ref((Value *) pass->holds->value);
         g_array_append_val(notifier->withheld, ((WithheldEvent){ check, batch->alert, event, reason }));
@@ -405,7 +250,18 @@ static void forget_withheld(Notifier *notifier) {
 static void collect_due(Pass *pass, const Record *record, const Check *check, Batch *batch,
                 const IncidentAlert *sent, const RuleResult *result) {
         const Incident *incident = draft_get(pass->draft, record);
-        const HoldKind reason = find_withhold_reason(pass, incident, check, batch, sent, result);
+        const Candidate candidate = {
+                .incident = incident,
+                .check = check,
+                .alert = batch->alert,
+                .sent = sent,
+                .due = result,
+                .spacing = batch->spacing,
+                .has_unprobed = pass->has_unprobed,
+                .is_needless_stand_in = result->event == NOTICE_ALERT_FAILING && !batch->alert->is_default &&
+                                        !needs_stand_in(pass, incident),
+        };
+        const HoldKind reason = withhold_find(&pass->notifier->withholder, pass->holds, &candidate);
 
         if (reason != HOLD_NONE)
                 withhold(pass, batch, check, result->event, reason);
@@ -510,11 +366,9 @@ static void follow_account(Pass *pass, const Record *record, const Check *check)
         if (window_end == 0)
                 return;
         key = g_strdup_printf("%s window %" G_GUINT64_FORMAT, check->id, window_end);
-        ask_round(pass, check, key);
+        withholder_ask_round(&pass->notifier->withholder, check, key);
         holds->until_round = true;
-        if (g_hash_table_contains(pass->notifier->confirming, key) &&
-                        verdict_has_failed_since(holds->verdict, check->id,
-                                        first_seen(pass, pass->notifier->confirming, key)))
+        if (withholder_round_has_failed(&pass->notifier->withholder, check, key))
                 ((Incident *) draft_edit(pass->draft, record))->account->failed_at = window_end;
 }
 
@@ -527,7 +381,7 @@ static void collect_incident(Pass *pass, const Record *record, const Check *chec
         /* Votes from before this master do not end the incident, and the next may be an interval away. */
         if (incident->kind == INCIDENT_UNPROBED && incident->phase == INCIDENT_OPEN && check &&
                         !verdict_is_unprobed(pass->notifier->verdict, check->id))
-                ask_round(pass, check, incident->id);
+                withholder_ask_round(&pass->notifier->withholder, check, incident->id);
         if (incident->ack_until > 0 && !holds_surely_before(pass->holds, incident->ack_until) &&
                         has_room(pass))
                 incident_end_acknowledgement(draft_edit(pass->draft, record));
@@ -816,9 +670,10 @@ static Delta *plan(Notifier *notifier, Holds *holds, uint64_t term, usec_t now_u
         usec_t pause;
 
         notifier->deadline = USEC_INFINITY;
-        (void) g_hash_table_foreach_remove(notifier->confirming, is_outdated, &now_usec);
+        withholder_begin_pass(&notifier->withholder, term, now_usec);
         run_pass(&pass);
 
+        (void) is_before(&pass, notifier->withholder.deadline);
         if (holds->until != USEC_INFINITY)
                 (void) is_before(&pass, now_usec + MIN(holds->until - holds->now, CLOCK_CHECK_USEC));
         notifier->hash = *value_hash(holds->value);
@@ -950,8 +805,8 @@ void notifier_pause(Notifier *notifier) {
         notifier->hash = (RecordDigest){};
         notifier->deadline = USEC_INFINITY;
         /* The rounds outlast a lapse of the lease. */
-        if (!verdict_is_leading(notifier->verdict) && g_hash_table_size(notifier->confirming) > 0)
-                g_hash_table_remove_all(notifier->confirming);
+        if (!verdict_is_leading(notifier->verdict))
+                withholder_forget(&notifier->withholder);
 }
 
 usec_t notifier_deadline(const Notifier *notifier) {

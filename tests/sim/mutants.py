@@ -275,9 +275,9 @@ MUTANTS = {
     "the end of prolonged hours wakes no rule": (
         "alerts/holds.c", "usec_add(present.end, holds->behind)", "present.end"),
     "the round of a DOWN wakes no rule": (
-        "alerts/notifier.c", "pass->holds->until_round = true; return !", "return !"),
+        "alerts/withhold.c", "holds->until_round = true; return !", "return !"),
     "the round of a RECOVERED wakes no rule": (
-        "alerts/notifier.c", "pass->holds->until_round = true; return false;", "{} return false;"),
+        "alerts/withhold.c", "holds->until_round = true; return false;", "{} return false;"),
     "the round of a dependency wakes no rule": (
         "alerts/holds.c", "holds->until_round = true;", ""),
     "the round after a window wakes no rule": (
@@ -289,9 +289,9 @@ MUTANTS = {
     "early probes make a check unstable": (
         "verdict/own-probes.c", "is_in_slow_outage(votes) ||", ""),
     "EXPIRING needs no probe": (
-        "alerts/notifier.c", "return confirm_expiry(pass, incident, check);", "break;"),
+        "alerts/withhold.c", "return confirm_expiry(withholder, holds, incident, check);", "break;"),
     "a held DOWN is not confirmed": (
-        "alerts/notifier.c", "verdict_confirm(notifier->verdict, check->id, pass->now);", ";"),
+        "alerts/withhold.c", "verdict_confirm(withholder->verdict, check->id, withholder->now);", ";"),
     "an incident never reopens": (
         "alerts/incidents.c", "< timing->calm", "< 0"),
     "a flapping check recovers at once": (
@@ -324,7 +324,7 @@ MUTANTS = {
     "CANNOT PROBE has no end": (
         "alerts/incidents.c", "holds_is_confirmed(holds, check, 0)", "false"),
     "a held RECOVERED is not confirmed": (
-        "alerts/notifier.c", "due->held_until > 0 && check", "false && check"),
+        "alerts/withhold.c", "due->held_until > 0 && check", "false && check"),
     "disabling releases a held RECOVERED": (
         "alerts/incidents.c", "if (!rules_recovery_needs_votes(holds, incident, check))", "if (true)"),
     "an outage behind a queue is dropped": (
@@ -728,9 +728,9 @@ MUTANTS = {
     "every DOWN of an incident waits": (
         "alerts/waits.c", "if (sent && sent->again)", "if (false)"),
     "no round after a delay": (
-        "alerts/notifier.c", "waited_until > 0 ||", ""),
+        "alerts/withhold.c", "waited_until > 0 ||", ""),
     "the levels of a ladder share one round": (
-        "alerts/notifier.c", "incident->id, waited_until);", "incident->id, UINT64_C(0));"),
+        "alerts/withhold.c", "incident->id, waited_until);", "incident->id, UINT64_C(0));"),
     "RECOVERED waits after outages that were not sent": (
         "alerts/rules.c", "&& !has_seen_one_outage(check, alert, sent)", ""),
     "an alert with a delay gets the first UP": (
@@ -770,9 +770,9 @@ MUTANTS = {
     "hours join the outages of a night": (
         "alerts/incidents.c", "text_is_set(alert->hours) || alert->disabled", "alert->disabled"),
     "RECOVERED while the next DOWN waits": (
-        "alerts/notifier.c", "if (down.action == RULE_HOLD)", "if (false)"),
+        "alerts/withhold.c", "if (down.action == RULE_HOLD)", "if (false)"),
     "RECOVERED while the next DOWN awaits its round": (
-        "alerts/notifier.c", "!is_confirmed(pass, next, check, sent, down.waited_until)", "false"),
+        "alerts/withhold.c", "!is_confirmed(withholder, holds, next, check, sent, down.waited_until)", "false"),
     "RECOVERED for a check that is no longer watched": (
         "alerts/rules.c", "return state == CHECK_UNKNOWN;", "return false;"),
     "RECOVERED although no DOWN follows": (
