@@ -67,6 +67,7 @@ Holds *holds_new(
                 .period_by_check = g_hash_table_new(g_str_hash, g_str_equal),
                 .period_by_tag = g_hash_table_new(g_str_hash, g_str_equal),
                 .hours = hours_new(),
+                .unstable_fits = g_hash_table_new(NULL, NULL),
         };
         index_periods(holds, /* behind= */ 0);
         return holds;
@@ -82,6 +83,7 @@ Holds *holds_free(Holds *holds) {
         g_hash_table_unref(holds->period_by_check);
         g_hash_table_unref(holds->period_by_tag);
         (void) hours_free(holds->hours);
+        g_hash_table_unref(holds->unstable_fits);
         g_free(holds);
         return NULL;
 }

@@ -64,7 +64,8 @@ typedef struct Holds {
         GHashTable *period_by_check;
         GHashTable *period_by_tag;
         Hours *hours;
-        const Check *listed; /* the last argument of holds_alerts_of() */
+        GHashTable *unstable_fits; /* Alert -> UnstableFit, for those that were asked for */
+        const Check *listed;       /* the last argument of holds_alerts_of() */
         GPtrArray *alerts_of_listed;
 } Holds;
 

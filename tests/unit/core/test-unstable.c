@@ -535,21 +535,20 @@ static void test_hours(void) {
 static void test_templates(void) {
         begin(1);
         edit("alert", "ops", "{'subject_template':'{{.Event}} certificate'}");
-        add_alert("own", ",'after':'1m','subject_template':'{{/* UNSTABLE */}}{{.Verb}} as {{.Event}}'");
+        add_alert("own", ",'after':'5m','subject_template':'{{/* UNSTABLE */}}{{.Verb}} as {{.Event}}'");
         break_one_of_three();
-        cluster_play(15 * MINUTE);
+        assert_mails(15 * MINUTE, "UNSTABLE as expiring");
         world = (World){};
-        cluster_play(65 * MINUTE);
-        g_assert_cmpuint(cluster.mails->len, ==, 4);
-        for (unsigned i = 0; i < 4; i++) {
-                static const char *const subjects[2][2] = { { "expiring certificate",
-                                                                            "UNSTABLE as expiring" },
-                        { "recovered certificate", "STABLE as recovered" } };
-                const Message *mail = cluster.mails->pdata[i];
+        assert_mails(15 * MINUTE, "STABLE as recovered");
 
-                g_assert_cmpstr(mail->subject, ==,
-                                subjects[i / 2][g_str_equal(mail->notice->alert_name, "own")]);
-        }
+        /* No other alert would get it. The first one keeps its end although the other returns. */
+        edit("alert", "own", "{'disabled':true}");
+        break_one_of_three();
+        assert_mails(15 * MINUTE, "expiring certificate");
+        world = (World){};
+        cluster_play(8 * MINUTE);
+        edit("alert", "own", "{'disabled':false}");
+        assert_mails(15 * MINUTE, "recovered certificate");
         cluster_end();
 }
 
