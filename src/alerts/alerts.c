@@ -105,19 +105,20 @@ static void keep_earliest(usec_t *since, usec_t instant) {
 }
 
 void alert_failure_add(AlertFailure *failure, const Value *value, const Alert *alert, const Notice *notice) {
-        bool is_about_checks;
+        bool is_about_checks, is_overtaken;
 
         assert(failure);
         assert(alert);
         assert(notice);
 
         is_about_checks = !notice_is_only_about_alerts(notice);
-        if (is_about_checks && notice_is_owed(notice))
+        is_overtaken = notice_is_overtaken(value, notice); /* it does not wait for the service */
+        if (is_about_checks && notice_is_owed(notice) && !is_overtaken)
                 keep_earliest(&failure->pending_since, notice->created);
         for (guint i = 0; i < notice_n_recipients(notice); i++) {
                 const Recipient *recipient = g_ptr_array_index(notice->recipients, i);
 
-                if (recipient->state == DELIVERY_OWED && recipient->attempts > 0)
+                if (recipient->state == DELIVERY_OWED && recipient->attempts > 0 && !is_overtaken)
                         failure->is_retrying = true;
                 if (!has_failed(value, alert, notice, recipient))
                         continue;

@@ -40,6 +40,22 @@ IncidentAlert *gather_entry(Draft *draft, const Record *record, const Alert *ale
         return sent;
 }
 
+/* Events of different topics never share a message, because a receiver that fails on a warning would lose
+ * the DOWN beside it. Each kind of warning is a topic. All other events are INCIDENT_OUTAGE, which comes
+ * first. */
+static IncidentKind topic_of(const Due *due) {
+        const Incident *incident = due->event == NOTICE_UP ? NULL : due->record->object;
+
+        return incident && incident_kind_is_warning(incident->kind) ? incident->kind : INCIDENT_OUTAGE;
+}
+
+bool gather_has_only_warnings(const GArray *due) {
+        for (unsigned i = 0; i < due->len; i++)
+                if (topic_of(&g_array_index(due, Due, i)) == INCIDENT_OUTAGE)
+                        return false;
+        return true;
+}
+
 /* Incidents that have ended for good come first, because the same check may have a new one. */
 static int rank_of(const Due *due) {
         static const int ranks[] = {
@@ -81,6 +97,8 @@ static int weight_of(const Due *due, GHashTable *weights) {
 static int compare_due(gconstpointer a, gconstpointer b, gpointer weights) {
         const Due *x = a, *y = b;
 
+        if (topic_of(x) != topic_of(y))
+                return (int) topic_of(x) - (int) topic_of(y);
         if (rank_of(x) != rank_of(y))
                 return rank_of(x) - rank_of(y);
         if (notice_event_is_about_probing(x->event) != notice_event_is_about_probing(y->event))
@@ -287,8 +305,13 @@ static size_t encoded_size(const NoticeItem *item) {
         return strlen(text);
 }
 
-/* The other events wait for the alert's next message. */
-static size_t n_to_take(const Alert *alert, size_t n_due) {
+/* The other events wait for the alert's next message. due: sorted. */
+static size_t n_to_take(const Alert *alert, const GArray *due) {
+        const Due *list = &g_array_index(due, Due, 0);
+        size_t n_due = 0;
+
+        while (n_due < due->len && topic_of(&list[n_due]) == topic_of(&list[0]))
+                n_due++;
         if (alert_is_per_incident(alert))
                 return MIN(n_due, SINGLE_EVENTS_MAX);
         if (n_due > 1 && !preset_covers_all_events(alert))
@@ -301,16 +324,16 @@ size_t gather(Holds *holds, const Alert *alert, GArray *due, uint64_t term, Draf
         g_auto(GStrv) failing = NULL;
         _cleanup_(notice_freep) Notice *notice = NULL;
         uint64_t sequence = notices_last_sequence(holds->value, alert->id);
-        const bool is_single = alert_is_per_incident(alert);
+        const bool is_single = alert_is_per_incident(alert), is_warning = gather_has_only_warnings(due);
         unsigned n_by_event[_NOTICE_EVENT_MAX] = {};
         size_t n, max, n_bytes = 0;
 
-        if (backlog_is_draining(holds->value, alert, holds->timing->untried_max) ||
-                        backlog_is_full(holds->value, alert, &failing))
+        if (backlog_is_draining(holds->value, alert, is_warning, holds->timing->untried_max) ||
+                        backlog_is_full(holds->value, alert, is_warning, &failing))
                 return 0;
-        max = n_to_take(alert, due->len);
         backlog = backlog_new(holds->value, alert->id, draft);
         sort_due(holds, due);
+        max = n_to_take(alert, due);
         for (n = 0; n < max && n_bytes < ITEMS_MAX_BYTES; n++) {
                 NoticeItem *item;
 

@@ -15,7 +15,11 @@ typedef struct Due {
 /* The alert's entry in the incident, to be changed. It is added if it is missing. */
 IncidentAlert *gather_entry(Draft *draft, const Record *incident, const Alert *alert);
 
-/* Makes one notification, or one for each event if the alert wants that. What does not fit stays due.
+/* Whether an array of Due has no other events. True if it is empty. */
+bool gather_has_only_warnings(const GArray *due);
+
+/* Makes one notification, or one for each event if the alert wants that. Warnings come after all other
+ * events, in notifications of their own. What does not fit stays due.
  * Removes the rest from `due`, an array of Due. Returns the number of events that it has handled. One with a
  * notification of its own counts twice. */
 size_t gather(Holds *holds, const Alert *alert, GArray *due, uint64_t term, Draft *draft, Delta *delta);

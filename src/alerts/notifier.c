@@ -586,7 +586,7 @@ static size_t gather_batch(Pass *pass, Batch *batch) {
         size_t n = gather(pass->holds, alert, batch->due, pass->term, pass->draft, pass->delta);
 
         /* A per_incident alert whose queue has room gets the rest with the next change. */
-        if (batch->due->len > 0 && (n == 0 || !alert_is_per_incident(alert)))
+        if (!gather_has_only_warnings(batch->due) && (n == 0 || !alert_is_per_incident(alert)))
                 (void) g_hash_table_add(pass->notifier->crowded, g_strdup(alert->id));
         else
                 (void) g_hash_table_remove(pass->notifier->crowded, alert->id);

@@ -28,7 +28,7 @@ Backlog *backlog_new(const Value *value, const char *alert_id, Draft *draft) {
         for (size_t i = 0; i < n; i++) {
                 const Notice *notice = records[i]->object;
 
-                if (!notice_is_owed(notice))
+                if (!notice_is_owed(notice) || notice_is_warning(notice))
                         continue;
                 FOREACH (const NoticeItem, item, notice->items) {
                         GArray *list = g_hash_table_lookup(backlog->by_check, notice_item_check_id(item));
@@ -136,7 +136,11 @@ void backlog_make_room(Backlog *backlog, const NoticeItem *next) {
         g_array_set_size(array, first);
 }
 
-bool backlog_is_draining(const Value *value, const Alert *alert, size_t untried_max) {
+static bool counts_against(const Record *record, bool is_warning) {
+        return is_warning || !notice_is_warning(record->object);
+}
+
+bool backlog_is_draining(const Value *value, const Alert *alert, bool is_warning, size_t untried_max) {
         size_t n, n_untried = 0;
         Record *const *records = notices_of_alert(value, alert->id, &n);
 
@@ -145,6 +149,8 @@ bool backlog_is_draining(const Value *value, const Alert *alert, size_t untried_
         for (size_t i = 0; i < n; i++) {
                 bool is_untried = true;
 
+                if (!counts_against(records[i], is_warning))
+                        continue;
                 FOREACH (const Recipient, recipient, ((const Notice *) records[i]->object)->recipients) {
                         if (recipient->state == DELIVERY_OWED && recipient->attempts > 0)
                                 return false;
@@ -155,7 +161,7 @@ bool backlog_is_draining(const Value *value, const Alert *alert, size_t untried_
         return n_untried >= untried_max;
 }
 
-bool backlog_is_full(const Value *value, const Alert *alert, char ***ret_failing) {
+bool backlog_is_full(const Value *value, const Alert *alert, bool is_warning, char ***ret_failing) {
         g_auto(GStrv) addresses = notices_are_too_large(value) ? alert_recipients(alert) : NULL;
         g_autoptr(GStrvBuilder) failing = g_strv_builder_new();
         bool is_full = addresses && *addresses;
@@ -170,7 +176,8 @@ bool backlog_is_full(const Value *value, const Alert *alert, char ***ret_failing
                 for (size_t i = 0; i < n; i++) {
                         const Recipient *recipient = notice_recipient(records[i]->object, *p);
 
-                        if (recipient && recipient->state == DELIVERY_OWED) {
+                        if (recipient && recipient->state == DELIVERY_OWED &&
+                                        counts_against(records[i], is_warning)) {
                                 n_bytes += records[i]->body_size;
                                 fails = fails || recipient->met > 0;
                         }

@@ -1,7 +1,9 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* Bounds the pending notifications of an alert that is slow or has been failing for a long time. */
+/* Bounds the pending notifications of an alert that is slow or has been failing for a long time.
+ *
+ * Pending warnings count only against further warnings: is_warning says what the alert would get next. */
 
 #include "cluster/draft.h"
 
@@ -19,11 +21,11 @@ void backlog_make_room(Backlog *backlog, const NoticeItem *next);
 
 /* Whether untried_max notifications wait for a per_incident alert that has no failure. It then gets
  * nothing new, and its events stay due. That saves memory, and delays no message. */
-bool backlog_is_draining(const Value *value, const Alert *alert, size_t untried_max);
+bool backlog_is_draining(const Value *value, const Alert *alert, bool is_warning, size_t untried_max);
 
 /* The recipients whose pending notifications exceed the alert's share of NOTICES_MAX_BYTES. Returns true if
  * these are all: the alert then gets nothing new, and its events stay due. *ret_failing: those whose
  * attempts fail; the caller frees. */
-bool backlog_is_full(const Value *value, const Alert *alert, char ***ret_failing);
+bool backlog_is_full(const Value *value, const Alert *alert, bool is_warning, char ***ret_failing);
 /* Lets a new notification expire for these recipients, so that they do not hold back the others. */
 void backlog_skip(Notice *notice, char *const *addresses);

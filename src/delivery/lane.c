@@ -5,7 +5,9 @@
 
 #include "base/limits.h"
 #include "base/list.h"
+#include "delivery/notices.h"
 #include "delivery/retry.h"
+#include "model/incident.h"
 
 static void free_queue(void *queue) {
         g_ptr_array_unref(queue);
@@ -15,10 +17,11 @@ Lane *lane_new(const char *alert_id) {
         Lane *lane = g_new0(Lane, 1);
 
         lane->alert_id = g_strdup(alert_id);
-        lane->checks = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, free_queue);
+        lane->queues = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, free_queue);
         lane->later = g_sequence_new(NULL);
         lane->ready = g_sequence_new(NULL);
         lane->refused = g_ptr_array_new();
+        lane->aside = g_hash_table_new(NULL, NULL);
         lane->paused = g_hash_table_new(NULL, NULL);
         return lane;
 }
@@ -27,10 +30,11 @@ Lane *lane_free(Lane *lane) {
         if (!lane)
                 return NULL;
 
-        g_hash_table_unref(lane->checks);
+        g_hash_table_unref(lane->queues);
         g_sequence_free(lane->later);
         g_sequence_free(lane->ready);
         g_ptr_array_unref(lane->refused);
+        g_hash_table_unref(lane->aside);
         g_hash_table_unref(lane->paused);
         g_free(lane->last_id);
         g_free(lane->alert_id);
@@ -40,8 +44,11 @@ Lane *lane_free(Lane *lane) {
 
 /* ---- the order of attempts ---- */
 
-/* Fewest attempts first, so that retries to dead servers do not use all slots. Then oldest first. */
+/* Warnings come last. Otherwise fewest attempts first, so that retries to dead servers do not use all slots.
+ * Then oldest first. */
 bool item_goes_before(const Item *a, const Item *b) {
+        if (a->is_warning != b->is_warning)
+                return b->is_warning;
         if (a->recipient->attempts != b->recipient->attempts)
                 return a->recipient->attempts < b->recipient->attempts;
         if (a->notice->created != b->notice->created)
@@ -75,7 +82,16 @@ static void requeue(Item *item) {
  * queues.
  *
  * For example, A is a DOWN of db, B a DOWN of web, and C the RECOVERED of both. A and B do not wait for each
- * other. C has two blockers, and leaves when neither A nor B is pending. */
+ * other. C has two blockers, and leaves when neither A nor B is pending.
+ *
+ * Each kind of warning about a check has a further queue, so an UNSTABLE that keeps failing holds up only
+ * its STABLE. */
+
+static char *queue_name(const Item *item, const NoticeItem *about) {
+        if (!item->is_warning)
+                return g_strdup(notice_item_check_id(about));
+        return g_strdup_printf("%s\n%d", notice_item_check_id(about), incident_kind_of_item(about));
+}
 
 static void block(Item *item) {
         item->n_blockers++;
@@ -87,13 +103,14 @@ static void unblock(Item *item) {
         requeue(item);
 }
 
-static void enter_queue(Item *item, const char *check_id) {
-        GPtrArray *queue = g_hash_table_lookup(item->lane->checks, check_id);
+static void enter_queue(Item *item, const NoticeItem *about) {
+        g_autofree char *name = queue_name(item, about);
+        GPtrArray *queue = g_hash_table_lookup(item->lane->queues, name);
         unsigned place;
 
         if (!queue) {
                 queue = g_ptr_array_sized_new(1);
-                (void) g_hash_table_insert(item->lane->checks, g_strdup(check_id), queue);
+                (void) g_hash_table_insert(item->lane->queues, TAKE_PTR(name), queue);
         }
         for (place = queue->len; place > 0; place--) {
                 const Item *other = queue->pdata[place - 1];
@@ -108,8 +125,9 @@ static void enter_queue(Item *item, const char *check_id) {
         g_ptr_array_insert(queue, (int) place, item);
 }
 
-static void leave_queue(Item *item, const char *check_id) {
-        GPtrArray *queue = g_hash_table_lookup(item->lane->checks, check_id);
+static void leave_queue(Item *item, const NoticeItem *about) {
+        g_autofree char *name = queue_name(item, about);
+        GPtrArray *queue = g_hash_table_lookup(item->lane->queues, name);
         unsigned place;
 
         if (!queue || !g_ptr_array_find(queue, item, &place))
@@ -118,7 +136,36 @@ static void leave_queue(Item *item, const char *check_id) {
         if (queue->len > 0)
                 unblock(place > 0 ? item : queue->pdata[0]);
         else
-                (void) g_hash_table_remove(item->lane->checks, check_id);
+                (void) g_hash_table_remove(item->lane->queues, name);
+}
+
+/* ---- warnings that wait for an outage ---- */
+
+/* "It is up, but some requests fail" must not arrive between DOWN and RECOVERED. So a warning lets all other
+ * pending messages about its checks pass, and then waits for the end of an outage that has overtaken it. */
+static bool waits_for_outage(const Item *item, const Value *value) {
+        if (!item->is_warning)
+                return false;
+        FOREACH (const NoticeItem, about, item->notice->items)
+                if (g_hash_table_contains(item->lane->queues, notice_item_check_id(about)))
+                        return true;
+        return notice_is_overtaken(value, item->notice);
+}
+
+static void set_aside(Item *item) {
+        (void) g_hash_table_add(item->lane->aside, item);
+        block(item);
+}
+
+static gboolean release(gpointer item, gpointer data, gpointer value) {
+        if (waits_for_outage(item, value))
+                return FALSE;
+        unblock(item);
+        return TRUE;
+}
+
+void lane_release(Lane *lane, const Value *value) {
+        (void) g_hash_table_foreach_remove(lane->aside, release, (Value *) value);
 }
 
 /* ---- items ---- */
@@ -127,14 +174,15 @@ static void attach(Item *item, Record *record, const Recipient *recipient) {
         item->record = record_ref(record);
         item->notice = record->object;
         item->recipient = recipient;
+        item->is_warning = notice_is_warning(item->notice);
         FOREACH (const NoticeItem, about, item->notice->items)
-                enter_queue(item, notice_item_check_id(about));
+                enter_queue(item, about);
         requeue(item);
 }
 
 static void detach(Item *item) {
         FOREACH (const NoticeItem, about, item->notice->items)
-                leave_queue(item, notice_item_check_id(about));
+                leave_queue(item, about);
         g_clear_pointer(&item->place, g_sequence_remove);
         (void) record_unref(item->record);
 }
@@ -155,6 +203,7 @@ Item *item_free(Item *item) {
         item_set_phase(item, ITEM_WAITING);
         item_set_times(item, item->due, /* alone= */ 0);
         (void) g_hash_table_remove(item->lane->paused, item);
+        (void) g_hash_table_remove(item->lane->aside, item);
         detach(item);
         item->lane->n_items--;
         g_free(item);
@@ -209,11 +258,11 @@ static bool shorten_pause(Item *item, usec_t length) {
         return true;
 }
 
-/* The oldest item about one of its checks. NULL: the item is not blocked. */
+/* The oldest item in one of its queues. NULL: the item is not blocked. */
 static Item *find_blocker(const Item *item) {
         FOREACH (const NoticeItem, about, item->notice->items) {
-                const GPtrArray *queue =
-                                g_hash_table_lookup(item->lane->checks, notice_item_check_id(about));
+                g_autofree char *name = queue_name(item, about);
+                const GPtrArray *queue = g_hash_table_lookup(item->lane->queues, name);
 
                 if (queue->pdata[0] != item)
                         return queue->pdata[0];
@@ -282,7 +331,8 @@ static void move_due(Lane *lane, usec_t now_usec) {
         }
 }
 
-Item *lane_choose(Lane *lane, usec_t earliest, usec_t now_usec, usec_t *deadline) {
+Item *lane_choose(Lane *lane, const Value *value, usec_t earliest, usec_t now_usec, usec_t *deadline) {
+        bool has_other_due = false;
         GSequenceIter *i;
 
         if (lane->gathers && lane->n_busy > 0)
@@ -298,14 +348,23 @@ Item *lane_choose(Lane *lane, usec_t earliest, usec_t now_usec, usec_t *deadline
                         break;
                 *deadline = MIN(*deadline, due);
         }
-        for (i = g_sequence_get_begin_iter(lane->ready); !g_sequence_iter_is_end(i) && earliest < *deadline;
-                        i = g_sequence_iter_next(i)) {
+        for (i = g_sequence_get_begin_iter(lane->ready);
+                        !g_sequence_iter_is_end(i) && earliest < *deadline;) {
                 Item *item = g_sequence_get(i);
                 usec_t due = may_start_at(item, earliest, now_usec);
 
+                /* The retry of a warning would renew the pause that the other item waits for. */
+                if (item->is_warning && has_other_due)
+                        break;
+                i = g_sequence_iter_next(i);
+                if (waits_for_outage(item, value)) {
+                        set_aside(item);
+                        continue;
+                }
                 if (due <= now_usec)
                         return item;
                 *deadline = MIN(*deadline, due);
+                has_other_due = has_other_due || !item->is_warning;
         }
         return NULL;
 }

@@ -6,7 +6,7 @@
  * A lane keeps its waiting items sorted. So the cost of one message does not grow with the number of pending
  * ones. All instants are CLOCK_BOOTTIME. */
 
-#include "cluster/record.h"
+#include "cluster/value.h"
 
 typedef enum ItemPhase {
         ITEM_WAITING,
@@ -24,10 +24,11 @@ typedef struct Lane {
         char *last_id;    /* except for this one again */
 
         /* All of these borrow the items. */
-        GHashTable *checks; /* ID of a check -> GPtrArray of the items about it, oldest first */
+        GHashTable *queues; /* queue_name() -> GPtrArray of its items, oldest first */
         GSequence *later;   /* waiting items without blockers, by Item.due */
         GSequence *ready;   /* such items that were found due, by item_goes_before() */
         GPtrArray *refused; /* mails that others may wait for */
+        GHashTable *aside;  /* the set of warnings that wait for the end of an outage */
         GHashTable *paused; /* the set of items whose pause the next delivery ends */
 } Lane;
 
@@ -39,11 +40,13 @@ typedef struct Item {
         const Recipient *recipient; /* of the notification */
         usec_t due;
         usec_t pause_start;
-        usec_t pause_end;    /* as planned; 0: the pause must not be cut short */
-        unsigned n_hurried;  /* how often deliveries have cut its pauses short */
-        bool is_early;       /* its last attempt began before pause_end */
-        usec_t alone;        /* other mails wait for this one until then; 0: no refused password */
-        unsigned n_blockers; /* its checks about which an earlier notification is pending */
+        usec_t pause_end;   /* as planned; 0: the pause must not be cut short */
+        unsigned n_hurried; /* how often deliveries have cut its pauses short */
+        bool is_early;      /* its last attempt began before pause_end */
+        usec_t alone;       /* other mails wait for this one until then; 0: no refused password */
+        bool is_warning;    /* notice_is_warning() */
+        /* its queues that have an earlier item, and one more while it is in Lane.aside */
+        unsigned n_blockers;
         ItemPhase phase;
         uint64_t attempt;     /* the running or last attempt */
         GSequenceIter *place; /* in Lane.later or Lane.ready, or NULL */
@@ -67,9 +70,11 @@ void item_hurry_blocker(Item *item);
 void lane_hurry(Lane *lane);
 void item_set_phase(Item *item, ItemPhase phase);
 void item_begin_attempt(Item *item, usec_t now_usec);
+/* The value is new: releases the warnings whose outages have ended. */
+void lane_release(Lane *lane, const Value *value);
 /* The item that the lane would send now, or NULL. Nothing is sent before `earliest`. Lowers *deadline to the
  * instant at which another item becomes due. */
-Item *lane_choose(Lane *lane, usec_t earliest, usec_t now_usec, usec_t *deadline);
+Item *lane_choose(Lane *lane, const Value *value, usec_t earliest, usec_t now_usec, usec_t *deadline);
 
 /* questions */
 bool item_goes_before(const Item *a, const Item *b);

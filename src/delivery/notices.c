@@ -160,6 +160,28 @@ bool notice_is_only_about_alerts(const Notice *notice) {
         return true;
 }
 
+bool notice_is_warning(const Notice *notice) {
+        FOREACH (const NoticeItem, item, notice->items)
+                if (!incident_kind_is_warning(incident_kind_of_item(item)))
+                        return false;
+        return true;
+}
+
+/* If only some of its checks are down, the message leaves. Otherwise one long outage would hide the warnings
+ * about other checks. */
+bool notice_is_overtaken(const Value *value, const Notice *notice) {
+        if (!notice_is_warning(notice))
+                return false;
+        FOREACH (const NoticeItem, item, notice->items) {
+                const Incident *outage = value_incident(value, notice_item_check_id(item));
+                const IncidentAlert *sent = outage ? incident_find_alert(outage, notice->alert_id) : NULL;
+
+                if (!sent || !sent->knows || sent->down_at <= notice->created)
+                        return false;
+        }
+        return true;
+}
+
 bool notice_begins_open_incident(const Value *value, const Notice *notice) {
         FOREACH (const NoticeItem, item, notice->items) {
                 const Incident *incident = value_object(value, RECORD_INCIDENT, item->incident);
@@ -208,16 +230,19 @@ void notices_works_again(const Value *value, Delta *delta, const Notice *deliver
 
         for (size_t i = 0; i < n; i++) {
                 Notice *notice = records[i]->object;
-                const Recipient *recipient;
+                const Recipient *recipient = notice_recipient(notice, address);
 
-                if (!notice_has_failed(notice) || strcmp(notice->id, delivered->id) == 0 ||
+                if (!recipient || recipient->met == 0 || strcmp(notice->id, delivered->id) == 0 ||
                                 notice->term > delivered->term)
                         continue;
-                recipient = notice_recipient(notice, address);
-                if (!recipient || recipient->state == DELIVERY_OWED || recipient->met == 0)
+                if (recipient->state == DELIVERY_OWED ? !notice_is_overtaken(value, notice)
+                                                      : !notice_has_failed(notice))
                         continue;
                 notice = notice_copy(notice);
-                notice_recipient(notice, address)->met = 0;
+                if (recipient->state == DELIVERY_OWED)
+                        (void) recipient_begin_again(notice_recipient(notice, address));
+                else
+                        notice_recipient(notice, address)->met = 0;
                 delta_put_object(delta, RECORD_NOTICE, notice);
         }
 }

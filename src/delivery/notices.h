@@ -27,6 +27,10 @@ void notice_remove_recipient(Notice *notice, guint index);
 bool alert_has_recipient(const Alert *alert, const char *address);
 bool notice_has_failed(const Notice *notice); /* permanently, for any recipient */
 bool notice_is_only_about_alerts(const Notice *notice);
+/* Whether it has only warnings: incident_kind_is_warning(). */
+bool notice_is_warning(const Notice *notice);
+/* Whether it is a warning, and each of its checks has since had a DOWN whose end the alert still awaits. */
+bool notice_is_overtaken(const Value *value, const Notice *notice);
 /* Whether it began an incident of a check that has not yet ended for its alert, and no repeat is due. */
 bool notice_begins_open_incident(const Value *value, const Notice *notice);
 /* Forgets failed attempts. A pending notification is retried at once, and a final failure no longer marks
@@ -38,8 +42,9 @@ void notices_settle(const Value *value, Delta *delta, Notice *notice);
 /* Deletes the alert's oldest failures, so that NOTICES_FAILED_KEPT remain with the added one (may be
  * NULL). Up to NOTICE_ITEMS_MAX remain if they began incidents that are open. */
 void notices_limit_failed(const Value *value, Delta *delta, const char *alert_id, const char *added_id);
-/* After a delivery, earlier failures for this recipient no longer mark the alert as failing. Notifications
- * of later terms are skipped, because a former master may not change them. */
+/* After a delivery, earlier failures for this recipient no longer mark the alert as failing. That includes
+ * those of an overtaken warning, which gets no attempt that could clear them. Notifications of later terms
+ * are skipped, because a former master may not change them. */
 void notices_works_again(const Value *value, Delta *delta, const Notice *delivered, const char *address);
 /* Puts the notification (consumed) with the alert's templates. */
 void notices_put_new(const Value *value, Delta *delta, const Alert *alert, Notice *notice);

@@ -147,15 +147,15 @@ static void stop(Outbox *outbox, Item *item, usec_t now_usec) {
 
 /* starting attempts */
 
-static bool alert_has_slot(const Outbox *outbox, const char *alert_id) {
+/* Warnings leave a slot free, because a receiver may hang on each of them. */
+static bool has_slot(const Outbox *outbox, const Item *item) {
+        const guint n_reserved = item->is_warning ? 1 : 0;
         guint n = 0;
 
-        for (guint i = 0; i < outbox->running->len; i++) {
-                const Item *item = g_ptr_array_index(outbox->running, i);
-
-                n += g_strcmp0(item->notice->alert_id, alert_id) == 0;
-        }
-        return n < DELIVERIES_PER_ALERT;
+        FOREACH (const Item, other, outbox->running)
+                n += g_strcmp0(other->notice->alert_id, item->notice->alert_id) == 0;
+        return n + n_reserved < DELIVERIES_PER_ALERT &&
+               outbox->running->len + n_reserved < DELIVERIES_AT_ONCE;
 }
 
 static usec_t held_until(const Outbox *outbox, const char *alert_id) {
@@ -178,11 +178,10 @@ static Item *find_next(const Outbox *outbox, usec_t now_usec, usec_t *ret_deadli
         g_hash_table_iter_init(&iter, outbox->lanes);
         while (g_hash_table_iter_next(&iter, NULL, (void **) &lane)) {
                 usec_t held = held_until(outbox, lane->alert_id);
-                Item *item = lane_choose(lane, MAX(held, lane->gathers ? outbox->quiet_until : 0), now_usec,
-                                ret_deadline);
+                Item *item = lane_choose(lane, outbox->value,
+                                MAX(held, lane->gathers ? outbox->quiet_until : 0), now_usec, ret_deadline);
 
-                if (item && (!found || item_goes_before(item, found)) &&
-                                alert_has_slot(outbox, lane->alert_id))
+                if (item && (!found || item_goes_before(item, found)) && has_slot(outbox, item))
                         found = item;
         }
         return found;
@@ -298,12 +297,13 @@ static void drop_replaced(Outbox *outbox, const Value *value, usec_t now_usec) {
         }
 }
 
-static void follow_alert(gpointer key, gpointer data, gpointer userdata) {
+static void follow_value(gpointer key, gpointer data, gpointer userdata) {
         const Outbox *outbox = userdata;
         Lane *lane = data;
         const Alert *alert = value_object(outbox->value, RECORD_ALERT, lane->alert_id);
 
         lane->gathers = outbox->gather > 0 && alert && !alert_is_per_incident(alert);
+        lane_release(lane, outbox->value);
 }
 
 static gboolean is_unused(gpointer key, gpointer data, gpointer now_usec) {
@@ -321,7 +321,7 @@ void outbox_set_value(Outbox *outbox, const Value *value, usec_t now_usec, usec_
         (void) value_ref((Value *) value);
         (void) value_unref(outbox->value);
         outbox->value = (Value *) value;
-        g_hash_table_foreach(outbox->lanes, follow_alert, outbox);
+        g_hash_table_foreach(outbox->lanes, follow_value, outbox);
         (void) g_hash_table_foreach_remove(outbox->lanes, is_unused, &now_usec);
         start_what_may(outbox, now_usec);
 }

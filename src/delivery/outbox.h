@@ -4,10 +4,10 @@
 /* The master's outbox: decides which pending notifications to send now.
  *
  * It is rebuilt from the committed value, so it survives restarts and failovers. Notifications that share a
- * check, alert and recipient are sent in order. Unless the alert is per_incident, a recipient gets one
- * message at a time, and then no other for gather_usec. All others are sent concurrently, up to
- * DELIVERIES_PER_ALERT and DELIVERIES_AT_ONCE. If a mail server refused the password, mails to one address
- * are sent singly, LOGIN_REFUSED_USEC apart.
+ * check, alert and recipient are sent in order, except that a warning never holds back an outage. Unless the
+ * alert is per_incident, a recipient gets one message at a time, and then no other for gather_usec. All
+ * others are sent concurrently, up to DELIVERIES_PER_ALERT and DELIVERIES_AT_ONCE. If a mail server refused
+ * the password, mails to one address are sent singly, LOGIN_REFUSED_USEC apart.
  *
  * A delivery ends the pauses of its recipient. A new notification ends the pause of the one that blocks it.
  * Neither ends a pause that the service asked for, or one after a refused password.

@@ -166,7 +166,8 @@ static const char *find_due(const Sim *sim, const Moment *at, const Reader *read
         const Check *check = value_object(at->value, RECORD_CHECK, reader->check_id);
         const bool is_open = g_strcmp0(mark_of(at->value, reader->check_id), reader->incident) == 0;
 
-        if (alert->disabled || moment_is_off_duty(at, alert) || oracle_is_queue_long(sim, at->value, alert))
+        if (alert->disabled || moment_is_off_duty(at, alert) ||
+                        oracle_is_queue_long(sim, at->value, alert, /* for_warning= */ true))
                 return NULL;
         if (is_open && !reader->told && marks_sure_reading(sim, check) == READING_UNSTABLE)
                 return find_hold(at, check, alert) ? NULL : "UNSTABLE";

@@ -10,7 +10,7 @@
 typedef struct Inbox {
         char *alert_id, *address;
         usec_t last_at;      /* true time; 0: nothing has arrived */
-        GHashTable *latest;  /* ID of a check -> Made, its last notification */
+        GHashTable *latest;  /* ID of a check -> Made, its last notification; also by warning_key() */
         GHashTable *open;    /* ID of an incident -> the NoticeItem that began it, until its end arrives */
         GHashTable *doubted; /* IDs of the incidents whose beginning counts as failed, even if it arrived */
 } Inbox;
@@ -52,14 +52,38 @@ static bool is_end(NoticeEvent event) {
                event == NOTICE_ALERT_WORKING || event == NOTICE_PROBED_AGAIN || event == NOTICE_STABLE;
 }
 
-static void read_item(
+/* Names the warnings of one kind about one check. NULL: the item is no warning. */
+static char *warning_key(const char *alert_id, const NoticeItem *item) {
+        const IncidentKind kind = incident_kind_of_item(item);
+
+        if (kind != INCIDENT_CERTIFICATE && kind != INCIDENT_UNSTABLE)
+                return NULL;
+        return g_strdup_printf("%s %s %d", alert_id, notice_item_check_id(item), kind);
+}
+
+/* A warning may come after later messages about its check, but not after later warnings of its kind. */
+static void follow_order(
                 Sim *sim, Inbox *inbox, const SimAttempt *attempt, Made *made, const NoticeItem *item) {
-        const Made *latest = g_hash_table_lookup(inbox->latest, notice_item_check_id(item));
-        const NoticeItem *known = g_hash_table_lookup(inbox->open, item->incident);
+        const char *check_id = notice_item_check_id(item);
+        g_autofree char *warning = warning_key(inbox->alert_id, item);
+        const Made *of_check = g_hash_table_lookup(inbox->latest, check_id);
+        const Made *latest = warning ? g_hash_table_lookup(inbox->latest, warning) : of_check;
 
         if (latest && latest->position > made->position)
                 sim_fail(sim, "%s comes after a later one", attempt->name);
-        g_hash_table_replace(inbox->latest, g_strdup(notice_item_check_id(item)), made);
+        if (!warning != !notice_is_warning(attempt->notice))
+                sim_fail(sim, "%s mixes a warning with other events", attempt->name);
+        if (!of_check || of_check->position < made->position)
+                g_hash_table_replace(inbox->latest, g_strdup(check_id), made);
+        if (warning)
+                g_hash_table_replace(inbox->latest, TAKE_PTR(warning), made);
+}
+
+static void read_item(
+                Sim *sim, Inbox *inbox, const SimAttempt *attempt, Made *made, const NoticeItem *item) {
+        const NoticeItem *known = g_hash_table_lookup(inbox->open, item->incident);
+
+        follow_order(sim, inbox, attempt, made, item);
         /* Chat messages are cut after 20 lines. */
         if (!attempt->has_template && attempt->notice->items->len <= 20 &&
                         !finding(FOUND_NAME, strstr(attempt->bytes, item->transition->check->name)))
@@ -142,16 +166,68 @@ static bool is_still_true(const Value *value, const Alert *recipient, const Noti
         return is_latest && status->state == CHECK_DOWN;
 }
 
+static bool has_later_down(const Value *value, const Notice *notice, const NoticeItem *item) {
+        const Incident *outage = value_incident(value, notice_item_check_id(item));
+        const IncidentAlert *sent = outage ? incident_find_alert(outage, notice->alert_id) : NULL;
+
+        return sent && sent->knows && sent->down_at > notice->created;
+}
+
+/* A warning may stay pending if a DOWN has overtaken it for all its checks, or if it follows such a warning.
+ * Adds their keys to `waiting`, and returns the number of the other pending notifications. */
+static size_t count_pending(const Value *value, GHashTable *waiting) {
+        size_t n, n_pending = 0;
+        Record *const *records = value_slice(value, RECORD_NOTICE, &n);
+
+        for (size_t i = 0; i < n; i++) {
+                const Notice *notice = records[i]->object;
+                bool is_overtaken = true, follows = false;
+
+                if (!notice_is_owed(notice))
+                        continue;
+                FOREACH (const NoticeItem, item, notice->items) {
+                        g_autofree char *key = warning_key(notice->alert_id, item);
+
+                        is_overtaken = is_overtaken && key && has_later_down(value, notice, item);
+                        follows = follows || (key && g_hash_table_contains(waiting, key));
+                }
+                if (!is_overtaken && !follows) {
+                        n_pending++;
+                        continue;
+                }
+                FOREACH (const NoticeItem, item, notice->items)
+                        g_hash_table_add(waiting, warning_key(notice->alert_id, item));
+        }
+        return n_pending;
+}
+
+size_t inboxes_count_pending(const Value *value) {
+        g_autoptr(GHashTable) waiting = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
+
+        return count_pending(value, waiting);
+}
+
+static bool end_waits(GHashTable *waiting, const Inbox *inbox, const NoticeItem *item) {
+        g_autofree char *key = warning_key(inbox->alert_id, item);
+
+        return key && g_hash_table_contains(waiting, key);
+}
+
 char *inboxes_why_not_complete(Sim *sim) {
+        g_autoptr(GHashTable) waiting = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
+
+        (void) count_pending(sim->oracle->newest, waiting);
         FOREACH (const Inbox, inbox, sim->oracle->inboxes) {
                 GHashTableIter iter;
                 NoticeItem *item;
 
                 g_hash_table_iter_init(&iter, inbox->open);
                 while (g_hash_table_iter_next(&iter, NULL, (void **) &item))
-                        if (!is_still_true(sim->oracle->newest,
-                                            value_object(sim->oracle->newest, RECORD_ALERT, inbox->alert_id),
-                                            item))
+                        if (!end_waits(waiting, inbox, item) &&
+                                        !is_still_true(sim->oracle->newest,
+                                                        value_object(sim->oracle->newest, RECORD_ALERT,
+                                                                        inbox->alert_id),
+                                                        item))
                                 return g_strdup_printf("%s of %s has %s of %s, and no end", inbox->address,
                                                 inbox->alert_id, notice_event_to_string(item->event),
                                                 item->incident);

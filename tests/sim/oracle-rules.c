@@ -88,14 +88,15 @@ static Outage *find_outage(const Sim *sim, const char *id) {
         return found;
 }
 
-bool oracle_is_queue_long(const Sim *sim, const Value *value, const Alert *alert) {
+bool oracle_is_queue_long(const Sim *sim, const Value *value, const Alert *alert, bool for_warning) {
         size_t n, n_waiting = 0;
         Record *const *records = value_slice(value, RECORD_NOTICE, &n);
 
         for (size_t i = 0; alert->per_incident && i < n; i++) {
                 const Notice *notice = records[i]->object;
 
-                if (strcmp(notice->alert_id, alert->id) != 0 || !notice_is_owed(notice))
+                if (strcmp(notice->alert_id, alert->id) != 0 || !notice_is_owed(notice) ||
+                                (!for_warning && notice_is_warning(notice)))
                         continue;
                 if (((const Recipient *) notice->recipients->pdata[0])->attempts > 0)
                         return false;
@@ -523,7 +524,8 @@ static void follow_queues(Sim *sim, Outage *outage, const Value *after) {
                 const Alert *alert = alerts[i]->object;
                 Pair *pair = pair_of(outage, alert->id);
 
-                if (outage->phase == OUTAGE_DOWN && oracle_is_queue_long(sim, after, alert))
+                if (outage->phase == OUTAGE_DOWN &&
+                                oracle_is_queue_long(sim, after, alert, /* for_warning= */ false))
                         pair->may_be_late = true;
                 if (alert->disabled || alert->hours_for_usec > 0 ||
                                 (check && !oracle_applies(alert, check)) ||
@@ -800,7 +802,7 @@ static void watch_outage(Sim *sim, const SimNode *master, Outage *outage, usec_t
                         pair->waited_at = sim->now;
                 if (due && is_postponed(sim, &at, outage, pair, check, alert))
                         due = NULL;
-                if (due && oracle_is_queue_long(sim, at.value, alert)) {
+                if (due && oracle_is_queue_long(sim, at.value, alert, /* for_warning= */ false)) {
                         pair->queued += sim->skew == 0 && strcmp(due, "DOWN") == 0 ? passed : 0;
                         due = NULL;
                 }

@@ -186,8 +186,9 @@ char *outages_why_not_reported(Sim *sim);
 bool outages_is_known(Sim *sim, const char *check_id, const char *alert_id);
 /* How long an idle master may take to make a notification that is due. */
 usec_t oracle_patience(const Sim *sim, const Alert *alert);
-/* A service that keeps incidents gets nothing new while it works, and enough waits for it. */
-bool oracle_is_queue_long(const Sim *sim, const Value *value, const Alert *alert);
+/* A service that keeps incidents gets nothing new while it works, and enough waits for it. Warnings count
+ * only against warnings. */
+bool oracle_is_queue_long(const Sim *sim, const Value *value, const Alert *alert, bool for_warning);
 
 /* oracle-marks.c */
 const char *mark_of(const Value *value, const char *check_id); /* the ID of its incident; NULL: no mark */
@@ -230,6 +231,7 @@ void inbox_free(void *inbox);
 void inboxes_accept(Sim *sim, const SimAttempt *attempt);               /* for the first time */
 void inboxes_fail(Sim *sim, const Notice *notice, const char *address); /* permanently */
 void inboxes_follow(Sim *sim, const Value *before, const Value *after);
+size_t inboxes_count_pending(const Value *value); /* without warnings that wait for the end of an outage */
 char *inboxes_why_not_complete(Sim *sim);
 
 /* oracle-history.c */

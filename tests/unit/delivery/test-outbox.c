@@ -4,6 +4,7 @@
 #include "../../inside.h"
 #include "../cluster/planner.h"
 #include "base/limits.h"
+#include "delivery/backlog.h"
 #include "delivery/outbox.h"
 #include "delivery/retry.h"
 
@@ -883,6 +884,153 @@ static void test_outcomes_together_equal_single_ones(void) {
         finish();
 }
 
+/* ---- warnings ---- */
+
+#define OTHER "check-0007"
+
+/* Commits a message to the alert "hook" about one check, or two. A second later, the test goes on. */
+static void warn(NoticeEvent event, const char *check_id, const char *second_id) {
+        const Alert *alert = value_object(value, RECORD_ALERT, "hook");
+        Notice *notice =
+                        notice_begin(alert, notices_last_sequence(value, "hook") + 1, TERM, WALL + now, "w");
+
+        (void) notice_add_item(notice, event, fixture_transition(value, check_id, CHECK_UP, WALL + now));
+        if (second_id)
+                (void) notice_add_item(
+                                notice, event, fixture_transition(value, second_id, CHECK_UP, WALL + now));
+        fixture_put(&value, RECORD_NOTICE, notice);
+        committed();
+        now += SEC;
+}
+
+static void begin_with_failing_warning(NoticeEvent event, const char *second_id) {
+        g_autofree char *start_of_it =
+                        g_strdup_printf("START hook %s webhook 1", notice_event_to_string(event));
+
+        start();
+        fixture_put(&value, RECORD_ALERT, fixture_discord("hook", true));
+        warn(event, CHECK, second_id);
+        EXPECT(start_of_it);
+        settle("hook", event, "webhook", ATTEMPT_UNKNOWN);
+}
+
+static void pass_an_hour(void) {
+        now += 3600 * SEC;
+        outbox_tick(outbox, BOOT + now);
+}
+
+static void test_down_overtakes_warnings(void) {
+        static const NoticeEvent pairs[][2] = { { NOTICE_UNSTABLE, NOTICE_STABLE },
+                { NOTICE_EXPIRING, NOTICE_RENEWED } };
+
+        for (size_t i = 0; i < G_N_ELEMENTS(pairs); i++) {
+                g_autofree char *first = g_strdup_printf(
+                                "START hook %s webhook 2", notice_event_to_string(pairs[i][0]));
+                g_autofree char *end = g_strdup_printf(
+                                "START hook %s webhook 1", notice_event_to_string(pairs[i][1]));
+                AlertFailure failure;
+
+                begin_with_failing_warning(pairs[i][0], /* second_id= */ NULL);
+                warn(pairs[i][1], CHECK, /* second_id= */ NULL);
+                EXPECT();
+                flip(CHECK, CHECK_DOWN);
+                EXPECT("START hook DOWN webhook 1");
+                settle("hook", NOTICE_DOWN, "webhook", ATTEMPT_DELIVERED);
+                pass_an_hour();
+                EXPECT();
+                g_assert_false(alert_failure(value, value_object(value, RECORD_ALERT, "hook"), &failure));
+                g_assert_false(failure.is_retrying || failure.pending_since > 0);
+
+                outbox = outbox_free(outbox); /* a new master decides the same */
+                outbox = outbox_new(/* gather_usec= */ 0);
+                outbox_set_master(outbox, true, BOOT + now);
+                committed();
+                EXPECT();
+
+                flip(CHECK, CHECK_UP);
+                EXPECT("START hook RECOVERED webhook 1");
+                settle("hook", NOTICE_RECOVERED, "webhook", ATTEMPT_DELIVERED);
+                EXPECT(first);
+                settle("hook", pairs[i][0], "webhook", ATTEMPT_DELIVERED);
+                EXPECT(end);
+                finish();
+        }
+}
+
+/* As for a certificate that has expired. It does not hold back RECOVERED, which the next DOWN would wait
+ * for. */
+static void test_warning_during_an_outage(void) {
+        start();
+        fixture_put(&value, RECORD_ALERT, fixture_discord("hook", true));
+        flip(CHECK, CHECK_DOWN);
+        warn(NOTICE_EXPIRING, CHECK, /* second_id= */ NULL);
+        EXPECT("START hook DOWN webhook 1");
+        settle("hook", NOTICE_DOWN, "webhook", ATTEMPT_DELIVERED);
+        EXPECT("START hook EXPIRING webhook 1");
+        settle("hook", NOTICE_EXPIRING, "webhook", ATTEMPT_UNKNOWN);
+        warn(NOTICE_UNSTABLE, CHECK, /* second_id= */ NULL);
+        EXPECT("START hook UNSTABLE webhook 1");
+        flip(CHECK, CHECK_UP);
+        EXPECT("START hook RECOVERED webhook 1");
+        finish();
+}
+
+static void test_outage_hides_no_warning_about_another_check(void) {
+        begin_with_failing_warning(NOTICE_EXPIRING, OTHER);
+        flip(CHECK, CHECK_DOWN);
+        EXPECT("START hook DOWN webhook 1");
+        pass_an_hour();
+        EXPECT();
+        settle("hook", NOTICE_DOWN, "webhook", ATTEMPT_DELIVERED);
+        EXPECT("START hook EXPIRING webhook 2");
+        finish();
+}
+
+static void test_warnings_leave_a_slot(void) {
+        start();
+        fixture_put(&value, RECORD_ALERT, fixture_discord("hook", true));
+        for (unsigned i = 10; i < 22; i++) {
+                g_autofree char *id = g_strdup_printf("check-%04u", i);
+
+                warn(NOTICE_UNSTABLE, id, /* second_id= */ NULL);
+        }
+        g_assert_cmpuint(count_effects(OUTBOX_START), ==, DELIVERIES_PER_ALERT - 1);
+        flip(CHECK, CHECK_DOWN);
+        EXPECT("START hook DOWN webhook 1");
+        finish();
+}
+
+static void test_down_is_next_after_the_pause(void) {
+        start();
+        outbox = outbox_free(outbox);
+        outbox = outbox_new(/* gather_usec= */ 10 * SEC);
+        outbox_set_master(outbox, true, BOOT);
+        fixture_put(&value, RECORD_ALERT, fixture_discord("hook", true));
+        warn(NOTICE_UNSTABLE, OTHER, /* second_id= */ NULL);
+        EXPECT("START hook UNSTABLE webhook 1");
+        warn(NOTICE_EXPIRING, OTHER, /* second_id= */ NULL);
+        settle("hook", NOTICE_UNSTABLE, "webhook", ATTEMPT_UNKNOWN);
+        flip(CHECK, CHECK_DOWN);
+        outbox_tick(outbox, BOOT + now + 9 * SEC); /* the retry of UNSTABLE is due */
+        EXPECT();
+        outbox_tick(outbox, BOOT + now + 10 * SEC);
+        EXPECT("START hook DOWN webhook 1");
+        finish();
+}
+
+static void test_warnings_fill_no_backlog_for_down(void) {
+        Alert *alert = fixture_discord("hook", true);
+
+        start();
+        alert->per_incident = true;
+        fixture_put(&value, RECORD_ALERT, alert);
+        for (unsigned i = 0; i < 3; i++)
+                warn(NOTICE_UNSTABLE, OTHER, /* second_id= */ NULL);
+        g_assert_true(backlog_is_draining(value, alert, /* is_warning= */ true, /* untried_max= */ 3));
+        g_assert_false(backlog_is_draining(value, alert, /* is_warning= */ false, /* untried_max= */ 3));
+        finish();
+}
+
 int main(int argc, char **argv) {
         g_test_init(&argc, &argv, NULL);
 
@@ -917,5 +1065,12 @@ int main(int argc, char **argv) {
         g_test_add_func("/delivery/outbox/binding-pauses", test_binding_pauses);
         g_test_add_func("/delivery/outbox/one-bad-message-among-many", test_one_bad_message_among_many);
         g_test_add_func("/delivery/outbox/early-attempts-keep-the-plan", test_early_attempts_keep_the_plan);
+        g_test_add_func("/delivery/outbox/warning/overtaken", test_down_overtakes_warnings);
+        g_test_add_func("/delivery/outbox/warning/during-an-outage", test_warning_during_an_outage);
+        g_test_add_func("/delivery/outbox/warning/other-check",
+                        test_outage_hides_no_warning_about_another_check);
+        g_test_add_func("/delivery/outbox/warning/slot", test_warnings_leave_a_slot);
+        g_test_add_func("/delivery/outbox/warning/pause", test_down_is_next_after_the_pause);
+        g_test_add_func("/delivery/outbox/warning/backlog", test_warnings_fill_no_backlog_for_down);
         return g_test_run();
 }
