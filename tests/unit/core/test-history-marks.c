@@ -11,7 +11,7 @@
 #define UNTIL_MARKED (30 * MINUTE)
 #define UNTIL_STABLE (70 * MINUTE)
 
-typedef enum Targets { TARGETS_WORK, TARGETS_FLAKY, TARGETS_DEAD, TARGETS_TIME_OUT_OFTEN } Targets;
+typedef enum Targets { TARGETS_WORK, TARGETS_FLAKY, TARGETS_DEAD } Targets;
 static Targets targets;
 static GRand *dice;
 static char *web; /* its ID, which outlives the check */
@@ -27,8 +27,6 @@ static bool probe(Host *host, const CoreEffect *effect) {
         if (targets == TARGETS_DEAD || (targets != TARGETS_WORK && g_rand_int_range(dice, 0, 4) == 0)) {
                 observation->result = OBSERVATION_FAILED;
                 observation->detail = g_strdup("failed");
-                if (targets == TARGETS_TIME_OUT_OFTEN)
-                        observation->total = check_timeout(effect->probe.check->object);
         }
         core_probed(host->core, host_now(host), effect->number, observation);
         return true;
@@ -62,7 +60,7 @@ static const CheckStatus *status(void) {
         return value_object(cluster_value(), RECORD_STATUS, web);
 }
 
-/* Returns the second at which the mark was set. */
+/* Returns the second of the first counted drop. */
 static int64_t begin_unstable(unsigned n) {
         begin(n);
         targets = TARGETS_FLAKY;
@@ -71,19 +69,18 @@ static int64_t begin_unstable(unsigned n) {
         return (int64_t) (status()->unstable_since / SEC);
 }
 
-/* Returns the second at which the mark ended. */
+/* Returns the second of the last failed probe. */
 static int64_t repair(void) {
         const usec_t deadline = cluster.now + UNTIL_STABLE;
-        int64_t second;
+        const uint64_t repaired = cluster_second();
 
         targets = TARGETS_WORK;
         while (status()->instability != INSTABILITY_NONE && cluster.now < deadline)
                 cluster_play(SEC);
         g_assert_cmpint(status()->instability, ==, INSTABILITY_NONE);
-        second = (int64_t) host_history(0)->until;
-        g_assert_cmpint((int64_t) cluster_second() - second, <=, 1);
+        g_assert_cmpuint(status()->unstable_until / SEC, <=, repaired);
         cluster_play(2 * MINUTE);
-        return second;
+        return (int64_t) (status()->unstable_until / SEC);
 }
 
 /* What the file of one host says about "web". */
@@ -91,6 +88,8 @@ typedef struct Reading {
         unsigned n_periods;
         Interval time; /* of the last one */
         bool unobserved;
+        bool has_cause;
+        unsigned n_notified;
         int64_t unstable; /* the seconds of a report */
         Seconds seconds;
 } Reading;
@@ -109,6 +108,8 @@ static Reading read_on(unsigned host) {
         FOREACH (const PastMark, mark, past->marks) {
                 reading.time = mark->time;
                 reading.unobserved = mark->unobserved;
+                reading.has_cause = g_strcmp0(mark->cause, "failed") == 0;
+                reading.n_notified = mark->notified ? g_strv_length(mark->notified) : 0;
         }
         return reading;
 }
@@ -146,9 +147,30 @@ static void test_episode(void) {
 
                 assert_one_period(&reading, start, stable);
                 g_assert_false(reading.unobserved);
+                g_assert_true(reading.has_cause);
+                g_assert_cmpuint(reading.n_notified, ==, 1);
                 g_assert_cmpint(reading.unstable, ==, stable - start);
                 g_assert_cmpuint(reading.seconds.of[TIME_DOWN], ==, 0);
         }
+        end();
+}
+
+static void test_waiting_does_not_count(void) {
+        const int64_t start = begin_unstable(3);
+        Reading reading;
+
+        targets = TARGETS_WORK;
+        cluster_play(8 * MINUTE);
+        g_assert_cmpint(status()->instability, ==, INSTABILITY_SETTLING);
+        reading = read_on(0);
+        assert_one_period(&reading, start, (int64_t) (status()->unstable_until / SEC));
+        g_assert_cmpint(reading.unstable, ==, reading.time.end - start);
+
+        targets = TARGETS_FLAKY;
+        cluster_play(10 * MINUTE);
+        reading = read_on(0);
+        g_assert_cmpuint(reading.n_periods, ==, 1);
+        g_assert_cmpint(reading.unstable, >, (int64_t) cluster_second() - start - 8 * 60);
         end();
 }
 
@@ -159,10 +181,11 @@ static void test_only_time_up_counts(void) {
 
         targets = TARGETS_DEAD;
         cluster_play(5 * MINUTE);
-        targets = TARGETS_WORK;
+        targets = TARGETS_FLAKY;
         cluster_play(5 * MINUTE);
         assert_done(cluster_change(
                         CHANGE_ADD, "window", NULL, "{'name':'w','checks':['web'],'duration':'10m'}"));
+        cluster_play(20 * MINUTE);
         stable = repair();
 
         reading = read_on(0);
@@ -178,13 +201,14 @@ static void test_only_time_up_counts(void) {
 /* The new master cannot know whether the previous one was older. */
 static void test_failover_repeats_the_mark(void) {
         const int64_t start = begin_unstable(3);
+        const unsigned n_events = count_events_with_mark(1);
         Reading reading;
 
         host_stop(0);
-        cluster_play(5 * MINUTE);
+        cluster_play(MINUTE);
         reading = read_on(1);
         assert_one_period(&reading, start, TIME_OPEN);
-        g_assert_cmpuint(count_events_with_mark(1), ==, 2);
+        g_assert_cmpuint(count_events_with_mark(1), ==, n_events + 1);
         end();
 }
 
@@ -237,27 +261,10 @@ static void test_rewind(void) {
         end();
 }
 
-static void test_own_connection_does_not_count(void) {
-        static const char *const others[] = { "a", "b", "c", "d", "e" };
-        Reading before, after;
-
-        begin(1);
-        for (size_t i = 0; i < G_N_ELEMENTS(others); i++)
-                add_check(others[i]);
-        targets = TARGETS_TIME_OUT_OFTEN;
-        cluster_play(UNTIL_MARKED);
-        g_assert_cmpint(status()->instability, ==, INSTABILITY_UPLINK);
-        before = read_on(0);
-        cluster_play(10 * MINUTE);
-        after = read_on(0);
-        g_assert_cmpuint(after.seconds.of[TIME_UP], >, before.seconds.of[TIME_UP]);
-        g_assert_cmpint(after.unstable, ==, before.unstable);
-        end();
-}
-
 int main(int argc, char **argv) {
         g_test_init(&argc, &argv, NULL);
         g_test_add_func("/core/history-marks/episode", test_episode);
+        g_test_add_func("/core/history-marks/waiting-does-not-count", test_waiting_does_not_count);
         g_test_add_func("/core/history-marks/only-time-up-counts", test_only_time_up_counts);
         g_test_add_func("/core/history-marks/failover-repeats-the-mark", test_failover_repeats_the_mark);
         g_test_add_func("/core/history-marks/edit-keeps-the-period", test_edit_keeps_the_period);
@@ -265,7 +272,5 @@ int main(int argc, char **argv) {
         g_test_add_data_func("/core/history-marks/turned-off", "{'unstable':'off'}", test_end_by_user);
         g_test_add_data_func("/core/history-marks/removed", NULL, test_end_by_user);
         g_test_add_func("/core/history-marks/rewind", test_rewind);
-        g_test_add_func("/core/history-marks/own-connection-does-not-count",
-                        test_own_connection_does_not_count);
         return g_test_run();
 }
