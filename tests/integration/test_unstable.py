@@ -127,6 +127,30 @@ def test_every_output_shows_the_mark():
             assert re.search(r"Check shop is unstable: \d+ of the last .*502", node.text())
 
 
+def test_the_period_ends_with_the_failures():
+    with watched_shop() as (cluster, target):
+        follower = cluster.nodes[1]
+        target.flaky = {node.name for node in cluster.nodes}
+        wait_for_member(cluster, "instability", "failing")
+        target.flaky = set()
+        wait_for_member(cluster, "instability", "settling")
+
+        for verb in (["status"], ["status", "--summary"], ["why", "shop"]):
+            text = follower.quctl(*verb).stdout
+            assert re.search(r"no probe has failed since \d\d:\d\d; waiting", text), text
+
+        def ended_periods():
+            rows = json.loads(follower.quctl("--json=short", "history", "shop", "--unstable").stdout)
+            return [row for row in rows if row["kind"] == "unstable" and row["end"]]
+
+        (period,) = wait_for("the period has its end", ended_periods)
+        (check,) = json.loads(follower.quctl("--json=short", "check", "list", "shop").stdout)
+        for name, member in (("start", "unstable_since"), ("end", "unstable_until")):
+            assert period[name][:19] == check[member][:19], (period, check)
+        assert "502" in period["cause"], period
+        assert re.search("[▒~] unstable", follower.quctl("check", "show", "shop").stdout)
+
+
 def test_one_node_that_fails_is_named():
     with watched_shop() as (cluster, target):
         master, follower, loner = cluster.nodes
