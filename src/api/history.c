@@ -57,7 +57,7 @@ static const Field report_fields[] = {
         FIELD(ReportRow, incidents, FIELD_UINT),
         FIELD(ReportRow, longest, FIELD_UINT),
         FIELD(ReportRow, withdrawn, FIELD_UINT),
-        FIELD_AS("unstable", ReportRow, seconds.unstable, FIELD_UINT),
+        FIELD(ReportRow, unstable, FIELD_UINT),
         FIELD(ReportRow, at_least, FIELD_BOOL),
         FIELD(ReportRow, node, FIELD_BOOL),
         FIELD(ReportRow, removed, FIELD_BOOL),

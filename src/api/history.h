@@ -52,13 +52,14 @@ DECLARE_OBJECT(SlotFigures, slot_figures);
 typedef struct ReportRow {
         char *name; /* the newest one */
         char *id;
-        Seconds seconds;    /* the fields up, down, maintenance, blind, disabled, absent and unstable */
+        Seconds seconds;    /* the fields up, down, maintenance, blind, disabled and absent */
         char *availability; /* empty: no figure */
         char *coverage;
         uint64_t incidents;
         uint64_t longest;
         bool at_least;      /* the seconds down and `longest` are lower bounds */
         uint64_t withdrawn; /* the blind seconds that belong to withdrawn outages */
+        uint64_t unstable;  /* the seconds up in which the check was unstable */
         bool node;          /* the built-in check of a node */
         bool removed;       /* the cluster no longer has it */
         char **days;        /* for report_slot_parse(), oldest first */

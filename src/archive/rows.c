@@ -70,11 +70,11 @@ ReportRow *report_row_of(const Subject *subject, const CheckPast *past, const In
                 .longest = figures.longest,
                 .at_least = figures_have_lower_bound(past, segments),
                 .withdrawn = figures.withdrawn,
+                .unstable = past_marks_seconds(past->marks, segments),
                 .node = past->is_node,
                 .days = format_slots(days, past, segments),
                 .hours = format_slots(hours, past, segments),
         };
-        row->seconds.unstable = past_marks_seconds(past->marks, segments);
         return row;
 }
 

@@ -73,7 +73,7 @@ void report_row_append_json(GString *json, const ReportRow *row, bool with_bars)
         g_string_append_printf(json, ",\"node\":%s,\"removed\":%s", row->node ? "true" : "false",
                         row->removed ? "true" : "false");
         g_string_append_printf(json, ",\"at_least\":%s", row->at_least ? "true" : "false");
-        g_string_append_printf(json, ",\"unstable\":%" PRIu64, row->seconds.unstable);
+        g_string_append_printf(json, ",\"unstable\":%" PRIu64, row->unstable);
         append_days(json, row->days);
         if (with_bars)
                 append_bars(json, row);

@@ -45,7 +45,7 @@ char *text_response_time(usec_t usec) {
 char *text_figures(const ReportRow *row) {
         g_autofree char *availability = text_percent(row->availability);
         g_autofree char *coverage = text_percent(row->coverage);
-        g_autofree char *unstable = row->seconds.unstable > 0 ? text_seconds(row->seconds.unstable) : NULL;
+        g_autofree char *unstable = row->unstable > 0 ? text_seconds(row->unstable) : NULL;
 
         return g_strdup_printf("availability %s, observed %s%s%s", availability, coverage,
                         unstable ? ", unstable for " : "", unstable ?: "");

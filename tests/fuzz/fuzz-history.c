@@ -52,7 +52,7 @@ static void read_check(HistoryReader *reader, const Subject *subject, const Inte
         for (size_t i = 0; i < _TIME_CLASS_MAX; i++)
                 total += row->seconds.of[i];
         PROMISE(total == (uint64_t) (range->end - range->start));
-        PROMISE(row->seconds.unstable <= row->seconds.of[TIME_UP]);
+        PROMISE(row->unstable <= row->seconds.of[TIME_UP]);
         g_ptr_array_unref(incident_rows_of_check(reader, subject, past));
         g_ptr_array_unref(incident_rows_of_marks(reader, subject, past));
 }

@@ -51,7 +51,7 @@ static void add_row(Table *table, const char *label, const ReportRow *row) {
         add_seconds(table, row->seconds.of[TIME_BLIND]);
         add_seconds(table, row->seconds.of[TIME_MAINTENANCE]);
         add_seconds(table, row->withdrawn);
-        add_seconds(table, row->seconds.unstable);
+        add_seconds(table, row->unstable);
 }
 
 static bool has_withdrawn_time(const GPtrArray *rows) {
@@ -63,7 +63,7 @@ static bool has_withdrawn_time(const GPtrArray *rows) {
 
 static bool has_unstable_time(const GPtrArray *rows) {
         FOREACH (const ReportRow, row, rows)
-                if (row->seconds.unstable > 0)
+                if (row->unstable > 0)
                         return true;
         return false;
 }
@@ -119,6 +119,7 @@ static void add_total(Table *table, const GPtrArray *rows) {
                 if (row->node)
                         continue;
                 seconds_add(&total->seconds, &row->seconds);
+                total->unstable += row->unstable;
                 total->incidents += row->incidents;
                 total->at_least |= row->at_least;
                 total->withdrawn += row->withdrawn;

@@ -167,7 +167,7 @@ static void test_long_unstable_period(Fixture *f, const void *data) {
                                 0);
                 g_assert_cmpint(history_reader_check_whole(reader, "web", &past), ==, 0);
                 report = report_row_of(&(Subject){}, past, range, &(SlotLabels){}, &(SlotLabels){});
-                g_assert_cmpuint(report->seconds.unstable, ==, 900);
+                g_assert_cmpuint(report->unstable, ==, 900);
                 rows = incident_rows_of_marks(reader, &(Subject){}, past);
                 g_assert_cmpuint(rows->len, ==, 1);
                 row = rows->pdata[0];
