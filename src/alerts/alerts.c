@@ -192,6 +192,7 @@ Notice *alerts_check_test_notice(const Value *value, const Alert *alert, const C
         transition->total = n;
         transition->ok = is_up ? n : 0;
         transition->not_ok = is_up ? 0 : n;
+        transition_drop_reasons(transition);
         g_free(transition->detail);
         transition->detail = g_strconcat(TEST_MARK, detail, NULL);
         transition->term = term;

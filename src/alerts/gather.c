@@ -13,7 +13,9 @@
 #include "cluster/voters.h"
 #include "delivery/backlog.h"
 #include "delivery/notices.h"
+#include "model/from-phrase.h"
 #include "model/phrases.h"
+#include "model/to-phrase.h"
 #include "wire/codec.h"
 #include "wording/opening.h"
 #include "wording/request.h"
@@ -142,29 +144,41 @@ static bool has_same_target(const NoticeItem *item, const Incident *incident) {
                         incident->transition->check);
 }
 
+/* Whether a voter still gives the reason, apart from the error page. */
+static bool still_holds(const Reason *reason, const GPtrArray *of_votes) {
+        Reason bare = *reason;
+        g_autofree char *then = NULL;
+
+        bare.quote = reason->quotes_body ? NULL : reason->quote;
+        then = reason_to_phrase(&bare);
+        FOREACH (const Reason, vote, of_votes) {
+                g_autofree char *now = reason_to_phrase(vote);
+
+                if (!vote->abstains && g_str_equal(now, then))
+                        return true;
+        }
+        return false;
+}
+
 /* The reason may have changed since the incident began, and so may the check. */
 static void update_reason(Holds *holds, const Due *due, NoticeItem *item) {
         const Incident *incident = due->record->object;
         Transition *transition = item->transition;
+        g_autoptr(GPtrArray) then = NULL, now = NULL;
         _cleanup_(check_view_freep) CheckView *view = NULL;
 
-        if (due->event == NOTICE_CANNOT_PROBE) {
-                g_free(transition->detail);
-                transition->detail =
-                                verdict_unprobed_reason(holds->verdict, due->check->id, holds->boottime);
-        }
+        if (due->event == NOTICE_CANNOT_PROBE)
+                transition_explain_unprobed(holds, due->check, transition);
         if (incident->kind != INCIDENT_OUTAGE || incident->phase != INCIDENT_OPEN || !due->check)
                 return;
         view = verdict_view(holds->verdict, due->check->id, /* with_votes= */ false, holds->boottime);
         if (view && view->not_ok > 0) {
-                g_autofree char *reason = detail_without_excerpt(transition->detail ?: "");
-
-                if (*reason && strstr(view->detail, reason))
-                        return;
-                g_free(transition->detail);
-                transition->detail = TAKE_PTR(view->detail);
+                then = transition_reasons(transition);
+                now = reasons_of_detail(view->reasons, view->detail, due->check->type);
+                if (!then || !still_holds(then->pdata[0], now))
+                        transition_explain(holds, now, transition);
         } else if (due->event == NOTICE_REMINDER || !has_same_target(item, incident))
-                g_clear_pointer(&transition->detail, g_free);
+                transition_set_reasons(transition, /* reasons= */ NULL);
 }
 
 /* A round closes at its majority, so its tally lacks the votes that came later. */
@@ -189,21 +203,22 @@ static void update_votes(const Holds *holds, const Due *due, NoticeItem *item) {
 static void update_quote(const Holds *holds, const Due *due, NoticeItem *item) {
         const Incident *incident = due->record->object;
         const usec_t age = usec_sub(holds->now, incident->transition->when);
-        const char *excerpt = detail_excerpt(item->transition->detail ?: "");
-        g_autofree char *reason = NULL, *span = NULL, *dated = NULL;
+        g_autoptr(GPtrArray) reasons = transition_reasons(item->transition);
+        Reason *reason = reasons ? reasons->pdata[0] : NULL;
         bool quotes;
 
-        if (!excerpt || item->transition->check->type != CHECK_HTTP)
+        if (!reason || !reason->quotes_body)
                 return;
         quotes = due->event == NOTICE_DOWN && incident->phase == INCIDENT_OPEN && due->check &&
                  due->check->quote_body && has_same_target(item, incident);
         if (quotes && age < (item->note ? USEC_PER_SEC : USEC_PER_MINUTE))
                 return;
-        reason = detail_without_excerpt(item->transition->detail);
-        span = span_text(age);
-        dated = g_strdup_printf("%s; body %s ago: %s", reason, span, excerpt);
-        g_free(item->transition->detail);
-        item->transition->detail = text_clean(quotes ? dated : reason, DETAIL_MAX_BYTES);
+        if (quotes)
+                reason->body_age = span_text(age);
+        else
+                g_clear_pointer(&reason->quote, g_free);
+        reason->quotes_body = quotes;
+        transition_explain(holds, reasons, item->transition);
 }
 
 static void add_note(NoticeItem *item, const char *text) {

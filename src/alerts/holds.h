@@ -48,6 +48,7 @@ typedef struct Holds {
         bool lacks_uplink;           /* see notifier_set_lacks_uplink() */
         usec_t behind, ahead;        /* see holds_doubt_clock() */
         bool is_disputed;            /* likewise */
+        bool omits_reasons;          /* see notifier_set_omits_reasons() */
         bool has_older_nodes;        /* see opening_apply() */
         bool needs_older_texts;      /* see notifier_set_older_texts() */
         bool may_mark;               /* see notifier_set_may_mark() */

@@ -14,6 +14,7 @@
 #include "cluster/voters.h"
 #include "model/beat.h"
 #include "model/phrases.h"
+#include "model/reason.h"
 
 Check *check_for_message(const Check *check) {
         static const char *const shown[] = { "id", "name", "type", "interval", "timeout", "expect_status",
@@ -35,6 +36,7 @@ Transition *transition_from_status(const Value *value, const Check *check, const
                         .ok = status->ok,
                         .not_ok = status->not_ok,
                         .detail = status->detail,
+                        .reasons = status->reasons,
                         .node_id = status->decided_by,
                         .term = status->decided_term,
                         .when = status->since,
@@ -84,6 +86,7 @@ static PastDown *keep_down(Incident *incident) {
         past = past_down_copy(&(PastDown){
                         .number = down->number, .when = transition_began(down), .not_ok = down->not_ok });
         past->detail = text_clean(down->detail ?: "", PAST_DETAIL_MAX_BYTES);
+        past->reasons = reasons_copy_within(down->reasons, PAST_REASONS_MAX_BYTES);
         return past;
 }
 
@@ -141,6 +144,8 @@ static void set_state(CheckStatus *status, const Transition *transition) {
         status->not_ok = transition->not_ok;
         status->decided_term = transition->term;
         set_text(&status->detail, transition->detail);
+        object_copy_field(object_field(&check_status_type, "reasons"), status,
+                        &(CheckStatus){ .reasons = transition->reasons });
         set_text(&status->decided_by, transition->node_id);
 }
 
@@ -380,6 +385,7 @@ static void stop_watching(
         transition.ok = old->ok;
         transition.not_ok = old->not_ok;
         transition.detail = old->detail;
+        transition.reasons = old->reasons;
         if (incident->phase == INCIDENT_OPEN)
                 set_phase(incident, INCIDENT_CLOSED, &transition, check);
         else if (incident->phase == INCIDENT_UP)
@@ -601,6 +607,18 @@ static usec_t unprobed_due_together(const Holds *holds, const GArray *list, GHas
         return last;
 }
 
+void transition_explain(const Holds *holds, const GPtrArray *reasons, Transition *transition) {
+        transition_set_reasons(transition, reasons);
+        if (holds->omits_reasons)
+                transition_drop_reasons(transition);
+}
+
+void transition_explain_unprobed(const Holds *holds, const Check *check, Transition *transition) {
+        g_autoptr(GPtrArray) reasons = verdict_unprobed_reasons(holds->verdict, check->id, holds->boottime);
+
+        transition_explain(holds, reasons, transition);
+}
+
 /* Every check that has had no verdict for long is reported, whatever the reason. A single failed attempt is
  * not, even if the interval is long. */
 static void update_unprobed(Holds *holds, GHashTable *open, const Transition *by, Delta *delta) {
@@ -620,8 +638,7 @@ static void update_unprobed(Holds *holds, GHashTable *open, const Transition *by
                         continue;
                 incident = open_incident(holds->value, INCIDENT_UNPROBED, check, by, since / USEC_PER_SEC);
                 incident->since = since;
-                incident->transition->detail =
-                                verdict_unprobed_reason(holds->verdict, check->id, holds->boottime);
+                transition_explain_unprobed(holds, check, incident->transition);
                 delta_put_object(delta, RECORD_INCIDENT, incident);
         }
 

@@ -209,6 +209,7 @@ static NoticeItem *make_late_down(Holds *holds, const Incident *incident, const 
         down.ok = down.abstained = 0;
         down.not_ok = past->not_ok;
         down.detail = past->detail;
+        down.reasons = past->reasons;
         open.phase = INCIDENT_OPEN;
         open.transition = &down;
         open.ack_until = 0;

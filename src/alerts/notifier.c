@@ -72,6 +72,7 @@ struct Notifier {
         bool has_older_nodes;
         bool needs_older_texts;
         bool may_mark;
+        bool omits_reasons;
         unsigned first_alert; /* the first one for which the last change had no room */
 };
 
@@ -719,6 +720,7 @@ Delta *notifier_plan(Notifier *notifier, const Value *value, uint64_t term, usec
         holds->has_older_nodes = notifier->has_older_nodes;
         holds->needs_older_texts = notifier->needs_older_texts;
         holds->may_mark = notifier->may_mark;
+        holds->omits_reasons = notifier->omits_reasons;
         return plan(notifier, holds, term, now_usec);
 }
 
@@ -771,6 +773,10 @@ void notifier_set_may_mark(Notifier *notifier, bool may_mark) {
                 return;
         notifier->may_mark = may_mark;
         notifier->hash = (RecordDigest){}; /* the last pass is outdated */
+}
+
+void notifier_set_omits_reasons(Notifier *notifier, bool omits) {
+        notifier->omits_reasons = omits;
 }
 
 void notifier_set_open_notes(Notifier *notifier, GPtrArray *notes) {

@@ -41,6 +41,8 @@ void notifier_set_older_nodes(Notifier *notifier, bool has_older_nodes);
 void notifier_set_older_texts(Notifier *notifier, bool needs_older_texts);
 /* Whether all nodes know the mark "unstable". Otherwise no check gets a new one. */
 void notifier_set_may_mark(Notifier *notifier, bool may_mark);
+/* While a node is older, records get a sentence without its reasons. */
+void notifier_set_omits_reasons(Notifier *notifier, bool omits);
 /* Of StatusNote, oldest first; consumed. RECOVERED points out those about its check. */
 void notifier_set_open_notes(Notifier *notifier, GPtrArray *notes);
 const GPtrArray *notifier_open_notes(const Notifier *notifier); /* may be NULL */

@@ -39,9 +39,10 @@
 #define TIMEOUT_DEFAULT_USEC (10 * USEC_PER_SEC) /* the smaller of this and the interval */
 #define BODY_MATCH_WINDOW_BYTES (1024 * 1024)    /* of a target's answer */
 #define ERROR_PAGE_MAX_BYTES 2048                /* searched for the reason of a status 403 */
-#define EXCERPT_MAX_BYTES 200                    /* of an error page, for quote_body */
-#define EXCERPT_PAGE_MAX_BYTES 4096              /* read for it */
-#define EXCERPT_WAIT_USEC (200 * USEC_PER_MSEC)  /* for those bytes, after the probe has failed */
+#define REASONS_MAX_BYTES 640       /* of a record, encoded; must fit STATE_EXTRA_MAX_BYTES with the rest */
+#define EXCERPT_MAX_BYTES 200       /* of an error page, for quote_body */
+#define EXCERPT_PAGE_MAX_BYTES 4096 /* read for it */
+#define EXCERPT_WAIT_USEC (200 * USEC_PER_MSEC) /* for those bytes, after the probe has failed */
 #define REDIRECTS_MAX 10
 #define BODY_ANNOUNCED_MAX_BYTES (64 * 1024)      /* read even if the check expects nothing of it */
 #define BODY_RECEIVED_MAX_BYTES (4 * 1024 * 1024) /* before decompression */

@@ -183,6 +183,7 @@ typedef struct BeatOptions {
         bool fail;
         bool log;
         char *message;
+        int64_t exit_status;
         char *run;
         usec_t at; /* of a beat from a backup */
         usec_t duration;
@@ -194,6 +195,7 @@ static const Field beat_options_fields[] = {
         FIELD(BeatOptions, fail, FIELD_BOOL),
         FIELD(BeatOptions, log, FIELD_BOOL),
         FIELD(BeatOptions, message, FIELD_STRING, .max = BEAT_MESSAGE_MAX_BYTES),
+        FIELD(BeatOptions, exit_status, FIELD_INT),
         FIELD(BeatOptions, run, FIELD_STRING, .max = BEAT_RUN_MAX_BYTES),
         FIELD(BeatOptions, at, FIELD_TIME),
         FIELD(BeatOptions, duration, FIELD_DURATION),
@@ -249,6 +251,8 @@ int read_beat(const ChangeArguments *a, Change **ret, sd_bus_error *reterr) {
         if (options->log && (options->start || options->fail))
                 return sd_bus_error_set(
                                 reterr, BUS_ERROR_INVALID, "log cannot be combined with start or fail.");
+        if (options->exit_status != 0 && !options->fail)
+                return sd_bus_error_set(reterr, BUS_ERROR_INVALID, "exit_status needs fail.");
         if (options->log) {
                 /* At a higher priority, a job could use up the journal's rate limit for the daemon. */
                 journal_debug("The job of check %s logged: %s", check->name, options->message ?: "");
@@ -263,6 +267,7 @@ int read_beat(const ChangeArguments *a, Change **ret, sd_bus_error *reterr) {
                                                     .started_at = options->start ? now : 0,
                                                     .failed = options->fail,
                                                     .message = options->message,
+                                                    .exit_status = options->exit_status,
                                                     .run = options->start ? options->run : NULL,
                                                     .ended_run = options->start ? NULL : options->run });
         return 0;

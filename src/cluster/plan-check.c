@@ -7,6 +7,7 @@
 #include "base/text.h"
 #include "cluster/plan.h"
 #include "model/peer.h"
+#include "model/to-phrase.h"
 #include "wire/codec.h"
 
 #define RUN_MAX_USEC (365 * USEC_PER_DAY) /* a longer duration comes from a wrong clock */
@@ -118,6 +119,8 @@ static void end_run(Beat *beat, const Beat *report) {
         beat->failed = report->failed;
         g_free(beat->message);
         beat->message = beat_message(report->message, report->failed, BEAT_MESSAGE_MAX_BYTES);
+        beat->exit_status = report->failed ? report->exit_status : 0;
+        beat->exit_number = beat->exit_status != 0 ? beat->number : 0;
         beat->duration = beat->started_at > 0 && duration < RUN_MAX_USEC && !is_other_run ? duration : 0;
         beat->rescheduled_at = 0;
         if (!is_other_run)
@@ -134,7 +137,8 @@ static void keep_overrun(const Plan *plan, const Check *check, const Beat *last,
                 return;
         beat->failed = true;
         g_free(beat->message);
-        beat->message = beat_overrun_text(check);
+        beat->message = reason_to_phrase(
+                        &(Reason){ .kind = REASON_JOB_TOO_LONG, .limit = check->max_runtime });
 }
 
 /* The nodes need some seconds to confirm a failure. A success in that time must not hide it. */
@@ -147,8 +151,9 @@ static void keep_failure(const Plan *plan, const Beat *last, const Beat *report,
                 return;
         beat->replaced_at = plan->change->asked_at;
         g_free(beat->replaced_message);
-        beat->replaced_message = beat_message(last->failed ? last->message : report->replaced_message,
-                        /* failed= */ true, BEAT_REASON_MAX_BYTES);
+        beat->replaced_message = last->failed ? beat_failure_text(last)
+                                              : beat_message(report->replaced_message,
+                                                                /* failed= */ true, BEAT_REASON_MAX_BYTES);
 }
 
 /* A report may contain a start and a beat, in either order. */

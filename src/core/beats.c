@@ -11,7 +11,7 @@
 #include "base/text.h"
 #include "cluster/changed-checks.h"
 #include "core/state.h"
-#include "model/phrases.h"
+#include "model/reason.h"
 #include "wire/codec.h"
 #include "wording/time-text.h"
 
@@ -113,9 +113,8 @@ static void merge_end(Beat *earlier, Beat *beat) {
         if (earlier->at > 0 && g_strcmp0(earlier->ended_run, beat->ended_run) != 0 && beat->started_at == 0)
                 g_clear_pointer(&beat->ended_run, g_free); /* either may be the run that is open */
         beat->replaced_at = earlier->failed ? earlier->at : earlier->replaced_at;
-        beat->replaced_message = earlier->failed ? beat_message(earlier->message, /* failed= */ true,
-                                                                   BEAT_REASON_MAX_BYTES)
-                                                 : TAKE_PTR(earlier->replaced_message);
+        beat->replaced_message =
+                        earlier->failed ? beat_failure_text(earlier) : TAKE_PTR(earlier->replaced_message);
 }
 
 static void merge_report(Report *report, Beat *beat_consumed, Instant now) {
@@ -155,6 +154,9 @@ bool beats_take(Core *core, Instant now, const Change *change) {
         if (!watch->sending.beat && !watch->next.beat)
                 g_ptr_array_add(core->beats->busy, watch);
         beat->number = watch->last->number;
+        if (feature_is_lacked(core, FEATURE_REASONS))
+                beat->exit_status = 0;
+        beat->exit_number = beat->exit_status != 0 ? beat->number : 0;
         merge_report(&watch->next, TAKE_PTR(beat), now);
         g_ptr_array_add(watch->callers, g_strdup(change->id));
         return true;
@@ -321,30 +323,45 @@ static bool runs_too_long(const BeatWatch *watch, Instant now) {
         return running > check->max_runtime;
 }
 
-/* The same text on all nodes, and until the job reports something. */
-static char *overdue_text(const BeatWatch *watch, usec_t expected) {
+/* reason: copied; NULL if the result is ok */
+static void vote(Observation *observation, ObservationResult result, const Reason *reason) {
+        observation->result = result;
+        observation_set_reason(observation, reason);
+}
+
+/* The same reason on all nodes, and until the job reports something. */
+static void vote_overdue(const BeatWatch *watch, usec_t expected, Observation *observation) {
         const Check *check = watch->check->object;
-        g_autofree char *time = watch->calendar ? calendar_format(watch->calendar, expected)
-                                                : usec_to_duration(check->every + beat_grace(check));
+        g_autofree char *run = watch->calendar ? calendar_format(watch->calendar, expected) : NULL;
         /* The end of a run from before an absence may have been lost. */
         const bool is_running = watch->last->started_at > watch->last->absent_until;
 
-        return g_strdup_printf(PHRASE_NO_BEAT "%s %s%s", watch->calendar ? "for the run of" : "within", time,
-                        is_running ? PHRASE_JOB_RUNS : "");
+        vote(observation, OBSERVATION_FAILED,
+                        &(Reason){ .kind = is_running ? REASON_JOB_UNFINISHED : REASON_JOB_LATE,
+                                        .subject = run,
+                                        .limit = run ? 0 : check->every + beat_grace(check) });
 }
 
 /* The beat is missing, but the job may have sent it. */
-static char *unknown_text(const Beat *beat) {
+static void vote_unknown(const Beat *beat, Observation *observation) {
         g_autofree char *from = moment_text(beat->absent_from, /* zones= */ NULL);
         g_autofree char *until = moment_text(beat->absent_until, /* zones= */ NULL);
+        g_autofree char *why =
+                        g_strdup_printf(": quptime could not receive reports from %s to %s", from, until);
 
-        return g_strdup_printf(
-                        PHRASE_RUN_UNKNOWN ": quptime could not receive reports from %s to %s", from, until);
+        vote(observation, OBSERVATION_ABSTAINED, &(Reason){ .kind = REASON_RUN_UNKNOWN, .addition = why });
+}
+
+static void vote_failed(const Beat *beat, Observation *observation) {
+        const Beat replaced = { .message = beat->replaced_message };
+        _cleanup_(reason_freep) Reason *failure = beat_failure(beat->failed ? beat : &replaced);
+
+        vote(observation, OBSERVATION_FAILED, failure);
 }
 
 /* For a beat that is overdue, or a run that is too long. offline_since: as in judge(). */
-static ObservationResult judge_missing(
-                const BeatWatch *watch, Instant now, usec_t offline_since, char **ret_detail) {
+static void judge_missing(
+                const BeatWatch *watch, Instant now, usec_t offline_since, Observation *observation) {
         const Check *check = watch->check->object;
         const Beat *beat = watch->last;
         const usec_t expected = next_beat_at(watch, now);
@@ -353,71 +370,62 @@ static ObservationResult judge_missing(
         const bool end_may_be_lost = chance > 0 && beat->started_at < beat->absent_until;
 
         if (offline_since > 0 &&
-                        absence_excuses((Absence){ offline_since, now.realtime }, check, beat, expected)) {
-                *ret_detail = g_strdup(PHRASE_NO_INTERNET ", so the job may be unable to report");
-                return OBSERVATION_ABSTAINED;
-        }
-        if (runs_too_long(watch, now) && !end_may_be_lost) {
-                *ret_detail = beat_overrun_text(check);
-                return OBSERVATION_FAILED;
-        }
-        if (chance > 0 && now.realtime <= usec_add(last_chance, beat_grace(check))) {
-                *ret_detail = unknown_text(beat);
-                return OBSERVATION_ABSTAINED;
-        }
-        *ret_detail = overdue_text(watch, last_chance);
-        return OBSERVATION_FAILED;
+                        absence_excuses((Absence){ offline_since, now.realtime }, check, beat, expected))
+                return vote(observation, OBSERVATION_ABSTAINED,
+                                &(Reason){ .kind = REASON_NO_INTERNET,
+                                                .addition = (char *) ", so the job may be unable to "
+                                                                     "report" });
+        if (runs_too_long(watch, now) && !end_may_be_lost)
+                return vote(observation, OBSERVATION_FAILED,
+                                &(Reason){ .kind = REASON_JOB_TOO_LONG, .limit = check->max_runtime });
+        if (chance > 0 && now.realtime <= usec_add(last_chance, beat_grace(check)))
+                return vote_unknown(beat, observation);
+        vote_overdue(watch, last_chance, observation);
+}
+
+static void abstain(Observation *observation, Fault fault, const char *text) {
+        vote(observation, OBSERVATION_ABSTAINED, &(Reason){ .fault = fault, .text = (char *) text });
 }
 
 /* offline_since: by the cluster's clock, if this is the only node and it has no uplink. Otherwise 0. */
-static ObservationResult judge(
-                const BeatWatch *watch, Instant now, usec_t offline_since, char **ret_detail) {
+static void judge(const BeatWatch *watch, Instant now, usec_t offline_since, Observation *observation) {
         const Check *check = watch->check->object;
         const Beat *beat = watch->last;
         usec_t expected = next_beat_at(watch, now);
 
-        if (beat->failed || (watch->owes_failure && usec_distance(now.realtime, beat->replaced_at) <
-                                                                    REPLACED_USEC)) {
-                g_autofree char *message =
-                                beat_message(beat->failed ? beat->message : beat->replaced_message,
-                                                /* failed= */ true, BEAT_REASON_MAX_BYTES);
-
-                *ret_detail = g_strdup_printf(PHRASE_JOB_FAILED "%s%s", *message ? ": " : "", message);
-                return OBSERVATION_FAILED;
-        }
+        if (beat->failed || (watch->owes_failure &&
+                                            usec_distance(now.realtime, beat->replaced_at) < REPLACED_USEC))
+                return vote_failed(beat, observation);
         if (runs_too_long(watch, now) || now.realtime > usec_add(expected, beat_grace(check)))
-                return judge_missing(watch, now, offline_since, ret_detail);
-        if (expected == USEC_INFINITY) {
-                *ret_detail = g_strdup(watch->calendar ? "the schedule matches no further time"
-                                                       : "this node lacks the time zone of the schedule");
-                return OBSERVATION_ABSTAINED;
-        }
-        *ret_detail = g_strdup(beat->number == 0 ? "waiting for the first beat" : "");
-        return beat->number == 0 ? OBSERVATION_ABSTAINED : OBSERVATION_OK;
+                return judge_missing(watch, now, offline_since, observation);
+        if (expected == USEC_INFINITY && watch->calendar)
+                return abstain(observation, FAULT_SETTINGS, "the schedule matches no further time");
+        if (expected == USEC_INFINITY)
+                return abstain(observation, FAULT_UNKNOWN, "this node lacks the time zone of the schedule");
+        if (beat->number == 0)
+                return abstain(observation, FAULT_UNKNOWN, "waiting for the first beat");
+        vote(observation, OBSERVATION_OK, /* reason= */ NULL);
 }
 
 /* While the clocks are disputed, a beat is overdue if it is by any of them. */
-static ObservationResult judge_by_all_clocks(
-                const Core *core, const BeatWatch *watch, Instant now, char **ret_detail) {
+static void judge_by_all_clocks(
+                const Core *core, const BeatWatch *watch, Instant now, Observation *observation) {
         const ClusterClock *clock = core_clock(core);
         const usec_t others[] = { usec_sub(now.realtime, clock->behind),
                 usec_add(now.realtime, clock->ahead) };
         const usec_t lost_since = uplink_lost_since(core->uplink, core->value);
         const usec_t offline_since = lost_since > 0 ? usec_sub(now.realtime, now.boottime - lost_since) : 0;
-        ObservationResult result = judge(watch, now, offline_since, ret_detail);
 
+        judge(watch, now, offline_since, observation);
         for (size_t i = 0; clock->state == CLOCK_DISPUTED && i < G_N_ELEMENTS(others); i++) {
-                g_autofree char *detail = NULL;
+                _cleanup_(observation_freep) Observation *other = observation_new();
 
-                if (result == OBSERVATION_FAILED ||
-                                judge(watch, (Instant){ now.boottime, others[i] }, offline_since, &detail) !=
-                                                OBSERVATION_FAILED)
+                judge(watch, (Instant){ now.boottime, others[i] }, offline_since, other);
+                if (observation->result == OBSERVATION_FAILED || other->result != OBSERVATION_FAILED)
                         continue;
-                g_free(*ret_detail);
-                *ret_detail = g_strconcat(detail, ", by the clock of one node; the clocks disagree", NULL);
-                result = OBSERVATION_FAILED;
+                other->reason->addition = g_strdup(", by the clock of one node; the clocks disagree");
+                vote(observation, OBSERVATION_FAILED, other->reason);
         }
-        return result;
 }
 
 void beats_judge_waiting(const Core *core, Instant now, Observation *observation) {
@@ -432,15 +440,14 @@ void beats_judge_waiting(const Core *core, Instant now, Observation *observation
         if (!report->beat || report->beat->at == 0)
                 return;
         beat = *report->beat;
-        beat.number++;
+        beat.exit_number = ++beat.number;
         beat.delay = 0;
         beat.started_at = beat.rescheduled_at = 0;
         local = *watch;
         local.last = &beat;
         local.seen_at = report->taken_at;
         local.witnessed = true;
-        g_free(observation->detail);
-        observation->result = judge(&local, now, /* offline_since= */ 0, &observation->detail);
+        judge(&local, now, /* offline_since= */ 0, observation);
 }
 
 /* How long the first beat may still take. 0: it has come, it is overdue, or it can never be due. */
@@ -505,6 +512,6 @@ Observation *beats_observe(const Core *core, Instant now, const char *check_id) 
         if (!watch)
                 return NULL;
         observation = observation_new();
-        observation->result = judge_by_all_clocks(core, watch, now, &observation->detail);
+        judge_by_all_clocks(core, watch, now, observation);
         return observation;
 }

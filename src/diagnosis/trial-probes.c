@@ -9,6 +9,7 @@
 #include "config/newer.h"
 #include "config/validate.h"
 #include "loop/journal.h"
+#include "model/to-phrase.h"
 #include "probes/probe.h"
 #include "transport/transport.h"
 #include "wire/codec.h"
@@ -64,7 +65,9 @@ static int on_end(sd_event_source *source, void *userdata) {
 
 /* What a probe leaves behind must not be dropped from within its callback. */
 static void finish(TrialProbe *run, const Observation *observation) {
-        g_autofree char *detail = detail_with_excerpt(observation->detail ?: "", observation->excerpt);
+        _cleanup_(reason_freep) Reason *reason =
+                        observation_reason_with_excerpt(observation, observation->excerpt);
+        g_autofree char *detail = reason_to_phrase(reason);
 
         run->vote = explained_vote_copy(&(ExplainedVote){
                         .result = (char *) observation_result_to_string(observation->result),

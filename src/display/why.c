@@ -9,6 +9,7 @@
 #include "display/cells.h"
 #include "display/table.h"
 #include "display/words.h"
+#include "model/from-phrase.h"
 #include "model/observation.h"
 
 #define WIDE_LEAST 120 /* on narrower terminals, tables omit some columns */
@@ -114,7 +115,8 @@ static void add_decision(Page *page) {
 
 static void add_last_change(Page *page) {
         const Explanation *e = page->e;
-        const char *excerpt = detail_excerpt(e->decided_detail ?: "");
+        _cleanup_(reason_freep) Reason *reason = reason_from_phrase(e->decided_detail, CHECK_HTTP);
+        const char *excerpt = reason->quotes_body ? reason->quote : NULL;
 
         if (e->since == 0 || e->transitions == 0)
                 return;

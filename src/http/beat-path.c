@@ -12,6 +12,7 @@
 #include "base/secret.h"
 #include "base/text.h"
 #include "model/beat.h"
+#include "model/to-phrase.h"
 #include "wire/codec.h"
 #include "wire/json-path.h"
 
@@ -187,7 +188,7 @@ static char *message_of(const BeatPath *path, const char *body, size_t body_size
         if (path->start) /* Healthchecks' clients may send a body, but a start has no message */
                 return g_strdup("");
         if (!*message && path->exit_status != 0)
-                return g_strdup_printf("exit status %" PRId64, path->exit_status);
+                return exit_status_to_phrase(path->exit_status);
         return g_steal_pointer(&message);
 }
 
@@ -203,6 +204,8 @@ char *beat_path_arguments(const BeatPath *path, const char *body, size_t body_si
         codec_append_text(json, message);
         if (path->log) /* an older daemon rejects the option, even if it is false */
                 g_string_append(json, ",\"log\":true");
+        if (path->exit_status != 0 && !path->is_for_older_daemon)
+                g_string_append_printf(json, ",\"exit_status\":%" PRId64, path->exit_status);
         if (path->run) {
                 g_string_append(json, ",\"run\":");
                 codec_append_text(json, path->run);

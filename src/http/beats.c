@@ -32,6 +32,7 @@ typedef struct BeatCall {
         HttpBeats *beats;
         char *check;   /* as in the path */
         GQueue caller; /* the Request; empty if it was dropped */
+        bool has_exit_status;
 } BeatCall;
 
 static void call_free(void *p) {
@@ -87,6 +88,7 @@ static bool may_call(const HttpBeats *beats, const Request *request) {
         return n < CALLS_PER_CHECK_MAX;
 }
 
+static void start_call(HttpBeats *beats, Request *request, bool is_for_older_daemon);
 static void start_calls(HttpBeats *beats);
 
 static void on_answer(void *userdata, const ClientError *error, const Answer *answer) {
@@ -98,6 +100,8 @@ static void on_answer(void *userdata, const ClientError *error, const Answer *an
                 request_respond_text(request, SOUP_STATUS_OK, "OK");
         else if (request && is_refusal(error))
                 refuse(beats, request);
+        else if (request && call->has_exit_status && g_strcmp0(error->name, BUS_ERROR_INVALID) == 0)
+                start_call(beats, request, /* is_for_older_daemon= */ true);
         else if (request)
                 respond_unavailable(request);
         (void) g_ptr_array_remove_fast(beats->calls, call);
@@ -111,7 +115,7 @@ static const char *message_parameter(const Request *request) {
         return message ?: request_parameter(request, "message");
 }
 
-static void start_call(HttpBeats *beats, Request *request) {
+static void start_call(HttpBeats *beats, Request *request, bool is_for_older_daemon) {
         _cleanup_(beat_path_done) BeatPath path = {};
         _cleanup_(secret_freep) char *arguments = NULL;
         const char *text = after_prefix(request), *body;
@@ -127,8 +131,10 @@ static void start_call(HttpBeats *beats, Request *request) {
         beat_path_take_query(&path, &query);
         body = request_body(request, &size);
         beat_path_take_body(&path, body, size);
+        path.is_for_older_daemon = is_for_older_daemon;
         arguments = beat_path_arguments(&path, body, size);
 
+        call->has_exit_status = path.exit_status != 0 && !is_for_older_daemon;
         call->beats = beats;
         call->check = g_strndup(text, strcspn(text, "/") + 1);
         g_ptr_array_add(beats->calls, call);
@@ -141,7 +147,7 @@ static void start_calls(HttpBeats *beats) {
         for (GList *link = beats->waiting.head, *next; link && beats->calls->len < CALLS_MAX; link = next) {
                 next = link->next;
                 if (may_call(beats, link->data))
-                        start_call(beats, link->data);
+                        start_call(beats, link->data, /* is_for_older_daemon= */ false);
         }
 }
 

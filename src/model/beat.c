@@ -6,7 +6,7 @@
 #include "base/limits.h"
 #include "base/output-text.h"
 #include "base/text.h"
-#include "model/phrases.h"
+#include "model/to-phrase.h"
 
 #define EARLY_ALWAYS_USEC (10 * USEC_PER_SEC)
 #define EARLY_MAX_USEC (5 * USEC_PER_MINUTE)
@@ -28,6 +28,8 @@ static const Field beat_fields[] = {
         FIELD(Beat, absent_from, FIELD_USEC),
         FIELD(Beat, absent_until, FIELD_USEC),
         FIELD(Beat, excused_number, FIELD_UINT),
+        FIELD(Beat, exit_status, FIELD_INT),
+        FIELD(Beat, exit_number, FIELD_UINT),
         FIELD(Beat, extra, FIELD_EXTRA, .max = STATE_EXTRA_MAX_BYTES),
 };
 const ObjectType beat_type = OBJECT_TYPE(Beat, "beat", beat_fields);
@@ -87,10 +89,23 @@ char *beat_message(const char *text, bool failed, size_t max) {
         return g_strconcat("…", end, NULL);
 }
 
-char *beat_overrun_text(const Check *check) {
-        g_autofree char *limit = usec_to_duration(check->max_runtime);
+Reason *beat_failure(const Beat *beat) {
+        const int64_t status = beat->exit_number == beat->number ? beat->exit_status : 0;
+        g_autofree char *exit = status != 0 ? exit_status_to_phrase(status) : NULL;
+        Reason *reason = reason_copy(&(Reason){ .kind = REASON_JOB_FAILED, .status = status });
 
-        return g_strdup_printf(PHRASE_NO_BEAT "within %s after the start", limit);
+        /* A job without output has its status as its message, which is all that older nodes show. */
+        if (!exit || g_strcmp0(beat->message, exit) != 0)
+                reason->quote = beat_message(beat->message, /* failed= */ true,
+                                BEAT_REASON_MAX_BYTES - (exit ? strlen(exit) + strlen(": ") : 0));
+        return reason;
+}
+
+char *beat_failure_text(const Beat *beat) {
+        _cleanup_(reason_freep) Reason *failure = beat_failure(beat);
+        g_autofree char *exit = failure->status != 0 ? exit_status_to_phrase(failure->status) : NULL;
+
+        return reason_to_phrase(&(Reason){ .text = exit, .quote = failure->quote });
 }
 
 /* Compares hashes, so that the time it takes reveals nothing about the token. */

@@ -21,6 +21,10 @@ typedef struct Beat {
         usec_t delay; /* from the beat to the request that committed it */
         bool failed;
         char *message;
+        /* Of a job that has failed; 0: not known. In a record it holds only for the beat with that number,
+         * like the excuse below. */
+        int64_t exit_status;
+        uint64_t exit_number;
         usec_t duration;       /* from the start to the last beat; 0: no start was reported */
         usec_t started_at;     /* of a run that has not ended; 0: none */
         usec_t rescheduled_at; /* the check got other times after the last beat; 0: it did not */
@@ -51,5 +55,8 @@ void beat_redate(Beat *beat, usec_t from, usec_t to);
 /* The message of a beat from any text. Of a failure it keeps the end, where the error is. The caller
  * frees. */
 char *beat_message(const char *text, bool failed, size_t max);
-char *beat_overrun_text(const Check *check); /* for a run over max_runtime; the caller frees */
+/* Why its job has failed: the exit status, and as much of the message as fits BEAT_REASON_MAX_BYTES. */
+struct Reason *beat_failure(const Beat *beat);
+/* The same as one text, for Beat.replaced_message. The caller frees. */
+char *beat_failure_text(const Beat *beat);
 bool beat_token_matches(const Check *check, const char *token);

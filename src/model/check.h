@@ -152,8 +152,9 @@ typedef struct CheckStatus {
         bool was_known;       /* UP is notified only once in the life of a check */
         uint64_t ok;          /* votes of the round that decided */
         uint64_t not_ok;
-        char *detail;     /* of the failing voter with the smallest NodeID, or empty */
-        char *decided_by; /* NodeID of the master */
+        char *detail;       /* of the failing voter with the smallest NodeID, or empty */
+        GPtrArray *reasons; /* read them with reasons_of_detail() */
+        char *decided_by;   /* NodeID of the master */
         uint64_t decided_term;
         usec_t down_end;  /* when it last stopped being down; 0: never */
         char *incident;   /* the ID of its latest outage, whose record may be gone */

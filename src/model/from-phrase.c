@@ -65,14 +65,15 @@ static void read_redirect(Reason *reason) {
         reason->subject = g_strndup(origin, (size_t) (end - origin));
 }
 
-static void read_excerpt(Reason *reason) {
-        char *mark = strstr(reason->text, PHRASE_EXCERPT);
+/* Moves what follows the separator from the text to the quote. */
+static bool read_quote(Reason *reason, const char *separator) {
+        char *mark = strstr(reason->text, separator);
 
-        if (!mark)
-                return;
-        reason->quote = g_strdup(mark + strlen(PHRASE_EXCERPT));
-        reason->quotes_body = true;
+        if (!mark || !mark[strlen(separator)])
+                return false;
+        reason->quote = g_strdup(mark + strlen(separator));
         *mark = '\0';
+        return true;
 }
 
 Reason *reason_from_phrase(const char *detail, CheckKind kind) {
@@ -80,8 +81,10 @@ Reason *reason_from_phrase(const char *detail, CheckKind kind) {
 
         reason->text = g_strdup(detail ?: "");
         if (kind == CHECK_HTTP)
-                read_excerpt(reason);
+                reason->quotes_body = read_quote(reason, PHRASE_EXCERPT);
         reason->kind = kind_of(reason->text, kind);
+        if (reason->kind == REASON_JOB_FAILED)
+                (void) read_quote(reason, ": ");
         if (kind == CHECK_HTTP)
                 read_redirect(reason);
         return reason;

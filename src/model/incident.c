@@ -3,6 +3,7 @@
 
 #include "base/limits.h"
 #include "model/phrases.h"
+#include "model/reason.h"
 
 static const char *const kind_names[] = { "outage", "certificate", "alert", "unprobed", "unstable" };
 static const StrTab kinds = { kind_names, sizeof *kind_names, G_N_ELEMENTS(kind_names) };
@@ -35,6 +36,7 @@ static const Field past_down_fields[] = {
         FIELD(PastDown, when, FIELD_USEC),
         FIELD(PastDown, not_ok, FIELD_UINT),
         FIELD(PastDown, detail, FIELD_STRING, .max = PAST_DETAIL_MAX_BYTES),
+        FIELD_REASONS(PastDown),
 };
 const ObjectType past_down_type = OBJECT_TYPE(PastDown, "past_down", past_down_fields);
 

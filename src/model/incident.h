@@ -7,7 +7,8 @@
 #include "model/availability.h"
 #include "model/notice.h"
 
-#define PAST_DETAIL_MAX_BYTES 256 /* a PastDown must fit STATE_EXTRA_MAX_BYTES */
+#define PAST_DETAIL_MAX_BYTES 256  /* a PastDown must fit STATE_EXTRA_MAX_BYTES */
+#define PAST_REASONS_MAX_BYTES 200 /* so only a short detail has them */
 /* An incident reopens if its check goes down again within this time. */
 #define INCIDENT_CALM_USEC (10 * USEC_PER_MINUTE)
 
@@ -61,6 +62,7 @@ typedef struct PastDown {
         usec_t when;
         uint64_t not_ok;
         char *detail;
+        GPtrArray *reasons; /* of at most PAST_REASONS_MAX_BYTES */
 } PastDown;
 DECLARE_OBJECT(PastDown, past_down);
 

@@ -4,6 +4,8 @@
 #include <assert.h>
 
 #include "base/limits.h"
+#include "model/from-phrase.h"
+#include "model/to-phrase.h"
 
 DEFINE_STRTAB(notice_event, NoticeEvent, "DOWN", "RECOVERED", "UP", "UNWATCHED", "TEST", "REMINDER",
                 "ACKNOWLEDGED", "EXPIRING", "RENEWED", "NO QUORUM", "QUORUM", "ALERT FAILING",
@@ -30,9 +32,27 @@ static const Field transition_fields[] = {
         FIELD(Transition, term, FIELD_UINT),
         FIELD(Transition, when, FIELD_USEC),
         FIELD(Transition, lead, FIELD_USEC),
+        FIELD_REASONS(Transition),
         FIELD(Transition, extra, FIELD_EXTRA, .max = STATE_EXTRA_MAX_BYTES),
 };
 const ObjectType transition_type = OBJECT_TYPE(Transition, "transition", transition_fields);
+
+void transition_drop_reasons(Transition *transition) {
+        object_clear_field(object_field(&transition_type, "reasons"), transition);
+}
+
+void transition_set_reasons(Transition *transition, const GPtrArray *reasons) {
+        assert(!reasons || reasons != transition->reasons);
+
+        g_free(transition->detail);
+        transition_drop_reasons(transition);
+        transition->detail = reasons_to_phrase(reasons);
+        transition->reasons = reasons_copy_within(reasons, REASONS_MAX_BYTES);
+}
+
+GPtrArray *transition_reasons(const Transition *transition) {
+        return reasons_of_detail(transition->reasons, transition->detail, transition->check->type);
+}
 
 static const Field unwatched_fields[] = {
         FIELD(Unwatched, from, FIELD_USEC),

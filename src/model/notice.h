@@ -48,8 +48,9 @@ typedef struct Transition {
         uint64_t ok;     /* answers of the deciding round */
         uint64_t not_ok;
         uint64_t abstained;
-        char *detail;  /* of the failing voter with the smallest NodeID */
-        char *node_id; /* the master that decided */
+        char *detail;       /* of the failing voter with the smallest NodeID */
+        GPtrArray *reasons; /* read them with transition_reasons() */
+        char *node_id;      /* the master that decided */
         char *node_name;
         uint64_t term;
         usec_t when; /* CLOCK_REALTIME */
@@ -63,6 +64,13 @@ typedef struct Transition {
         bool from_contact;  /* of a node: the lead begins at the last contact */
 } Transition;
 DECLARE_OBJECT(Transition, transition);
+
+/* Sets the detail and the reasons, which are copied. NULL clears both. */
+void transition_set_reasons(Transition *transition, const GPtrArray *reasons);
+/* Of Reason, also if only the detail was stored. The caller frees the list, which is NULL without a
+ * detail. */
+GPtrArray *transition_reasons(const Transition *transition);
+void transition_drop_reasons(Transition *transition); /* the detail stays */
 
 static inline usec_t transition_began(const Transition *transition) {
         return usec_sub(transition->when, transition->lead);

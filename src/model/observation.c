@@ -1,11 +1,10 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "model/observation.h"
 
-#include <string.h>
-
 #include "base/limits.h"
 #include "base/text.h"
-#include "model/phrases.h"
+#include "model/from-phrase.h"
+#include "model/to-phrase.h"
 
 DEFINE_STRTAB(observation_result, ObservationResult, "ok", "failed", "abstained");
 
@@ -54,28 +53,45 @@ static const Field observation_fields[] = {
         FIELD(Observation, http_over_tls, FIELD_BOOL),
         FIELD(Observation, excerpt, FIELD_STRING, .max = EXCERPT_MAX_BYTES),
         FIELD(Observation, track, FIELD_OBJECT, .object = &track_record_type),
+        FIELD(Observation, reason, FIELD_OBJECT, .object = &reason_type),
 };
 const ObjectType observation_type = OBJECT_TYPE(Observation, "observation", observation_fields);
 
-char *detail_with_excerpt(const char *detail, const char *excerpt) {
-        g_autofree char *both = NULL;
+void observation_set_reason(Observation *observation, const Reason *reason) {
+        Reason *copy = reason_copy(reason); /* it may borrow from the old ones */
 
-        if (!text_is_set(excerpt) || strlen(detail) + strlen(PHRASE_EXCERPT) >= DETAIL_MAX_BYTES)
-                return g_strdup(detail);
-        both = g_strconcat(detail, PHRASE_EXCERPT, excerpt, NULL);
-        return text_clean(both, DETAIL_MAX_BYTES); /* the excerpt may come from a lying peer */
+        (void) reason_free(observation->reason);
+        g_free(observation->detail);
+        observation->reason = copy;
+        observation->detail = reason_to_phrase(copy);
 }
 
-const char *detail_excerpt(const char *reason) {
-        const char *mark = strstr(reason, PHRASE_EXCERPT);
+static bool has_usable_reason(const Observation *observation) {
+        g_autofree char *made = reason_to_phrase(observation->reason);
 
-        return mark ? mark + strlen(PHRASE_EXCERPT) : NULL;
+        return observation->reason && reason_size(observation->reason) <= REASONS_MAX_BYTES &&
+               g_str_equal(made, observation->detail ?: "");
 }
 
-char *detail_without_excerpt(const char *reason) {
-        const char *mark = strstr(reason, PHRASE_EXCERPT);
+void observation_settle_reason(Observation *observation, CheckKind kind) {
+        if (observation->result == OBSERVATION_OK || !has_usable_reason(observation))
+                observation->reason = reason_free(observation->reason);
+        if (observation->result == OBSERVATION_OK)
+                return;
+        if (!observation->reason)
+                observation->reason = reason_from_phrase(observation->detail, kind);
+        observation->reason->votes = 0; /* only the master counts */
+        observation->reason->abstains = false;
+}
 
-        return mark ? g_strndup(reason, (size_t) (mark - reason)) : g_strdup(reason);
+Reason *observation_reason_with_excerpt(const Observation *observation, const char *excerpt) {
+        Reason *reason = reason_copy(observation->reason ?: &(Reason){ .text = observation->detail });
+
+        if (text_is_set(excerpt) && !reason->quote) {
+                reason->quote = text_clean(excerpt, EXCERPT_MAX_BYTES); /* it may come from a lying peer */
+                reason->quotes_body = true;
+        }
+        return reason;
 }
 
 static const Field vote_fields[] = {

@@ -4,7 +4,7 @@
 /* The result of one probe on one node. On the master it becomes the vote of the peer whose connection
  * carried it. Observations are never forwarded. */
 
-#include "model/field.h"
+#include "model/check.h"
 
 typedef enum ObservationResult {
         OBSERVATION_OK,
@@ -49,12 +49,13 @@ typedef struct Observation {
         /* The target has asked for a pause or refused a login, or an early probe would abstain alike. Only
          * core_probed() reads this: it is neither copied nor sent. */
         bool keeps_pace;
-        bool is_public; /* a lone voter has found only public addresses; neither copied nor sent */
-        char *detail;   /* UTF-8, no control characters; "" when ok */
-        char *address;  /* the numeric address used, "" when none */
-        usec_t age;     /* since the probe ended, when sent; the receiver stamps now - age */
-        usec_t total;   /* duration of the probe */
-        usec_t resolve; /* phases, each 0 where it did not happen */
+        bool is_public;        /* a lone voter has found only public addresses; neither copied nor sent */
+        char *detail;          /* UTF-8, no control characters; "" when ok */
+        struct Reason *reason; /* that gives the detail; NULL when ok, and from an older node */
+        char *address;         /* the numeric address used, "" when none */
+        usec_t age;            /* since the probe ended, when sent; the receiver stamps now - age */
+        usec_t total;          /* duration of the probe */
+        usec_t resolve;        /* phases, each 0 where it did not happen */
         usec_t connect;
         usec_t tls;
         usec_t first_byte;
@@ -71,10 +72,12 @@ typedef struct Observation {
 } Observation;
 DECLARE_OBJECT(Observation, observation);
 
-/* The reason of a transition, of at most DETAIL_MAX_BYTES. excerpt may be NULL. The caller frees. */
-char *detail_with_excerpt(const char *detail, const char *excerpt);
-char *detail_without_excerpt(const char *reason);
-const char *detail_excerpt(const char *reason); /* borrowed; NULL: it has none */
+/* Sets the reason, which is copied, and the detail. */
+void observation_set_reason(Observation *observation, const struct Reason *reason);
+/* For a vote that arrives: afterwards it has a reason that gives its detail, or none if it is ok. */
+void observation_settle_reason(Observation *observation, CheckKind kind);
+/* A copy of its reason that quotes the start of an error page. excerpt may be NULL. */
+struct Reason *observation_reason_with_excerpt(const Observation *observation, const char *excerpt);
 
 /* The observation with what the receiver knows about it. */
 typedef struct Vote {

@@ -2,6 +2,7 @@
 #include "model/reason.h"
 
 #include <assert.h>
+#include <string.h>
 
 #include "base/limits.h"
 #include "base/text.h"
@@ -26,9 +27,9 @@ static const Field reason_fields[] = {
         FIELD(Reason, addition, FIELD_STRING, .flags = FIELD_INTERNAL),
         FIELD(Reason, quote, FIELD_STRING, .flags = FIELD_INTERNAL),
         FIELD(Reason, hint, FIELD_STRING, .flags = FIELD_INTERNAL),
-        FIELD(Reason, status, FIELD_UINT),
+        FIELD(Reason, status, FIELD_INT),
         FIELD(Reason, limit, FIELD_USEC, .flags = FIELD_INTERNAL),
-        FIELD(Reason, subject, FIELD_STRING, .flags = FIELD_INTERNAL),
+        FIELD(Reason, subject, FIELD_STRING),
         FIELD(Reason, field, FIELD_STRING, .max = NAME_MAX_BYTES),
         FIELD(Reason, up, FIELD_UINT, .flags = FIELD_INTERNAL),
         FIELD(Reason, down, FIELD_UINT, .flags = FIELD_INTERNAL),
@@ -49,6 +50,36 @@ bool reason_lacks_network(const Reason *reason) {
                reason->kind == REASON_RESOLVER_FAILS || reason->kind == REASON_RESOLVER_SILENT;
 }
 
+static size_t text_size(const char *text, size_t max) {
+        size_t size = strlen("\"\"");
+
+        if (strlen(text) > max)
+                return G_MAXINT;
+        for (const char *p = text; *p; p++)
+                size += (uint8_t) *p < ' ' ? strlen("\\u0000") : *p == '"' || *p == '\\' ? 2 : 1;
+        return size;
+}
+
+static size_t value_size(const Field *field, const Reason *reason) {
+        switch (field->type) {
+        case FIELD_STRING:
+                return text_size(*FIELD_AT(char *const, field, reason), field->max ?: DETAIL_MAX_BYTES);
+        case FIELD_ENUM:
+                return text_size(object_enum_name(field, reason), NAME_MAX_BYTES);
+        default:
+                return strlen("-9223372036854775807");
+        }
+}
+
+size_t reason_size(const Reason *reason) {
+        uint64_t size = strlen("{}");
+
+        for (const Field *field = reason_fields; field < reason_fields + reason_type.n_fields; field++)
+                if (!object_field_is_empty(field, reason))
+                        size += strlen(field->name) + strlen("\"\":,") + value_size(field, reason);
+        return MIN(size, G_MAXINT);
+}
+
 /* ---- lists ---- */
 
 GPtrArray *reasons_new(void) {
@@ -61,6 +92,14 @@ GPtrArray *reasons_copy(const GPtrArray *reasons) {
         FOREACH (const Reason, reason, reasons)
                 (void) reasons_add(&copy, reason);
         return copy;
+}
+
+GPtrArray *reasons_copy_within(const GPtrArray *reasons, size_t max_bytes) {
+        uint64_t size = strlen("[]");
+
+        FOREACH (const Reason, reason, reasons)
+                size += reason_size(reason) + strlen(",");
+        return size <= max_bytes ? reasons_copy(reasons) : NULL;
 }
 
 Reason *reasons_add(GPtrArray **reasons, const Reason *reason) {

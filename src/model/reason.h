@@ -89,7 +89,7 @@ typedef struct Reason {
         char *hint;
 
         /* Values. Each kind has few of them. */
-        uint64_t status;   /* of HTTP or SMTP, or an exit status */
+        int64_t status;    /* of HTTP or SMTP, or an exit status */
         usec_t limit;      /* that was exceeded */
         char *subject;     /* what the sentence names: a scheduled run, an origin, nodes */
         char *field;       /* the setting that is at fault, as in JSON: "smtp_port" */
@@ -108,6 +108,11 @@ DECLARE_OBJECT(Reason, reason);
 Fault reason_fault(const Reason *reason);
 /* The node cannot reach the internet, or no resolver answers it. */
 bool reason_lacks_network(const Reason *reason);
+size_t reason_size(const Reason *reason); /* an upper bound of its JSON; G_MAXINT: a text is too long */
+
+/* The row for a member `reasons`. */
+#define FIELD_REASONS(struct_type)                                                                          \
+        FIELD(struct_type, reasons, FIELD_LIST, .object = &reason_type, .max = REASON_LIST_MAX)
 
 /* ---- lists, for what several nodes say; NULL is an empty one ---- */
 
@@ -116,6 +121,8 @@ GPtrArray *reasons_copy(const GPtrArray *reasons);
 /* Appends a copy, and returns it. Creates the list if necessary. */
 Reason *reasons_add(GPtrArray **reasons, const Reason *reason);
 const Reason *reasons_find(const GPtrArray *reasons, ReasonKind kind); /* NULL: none */
+/* A copy to store or to send. NULL if its JSON may have more than max_bytes: the sentence must then do. */
+GPtrArray *reasons_copy_within(const GPtrArray *reasons, size_t max_bytes);
 
 /* One line of at most DETAIL_MAX_BYTES from the sentences that `word` makes. Failing votes are counted only
  * if they differ: "timeout (2), status 502 (1); 1 abstains: no ICMP permission". The caller frees. */

@@ -25,6 +25,16 @@ const char *reason_kind_to_phrase(ReasonKind kind) {
         return phrases[kind];
 }
 
+char *exit_status_to_phrase(int64_t status) {
+        return g_strdup_printf("exit status %" G_GINT64_FORMAT, status);
+}
+
+static char *failed_job(const Reason *reason) {
+        g_autofree char *exit = reason->status != 0 ? exit_status_to_phrase(reason->status) : NULL;
+
+        return g_strjoin(": ", PHRASE_JOB_FAILED, exit, NULL);
+}
+
 static char *missing_beat(const Reason *reason, const char *end) {
         g_autofree char *limit = usec_to_duration(reason->limit);
 
@@ -42,9 +52,7 @@ static char *uncounted(const Reason *reason) {
 static char *sentence_from_values(const Reason *reason) {
         switch (reason->kind) {
         case REASON_JOB_FAILED:
-                if (reason->status == 0)
-                        return g_strdup(PHRASE_JOB_FAILED);
-                return g_strdup_printf(PHRASE_JOB_FAILED ": exit status %" G_GUINT64_FORMAT, reason->status);
+                return failed_job(reason);
         case REASON_JOB_LATE:
                 return missing_beat(reason, "");
         case REASON_JOB_UNFINISHED:

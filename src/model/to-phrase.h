@@ -14,3 +14,4 @@ char *reason_to_phrase(const Reason *reason);
 char *reasons_to_phrase(const GPtrArray *reasons);
 /* The sentence of a kind that has no values, such as REASON_NO_ROUTE. Otherwise NULL. */
 const char *reason_kind_to_phrase(ReasonKind kind);
+char *exit_status_to_phrase(int64_t status); /* "exit status 137" */

@@ -6,7 +6,7 @@
 
 #include "base/limits.h"
 #include "base/text.h"
-#include "model/phrases.h"
+#include "model/reason.h"
 
 size_t majority_of(size_t n_voters) {
         return n_voters / 2 + 1;
@@ -218,17 +218,7 @@ usec_t ballot_failing_since(const Ballot *ballot, usec_t fresh_after) {
         return since;
 }
 
-const char *ballot_failing_answer(const Ballot *ballot) {
-        for (size_t i = 0; i < ballot->n; i++) {
-                const Observation *answer = ballot->slots[i].answer;
-
-                if (answer && answer->result == OBSERVATION_FAILED)
-                        return answer->detail ? answer->detail : "";
-        }
-        return "";
-}
-
-const char *ballot_excerpt(const Ballot *ballot, const char *detail) {
+static const char *find_excerpt(const Ballot *ballot, const char *detail) {
         for (size_t i = 0; i < ballot->n; i++) {
                 const Observation *answer = ballot->slots[i].answer;
 
@@ -239,74 +229,56 @@ const char *ballot_excerpt(const Ballot *ballot, const char *detail) {
         return NULL;
 }
 
-/* How many fresh votes have this detail text. */
-typedef struct DetailCount {
-        const char *text;
-        size_t n;
-} DetailCount;
+GPtrArray *ballot_failing_answer(const Ballot *ballot, bool may_quote) {
+        for (size_t i = 0; i < ballot->n; i++) {
+                const Observation *answer = ballot->slots[i].answer;
+                GPtrArray *reasons;
 
-static GArray *count_details(const Ballot *ballot, ObservationResult result, usec_t fresh_after) {
-        GArray *counts = g_array_new(/* zero_terminated= */ FALSE, /* clear_= */ FALSE, sizeof(DetailCount));
+                if (!answer || answer->result != OBSERVATION_FAILED)
+                        continue;
+                reasons = reasons_new();
+                g_ptr_array_add(reasons,
+                                observation_reason_with_excerpt(answer,
+                                                may_quote ? find_excerpt(ballot, answer->detail) : NULL));
+                return reasons;
+        }
+        return NULL;
+}
+
+/* Votes are the same if their details are. So a node that sends only that counts with the others. */
+static void add_reasons(
+                const Ballot *ballot, ObservationResult result, usec_t fresh_after, GPtrArray **reasons) {
+        const char *details[PEERS_MAX];
+        Reason *groups[PEERS_MAX];
+        size_t n_groups = 0;
 
         for (size_t i = 0; i < ballot->n; i++) {
-                const Observation *observation = ballot->slots[i].observation;
-                const char *text;
-                guint j;
+                const Observation *vote = ballot->slots[i].observation;
+                size_t j = 0;
 
-                if (!ballot_is_fresh(ballot, i, fresh_after) || observation->result != result)
+                if (!ballot_is_fresh(ballot, i, fresh_after) || vote->result != result)
                         continue;
-                text = observation->detail ? observation->detail : "";
-                for (j = 0; j < counts->len; j++)
-                        if (strcmp(g_array_index(counts, DetailCount, j).text, text) == 0)
-                                break;
-                if (j == counts->len)
-                        g_array_append_val(counts, ((DetailCount){ .text = text }));
-                g_array_index(counts, DetailCount, j).n++;
-        }
-        return counts;
-}
-
-static void append_failures(GString *s, const GArray *counts) {
-        for (guint i = 0; i < counts->len; i++) {
-                const DetailCount *count = &g_array_index(counts, DetailCount, i);
-
-                g_string_append_printf(s, "%s%s", i > 0 ? ", " : "", *count->text ? count->text : "failed");
-                if (counts->len > 1)
-                        g_string_append_printf(s, " (%zu)", count->n);
+                while (j < n_groups && !g_str_equal(details[j], vote->detail ?: ""))
+                        j++;
+                if (j == n_groups) {
+                        details[n_groups] = vote->detail ?: "";
+                        groups[n_groups++] = reasons_add(
+                                        reasons, vote->reason ?: &(Reason){ .text = vote->detail });
+                }
+                groups[j]->abstains = result == OBSERVATION_ABSTAINED;
+                groups[j]->votes++;
         }
 }
 
-static void append_abstentions(GString *s, const GArray *counts) {
-        for (guint i = 0; i < counts->len; i++) {
-                const DetailCount *count = &g_array_index(counts, DetailCount, i);
-
-                g_string_append_printf(s, "%s%zu" PHRASE_ABSTAIN "%s", s->len > 0 ? "; " : "", count->n,
-                                count->n == 1 ? "s" : "");
-                if (*count->text)
-                        g_string_append_printf(s, ": %s", count->text);
-        }
-}
-
-/* Cuts to at most max bytes, at a character boundary. */
-static void cut_utf8(GString *s, size_t max) {
-        const char *end = s->str + max;
-
-        if (s->len <= max)
-                return;
-        while (end > s->str && ((uint8_t) *end & 0xc0) == 0x80)
-                end--;
-        g_string_truncate(s, (gsize) (end - s->str));
-}
-
-char *ballot_detail(const Ballot *ballot, usec_t fresh_after) {
-        g_autoptr(GArray) failures = count_details(ballot, OBSERVATION_FAILED, fresh_after);
-        g_autoptr(GArray) abstentions = count_details(ballot, OBSERVATION_ABSTAINED, fresh_after);
-        GString *s = g_string_new(NULL);
+GPtrArray *ballot_reasons(const Ballot *ballot, usec_t fresh_after) {
+        GPtrArray *reasons = NULL;
 
         if (ballot->n == 0)
-                g_string_append(s, "not probed: none of its nodes is in the cluster");
-        append_failures(s, failures);
-        append_abstentions(s, abstentions);
-        cut_utf8(s, DETAIL_MAX_BYTES);
-        return g_string_free(s, /* free_segment= */ FALSE);
+                (void) reasons_add(&reasons, &(Reason){ .fault = FAULT_SETTINGS,
+                                                             .field = (char *) "nodes",
+                                                             .text = (char *) "not probed: none of its "
+                                                                              "nodes is in the cluster" });
+        add_reasons(ballot, OBSERVATION_FAILED, fresh_after, &reasons);
+        add_reasons(ballot, OBSERVATION_ABSTAINED, fresh_after, &reasons);
+        return reasons;
 }

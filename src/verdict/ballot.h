@@ -62,13 +62,12 @@ usec_t ballot_majority_at(const Ballot *ballot);
 usec_t ballot_agreed_at(const Ballot *ballot, CheckState state);
 /* The earliest BallotSlot.failing_since among the votes that no round has refuted, or USEC_INFINITY. */
 usec_t ballot_failing_since(const Ballot *ballot, usec_t fresh_after);
-/* The detail of the first failed answer, or "". Borrowed. */
-const char *ballot_failing_answer(const Ballot *ballot);
-/* The first excerpt among the failed answers with this detail, or NULL. Borrowed. */
-const char *ballot_excerpt(const Ballot *ballot, const char *detail);
-/* Summarizes the fresh failures and abstentions in at most DETAIL_MAX_BYTES. Examples: "", "timeout",
- * "timeout (2), no route (1); 1 abstains: no ICMP permission". */
-char *ballot_detail(const Ballot *ballot, usec_t fresh_after);
+/* Of Reason: that of the first failed answer, or NULL. It may quote the error page of any answer with the
+ * same detail. The caller frees. */
+GPtrArray *ballot_failing_answer(const Ballot *ballot, bool may_quote);
+/* Of Reason: the different ones of the fresh failures, and then of the abstentions, each with its number of
+ * votes. NULL: there are none. The caller frees. */
+GPtrArray *ballot_reasons(const Ballot *ballot, usec_t fresh_after);
 
 size_t majority_of(size_t n_voters);
 bool observation_contradicts(const Observation *observation, CheckState state);

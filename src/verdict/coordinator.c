@@ -272,6 +272,8 @@ static void decide(Coordinator *coordinator, VerdictEffect *effect, const Coordi
         transition->term = now->term;
         transition->when = now->realtime_usec;
         transition->skipped = now->skipped;
+        if (now->omits_reasons)
+                transition_drop_reasons(transition);
         if (!now->dates_back)
                 transition->lead = 0;
         else if (transition->to == CHECK_DOWN && transition->check->type == CHECK_NODE)

@@ -28,7 +28,8 @@ typedef struct CoordinatorNow {
         /* Only for coordinator_next(): */
         usec_t lateness; /* consensus_lateness() */
         Skipped skipped;
-        bool dates_back; /* every node understands Transition.lead */
+        bool dates_back;    /* every node understands Transition.lead */
+        bool omits_reasons; /* in records, because a node is older */
         const Consensus *consensus;
         usec_t node_silent; /* as in RuleTiming */
 } CoordinatorNow;

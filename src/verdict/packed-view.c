@@ -3,14 +3,16 @@
 
 #include <string.h>
 
+#include "base/limits.h"
 #include "base/list.h"
+#include "model/reason.h"
 
 typedef struct PackedVote {
         char *node_id;
         Observation observation;
 } PackedVote;
 
-/* The texts follow the votes. The ID of the check is left out. */
+/* The texts follow the votes. The ID of the check is left out. Only reasons are allocated apart. */
 struct PackedView {
         CheckView view; /* without votes */
         size_t n_votes;
@@ -34,6 +36,7 @@ static void pack_vote(PackedVote *packed, const Vote *vote, char **end) {
         *packed = (PackedVote){ .node_id = vote->node_id, .observation = *vote->observation };
         packed->observation.check_id = NULL;
         packed->observation.track = NULL; /* the view has their summary */
+        packed->observation.reason = reason_copy(vote->observation->reason);
         pack_text(&packed->node_id, end);
         pack_text(&packed->observation.detail, end);
         pack_text(&packed->observation.address, end);
@@ -61,6 +64,7 @@ PackedView *packed_view_new(const CheckView *view) {
         *packed = (PackedView){ .view = *view };
         packed->view.check_id = NULL;
         packed->view.votes = NULL;
+        packed->view.reasons = reasons_copy_within(view->reasons, REASONS_MAX_BYTES);
         pack_text(&packed->view.detail, &end);
         pack_text(&packed->view.unstable_detail, &end);
         pack_text(&packed->view.dissent, &end);
@@ -71,6 +75,13 @@ PackedView *packed_view_new(const CheckView *view) {
 }
 
 PackedView *packed_view_free(PackedView *packed) {
+        if (!packed)
+                return NULL;
+
+        for (size_t i = 0; i < packed->n_votes; i++)
+                (void) reason_free(packed->votes[i].observation.reason);
+        if (packed->view.reasons)
+                g_ptr_array_unref(packed->view.reasons);
         g_free(packed);
         return NULL;
 }

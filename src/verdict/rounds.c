@@ -173,7 +173,8 @@ static usec_t time_to_confirm(const Verdict *verdict, const CheckVotes *votes, u
 }
 
 static void propose(Verdict *verdict, CheckVotes *votes, const Tally *tally, usec_t now_usec) {
-        const char *detail = ballot_failing_answer(&votes->ballot);
+        g_autoptr(GPtrArray) reasons = ballot_failing_answer(
+                        &votes->ballot, /* may_quote= */ votes->candidate == CHECK_DOWN);
         Transition *transition = transition_new();
 
         transition->check = check_copy(votes->check);
@@ -186,8 +187,7 @@ static void propose(Verdict *verdict, CheckVotes *votes, const Tally *tally, use
         transition->abstained = tally->abstained;
         transition->lead = transition->to == CHECK_DOWN ? time_to_confirm(verdict, votes, now_usec) : 0;
         transition->unknown_for = transition->from == CHECK_UNKNOWN ? unprobed_duration(votes, now_usec) : 0;
-        transition->detail = detail_with_excerpt(detail,
-                        transition->to == CHECK_DOWN ? ballot_excerpt(&votes->ballot, detail) : NULL);
+        transition_set_reasons(transition, reasons);
 
         check_votes_set_phase(verdict, votes, CHECK_PHASE_PROPOSED, USEC_INFINITY);
         push_effect(verdict, VERDICT_TRANSITION, votes, transition);

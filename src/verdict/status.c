@@ -2,6 +2,9 @@
 #include "verdict/check-votes.h"
 
 #include <assert.h>
+
+#include "base/limits.h"
+#include "model/to-phrase.h"
 #include <errno.h>
 
 /* Reports on the verdict: views for `quctl status`, rounds for `quctl why`, and this node's observations for
@@ -161,6 +164,7 @@ static CheckView *view_from_votes(
                 const Verdict *verdict, const CheckVotes *votes, bool with_votes, usec_t now_usec) {
         usec_t fresh_after = check_votes_fresh_after(verdict, votes, now_usec);
         Tally tally = ballot_tally(&votes->ballot, fresh_after);
+        g_autoptr(GPtrArray) reasons = ballot_reasons(&votes->ballot, fresh_after);
         CheckView *view = view_new(votes);
 
         view->live = true;
@@ -168,8 +172,9 @@ static CheckView *view_from_votes(
         view->ok = tally.ok;
         view->not_ok = tally.not_ok;
         view->abstained = tally.abstained;
-        view->detail = ballot_detail(&votes->ballot, fresh_after);
         view->erratic = check_votes_is_erratic(verdict, votes, now_usec);
+        view->detail = reasons_to_phrase(reasons);
+        view->reasons = reasons_copy_within(reasons, REASONS_MAX_BYTES);
         view->unstable_detail = steadiness_detail(verdict, votes, now_usec);
         view->dissent = steadiness_dissent(verdict, votes, now_usec);
         view->unprobed_for = unprobed_duration(votes, now_usec);
@@ -213,8 +218,12 @@ CheckView *verdict_view(const Verdict *verdict, const char *check_id, bool with_
                 view->stale_for = 0;
         if (with_votes)
                 fill_votes(verdict, votes, view, now_usec);
-        if (view->state == CHECK_DOWN)
-                view->detail = g_strdup(((const CheckStatus *) votes->status->object)->detail);
+        if (view->state == CHECK_DOWN) {
+                const CheckStatus *status = votes->status->object;
+
+                view->detail = g_strdup(status->detail);
+                view->reasons = reasons_copy(status->reasons);
+        }
         return view;
 }
 

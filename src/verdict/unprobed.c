@@ -3,9 +3,7 @@
 
 #include <errno.h>
 
-#include "base/limits.h"
-#include "base/text.h"
-#include "model/phrases.h"
+#include "model/reason.h"
 
 /* Which checks have no verdict, since when, and why.
  *
@@ -130,15 +128,8 @@ bool verdict_lacks_vote(const Verdict *verdict, const char *check_id, const char
                                             check_votes_fresh_after(verdict, votes, now_usec));
 }
 
-static GString *begin_part(GString *text) {
-        return text->len > 0 ? g_string_append(text, "; ") : text;
-}
-
-char *verdict_unprobed_reason(const Verdict *verdict, const char *check_id, usec_t now_usec) {
-        const CheckVotes *votes = verdict_find(verdict, check_id);
-        usec_t fresh_after = check_votes_fresh_after(verdict, votes, now_usec);
-        Tally tally = ballot_tally(&votes->ballot, fresh_after);
-        g_autofree char *detail = ballot_detail(&votes->ballot, fresh_after);
+static void add_missing_votes(
+                const Verdict *verdict, const CheckVotes *votes, usec_t fresh_after, GPtrArray **reasons) {
         g_autoptr(GString) text = g_string_new(NULL);
 
         for (size_t i = 0; i < votes->ballot.n; i++)
@@ -146,17 +137,31 @@ char *verdict_unprobed_reason(const Verdict *verdict, const char *check_id, usec
                         g_string_append_printf(text, "%s%s", text->len == 0 ? "no result from " : ", ",
                                         value_node_name(verdict->value,
                                                         check_votes_node(verdict, votes, i)));
-        if (text->len > 0)
-                g_string_append_printf(text, " arrives at the monitoring node %s",
-                                value_node_name(verdict->value, verdict->node_id));
-        if (tally.not_ok > 0 && tally_majority(&tally) == CHECK_UNKNOWN)
-                g_string_append_printf(begin_part(text), PHRASE_DISAGREE "%zu up, %zu down", tally.ok,
-                                tally.not_ok);
-        else if (tally_majority(&tally) != CHECK_UNKNOWN)
-                g_string_append_printf(begin_part(text),
-                                "seen %s, but a second probe has not confirmed that",
-                                check_state_to_string(tally_majority(&tally)));
-        if (*detail)
-                g_string_append(begin_part(text), detail);
-        return text_clean(text->str, DETAIL_MAX_BYTES);
+        if (text->len == 0)
+                return;
+        g_string_append_printf(text, " arrives at the monitoring node %s",
+                        value_node_name(verdict->value, verdict->node_id));
+        (void) reasons_add(reasons, &(Reason){ .fault = FAULT_NODE, .text = text->str });
+}
+
+GPtrArray *verdict_unprobed_reasons(const Verdict *verdict, const char *check_id, usec_t now_usec) {
+        const CheckVotes *votes = verdict_find(verdict, check_id);
+        usec_t fresh_after = check_votes_fresh_after(verdict, votes, now_usec);
+        Tally tally = ballot_tally(&votes->ballot, fresh_after);
+        const CheckState seen = tally_majority(&tally);
+        g_autoptr(GPtrArray) of_votes = ballot_reasons(&votes->ballot, fresh_after);
+        GPtrArray *reasons = NULL;
+
+        add_missing_votes(verdict, votes, fresh_after, &reasons);
+        if (seen != CHECK_UNKNOWN)
+                reasons_add(&reasons, &(Reason){})->text =
+                                g_strdup_printf("seen %s, but a second probe has not confirmed that",
+                                                check_state_to_string(seen));
+        else if (tally.not_ok > 0)
+                (void) reasons_add(&reasons, &(Reason){ .kind = REASON_NODES_DISAGREE,
+                                                             .up = tally.ok,
+                                                             .down = tally.not_ok });
+        FOREACH (const Reason, reason, of_votes)
+                (void) reasons_add(&reasons, reason);
+        return reasons;
 }

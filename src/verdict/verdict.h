@@ -123,8 +123,8 @@ bool verdict_is_unprobed(const Verdict *verdict, const char *check_id);
 /* The earliest start among those that were added since the last call. USEC_INFINITY: there are none. */
 usec_t verdict_take_new_unprobed(Verdict *verdict);
 uint64_t verdict_n_probed_again(const Verdict *verdict); /* grows whenever one leaves the list */
-/* Why the check, which must exist, has no verdict. At most DETAIL_MAX_BYTES; the caller frees it. */
-char *verdict_unprobed_reason(const Verdict *verdict, const char *check_id, usec_t now_usec);
+/* Of Reason: why the check, which must exist, has no verdict. The caller frees the list. */
+GPtrArray *verdict_unprobed_reasons(const Verdict *verdict, const char *check_id, usec_t now_usec);
 /* Whether the node is a voter of the check, and has no fresh vote or abstention. */
 bool verdict_lacks_vote(const Verdict *verdict, const char *check_id, const char *node_id, usec_t now_usec);
 /* Whether a majority has voted for the committed state since then, and since this node became master.

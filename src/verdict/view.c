@@ -4,6 +4,7 @@
 #include <assert.h>
 
 #include "base/limits.h"
+#include "model/reason.h"
 
 static const Field check_view_fields[] = {
         FIELD(CheckView, check_id, FIELD_STRING, .max = NAME_MAX_BYTES, .flags = FIELD_REQUIRED),
@@ -23,6 +24,7 @@ static const Field check_view_fields[] = {
         FIELD(CheckView, unstable_detail, FIELD_STRING, .max = DETAIL_MAX_BYTES),
         FIELD(CheckView, dissent, FIELD_STRING, .max = DETAIL_MAX_BYTES),
         FIELD(CheckView, votes, FIELD_LIST, .object = &vote_type, .max = PEERS_MAX),
+        FIELD_REASONS(CheckView),
 };
 const ObjectType check_view_type = OBJECT_TYPE(CheckView, "view", check_view_fields);
 

@@ -3,39 +3,63 @@
 
 #include <string.h>
 
+#include "base/text.h"
 #include "model/phrases.h"
+#include "model/to-phrase.h"
 #include "wording/time-text.h"
 
-#define WITHIN "within "
 #define PART_END "; "
-#define AFTER_START " after the start" /* the end of beat_overrun_text() */
+#define LOG_START_BYTES 16 /* enough to find a log, also in a line that was cut */
 
-/* rest: "within 25h0m0s", perhaps with more after it, or "for the run of …" */
-static char *missing_beat_text(const char *start, const char *rest) {
-        const char *limit = g_str_has_prefix(rest, WITHIN) ? rest + strlen(WITHIN) : "";
-        g_autofree char *duration = g_strndup(limit, strcspn(limit, " ,")), *span = NULL;
-        usec_t usec;
+bool item_has_reason(const NoticeItem *item, ReasonKind kind) {
+        g_autoptr(GPtrArray) reasons = transition_reasons(item->transition);
 
-        if (usec_from_duration(duration, &usec) < 0)
-                return g_strconcat(start, rest, NULL);
-        span = plain_span_text(usec);
-        return g_strconcat(start, WITHIN, span, limit + strlen(duration), NULL);
+        return reasons_find(reasons, kind);
 }
 
-static char *late_job_text(const char *rest) {
-        g_autoptr(GString) limit = g_string_new(rest);
-        const bool is_overrun = g_string_replace(limit, AFTER_START, "", 1) > 0;
+/* "within 25 h", "for the run of Mon 02:00" */
+static char *missing_beat_text(const char *start, const Reason *reason) {
+        g_autofree char *limit = plain_span_text(reason->limit);
 
-        return missing_beat_text(is_overrun ? "the job has started, but has not finished "
-                                            : "the job has not reported ",
-                        limit->str);
+        if (text_is_set(reason->subject))
+                return g_strconcat(start, "for the run of ", reason->subject, NULL);
+        return g_strconcat(start, "within ", limit, NULL);
 }
 
-static char *running_job_text(const char *detail) {
-        g_autofree char *missing = g_strndup(detail, strlen(detail) - strlen(PHRASE_JOB_RUNS));
+/* NULL: the released sentence is plain enough. */
+static char *plain_text(const Reason *reason) {
+        switch (reason->kind) {
+        case REASON_JOB_LATE:
+                return missing_beat_text("the job has not reported ", reason);
+        case REASON_JOB_UNFINISHED:
+                return missing_beat_text(
+                                "the job has started, but has not finished; its result was due ", reason);
+        case REASON_JOB_TOO_LONG:
+                return missing_beat_text("the job has started, but has not finished ", reason);
+        default:
+                return NULL;
+        }
+}
 
-        return missing_beat_text("the job has started, but has not finished; its result was due ",
-                        missing + strlen(PHRASE_NO_BEAT));
+static char *word_of_job(const Reason *reason, const void *unused) {
+        g_autofree char *text = plain_text(reason);
+        Reason plain = *reason;
+
+        plain.text = text ?: reason->text;
+        return reason_to_phrase(&plain);
+}
+
+const char *reason_find_cut_log(const NoticeItem *item, const char *text) {
+        g_autoptr(GPtrArray) reasons = transition_reasons(item->transition);
+        const Reason *failure = reasons_find(reasons, REASON_JOB_FAILED);
+        g_autofree char *start = NULL;
+        const char *found;
+
+        if (!failure || !g_str_has_prefix(failure->quote ?: "", "…"))
+                return NULL;
+        start = text_clean(failure->quote, LOG_START_BYTES);
+        found = strstr(text, start);
+        return found ? found + strlen("…") : NULL;
 }
 
 /* In a message, "this node" could be any of them. */
@@ -81,29 +105,24 @@ static char *disagreement_text(const char *part) {
 }
 
 static char *plain_part(const Transition *transition, const char *part, const char *voter) {
-        const bool is_job = transition->check->type == CHECK_BEAT;
         const char *reason = phrase_after_abstentions(part);
 
-        if (is_job && g_str_has_prefix(part, PHRASE_NO_BEAT))
-                return late_job_text(part + strlen(PHRASE_NO_BEAT));
         if (g_str_has_prefix(part, PHRASE_DISAGREE))
                 return disagreement_text(part);
-        if (reason && is_job)
-                return g_strdup(reason);
         if (reason)
                 return abstention_text(g_ascii_strtoull(part, /* endptr= */ NULL, 10), reason, voter);
         return transition->check->type == CHECK_NODE ? node_text(part) : g_strdup(part);
 }
 
-char *reason_in_plain_words(const NoticeItem *item, const char *detail, const char *voter) {
+char *reason_in_plain_words(const NoticeItem *item, const char *voter) {
+        g_autoptr(GPtrArray) reasons = transition_reasons(item->transition);
+        const char *detail = item->transition->detail ?: "";
         g_auto(GStrv) parts = NULL;
 
         if (item->event == NOTICE_NO_QUORUM)
                 return lost_quorum_text(detail);
-        if (g_str_has_prefix(detail, PHRASE_JOB_FAILED)) /* the rest is the job's own text */
-                return g_strdup(detail);
-        if (g_str_has_prefix(detail, PHRASE_NO_BEAT) && g_str_has_suffix(detail, PHRASE_JOB_RUNS))
-                return running_job_text(detail);
+        if (item->transition->check->type == CHECK_BEAT)
+                return reasons_join(reasons, word_of_job, /* userdata= */ NULL);
         parts = g_strsplit(detail, PART_END, -1);
         for (char **p = parts; *p; p++) {
                 g_autofree char *stored = *p;

@@ -12,6 +12,7 @@
 #include "wire/codec.h"
 #include "wording/mentions.h"
 #include "wording/preset-variables.h"
+#include "wording/reason.h"
 #include "wording/sample.h"
 #include "wording/sms.h"
 #include "wording/texts.h"
@@ -159,8 +160,14 @@ static char *render(Builder *builder, const Tree *at, const char *source) {
 
 static char *shorten(const Builder *builder, const char *text, size_t max) {
         const Tree *sms = tree_get(builder->tree, "sms");
+        const Notice *notice = builder->message->notice;
 
-        return sms && g_str_equal(sms->text, "true") ? sms_shorten(text, max) : text_shorten(text, max);
+        if (!sms || !g_str_equal(sms->text, "true"))
+                return text_shorten(text, max);
+        return sms_shorten(text,
+                        notice ? reason_find_cut_log(notice->items->pdata[notice->items->len - 1], text)
+                               : NULL,
+                        max);
 }
 
 /* The title counts the events of a message, but a body template replaces it. So if the limit cuts off some

@@ -6,6 +6,7 @@
 
 #include "base/limits.h"
 #include "model/kinds.h"
+#include "model/reason.h"
 #include "wire/codec.h"
 #include "wording/texts.h"
 #include "wording/wording.h"
@@ -19,6 +20,15 @@ char *sample_detail(CheckKind kind, NoticeEvent event) {
 
         return g_strconcat(event == NOTICE_UNSTABLE ? "12 of the last 40 probes failed: " : "",
                         is_good_news ? check_kinds[kind].example.up : check_kinds[kind].example.down, NULL);
+}
+
+/* For the kinds whose example has other words in a default text. */
+static void explain_sample(Transition *transition) {
+        if (transition->check->type == CHECK_BEAT)
+                (void) reasons_add(&transition->reasons,
+                                &(Reason){ .kind = REASON_JOB_LATE, .limit = 25 * USEC_PER_HOUR });
+        else if (transition->check->type == CHECK_NODE)
+                (void) reasons_add(&transition->reasons, &(Reason){ .kind = REASON_NODE_SILENT });
 }
 
 Transition *sample_transition(CheckKind kind, NoticeEvent event, const char *node_id, usec_t when) {
@@ -40,6 +50,8 @@ Transition *sample_transition(CheckKind kind, NoticeEvent event, const char *nod
         transition->ok = is_up ? SAMPLE_NODES : 0;
         transition->not_ok = is_up ? 0 : SAMPLE_NODES;
         transition->detail = g_strdup(is_up ? "" : check_kinds[kind].example.down);
+        if (!is_up)
+                explain_sample(transition);
         transition->node_id = g_strdup(node_id);
         transition->when = when;
         return transition;

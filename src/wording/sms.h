@@ -7,5 +7,6 @@
 #include <stddef.h>
 
 /* Writes "…" as "...", and cuts the text to `max` units, which end with "..." if something was cut. The
- * characters of the alphabet's extension table count twice. The caller frees the result. */
-char *sms_shorten(const char *text, size_t max);
+ * characters of the alphabet's extension table count twice. log: NULL, or the place within the last line
+ * of text that is cut first (see reason_find_cut_log()). The caller frees the result. */
+char *sms_shorten(const char *text, const char *log, size_t max);

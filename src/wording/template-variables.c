@@ -54,6 +54,10 @@ TemplateString message_context_keep_name(MessageContext *context, const char *na
         return keep_line(context, name, NAME_MAX_BYTES);
 }
 
+TemplateString message_context_keep_detail(MessageContext *context, const char *detail) {
+        return keep_line(context, detail, DETAIL_MAX_BYTES);
+}
+
 static TemplateString keep_lines(MessageContext *context, const char *text, size_t max) {
         g_auto(GStrv) lines = g_strsplit(text ?: "", "\n", -1);
         g_autofree char *joined = NULL;

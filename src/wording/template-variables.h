@@ -26,3 +26,4 @@ void message_context_link_to_list(MessageContext *context, const Message *messag
 TemplateString message_context_keep(MessageContext *context, char *text_consumed);
 /* Likewise for a name that is no variable. The `escapes` of the context must still exist. */
 TemplateString message_context_keep_name(MessageContext *context, const char *name);
+TemplateString message_context_keep_detail(MessageContext *context, const char *detail); /* likewise */

@@ -17,8 +17,6 @@
 #include "wording/time-text.h"
 #include "wording/wording.h"
 
-#define CUT_LOG PHRASE_JOB_FAILED ": …"
-
 enum {
         LINE_UNITS = 200,              /* of a title, and of a line of a default text */
         DESCRIBED_IN_CHAT_MAX = 3,     /* events in the message */
@@ -206,14 +204,14 @@ static TemplateContext plain_variables(
                 const Writer *writer, const NoticeItem *item, MessageContext *context) {
         const bool is_older = notice_item_has_older_texts(item);
         TemplateContext v = *message_context_get(context);
+        g_autofree char *reason = NULL;
 
         if (is_older ? writer->zones != NULL : item->until > 0)
                 v.until = message_context_keep(context, moment_text(item->until, writer->zones));
         if (is_older)
                 return v;
-        v.snapshot.detail = message_context_keep(
-                        context, reason_in_plain_words(item, v.snapshot.detail.bytes,
-                                                 message_context_keep_name(context, item->voter).bytes));
+        reason = reason_in_plain_words(item, item->voter ?: "");
+        v.snapshot.detail = message_context_keep_detail(context, reason);
         v.note = message_context_keep(context, note_in_plain_words(item, v.note.bytes));
         return v;
 }
@@ -424,10 +422,8 @@ static char *gather_titles(Writer *writer, const GPtrArray *items, bool with_tem
         return g_string_free(title, /* free_segment= */ FALSE);
 }
 
-/* The log of a job begins with "…" if it was cut. Its error is at the end, so it is cut there again. */
-static char *shorten_summary(const char *summary, size_t max) {
-        const char *cut = strstr(summary, CUT_LOG);
-        const char *log = cut ? cut + strlen(CUT_LOG) : NULL;
+static char *shorten_summary(const NoticeItem *item, const char *summary, size_t max) {
+        const char *log = reason_find_cut_log(item, summary);
         g_autofree char *shorter = g_strdup(summary);
         const long excess = g_utf8_strlen(summary, -1) - (long) max;
 
@@ -441,8 +437,8 @@ static char *shorten_summary(const char *summary, size_t max) {
 static char *default_line(const Writer *writer, const NoticeItem *item, MessageContext *context) {
         const TemplateContext variables = plain_variables(writer, item, context), *v = &variables;
         const char *doubt = notice_item_has_older_texts(item) ? PHRASE_UNCONFIRMED : NOTE_UNCONFIRMED;
-        g_autofree char *summary = shorten_summary(
-                        v->summary.bytes, writer->options->names_all ? LINE_UNITS : GATHERED_LINE_UNITS);
+        g_autofree char *summary = shorten_summary(item, v->summary.bytes,
+                        writer->options->names_all ? LINE_UNITS : GATHERED_LINE_UNITS);
         g_autoptr(GString) remarks = g_string_new(NULL);
 
         add_part(remarks, ", ", v->host.n > 0 ? g_strconcat("on ", v->host.bytes, NULL) : NULL);

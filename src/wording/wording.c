@@ -7,6 +7,7 @@
 #include "base/text.h"
 #include "model/phrases.h"
 #include "wording/older-texts.h"
+#include "wording/reason.h"
 
 DEFINE_STRTAB(event_class, EventClass, "down", "reminder", "expiring", "acknowledged", "recovered", "up",
                 "test");
@@ -74,8 +75,7 @@ bool wording_has_ended(const NoticeItem *item) {
 }
 
 bool wording_is_about_unknown_run(const NoticeItem *item) {
-        return item->event == NOTICE_CANNOT_PROBE &&
-               strstr(item->transition->detail ?: "", PHRASE_RUN_UNKNOWN);
+        return item->event == NOTICE_CANNOT_PROBE && item_has_reason(item, REASON_RUN_UNKNOWN);
 }
 
 static bool says_down(const NoticeItem *item) {

@@ -135,6 +135,8 @@ def test_beats():
         assert get(url + "/start?rid=1", b"ignored") == (200, "OK") and shown()["running_since"]
         assert get(url + "/3", method="HEAD") == (200, "")
         wait_for("the failure", lambda: shown()["detail"] == "the job failed: exit status 3")
+        assert get(url + "/137", b"dumping table orders") == (200, "OK")
+        wait_for("both facts", lambda: shown()["detail"] == "the job failed: exit status 137: dumping table orders")
         assert get(url + "/0", ("a" + "ä" * 100000).encode()) == (200, "OK")
         assert shown()["beat_message"] == "a" + "ä" * 199
         for encoding in ("utf-16", "latin-1"):

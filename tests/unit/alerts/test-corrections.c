@@ -210,7 +210,8 @@ static void test_opening_is_small(void) {
 /* ---- SMS ---- */
 
 static void assert_sms(const char *text, size_t max, const char *expected) {
-        g_autofree char *sms = sms_shorten(text, max);
+        const char *cut = strstr(text, ": …");
+        g_autofree char *sms = sms_shorten(text, cut ? cut + strlen(": …") : NULL, max);
 
         g_assert_cmpstr(sms, ==, expected);
 }

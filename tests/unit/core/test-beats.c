@@ -5,6 +5,7 @@
 
 #include "../fixture.h"
 #include "base/output-text.h"
+#include "model/reason.h"
 #include "wire/codec.h"
 
 /* Three cores in virtual time, each with a wall clock of its own, and the check "job". */
@@ -191,6 +192,77 @@ static void test_brief_failure(void) {
         fail_briefly(SEC);
         restart_after(0);
         assert_after(60, CHECK_UP);
+        finish();
+}
+
+static void report_exit(int64_t exit_status, const char *message) {
+        const Beat beat = { .check_id = (char *) "job",
+                .at = instant(nodes + 1).realtime,
+                .failed = true,
+                .exit_status = exit_status,
+                .message = (char *) message };
+        g_autofree char *body = codec_encode_text(&beat_type, &beat);
+
+        submit(nodes + 1, CHANGE_BEAT, body);
+}
+
+static void test_exit_status_and_output(void) {
+        const Reason *reason;
+
+        begin(EVERY);
+        report_exit(137, "dumping; --table orders");
+        assert_after(10, CHECK_DOWN);
+        g_assert_cmpstr(status()->detail, ==, "the job failed: exit status 137: dumping; --table orders");
+        reason = reasons_find(status()->reasons, REASON_JOB_FAILED);
+        g_assert_cmpint(reason->status, ==, 137);
+        g_assert_cmpstr(reason->quote, ==, "dumping; --table orders");
+
+        report(1, SUCCESS);
+        assert_after(10, CHECK_UP);
+        g_assert_null(status()->reasons);
+        report_exit(-1, "exit status -1");
+        assert_after(10, CHECK_DOWN);
+        g_assert_cmpstr(status()->detail, ==, "the job failed: exit status -1");
+
+        report(1, SUCCESS);
+        assert_after(10, CHECK_UP);
+        report_exit(2, "brief");
+        play(USEC_PER_MSEC);
+        report(1, SUCCESS);
+        while (status()->state != CHECK_DOWN && now < 60 * SEC)
+                play(SEC / 10);
+        g_assert_cmpstr(status()->detail, ==, "the job failed: exit status 2: brief");
+        finish();
+}
+
+static void test_long_output_keeps_the_exit_status(void) {
+        g_autofree char *log = g_strnfill(BEAT_MESSAGE_MAX_BYTES, 'x');
+        g_autofree char *text = beat_failure_text(&(Beat){ .exit_status = 137, .message = log });
+
+        g_assert_true(g_str_has_prefix(text, "exit status 137: …x"));
+        g_assert_cmpuint(strlen(text), ==, BEAT_REASON_MAX_BYTES);
+}
+
+/* An older master copies the fields that it does not know to the next beat. */
+static void test_exit_status_of_an_earlier_beat(void) {
+        g_autofree char *text = beat_failure_text(&(Beat){
+                        .number = 6, .exit_number = 5, .exit_status = 137, .message = (char *) "new" });
+
+        g_assert_cmpstr(text, ==, "new");
+}
+
+static void test_older_node_gets_only_the_sentence(void) {
+        begin(EVERY);
+        core_connected(nodes[0].core, instant(nodes), "node-2", LEVEL_SIXTH_RELEASE);
+        core_connected(nodes[1].core, instant(nodes + 1), "node-2", LEVEL_SIXTH_RELEASE);
+        report_exit(137, "dumping");
+        assert_after(10, CHECK_DOWN);
+        g_assert_cmpstr(status()->detail, ==, "the job failed: dumping");
+        g_assert_null(status()->reasons);
+        g_assert_cmpint(committed()->exit_status, ==, 0);
+        g_assert_null(((const Incident *) value_object(
+                                       core_value(nodes[1].core), RECORD_INCIDENT, status()->incident))
+                                        ->transition->reasons);
         finish();
 }
 
@@ -493,6 +565,12 @@ static void test_lies(void) {
 int main(int argc, char **argv) {
         g_test_init(&argc, &argv, NULL);
         g_test_add_func("/core/beats/every", test_every);
+        g_test_add_func("/core/beats/exit-status-and-output", test_exit_status_and_output);
+        g_test_add_func("/core/beats/long-output-keeps-the-exit-status",
+                        test_long_output_keeps_the_exit_status);
+        g_test_add_func("/core/beats/exit-status-of-an-earlier-beat", test_exit_status_of_an_earlier_beat);
+        g_test_add_func("/core/beats/older-node-gets-only-the-sentence",
+                        test_older_node_gets_only_the_sentence);
         g_test_add_func("/core/beats/schedule", test_schedule);
         g_test_add_func("/core/beats/early-beat", test_early_beat);
         g_test_add_func("/core/beats/max-runtime", test_max_runtime);

@@ -4,6 +4,7 @@
 
 #include "base/limits.h"
 #include "model/from-phrase.h"
+#include "model/incident.h"
 #include "model/to-phrase.h"
 #include "wire/codec.h"
 
@@ -121,6 +122,67 @@ static void test_stale_reasons_do_not_count(void) {
         g_assert_null(reasons_of_detail(stored, NULL, CHECK_HTTP));
 }
 
+static size_t encoded_size(const ObjectType *type, const void *object) {
+        g_autofree char *json = codec_encode_text(type, object);
+
+        return strlen(json);
+}
+
+/* The longest list of quotation marks that a record takes. Each of them is encoded as two bytes. */
+static GPtrArray *largest_reasons(size_t max_bytes) {
+        GPtrArray *largest = NULL;
+
+        for (size_t n = DETAIL_MAX_BYTES; !largest; n--) {
+                g_autofree char *quote = g_strnfill(n, '"');
+                g_autoptr(GPtrArray) reasons = NULL;
+
+                (void) reasons_add(&reasons,
+                                &(Reason){ .kind = REASON_JOB_FAILED, .status = INT64_MIN, .quote = quote });
+                largest = reasons_copy_within(reasons, max_bytes);
+        }
+        return largest;
+}
+
+/* A node of the second release may join at any time. It cannot decode a record in which the fields that it
+ * does not know exceed STATE_EXTRA_MAX_BYTES. These objects have just those fields. */
+static void test_oldest_node_has_room(void) {
+        g_autoptr(GPtrArray) reasons = largest_reasons(REASONS_MAX_BYTES);
+        g_autofree char *id = g_strnfill(NAME_MAX_BYTES, 'i');
+        const CheckStatus status = { .reasons = reasons,
+                .instability = INSTABILITY_SETTLING,
+                .unstable_since = INT64_MAX,
+                .unstable_incident = id,
+                .reboots = INT64_MAX,
+                .reboot_at = INT64_MAX,
+                .reboot_announced = INT64_MAX };
+
+        g_assert_cmpuint(encoded_size(&reason_type, reasons->pdata[0]), <=, reason_size(reasons->pdata[0]));
+        g_assert_cmpuint(encoded_size(&check_status_type, &status), <=, STATE_EXTRA_MAX_BYTES);
+        g_assert_cmpuint(encoded_size(&transition_type,
+                                         &(Transition){ .reasons = reasons, .lead = INT64_MAX }),
+                        <=, STATE_EXTRA_MAX_BYTES);
+}
+
+static void test_late_down_does_not_grow(void) {
+        g_autoptr(GPtrArray) reasons = largest_reasons(PAST_REASONS_MAX_BYTES);
+        g_autofree char *detail = reasons_to_phrase(reasons),
+                        *longest = g_strnfill(PAST_DETAIL_MAX_BYTES, '"');
+
+        g_assert_cmpuint(encoded_size(&past_down_type, &(PastDown){ .detail = detail, .reasons = reasons }),
+                        <=, encoded_size(&past_down_type, &(PastDown){ .detail = longest }));
+}
+
+static void test_long_reasons_leave_the_sentence(void) {
+        _cleanup_(transition_freep) Transition *transition = transition_new();
+        g_autofree char *text = g_strnfill(DETAIL_MAX_BYTES + 1, 'x');
+        g_autoptr(GPtrArray) reasons = NULL;
+
+        (void) reasons_add(&reasons, &(Reason){ .text = text });
+        transition_set_reasons(transition, reasons);
+        g_assert_null(transition->reasons);
+        g_assert_cmpuint(strlen(transition->detail), ==, DETAIL_MAX_BYTES);
+}
+
 int main(int argc, char **argv) {
         g_test_init(&argc, &argv, NULL);
         g_test_add_func("/model/reason/sentences", test_sentences);
@@ -130,5 +192,8 @@ int main(int argc, char **argv) {
         g_test_add_func("/model/reason/newer-kind", test_newer_kind);
         g_test_add_func("/model/reason/older-sentences", test_older_sentences);
         g_test_add_func("/model/reason/stale", test_stale_reasons_do_not_count);
+        g_test_add_func("/model/reason/oldest-node-has-room", test_oldest_node_has_room);
+        g_test_add_func("/model/reason/late-down-does-not-grow", test_late_down_does_not_grow);
+        g_test_add_func("/model/reason/long-reasons", test_long_reasons_leave_the_sentence);
         return g_test_run();
 }

@@ -1,4 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "model/from-phrase.h"
+#include "model/to-phrase.h"
 #include "sim.h"
 
 #include "base/limits.h"
@@ -455,11 +457,14 @@ static void test_an_excerpt_never_cuts_the_detail(void) {
         g_autofree char *excerpt = g_strnfill(EXCERPT_MAX_BYTES, 'e');
 
         for (size_t n = 1; n <= DETAIL_MAX_BYTES; n++) {
-                g_autofree char *detail = g_strnfill(n, 'd'), *reason = detail_with_excerpt(detail, excerpt);
-                g_autofree char *again = detail_without_excerpt(reason);
+                g_autofree char *detail = g_strnfill(n, 'd');
+                _cleanup_(reason_freep) Reason *reason =
+                                observation_reason_with_excerpt(&(Observation){ .detail = detail }, excerpt);
+                g_autofree char *both = reason_to_phrase(reason);
+                _cleanup_(reason_freep) Reason *again = reason_from_phrase(both, CHECK_HTTP);
 
-                g_assert_cmpuint(strlen(reason), <=, DETAIL_MAX_BYTES);
-                g_assert_cmpstr(again, ==, detail);
+                g_assert_cmpuint(strlen(both), <=, DETAIL_MAX_BYTES);
+                g_assert_cmpstr(again->text, ==, detail);
         }
 }
 

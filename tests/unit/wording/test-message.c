@@ -122,7 +122,7 @@ static void test_recovered_and_up(void) {
 static void test_gathered_line_keeps_the_end_of_a_log(void) {
         _cleanup_(notice_freep) Notice *notice = sample_event(CHECK_TCP, NOTICE_RECOVERED, "n", WALL);
         Transition *failure = notice_add_item(
-                        notice, NOTICE_DOWN, sample_transition(CHECK_ICMP, NOTICE_DOWN, "n", WALL))
+                        notice, NOTICE_DOWN, sample_transition(CHECK_BEAT, NOTICE_DOWN, "n", WALL))
                                               ->transition;
         _cleanup_(message_freep) Message *message = NULL;
 

@@ -2,6 +2,7 @@
 /* The variants of the default texts. docs/channels.md has the usual text of each event, and a test compares
  * it. */
 #include "model/phrases.h"
+#include "model/reason.h"
 #include "wording/message-zone.h"
 #include "wording/message.h"
 #include "wording/sample.h"
@@ -19,6 +20,15 @@ static NoticeItem *begin(CheckKind kind, NoticeEvent event, const char *detail) 
         item = notice->items->pdata[0];
         g_free(item->transition->detail);
         item->transition->detail = g_strdup(detail);
+        return item;
+}
+
+static NoticeItem *begin_with(CheckKind kind, NoticeEvent event, const Reason *reason) {
+        NoticeItem *item = begin(kind, event, "");
+        g_autoptr(GPtrArray) reasons = NULL;
+
+        (void) reasons_add(&reasons, reason);
+        transition_set_reasons(item->transition, reasons);
         return item;
 }
 
@@ -60,21 +70,32 @@ static void test_delayed_down(void) {
 static void test_job(void) {
         g_autofree char *variable = NULL;
 
-        (void) begin(CHECK_BEAT, NOTICE_DOWN, "no beat within 25h0m0s");
+        (void) begin_with(CHECK_BEAT, NOTICE_DOWN,
+                        &(Reason){ .kind = REASON_JOB_LATE, .limit = 25 * USEC_PER_HOUR });
         assert_body(ALERT_SMTP, "the job has not reported within 25 h\n\ndown since " AT_NOW "\n"
                                 "check the job and its log\n"
                                 "for details, run: quctl why backup\n");
         variable = body_for(ALERT_SMTP, "{{.Snapshot.Detail}}");
         g_assert_cmpstr(variable, ==, "no beat within 25h0m0s");
 
-        (void) begin(CHECK_BEAT, NOTICE_DOWN, "no beat within 1h0m0s after the start");
+        (void) begin_with(CHECK_BEAT, NOTICE_DOWN,
+                        &(Reason){ .kind = REASON_JOB_TOO_LONG, .limit = USEC_PER_HOUR });
         assert_first_line("the job has started, but has not finished within 1 h");
-        (void) begin(CHECK_BEAT, NOTICE_DOWN, "no beat for the run of Mon 02:00");
+        (void) begin_with(CHECK_BEAT, NOTICE_DOWN,
+                        &(Reason){ .kind = REASON_JOB_LATE, .subject = "Mon 02:00" });
         assert_first_line("the job has not reported for the run of Mon 02:00");
-        (void) begin(CHECK_BEAT, NOTICE_DOWN, "no beat within 2m0s" PHRASE_JOB_RUNS);
+        (void) begin_with(CHECK_BEAT, NOTICE_DOWN,
+                        &(Reason){ .kind = REASON_JOB_UNFINISHED, .limit = 2 * USEC_PER_MINUTE });
         assert_first_line("the job has started, but has not finished; its result was due within 2 min");
         (void) begin(CHECK_BEAT, NOTICE_DOWN, "the job failed: a; no beat within 1s");
         assert_first_line("the job failed: a; no beat within 1s");
+        (void) begin_with(CHECK_BEAT, NOTICE_DOWN,
+                        &(Reason){ .kind = REASON_JOB_FAILED,
+                                        .status = 23,
+                                        .quote = "rsync --delete; this node" });
+        assert_first_line("the job failed: exit status 23: rsync --delete; this node");
+        (void) begin(CHECK_BEAT, NOTICE_DOWN, "no beat within 1h0m0s"); /* from an older master */
+        assert_first_line("no beat within 1h0m0s");
 }
 
 static void test_unknown_run(void) {
