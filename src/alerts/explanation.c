@@ -10,7 +10,7 @@
 #include "cluster/voters.h"
 #include "delivery/notices.h"
 #include "model/document.h"
-#include "model/phrases.h"
+#include "model/from-phrase.h"
 #include "verdict/ballot.h"
 
 /* ---- this node's data ---- */
@@ -35,6 +35,7 @@ static void fill_check(Explanation *e, const ExplanationSources *from) {
 static void fill_status(Explanation *e, const ExplanationSources *from) {
         const CheckStatus *status = value_object(from->value, RECORD_STATUS, from->check->id);
         const Certificate *certificate = value_object(from->value, RECORD_CERTIFICATE, from->check->id);
+        g_autoptr(GPtrArray) reasons = NULL;
 
         e->certificate_expires = certificate ? certificate->expires : 0;
         e->certificate_name = certificate ? g_strdup(certificate->name) : NULL;
@@ -52,9 +53,9 @@ static void fill_status(Explanation *e, const ExplanationSources *from) {
                 e->instability = g_strdup(instability_to_string(status->instability));
         e->unstable_since = status->unstable_since;
         e->unstable_until = check_status_settled_at(status);
+        reasons = reasons_of_detail(status->reasons, status->detail, from->check->type);
         e->could_quote_body = status->state == CHECK_DOWN && !from->check->quote_body &&
-                              check_can_quote_body(from->check) && status->detail &&
-                              g_str_has_prefix(status->detail, PHRASE_HTTP_STATUS);
+                              check_can_quote_body(from->check) && reasons_find(reasons, REASON_HTTP_STATUS);
 }
 
 static void fill_beat(Explanation *e, const ExplanationSources *from) {

@@ -1,9 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "core/uplink.h"
 
-#include <string.h>
-
-#include "model/phrases.h"
+#include "model/reason.h"
 
 struct Uplink {
         GHashTable *reached; /* IDs of the checks whose last result came from a public address */
@@ -25,16 +23,6 @@ Uplink *uplink_free(Uplink *uplink) {
         return NULL;
 }
 
-static bool lacks_network(const Observation *observation) {
-        static const char *const phrases[] = { PHRASE_NO_INTERNET, PHRASE_NO_ROUTE, PHRASE_RESOLVER_FAILS,
-                PHRASE_RESOLVER_SILENT };
-
-        for (size_t i = 0; observation->detail && i < G_N_ELEMENTS(phrases); i++)
-                if (strstr(observation->detail, phrases[i]))
-                        return true;
-        return false;
-}
-
 static gboolean is_removed(void *check_id, void *unused, void *value) {
         return !value_find(value, RECORD_CHECK, check_id);
 }
@@ -52,16 +40,16 @@ static void add_reached(Uplink *uplink, const Value *value, const char *check_id
 
 void uplink_note_probe(Uplink *uplink, const Value *value, const Observation *observation, usec_t now_usec) {
         const char *id = observation->check_id;
+        const Reason *reason = observation->reason ?: &(Reason){};
 
         if (observation->result == OBSERVATION_ABSTAINED && !observation->keeps_pace) {
                 /* If the daemon has started without an uplink, only the test of the uplink can tell. */
-                const bool has_never_worked = uplink->worked_at == 0 &&
-                                              strstr(observation->detail ?: "", PHRASE_NO_INTERNET);
+                const bool has_never_worked = uplink->worked_at == 0 && reason->kind == REASON_NO_INTERNET;
 
                 if (has_never_worked)
                         uplink->worked_at = now_usec;
                 if (has_never_worked ||
-                                (lacks_network(observation) && g_hash_table_remove(uplink->reached, id))) {
+                                (reason_lacks_network(reason) && g_hash_table_remove(uplink->reached, id))) {
                         g_free(uplink->witness);
                         uplink->witness = g_strdup(id);
                 }

@@ -287,10 +287,8 @@ static void report_newer(Diagnosis *diagnosis, RecordKind kind) {
 /* ---- completion ---- */
 
 static void report_resolver(Diagnosis *diagnosis) {
-        const char *detail;
-
         if (diagnosis->resolve) /* it may wait for a silent server, after another has answered */
-                diagnosis->resolve_result = resolve_expire(TAKE_PTR(diagnosis->resolve), &detail);
+                diagnosis->resolve_result = resolve_expire(TAKE_PTR(diagnosis->resolve)).result;
         if (!diagnosis->name)
                 finding_add(diagnosis->findings, "resolver", GRADE_OK, NULL,
                                 "not tested: no node, check or mail server needs it");

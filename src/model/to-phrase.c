@@ -25,6 +25,14 @@ const char *reason_kind_to_phrase(ReasonKind kind) {
         return phrases[kind];
 }
 
+char *http_status_to_phrase(unsigned status, const char *words) {
+        return g_strchomp(g_strdup_printf(PHRASE_HTTP_STATUS "%u %s", status, words));
+}
+
+char *redirect_to_phrase(const char *origin) {
+        return g_strconcat(PHRASE_REDIRECTED, origin, NULL);
+}
+
 char *exit_status_to_phrase(int64_t status) {
         return g_strdup_printf("exit status %" G_GINT64_FORMAT, status);
 }
@@ -51,6 +59,8 @@ static char *uncounted(const Reason *reason) {
 
 static char *sentence_from_values(const Reason *reason) {
         switch (reason->kind) {
+        case REASON_REDIRECTED:
+                return g_strconcat(PHRASE_REDIRECTED, reason->subject ?: "", PHRASE_ANY_PAGE, NULL);
         case REASON_JOB_FAILED:
                 return failed_job(reason);
         case REASON_JOB_LATE:

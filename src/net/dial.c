@@ -8,7 +8,7 @@
 #include <time.h>
 
 #include "base/limits.h"
-#include "model/phrases.h"
+#include "model/to-phrase.h"
 #include "net/clock.h"
 #include "net/detail.h"
 
@@ -37,6 +37,7 @@ struct Dial {
         AddressScope scope; /* of that address */
         char *failure;      /* the target's first error; takes precedence over `unable` */
         char *unable;
+        ReasonKind failure_kind, unable_kind;
         bool is_refused;
 };
 
@@ -70,13 +71,17 @@ char *dial_error_text(int error) {
                 return g_strdup("no permission to connect");
         case ENETUNREACH:
         case EHOSTUNREACH:
-                return g_strdup(PHRASE_NO_ROUTE);
+                return g_strdup(reason_kind_to_phrase(REASON_NO_ROUTE));
         case EAFNOSUPPORT:
         case EADDRNOTAVAIL:
                 return g_strdup("no address of this family on this node");
         default:
                 return detail_from_errno(error);
         }
+}
+
+ReasonKind dial_error_kind(int error) {
+        return error == ENETUNREACH || error == EHOSTUNREACH ? REASON_NO_ROUTE : REASON_OTHER;
 }
 
 usec_t dial_head_start(usec_t deadline_usec, size_t n_untried) {
@@ -107,7 +112,8 @@ static Dial *dial_free(Dial *dial) {
 }
 
 /* winner: NULL unless it has connected */
-static void dial_report(Dial *dial, Attempt *winner, DialResult result, const char *detail) {
+static void dial_report(
+                Dial *dial, Attempt *winner, DialResult result, ReasonKind kind, const char *detail) {
         _cleanup_(closep) int fd = winner ? TAKE_FD(winner->fd) : -1;
         usec_t now = now_boottime();
         usec_t resolved = dial->resolved_usec ?: now;
@@ -116,6 +122,7 @@ static void dial_report(Dial *dial, Attempt *winner, DialResult result, const ch
                 .result = result,
                 .fd = &fd,
                 .scope = dial->scope,
+                .kind = kind,
                 .detail = detail,
                 .address = dial->address ?: "",
                 .resolve = resolved - dial->began_usec,
@@ -130,8 +137,22 @@ static void dial_report(Dial *dial, Attempt *winner, DialResult result, const ch
         (void) dial_free(dial);
 }
 
-static void dial_finish(Dial *dial, DialResult result, const char *detail) {
-        dial_report(dial, /* winner= */ NULL, result, detail);
+static void dial_finish(Dial *dial, DialResult result, ReasonKind kind, const char *detail) {
+        dial_report(dial, /* winner= */ NULL, result, kind, detail);
+}
+
+static void dial_finish_unresolved(Dial *dial, const ResolveAnswer *answer) {
+        dial_finish(dial, answer->result == RESOLVE_FAILED ? DIAL_FAILED : DIAL_UNABLE, answer->kind,
+                        answer->detail);
+}
+
+static void dial_note_failure(Dial *dial, int error) {
+        if (dial->failure)
+                return;
+        dial->failure = error == ETIMEDOUT ? g_strdup("dial timeout") : detail_from_errno(error);
+        dial->failure_kind = error == ETIMEDOUT      ? REASON_TIMEOUT
+                             : error == ECONNREFUSED ? REASON_CONNECTION_REFUSED
+                                                     : REASON_OTHER;
 }
 
 static void dial_next(Dial *dial);
@@ -146,11 +167,12 @@ static void attempt_fail(Attempt *attempt, int error, bool at_once) {
         Dial *dial = attempt->dial;
 
         dial->is_refused |= error == ECONNREFUSED || error == ECONNRESET;
-        if (at_once && dial_error_is_local(error)) {
-                if (!dial->unable)
-                        dial->unable = dial_error_text(error);
-        } else if (!dial->failure)
-                dial->failure = error == ETIMEDOUT ? g_strdup("dial timeout") : detail_from_errno(error);
+        if (!at_once || !dial_error_is_local(error))
+                dial_note_failure(dial, error);
+        else if (!dial->unable) {
+                dial->unable = dial_error_text(error);
+                dial->unable_kind = dial_error_kind(error);
+        }
         attempt_close(attempt);
 }
 
@@ -165,7 +187,7 @@ static void on_connected(void *userdata, int fd, uint32_t events) {
         if (dial->n_begun > 1)
                 dial_note_address(dial, &attempt->address);
         if (error == 0)
-                return dial_report(dial, attempt, DIAL_CONNECTED, "");
+                return dial_report(dial, attempt, DIAL_CONNECTED, REASON_OTHER, "");
         attempt_fail(attempt, error, /* at_once= */ false);
         dial->n_open--;
         dial_next(dial);
@@ -218,9 +240,10 @@ static void dial_next(Dial *dial) {
                 }
                 attempt_fail(attempt, -r, /* at_once= */ true);
         }
-        if (dial->n_open == 0)
-                dial_finish(dial, dial->failure ? DIAL_FAILED : DIAL_UNABLE,
-                                dial->failure ?: (dial->unable ?: "no address"));
+        if (dial->n_open == 0 && dial->failure)
+                dial_finish(dial, DIAL_FAILED, dial->failure_kind, dial->failure);
+        else if (dial->n_open == 0)
+                dial_finish(dial, DIAL_UNABLE, dial->unable_kind, dial->unable ?: "no address");
 }
 
 static void on_resolved(void *userdata, const ResolveAnswer *answer) {
@@ -231,11 +254,8 @@ static void on_resolved(void *userdata, const ResolveAnswer *answer) {
         dial->own_delay = answer->own_delay;
         if (dial->options.resolved)
                 dial->options.resolved(dial->options.resolved_userdata, answer);
-        if (answer->result != RESOLVE_FOUND) {
-                dial_finish(dial, answer->result == RESOLVE_FAILED ? DIAL_FAILED : DIAL_UNABLE,
-                                answer->detail);
-                return;
-        }
+        if (answer->result != RESOLVE_FOUND)
+                return dial_finish_unresolved(dial, answer);
 
         dial->n_attempts = answer->n_addresses;
         dial->attempts = g_new(Attempt, dial->n_attempts);
@@ -266,8 +286,7 @@ Dial *dial_start(const DialOptions *options, const char *host, uint16_t port, us
 }
 
 void dial_expire(Dial *dial, dial_done_t done) {
-        const char *detail;
-        ResolveResult result;
+        ResolveAnswer answer;
 
         assert(dial);
         assert(done);
@@ -277,11 +296,12 @@ void dial_expire(Dial *dial, dial_done_t done) {
                 for (size_t i = 0; i < dial->n_begun; i++)
                         if (dial->attempts[i].fd >= 0)
                                 dial_note_address(dial, &dial->attempts[i].address);
-                dial_finish(dial, DIAL_FAILED, dial->failure ?: "dial timeout");
+                dial_note_failure(dial, ETIMEDOUT);
+                dial_finish(dial, DIAL_FAILED, dial->failure_kind, dial->failure);
                 return;
         }
-        result = resolve_expire(TAKE_PTR(dial->resolve), &detail);
-        dial_finish(dial, result == RESOLVE_FAILED ? DIAL_FAILED : DIAL_UNABLE, detail);
+        answer = resolve_expire(TAKE_PTR(dial->resolve));
+        dial_finish_unresolved(dial, &answer);
 }
 
 Dial *dial_cancel(Dial *dial) {

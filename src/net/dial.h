@@ -17,8 +17,9 @@ typedef enum DialResult { DIAL_CONNECTED, DIAL_FAILED, DIAL_UNABLE } DialResult;
 
 typedef struct DialOutcome {
         DialResult result;
-        int *fd;             /* TAKE_FD() it, or it is closed */
-        AddressScope scope;  /* of the address, when connected */
+        int *fd;            /* TAKE_FD() it, or it is closed */
+        AddressScope scope; /* of the address, when connected */
+        ReasonKind kind;
         const char *detail;  /* "" when connected */
         const char *address; /* the last one tried, numeric, "" for none */
         usec_t resolve;      /* how long both took */
@@ -61,3 +62,4 @@ usec_t dial_head_start(usec_t deadline_usec, size_t n_untried);
 bool dial_error_is_local(int error);
 /* describes such an error */
 char *dial_error_text(int error);
+ReasonKind dial_error_kind(int error);

@@ -6,12 +6,14 @@
 
 #include "base/limits.h"
 #include "model/dns.h"
+#include "net/lookup-outcome.h"
 
 typedef struct Server {
         DnsServers *search;
         char *host;
         Resolve *resolve; /* NULL: finished */
         ResolveResult result;
+        ReasonKind kind;
         const char *detail; /* literal */
         Address addresses[RESOLVERS_MAX];
         size_t n_addresses;
@@ -64,6 +66,7 @@ static void conclude(DnsServers *search) {
                 const Server *server = decisive_failure(search);
 
                 answer.result = server->result;
+                answer.kind = server->kind;
                 detail = g_strdup_printf("name server %s: %s", server->host, server->detail);
                 answer.detail = detail;
         }
@@ -73,12 +76,17 @@ static void conclude(DnsServers *search) {
         search->done(search->userdata, &answer);
 }
 
+static void note_answer(Server *server, const ResolveAnswer *answer) {
+        server->result = answer->result;
+        server->kind = answer->kind;
+        server->detail = answer->detail;
+}
+
 static void on_resolved(void *userdata, const ResolveAnswer *answer) {
         Server *server = userdata;
 
         server->resolve = NULL;
-        server->result = answer->result;
-        server->detail = answer->detail;
+        note_answer(server, answer);
         if (answer->result == RESOLVE_FOUND && !resolve_answer_is_public(answer))
                 server->search->is_public = false;
         server->n_addresses = answer->result == RESOLVE_FOUND ? MIN(answer->n_addresses, RESOLVERS_MAX) : 0;
@@ -121,14 +129,16 @@ DnsServers *dns_servers_find(sd_event *event, Resolver *resolver, char *const *s
 void dns_servers_expire(DnsServers *search) {
         for (size_t i = 0; i < search->n_servers; i++) {
                 Server *server = &search->servers[i];
+                ResolveAnswer answer;
 
                 if (server->resolve)
-                        server->result = resolve_expire(TAKE_PTR(server->resolve), &server->detail);
-                else if (server->result == RESOLVE_FOUND) { /* but there is no time left to ask it */
-                        server->result = RESOLVE_UNABLE;
-                        server->detail = RESOLVER_IS_SLOW;
-                        server->n_addresses = 0;
-                }
+                        answer = resolve_expire(TAKE_PTR(server->resolve));
+                else if (server->result == RESOLVE_FOUND) /* but there is no time left to ask it */
+                        lookup_reason_answer(LOOKUP_ABSTAIN_SLOW, &answer);
+                else
+                        continue;
+                note_answer(server, &answer);
+                server->n_addresses = 0;
         }
         conclude(search);
 }

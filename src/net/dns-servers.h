@@ -12,6 +12,7 @@ typedef struct DnsServersAnswer {
         const char *servers;  /* as in ResolverOptions */
         const char *detail;   /* why none has */
         bool is_public;       /* each server that was found has a public name */
+        ReasonKind kind;      /* of the detail */
 } DnsServersAnswer;
 
 /* answer: borrowed for the call. The function may free the search. */

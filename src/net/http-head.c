@@ -6,7 +6,7 @@
 #include <string.h>
 
 #include "base/limits.h"
-#include "model/phrases.h"
+#include "model/to-phrase.h"
 
 /* RFC 9110 section 15, RFC 6585 */
 static const char *usual_reason(unsigned status) {
@@ -218,6 +218,6 @@ char *http_head_challenge_text(const HttpHead *head) {
 
 char *http_head_status_text(const HttpHead *head) {
         assert(head);
-        return g_strchomp(g_strdup_printf(PHRASE_HTTP_STATUS "%u %s", head->status,
-                        head->reason && *head->reason ? head->reason : usual_reason(head->status)));
+        return http_status_to_phrase(head->status,
+                        head->reason && *head->reason ? head->reason : usual_reason(head->status));
 }

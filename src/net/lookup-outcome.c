@@ -2,58 +2,61 @@
 #include "net/lookup-outcome.h"
 
 #include <assert.h>
-#include <string.h>
 
-#include "model/phrases.h"
+#include "model/to-phrase.h"
 
 /* These have a reason of each result. */
-#define SILENCE PHRASE_RESOLVER_SILENT
 #define SEARCH_SILENCE "resolve: no such host, and no answer for a search domain"
 #define NO_MDNS "resolve: no such host, and this node has no mDNS; install avahi-daemon and libnss-mdns"
 
 static const struct {
         ResolveResult result;
-        const char *detail;
-} reasons[_LOOKUP_REASON_MAX] = {
-        [LOOKUP_HAS_ADDRESS] = { RESOLVE_FOUND, "" },
+        ReasonKind kind;
+        const char *detail; /* NULL: that of the kind */
+} reasons[] = {
+        [LOOKUP_HAS_ADDRESS] = { RESOLVE_FOUND, REASON_OTHER, "" },
 
-        [LOOKUP_DOWN_BAD_NAME] = { RESOLVE_FAILED, "resolve: not a host name" },
-        [LOOKUP_DOWN_NO_HOST] = { RESOLVE_FAILED, "resolve: no such host" },
-        [LOOKUP_DOWN_NO_ADDRESS] = { RESOLVE_FAILED, "resolve: no address" },
-        [LOOKUP_DOWN_NO_IPV4] = { RESOLVE_FAILED, "resolve: no IPv4 address" },
-        [LOOKUP_DOWN_NO_IPV6] = { RESOLVE_FAILED, "resolve: no IPv6 address" },
-        [LOOKUP_DOWN_SERVFAIL] = { RESOLVE_FAILED, "resolve: server failure" },
-        [LOOKUP_DOWN_SEARCH_SERVFAIL] = { RESOLVE_FAILED,
+        [LOOKUP_DOWN_BAD_NAME] = { RESOLVE_FAILED, REASON_LOOKUP_FAILED, "resolve: not a host name" },
+        [LOOKUP_DOWN_NO_HOST] = { RESOLVE_FAILED, REASON_NO_SUCH_HOST, "resolve: no such host" },
+        [LOOKUP_DOWN_NO_ADDRESS] = { RESOLVE_FAILED, REASON_NO_SUCH_HOST, "resolve: no address" },
+        [LOOKUP_DOWN_NO_IPV4] = { RESOLVE_FAILED, REASON_NO_SUCH_HOST, "resolve: no IPv4 address" },
+        [LOOKUP_DOWN_NO_IPV6] = { RESOLVE_FAILED, REASON_NO_SUCH_HOST, "resolve: no IPv6 address" },
+        [LOOKUP_DOWN_SERVFAIL] = { RESOLVE_FAILED, REASON_LOOKUP_FAILED, "resolve: server failure" },
+        [LOOKUP_DOWN_SEARCH_SERVFAIL] = { RESOLVE_FAILED, REASON_LOOKUP_FAILED,
                         "resolve: no such host, and a server failure for a search domain" },
-        [LOOKUP_DOWN_SILENCE] = { RESOLVE_FAILED, SILENCE },
-        [LOOKUP_DOWN_SEARCH_SILENCE] = { RESOLVE_FAILED, SEARCH_SILENCE },
-        [LOOKUP_DOWN_NO_MDNS] = { RESOLVE_FAILED, NO_MDNS },
+        [LOOKUP_DOWN_SILENCE] = { RESOLVE_FAILED, REASON_LOOKUP_FAILED, "no answer from any resolver" },
+        [LOOKUP_DOWN_SEARCH_SILENCE] = { RESOLVE_FAILED, REASON_LOOKUP_FAILED, SEARCH_SILENCE },
+        [LOOKUP_DOWN_NO_MDNS] = { RESOLVE_FAILED, REASON_LOOKUP_FAILED, NO_MDNS },
 
-        [LOOKUP_ABSTAIN_NO_DESCRIPTORS] = { RESOLVE_UNABLE, "no file descriptors left" },
-        [LOOKUP_ABSTAIN_REFUSED] = { RESOLVE_UNABLE, "resolver refused to answer" },
-        [LOOKUP_ABSTAIN_BLOCKED] = { RESOLVE_UNABLE, RESOLVER_BLOCKS },
-        [LOOKUP_ABSTAIN_DENIES_ALL] = { RESOLVE_UNABLE, RESOLVER_DENIES_ALL },
-        [LOOKUP_ABSTAIN_FIRST_SERVER_FAILS] = { RESOLVE_UNABLE,
+        [LOOKUP_ABSTAIN_NO_DESCRIPTORS] = { RESOLVE_UNABLE, REASON_OTHER, "no file descriptors left" },
+        [LOOKUP_ABSTAIN_REFUSED] = { RESOLVE_UNABLE, REASON_RESOLVER_DENIES, "resolver refused to answer" },
+        [LOOKUP_ABSTAIN_BLOCKED] = { RESOLVE_UNABLE, REASON_RESOLVER_DENIES, RESOLVER_BLOCKS },
+        [LOOKUP_ABSTAIN_DENIES_ALL] = { RESOLVE_UNABLE, REASON_RESOLVER_DENIES },
+        [LOOKUP_ABSTAIN_FIRST_SERVER_FAILS] = { RESOLVE_UNABLE, REASON_RESOLVER_DENIES,
                         "this node's first resolver fails, and the others do not know the name" },
-        [LOOKUP_ABSTAIN_FAILS_ALL] = { RESOLVE_UNABLE, RESOLVER_FAILS_ALL },
-        [LOOKUP_ABSTAIN_SILENCE] = { RESOLVE_UNABLE, SILENCE },
-        [LOOKUP_ABSTAIN_SEARCH_SILENCE] = { RESOLVE_UNABLE, SEARCH_SILENCE },
-        [LOOKUP_ABSTAIN_SLOW] = { RESOLVE_UNABLE, RESOLVER_IS_SLOW },
-        [LOOKUP_ABSTAIN_NO_MDNS] = { RESOLVE_UNABLE, NO_MDNS },
-        [LOOKUP_ABSTAIN_NO_MODULE] = { RESOLVE_UNABLE, "this node cannot load an NSS module that may know "
-                                                       "the name; run \"quctl doctor\" there" },
-        [LOOKUP_ABSTAIN_NSS_STARVED] = { RESOLVE_UNABLE,
+        [LOOKUP_ABSTAIN_FAILS_ALL] = { RESOLVE_UNABLE, REASON_RESOLVER_FAILS },
+        [LOOKUP_ABSTAIN_SILENCE] = { RESOLVE_UNABLE, REASON_RESOLVER_SILENT },
+        [LOOKUP_ABSTAIN_SEARCH_SILENCE] = { RESOLVE_UNABLE, REASON_OTHER, SEARCH_SILENCE },
+        [LOOKUP_ABSTAIN_SLOW] = { RESOLVE_UNABLE, REASON_RESOLVER_SLOW },
+        [LOOKUP_ABSTAIN_NO_MDNS] = { RESOLVE_UNABLE, REASON_OTHER, NO_MDNS },
+        [LOOKUP_ABSTAIN_NO_MODULE] = { RESOLVE_UNABLE, REASON_OTHER,
+                        "this node cannot load an NSS module that may know the name; run \"quctl doctor\" "
+                        "there" },
+        [LOOKUP_ABSTAIN_NSS_STARVED] = { RESOLVE_UNABLE, REASON_OVERLOADED,
                         "too many names wait for the C library of this node" },
 };
+static_assert(G_N_ELEMENTS(reasons) == _LOOKUP_REASON_MAX, "each reason has a row");
 
 ResolveResult lookup_reason_result(LookupReason reason) {
-        assert(reason < _LOOKUP_REASON_MAX && reasons[reason].detail);
+        assert(reason < _LOOKUP_REASON_MAX);
         return reasons[reason].result;
 }
 
-const char *lookup_reason_detail(LookupReason reason) {
-        assert(reason < _LOOKUP_REASON_MAX && reasons[reason].detail);
-        return reasons[reason].detail;
+void lookup_reason_answer(LookupReason reason, ResolveAnswer *answer) {
+        answer->result = lookup_reason_result(reason);
+        answer->kind = reasons[reason].kind;
+        answer->detail = reasons[reason].detail ?: reason_kind_to_phrase(answer->kind);
+        assert(answer->detail);
 }
 
 /* ---- denials ---- */
@@ -191,11 +194,4 @@ LookupReason lookup_outcome(const LookupFacts *facts) {
                 return lookup_reason_result(reason) == RESOLVE_FAILED ? LOOKUP_DOWN_NO_MDNS
                                                                       : LOOKUP_ABSTAIN_NO_MDNS;
         return reason;
-}
-
-bool lookup_detail_is_denial(const char *detail) {
-        for (LookupReason reason = LOOKUP_DOWN_NO_HOST; reason <= LOOKUP_DOWN_NO_IPV6; reason++)
-                if (strcmp(detail, lookup_reason_detail(reason)) == 0)
-                        return true;
-        return false;
 }

@@ -113,6 +113,5 @@ LookupReason lookup_outcome(const LookupFacts *facts);
 LookupReason lookup_doubted_denial(bool misses_first_server);
 
 ResolveResult lookup_reason_result(LookupReason reason);
-const char *lookup_reason_detail(LookupReason reason); /* static */
-/* Whether the detail of a failed lookup says that the name or its address does not exist. */
-bool lookup_detail_is_denial(const char *detail);
+/* Sets the result, the kind and the detail, which is static. */
+void lookup_reason_answer(LookupReason reason, ResolveAnswer *answer);

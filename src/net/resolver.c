@@ -552,8 +552,11 @@ static void on_reply(void *userdata, const uint8_t *packet, size_t size) {
 
 /* ---- delivery ---- */
 
-const char *resolver_denial_doubt(const DnsControl *control) {
-        return lookup_reason_detail(lookup_doubted_denial(dns_control_misses_first_server(control)));
+ResolveAnswer resolver_denial_doubt(const DnsControl *control) {
+        ResolveAnswer answer = {};
+
+        lookup_reason_answer(lookup_doubted_denial(dns_control_misses_first_server(control)), &answer);
+        return answer;
 }
 
 bool resolve_answer_is_public(const ResolveAnswer *answer) {
@@ -575,8 +578,7 @@ static int on_deliver(sd_event_source *source, void *userdata) {
                 const LookupReason reason = lookup_outcome(&resolve->facts);
                 ResolveAnswer answer = resolve->answer;
 
-                answer.result = lookup_reason_result(reason);
-                answer.detail = lookup_reason_detail(reason);
+                lookup_reason_answer(reason, &answer);
                 answer.addresses = resolve->addresses;
                 answer.n_addresses = resolve->n_addresses;
                 resolve->done(resolve->userdata, &answer);
@@ -726,17 +728,15 @@ static void resolve_note_expiry(Resolve *resolve) {
                 resolve_note_blame(resolve, dns_control_expire(resolve->control));
 }
 
-ResolveResult resolve_expire(Resolve *resolve, const char **ret_detail) {
-        LookupReason reason;
+ResolveAnswer resolve_expire(Resolve *resolve) {
+        ResolveAnswer answer = {};
 
         assert(resolve);
-        assert(ret_detail);
 
         resolve_note_expiry(resolve);
-        reason = lookup_outcome(&resolve->facts);
+        lookup_reason_answer(lookup_outcome(&resolve->facts), &answer);
         (void) resolve_cancel(resolve);
-        *ret_detail = lookup_reason_detail(reason);
-        return lookup_reason_result(reason);
+        return answer;
 }
 
 const DnsClient *resolver_client(Resolver *resolver) {

@@ -15,17 +15,11 @@
 
 #include "base/cleanup.h"
 #include "base/usec.h"
-#include "model/phrases.h"
+#include "model/reason.h"
 #include "net/address.h"
 #include "net/dns-control.h"
 
-/* reasons to abstain */
-#define RESOLVER_DENIES_ALL "this node's resolver denies names that exist"
-#define RESOLVER_FAILS_ALL PHRASE_RESOLVER_FAILS
-#define RESOLVER_IS_SLOW "this node's resolver is slow"
 #define RESOLVER_BLOCKS "the name resolves to 0.0.0.0 or ::, so a resolver may block it"
-/* why a denial was blamed on the resolvers */
-const char *resolver_denial_doubt(const DnsControl *control);
 
 typedef struct Resolver Resolver;
 typedef struct Resolve Resolve; /* one look-up in flight */
@@ -53,7 +47,8 @@ typedef enum ResolveResult {
 
 typedef struct ResolveAnswer {
         ResolveResult result;
-        const char *detail;       /* in words, "" when found */
+        ReasonKind kind;
+        const char *detail;       /* in words, "" when found; static */
         const Address *addresses; /* in the order of RFC 8305, at most ADDRESSES_MAX */
         size_t n_addresses;
         usec_t own_delay;  /* see dns_control_own_delay() */
@@ -78,8 +73,10 @@ Resolve *resolve_start_in(Resolver *resolver, int family, const char *host, uint
                 usec_t patience_usec, resolve_done_t done, void *userdata);
 /* Call it right after the start. The lookup then waits longer for the second family. */
 void resolve_want_all(Resolve *resolve);
-/* Ends the lookup at the caller's deadline and frees it, without calling done. *ret_detail is static. */
-ResolveResult resolve_expire(Resolve *resolve, const char **ret_detail);
+/* Ends the lookup at the caller's deadline and frees it, without calling done. It gives no address. */
+ResolveAnswer resolve_expire(Resolve *resolve);
+/* The answer for a denial that the control questions blame on the resolvers. */
+ResolveAnswer resolver_denial_doubt(const DnsControl *control);
 Resolve *resolve_cancel(Resolve *resolve); /* no call-back follows; NULL is fine; returns NULL */
 
 /* For other queries to the same servers. */

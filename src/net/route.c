@@ -8,6 +8,7 @@
 
 #include "base/limits.h"
 #include "model/peer.h"
+#include "model/to-phrase.h"
 #include "net/clock.h"
 #include "net/hosts.h"
 #include "net/tunnel.h"
@@ -150,6 +151,9 @@ static void on_dialled(void *userdata, const DialOutcome *outcome) {
                 return route_finish(route, outcome->result, outcome->detail);
 
         route->outcome.scope = scope;
+        /* A proxy that refuses the connection says nothing about the target. */
+        if (outcome->result != DIAL_UNABLE)
+                route->outcome.kind = REASON_OTHER;
         if (outcome->result != DIAL_CONNECTED)
                 return route_fail(route, DIAL_UNABLE, outcome->detail);
         if (route->options.forwards)
@@ -269,8 +273,10 @@ void route_expire(Route *route, dial_done_t done) {
                 dial_expire(route->dial, on_dialled);
         else if (route->tunnel)
                 route_fail(route, DIAL_UNABLE, "no answer");
-        else
-                route_finish(route, DIAL_UNABLE, RESOLVER_IS_SLOW);
+        else {
+                route->outcome.kind = REASON_RESOLVER_SLOW;
+                route_finish(route, DIAL_UNABLE, reason_kind_to_phrase(REASON_RESOLVER_SLOW));
+        }
 }
 
 Route *route_cancel(Route *route) {

@@ -99,8 +99,12 @@ void probe_move(Probe *probe, GQueue *to);              /* to: NULL only unlinks
 void probe_release(Probe *probe);                       /* stops all work of an unfinished probe */
 /* The target of the check has changed its state. */
 void probe_context_hasten(ProbeContext *context, const char *check_id);
-/* Ends the probe; call it only once. detail is copied and cleaned. done is called asynchronously. */
-void probe_finish(Probe *probe, ObservationResult result, const char *detail);
+/* Ends the probe; call it only once. reason is copied and cleaned. done is called asynchronously. */
+void probe_finish_with(Probe *probe, ObservationResult result, const Reason *reason);
+/* The same for a reason without values, */
+void probe_finish_as(Probe *probe, ObservationResult result, ReasonKind kind, const char *text);
+/* and for one that no reader tells from others. text is "" if the probe has passed. */
+void probe_finish(Probe *probe, ObservationResult result, const char *text);
 
 /* probe-connection.c */
 void probe_watch_uplink(Probe *probe); /* probe->resolver has found a public name */
@@ -117,6 +121,9 @@ DialOptions probe_dial_options(Probe *probe);
 /* Records the dial's timings and address. */
 void probe_note_dial(Probe *probe, const DialOutcome *outcome);
 ObservationResult probe_result_of_dial(DialResult result);
-ObservationResult probe_result_of_lookup(ResolveResult result);
+void probe_finish_undialled(Probe *probe, const DialOutcome *outcome);
+void probe_finish_wrong_reply(Probe *probe, const char *start); /* of the reply, cleaned */
+void probe_finish_unresolved(Probe *probe, const ResolveAnswer *answer);
+void probe_expire_lookup(Probe *probe, Resolve *resolve_consumed); /* ends the probe */
 /* Verifies the server's certificate as the check says. Records the earliest end of all its chains. */
 ObservationResult probe_verify(Probe *probe, const TlsPeer *peer, const char *host, char **reterr_detail);

@@ -6,6 +6,7 @@
  * node, as in net/resolver.h. */
 
 #include "model/dns.h"
+#include "model/to-phrase.h"
 #include "net/clock.h"
 #include "net/dns-control.h"
 #include "net/dns-message.h"
@@ -48,6 +49,7 @@ static void dns_finish(Probe *probe, LookupBlame blame) {
         const DnsProgress *progress = dns_query_progress(dns->query);
         const int error = progress->send_error;
         g_autofree char *detail = NULL;
+        ReasonKind kind;
 
         g_free(probe->observation->address);
         probe->observation->address = progress->last_server.length > 0
@@ -63,21 +65,31 @@ static void dns_finish(Probe *probe, LookupBlame blame) {
 
         if (dns->exceeds_limit)
                 return probe_finish(probe, OBSERVATION_ABSTAINED, dns->mismatch);
-        if (blame == LOOKUP_BLAME_RESOLVER && is_denied(dns))
-                detail = g_strdup(resolver_denial_doubt(dns->control));
-        else if (blame == LOOKUP_BLAME_RESOLVER &&
+        if (blame == LOOKUP_BLAME_RESOLVER && is_denied(dns)) {
+                const ResolveAnswer doubt = resolver_denial_doubt(dns->control);
+
+                kind = doubt.kind;
+                detail = g_strdup(doubt.detail);
+        } else if (blame == LOOKUP_BLAME_RESOLVER &&
                         (progress->rcode == DNS_SERVFAIL || dns->reply.rcode == DNS_SERVFAIL))
-                detail = g_strdup(RESOLVER_FAILS_ALL);
-        else if (dns->replied)
+                kind = REASON_RESOLVER_FAILS;
+        else if (dns->replied) {
+                kind = blame == LOOKUP_BLAME_NAME ? REASON_WRONG_ANSWER : REASON_OTHER;
                 detail = g_strdup(dns->mismatch);
-        else if (dial_error_is_local(error)) {
+        } else if (dial_error_is_local(error)) {
+                kind = dial_error_kind(error);
                 detail = dial_error_text(error);
                 blame = LOOKUP_BLAME_RESOLVER;
-        } else if (progress->rcode != DNS_NOERROR)
+        } else if (progress->rcode != DNS_NOERROR) {
+                kind = blame == LOOKUP_BLAME_NAME ? REASON_LOOKUP_FAILED : REASON_OTHER;
                 detail = dns_rcode_mismatch(probe->check, progress->rcode);
+        } else {
+                kind = blame == LOOKUP_BLAME_NAME ? REASON_LOOKUP_FAILED : REASON_RESOLVER_SILENT;
+                detail = g_strdup(reason_kind_to_phrase(REASON_RESOLVER_SILENT));
+        }
         probe->is_answer = dns->replied;
-        probe_finish(probe, blame == LOOKUP_BLAME_NAME ? OBSERVATION_FAILED : OBSERVATION_ABSTAINED,
-                        detail ?: "no answer from any resolver");
+        probe_finish_as(probe, blame == LOOKUP_BLAME_NAME ? OBSERVATION_FAILED : OBSERVATION_ABSTAINED, kind,
+                        detail);
 }
 
 static void dns_expired(Probe *probe) {

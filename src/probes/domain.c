@@ -35,6 +35,20 @@ static bool fails_at(const Check *check, const Registration *registration, usec_
         return failure;
 }
 
+/* Only the user can supply the date. */
+static void ask_for_date(Probe *probe, const char *text, const char *hint) {
+        probe_finish_with(probe, OBSERVATION_ABSTAINED,
+                        &(Reason){ .fault = FAULT_SETTINGS,
+                                        .field = (char *) "expires",
+                                        .text = (char *) text,
+                                        .hint = (char *) hint });
+}
+
+static void miss_server(Probe *probe, const char *text) {
+        probe_finish_with(probe, OBSERVATION_ABSTAINED,
+                        &(Reason){ .fault = FAULT_SERVICE, .text = (char *) text });
+}
+
 /* has_true_end: otherwise the date must cause no RENEWED */
 static void vote(Probe *probe, const Registration *registration, bool has_true_end) {
         g_autofree char *failure = rdap_failure(registration, (usec_t) g_get_real_time());
@@ -43,10 +57,9 @@ static void vote(Probe *probe, const Registration *registration, bool has_true_e
                 probe->observation->certificate_end = registration->end;
         probe->is_answer = true;
         if (failure)
-                probe_finish(probe, OBSERVATION_FAILED, failure);
+                probe_finish_as(probe, OBSERVATION_FAILED, REASON_WRONG_ANSWER, failure);
         else if (registration->end == 0)
-                probe_finish(probe, OBSERVATION_ABSTAINED,
-                                "the registry gives no expiry date; enter it with --expires");
+                ask_for_date(probe, "the registry gives no expiry date", "enter it with --expires");
         else
                 probe_finish(probe, OBSERVATION_OK, "");
 }
@@ -94,7 +107,7 @@ static const RdapAnswer *ask_about_domain(Probe *probe, const char *server) {
 static void doubt_renewal(Probe *probe, const char *reason) {
         g_autofree char *detail = g_strdup_printf(AUTO_RENEWED ": %s", reason);
 
-        probe_finish(probe, OBSERVATION_ABSTAINED, detail);
+        miss_server(probe, detail);
 }
 
 static bool is_https(const char *url) {
@@ -107,8 +120,8 @@ static void ask_registrar(Probe *probe, const char *registry, const char *regist
 
         /* Without TLS, a registry could direct this node to any service of its network. */
         if (!*registrar || (is_https(registry) && !is_https(registrar)))
-                return doubt_renewal(
-                                probe, "it has no usable RDAP server; enter the paid date with --expires");
+                return ask_for_date(probe, AUTO_RENEWED ": it has no usable RDAP server",
+                                "enter the paid date with --expires");
         answer = ask_about_domain(probe, registrar);
         if (!answer)
                 return;
@@ -116,7 +129,8 @@ static void ask_registrar(Probe *probe, const char *registry, const char *regist
                 return doubt_renewal(probe, answer->problem ? answer->problem : NO_ANSWER_YET);
         registration = &answer->records[0].registration;
         if (registration->end == 0)
-                return doubt_renewal(probe, "it gives no date; enter the paid date with --expires");
+                return ask_for_date(probe, AUTO_RENEWED ": it gives no date",
+                                "enter the paid date with --expires");
         vote(probe, registration, /* has_true_end= */ true);
 }
 
@@ -130,8 +144,7 @@ static void ask_registry(Probe *probe, const char *server) {
         if (!answer)
                 return;
         if (!is_evidence(probe, answer))
-                return probe_finish(probe, OBSERVATION_ABSTAINED,
-                                answer->problem ? answer->problem : NO_ANSWER_YET);
+                return miss_server(probe, answer->problem ? answer->problem : NO_ANSWER_YET);
         registration = &answer->records[0].registration;
         is_doubtful = rdap_needs_registrar(registration, now);
         failure = rdap_failure(registration, now);
@@ -153,15 +166,13 @@ static void domain_step(Probe *probe) {
         if (!list)
                 return;
         if (!list->servers)
-                return probe_finish(
-                                probe, OBSERVATION_ABSTAINED, list->problem ? list->problem : NO_ANSWER_YET);
+                return miss_server(probe, list->problem ? list->problem : NO_ANSWER_YET);
         server = rdap_find_server(list->servers, domain->name);
         if (server)
                 return ask_registry(probe, server);
-        detail = g_strdup_printf("no RDAP server is listed for %s; if the registry has one, set "
-                                 "--rdap-server, or else enter the date with --expires",
-                        strrchr(domain->name, '.'));
-        probe_finish(probe, OBSERVATION_ABSTAINED, detail);
+        detail = g_strdup_printf("no RDAP server is listed for %s", strrchr(domain->name, '.'));
+        ask_for_date(probe, detail,
+                        "if the registry has one, set --rdap-server, or else enter the date with --expires");
 }
 
 /* ---- the probe ---- */

@@ -86,8 +86,6 @@ static void describe_fault(const EachAddress *each, const Part *decisive, GStrin
         if (each->n_parts > 1)
                 g_string_printf(text, "%zu of %zu addresses %s: ", n, each->n_parts, verb);
         g_string_append_printf(text, "%s: %s", addresses->str, fault->detail);
-        if (!decisive->has_route)
-                g_string_append(text, "; use --nodes or --ip");
 }
 
 static void vote(Probe *probe) {
@@ -96,23 +94,32 @@ static void vote(Probe *probe) {
         Observation *merged = observation_copy(decisive->observation);
         g_autoptr(GString) text =
                         g_string_new(decisive->observation->result == OBSERVATION_OK ? merged->detail : "");
+        const Reason *of_part = decisive->observation->reason ?: &(Reason){};
 
-        g_clear_pointer(&merged->detail, g_free);
         merged->resolve = MAX(merged->resolve, probe->observation->resolve);
         merge_certificates(each, merged);
         (void) observation_free(probe->observation);
         probe->observation = merged;
 
         if (merged->result == OBSERVATION_OK && each->lacks_family)
-                return probe_finish(probe, OBSERVATION_ABSTAINED,
-                                "the lookup for one IP version got no answer; use --ip");
+                return probe_finish_with(probe, OBSERVATION_ABSTAINED,
+                                &(Reason){ .text = (char *) "the lookup for one IP version got no answer",
+                                                .hint = (char *) "use --ip" });
         if (merged->result != OBSERVATION_OK)
                 describe_fault(each, decisive, text);
         if (each->has_more)
                 g_string_append_printf(text,
                                 "%sthe name has more than %d addresses, and the others were not probed",
                                 text->len > 0 ? "; " : "", ADDRESSES_MAX);
-        probe_finish(probe, merged->result, text->str);
+        probe_finish_with(probe, merged->result,
+                        &(Reason){ .kind = of_part->kind,
+                                        .fault = of_part->fault,
+                                        .status = of_part->status,
+                                        .subject = of_part->subject,
+                                        .text = text->str,
+                                        .hint = merged->result != OBSERVATION_OK && !decisive->has_route
+                                                                ? (char *) "use --nodes or --ip"
+                                                                : NULL });
 }
 
 /* ---- the probe ---- */
@@ -144,7 +151,7 @@ static void on_resolved(void *userdata, const ResolveAnswer *answer) {
         probe->own_delay += answer->own_delay;
         probe_note_lookup(probe, answer);
         if (answer->result != RESOLVE_FOUND)
-                return probe_finish(probe, probe_result_of_lookup(answer->result), answer->detail);
+                return probe_finish_unresolved(probe, answer);
 
         each->has_more = answer->has_more;
         each->lacks_family = answer->lacks_family;
@@ -185,13 +192,10 @@ static int each_start(Probe *probe) {
 
 static void each_expired(Probe *probe) {
         EachAddress *each = probe->work;
-        const char *detail;
-        ResolveResult result;
 
         if (!each->resolve) /* the parts have timeouts of their own */
                 return;
-        result = resolve_expire(TAKE_PTR(each->resolve), &detail);
-        probe_finish(probe, probe_result_of_lookup(result), detail);
+        probe_expire_lookup(probe, TAKE_PTR(each->resolve));
 }
 
 static void each_cancel(Probe *probe) {

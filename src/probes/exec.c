@@ -7,6 +7,7 @@
 #include "base/names.h"
 #include "model/command-login.h"
 #include "model/plugin-output.h"
+#include "model/to-phrase.h"
 #include "net/clock.h"
 #include "net/runner-call.h"
 #include "probes/context.h"
@@ -16,16 +17,20 @@ enum { PLUGIN_OK, PLUGIN_WARNING, PLUGIN_CRITICAL, PLUGIN_UNKNOWN };
 static void finish_exited(Probe *probe, const RunResult *result) {
         const bool has_output = result->output[strspn(result->output, " \n")] != '\0';
         g_autofree char *summary = plugin_output_summary(has_output ? result->output : result->errors);
-        g_autofree char *numbered = g_strdup_printf("exit status %" G_GUINT64_FORMAT "%s%s", result->status,
-                        *summary ? ": " : "", summary);
+        const bool names_status = !*summary || result->status > PLUGIN_UNKNOWN;
+        g_autofree char *text = names_status ? exit_status_to_phrase((int64_t) result->status) : NULL;
 
         probe->is_answer = true;
         if (result->status == PLUGIN_OK)
                 probe_finish(probe, OBSERVATION_OK, "");
         else
-                probe_finish(probe,
+                probe_finish_with(probe,
                                 result->status < PLUGIN_UNKNOWN ? OBSERVATION_FAILED : OBSERVATION_ABSTAINED,
-                                *summary && result->status <= PLUGIN_UNKNOWN ? summary : numbered);
+                                &(Reason){ .kind = result->status < PLUGIN_UNKNOWN ? REASON_PLUGIN_FAILED
+                                                                                   : REASON_OTHER,
+                                                .status = (int64_t) result->status,
+                                                .text = text,
+                                                .quote = summary });
 }
 
 static void on_done(void *userdata, const RunResult *received) {
@@ -46,8 +51,10 @@ static void on_done(void *userdata, const RunResult *received) {
         }
         /* A plug-in that waited for the runner did not get its time. */
         probe->late |= probe->observation->connect > probe->timeout / 4;
-        probe_finish(probe, result->end == RUN_TIMED_OUT ? OBSERVATION_FAILED : OBSERVATION_ABSTAINED,
-                        result->errors);
+        if (result->end == RUN_TIMED_OUT)
+                probe_finish_as(probe, OBSERVATION_FAILED, REASON_TIMEOUT, result->errors);
+        else
+                probe_finish(probe, OBSERVATION_ABSTAINED, result->errors);
 }
 
 static const char *on_starting(void *userdata) {

@@ -9,7 +9,6 @@
 #include "base/limits.h"
 #include "base/text.h"
 #include "config/condition.h"
-#include "model/phrases.h"
 #include "model/to-phrase.h"
 #include "net/clock.h"
 #include "net/curl-loop.h"
@@ -94,11 +93,8 @@ static bool spares_target(const Check *check, const HttpHead *head) {
                (head->status >= 400 && http_head_value(head, "retry-after"));
 }
 
-/* Frees http. Of a redirect it names only the origin, because the path may contain a secret. */
-static void http_finish(Http *http, ObservationResult result, const char *detail) {
-        g_autofree char *origin = http->origin && *detail ? http_url_origin(http->url) : NULL;
-        g_autofree char *located = NULL;
-
+/* Frees http. */
+static void http_finish_with(Http *http, ObservationResult result, const Reason *reason) {
         if (http->response && http_response_status(http->response) > 0) {
                 http->probe->observation->http_status = http_response_status(http->response);
                 http->probe->observation->http_version = http_response_head(http->response)->version;
@@ -112,9 +108,25 @@ static void http_finish(Http *http, ObservationResult result, const char *detail
                 http->probe->has_reached = false; /* the next probe may have room */
         if (http->probe->reply && http->response)
                 http_response_copy(http->response, http->probe->reply);
-        if (origin && !g_str_equal(origin, http->origin) && !g_str_has_prefix(detail, PHRASE_REDIRECTED))
-                located = g_strdup_printf("%.*s (after a redirect to %s)", CAUSE_MAX_BYTES, detail, origin);
-        probe_finish(http->probe, result, located ?: detail);
+        probe_finish_with(http->probe, result, reason);
+}
+
+/* Frees http. Of a redirect it names only the origin, because the path may contain a secret. */
+static void http_finish_as(Http *http, ObservationResult result, ReasonKind kind, const char *detail) {
+        g_autofree char *origin = http->origin && *detail ? http_url_origin(http->url) : NULL;
+        const bool was_redirected = origin && !g_str_equal(origin, http->origin);
+        g_autofree char *text = g_strndup(
+                        detail, was_redirected ? MIN(strlen(detail), CAUSE_MAX_BYTES) : strlen(detail));
+        g_autofree char *place =
+                        was_redirected ? g_strdup_printf(" (after a redirect to %s)", origin) : NULL;
+        const unsigned status = kind == REASON_HTTP_STATUS ? http_response_status(http->response) : 0;
+
+        http_finish_with(http, result,
+                        &(Reason){ .kind = kind, .status = status, .text = text, .addition = place });
+}
+
+static void http_finish(Http *http, ObservationResult result, const char *detail) {
+        http_finish_as(http, result, REASON_OTHER, detail);
 }
 
 static char *place_of(const HttpUrl *url) {
@@ -221,10 +233,8 @@ static TokenClient token_client_of(const Probe *probe) {
 
 /* That says nothing about the target. Frees http. */
 static void end_without_token(Http *http, const Reason *problem) {
-        g_autofree char *detail = reason_to_phrase(problem);
-
         http->probe->has_reached = false;
-        probe_finish(http->probe, OBSERVATION_ABSTAINED, detail);
+        probe_finish_with(http->probe, OBSERVATION_ABSTAINED, problem);
 }
 
 static void use_token(Http *http, const char *token) {
@@ -290,23 +300,42 @@ static const char *without_www(const char *host) {
         return g_ascii_strncasecmp(host, "www.", strlen("www.")) == 0 ? host + strlen("www.") : host;
 }
 
-/* The detail of a probe that has passed. A gate may send every visitor to its login page, and never ask the
+/* Frees http. A gate may send every visitor to its login page, and never ask the
  * target. A step from http to https needs no word, but another port of the same scheme is another server. */
-static char *answerer_text(const Http *http) {
+static void http_pass(Http *http) {
         const HttpUrl *from = http->first ?: http->url, *to = http->url;
         const Check *check = http->probe->check;
         const bool same_port = from->port == to->port || from->tls != to->tls;
-        g_autofree char *origin = NULL;
+        g_autofree char *origin = NULL, *text = NULL;
         bool is_harmless;
 
         if (same_port && g_ascii_strcasecmp(from->host, to->host) == 0)
-                return g_strdup("");
+                return http_finish(http, OBSERVATION_OK, "");
 
         origin = http_url_origin(to);
         is_harmless = (same_port && g_ascii_strcasecmp(without_www(from->host), without_www(to->host)) ==
                                                       0) ||
                       expectations_identify_page(check) || check_has_condition(check, SUBJECT_BODY);
-        return g_strconcat(PHRASE_REDIRECTED, origin, is_harmless ? "" : PHRASE_ANY_PAGE, NULL);
+        text = is_harmless ? redirect_to_phrase(origin) : NULL;
+        http_finish_with(http, OBSERVATION_OK,
+                        is_harmless ? &(Reason){ .text = text }
+                                    : &(Reason){ .kind = REASON_REDIRECTED, .subject = origin });
+}
+
+static ReasonKind kind_of(HttpReason reason, const HttpFacts *facts) {
+        switch (reason) {
+        case HTTP_DOWN_CERTIFICATE:
+                return REASON_BAD_CERTIFICATE;
+        case HTTP_DOWN_STATUS:
+                return REASON_HTTP_STATUS;
+        case HTTP_DOWN_RESPONSE:
+                return facts->head->status > 0 && !facts->expects_status ? REASON_HTTP_STATUS
+                                                                         : REASON_WRONG_ANSWER;
+        case HTTP_DOWN_TIMEOUT:
+                return REASON_TIMEOUT;
+        default:
+                return REASON_OTHER;
+        }
 }
 
 /* finding: of http_response_judge(). ending: how the transfer ended. */
@@ -316,7 +345,7 @@ static char *reason_text(const Http *http, HttpReason reason, const HttpFacts *f
 
         switch (reason) {
         case HTTP_UP:
-                return facts->withholds_secret ? g_strdup(WITHHELD) : answerer_text(http);
+                return g_strdup(WITHHELD);
         case HTTP_DOWN_CERTIFICATE:
                 return g_strdup(http->failure);
         case HTTP_ABSTAIN_UNABLE:
@@ -414,8 +443,10 @@ static void http_conclude(Http *http, const HttpFacts *facts, const char *findin
                 break;
         }
         http->probe->is_answer = http_reason_is_answer(reason, facts);
+        if (reason == HTTP_UP && !facts->withholds_secret)
+                return http_pass(http);
         detail = reason_text(http, reason, facts, finding, ending);
-        http_finish(http, http_reason_result(reason), detail);
+        http_finish_as(http, http_reason_result(reason), kind_of(reason, facts), detail);
 }
 
 /* ---- one transfer ---- */
@@ -678,7 +709,8 @@ static void on_dialled(void *userdata, const DialOutcome *outcome) {
                 return probe_finish(http->probe, OBSERVATION_FAILED,
                                 outcome->detail); /* it names the redirect */
         if (outcome->result != DIAL_CONNECTED)
-                return http_finish(http, probe_result_of_dial(outcome->result), outcome->detail);
+                return http_finish_as(
+                                http, probe_result_of_dial(outcome->result), outcome->kind, outcome->detail);
 
         http->scope = outcome->scope;
         http->verified = http->head_seen = false;
@@ -758,7 +790,7 @@ static void on_dial_expired(void *userdata, const DialOutcome *outcome) {
         probe_note_dial(http->probe, outcome);
         if ((*outcome->address || has_lost_time(http)) && outcome->result == DIAL_FAILED)
                 return time_out(http);
-        http_finish(http, probe_result_of_dial(outcome->result), outcome->detail);
+        http_finish_as(http, probe_result_of_dial(outcome->result), outcome->kind, outcome->detail);
 }
 
 static void http_expired(Probe *probe) {

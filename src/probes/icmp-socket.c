@@ -69,14 +69,15 @@ static unsigned echo_index(const Echo *echo, uint16_t sequence) {
         return i;
 }
 
-static void echo_conclude(Echo *echo, uint16_t sequence, EchoResult result, const char *detail) {
+static void echo_conclude(
+                Echo *echo, uint16_t sequence, EchoResult result, ReasonKind kind, const char *detail) {
         const unsigned i = echo_index(echo, sequence);
 
         if (echo->is_over[i])
                 return;
         echo->is_over[i] = true;
         echo->done(echo->userdata, result, result == ECHO_ANSWERED ? now_boottime() - echo->sent_usec[i] : 0,
-                        detail);
+                        kind, detail);
 }
 
 /* ---- receiving ---- */
@@ -91,7 +92,7 @@ static void handle_reply(IcmpSocket *s, const Address *from, const uint8_t *data
         echo = echo_find(s, ntohs(packet.sequence));
         if (echo && echo->token == packet.token &&
                         (address_is_same_host(&echo->to, from) || address_is_of_many(&echo->to)))
-                echo_conclude(echo, ntohs(packet.sequence), ECHO_ANSWERED, "");
+                echo_conclude(echo, ntohs(packet.sequence), ECHO_ANSWERED, REASON_OTHER, "");
 }
 
 static void handle_error(IcmpSocket *s, struct msghdr *message, const uint8_t *data, size_t n) {
@@ -112,7 +113,7 @@ static void handle_error(IcmpSocket *s, struct msghdr *message, const uint8_t *d
                         text = icmp_error_text(
                                         (const struct sock_extended_err *) (const void *) CMSG_DATA(c));
         if (text)
-                echo_conclude(echo, ntohs(packet.sequence), ECHO_FAILED, text);
+                echo_conclude(echo, ntohs(packet.sequence), ECHO_FAILED, REASON_OTHER, text);
 }
 
 static void read_errors(IcmpSocket *s) {
@@ -190,7 +191,7 @@ static void refuse_first(IcmpSocket *s, int error) {
 
         g_array_remove_index(s->waiting, 0);
         echo_conclude(echo_find(s, sequence), sequence,
-                        dial_error_is_local(error) ? ECHO_UNABLE : ECHO_FAILED,
+                        dial_error_is_local(error) ? ECHO_UNABLE : ECHO_FAILED, dial_error_kind(error),
                         error == EPERM || error == EACCES ? "no permission to send" : text);
 }
 

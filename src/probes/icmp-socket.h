@@ -5,6 +5,7 @@
  * net.ipv4.ping_group_range allows it, otherwise a raw socket. The requests of one loop iteration are
  * batched with sendmmsg(2). */
 
+#include "model/reason.h"
 #include "net/network.h"
 
 #include <systemd/sd-event.h>
@@ -27,7 +28,8 @@ typedef enum EchoResult {
 
 /* round_trip_usec: of an answer; detail: "" for an answer. At most one call for each request. The
  * function may free the echo. */
-typedef void (*echo_done_t)(void *userdata, EchoResult result, usec_t round_trip_usec, const char *detail);
+typedef void (*echo_done_t)(void *userdata, EchoResult result, usec_t round_trip_usec, ReasonKind kind,
+                const char *detail);
 
 /* -EACCES, -EPERM: not allowed to; other -errno: no socket of that family. Sends nothing yet. */
 int echo_new(IcmpSockets *sockets, const Address *to, echo_done_t done, void *userdata, Echo **ret);

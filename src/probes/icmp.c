@@ -39,6 +39,7 @@ struct Icmp {
         sd_event_source *timer; /* for the next address */
         char *error;            /* the first from the path */
         char *unable;
+        ReasonKind unable_kind;
 };
 
 static void icmp_try_next(Icmp *icmp);
@@ -63,13 +64,17 @@ static void icmp_judge(Icmp *icmp) {
         g_autofree char *failure = NULL;
 
         if (!ping)
-                return probe_finish(probe, OBSERVATION_FAILED, icmp->error ?: "no reply");
+                return probe_finish_as(probe, OBSERVATION_FAILED,
+                                icmp->error ? REASON_OTHER : REASON_TIMEOUT, icmp->error ?: "no reply");
         observation->first_byte = ping->round_trips_usec / ping->n_answered;
         if (icmp->measures_loss) /* the time between the requests is not the target's */
                 observation->total = observation->resolve + observation->first_byte;
         failure = conditions_failure(probe->check, SUBJECT_LOSS, 100 - 100 * ping->n_answered / ping->n_sent)
                                   ?: conditions_failure(probe->check, SUBJECT_RTT, observation->first_byte);
-        probe_finish(probe, failure ? OBSERVATION_FAILED : OBSERVATION_OK, failure ?: "");
+        if (failure)
+                probe_finish_as(probe, OBSERVATION_FAILED, REASON_WRONG_ANSWER, failure);
+        else
+                probe_finish(probe, OBSERVATION_OK, "");
 }
 
 static void icmp_choose(Icmp *icmp, Ping *winner) {
@@ -83,14 +88,17 @@ static void icmp_choose(Icmp *icmp, Ping *winner) {
         probe_note_reached(icmp->probe);
 }
 
-static void on_echo(void *userdata, EchoResult result, usec_t round_trip_usec, const char *detail) {
+static void on_echo(void *userdata, EchoResult result, usec_t round_trip_usec, ReasonKind kind,
+                const char *detail) {
         Ping *ping = userdata;
         Icmp *icmp = ping->icmp;
 
         if (result == ECHO_UNABLE && icmp->winner)
-                return probe_finish(icmp->probe, OBSERVATION_ABSTAINED, detail);
-        if (result == ECHO_UNABLE && !icmp->unable)
+                return probe_finish_as(icmp->probe, OBSERVATION_ABSTAINED, kind, detail);
+        if (result == ECHO_UNABLE && !icmp->unable) {
                 icmp->unable = g_strdup(detail);
+                icmp->unable_kind = kind;
+        }
         if (result == ECHO_FAILED && !icmp->error)
                 icmp->error = g_strdup(detail);
         if (result == ECHO_ANSWERED && !icmp->winner)
@@ -158,17 +166,21 @@ static void icmp_try_next(Icmp *icmp) {
                 if (r >= 0)
                         return;
                 ping_stop(ping);
-                if (!icmp->unable)
-                        icmp->unable = r == -EACCES || r == -EPERM ? g_strdup("no ICMP permission "
-                                                                              "(net.ipv4.ping_group_range)")
-                                                                   : dial_error_text(-r);
+                if (icmp->unable)
+                        continue;
+                icmp->unable_kind = dial_error_kind(-r);
+                icmp->unable = r == -EACCES || r == -EPERM ? g_strdup("no ICMP permission "
+                                                                      "(net.ipv4.ping_group_range)")
+                                                           : dial_error_text(-r);
         }
         for (size_t i = 0; i < icmp->n_pings; i++)
                 if (icmp->pings[i].echo)
                         return;
         probe_note_rejection(icmp->probe);
-        probe_finish(icmp->probe, icmp->error ? OBSERVATION_FAILED : OBSERVATION_ABSTAINED,
-                        icmp->error ?: icmp->unable);
+        if (icmp->error)
+                probe_finish(icmp->probe, OBSERVATION_FAILED, icmp->error);
+        else
+                probe_finish_as(icmp->probe, OBSERVATION_ABSTAINED, icmp->unable_kind, icmp->unable);
 }
 
 static void icmp_use_addresses(Icmp *icmp, const Address *addresses, size_t n) {
@@ -190,7 +202,7 @@ static void on_resolved(void *userdata, const ResolveAnswer *answer) {
         if (answer->result == RESOLVE_FOUND)
                 icmp_use_addresses(icmp, answer->addresses, answer->n_addresses);
         else
-                probe_finish(probe, probe_result_of_lookup(answer->result), answer->detail);
+                probe_finish_unresolved(probe, answer);
 }
 
 static int icmp_start(Probe *probe) {
@@ -213,14 +225,11 @@ static int icmp_start(Probe *probe) {
 
 static void icmp_expired(Probe *probe) {
         Icmp *icmp = probe->work;
-        const char *detail;
-        ResolveResult result;
 
         if (!icmp->resolve)
                 return icmp_judge(icmp);
 
-        result = resolve_expire(TAKE_PTR(icmp->resolve), &detail);
-        probe_finish(probe, probe_result_of_lookup(result), detail);
+        probe_expire_lookup(probe, TAKE_PTR(icmp->resolve));
 }
 
 static void icmp_cancel(Probe *probe) {

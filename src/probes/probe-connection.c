@@ -6,7 +6,6 @@
 
 #include "net/authorities.h"
 #include "net/clock.h"
-#include "net/lookup-outcome.h"
 #include "probes/context.h"
 
 void probe_watch_uplink(Probe *probe) {
@@ -20,7 +19,7 @@ void probe_watch_uplink(Probe *probe) {
 void probe_note_lookup(Probe *probe, const ResolveAnswer *answer) {
         if (probe->is_lone_voter && resolve_answer_is_public(answer))
                 probe_watch_uplink(probe);
-        probe->is_answer = answer->result == RESOLVE_FAILED && lookup_detail_is_denial(answer->detail);
+        probe->is_answer = answer->kind == REASON_NO_SUCH_HOST;
 }
 
 void probe_note_rejection(Probe *probe) {
@@ -82,8 +81,28 @@ ObservationResult probe_result_of_dial(DialResult result) {
         return results[result];
 }
 
-ObservationResult probe_result_of_lookup(ResolveResult result) {
-        return result == RESOLVE_FAILED ? OBSERVATION_FAILED : OBSERVATION_ABSTAINED;
+void probe_finish_undialled(Probe *probe, const DialOutcome *outcome) {
+        probe_finish_as(probe, probe_result_of_dial(outcome->result), outcome->kind, outcome->detail);
+}
+
+void probe_finish_wrong_reply(Probe *probe, const char *start) {
+        g_autofree char *quote = g_strdup_printf("\"%s\"", start);
+
+        probe_finish_with(probe, OBSERVATION_FAILED,
+                        &(Reason){ .kind = REASON_WRONG_ANSWER,
+                                        .text = (char *) "reply does not contain the expected text",
+                                        .quote = quote });
+}
+
+void probe_finish_unresolved(Probe *probe, const ResolveAnswer *answer) {
+        probe_finish_as(probe, answer->result == RESOLVE_FAILED ? OBSERVATION_FAILED : OBSERVATION_ABSTAINED,
+                        answer->kind, answer->detail);
+}
+
+void probe_expire_lookup(Probe *probe, Resolve *resolve_consumed) {
+        const ResolveAnswer answer = resolve_expire(resolve_consumed);
+
+        probe_finish_unresolved(probe, &answer);
 }
 
 ObservationResult probe_verify(Probe *probe, const TlsPeer *peer, const char *host, char **reterr_detail) {

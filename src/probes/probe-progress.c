@@ -10,7 +10,7 @@
 #include "base/text.h"
 #include "config/condition.h"
 #include "model/kinds.h"
-#include "model/phrases.h"
+#include "model/to-phrase.h"
 #include "net/clock.h"
 #include "net/detail.h"
 #include "probes/context.h"
@@ -60,20 +60,57 @@ void probe_release(Probe *probe) {
         probe->resolver = resolver_release(probe->resolver);
 }
 
+static const Reason started_late = { .kind = REASON_OVERLOADED, .text = (char *) "probe started late" };
+static const Reason stalled = { .kind = REASON_STALLED };
+static const Reason slow_resolver = { .kind = REASON_RESOLVER_SLOW };
+static const Reason no_internet = { .kind = REASON_NO_INTERNET };
+
 /* Why this node may have caused the failure, or NULL. A delay on this node can use up the timeout, or make a
  * server give up the connection. It cannot cause a status 503, a refusal or an expired certificate. */
-static const char *probe_doubt(const Probe *probe) {
+static const Reason *probe_doubt(const Probe *probe) {
         const ProbeContext *context = probe->context;
 
         if (probe->is_answer)
                 return NULL;
         if (probe->late)
-                return "probe started late";
+                return &started_late;
         if (context->loop_stalled(context->userdata) >= probe->began_usec)
-                return "this node stalled";
+                return &stalled;
         if (now_boottime() >= probe->deadline_usec && probe->own_delay > probe->timeout / 4 * 3)
-                return RESOLVER_IS_SLOW;
+                return &slow_resolver;
         return NULL;
+}
+
+/* The failure becomes a circumstance of this node's own trouble: "this node stalled: timeout". */
+static void abstain_for(Observation *observation, const Reason *trouble) {
+        g_autofree char *failure = detail_clean_printf(": %s", observation->detail);
+        Reason reason = *trouble;
+
+        reason.addition = failure;
+        observation->result = OBSERVATION_ABSTAINED;
+        observation_set_reason(observation, &reason);
+}
+
+static char *clean_part(const char *text) {
+        return text_is_set(text) ? detail_clean(text, strlen(text)) : NULL;
+}
+
+static void set_result(Observation *observation, ObservationResult result, const Reason *given) {
+        const bool is_text_of_kind = g_strcmp0(given->text, reason_kind_to_phrase(given->kind)) == 0;
+        g_autofree char *text = is_text_of_kind ? NULL : clean_part(given->text);
+        g_autofree char *addition = clean_part(given->addition), *quote = clean_part(given->quote);
+        Reason reason = *given;
+
+        reason.text = text;
+        reason.addition = addition;
+        reason.quote = quote;
+        if (result == OBSERVATION_FAILED && reason_fault(&reason) != FAULT_TARGET)
+                reason.fault = FAULT_TARGET;
+        observation->result = result;
+        if (result == OBSERVATION_OK && reason.kind == REASON_OTHER && !text) /* most probes */
+                observation_set_reason(observation, /* reason= */ NULL);
+        else
+                observation_set_reason(observation, &reason);
 }
 
 static char *slowness(usec_t took_usec, usec_t limit_usec) {
@@ -96,69 +133,67 @@ static char *expiry_failure(const Probe *probe) {
 
 /* An abstention says nothing about the target, so it stays. */
 static void invert(Observation *observation, CheckKind kind) {
-        const bool passed = observation->result == OBSERVATION_OK;
+        g_autofree char *text =
+                        g_strdup_printf("%s, but the check expects a failure", check_kinds[kind].example.up);
 
         observation->certificate_end = 0;
-        if (observation->result == OBSERVATION_ABSTAINED)
-                return;
-        observation->result = passed ? OBSERVATION_FAILED : OBSERVATION_OK;
-        g_free(observation->detail);
-        observation->detail = passed ? g_strdup_printf("%s, but the check expects a failure",
-                                                       check_kinds[kind].example.up)
-                                     : g_strdup("");
+        if (observation->result == OBSERVATION_OK)
+                set_result(observation, OBSERVATION_FAILED,
+                                &(Reason){ .kind = REASON_WRONG_ANSWER, .text = text });
+        else if (observation->result == OBSERVATION_FAILED)
+                set_result(observation, OBSERVATION_OK, &(Reason){});
 }
 
 static void deliver(Probe *probe) {
         probe->uplink = uplink_control_free(probe->uplink);
         if (probe->check->invert)
                 invert(probe->observation, probe->check->type);
+        if (probe->observation->result == OBSERVATION_OK && !probe->is_trial) /* a good vote stays small */
+                probe->observation->reason = reason_free(probe->observation->reason);
         probe_move(probe, &probe->context->finished);
         (void) sd_event_source_set_enabled(probe->context->deliver, SD_EVENT_ONESHOT);
 }
 
 static void on_uplink_judged(void *userdata, bool is_dead) {
         Probe *probe = userdata;
-        Observation *observation = probe->observation;
 
-        if (is_dead) {
-                g_autofree char *failure = observation->detail;
-
-                observation->result = OBSERVATION_ABSTAINED;
-                observation->detail = detail_clean_printf(PHRASE_NO_INTERNET ": %s", failure);
-        }
+        if (is_dead)
+                abstain_for(probe->observation, &no_internet);
         deliver(probe);
 }
 
-void probe_finish(Probe *probe, ObservationResult result, const char *detail) {
+void probe_finish_with(Probe *probe, ObservationResult result, const Reason *reason) {
         ProbeContext *context = probe->context;
         Observation *observation = probe->observation;
         const usec_t limit = probe->check->slower_than;
         g_autofree char *slow = NULL, *ending = NULL;
-        const char *doubt;
+        const Reason *doubt;
+        Reason found;
 
         assert(!probe->finished);
-        assert(detail);
+        assert(reason);
 
+        found = *reason;
         if (result == OBSERVATION_OK && probe->answered_usec > 0)
                 observation->total = probe->answered_usec - probe->began_usec;
         observation->total = observation->total ?: now_boottime() - probe->began_usec;
         if (result == OBSERVATION_OK && (ending = expiry_failure(probe))) {
                 result = OBSERVATION_FAILED;
-                detail = ending;
+                found = (Reason){ .kind = REASON_WRONG_ANSWER, .text = ending };
                 probe->is_answer = true;
         }
         if (result == OBSERVATION_OK && limit > 0 && observation->total > limit) {
                 result = OBSERVATION_FAILED;
-                detail = slow = slowness(observation->total, limit);
+                slow = slowness(observation->total, limit);
+                found = (Reason){ .kind = REASON_TOO_SLOW, .text = slow };
                 probe->is_answer = false;
         }
         doubt = result == OBSERVATION_FAILED ? probe_doubt(probe) : NULL;
         if (slow && observation->total - probe->own_delay <= limit)
-                doubt = RESOLVER_IS_SLOW;
-        observation->result = doubt ? OBSERVATION_ABSTAINED : result;
-        observation->detail = doubt                 ? detail_clean_printf("%s: %s", doubt, detail)
-                              : text_is_set(detail) ? detail_clean(detail, strlen(detail))
-                                                    : g_strdup("");
+                doubt = &slow_resolver;
+        set_result(observation, result, &found);
+        if (doubt)
+                abstain_for(observation, doubt);
         observation->keeps_pace =
                         (result == OBSERVATION_ABSTAINED && probe->has_reached) || probe->spares_target;
 
@@ -171,4 +206,13 @@ void probe_finish(Probe *probe, ObservationResult result, const char *detail) {
                 uplink_control_judge(probe->uplink, on_uplink_judged, probe);
         else
                 deliver(probe);
+}
+
+void probe_finish_as(Probe *probe, ObservationResult result, ReasonKind kind, const char *text) {
+        probe_finish_with(probe, result, &(Reason){ .kind = kind, .text = (char *) text });
+}
+
+void probe_finish(Probe *probe, ObservationResult result, const char *text) {
+        assert(text);
+        probe_finish_as(probe, result, REASON_OTHER, text);
 }

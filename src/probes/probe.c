@@ -175,8 +175,8 @@ static void on_servers_found(void *userdata, const DnsServersAnswer *answer) {
                 /* Only the name servers of a dns check are a target. */
                 bool fails = answer->result == RESOLVE_FAILED && probe->check->type == CHECK_DNS;
 
-                return probe_finish(
-                                probe, fails ? OBSERVATION_FAILED : OBSERVATION_ABSTAINED, answer->detail);
+                return probe_finish_as(probe, fails ? OBSERVATION_FAILED : OBSERVATION_ABSTAINED,
+                                answer->kind, answer->detail);
         }
         if (probe->check->type == CHECK_DNS && probe->is_lone_voter && answer->is_public)
                 probe_watch_uplink(probe);
@@ -256,12 +256,13 @@ static void begin_next(ProbeContext *context) {
         if (now_boottime() > usec_add(probe->began_usec, probe->timeout)) {
                 context->overloaded_usec = now_boottime();
                 probe->late = true;
-                probe_finish(probe, OBSERVATION_ABSTAINED, "this node cannot keep up with its checks");
+                probe_finish_with(probe, OBSERVATION_ABSTAINED, &(Reason){ .kind = REASON_OVERLOADED });
                 return;
         }
         detail = probe->parent ? NULL : read_credentials(probe);
         if (detail)
-                return probe_finish(probe, OBSERVATION_ABSTAINED, detail);
+                return probe_finish_with(probe, OBSERVATION_ABSTAINED,
+                                &(Reason){ .fault = FAULT_SETTINGS, .text = detail });
         r = probe_begin(probe);
         if (r < 0)
                 finish_unstarted(probe, r);

@@ -40,28 +40,27 @@ static void tcp_pass(Probe *probe) {
 }
 
 /* A wrong reply tells more than the way in which the connection ended. */
-static void tcp_fail(Probe *probe, const char *without_reply) {
+static void tcp_fail(Probe *probe, ReasonKind kind, const char *without_reply) {
         const GString *reply = ((Tcp *) probe->work)->reply;
-        g_autofree char *quote = NULL, *detail = NULL;
         size_t n = MIN(reply->len, QUOTE_MAX_BYTES);
+        g_autofree char *start = NULL;
 
         if (probe->answered_usec > 0) /* it needs no greeting */
                 return tcp_pass(probe);
         if (reply->len == 0)
-                return probe_finish(probe, OBSERVATION_FAILED, without_reply);
+                return probe_finish_as(probe, OBSERVATION_FAILED, kind, without_reply);
         probe_note_rejection(probe);
         while (n > 0 && g_ascii_isspace(reply->str[n - 1]))
                 n--;
-        quote = detail_clean(reply->str, n);
-        detail = g_strdup_printf("reply does not contain the expected text: \"%s\"", quote);
-        probe_finish(probe, OBSERVATION_FAILED, detail);
+        start = detail_clean(reply->str, n);
+        probe_finish_wrong_reply(probe, start);
 }
 
 static void tcp_error(Probe *probe, int error) {
         g_autofree char *detail = detail_from_errno(error);
 
         if (error != EAGAIN && error != EINTR)
-                tcp_fail(probe, detail);
+                tcp_fail(probe, REASON_OTHER, detail);
 }
 
 static void tcp_write(Probe *probe) {
@@ -93,7 +92,7 @@ static void tcp_read(Probe *probe) {
         if (memmem(reply->str + searched, reply->len - searched, tcp->match, tcp->match_size))
                 tcp_pass(probe);
         else if (n == 0 || reply->len == sizeof buffer)
-                tcp_fail(probe, "connection closed without a reply");
+                tcp_fail(probe, REASON_OTHER, "connection closed without a reply");
 }
 
 static int on_ready(sd_event_source *source, int fd, uint32_t events, void *userdata) {
@@ -120,7 +119,7 @@ static void on_dialled(void *userdata, const DialOutcome *outcome) {
         tcp->dial = NULL;
         probe_note_dial(probe, outcome);
         if (outcome->result != DIAL_CONNECTED || (only_connects && !probe->is_trial))
-                return probe_finish(probe, probe_result_of_dial(outcome->result), outcome->detail);
+                return probe_finish_undialled(probe, outcome);
 
         tcp->fd = TAKE_FD(*outcome->fd);
         tcp->connected_usec = now_boottime();
@@ -158,7 +157,7 @@ static void tcp_expired(Probe *probe) {
         if (tcp->dial)
                 dial_expire(tcp->dial, on_dialled);
         else
-                tcp_fail(probe, "connected, but no reply");
+                tcp_fail(probe, REASON_TIMEOUT, "connected, but no reply");
 }
 
 static void tcp_cancel(Probe *probe) {

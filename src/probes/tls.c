@@ -37,7 +37,8 @@ typedef struct TlsProbe {
 } TlsProbe;
 
 /* Frees tls. */
-static void tls_finish(TlsProbe *tls, ObservationResult result, const char *phase, const char *reason) {
+static void tls_finish_as(TlsProbe *tls, ObservationResult result, ReasonKind kind, const char *phase,
+                const char *reason) {
         g_autofree char *detail = g_strdup_printf("%s: %s", phase, reason);
         char *sentence = detail + strlen(detail) - strlen(reason);
 
@@ -45,7 +46,11 @@ static void tls_finish(TlsProbe *tls, ObservationResult result, const char *phas
                 sentence[0] = g_ascii_tolower(sentence[0]);
         if (g_str_has_suffix(sentence, "."))
                 sentence[strlen(sentence) - 1] = 0;
-        probe_finish(tls->probe, result, detail);
+        probe_finish_as(tls->probe, result, kind, detail);
+}
+
+static void tls_finish(TlsProbe *tls, ObservationResult result, const char *phase, const char *reason) {
+        tls_finish_as(tls, result, REASON_OTHER, phase, reason);
 }
 
 /* ---- the handshake ---- */
@@ -62,7 +67,7 @@ static void handshake_fail(TlsProbe *tls, const TlsFault *fault) {
         const bool may_need_starttls =
                         fault->cause == TLS_NOT_TLS && tls->probe->check->starttls == STARTTLS_NONE;
         const bool is_own_limit = tls_fault_is_own_limit(fault, tls->probe->check->insecure);
-        g_autofree char *text = NULL, *detail = NULL;
+        g_autofree char *text = NULL;
 
         if (fault->cause != TLS_CLOSED && fault->cause != TLS_BROKEN)
                 probe_note_rejection(tls->probe);
@@ -71,8 +76,10 @@ static void handshake_fail(TlsProbe *tls, const TlsFault *fault) {
         if (tls->n_warnings > HANDSHAKE_WARNINGS_MAX)
                 return tls_finish(tls, OBSERVATION_FAILED, "TLS", "too many warnings");
         text = tls_fault_text(fault);
-        detail = g_strconcat(text, may_need_starttls ? "; the port may need --starttls" : NULL, NULL);
-        probe_finish(tls->probe, is_own_limit ? OBSERVATION_ABSTAINED : OBSERVATION_FAILED, detail);
+        probe_finish_with(tls->probe, is_own_limit ? OBSERVATION_ABSTAINED : OBSERVATION_FAILED,
+                        &(Reason){ .text = text,
+                                        .hint = may_need_starttls ? (char *) "the port may need --starttls"
+                                                                  : NULL });
 }
 
 static void handshake_continue(TlsProbe *tls) {
@@ -100,7 +107,8 @@ static void handshake_continue(TlsProbe *tls) {
         if (tls->step->size > 0)
                 (void) gnutls_record_send(tls->session, tls->step->request, tls->step->size);
         (void) gnutls_bye(tls->session, GNUTLS_SHUT_WR);
-        probe_finish(tls->probe, result, detail ?: "");
+        probe_finish_as(tls->probe, result,
+                        result == OBSERVATION_FAILED ? REASON_BAD_CERTIFICATE : REASON_OTHER, detail);
 }
 
 static int make_credentials(TlsProbe *tls) {
@@ -178,7 +186,7 @@ static void step_continue(TlsProbe *tls) {
                 return step_begin(tls, tls->step + 1);
         case STARTTLS_REJECTED:
                 probe_note_rejection(tls->probe);
-                return probe_finish(tls->probe, OBSERVATION_FAILED, detail);
+                return probe_finish_as(tls->probe, OBSERVATION_FAILED, REASON_WRONG_ANSWER, detail);
         case STARTTLS_INCOMPLETE:
                 break;
         }
@@ -207,7 +215,7 @@ static void on_dialled(void *userdata, const DialOutcome *outcome) {
         tls->dial = NULL;
         probe_note_dial(probe, outcome);
         if (outcome->result != DIAL_CONNECTED)
-                return probe_finish(probe, probe_result_of_dial(outcome->result), outcome->detail);
+                return probe_finish_undialled(probe, outcome);
 
         tls->fd = TAKE_FD(*outcome->fd);
         /* GnuTLS sends the records of a flight one by one. */
@@ -242,7 +250,7 @@ static void tls_expired(Probe *probe) {
 
         if (tls->dial)
                 return dial_expire(tls->dial, on_dialled);
-        tls_finish(tls, OBSERVATION_FAILED, tls->session ? "TLS" : "STARTTLS", reason);
+        tls_finish_as(tls, OBSERVATION_FAILED, REASON_TIMEOUT, tls->session ? "TLS" : "STARTTLS", reason);
 }
 
 static void tls_cancel(Probe *probe) {

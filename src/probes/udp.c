@@ -33,18 +33,23 @@ typedef struct Udp {
         unsigned n_replies;
         /* What went wrong, the most telling first. */
         char *wrong_reply, *failure, *unable;
+        ReasonKind failure_kind, unable_kind;
 } Udp;
 
 static void send_next(Probe *probe);
 
 static void give_up(Probe *probe, bool is_timeout) {
         const Udp *udp = probe->work;
-        g_autofree char *detail = g_strdup(udp->wrong_reply ?: udp->failure);
 
         probe->is_answer = !is_timeout;
-        if (detail || is_timeout)
-                return probe_finish(probe, OBSERVATION_FAILED, detail ?: "no reply");
-        probe_finish(probe, OBSERVATION_ABSTAINED, udp->unable);
+        if (udp->wrong_reply)
+                probe_finish_wrong_reply(probe, udp->wrong_reply);
+        else if (udp->failure)
+                probe_finish_as(probe, OBSERVATION_FAILED, udp->failure_kind, udp->failure);
+        else if (is_timeout)
+                probe_finish_as(probe, OBSERVATION_FAILED, REASON_TIMEOUT, "no reply");
+        else
+                probe_finish_as(probe, OBSERVATION_ABSTAINED, udp->unable_kind, udp->unable);
 }
 
 static void note_address(const Destination *destination) {
@@ -61,10 +66,14 @@ static void note_error(Destination *destination, int error, bool is_local) {
         destination->io = sd_event_source_disable_unref(destination->io);
         if (error == ECONNREFUSED)
                 probe_note_reached(destination->probe);
-        if (is_local && !udp->unable)
+        if (is_local && !udp->unable) {
                 udp->unable = dial_error_text(error);
-        if (!is_local && !udp->failure)
+                udp->unable_kind = dial_error_kind(error);
+        }
+        if (!is_local && !udp->failure) {
                 udp->failure = error == ECONNREFUSED ? g_strdup("port is closed") : detail_from_errno(error);
+                udp->failure_kind = error == ECONNREFUSED ? REASON_CONNECTION_REFUSED : REASON_OTHER;
+        }
 }
 
 static void take_reply(Destination *destination, const char *reply, size_t size) {
@@ -78,12 +87,8 @@ static void take_reply(Destination *destination, const char *reply, size_t size)
                 probe->began_usec += destination->began_usec - udp->destinations[0].began_usec;
                 return probe_finish(probe, OBSERVATION_OK, "");
         }
-        if (!udp->wrong_reply) {
-                g_autofree char *quote = detail_clean(reply, MIN(size, QUOTE_MAX_BYTES));
-
-                udp->wrong_reply =
-                                g_strdup_printf("reply does not contain the expected text: \"%s\"", quote);
-        }
+        if (!udp->wrong_reply)
+                udp->wrong_reply = detail_clean(reply, MIN(size, QUOTE_MAX_BYTES));
         if (++udp->n_replies == UDP_REPLIES_MAX)
                 give_up(probe, /* is_timeout= */ false);
 }
@@ -174,7 +179,7 @@ static void on_resolved(void *userdata, const ResolveAnswer *answer) {
         probe->own_delay = answer->own_delay;
         probe_note_lookup(probe, answer);
         if (answer->result != RESOLVE_FOUND)
-                return probe_finish(probe, probe_result_of_lookup(answer->result), answer->detail);
+                return probe_finish_unresolved(probe, answer);
 
         udp->n_destinations = MIN(answer->n_addresses, G_N_ELEMENTS(udp->destinations));
         for (size_t i = 0; i < udp->n_destinations; i++)
@@ -204,13 +209,10 @@ static int udp_start(Probe *probe) {
 
 static void udp_expired(Probe *probe) {
         Udp *udp = probe->work;
-        const char *detail;
-        ResolveResult result;
 
         if (!udp->resolve)
                 return give_up(probe, /* is_timeout= */ true);
-        result = resolve_expire(TAKE_PTR(udp->resolve), &detail);
-        probe_finish(probe, probe_result_of_lookup(result), detail);
+        probe_expire_lookup(probe, TAKE_PTR(udp->resolve));
 }
 
 static void udp_cancel(Probe *probe) {

@@ -5,6 +5,7 @@
 #include "everyday.h"
 
 #include "model/beat.h"
+#include "model/from-phrase.h"
 #include "model/phrases.h"
 #include "verdict/lookup.h"
 #include "wire/codec.h"
@@ -117,6 +118,7 @@ static bool answer(const Probe *probe, ObservationResult result, const char *det
 
         if (result == OBSERVATION_FAILED && (!is_public || is_online(probe->host, world.t)))
                 world.evidence->of[probe->what].probe_failed[probe->began] = true;
+        copy->reason = result == OBSERVATION_OK ? NULL : reason_from_phrase(detail, CHECK_TCP);
         copy->is_public = is_public && probe->is_lone_voter && result != OBSERVATION_ABSTAINED;
         core_probed(probe->host->core, host_now(probe->host), probe->number, copy);
         return true;

@@ -6,14 +6,14 @@
 
 #include "cluster.h"
 #include "model/beat.h"
-#include "model/phrases.h"
+#include "model/reason.h"
 #include "wire/codec.h"
 
 #define HOUR USEC_PER_HOUR
 #define OFTEN "'every':'10m'"
 #define DAILY "'every':'24h'"
 
-static const char *uplink_fault; /* the reason of the probes; NULL: they pass */
+static const Reason *uplink_fault; /* the reason of the probes; NULL: they pass */
 
 static bool probe(Host *host, const CoreEffect *effect) {
         Observation *observation;
@@ -22,7 +22,7 @@ static bool probe(Host *host, const CoreEffect *effect) {
                 return false;
         observation = observation_new();
         observation->result = uplink_fault ? OBSERVATION_ABSTAINED : OBSERVATION_OK;
-        observation->detail = g_strdup(uplink_fault ?: "");
+        observation_set_reason(observation, uplink_fault);
         observation->is_public = !uplink_fault;
         core_probed(host->core, host_now(host), effect->number, observation);
         return true;
@@ -85,7 +85,7 @@ static void lose_quorum(usec_t lasts) {
 }
 
 static void lose_uplink(usec_t lasts) {
-        uplink_fault = PHRASE_NO_INTERNET ": timeout";
+        uplink_fault = &(Reason){ .kind = REASON_NO_INTERNET, .addition = ": timeout" };
         cluster_play(lasts);
         uplink_fault = NULL;
 }
@@ -240,13 +240,13 @@ static void test_no_excuse(void) {
 
         begin(1, OFTEN); /* the probes abstain for another reason */
         add_website();
-        uplink_fault = "no plug-in";
+        uplink_fault = &(Reason){ .text = "no plug-in" };
         cluster_play(14 * MINUTE);
         g_assert_cmpint(cluster_state("job"), ==, CHECK_DOWN);
         cluster_end();
 
         begin(1, OFTEN); /* they have never worked */
-        uplink_fault = PHRASE_NO_ROUTE;
+        uplink_fault = &(Reason){ .kind = REASON_NO_ROUTE };
         add_website();
         cluster_play(14 * MINUTE);
         g_assert_cmpint(cluster_state("job"), ==, CHECK_DOWN);

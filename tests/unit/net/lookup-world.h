@@ -285,10 +285,10 @@ static inline char *play_until(const Scene *scene, unsigned n_events) {
                         world.now_usec += TICK_USEC;
         }
         if (!world.outcome) {
-                const char *detail;
-                const ResolveResult result = resolve_expire(resolve, &detail);
+                const ResolveAnswer answer = resolve_expire(resolve);
 
-                world.outcome = g_string_free(describe_result(result, detail), /* free_segment= */ FALSE);
+                world.outcome = g_string_free(
+                                describe_result(answer.result, answer.detail), /* free_segment= */ FALSE);
         }
         (void) resolver_free(resolver);
         world.event = sd_event_unref(world.event);

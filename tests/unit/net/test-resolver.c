@@ -156,7 +156,8 @@ static void test_no_cache(void) {
                 f.dns.fault = FAKE_DNS_WORKS;
                 check_answer(&f, "four.test", RESOLVE_FOUND, "", 1);
                 f.dns.fault = FAKE_DNS_NO_NAMES;
-                check_answer(&f, "four.test", RESOLVE_UNABLE, RESOLVER_DENIES_ALL, 0);
+                check_answer(&f, "four.test", RESOLVE_UNABLE, "this node's resolver denies names that exist",
+                                0);
         }
         fixture_close(&f);
 }
@@ -192,8 +193,8 @@ static void test_search_after_error(void) {
         fixture_open(&f);
         f.dns.fault = FAKE_DNS_NO_INTERNET;
         check_answer(&f, "four.dc1", RESOLVE_FOUND, "", 1);
-        check_answer(&f, "four.dc1.", RESOLVE_UNABLE, RESOLVER_FAILS_ALL, 0);
-        check_answer(&f, "nowhere.dc1", RESOLVE_UNABLE, RESOLVER_FAILS_ALL, 0);
+        check_answer(&f, "four.dc1.", RESOLVE_UNABLE, "this node's resolver fails", 0);
+        check_answer(&f, "nowhere.dc1", RESOLVE_UNABLE, "this node's resolver fails", 0);
         f.dns.fault = FAKE_DNS_NO_UPSTREAM;
         check_answer(&f, "four.dc1", RESOLVE_FOUND, "", 1);
         check_answer(&f, "nowhere.dc1", RESOLVE_UNABLE, "resolver refused to answer", 0);
@@ -232,7 +233,7 @@ static void test_refused_local_name(void) {
         fixture_open(&f);
         check_answer(&f, "refused", RESOLVE_FAILED, "resolve: no such host", 0);
         f.dns.fault = FAKE_DNS_REFUSES;
-        check_answer(&f, "refused", RESOLVE_UNABLE, RESOLVER_DENIES_ALL, 0);
+        check_answer(&f, "refused", RESOLVE_UNABLE, "this node's resolver denies names that exist", 0);
         fixture_close(&f);
         g_unsetenv("LOCALDOMAIN");
 }
@@ -255,7 +256,6 @@ static void test_hanging_c_library(void) {
         _cleanup_(closep) int fd = g_file_open_tmp(NULL, &path, NULL);
         Resolve *hanging[200];
         Heard heard = {};
-        const char *detail;
         Fixture f, alerts;
 
         fixture_open(&f);
@@ -276,8 +276,8 @@ static void test_hanging_c_library(void) {
         check_answer(&f, "printer.local", RESOLVE_FOUND, "", 1);
         check_answer(&alerts, "printer.local", RESOLVE_FOUND, "", 1);
         g_assert_cmpint(g_atomic_int_get(&n_hanging), <=, 4);
-        g_assert_cmpint(resolve_expire(hanging[0], &detail), ==, RESOLVE_FAILED);
-        g_assert_cmpint(resolve_expire(hanging[100], &detail), ==, RESOLVE_UNABLE);
+        g_assert_cmpint(resolve_expire(hanging[0]).result, ==, RESOLVE_FAILED);
+        g_assert_cmpint(resolve_expire(hanging[100]).result, ==, RESOLVE_UNABLE);
         (void) resolver_free(alerts.resolver);
         fixture_close(&f);
         (void) g_unlink(path);
@@ -334,13 +334,15 @@ static void test_silence(void) {
         Fixture f;
         Heard heard = {};
         Resolve *resolve;
-        const char *detail;
+        ResolveAnswer expired;
 
         fixture_open(&f);
         resolve = resolve_start(f.resolver, "mute.test", 0, 0, on_done, &heard);
         check_answer(&f, "four.test", RESOLVE_FOUND, "", 1);
-        g_assert_cmpint(resolve_expire(resolve, &detail), ==, RESOLVE_UNABLE);
-        g_assert_cmpstr(detail, ==, "no answer from any resolver");
+        expired = resolve_expire(resolve);
+        g_assert_cmpint(expired.result, ==, RESOLVE_UNABLE);
+        g_assert_cmpint(expired.kind, ==, REASON_RESOLVER_SILENT);
+        g_assert_cmpstr(expired.detail, ==, "no answer from any resolver");
         g_assert_false(heard.done);
         fixture_close(&f);
 }
@@ -355,7 +357,7 @@ static void test_control_traffic(void) {
 
         f.dns.n_asked = 0;
         f.dns.fault = FAKE_DNS_SERVFAIL;
-        check_answer(&f, "four.a.b.c.d.e.test.", RESOLVE_UNABLE, RESOLVER_FAILS_ALL, 0);
+        check_answer(&f, "four.a.b.c.d.e.test.", RESOLVE_UNABLE, "this node's resolver fails", 0);
         g_assert_cmpuint(f.dns.n_asked, <=, 2 * RESOLVER_ROUNDS + 2);
         fixture_close(&f);
 }

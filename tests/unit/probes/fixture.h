@@ -4,6 +4,7 @@
 /* One probe context with a fake DNS server, and probes that are run to their end. */
 
 #include "../net/support.h"
+#include "model/reason.h"
 #include "probes/probe.h"
 
 typedef struct Fixture {
@@ -91,6 +92,17 @@ static inline void expect(Fixture *f, const Check *check, ObservationResult resu
 
         g_assert_cmpstr(observation->detail, ==, detail);
         g_assert_cmpint(observation->result, ==, result);
+        g_assert_true(!observation->reason == (result == OBSERVATION_OK));
+}
+
+static inline void expect_kind(Fixture *f, const Check *check, ObservationResult result, ReasonKind kind,
+                const char *detail) {
+        _cleanup_(observation_freep) Observation *observation = observe(f, check);
+
+        g_assert_cmpstr(observation->detail, ==, detail);
+        g_assert_cmpint(observation->result, ==, result);
+        g_assert_cmpstr(reason_kind_to_string(observation->reason->kind), ==, reason_kind_to_string(kind));
+        g_assert_true((reason_fault(observation->reason) == FAULT_TARGET) == (result == OBSERVATION_FAILED));
 }
 
 /* a check that a test keeps on its stack; strings are borrowed */

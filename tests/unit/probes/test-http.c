@@ -232,12 +232,13 @@ static void test_timeouts(void) {
         nowhere = g_strdup_printf("http://127.0.0.1:%u/", hole.port);
         fixture_open(&f, &options);
         check.timeout = 250 * USEC_PER_MSEC;
-        expect(&f, &check, OBSERVATION_FAILED, "timeout after 250ms");
+        expect_kind(&f, &check, OBSERVATION_FAILED, REASON_TIMEOUT, "timeout after 250ms");
         check.target = nowhere;
-        expect(&f, &check, OBSERVATION_FAILED, "timeout after 250ms");
+        expect_kind(&f, &check, OBSERVATION_FAILED, REASON_TIMEOUT, "timeout after 250ms");
         check.target = (char *) "http://mute.test/";
         f.dns.silent = true;
-        expect(&f, &check, OBSERVATION_ABSTAINED, "no answer from any resolver");
+        expect_kind(&f, &check, OBSERVATION_ABSTAINED, REASON_RESOLVER_SILENT,
+                        "no answer from any resolver");
         check.target = slow;
         check.body_match = (char *) "never";
         expect(&f, &check, OBSERVATION_FAILED,

@@ -234,8 +234,8 @@ static void in_own_network(const char *groups) {
         expect(&f, &good, OBSERVATION_OK, "");
         expect(&f, &unreachable, OBSERVATION_FAILED, "host unreachable, reported by 192.0.2.1");
         expect(&f, &good, OBSERVATION_OK, ""); /* an error of another target is not taken for its own */
-        expect(&f, &no_route, OBSERVATION_ABSTAINED, "no route from this node");
-        expect(&f, &tcp, OBSERVATION_ABSTAINED, "no route from this node");
+        expect_kind(&f, &no_route, OBSERVATION_ABSTAINED, REASON_NO_ROUTE, "no route from this node");
+        expect_kind(&f, &tcp, OBSERVATION_ABSTAINED, REASON_NO_ROUTE, "no route from this node");
         expect(&f, &neighbour, OBSERVATION_FAILED, "no route to host"); /* later, so the target's */
 
         /* not before: the link coming up, a little after the command, forgets neighbours */

@@ -183,7 +183,8 @@ static void test_slow(void) {
         check.slower_than = 200 * USEC_PER_MSEC;
         observation = observe(&f, &check);
         g_assert_cmpint(observation->result, ==, OBSERVATION_ABSTAINED);
-        g_assert_true(g_str_has_prefix(observation->detail, RESOLVER_IS_SLOW ": too slow"));
+        g_assert_true(g_str_has_prefix(observation->detail, "this node's resolver is slow: too slow"));
+        g_assert_cmpint(observation->reason->kind, ==, REASON_RESOLVER_SLOW);
         fake_dns_stop(&first);
         fixture_close(&f);
 }

@@ -51,7 +51,7 @@ static void test_refused(void) {
         Fixture f;
 
         fixture_open(&f, NULL);
-        expect(&f, &check, OBSERVATION_FAILED, "connection refused");
+        expect_kind(&f, &check, OBSERVATION_FAILED, REASON_CONNECTION_REFUSED, "connection refused");
         fixture_close(&f);
         (void) close_fd(fd);
 }
@@ -68,7 +68,7 @@ static void test_black_hole(void) {
         check.timeout = 200 * USEC_PER_MSEC;
 
         fixture_open(&f, NULL);
-        expect(&f, &check, OBSERVATION_FAILED, "dial timeout");
+        expect_kind(&f, &check, OBSERVATION_FAILED, REASON_TIMEOUT, "dial timeout");
         fixture_close(&f);
         black_hole_close(&hole);
 }
@@ -104,9 +104,9 @@ static void test_names(void) {
         Fixture f;
 
         fixture_open(&f, NULL);
-        expect(&f, &check, OBSERVATION_FAILED, "resolve: no such host");
+        expect_kind(&f, &check, OBSERVATION_FAILED, REASON_NO_SUCH_HOST, "resolve: no such host");
         check.target = (char *) "broken.test:80";
-        expect(&f, &check, OBSERVATION_FAILED, "resolve: server failure");
+        expect_kind(&f, &check, OBSERVATION_FAILED, REASON_LOOKUP_FAILED, "resolve: server failure");
         check.target = (char *) "refused.test:80";
         expect(&f, &check, OBSERVATION_ABSTAINED, "resolver refused to answer");
         fixture_close(&f);
@@ -118,9 +118,10 @@ static void test_silent_resolver(void) {
 
         check.timeout = 400 * USEC_PER_MSEC;
         fixture_open(&f, NULL);
-        expect(&f, &check, OBSERVATION_FAILED, "no answer from any resolver");
+        expect_kind(&f, &check, OBSERVATION_FAILED, REASON_LOOKUP_FAILED, "no answer from any resolver");
         f.dns.silent = true;
-        expect(&f, &check, OBSERVATION_ABSTAINED, "no answer from any resolver");
+        expect_kind(&f, &check, OBSERVATION_ABSTAINED, REASON_RESOLVER_SILENT,
+                        "no answer from any resolver");
         fixture_close(&f);
 }
 
@@ -196,11 +197,12 @@ static void test_doubt(void) {
 
         silent.interval = refused.interval;
         f.stalled_usec = USEC_INFINITY;
-        expect(&f, &silent, OBSERVATION_ABSTAINED, "this node stalled: connected, but no reply");
-        expect(&f, &refused, OBSERVATION_FAILED, "connection refused");
+        expect_kind(&f, &silent, OBSERVATION_ABSTAINED, REASON_STALLED,
+                        "this node stalled: connected, but no reply");
+        expect_kind(&f, &refused, OBSERVATION_FAILED, REASON_CONNECTION_REFUSED, "connection refused");
         expect(&f, &passes, OBSERVATION_OK, "");
         refused.target = (char *) "nowhere.test:1";
-        expect(&f, &refused, OBSERVATION_FAILED, "resolve: no such host");
+        expect_kind(&f, &refused, OBSERVATION_FAILED, REASON_NO_SUCH_HOST, "resolve: no such host");
         fixture_close(&f);
 }
 

@@ -58,7 +58,7 @@ static void test_replies(void) {
         s.check.match = NULL;
         expect(&s.f, &s.check, OBSERVATION_OK, "");
         s.check.ip = 6;
-        expect(&s.f, &s.check, OBSERVATION_FAILED, "port is closed");
+        expect_kind(&s.f, &s.check, OBSERVATION_FAILED, REASON_CONNECTION_REFUSED, "port is closed");
         server_close(&s);
 }
 
@@ -72,7 +72,7 @@ static void test_loss(void) {
         s.check.timeout = 300 * USEC_PER_MSEC;
         s.n_requests = 0;
         s.n_lost = UINT_MAX;
-        expect(&s.f, &s.check, OBSERVATION_FAILED, "no reply");
+        expect_kind(&s.f, &s.check, OBSERVATION_FAILED, REASON_TIMEOUT, "no reply");
         g_assert_cmpuint(s.n_requests, ==, UDP_PACKETS);
         server_close(&s);
 }
@@ -83,7 +83,8 @@ static void test_invert(void) {
 
         server_open(&s, "both.test", NULL);
         s.check.invert = true;
-        expect(&s.f, &s.check, OBSERVATION_FAILED, "replied, but the check expects a failure");
+        expect_kind(&s.f, &s.check, OBSERVATION_FAILED, REASON_WRONG_ANSWER,
+                        "replied, but the check expects a failure");
         s.check.ip = 6;
         expect(&s.f, &s.check, OBSERVATION_OK, "");
         s.f.stalled_usec = USEC_INFINITY;
