@@ -1,7 +1,11 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "probes/unit-state.h"
 
+#include <signal.h>
+#include <string.h>
+
 #include "base/calendar.h"
+#include "model/to-phrase.h"
 
 static const Field unit_state_fields[] = {
         FIELD_AS("Id", UnitState, id, FIELD_STRING),
@@ -9,6 +13,8 @@ static const Field unit_state_fields[] = {
         FIELD_AS("ActiveState", UnitState, active, FIELD_STRING),
         FIELD_AS("SubState", UnitState, sub, FIELD_STRING),
         FIELD_AS("Result", UnitState, result, FIELD_STRING),
+        FIELD_AS("ExecMainCode", UnitState, exit_code, FIELD_INT),
+        FIELD_AS("ExecMainStatus", UnitState, exit_status, FIELD_INT),
         FIELD_AS("StateChangeTimestampMonotonic", UnitState, changed, FIELD_USEC),
         FIELD_AS("ConditionTimestampMonotonic", UnitState, conditions_checked, FIELD_USEC),
         FIELD_AS("Unit", UnitState, triggers, FIELD_STRING),
@@ -19,6 +25,8 @@ static const Field unit_state_fields[] = {
         FIELD_AS("AccuracyUSec", UnitState, accuracy, FIELD_USEC),
         FIELD_AS("RandomizedDelayUSec", UnitState, random_delay, FIELD_USEC),
         FIELD(UnitState, failure, FIELD_STRING),
+        FIELD(UnitState, failure_code, FIELD_INT),
+        FIELD(UnitState, failure_status, FIELD_INT),
         FIELD(UnitState, every, FIELD_USEC),
         FIELD(UnitState, calendars, FIELD_STRING),
 };
@@ -64,6 +72,7 @@ static int read_timers(UnitState *state, sd_bus_message *m, bool calendar) {
 static int read_property(UnitState *state, sd_bus_message *m, const char *name) {
         const Field *field = object_field(&unit_state_type, name);
         const char *text;
+        int32_t number;
         int r;
 
         if (is(name, "TimersCalendar") || is(name, "TimersMonotonic"))
@@ -72,6 +81,12 @@ static int read_property(UnitState *state, sd_bus_message *m, const char *name) 
                 return sd_bus_message_skip(m, "v");
         if (field->type == FIELD_USEC)
                 return sd_bus_message_read(m, "v", "t", FIELD_AT(usec_t, field, state));
+        if (field->type == FIELD_INT) {
+                r = sd_bus_message_read(m, "v", "i", &number);
+                if (r > 0)
+                        *FIELD_AT(int64_t, field, state) = number;
+                return r;
+        }
 
         r = sd_bus_message_read(m, "v", "s", &text);
         if (r > 0)
@@ -93,9 +108,11 @@ int unit_state_update(UnitState *state, sd_bus_message *m) {
         }
 
         /* When a unit starts again, Result changes one signal before ActiveState. */
-        if (is(state->active, "failed") && !is(state->result, "success"))
+        if (is(state->active, "failed") && !is(state->result, "success")) {
                 replace(&state->failure, state->result ?: "unknown");
-        else if (is(state->active, "inactive") || is(state->sub, "exited"))
+                state->failure_code = state->exit_code;
+                state->failure_status = state->exit_status;
+        } else if (is(state->active, "inactive") || is(state->sub, "exited"))
                 replace(&state->failure, NULL);
         return r;
 }
@@ -133,10 +150,66 @@ static bool is_due_again(const UnitState *timer, usec_t monotonic, usec_t realti
         return timer->every > 0 && usec_add(timer->last, timer->every) < monotonic;
 }
 
+static Reason *reason_saying(char *text_consumed) {
+        Reason *reason = reason_new();
+
+        reason->text = text_consumed;
+        return reason;
+}
+
+/* Another command may have caused the result, such as ExecStop=. The end of the main process counts only if
+ * it fits. 0: it has not exited with an error. */
+static int64_t failing_status(const char *result, int64_t code, int64_t status) {
+        return is(result, "exit-code") && code == CLD_EXITED ? status : 0;
+}
+
+/* "SIGSEGV", or NULL if no signal has caused the result. */
+static char *failing_signal(const char *result, int64_t code, int64_t status) {
+        const bool fits = (is(result, "signal") && code == CLD_KILLED) ||
+                          (is(result, "core-dump") && code == CLD_DUMPED);
+        const char *name = fits ? sigabbrev_np((int) status) : NULL;
+
+        if (!fits)
+                return NULL;
+        return name ? g_strconcat("SIG", name, NULL) : g_strdup_printf("signal %" G_GINT64_FORMAT, status);
+}
+
+/* "failed (exit-code): exit status 1". name: of a timer's unit, or NULL. */
+static Reason *failed_unit(const UnitState *unit, const char *name) {
+        g_autofree char *signal = failing_signal(unit->failure, unit->failure_code, unit->failure_status);
+        Reason *reason = reason_saying(g_strdup_printf(
+                        "%s%sfailed (%s)", name ?: "", name ? " " : "", unit->failure ?: "unknown"));
+        g_autofree char *exit = NULL;
+
+        reason->kind = REASON_UNIT_FAILED;
+        reason->subject = g_strdup(unit->id);
+        reason->status = failing_status(unit->failure, unit->failure_code, unit->failure_status);
+        exit = reason->status != 0 ? exit_status_to_phrase(reason->status) : NULL;
+        if (exit || signal)
+                reason->addition = exit ? g_strconcat(": ", exit, NULL)
+                                        : g_strconcat(": killed by ", signal, NULL);
+        return reason;
+}
+
+/* "crashed with status 1, and restarts" */
+static Reason *crashed_unit(const UnitState *unit) {
+        const int64_t status = failing_status(unit->result, unit->exit_code, unit->exit_status);
+        g_autofree char *signal = failing_signal(unit->result, unit->exit_code, unit->exit_status);
+        Reason *reason = reason_copy(
+                        &(Reason){ .kind = REASON_UNIT_CRASHED, .status = status, .subject = unit->id });
+
+        if (status != 0)
+                reason->text = g_strdup_printf(
+                                "crashed with status %" G_GINT64_FORMAT ", and restarts", status);
+        else if (signal)
+                reason->text = g_strdup_printf("crashed with %s, and restarts", signal);
+        else
+                reason->text = g_strdup_printf("failed (%s), and restarts", unit->result);
+        return reason;
+}
+
 static char *timer_problem(
                 const UnitState *timer, const UnitState *unit, usec_t monotonic, usec_t realtime) {
-        if (unit->failure)
-                return g_strdup_printf("%s failed (%s)", unit->id, unit->failure);
         if (is(timer->sub, "elapsed"))
                 return g_strdup("the timer has no next time");
         if (is(timer->sub, "waiting") &&
@@ -151,18 +224,27 @@ static char *timer_problem(
         return NULL;
 }
 
-char *unit_state_problem(
-                const UnitState *state, const UnitState *triggered, usec_t monotonic, usec_t realtime) {
-        usec_t slack = usec_add(state->accuracy, state->random_delay);
+static Reason *judge_timer(
+                const UnitState *timer, const UnitState *unit, usec_t monotonic, usec_t realtime) {
+        const usec_t slack = usec_add(timer->accuracy, timer->random_delay);
+        char *problem;
 
+        if (unit->failure)
+                return failed_unit(unit, unit->id);
+        problem = timer_problem(timer, unit, usec_sub(monotonic, slack), usec_sub(realtime, slack));
+        return problem ? reason_saying(problem) : NULL;
+}
+
+Reason *unit_state_problem(
+                const UnitState *state, const UnitState *triggered, usec_t monotonic, usec_t realtime) {
         if (is(state->active, "active") || is(state->active, "reloading") || is(state->active, "refreshing"))
-                return triggered ? timer_problem(state, triggered, usec_sub(monotonic, slack),
-                                                   usec_sub(realtime, slack))
-                                 : NULL;
+                return triggered ? judge_timer(state, triggered, monotonic, realtime) : NULL;
         if (is(state->active, "failed"))
-                return g_strdup_printf("failed (%s)", state->failure ?: "unknown");
+                return failed_unit(state, /* name= */ NULL);
+        if (is(state->sub, "auto-restart") && state->result && !is(state->result, "success"))
+                return crashed_unit(state);
         if (is(state->load, "not-found"))
-                return g_strdup("no such unit");
-        return g_strdup_printf(
-                        "%s (%s)", state->active, is(state->load, "loaded") ? state->sub : state->load);
+                return reason_saying(g_strdup("no such unit"));
+        return reason_saying(g_strdup_printf(
+                        "%s (%s)", state->active, is(state->load, "loaded") ? state->sub : state->load));
 }

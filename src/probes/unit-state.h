@@ -5,14 +5,17 @@
 
 #include <systemd/sd-bus.h>
 
-#include "model/field.h"
+#include "model/reason.h"
 
 /* Instants are CLOCK_MONOTONIC unless named otherwise. 0: never. */
 typedef struct UnitState {
         char *id; /* differs from the requested name for an alias */
         char *load, *active, *sub, *result;
         usec_t changed, conditions_checked;
-        char *failure; /* the result of the last run, until a later run has succeeded */
+        int64_t exit_code, exit_status; /* of the main process: si_code and si_status, see waitid(2) */
+        /* The same three of the last run, if it failed, until a later run has succeeded. */
+        char *failure;
+        int64_t failure_code, failure_status;
 
         /* of a timer */
         char *triggers;
@@ -30,5 +33,5 @@ bool unit_state_is_changing(const UnitState *state); /* starting or stopping */
 
 /* Why the check fails, or NULL. The caller frees. triggered: the unit that a timer starts; otherwise NULL. A
  * timer has missed its time if it was due before `monotonic` or `realtime`. */
-char *unit_state_problem(
+Reason *unit_state_problem(
                 const UnitState *state, const UnitState *triggered, usec_t monotonic, usec_t realtime);

@@ -52,7 +52,7 @@ static int on_retry(sd_event_source *source, uint64_t usec, void *userdata) {
         return 0;
 }
 
-static void finish(Probe *probe, ObservationResult result, const char *detail) {
+static void finish(Probe *probe, ObservationResult result, const Reason *reason) {
         UnitWatches *w = probe->context->units;
         Watch *watch = probe->work;
 
@@ -61,14 +61,14 @@ static void finish(Probe *probe, ObservationResult result, const char *detail) {
                 (void) sd_event_add_time_relative(w->context->network->event, &w->retry, CLOCK_BOOTTIME,
                                 RETRY_USEC, 0, on_retry, w);
         probe->is_answer = true; /* a timeout is an abstention */
-        probe_finish(probe, result, detail);
+        probe_finish_with(probe, result, reason);
 }
 
 static void abstain(Watch *watch, const char *reason) {
         g_autofree char *detail = g_strdup_printf("cannot ask systemd: %s", reason);
 
         while (watch->probes.head)
-                finish(watch->probes.head->data, OBSERVATION_ABSTAINED, detail);
+                finish(watch->probes.head->data, OBSERVATION_ABSTAINED, &(Reason){ .text = detail });
 }
 
 static void watch_free(void *p) {
@@ -99,7 +99,7 @@ static const char *missing_unit(const Watch *watch) {
 }
 
 /* A timer may be late by the timeout. */
-static char *problem_of(const Watch *watch, const Probe *probe) {
+static Reason *problem_of(const Watch *watch, const Probe *probe) {
         return unit_state_problem(watch->units[UNIT_CHECKED],
                         is_active_timer(watch) ? watch->units[UNIT_TRIGGERED] : NULL,
                         usec_sub((usec_t) g_get_monotonic_time(), probe->timeout),
@@ -107,7 +107,7 @@ static char *problem_of(const Watch *watch, const Probe *probe) {
 }
 
 static bool needs_system(const Watch *watch, const Probe *probe) {
-        g_autofree char *problem = watch->knows_system ? NULL : problem_of(watch, probe);
+        _cleanup_(reason_freep) Reason *problem = watch->knows_system ? NULL : problem_of(watch, probe);
 
         return problem;
 }
@@ -125,13 +125,15 @@ static const char *excuse_of(const UnitWatches *w, const Watch *watch) {
 }
 
 static void judge(const Watch *watch, Probe *probe) {
-        g_autofree char *problem = problem_of(watch, probe);
+        _cleanup_(reason_freep) Reason *problem = problem_of(watch, probe);
         const char *excuse = watch->knows_system ? excuse_of(probe->context->units, watch) : NO_ANSWER;
 
-        if (problem)
-                finish(probe, excuse ? OBSERVATION_ABSTAINED : OBSERVATION_FAILED, excuse ?: problem);
+        if (!problem)
+                finish(probe, OBSERVATION_OK, &(Reason){});
+        else if (excuse)
+                finish(probe, OBSERVATION_ABSTAINED, &(Reason){ .text = (char *) excuse });
         else
-                finish(probe, OBSERVATION_OK, "");
+                finish(probe, OBSERVATION_FAILED, problem);
 }
 
 static void on_properties(void *userdata, sd_bus_message *reply, const sd_bus_error *error);
@@ -302,7 +304,7 @@ static int unit_start(Probe *probe) {
 
 static void unit_expired(Probe *probe) {
         if (missing_unit(probe->work))
-                finish(probe, OBSERVATION_ABSTAINED, NO_ANSWER);
+                finish(probe, OBSERVATION_ABSTAINED, &(Reason){ .text = (char *) NO_ANSWER });
         else
                 judge(probe->work, probe);
 }

@@ -3,8 +3,10 @@
 
 #include <string.h>
 
+#include "base/limits.h"
 #include "base/text.h"
 #include "model/phrases.h"
+#include "wording/reason.h"
 #include "wording/time-text.h"
 #include "wording/wording.h"
 
@@ -89,6 +91,19 @@ static const char *advice_for_outage(const NoticeItem *item) {
         return kind == CHECK_BEAT ? "check the job and its log" : NULL;
 }
 
+/* The unit of a timer has the log, and not the timer. NULL: no unit has failed. */
+static char *advice_for_unit(const NoticeItem *item) {
+        g_autoptr(GPtrArray) reasons = transition_reasons(item->transition);
+        const Reason *failure = reasons_find(reasons, REASON_UNIT_CRASHED)
+                                                ?: reasons_find(reasons, REASON_UNIT_FAILED);
+        const char *unit = failure                          ? failure->subject
+                           : item->event == NOTICE_UNSTABLE ? item->transition->check->target
+                                                            : NULL;
+        g_autofree char *name = text_clean(unit, NAME_MAX_BYTES * 2);
+
+        return *name == '-' ? NULL : command_text("for its log, run there: journalctl -u", name);
+}
+
 static const char *advice_for_expiry(const NoticeItem *item) {
         if (text_is_set(item->note)) /* it names a CA certificate */
                 return "switch to a newer certificate chain, or renew the CA if it is yours";
@@ -105,6 +120,10 @@ static const char *advice_for_monitoring(const NoticeItem *item) {
 char *footer_advice_text(const NoticeItem *item, const char *name) {
         if (item->is_test || notice_item_has_older_texts(item))
                 return NULL;
+
+        if (item->transition->check->type == CHECK_UNIT &&
+                        (item->event == NOTICE_DOWN || item->event == NOTICE_UNSTABLE))
+                return advice_for_unit(item);
 
         switch (item->event) {
         case NOTICE_DOWN:

@@ -193,7 +193,8 @@ static char *outlook_text(const Writer *writer, const NoticeItem *item) {
 
         if (item->event != NOTICE_UNSTABLE)
                 return NULL;
-        return g_strconcat("it is up, but some requests fail",
+        return g_strconcat(item->transition->check->type == CHECK_UNIT ? "it runs now, but keeps failing"
+                                                                       : "it is up, but some requests fail",
                         gets_stable ? "; STABLE follows when that has ended" : "", NULL);
 }
 

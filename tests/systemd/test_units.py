@@ -41,8 +41,18 @@ def test_a_service():
                 org.freedesktop.DBus.Properties PropertiesChanged 'sa{sv}as' org.freedesktop.systemd1.Unit \\
                 2 ActiveState s failed SubState s failed 0 || exit; done; test -n "$name" """)
         node.systemctl("kill", "-s", "KILL", "app")
-        node.expect_all({"app": ("down", "failed (signal)"), "alias": ("down", "failed (signal)")})
+        node.expect_all({"app": ("down", "failed (signal): killed by SIGKILL"),
+                         "alias": ("down", "failed (signal)")})
         assert node.check_state("later")["ok"] == 1, "a forged signal was believed"
+
+
+def test_a_crash_names_its_status():
+    node = bed.shared().cluster()
+    write(node, {"crash.service": "[Service]\nExecStart=sh -c 'exit 7'\nRestart=on-failure\nRestartSec=1h"})
+    with node.own_checks("unit", {"crash": "crash.service"}, *bed.FAST):
+        node.systemctl("start", "crash")
+        node.expect("crash", "down", "crashed with status 7, and restarts")
+        node.systemctl("stop", "crash")
 
 
 def test_timers():
@@ -50,7 +60,7 @@ def test_timers():
     job, once = "[Service]\nType=oneshot\nExecStart=", "OnActiveSec=10ms\nOnCalendar=2099-01-01"
     cases = {
         "good": (once, job + "true", "up", ""),
-        "fails": (once, job + "test -e /run/mended", "down", "fails.service failed (exit-code)"),
+        "fails": (once, job + "test -e /run/mended", "down", "fails.service failed (exit-code): exit status 1"),
         "hangs": ("OnCalendar=*:*:*", job + "sleep infinity", "down", "hangs.service is still running"),
         "drags": ("OnActiveSec=10ms\nOnUnitActiveSec=1", job + "sleep infinity", "down", "is still running"),
         "works": (once, job + "sleep infinity", "up", ""),

@@ -8,6 +8,7 @@ unit_tests += [
         ['probes-dns', files('test-dns.c'), shell_dep],
         ['probes-domain', files('test-domain.c'), shell_dep],
         ['probes-expectations', files('test-expectations.c'), shell_dep],
+        ['probes-unit-state', files('test-unit-state.c'), shell_dep],
         ['probes-rdap', files('test-rdap.c'), shell_dep],
         ['probes-udp', files('test-udp.c'), shell_dep],
         ['probes-resolvers', files('test-resolvers.c'), shell_dep],

@@ -168,6 +168,15 @@ static void test_advice_fits_the_cause(void) {
         assert_chat_has("\nswitch to a newer certificate chain");
 }
 
+static void test_unit_names_its_log(void) {
+        (void) begin_with(CHECK_UNIT, NOTICE_DOWN,
+                        &(Reason){ .kind = REASON_UNIT_FAILED, .text = "failed", .subject = "job.service" });
+        assert_chat_has("\nfor its log, run there: journalctl -u job.service\n");
+        (void) begin(CHECK_UNIT, NOTICE_UNSTABLE, "12 of the last 40 probes failed");
+        assert_chat_has("\nit runs now, but keeps failing; ");
+        assert_chat_has("\nfor its log, run there: journalctl -u nginx.service\n");
+}
+
 static void test_end_is_the_only_time(void) {
         NoticeItem *item = begin(CHECK_DOMAIN, NOTICE_EXPIRING, "");
 
@@ -271,6 +280,7 @@ int main(int argc, char **argv) {
         g_test_add_func("/wording/texts/notes", test_notes);
         g_test_add_func("/wording/texts/signs", test_bad_news_is_not_green);
         g_test_add_func("/wording/texts/advice", test_advice_fits_the_cause);
+        g_test_add_func("/wording/texts/unit", test_unit_names_its_log);
         g_test_add_func("/wording/texts/end", test_end_is_the_only_time);
         g_test_add_func("/wording/texts/older-mail", test_older_mail_keeps_its_bytes);
         g_test_add_func("/wording/texts/template-not-bypassed", test_template_is_not_bypassed);
