@@ -3,20 +3,22 @@
 
 #include <assert.h>
 
-#include "model/phrases.h"
+#include "model/to-phrase.h"
 
 DEFINE_STRTAB(peer_problem, PeerProblem, "", "disk", "rolled-back", "two-hosts", "behind");
 
-const char *peer_problem_summary(PeerProblem problem) {
-        static const char *const summaries[_PEER_PROBLEM_MAX] = {
-                [PEER_PROBLEM_NONE] = "",
-                [PEER_PROBLEM_DISK] = PHRASE_BAD_DISK,
+Reason *peer_problem_reason(PeerProblem problem) {
+        const char *const summaries[_PEER_PROBLEM_MAX] = {
+                [PEER_PROBLEM_DISK] = bad_disk_to_phrase(),
                 [PEER_PROBLEM_ROLLED_BACK] = "old state, confirmed changes were lost",
                 [PEER_PROBLEM_TWO_HOSTS] = "two hosts use one identity",
                 [PEER_PROBLEM_BEHIND] = "changes do not reach it",
         };
+        Reason *reason = reason_new();
 
-        return summaries[problem];
+        reason->kind = problem == PEER_PROBLEM_DISK ? REASON_DISK_FAILING : REASON_NODE_UNCOUNTED;
+        reason->addition = g_strconcat(": ", summaries[problem], NULL);
+        return reason;
 }
 
 void peer_problem_explain(PeerProblem problem, const Peer *peer, const char *hosts, char **ret_text,

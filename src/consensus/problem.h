@@ -16,8 +16,8 @@ typedef enum PeerProblem {
 } PeerProblem;
 DECLARE_STRTAB(peer_problem, PeerProblem);
 
-/* A few words for notifications; static. */
-const char *peer_problem_summary(PeerProblem problem);
+/* "node does not count: disk full or failing". The caller frees it. */
+struct Reason *peer_problem_reason(PeerProblem problem);
 /* Describes the problem and its remedy for users. The caller frees both; they are "" if there is no problem.
  * hosts: "192.0.2.1 and 192.0.2.7" for PEER_PROBLEM_TWO_HOSTS, otherwise NULL. */
 void peer_problem_explain(PeerProblem problem, const Peer *peer, const char *hosts, char **ret_text,

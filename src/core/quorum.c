@@ -12,6 +12,7 @@
 #include "core/state.h"
 #include "core/unconfirmed.h"
 #include "delivery/notices.h"
+#include "model/reason.h"
 #include "wire/codec.h"
 #include "wording/message-zone.h"
 
@@ -87,17 +88,22 @@ static PeerProblem problem_of(const Core *core, Instant now, const char *node_id
         return life.problem;
 }
 
-static void append_uncounted(GString *text, const Core *core, Instant now, PeerProblem problem) {
+static void add_uncounted(GPtrArray *reasons, const Core *core, Instant now, PeerProblem problem) {
         g_autoptr(GPtrArray) peers = value_in_order(core->value, RECORD_PEER), names = g_ptr_array_new();
+        GString *subject;
+        Reason *reason;
 
         FOREACH (const Peer, peer, peers)
                 if (!peer->joining && problem_of(core, now, peer->node_id) == problem)
                         g_ptr_array_add(names, (char *) peer_name(peer));
         if (names->len == 0)
                 return;
-        append_names(text, text->len > 0 ? "; " : "", names);
-        g_string_append_printf(text, " %s not count: %s", names->len == 1 ? "does" : "do",
-                        peer_problem_summary(problem));
+        subject = g_string_new(NULL);
+        append_names(subject, "", names);
+        reason = peer_problem_reason(problem);
+        reason->subject = g_string_free(subject, /* free_segment= */ FALSE);
+        reason->down = names->len;
+        g_ptr_array_add(reasons, reason);
 }
 
 static Transition *describe(const Core *core, Instant now, bool is_lost) {
@@ -105,7 +111,8 @@ static Transition *describe(const Core *core, Instant now, bool is_lost) {
         g_autoptr(GPtrArray) heard = g_ptr_array_new(), silent = g_ptr_array_new();
         char *name = (char *) value_node_name(core->value, core->node_id);
         g_autoptr(GString) text = g_string_new(NULL);
-        g_autofree char *detail = NULL;
+        g_autoptr(GPtrArray) reasons = reasons_new();
+        Transition *transition;
 
         FOREACH (const Peer, peer, peers) {
                 PeerLife life;
@@ -116,24 +123,27 @@ static Transition *describe(const Core *core, Instant now, bool is_lost) {
         }
         append_names(text, "reaches ", heard);
         append_names(text, heard->len > 0 ? ", not " : "cannot reach ", silent);
+        if (text->len > 0)
+                (void) reasons_add(&reasons, &(Reason){ .kind = REASON_NODES_UNREACHED, .text = text->str });
         for (PeerProblem problem = PEER_PROBLEM_NONE + 1; problem < _PEER_PROBLEM_MAX; problem++)
-                append_uncounted(text, core, now, problem);
+                add_uncounted(reasons, core, now, problem);
         if (loss_is_unsteady(&core->quorum->loss, core, now.boottime))
-                g_string_append(text, "; the nodes keep losing their master");
-        detail = text_clean(is_lost ? text->str : "", DETAIL_MAX_BYTES);
-        return transition_copy(&(Transition){
+                (void) reasons_add(&reasons,
+                                &(Reason){ .text = (char *) "the nodes keep losing their master" });
+        transition = transition_copy(&(Transition){
                         .check = &(Check){ .id = core->node_id, .name = name, .type = CHECK_NODE },
                         .from = is_lost ? CHECK_UP : CHECK_DOWN,
                         .to = is_lost ? CHECK_DOWN : CHECK_UP,
                         .total = value_n_voters(core->value),
                         .ok = heard->len + 1,
                         .not_ok = silent->len,
-                        .detail = detail,
                         .node_id = core->node_id,
                         .node_name = name,
                         .when = usec_sub(now.realtime,
                                         is_lost ? 0 : now.boottime - core->quorum->loss.back_at),
         });
+        transition_set_reasons(transition, is_lost ? reasons : NULL);
+        return transition;
 }
 
 /* The first notification of an incident has an ID that the later ones can derive, also after a restart. */

@@ -25,6 +25,10 @@ const char *reason_kind_to_phrase(ReasonKind kind) {
         return phrases[kind];
 }
 
+const char *bad_disk_to_phrase(void) {
+        return PHRASE_BAD_DISK;
+}
+
 char *http_status_to_phrase(unsigned status, const char *words) {
         return g_strchomp(g_strdup_printf(PHRASE_HTTP_STATUS "%u %s", status, words));
 }

@@ -14,6 +14,7 @@ char *reason_to_phrase(const Reason *reason);
 char *reasons_to_phrase(const GPtrArray *reasons);
 /* The sentence of a kind that has no values, such as REASON_NO_ROUTE. Otherwise NULL. */
 const char *reason_kind_to_phrase(ReasonKind kind);
+const char *bad_disk_to_phrase(void);
 char *http_status_to_phrase(unsigned status, const char *words); /* "status 503 Service Unavailable" */
 char *redirect_to_phrase(const char *origin);                    /* of a probe that has passed there */
 char *exit_status_to_phrase(int64_t status);                     /* "exit status 137" */

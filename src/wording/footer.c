@@ -5,7 +5,6 @@
 
 #include "base/limits.h"
 #include "base/text.h"
-#include "model/phrases.h"
 #include "wording/reason.h"
 #include "wording/time-text.h"
 #include "wording/wording.h"
@@ -68,17 +67,13 @@ static char *command_text(const char *words, const char *name) {
         return g_strdup_printf("%s %s%s", words, *name == '-' ? "-- " : "", is_plain ? name : quoted);
 }
 
-static bool has_reason(const NoticeItem *item, const char *phrase) {
-        return strstr(item->transition->detail ?: "", phrase);
-}
-
 /* The outage of a node is reported only while the others have a quorum. */
 static const char *advice_for_node(const NoticeItem *item) {
-        if (has_reason(item, PHRASE_BAD_DISK))
+        if (item_has_reason(item, REASON_DISK_FAILING))
                 return OTHERS_GO_ON "check this node's disk";
-        if (has_reason(item, PHRASE_NODE_UNCOUNTED))
+        if (item_has_reason(item, REASON_NODE_UNCOUNTED))
                 return OTHERS_GO_ON "for the remedy, run: quctl doctor";
-        if (has_reason(item, PHRASE_NODE_REBOOTS))
+        if (item_has_reason(item, REASON_NODE_REBOOTS))
                 return OTHERS_GO_ON "check this node's system log";
         return OTHERS_GO_ON "check this node's host and its network";
 }
@@ -111,7 +106,7 @@ static const char *advice_for_expiry(const NoticeItem *item) {
 }
 
 static const char *advice_for_monitoring(const NoticeItem *item) {
-        if (item->event == NOTICE_NO_QUORUM && has_reason(item, PHRASE_BAD_DISK))
+        if (item->event == NOTICE_NO_QUORUM && item_has_reason(item, REASON_DISK_FAILING))
                 return "check the disk of each node that is out of service";
         return item->transition->total == 1 || item->voter ? "check the monitoring node and its network"
                                                            : "check the monitoring nodes and their network";
@@ -142,7 +137,7 @@ char *footer_advice_text(const NoticeItem *item, const char *name) {
                         return command_text("check the job's log; if the run worked, record that with: "
                                             "quctl beat",
                                         name);
-                if (has_reason(item, PHRASE_DISAGREE))
+                if (item_has_reason(item, REASON_NODES_DISAGREE))
                         return g_strconcat(
                                         "try the target yourself, then ", advice_for_monitoring(item), NULL);
                 return g_strdup(advice_for_monitoring(item));

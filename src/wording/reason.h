@@ -14,8 +14,8 @@
 
 bool item_has_reason(const NoticeItem *item, ReasonKind kind);
 
-/* voter: NoticeItem.voter, or "". The result is not escaped. The caller frees it. */
-char *reason_in_plain_words(const NoticeItem *item, const char *voter);
+/* The result is not escaped. The caller frees it. */
+char *reason_in_plain_words(const NoticeItem *item);
 
 /* The error of a job is at the end of its output, so a long one has lost its beginning to "…". A text that
  * is too long should lose more there. Returns the place after that "…" within text, or NULL. */

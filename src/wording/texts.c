@@ -211,7 +211,7 @@ static TemplateContext plain_variables(
                 v.until = message_context_keep(context, moment_text(item->until, writer->zones));
         if (is_older)
                 return v;
-        reason = reason_in_plain_words(item, item->voter ?: "");
+        reason = reason_in_plain_words(item);
         v.snapshot.detail = message_context_keep_detail(context, reason);
         v.note = message_context_keep(context, note_in_plain_words(item, v.note.bytes));
         return v;

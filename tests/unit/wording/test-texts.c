@@ -107,15 +107,28 @@ static void test_unknown_run(void) {
 }
 
 static void test_abstentions(void) {
+        g_autoptr(GPtrArray) reasons = NULL;
         NoticeItem *item;
 
-        (void) begin(CHECK_TCP, NOTICE_DOWN, "timeout; 1 abstains: no route");
+        (void) reasons_add(&reasons, &(Reason){ .text = "timeout", .votes = 2 });
+        (void) reasons_add(&reasons, &(Reason){ .text = "no route", .votes = 1, .abstains = true });
+        transition_set_reasons(begin(CHECK_TCP, NOTICE_DOWN, "")->transition, reasons);
         assert_first_line("timeout; 1 monitoring node cannot probe it: no route");
-        (void) begin(CHECK_TCP, NOTICE_CANNOT_PROBE, "3 abstain: " PHRASE_RESOLVER_FAILS);
+        (void) begin_with(CHECK_TCP, NOTICE_CANNOT_PROBE,
+                        &(Reason){ .kind = REASON_RESOLVER_FAILS, .votes = 3, .abstains = true });
         assert_first_line("3 monitoring nodes cannot probe it: the local resolver fails");
-        item = begin(CHECK_TCP, NOTICE_CANNOT_PROBE, "1 abstains: " PHRASE_NO_ROUTE);
+        item = begin_with(CHECK_TCP, NOTICE_CANNOT_PROBE,
+                        &(Reason){ .kind = REASON_NO_ROUTE, .votes = 1, .abstains = true });
         item->voter = g_strdup("alpha");
         assert_first_line("the monitoring node alpha cannot probe it: no network route to it");
+        (void) begin_with(CHECK_EXEC, NOTICE_CANNOT_PROBE,
+                        &(Reason){ .quote = "UNKNOWN: this node's pool; 1 abstains: x",
+                                        .votes = 2,
+                                        .abstains = true });
+        assert_first_line("2 monitoring nodes cannot probe it: UNKNOWN: this node's pool; 1 abstains: x");
+        (void) begin_with(CHECK_TCP, NOTICE_CANNOT_PROBE,
+                        &(Reason){ .kind = REASON_NODES_DISAGREE, .up = 1, .down = 2 });
+        assert_first_line("it may be down: it fails from 2 and works from 1 of the nodes");
 }
 
 static void assert_chat_has(const char *expected) {
@@ -138,8 +151,9 @@ static void test_notes(void) {
         variable = body_for(ALERT_SMTP, "{{.Note}}");
         g_assert_cmpstr(variable, ==, note);
 
-        begin(CHECK_NODE, NOTICE_NO_QUORUM, "cannot reach b")->note =
-                        g_strdup(PHRASE_FAILING_HERE "web (a; b); 2 checks are" PHRASE_UNSEEN_END);
+        begin_with(CHECK_NODE, NOTICE_NO_QUORUM,
+                        &(Reason){ .kind = REASON_NODES_UNREACHED, .text = "cannot reach b" })
+                        ->note = g_strdup(PHRASE_FAILING_HERE "web (a; b); 2 checks are" PHRASE_UNSEEN_END);
         assert_chat_has("\nmonitoring is impaired, so outages may be missed\nthis node cannot reach b\nmay "
                         "be down, seen by this node: web (a; b)\nstate unknown to this node: 2 more "
                         "checks\n");
@@ -159,8 +173,13 @@ static void test_bad_news_is_not_green(void) {
 }
 
 static void test_advice_fits_the_cause(void) {
-        (void) begin(CHECK_NODE, NOTICE_DOWN, PHRASE_NODE_UNCOUNTED PHRASE_BAD_DISK);
+        (void) begin_with(CHECK_NODE, NOTICE_DOWN,
+                        &(Reason){ .kind = REASON_DISK_FAILING, .addition = ": disk full or failing" });
         assert_first_line("this monitoring node is out of service: disk full or failing");
+        assert_chat_has("; check this node's disk\n");
+        (void) begin(CHECK_NODE, NOTICE_DOWN,
+                        PHRASE_NODE_UNCOUNTED PHRASE_BAD_DISK); /* of an older master */
+        assert_first_line("node does not count: disk full or failing");
         assert_chat_has("; check this node's disk\n");
         (void) begin(CHECK_NODE, NOTICE_DOWN, PHRASE_NODE_SILENT);
         assert_chat_has("; check this node's host and its network\n");
