@@ -221,6 +221,19 @@
     <property name="Detail" type="s" access="read"/>
 
     <!--
+      Reasons: The same as data, so that no program has to search Detail. Each row has:
+      - kind (s): such as "timeout" or "job-failed". quctl-json(7) lists the kinds, and later versions may add more.
+      - fault (s): where the cause lies: "target", "node", "settings", "service" or "unknown"
+      - text (s): the sentence, without advice for a shell
+      - status (x): the HTTP status or the exit status, or 0
+      - subject (s): the unit, the scheduled run or the origin that the sentence is about, or empty
+      - field (s): the setting that is at fault, or empty
+      - abstains (b): the nodes cannot probe, so this is no failure of the check
+      - votes (t): the number of nodes that give this reason now, or 0 for the error that decided the state
+    -->
+    <property name="Reasons" type="aa{sv}" access="read"/>
+
+    <!--
       Performance: The performance data from the last run of an exec check on this node. Each item has the form
       "LABEL=VALUE UNIT". The unit can be empty.
     -->

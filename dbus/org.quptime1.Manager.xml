@@ -301,6 +301,7 @@
       - transitions (t): the number of state changes
       - decided_by, decided_by_name (s), decided_term (t): the master and term of the last state change
       - decided_ok, decided_not_ok (t), decided_detail (s): the result of the deciding round, until it had a majority
+      - decided_body (s): the start of the error page that decided_detail quotes, or empty
       - instability, unstable_since, unstable_until (s): as in org.quptime1.Check, but empty without the mark "unstable"
       - could_quote_body (b): true if the check is down by a wrong status, and quote_body could be set
       - certificate_expires (s): as in org.quptime1.Check
@@ -348,6 +349,7 @@
       - result (s): "ok", "failed", "abstained" or "silent"
       - counts (b): whether the vote is fresh
       - detail (s): the error, or the reason for abstaining
+      - reason (a{sv}): the same as a row of Reasons in org.quptime1.Check, or empty
       - address (s): the address that was probed
       - round (t): the round that requested the probe
       - age (s): the time since the probe ended

@@ -11,6 +11,7 @@
 #include "delivery/notices.h"
 #include "model/document.h"
 #include "model/from-phrase.h"
+#include "model/to-phrase.h"
 #include "verdict/ballot.h"
 
 /* ---- this node's data ---- */
@@ -54,6 +55,9 @@ static void fill_status(Explanation *e, const ExplanationSources *from) {
         e->unstable_since = status->unstable_since;
         e->unstable_until = check_status_settled_at(status);
         reasons = reasons_of_detail(status->reasons, status->detail, from->check->type);
+        FOREACH (const Reason, reason, reasons)
+                if (reason->quotes_body && !e->decided_body)
+                        e->decided_body = g_strdup(reason->quote);
         e->could_quote_body = status->state == CHECK_DOWN && !from->check->quote_body &&
                               check_can_quote_body(from->check) && reasons_find(reasons, REASON_HTTP_STATUS);
 }
@@ -97,8 +101,10 @@ static void say(ExplainedVote *vote, const Observation *observation, usec_t fres
         g_free(vote->result);
         g_free(vote->detail);
         g_free(vote->address);
+        (void) reason_free(vote->reason);
         vote->result = g_strdup(observation_result_to_string(observation->result));
         vote->detail = g_strdup(observation->detail);
+        vote->reason = reason_for_clients(observation->reason);
         vote->address = g_strdup(observation->address);
         vote->counts = observation->age <= fresh_for;
         vote->round = observation->round;

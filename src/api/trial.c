@@ -5,8 +5,8 @@
 #include <string.h>
 
 #include "base/limits.h"
+#include "model/from-phrase.h"
 #include "model/observation.h"
-#include "model/phrases.h"
 
 static const Field trial_fields[] = {
         FIELD(Trial, state, FIELD_ENUM, .names = &check_state_table),
@@ -56,14 +56,15 @@ void trial_conclude(Trial *trial) {
 
 char *trial_redirect_warning(const Trial *trial) {
         FOREACH (const ExplainedVote, vote, trial->votes) {
-                const char *detail = vote->detail ?: "", *end = strstr(detail, PHRASE_ANY_PAGE), *origin;
+                _cleanup_(reason_freep) Reason *reason =
+                                vote->reason ? reason_copy(vote->reason)
+                                             : reason_from_phrase(vote->detail, CHECK_HTTP);
 
-                if (!end || !g_str_has_prefix(detail, PHRASE_REDIRECTED))
-                        continue;
-                origin = detail + strlen(PHRASE_REDIRECTED);
-                return g_strdup_printf("the target redirects to %.*s, so a login page there keeps the check "
-                                       "up while the target is down",
-                                (int) (end - origin), origin);
+                if (reason->kind == REASON_REDIRECTED && reason->subject)
+                        return g_strdup_printf(
+                                        "the target redirects to %s, so a login page there keeps the check "
+                                        "up while the target is down",
+                                        reason->subject);
         }
         return NULL;
 }

@@ -29,14 +29,10 @@ void grouped_append_name(GString *names, unsigned n, const char *name) {
                 g_string_append_printf(names, "%s%s", n > 0 ? ", " : "", n < NAMES_MAX ? name : "…");
 }
 
-/* A fact is "CLAIM" or "CLAIM: REASON". The name in the claim may contain a colon too. */
 static void word_one(Grouped *grouped, const Problem *problem) {
-        const char *name = text_is_set(problem->subject) ? strstr(problem->fact, problem->subject) : NULL;
-        const char *colon = strstr(name ? name + strlen(problem->subject) : problem->fact, ": ");
-
-        if (colon) {
-                grouped->title = g_strndup(problem->fact, (size_t) (colon - problem->fact));
-                grouped->body = g_strdup(colon + strlen(": "));
+        if (problem_reason(problem)) {
+                grouped->title = g_strndup(problem->fact, problem->claim_size);
+                grouped->body = g_strdup(problem_reason(problem));
                 return;
         }
         grouped->title = g_strdup(problem->fact);

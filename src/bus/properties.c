@@ -17,8 +17,10 @@
 #include "config/json-entries.h"
 #include "config/secrets.h"
 #include "model/credential.h"
+#include "model/from-phrase.h"
 #include "model/page.h"
 #include "model/proxy.h"
+#include "model/to-phrase.h"
 
 /* ---- digests for bus/health.h ---- */
 
@@ -93,8 +95,10 @@ static CheckView read_votes(Bus *bus, const Check *check, usec_t *ret_stale_sinc
         const CheckView *found;
         CheckView view = manager_check_view(bus->manager, check->id, &found) >= 0 ? *found : (CheckView){};
 
-        if (status && status->state == CHECK_DOWN && !text_is_set(view.detail))
+        if (status && status->state == CHECK_DOWN && !text_is_set(view.detail)) {
                 view.detail = status->detail;
+                view.reasons = status->reasons;
+        }
         *ret_stale_since = health_record_check(bus->health, check, &view, manager_time(bus->manager));
         return view;
 }
@@ -103,6 +107,15 @@ void read_check_health(Bus *bus, const Check *check) {
         usec_t stale_since;
 
         (void) read_votes(bus, check, &stale_since);
+}
+
+static GPtrArray *show_reasons(const Check *check, const CheckView *view) {
+        g_autoptr(GPtrArray) reasons = reasons_of_detail(view->reasons, view->detail, check->type);
+        GPtrArray *shown = reasons_new();
+
+        FOREACH (const Reason, reason, reasons)
+                g_ptr_array_add(shown, reason_for_clients(reason));
+        return shown;
 }
 
 void show_check_state(Bus *bus, const Check *check, CheckInfo *info) {
@@ -123,6 +136,7 @@ void show_check_state(Bus *bus, const Check *check, CheckInfo *info) {
         info->ok = view.ok;
         info->total = view.total;
         info->detail = g_strdup(view.detail);
+        info->reasons = text_is_set(view.detail) ? show_reasons(check, &view) : NULL;
         info->unstable_detail = g_strdup(view.unstable_detail);
         info->dissent = g_strdup(view.dissent);
         info->stale_reason = view.stale ? g_strdup(doubt_to_string(view.doubt)) : NULL;

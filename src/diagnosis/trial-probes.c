@@ -81,6 +81,7 @@ static void finish(TrialProbe *run, const Observation *observation) {
                         .first_byte = observation->first_byte,
                         .certificate_expires = observation->certificate_end,
         });
+        run->vote->reason = *detail ? reason_for_clients(reason) : NULL;
         (void) end_of_turn(run->probes->local->event, &run->end, on_end, run);
 }
 

@@ -9,7 +9,6 @@
 #include "display/cells.h"
 #include "display/table.h"
 #include "display/words.h"
-#include "model/from-phrase.h"
 #include "model/observation.h"
 
 #define WIDE_LEAST 120 /* on narrower terminals, tables omit some columns */
@@ -115,15 +114,13 @@ static void add_decision(Page *page) {
 
 static void add_last_change(Page *page) {
         const Explanation *e = page->e;
-        _cleanup_(reason_freep) Reason *reason = reason_from_phrase(e->decided_detail, CHECK_HTTP);
-        const char *excerpt = reason->quotes_body ? reason->quote : NULL;
 
         if (e->since == 0 || e->transitions == 0)
                 return;
         if (!page->style->is_brief)
                 add_decision(page);
-        else if (excerpt)
-                line_add(add_label(page, "body"), COLOR_NONE, excerpt);
+        else if (text_is_set(e->decided_body))
+                line_add(add_label(page, "body"), COLOR_NONE, e->decided_body);
         if (e->could_quote_body)
                 line_add(add_label(page, "hint"), COLOR_DIM,
                                 "with --quote-body, the next DOWN of this check quotes the error page");

@@ -5,7 +5,7 @@
 #include "base/text.h"
 #include "client/hold-text.h"
 #include "display/cells.h"
-#include "model/phrases.h"
+#include "problems/reasons.h"
 
 #define UNSTABLE_WORDS "up, unstable"
 
@@ -54,25 +54,25 @@ char *check_phrase(const CheckInfo *check, usec_t now_realtime) {
         return state_phrase(check->state, /* stale= */ NULL, usec_sub(now_realtime, check->since));
 }
 
-static char *plain_reason(const char *detail, bool is_beat) {
-        const char *reason = phrase_after_abstentions(detail);
-        const uint64_t n = g_ascii_strtoull(detail, /* endptr= */ NULL, 10);
+static char *abstentions_text(const CheckInfo *check, uint64_t n) {
+        g_autofree char *reasons = check_reasons_text(check);
 
-        if (!reason)
-                return g_strdup(detail);
-        if (is_beat)
-                return g_strdup(reason);
+        if (check->check.type == CHECK_BEAT)
+                return TAKE_PTR(reasons);
         return g_strdup_printf(
-                        "%" G_GUINT64_FORMAT " node%s cannot probe: %s", n, n == 1 ? "" : "s", reason);
+                        "%" G_GUINT64_FORMAT " node%s cannot probe: %s", n, n == 1 ? "" : "s", reasons);
 }
 
 char *check_reason(const CheckInfo *check, usec_t now_realtime) {
-        g_autofree char *detail = check_detail_text(check, now_realtime);
+        const uint64_t n_abstentions = check_dissent(check) ? 0 : check_leading_abstentions(check);
 
         if (check_is_unstable(check)) /* the state has the word already */
                 return unstable_reason(check->instability, check->unstable_detail, check->unstable_until,
                                 now_realtime);
-        return plain_reason(check->check.disabled ? "" : detail, check->check.type == CHECK_BEAT);
+        if (check->check.disabled)
+                return g_strdup("");
+        return n_abstentions > 0 ? abstentions_text(check, n_abstentions)
+                                 : check_detail_text(check, now_realtime);
 }
 
 char *check_holds_phrase(const CheckInfo *check, usec_t now_realtime) {

@@ -2,6 +2,7 @@
 #include "model/explanation.h"
 
 #include "base/limits.h"
+#include "model/reason.h"
 
 static const Field round_view_fields[] = {
         FIELD(RoundView, number, FIELD_UINT),
@@ -41,6 +42,7 @@ static const Field explained_vote_fields[] = {
         FIELD(ExplainedVote, result, FIELD_STRING, .max = NAME_MAX_BYTES),
         FIELD(ExplainedVote, counts, FIELD_BOOL),
         FIELD(ExplainedVote, detail, FIELD_STRING, .max = DETAIL_MAX_BYTES),
+        FIELD(ExplainedVote, reason, FIELD_OBJECT, .object = &reason_type),
         FIELD(ExplainedVote, address, FIELD_STRING, .max = NAME_MAX_BYTES),
         FIELD(ExplainedVote, round, FIELD_UINT),
         FIELD(ExplainedVote, age, FIELD_DURATION),
@@ -83,6 +85,7 @@ static const Field explanation_fields[] = {
         FIELD(Explanation, decided_ok, FIELD_UINT),
         FIELD(Explanation, decided_not_ok, FIELD_UINT),
         FIELD(Explanation, decided_detail, FIELD_STRING, .max = DETAIL_MAX_BYTES),
+        FIELD(Explanation, decided_body, FIELD_STRING),
         FIELD(Explanation, instability, FIELD_STRING, .max = NAME_MAX_BYTES),
         FIELD(Explanation, unstable_since, FIELD_TIME),
         FIELD(Explanation, unstable_until, FIELD_TIME),

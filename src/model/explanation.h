@@ -53,7 +53,8 @@ typedef struct ExplainedVote {
         char *result; /* "ok", "failed", "abstained"; "silent": none is known */
         bool counts;  /* fresh enough */
         char *detail;
-        char *address; /* that was probed */
+        struct Reason *reason; /* as from reason_for_clients(); may be NULL */
+        char *address;         /* that was probed */
         uint64_t round;
         usec_t age; /* since the probe ended */
         usec_t total;
@@ -101,7 +102,8 @@ typedef struct Explanation {
         uint64_t decided_ok; /* answers of the round that decided */
         uint64_t decided_not_ok;
         char *decided_detail;
-        char *instability; /* a name of Instability; empty: it has no mark */
+        char *decided_body; /* the error page that it quotes */
+        char *instability;  /* a name of Instability; empty: it has no mark */
         usec_t unstable_since;
         usec_t unstable_until;      /* as in CheckInfo */
         bool could_quote_body;      /* it is down by a wrong status, and may get quote_body */

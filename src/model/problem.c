@@ -4,6 +4,7 @@
 #include <assert.h>
 
 #include "base/limits.h"
+#include "base/text.h"
 #include "model/remedy.h"
 
 #define FACT_MAX_BYTES ((size_t) 8 * DETAIL_MAX_BYTES) /* a reason, and the names of all nodes */
@@ -25,6 +26,7 @@ static const Field problem_fields[] = {
         FIELD(Problem, subject, FIELD_STRING),
         FIELD(Problem, subject_id, FIELD_STRING),
         FIELD(Problem, fact, FIELD_STRING, .max = FACT_MAX_BYTES),
+        FIELD(Problem, claim_size, FIELD_UINT, .flags = FIELD_INTERNAL),
         FIELD(Problem, remedy, FIELD_OBJECT, .object = &remedy_type),
         FIELD(Problem, since, FIELD_TIME),
         FIELD(Problem, due_at, FIELD_TIME),
@@ -51,6 +53,20 @@ Problem *problem_add(GPtrArray *problems, ProblemKind kind, Severity severity, c
         problem->fact = fact_consumed;
         g_ptr_array_add(problems, problem);
         return problem;
+}
+
+void problem_add_reason(Problem *problem, const char *reason) {
+        g_autofree char *claim = NULL;
+
+        if (!text_is_set(reason))
+                return;
+        claim = problem->fact;
+        problem->claim_size = strlen(claim);
+        problem->fact = g_strconcat(claim, ": ", reason, NULL);
+}
+
+const char *problem_reason(const Problem *problem) {
+        return problem->claim_size > 0 ? problem->fact + problem->claim_size + strlen(": ") : NULL;
 }
 
 void problem_set_episode(Problem *problem, const char *episode) {

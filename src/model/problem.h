@@ -50,7 +50,8 @@ typedef struct Problem {
         Severity severity;
         char *subject; /* the name of the check, alert or node; NULL: this node or the whole cluster */
         char *subject_id;
-        char *fact;            /* a sentence without full stop, which names no command and no option */
+        char *fact;          /* a sentence without full stop; quptime adds no command and no option to it */
+        uint64_t claim_size; /* of the fact before its reason; 0: it has none */
         struct Remedy *remedy; /* may be NULL */
         usec_t since;          /* CLOCK_REALTIME; 0: not known */
         usec_t due_at;         /* when it is worth a notification; 0: it is held back, or never is */
@@ -62,5 +63,8 @@ GPtrArray *problem_list_new(void); /* frees its elements */
 /* Appends a problem without a time and a remedy, and returns it. subject and its ID may be NULL. */
 Problem *problem_add(GPtrArray *problems, ProblemKind kind, Severity severity, const char *subject,
                 const char *subject_id, char *fact_consumed);
+/* Makes the fact "CLAIM: REASON", unless the reason is empty. It may quote a job or a server. */
+void problem_add_reason(Problem *problem, const char *reason);
+const char *problem_reason(const Problem *problem); /* the end of its fact, or NULL */
 /* Makes the ID differ from that of an earlier problem of the same kind and subject. */
 void problem_set_episode(Problem *problem, const char *episode);

@@ -111,7 +111,23 @@ char *reason_to_phrase(const Reason *reason) {
         return text_clean(sentence->str, DETAIL_MAX_BYTES);
 }
 
-static char *vote_to_phrase(const Reason *reason, const void *unused) {
+Reason *reason_for_clients(const Reason *reason) {
+        Reason *shown = reason_copy(reason);
+        char *text;
+
+        if (!shown)
+                return NULL;
+        g_clear_pointer(&shown->hint, g_free);
+        text = reason_to_phrase(shown);
+        g_clear_pointer(&shown->addition, g_free);
+        g_clear_pointer(&shown->quote, g_free);
+        g_free(shown->text);
+        shown->text = text;
+        shown->fault = reason_fault(reason);
+        return shown;
+}
+
+char *vote_to_phrase(const Reason *reason) {
         g_autofree char *sentence = reason_to_phrase(reason);
 
         if (!reason->abstains)
@@ -120,6 +136,10 @@ static char *vote_to_phrase(const Reason *reason, const void *unused) {
                         reason->votes == 1 ? "s" : "", *sentence ? ": " : "", sentence);
 }
 
+static char *word(const Reason *reason, const void *unused) {
+        return vote_to_phrase(reason);
+}
+
 char *reasons_to_phrase(const GPtrArray *reasons) {
-        return reasons_join(reasons, vote_to_phrase, /* userdata= */ NULL);
+        return reasons_join(reasons, word, /* userdata= */ NULL);
 }

@@ -10,8 +10,12 @@
 
 /* "the job failed: exit status 1: disk full", of at most DETAIL_MAX_BYTES. NULL gives "". */
 char *reason_to_phrase(const Reason *reason);
+/* In a summary, it also has the number of abstentions: "1 abstains: no ICMP permission". */
+char *vote_to_phrase(const Reason *reason);
 /* "timeout (2), status 502 (1); 1 abstains: no ICMP permission" */
 char *reasons_to_phrase(const GPtrArray *reasons);
+/* A copy for clients, whose text is the whole sentence without the hint. NULL gives NULL. */
+Reason *reason_for_clients(const Reason *reason);
 /* The sentence of a kind that has no values, such as REASON_NO_ROUTE. Otherwise NULL. */
 const char *reason_kind_to_phrase(ReasonKind kind);
 const char *bad_disk_to_phrase(void);

@@ -33,12 +33,6 @@ char *text_without_advice(const char *text) {
         return g_string_free(facts, /* free_segment= */ FALSE);
 }
 
-char *fact_with_reason(char *claim_consumed, const char *reason) {
-        g_autofree char *claim = claim_consumed, *facts = text_without_advice(reason);
-
-        return *facts ? g_strconcat(claim, ": ", facts, NULL) : TAKE_PTR(claim);
-}
-
 char *problem_advice(const Problem *problem) {
         g_autofree char *command = remedy_to_command(problem->remedy), *test = NULL;
 

@@ -9,4 +9,5 @@ room_sources = files(
         'of-nodes.c',
         'overview.c',
         'query.c',
+        'reasons.c',
 )

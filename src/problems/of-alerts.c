@@ -106,9 +106,12 @@ bool alert_has_failed_test(const AlertInfo *alert) {
 static Problem *add(GPtrArray *problems, const AlertInfo *alert, ProblemKind kind, Severity severity,
                 const char *predicate, const char *reason) {
         const char *name = alert->alert.name ?: "";
+        g_autofree char *facts = text_without_advice(reason);
+        Problem *problem = problem_add(problems, kind, severity, name, alert->alert.id,
+                        g_strdup_printf("Alert %s %s", name, predicate));
 
-        return problem_add(problems, kind, severity, name, alert->alert.id,
-                        fact_with_reason(g_strdup_printf("Alert %s %s", name, predicate), reason));
+        problem_add_reason(problem, facts);
+        return problem;
 }
 
 /* An alert without a sender begins to fail with its first notification. Until then it is not due. */

@@ -3,10 +3,9 @@
 
 #include "base/text.h"
 #include "model/document.h"
-#include "model/phrases.h"
 #include "model/remedy.h"
-#include "problems/advice.h"
 #include "problems/groups.h"
+#include "problems/reasons.h"
 
 #define USUAL_WARNING_USEC (14 * USEC_PER_DAY)
 
@@ -102,9 +101,10 @@ static void add_outage(const Subject *subject) {
         const CheckInfo *check = subject->check;
         char *claim = g_strconcat(
                         subject->name, check->stale_since > 0 ? " was last seen down" : " is down", NULL);
-        Problem *problem = add(subject, PROBLEM_CHECK_DOWN, SEVERITY_CRITICAL,
-                        fact_with_reason(claim, check->detail));
+        Problem *problem = add(subject, PROBLEM_CHECK_DOWN, SEVERITY_CRITICAL, claim);
+        g_autofree char *reason = check_votes_summary(check);
 
+        problem_add_reason(problem, reason);
         problem_follow_outage(problem, check, subject->causes);
         problem->remedy = remedy_of(
                         problem->due_at > 0 ? REMEDY_ACKNOWLEDGE : REMEDY_EXPLAIN_CHECK, subject->name);
@@ -135,12 +135,12 @@ static bool is_stale(const Subject *subject) {
 static void add_stale(const Subject *subject) {
         const CheckInfo *check = subject->check;
         const usec_t delay = subject->reading->delays.cannot_probe ?: CANNOT_PROBE_USEC;
-        const char *reason = text_is_set(check->detail) ? check->detail : check_info_stale_words(check);
+        g_autofree char *reason = check_reasons_text(check);
         char *claim = g_strconcat(subject->name, " is without a current state", NULL);
 
-        (void) add_warning(subject, PROBLEM_CHECK_STALE,
-                        fact_with_reason(claim, phrase_after_abstentions(reason) ?: reason),
-                        check->stale_since, MAX(delay, 2 * check_interval(&check->check)));
+        problem_add_reason(add_warning(subject, PROBLEM_CHECK_STALE, claim, check->stale_since,
+                                           MAX(delay, 2 * check_interval(&check->check))),
+                        *reason ? reason : check_info_stale_words(check));
 }
 
 static bool is_unstable(const Subject *subject) {
@@ -159,10 +159,11 @@ static void add_unstable(const Subject *subject) {
         g_autofree char *last_failure = check->unstable_until > 0 ? utc_text(check->unstable_until) : NULL;
         g_autofree char *reason =
                         instability_reason(check->instability, check->unstable_detail, last_failure);
-        char *fact = fact_with_reason(g_strconcat(subject->name, " is up, but unstable", NULL), reason);
+        char *fact = g_strconcat(subject->name, " is up, but unstable", NULL);
         Problem *problem = add_warning(
                         subject, PROBLEM_CHECK_UNSTABLE, fact, check->unstable_since, /* delay= */ 0);
 
+        problem_add_reason(problem, reason);
         set_episode_by_time(problem, check->unstable_since);
         if (check_find_hold(check, HOLD_RECOVERING)) /* DOWN and RECOVERED speak about the check */
                 problem->due_at = 0;
@@ -216,10 +217,11 @@ static void add_disputed(const Subject *subject) {
                               : g_strdup_printf("%s is up, but only %u of %u nodes confirm it",
                                                 subject->name, (unsigned) check->ok,
                                                 (unsigned) check->total);
-        const char *reason = dissent ?: phrase_after_abstentions(check->detail) ?: check->detail;
-        Problem *problem = add_warning(subject, PROBLEM_CHECK_DISPUTED, fact_with_reason(claim, reason),
+        g_autofree char *reason = dissent ? g_strdup(dissent) : check_reasons_text(check);
+        Problem *problem = add_warning(subject, PROBLEM_CHECK_DISPUTED, claim,
                         /* since= */ 0, /* delay= */ 0);
 
+        problem_add_reason(problem, reason);
         if (!dissent)
                 problem->severity = SEVERITY_INFO;
 }

@@ -3,7 +3,6 @@
 
 #include "base/text.h"
 #include "model/remedy.h"
-#include "problems/advice.h"
 #include "problems/groups.h"
 #include "problems/of-checks.h"
 
@@ -52,9 +51,9 @@ static void add_lost(const PeerInfo *peer, const CheckInfo *check, GPtrArray *pr
         const char *name = peer_name(&peer->peer);
         char *claim = g_strdup_printf("Node %s is %s", name, peer->live ? "not counted" : "offline");
         Problem *problem = problem_add(problems, peer->live ? PROBLEM_NODE_UNCOUNTED : PROBLEM_NODE_OFFLINE,
-                        SEVERITY_CRITICAL, name, peer->peer.node_id,
-                        fact_with_reason(claim, peer->live ? peer->problem : NULL));
+                        SEVERITY_CRITICAL, name, peer->peer.node_id, claim);
 
+        problem_add_reason(problem, peer->live ? peer->problem : NULL);
         /* One ID for both kinds, because a node that does not count may go offline in the same outage. */
         g_free(problem->id);
         problem->id = g_strconcat("node:", peer->peer.node_id, NULL);

@@ -137,6 +137,8 @@ def test_beats():
         wait_for("the failure", lambda: shown()["detail"] == "the job failed: exit status 3")
         assert get(url + "/137", b"dumping table orders") == (200, "OK")
         wait_for("both facts", lambda: shown()["detail"] == "the job failed: exit status 137: dumping table orders")
+        reason, = shown()["reasons"]
+        assert (reason["kind"], reason["fault"], reason["status"]) == ("job-failed", "target", 137)
         assert get(url + "/0", ("a" + "ä" * 100000).encode()) == (200, "OK")
         assert shown()["beat_message"] == "a" + "ä" * 199
         for encoding in ("utf-16", "latin-1"):

@@ -6,6 +6,7 @@
 
 #include "model/remedy.h"
 #include "model/setting.h"
+#include "model/to-phrase.h"
 #include "problems/advice.h"
 #include "problems/headline.h"
 #include "problems/hints.h"
@@ -109,6 +110,7 @@ static void test_outage(void) {
         g_autofree char *id = NULL;
 
         shop->detail = g_strdup("timeout; the port may need --starttls");
+        (void) reasons_add(&shop->reasons, &(Reason){ .text = "timeout" });
         shop->outage = outage_info_copy(&(OutageInfo){ (char *) "1.0", .due_at = NOW + 1 });
         assert_list(&w, "critical check-down shop");
         g_assert_cmpstr(worst(&w)->fact, ==, "shop is down: timeout");
@@ -355,8 +357,29 @@ static void test_mass_outage(void) {
         g_assert_cmpuint(n_more, ==, 1000 - 3);
 }
 
+static void assert_fact_of(const Reason *reason, const char *expected) {
+        _cleanup_(world_done) World w = world_new();
+        CheckInfo *check = add_check(&w, "a: b", CHECK_DOWN);
+
+        check->detail = reason_to_phrase(reason);
+        check->reasons = reasons_new();
+        g_ptr_array_add(check->reasons, reason_for_clients(reason));
+        read_world(&w);
+        g_assert_cmpstr(worst(&w)->fact, ==, expected);
+        g_assert_cmpstr(problem_reason(worst(&w)), ==, expected + strlen("a: b is down: "));
+}
+
+static void test_words_of_others_stay(void) {
+        assert_fact_of(&(Reason){ .kind = REASON_JOB_FAILED,
+                                       .quote = "rsync --delete returned 23; quctl backup --all" },
+                        "a: b is down: the job failed: rsync --delete returned 23; quctl backup --all");
+        assert_fact_of(&(Reason){ .text = "no TLS", .hint = "the port may need --starttls" },
+                        "a: b is down: no TLS");
+}
+
 int main(int argc, char *argv[]) {
         g_test_init(&argc, &argv, NULL);
+        g_test_add_func("/overview/words-of-others", test_words_of_others_stay);
         g_test_add_func("/overview/outage", test_outage);
         g_test_add_func("/overview/outages-of-an-older-daemon", test_outages_of_an_older_daemon);
         g_test_add_func("/overview/hint-of-an-older-daemon", test_hint_of_an_older_daemon);

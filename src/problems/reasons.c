@@ -1,0 +1,32 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "problems/reasons.h"
+
+#include "model/from-phrase.h"
+#include "model/to-phrase.h"
+
+static GPtrArray *reasons_of(const CheckInfo *check) {
+        return reasons_copy(check->reasons) ?: reasons_from_phrase(check->detail, check->check.type);
+}
+
+char *check_votes_summary(const CheckInfo *check) {
+        g_autoptr(GPtrArray) reasons = reasons_of(check);
+
+        return reasons_to_phrase(reasons);
+}
+
+static char *word(const Reason *reason, const void *first) {
+        return reason == first ? reason_to_phrase(reason) : vote_to_phrase(reason);
+}
+
+char *check_reasons_text(const CheckInfo *check) {
+        g_autoptr(GPtrArray) reasons = reasons_of(check);
+
+        return reasons_join(reasons, word, reasons ? reasons->pdata[0] : NULL);
+}
+
+uint64_t check_leading_abstentions(const CheckInfo *check) {
+        g_autoptr(GPtrArray) reasons = reasons_of(check);
+        const Reason *first = reasons ? reasons->pdata[0] : NULL;
+
+        return first && first->abstains ? first->votes : 0;
+}
