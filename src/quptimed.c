@@ -29,7 +29,7 @@
 #include "manager/manager.h"
 #include "manager/rebuild.h"
 #include "membership/recovery.h"
-#include "model/phrases.h"
+#include "model/to-phrase.h"
 #include "node/identity-files.h"
 #include "probes/converters.h"
 #include "store/file.h"
@@ -247,11 +247,10 @@ static bool is_permanent(int r) {
 
 static int refuse(const char *text, int r) {
         const char *why = text ?: g_strerror(-r);
+        g_autofree char *status = refused_start_to_phrase(why); /* a second line would be another variable */
 
         journal_event(EVENT_START_REFUSED, NULL, "%s", why);
-        /* A second line would be parsed as another variable. */
-        (void) sd_notifyf(0, "ERRNO=%d\nSTATUS=" PHRASE_START_REFUSED "%.*s", -r, (int) strcspn(why, "\n"),
-                        why);
+        (void) sd_notifyf(0, "ERRNO=%d\nSTATUS=%s", -r, status);
         return is_permanent(r) ? EXIT_CONFIG : EXIT_FAILURE;
 }
 

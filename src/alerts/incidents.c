@@ -13,8 +13,8 @@
 #include "base/text.h"
 #include "cluster/voters.h"
 #include "model/beat.h"
-#include "model/phrases.h"
 #include "model/reason.h"
+#include "model/to-phrase.h"
 
 Check *check_for_message(const Check *check) {
         static const char *const shown[] = { "id", "name", "type", "interval", "timeout", "expect_status",
@@ -121,7 +121,7 @@ static Incident *open_incident(const Value *value, IncidentKind kind, const Chec
         /* An earlier incident with that number may still wait for its last message. */
         do {
                 g_free(incident->id);
-                incident->id = make_id(check->id, phrase_of_incident(kind), number++);
+                incident->id = make_id(check->id, incident_kind_to_phrase(kind), number++);
         } while (value_find(value, RECORD_INCIDENT, incident->id));
         incident->kind = kind;
         incident->since = transition_began(transition);

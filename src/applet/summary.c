@@ -6,7 +6,7 @@
 #include "base/list.h"
 #include "base/text.h"
 #include "display/words.h"
-#include "problems/advice.h"
+#include "model/from-phrase.h"
 #include "problems/of-alerts.h"
 
 char *checks_are(unsigned n, const char *what) {

@@ -11,7 +11,7 @@
 #include "base/usec.h"
 #include "client/connection.h"
 #include "client/internal.h"
-#include "model/phrases.h"
+#include "model/from-phrase.h"
 
 #define SYSTEMD "org.freedesktop.systemd1"
 #define SERVICE "quptime_2eservice"
@@ -53,14 +53,14 @@ static char *find_failure(sd_bus *bus) {
         g_autofree char *detail = unit_text(bus, SERVICE, "Unit", "SubState");
         g_autofree char *status = unit_text(bus, SERVICE, "Service", "StatusText");
         g_autofree char *result = NULL;
-        bool again = g_strcmp0(detail, "auto-restart") == 0, refused;
+        bool again = g_strcmp0(detail, "auto-restart") == 0;
+        const char *refused = refused_start_from_phrase(status);
 
-        refused = status && g_str_has_prefix(status, PHRASE_START_REFUSED);
         /* a daemon that ran and crashed is started again within a second */
         if (g_strcmp0(state, "failed") != 0 && !(again && (refused || !status || !*status)))
                 return NULL;
         if (refused)
-                return g_strdup(status + strlen(PHRASE_START_REFUSED));
+                return g_strdup(refused);
         result = unit_text(bus, SERVICE, "Service", "Result");
         return g_strdup_printf(
                         "systemd reports \"%s\". See \"systemctl status quptime\".", result ?: "failed");

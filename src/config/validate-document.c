@@ -11,7 +11,7 @@
 #include "config/node-entries.h"
 #include "config/validate.h"
 #include "model/document-list.h"
-#include "model/phrases.h"
+#include "model/to-phrase.h"
 
 static int refuse(Diagnostic **reterr, const char *list, unsigned index, const char *field,
                 char *text_consumed) {
@@ -60,8 +60,7 @@ static int check_names(
                                                         "name",
                                                         name));
                 if (!g_hash_table_insert(names, (void *) name, object))
-                        return refuse(reterr, list->name, i, "name",
-                                        g_strdup_printf("\"%s\" is already in use" PHRASE_NAME_TAKEN, name));
+                        return refuse(reterr, list->name, i, "name", name_taken_to_phrase(name));
         }
         return 0;
 }

@@ -8,7 +8,7 @@
 #include "display/chart.h"
 #include "display/history-text.h"
 #include "display/words.h"
-#include "problems/advice.h"
+#include "model/from-phrase.h"
 #include "problems/of-alerts.h"
 #include "problems/of-checks.h"
 #include "problems/of-nodes.h"

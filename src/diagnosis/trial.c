@@ -9,7 +9,7 @@
 #include "base/limits.h"
 #include "base/secret.h"
 #include "base/text.h"
-#include "model/phrases.h"
+#include "model/from-phrase.h"
 #include "node/poll.h"
 #include "wire/codec.h"
 
@@ -49,7 +49,7 @@ static void add_vote(Inquiry *inquiry, const char *node_id, const ExplainedVote 
 static const char *silence_reason(const PollAnswer *answer) {
         if (!answer->answered)
                 return "the node does not respond";
-        if (g_strcmp0(answer->error, PHRASE_NO_SUCH_METHOD) == 0)
+        if (phrase_says_no_such_method(answer->error))
                 return "the node runs an older version, which cannot try checks";
         return answer->error ?: "the answer of the node is invalid";
 }

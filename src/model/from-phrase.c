@@ -171,3 +171,64 @@ Reason *reason_from_answer(const char *answer, bool is_mail) {
 
         return found ? reason_copy(found) : reason_new();
 }
+
+/* ---- IDs, errors and hints ---- */
+
+IncidentKind incident_kind_from_phrase(const char *incident_id) {
+        const char *number = strrchr(incident_id, '-') ?: incident_id;
+        g_autofree char *stem = g_strndup(incident_id, (size_t) (number - incident_id));
+
+        for (IncidentKind kind = INCIDENT_OUTAGE + 1; incident_kind_to_phrase(kind); kind++)
+                if (g_str_has_suffix(stem, incident_kind_to_phrase(kind)))
+                        return kind;
+        return INCIDENT_OUTAGE;
+}
+
+bool phrase_says_no_quorum(const char *error) {
+        return error && after(error, PHRASE_NO_QUORUM);
+}
+
+bool phrase_says_no_such_method(const char *error) {
+        return g_strcmp0(error, PHRASE_NO_SUCH_METHOD) == 0;
+}
+
+char *name_taken_from_phrase(const char *error) {
+        const char *advice = error ? strstr(error, PHRASE_NAME_TAKEN) : NULL;
+
+        return advice ? g_strndup(error, (size_t) (advice - error)) : NULL;
+}
+
+const char *refused_start_from_phrase(const char *status) {
+        return status ? after(status, PHRASE_START_REFUSED) : NULL;
+}
+
+static bool names_command(const char *clause) {
+        return strstr(clause, "quctl ") || strstr(clause, "\"systemctl ") || strstr(clause, "\"man ");
+}
+
+static bool names_option(const char *clause) {
+        const char *dashes = strstr(clause, " --");
+
+        return dashes && g_ascii_islower(dashes[strlen(" --")]);
+}
+
+/* Semicolons separate the facts and the advice. The first clause is always a fact, so an option in it only
+ * loses its dashes. */
+char *text_without_advice(const char *text) {
+        g_auto(GStrv) clauses = g_strsplit(text ?: "", "; ", -1);
+        GString *facts = g_string_new(NULL);
+
+        for (char **clause = clauses; *clause; clause++) {
+                char *reference = strstr(*clause, PHRASE_SEE "\"");
+
+                if (reference)
+                        *reference = '\0';
+                if (names_command(*clause) || strstr(*clause, "quctl(1)") ||
+                                (clause > clauses && names_option(*clause)))
+                        continue;
+                g_string_append_printf(facts, "%s%s", facts->len > 0 ? "; " : "", *clause);
+                if (names_option(*clause))
+                        (void) g_string_replace(facts, " --", " ", /* limit= */ 0);
+        }
+        return g_string_free(facts, /* free_segment= */ FALSE);
+}

@@ -6,7 +6,7 @@
  *
  * A new fact never passes this door: it gets a field. */
 
-#include "model/check.h"
+#include "model/incident.h"
 #include "model/reason.h"
 
 /* ---- reasons ---- */
@@ -25,3 +25,16 @@ GPtrArray *reasons_of_detail(const GPtrArray *reasons, const char *detail, Check
 
 /* The kind, fault, status and field of a failed attempt. model/answer-reason.h completes them. */
 Reason *reason_from_answer(const char *answer, bool is_mail);
+
+/* ---- IDs, errors and hints ---- */
+
+IncidentKind incident_kind_from_phrase(const char *incident_id);
+/* These accept NULL. */
+bool phrase_says_no_quorum(const char *error);
+bool phrase_says_no_such_method(const char *error);
+char *name_taken_from_phrase(const char *error);           /* '"web" is already in use', or NULL */
+const char *refused_start_from_phrase(const char *status); /* why the daemon has refused, or NULL */
+
+/* The hint of a node, for readers without a shell: "an edit was rejected; run quctl doctor" loses its second
+ * clause. It is never for the words of a job or a server. Accepts NULL. The caller frees the result. */
+char *text_without_advice(const char *text);

@@ -2,7 +2,7 @@
 #include "model/incident.h"
 
 #include "base/limits.h"
-#include "model/phrases.h"
+#include "model/from-phrase.h"
 #include "model/reason.h"
 
 static const char *const kind_names[] = { "outage", "certificate", "alert", "unprobed", "unstable" };
@@ -134,7 +134,7 @@ IncidentKind incident_kind_of_item(const NoticeItem *item) {
         case NOTICE_STABLE:
                 return INCIDENT_UNSTABLE;
         case NOTICE_CLOSED:
-                return phrase_incident_kind(item->incident ?: "");
+                return incident_kind_from_phrase(item->incident ?: "");
         default:
                 return INCIDENT_OUTAGE;
         }

@@ -2,9 +2,7 @@
 #pragma once
 
 /* Facts that released nodes store or send only within a text. These phrases are therefore formats, and never
- * change. Writers and readers take them from here. A new fact gets a field instead. */
-
-#include "model/incident.h"
+ * change. Only to-phrase.c and from-phrase.c use them. A new fact gets a field instead. */
 
 /* in the reason of a check */
 #define PHRASE_HTTP_STATUS "status "       /* the server has answered */
@@ -57,12 +55,5 @@
 /* in the hint of a node, between a fact and a command */
 #define PHRASE_SEE ": see "
 
-/* "3 abstain: REASON" gives REASON, and any other text NULL. */
-const char *phrase_after_abstentions(const char *detail);
 /* "again, after maintenance" gives "after maintenance". NULL gives "". */
 const char *phrase_after_again(const char *note);
-bool phrase_names_command(const char *clause);
-
-/* The ID of an incident is its subject, this phrase, a hyphen and a number. */
-const char *phrase_of_incident(IncidentKind kind);
-IncidentKind phrase_incident_kind(const char *incident_id);

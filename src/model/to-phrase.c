@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "model/to-phrase.h"
 
+#include <string.h>
+
 #include "base/limits.h"
 #include "base/text.h"
 #include "model/phrases.h"
@@ -142,4 +144,30 @@ static char *word(const Reason *reason, const void *unused) {
 
 char *reasons_to_phrase(const GPtrArray *reasons) {
         return reasons_join(reasons, word, /* userdata= */ NULL);
+}
+
+/* ---- IDs and errors ---- */
+
+const char *incident_kind_to_phrase(IncidentKind kind) {
+        static const char *const phrases[] = {
+                [INCIDENT_OUTAGE] = "",
+                [INCIDENT_CERTIFICATE] = "-certificate",
+                [INCIDENT_ALERT] = "-failing",
+                [INCIDENT_UNPROBED] = "-unprobed",
+                [INCIDENT_UNSTABLE] = "-unstable",
+        };
+
+        return (size_t) kind < G_N_ELEMENTS(phrases) ? phrases[kind] : NULL;
+}
+
+const char *no_such_method_to_phrase(void) {
+        return PHRASE_NO_SUCH_METHOD;
+}
+
+char *name_taken_to_phrase(const char *name) {
+        return g_strdup_printf("\"%s\" is already in use" PHRASE_NAME_TAKEN, name);
+}
+
+char *refused_start_to_phrase(const char *why) {
+        return g_strdup_printf(PHRASE_START_REFUSED "%.*s", (int) strcspn(why, "\n"), why);
 }

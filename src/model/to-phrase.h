@@ -4,6 +4,7 @@
 /* Makes the released texts from values: `detail`, `note`, and a few errors. Scripts and older nodes read
  * them, so they never change. The caller frees all results that are not const. */
 
+#include "model/incident.h"
 #include "model/reason.h"
 
 /* ---- reasons ---- */
@@ -22,3 +23,11 @@ const char *bad_disk_to_phrase(void);
 char *http_status_to_phrase(unsigned status, const char *words); /* "status 503 Service Unavailable" */
 char *redirect_to_phrase(const char *origin);                    /* of a probe that has passed there */
 char *exit_status_to_phrase(int64_t status);                     /* "exit status 137" */
+
+/* ---- IDs and errors ---- */
+
+/* The ID of an incident is its subject, this phrase, a hyphen and a number. */
+const char *incident_kind_to_phrase(IncidentKind kind);
+const char *no_such_method_to_phrase(void);
+char *name_taken_to_phrase(const char *name);
+char *refused_start_to_phrase(const char *why); /* the status of the service, in one line */

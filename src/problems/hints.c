@@ -5,11 +5,10 @@
 #include <string.h>
 
 #include "base/names.h"
-#include "model/phrases.h"
+#include "model/from-phrase.h"
 #include "model/remedy.h"
-#include "problems/advice.h"
 
-#define SEE_DOCTOR PHRASE_SEE "\"quctl doctor\""
+#define SEE_DOCTOR ": see \"quctl doctor\""
 
 static const struct {
         const char *text;

@@ -5,9 +5,9 @@
 
 #include "base/text.h"
 #include "model/credential.h"
+#include "model/from-phrase.h"
 #include "model/remedy.h"
 #include "model/setting.h"
-#include "problems/advice.h"
 
 /* ---- remedies ---- */
 

@@ -6,7 +6,7 @@
 #include <string.h>
 
 #include "base/limits.h"
-#include "model/phrases.h"
+#include "model/from-phrase.h"
 
 static const Field envelope_fields[] = {
         FIELD(Envelope, method, FIELD_STRING, .max = NAME_MAX_BYTES),
@@ -21,7 +21,7 @@ const ObjectType envelope_type = OBJECT_TYPE(Envelope, "message", envelope_field
 bool envelope_lacks_quorum(const Envelope *envelope) {
         if (envelope->code && *envelope->code)
                 return g_str_equal(envelope->code, ERROR_CODE_NO_QUORUM);
-        return envelope->error && g_str_has_prefix(envelope->error, PHRASE_NO_QUORUM);
+        return phrase_says_no_quorum(envelope->error);
 }
 
 void frame_reader_init(FrameReader *reader, size_t limit) {

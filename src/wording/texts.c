@@ -7,6 +7,7 @@
 #include "base/short-list.h"
 #include "base/text.h"
 #include "config/unstable-fit.h"
+#include "model/from-phrase.h"
 #include "model/incident.h"
 #include "model/phrases.h"
 #include "template/template.h"
@@ -570,7 +571,7 @@ static MessageContext *write_several(Writer *writer, const GPtrArray *items, con
 /* The event that began what the item ends. If it ends nothing, its own event. */
 static NoticeEvent beginning_of(const NoticeItem *item) {
         const IncidentKind closed = item->event == NOTICE_CLOSED && item->incident
-                                                    ? phrase_incident_kind(item->incident)
+                                                    ? incident_kind_from_phrase(item->incident)
                                                     : INCIDENT_OUTAGE;
 
         if (item->wording > 0 && (item->event == NOTICE_PROBED_AGAIN || closed == INCIDENT_UNPROBED))

@@ -17,7 +17,7 @@
 #include "ctl/transfer.h"
 #include "ctl/verbs.h"
 #include "model/document-list.h"
-#include "model/phrases.h"
+#include "model/from-phrase.h"
 #include "wire/codec.h"
 
 #define WARNINGS_SHOWN 10U /* of one kind */
@@ -239,16 +239,16 @@ static void show_plan(const Context *context, const Backup *backup, const GPtrAr
 
 /* The positions are those in the configuration, which is only one line of the file. */
 static ExitStatus fail_restore(ExitStatus status, const Draft *draft, const ClientError *error) {
-        const char *advice = strstr(error->problem ?: "", PHRASE_NAME_TAKEN);
+        g_autofree char *taken = name_taken_from_phrase(error->problem);
 
         if (error->line == 0)
                 return draft_fail(status, draft, error);
-        if (advice)
+        if (taken)
                 return fail(status,
-                                "Cannot restore %s: the name %.*s. Rename or remove that entry of this "
+                                "Cannot restore %s: the name %s. Rename or remove that entry of this "
                                 "cluster, and try again. If it was created again, you can instead use "
                                 "--missing.",
-                                draft->label, (int) (advice - error->problem), error->problem);
+                                draft->label, taken);
         return fail(status, "Cannot restore %s: %s%s%s", draft->label, error->field ?: "",
                         error->field ? ": " : "", error->problem);
 }

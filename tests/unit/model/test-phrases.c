@@ -2,24 +2,28 @@
 
 /* The texts are those of 1.0.0. */
 
+#include "model/from-phrase.h"
 #include "model/phrases.h"
 
+static void assert_facts(const char *hint, const char *expected) {
+        g_autofree char *facts = text_without_advice(hint);
+
+        g_assert_cmpstr(facts, ==, expected);
+}
+
 static void test_released_texts(void) {
-        g_assert_cmpstr(phrase_after_abstentions("1 abstains: no route"), ==, "no route");
-        g_assert_cmpstr(phrase_after_abstentions("12 abstain: TLS: too old"), ==, "TLS: too old");
-        g_assert_null(phrase_after_abstentions("timeout; 1 abstains: no route"));
         g_assert_cmpstr(phrase_after_again("again, after maintenance"), ==, "after maintenance");
         g_assert_cmpstr(phrase_after_again("again"), ==, "");
-        g_assert_cmpint(phrase_incident_kind("web-certificate-3"), ==, INCIDENT_CERTIFICATE);
-        g_assert_cmpint(phrase_incident_kind("ops-failing-1"), ==, INCIDENT_ALERT);
-        g_assert_cmpint(phrase_incident_kind("web-unprobed-12"), ==, INCIDENT_UNPROBED);
-        g_assert_true(phrase_names_command("to reuse the host, run \"quctl node reset\""));
+        g_assert_cmpint(incident_kind_from_phrase("web-certificate-3"), ==, INCIDENT_CERTIFICATE);
+        g_assert_cmpint(incident_kind_from_phrase("ops-failing-1"), ==, INCIDENT_ALERT);
+        g_assert_cmpint(incident_kind_from_phrase("web-unprobed-12"), ==, INCIDENT_UNPROBED);
+        assert_facts("removed; to reuse the host, run \"quctl node reset\"", "removed");
 }
 
 static void test_names_are_no_phrases(void) {
-        g_assert_cmpint(phrase_incident_kind("our-certificate-shop-3"), ==, INCIDENT_OUTAGE);
-        g_assert_cmpint(phrase_incident_kind("web"), ==, INCIDENT_OUTAGE);
-        g_assert_false(phrase_names_command("alert ops: the credential pagerctl is missing on alpha"));
+        g_assert_cmpint(incident_kind_from_phrase("our-certificate-shop-3"), ==, INCIDENT_OUTAGE);
+        g_assert_cmpint(incident_kind_from_phrase("web"), ==, INCIDENT_OUTAGE);
+        assert_facts("the credential pagerctl is missing", "the credential pagerctl is missing");
 }
 
 int main(int argc, char **argv) {
