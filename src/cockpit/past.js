@@ -26,8 +26,8 @@ export function cached(key, read) {
     return entry.answer;
 }
 
-/** @param {Check[]} checks a new state makes a new key */
-const keyOf = checks => checks.map(check => check.id + check.state).join();
+/** @param {Check[]} checks a new state or mark makes a new key */
+const keyOf = checks => checks.map(check => check.id + check.state + check.group).join();
 
 /**
  * @param {Check[]} checks

@@ -210,6 +210,24 @@ def test_a_note_reaches_only_the_pages_of_its_check():
     page.sees("The last note says: Only for one")
 
 
+def test_the_past_shows_an_unstable_check():
+    page = visit("checks")
+    target = harness.HttpTarget(bed.WORLD, 8085, world.hosts.world).start()
+    quctl("check", "add", "http", "flaky", target.url, "--interval", "1s")
+    world.hosts.all_see("flaky", "up", [world.node], 90)
+    target.is_flaky = True
+    wait_for("UNSTABLE is sent", lambda: world.smtp.subjects("UNSTABLE"), 180)
+
+    page.go("checks/flaky")
+    page.sees("no outage, unstable for", ".figures")
+    page.until("return /Told\\s+ops/.test(document.querySelector('.overview').innerText)")
+    page.until("return document.querySelector('.probes .d').title.includes('502')")
+    page.until("return /unstable \\d/.test(document.querySelector('.card > .bars:has(.a)').ariaLabel)")
+    page.sees("Alerts: ops", ".item")
+    page.sees("502", ".item")
+    quctl("check", "remove", "flaky")
+
+
 def test_the_url_of_a_beat_is_shown_once():
     page = visit("checks")
     page.click("Add check")

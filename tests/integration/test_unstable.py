@@ -40,9 +40,9 @@ class FlakyTarget(http.server.ThreadingHTTPServer):
 
 
 @contextlib.contextmanager
-def watched_shop():
+def watched_shop(calm="0"):
     """Three nodes, and the target of their check "shop", which is up."""
-    with Cluster(3, timing="confirm-delay=200ms") as cluster:
+    with Cluster(3, timing=f"confirm-delay=200ms,calm={calm}") as cluster:
         for node in cluster.nodes:
             node.set_credentials(shop=f"token-of-{node.name}")
         cluster.up()
@@ -128,12 +128,12 @@ def test_every_output_shows_the_mark():
 
 
 def test_the_period_ends_with_the_failures():
-    with watched_shop() as (cluster, target):
+    with watched_shop(calm="80s") as (cluster, target):
         follower = cluster.nodes[1]
         target.flaky = {node.name for node in cluster.nodes}
         wait_for_member(cluster, "instability", "failing")
         target.flaky = set()
-        wait_for_member(cluster, "instability", "settling")
+        wait_for_member(cluster, "instability", "settling")  # for the second half of the calm time
 
         for verb in (["status"], ["status", "--summary"], ["why", "shop"]):
             text = follower.quctl(*verb).stdout
