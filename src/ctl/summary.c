@@ -44,7 +44,9 @@ static char *detail_of(const CheckInfo *check, usec_t now) {
 
 static void add_check(Table *table, const CheckInfo *check, usec_t now) {
         const usec_t since = check_word_since(check);
-        g_autofree char *age = text_age(usec_sub(now, since)), *detail = detail_of(check, now);
+        g_autofree char *age = check_is_unstable(check) ? unstable_length(since, check->unstable_until, now)
+                                                        : text_age(usec_sub(now, since));
+        g_autofree char *detail = detail_of(check, now);
         g_autofree char *holds = check_holds_phrase(check, now);
         g_autofree char *tags = check->check.tags ? g_strjoinv(", ", check->check.tags) : NULL;
 

@@ -5,6 +5,7 @@
 #include "base/text.h"
 #include "display/cells.h"
 #include "display/why.h"
+#include "display/words.h"
 
 /* Why the vote is not for "up", or NULL. */
 static const char *objection_of(const ExplainedVote *vote, const char *result) {
@@ -55,7 +56,7 @@ char *why_unstable(const Explanation *e, usec_t now_realtime) {
 
         if (!text_is_set(e->instability))
                 return NULL;
-        length = text_age(usec_sub(e->unstable_until ?: now_realtime, e->unstable_since));
+        length = unstable_length(e->unstable_since, e->unstable_until, now_realtime);
         if (e->stale || !e->quorum)
                 reason = g_strdup("too few votes to know whether probes still fail");
         else

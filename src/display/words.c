@@ -37,8 +37,15 @@ char *state_phrase(CheckState last_state, const char *stale, usec_t age) {
         return g_strdup("waiting for the first result");
 }
 
+/* Each end is cut to its second, as in the history. */
+char *unstable_length(usec_t since, usec_t until, usec_t now_realtime) {
+        const uint64_t first = since / USEC_PER_SEC, last = (until ?: now_realtime) / USEC_PER_SEC;
+
+        return text_age(usec_sub(last, first) * USEC_PER_SEC);
+}
+
 char *unstable_phrase(usec_t since, usec_t until, usec_t now_realtime) {
-        g_autofree char *span = text_age(usec_sub(until ?: now_realtime, since));
+        g_autofree char *span = unstable_length(since, until, now_realtime);
 
         return g_strconcat(until > 0 ? "up, was unstable" : UNSTABLE_WORDS, " for ", span, NULL);
 }

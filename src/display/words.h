@@ -15,6 +15,7 @@ char *check_phrase(const CheckInfo *check, usec_t now_realtime);
 char *state_phrase(CheckState last_state, const char *stale, usec_t age);
 /* Likewise, if check_is_unstable(). With an `until`, the time no longer grows: "up, was unstable for 6m". */
 char *unstable_phrase(usec_t since, usec_t until, usec_t now_realtime);
+char *unstable_length(usec_t since, usec_t until, usec_t now_realtime); /* only the "6m" */
 /* What fails, or else what is worth knowing. May be empty. */
 char *check_reason(const CheckInfo *check, usec_t now_realtime);
 /* "acknowledged by ann until 07:10, behind gateway", or "" */

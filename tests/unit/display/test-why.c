@@ -102,7 +102,7 @@ static void test_time_unstable_stops_with_the_failures(void) {
                 .state = (char *) "up",
                 .quorum = true,
                 .instability = (char *) "failing",
-                .unstable_since = ten };
+                .unstable_since = ten + USEC_PER_SEC / 2 };
         g_autofree char *failing = why_cause(&e, now), *settling = NULL;
 
         e.instability = (char *) "settling";
