@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
-# Runs the parts of .ci/run side by side: for each pull request, push to main and release.
+# Runs the tests of .ci/run in parts, side by side: for each pull request, push to main and release.
 # See docs/development/hacking.md.
 name: test
 on:

@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 """The tools that run tests and make releases: names, progress, skips, packages and tags."""
 
+import json
 import os
 import pathlib
 import runpy
@@ -74,6 +75,24 @@ def test_progress_shows_the_log_only_after_a_failure():
         done = subprocess.run([TOP / "tools/progress", "Step", "sh", "-c", f"echo the cause; exit {status}"],
                               capture_output=True, text=True)
         assert (done.returncode, done.stdout.count("\n"), done.stderr) == (status, 1, log), done
+
+
+def test_tally_counts_failed_steps_and_names_the_slowest_tests():
+    def tally(*more):
+        done = subprocess.run([TOP / "tools/tally", "--steps", steps, *more, log], capture_output=True, text=True)
+        return done.returncode, done.stdout.splitlines()
+
+    with tempfile.TemporaryDirectory() as folder:
+        steps, log = pathlib.Path(folder, "steps.txt"), pathlib.Path(folder, "testlog.json")
+        log.write_text("\n".join(json.dumps({"name": f"t{n}", "result": "OK", "duration": n}) for n in range(12)))
+        steps.write_text("300 0 gcc: build\n")
+        status, lines = tally()
+        assert (status, lines[-1]) == (0, "12 passed, 0 failed, 0 skipped"), lines
+        assert [line.split()[-1] for line in lines[-11:-1]] == [f"t{n}" for n in range(11, 1, -1)], lines
+
+        steps.write_text("300 1 gcc: build\n")
+        status, lines = tally("--steps", f"{folder}/missing.txt")
+        assert (status, lines[0], lines[-1]) == (1, "FAILED  gcc: build", "12 passed, 2 failed, 0 skipped"), lines
 
 
 def test_setup_accepts_a_package_that_provides_another():
