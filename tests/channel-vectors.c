@@ -65,8 +65,6 @@ static JsonNode *run_request(const Alert *alert, JsonNode *notification) {
 
         if (sample_notice_from_json(json, strlen(json), -1, &notice, &error) < 0)
                 return failure(error, NULL);
-        FOREACH (NoticeItem, item, notice->items) /* README.md says why */
-                item->wording = NOTICE_WORDING_OLDER;
         message = message_make(alert_kind(alert), notice, NULL, alert->subject_template,
                         alert->body_template, &flags, NULL);
         g_free(message->short_id); /* the daemon's is a hash */
@@ -157,8 +155,8 @@ static bool passes(char *line) {
                 return true;
         expected = json_to_string(json_object_get_member(vector, "expect"), FALSE);
         got = json_to_string(made, FALSE);
-        printf("FAIL %s\n  expected %.2000s\n  got      %.2000s\n",
-                        json_object_get_string_member(vector, "id"), expected, got);
+        printf("FAIL %s\n  expected %s\n  got      %s\n", json_object_get_string_member(vector, "id"),
+                        expected, got);
         return false;
 }
 

@@ -360,8 +360,6 @@ size_t gather(Holds *holds, const Alert *alert, GArray *due, uint64_t term, Draf
                 item = take(holds, alert, &g_array_index(due, Due, n), notice, draft);
                 if (!item)
                         continue;
-                if (holds->needs_older_texts)
-                        item->wording = NOTICE_WORDING_OLDER;
                 update_votes(holds, &g_array_index(due, Due, n), item);
                 if (!item->transition->node_name)
                         item->transition->node_name =

@@ -50,7 +50,6 @@ typedef struct Holds {
         bool is_disputed;            /* likewise */
         bool omits_reasons;          /* see notifier_set_omits_reasons() */
         bool has_older_nodes;        /* see opening_apply() */
-        bool needs_older_texts;      /* see notifier_set_older_texts() */
         bool may_mark;               /* see notifier_set_may_mark() */
         const GPtrArray *open_notes; /* see notifier_set_open_notes(); may be NULL */
         /* When the answers given so far can change without a commit: */

@@ -70,7 +70,6 @@ struct Notifier {
         bool is_committing;
         bool had_conflict;
         bool has_older_nodes;
-        bool needs_older_texts;
         bool may_mark;
         bool omits_reasons;
         unsigned first_alert; /* the first one for which the last change had no room */
@@ -718,7 +717,6 @@ Delta *notifier_plan(Notifier *notifier, const Value *value, uint64_t term, usec
         if (notifier->doubts_clock)
                 holds_doubt_clock(holds, notifier->behind, notifier->ahead);
         holds->has_older_nodes = notifier->has_older_nodes;
-        holds->needs_older_texts = notifier->needs_older_texts;
         holds->may_mark = notifier->may_mark;
         holds->omits_reasons = notifier->omits_reasons;
         return plan(notifier, holds, term, now_usec);
@@ -754,10 +752,6 @@ void notifier_set_skipped(Notifier *notifier, Skipped skipped) {
 void notifier_set_offline(Notifier *notifier, usec_t from, usec_t to) {
         notifier->offline = (Absence){ from, to };
         notifier->hash = (RecordDigest){}; /* the last pass is outdated */
-}
-
-void notifier_set_older_texts(Notifier *notifier, bool needs_older_texts) {
-        notifier->needs_older_texts = needs_older_texts;
 }
 
 void notifier_set_lacks_uplink(Notifier *notifier, bool lacks_uplink) {

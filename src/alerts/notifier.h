@@ -37,8 +37,6 @@ void notifier_set_lacks_uplink(Notifier *notifier, bool lacks_uplink); /* before
 /* Whether a node lacks the corrected presets. It counts for the incidents that alerts learn of from now
  * on. */
 void notifier_set_older_nodes(Notifier *notifier, bool has_older_nodes);
-/* Whether a node knows only NOTICE_WORDING_OLDER. It may have to repeat a message with the same bytes. */
-void notifier_set_older_texts(Notifier *notifier, bool needs_older_texts);
 /* Whether all nodes know the mark "unstable". Otherwise no check gets a new one. */
 void notifier_set_may_mark(Notifier *notifier, bool may_mark);
 /* While a node is older, records get a sentence without its reasons. */

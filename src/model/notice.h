@@ -84,9 +84,9 @@ typedef struct Unwatched {
 } Unwatched;
 DECLARE_OBJECT(Unwatched, unwatched);
 
-/* NoticeItem.wording. An item that an older release made has a lower number, and keeps its texts. */
+/* NoticeItem.wording. Only released nodes read it: with a lower number, they would send their older
+ * texts. */
 #define NOTICE_WORDING 4
-#define NOTICE_WORDING_OLDER 3 /* the last that nodes below LEVEL_SIXTH_RELEASE know */
 
 /* How an incident was first described to an alert: wording/opening.h. */
 typedef struct Opening {
@@ -126,10 +126,6 @@ typedef struct NoticeItem {
         char *extra;
 } NoticeItem;
 DECLARE_OBJECT(NoticeItem, notice_item);
-
-static inline bool notice_item_has_older_texts(const NoticeItem *item) {
-        return item->wording <= NOTICE_WORDING_OLDER;
-}
 
 typedef enum DeliveryState {
         DELIVERY_OWED,

@@ -46,12 +46,12 @@ char *footer_time_text(const NoticeItem *item, const GPtrArray *zones) {
         case NOTICE_UNSTABLE:
                 return time_after("since", item->since, zones);
         case NOTICE_CANNOT_PROBE:
-                if (wording_is_about_unknown_run(item) && !notice_item_has_older_texts(item))
+                if (wording_is_about_unknown_run(item))
                         return NULL; /* its reason has the times */
                 return time_after("since", item->since, zones);
         case NOTICE_EXPIRING:
         case NOTICE_RENEWED: /* a second time would be taken for the end */
-                return notice_item_has_older_texts(item) ? time_after("at", transition->when, zones) : NULL;
+                return NULL;
         default:
                 return time_after("at", transition->when, zones);
         }
@@ -113,7 +113,7 @@ static const char *advice_for_monitoring(const NoticeItem *item) {
 }
 
 char *footer_advice_text(const NoticeItem *item, const char *name) {
-        if (item->is_test || notice_item_has_older_texts(item))
+        if (item->is_test)
                 return NULL;
 
         if (item->transition->check->type == CHECK_UNIT &&
@@ -147,7 +147,7 @@ char *footer_advice_text(const NoticeItem *item, const char *name) {
 }
 
 const char *footer_common_advice(const NoticeItem *item) {
-        if (item->is_test || notice_item_has_older_texts(item))
+        if (item->is_test)
                 return NULL;
         if (item->event == NOTICE_EXPIRING)
                 return "renew or replace each one that is listed as EXPIRING";

@@ -6,7 +6,6 @@ room_sources = files(
         'message-zone.c',
         'message.c',
         'note.c',
-        'older-texts.c',
         'opening.c',
         'preset-cache.c',
         'preset-variables.c',

@@ -92,15 +92,8 @@ static GArray *members_of(Layers layers) {
         return members;
 }
 
-/* A key that 1.1.0 lacked must not change the bytes of a message that was made for that release. */
-static const Tree *newer_key(const Builder *builder, const char *key) {
-        return notice_item_has_older_texts(notice_first(builder->message->notice))
-                               ? NULL
-                               : tree_get(builder->tree, key);
-}
-
 static Markdown markdown_of(const Builder *builder) {
-        const Tree *markdown = newer_key(builder, "markdown");
+        const Tree *markdown = tree_get(builder->tree, "markdown");
 
         if (!markdown)
                 return MARKDOWN_NONE;
@@ -109,9 +102,9 @@ static Markdown markdown_of(const Builder *builder) {
 
 /* The members of a mapping in the body. The outermost one also gets those of "no_previews". */
 static GArray *body_members(const Builder *builder, Layers layers, bool is_outermost) {
-        g_autoptr(GArray) more =
-                        is_outermost ? members_of((Layers){ .common = newer_key(builder, "no_previews") })
-                                     : NULL;
+        g_autoptr(GArray) more = is_outermost ? members_of((Layers){ .common = tree_get(builder->tree,
+                                                                                     "no_previews") })
+                                              : NULL;
         GArray *members = members_of(layers);
 
         return more ? g_array_append_vals(members, more->data, more->len) : members;
@@ -179,8 +172,8 @@ static char *shorten_keeping_count(const Builder *builder, const char *text, siz
         _cleanup_(secret_freep) char *shown = shorten(builder, text, max), *shorter = NULL;
         const bool cuts_lines = strstr(text, texts->text.bytes) && !strstr(shown, texts->text.bytes);
 
-        if (notice->items->len == 1 || notice_item_has_older_texts(notice_first(notice)) || !cuts_lines ||
-                        strstr(shown, texts->title.bytes) || max <= strlen(count))
+        if (notice->items->len == 1 || !cuts_lines || strstr(shown, texts->title.bytes) ||
+                        max <= strlen(count))
                 return TAKE_PTR(shown);
         shorter = shorten(builder, text, max - strlen(count));
         return g_strconcat(shorter, count, NULL);
@@ -477,7 +470,7 @@ int http_request_new_cached(GHashTable *cache, const Alert *alert, const char *r
         request->headers = g_ptr_array_new_with_free_func(secret_free_item);
         request->secrets = g_ptr_array_new_with_free_func(secret_free_item);
         r = preset_cache_get(cache, alert, /* is_corrected= */ true, &request->preset, reterr);
-        /* A correction must not change the bytes of an older message, or the identity of its incident. */
+        /* A correction must not change the identity of an incident that an older node has opened. */
         if (r >= 0 && !notice_first(sent.notice)->is_corrected)
                 r = preset_cache_get(cache, alert, /* is_corrected= */ false, &uncorrected, reterr);
         if (r < 0)

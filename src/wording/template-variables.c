@@ -174,8 +174,7 @@ MessageContext *message_context_new(const Message *message, const NoticeItem *it
                 .downtime = message_context_keep(context, downtime_text(item)),
                 .host = keep_line(context, item->host, NAME_MAX_BYTES),
                 .link = keep_link(context, message->notice, item),
-                .voters = (int64_t) (item->wording > 0 ? transition->total
-                                                       : transition->ok + transition->not_ok),
+                .voters = (int64_t) transition->total,
                 .count = message->notice->items->len,
         };
         context->context.snapshot = (TemplateSnapshot){

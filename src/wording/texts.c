@@ -7,7 +7,6 @@
 #include "base/short-list.h"
 #include "base/text.h"
 #include "config/unstable-fit.h"
-#include "model/from-phrase.h"
 #include "model/incident.h"
 #include "model/phrases.h"
 #include "template/template.h"
@@ -33,7 +32,6 @@ typedef struct Writer {
         const TextOptions *options;
         GHashTable *defaults; /* the address of a default text -> Template, parsed on first use */
         bool subject_failed, body_failed;
-        bool is_mail; /* TextOptions.is_mail, unless the message keeps older texts */
 } Writer;
 
 static void writer_done(Writer *writer) {
@@ -95,7 +93,7 @@ static bool has_footer(const Writer *writer, const NoticeItem *item) {
         const bool is_bad_news = (wordings[item->event].event_class <= CLASS_EXPIRING && !item->is_test) ||
                                  wording_is_worse_than_its_verb(item);
 
-        return writer->is_mail || (is_bad_news && !notice_item_has_older_texts(item));
+        return writer->options->is_mail || is_bad_news;
 }
 
 static bool shares_its_event(const Writer *writer, const NoticeItem *item) {
@@ -116,14 +114,14 @@ static void add_footer(const Writer *writer, MessageContext *context, const Noti
         if (!has_footer(writer, item))
                 return;
         footer = g_string_new(NULL);
-        time = is_single || !writer->is_mail ? footer_time_text(item, writer->zones) : NULL;
+        time = is_single || !writer->options->is_mail ? footer_time_text(item, writer->zones) : NULL;
         advice = common_advice ? NULL : footer_advice_text(item, name);
         add_part(footer, "\n", time && !is_single ? g_strjoin(": ", name, time, NULL) : TAKE_PTR(time));
         add_part(footer, "\n",
                         advice && !is_single ? g_strjoin(": ", name, advice, NULL) : TAKE_PTR(advice));
         add_part(footer, "\n", g_strdup(common_advice));
         add_part(footer, "\n", footer_command_text(item, name));
-        add_lines(context, writer->is_mail ? "\n\n" : "\n",
+        add_lines(context, writer->options->is_mail ? "\n\n" : "\n",
                         quote(writer, g_string_free(footer, /* free_segment= */ FALSE)));
 }
 
@@ -151,8 +149,7 @@ static char *witness_text(const NoticeItem *item, MessageContext *context) {
         const Transition *transition = item->transition;
         const char *seen = is_unconfirmed(item) ? "last seen down by " : "seen by ";
 
-        if (item->event != NOTICE_DOWN || notice_item_has_older_texts(item) ||
-                        transition->check->type == CHECK_BEAT)
+        if (item->event != NOTICE_DOWN || transition->check->type == CHECK_BEAT)
                 return NULL;
         if (transition->total > 1)
                 return g_strdup_printf("%s%" G_GUINT64_FORMAT " of %" G_GUINT64_FORMAT
@@ -204,14 +201,11 @@ static char *outlook_text(const Writer *writer, const NoticeItem *item) {
 /* Default texts show three variables differently than templates do. */
 static TemplateContext plain_variables(
                 const Writer *writer, const NoticeItem *item, MessageContext *context) {
-        const bool is_older = notice_item_has_older_texts(item);
         TemplateContext v = *message_context_get(context);
         g_autofree char *reason = NULL;
 
-        if (is_older ? writer->zones != NULL : item->until > 0)
+        if (item->until > 0)
                 v.until = message_context_keep(context, moment_text(item->until, writer->zones));
-        if (is_older)
-                return v;
         reason = reason_in_plain_words(item);
         v.snapshot.detail = message_context_keep_detail(context, reason);
         v.note = message_context_keep(context, note_in_plain_words(item, v.note.bytes));
@@ -259,7 +253,7 @@ static MessageContext *describe(Writer *writer, const NoticeItem *item) {
         TemplateContext *v = message_context_get(context);
         g_autofree char *title = NULL;
 
-        if (item->event == NOTICE_TEST && writer->is_mail)
+        if (item->event == NOTICE_TEST && writer->options->is_mail)
                 title = g_strdup_printf("TEST quptime alert %s", v->alert.bytes);
         else if (item->event == NOTICE_TEST)
                 title = g_strdup_printf("TEST %s", v->check->name.bytes);
@@ -377,20 +371,13 @@ static EventClass class_of(const NoticeItem *item) {
         return wordings[item->event].event_class;
 }
 
-static bool is_same_group(const NoticeItem *a, const NoticeItem *b) {
-        if (a->wording > 0)
-                return a->event == b->event;
-        return class_of(a) == class_of(b) &&
-               notice_event_is_about_probing(a->event) == notice_event_is_about_probing(b->event);
-}
-
 /* The most urgent first. Within a class, outages come before the other events. */
 static int compare_items(gconstpointer p, gconstpointer q) {
         const NoticeItem *a = *(NoticeItem *const *) p, *b = *(NoticeItem *const *) q;
 
         if (class_of(a) != class_of(b))
                 return (int) class_of(a) - (int) class_of(b);
-        return a->wording > 0 && b->wording > 0 ? (int) a->event - (int) b->event : 0;
+        return (int) a->event - (int) b->event;
 }
 
 static void add_names(GString *title, const GPtrArray *items, unsigned from, unsigned end) {
@@ -412,11 +399,11 @@ static char *gather_titles(Writer *writer, const GPtrArray *items, bool with_tem
                                 with_template ? own_text(writer, item, context, /* is_subject= */ true)
                                               : NULL;
 
-                while (end < items->len && is_same_group(items->pdata[end], item))
+                while (end < items->len && ((const NoticeItem *) items->pdata[end])->event == item->event)
                         end++;
                 quote_variable(writer, context, &message_context_get(context)->title);
                 g_string_append(separate(title, ", "), own ?: message_context_get(context)->title.bytes);
-                if (writer->is_mail && item->wording > 2 && !own && end - i <= NAMED_IN_SUBJECT_MAX)
+                if (writer->options->is_mail && !own && end - i <= NAMED_IN_SUBJECT_MAX)
                         add_names(title, items, i + 1, end);
                 else
                         short_list_end(title, end - i - 1);
@@ -438,18 +425,18 @@ static char *shorten_summary(const NoticeItem *item, const char *summary, size_t
 /* "DOWN disk: 2 % free (on alpha, down since 2026-05-12 18:23:05 UTC)" */
 static char *default_line(const Writer *writer, const NoticeItem *item, MessageContext *context) {
         const TemplateContext variables = plain_variables(writer, item, context), *v = &variables;
-        const char *doubt = notice_item_has_older_texts(item) ? PHRASE_UNCONFIRMED : NOTE_UNCONFIRMED;
+        const char *doubt = NOTE_UNCONFIRMED;
         g_autofree char *summary = shorten_summary(item, v->summary.bytes,
                         writer->options->names_all ? LINE_UNITS : GATHERED_LINE_UNITS);
         g_autoptr(GString) remarks = g_string_new(NULL);
 
         add_part(remarks, ", ", v->host.n > 0 ? g_strconcat("on ", v->host.bytes, NULL) : NULL);
-        add_part(remarks, ", ", writer->is_mail ? footer_time_text(item, writer->zones) : NULL);
-        if (writer->is_mail && item->event == NOTICE_DOWN)
+        add_part(remarks, ", ", writer->options->is_mail ? footer_time_text(item, writer->zones) : NULL);
+        if (writer->options->is_mail && item->event == NOTICE_DOWN)
                 add_part(remarks, ", ", shorten_line(lateness_remark(item, v->note.bytes, writer->zones)));
         if (is_unconfirmed(item) && !strstr(remarks->str, doubt))
                 add_part(remarks, ", ", g_strdup(doubt));
-        add_part(remarks, ", ", writer->is_mail ? calm_text(item) : NULL);
+        add_part(remarks, ", ", writer->options->is_mail ? calm_text(item) : NULL);
         add_part(remarks, ", ", sequel_text(item, v));
         add_part(remarks, ", ", unwatched_text(item, writer->zones));
         if (v->note.n > 0 && (item->event == NOTICE_RECOVERED || item->event == NOTICE_UNSTABLE))
@@ -568,23 +555,6 @@ static MessageContext *write_several(Writer *writer, const GPtrArray *items, con
         return context;
 }
 
-/* The event that began what the item ends. If it ends nothing, its own event. */
-static NoticeEvent beginning_of(const NoticeItem *item) {
-        const IncidentKind closed = item->event == NOTICE_CLOSED && item->incident
-                                                    ? incident_kind_from_phrase(item->incident)
-                                                    : INCIDENT_OUTAGE;
-
-        if (item->wording > 0 && (item->event == NOTICE_PROBED_AGAIN || closed == INCIDENT_UNPROBED))
-                return NOTICE_CANNOT_PROBE;
-        if (item->wording > 0 && (item->event == NOTICE_RENEWED || closed == INCIDENT_CERTIFICATE))
-                return NOTICE_EXPIRING;
-        if (item->wording > 0 && (item->event == NOTICE_ALERT_WORKING || closed == INCIDENT_ALERT))
-                return NOTICE_ALERT_FAILING;
-        if (item->event == NOTICE_STABLE || closed == INCIDENT_UNSTABLE)
-                return NOTICE_UNSTABLE;
-        return item->event == NOTICE_RECOVERED || item->event == NOTICE_CLOSED ? NOTICE_DOWN : item->event;
-}
-
 /* A message can end one incident of a check and begin the next of that kind. Maps each such end to the new
  * beginning, and back. */
 static GHashTable *find_new_incidents(const GPtrArray *items) {
@@ -592,14 +562,14 @@ static GHashTable *find_new_incidents(const GPtrArray *items) {
         GHashTable *pairs = g_hash_table_new(NULL, NULL);
 
         FOREACH (NoticeItem, item, items) {
-                const NoticeEvent beginning = beginning_of(item);
-                g_autofree char *key =
-                                g_strdup_printf("%d %s", beginning, item->transition->check->name ?: "");
+                g_autofree char *key = g_strdup_printf(
+                                "%d %s", incident_kind_of_item(item), item->transition->check->name ?: "");
                 NoticeItem *end = g_hash_table_lookup(ends, key);
 
-                if (item->event != beginning)
+                if (class_of(item) == CLASS_RECOVERED)
                         (void) g_hash_table_insert(ends, TAKE_PTR(key), item);
-                else if (end && g_strcmp0(end->incident, item->incident) != 0) {
+                else if (end && notice_event_begins(item->event) &&
+                                g_strcmp0(end->incident, item->incident) != 0) {
                         (void) g_hash_table_remove(ends, key);
                         (void) g_hash_table_insert(pairs, item, end);
                         (void) g_hash_table_insert(pairs, end, item);
@@ -622,7 +592,6 @@ MessageContext *texts_render(const Message *message, const TextOptions *options)
 
         assert(items && items->len > 0);
 
-        writer.is_mail = options->is_mail && notice_first(message->notice)->wording > 0;
         FOREACH (NoticeItem, item, items)
                 if (notice_event_begins(item->event) || !g_hash_table_contains(pairs, item))
                         g_ptr_array_add(sorted, item);

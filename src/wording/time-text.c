@@ -93,7 +93,7 @@ static usec_t time_until_event(const NoticeItem *item, usec_t from) {
 }
 
 bool outage_was_found_late(const NoticeItem *item) {
-        if (item->wording > 0 && onset_is_late(item->onset, item->transition->check->type == CHECK_NODE))
+        if (onset_is_late(item->onset, item->transition->check->type == CHECK_NODE))
                 return true;
         if (!item->unwatched)
                 return false;
@@ -107,28 +107,26 @@ static usec_t time_unobserved(const NoticeItem *item) {
         return unwatched ? MIN(unwatched->total, usec_sub(unwatched->to, item->since)) : 0;
 }
 
-static bool is_lower_bound(const NoticeItem *item, usec_t downtime) {
+static bool is_lower_bound(const NoticeItem *item) {
         const bool was_left_down =
                         item->event == NOTICE_CLOSED && item->transition->not_ok > item->transition->ok;
 
         if (item->down > 0 && (item->unwatched || was_left_down))
                 return true;
-        if (time_unobserved(item) == 0)
-                return outage_was_found_late(item);
-        return item->wording > 1 || item->unwatched->total > downtime;
+        return time_unobserved(item) > 0 || outage_was_found_late(item);
 }
 
 /* For an item without an account. Like the history, it counts only observed time. A gap that is longer than
  * the time down was counted as up. */
 static usec_t observed_part(const NoticeItem *item, usec_t downtime) {
-        if (item->wording <= 1 || item->is_uncounted || time_unobserved(item) > downtime)
+        if (item->is_uncounted || time_unobserved(item) > downtime)
                 return downtime;
         return downtime - time_unobserved(item);
 }
 
 char *downtime_text(const NoticeItem *item) {
         usec_t downtime = usec_sub(time_until_event(item, item->since), item->time_up);
-        const char *more = is_lower_bound(item, downtime) ? " or more" : "";
+        const char *more = is_lower_bound(item) ? " or more" : "";
         g_autofree char *span = item->down > 0 ? full_span_text(item->down)
                                                : span_text(observed_part(item, downtime));
 
@@ -137,14 +135,6 @@ char *downtime_text(const NoticeItem *item) {
         if (item->outages > 1)
                 return g_strdup_printf("%s%s in %" G_GUINT64_FORMAT " outages", span, more, item->outages);
         return g_strconcat(span, more, NULL);
-}
-
-static char *count_text(const NoticeItem *item) {
-        if (item->is_uncounted)
-                return g_strdup("several times");
-        if (item->outages <= 3)
-                return g_strdup(item->outages == 2 ? "second time" : "third time");
-        return g_strdup_printf("%" G_GUINT64_FORMAT " times", item->outages);
 }
 
 /* A note that names only the alert's delay is not shown. */
@@ -161,24 +151,6 @@ static char *with_note(char *text, const char *note, bool in_parentheses) {
         return g_strconcat(start, in_parentheses ? " (" : ", ", note, in_parentheses ? ")" : "", NULL);
 }
 
-/* For an item without an account. */
-static char *older_lateness_text(const NoticeItem *item, const char *note, const GPtrArray *zones) {
-        g_autofree char *span = span_text(time_until_event(item, item->changed ?: item->since));
-        g_autofree char *count = NULL, *since = NULL;
-
-        if (item->outages <= 1 && !item->is_uncounted)
-                return is_late(item, note) ? with_note(g_strconcat("down for ", span, NULL), note,
-                                                             /* in_parentheses= */ false)
-                                           : NULL;
-
-        count = count_text(item);
-        since = clock_text(item->since, zones, is_on_other_day(item, item->since, zones));
-        note = phrase_after_again(note);
-        if (!*note)
-                return g_strdup_printf("down again, %s since %s", count, since);
-        return g_strdup_printf("down again for %s, %s since %s, %s", span, count, since, note);
-}
-
 static char *outages_text(const NoticeItem *item) {
         if (item->is_uncounted)
                 return g_strdup("several outages");
@@ -189,14 +161,10 @@ static char *outages_text(const NoticeItem *item) {
 
 static char *describe_lateness(
                 const NoticeItem *item, const char *note, const GPtrArray *zones, bool in_parentheses) {
-        const usec_t down = item->changed > 0 ? time_until_event(item, item->changed) : item->down;
-        g_autofree char *span = NULL, *outages = NULL, *since = NULL;
+        const bool has_total = item->changed == 0 && item->down > 0;
+        const usec_t down = has_total ? item->down : time_until_event(item, item->changed ?: item->since);
+        g_autofree char *span = plain_span_text(down - down % USEC_PER_SEC), *outages = NULL, *since = NULL;
 
-        if (item->down == 0)
-                return older_lateness_text(item, note, zones);
-
-        span = notice_item_has_older_texts(item) ? full_span_text(down)
-                                                 : plain_span_text(down - down % USEC_PER_SEC);
         if (item->outages <= 1 && !item->is_uncounted)
                 return is_late(item, note) ? with_note(g_strconcat("down for ", span, NULL), note,
                                                              in_parentheses)
@@ -212,8 +180,7 @@ static char *describe_lateness(
 }
 
 char *lateness_text(const NoticeItem *item, const char *note, const GPtrArray *zones) {
-        return describe_lateness(
-                        item, note, zones, /* in_parentheses= */ !notice_item_has_older_texts(item));
+        return describe_lateness(item, note, zones, /* in_parentheses= */ true);
 }
 
 char *lateness_remark(const NoticeItem *item, const char *note, const GPtrArray *zones) {
@@ -222,7 +189,6 @@ char *lateness_remark(const NoticeItem *item, const char *note, const GPtrArray 
 
 char *unwatched_text(const NoticeItem *item, const GPtrArray *zones) {
         const Unwatched *unwatched = item->unwatched;
-        const char *word = item->wording > 1 ? "observed" : "watched";
         g_autofree char *from = NULL, *to = NULL, *total = NULL;
         bool with_date;
 
@@ -239,7 +205,7 @@ char *unwatched_text(const NoticeItem *item, const GPtrArray *zones) {
                 from = clock_text(unwatched->from, zones, with_date);
         to = clock_text(unwatched->to, zones, with_date);
         if (unwatched->total >= usec_sub(unwatched->to, unwatched->from))
-                return g_strdup_printf("not %s from %s to %s", word, from, to);
+                return g_strdup_printf("not observed from %s to %s", from, to);
         total = span_text(unwatched->total);
-        return g_strdup_printf("not %s for %s between %s and %s", word, total, from, to);
+        return g_strdup_printf("not observed for %s between %s and %s", total, from, to);
 }

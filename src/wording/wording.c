@@ -6,7 +6,6 @@
 
 #include "base/text.h"
 #include "model/phrases.h"
-#include "wording/older-texts.h"
 #include "wording/reason.h"
 
 DEFINE_STRTAB(event_class, EventClass, "down", "reminder", "expiring", "acknowledged", "recovered", "up",
@@ -83,7 +82,7 @@ static bool says_down(const NoticeItem *item) {
 }
 
 bool wording_is_worse_than_its_verb(const NoticeItem *item) {
-        if (notice_item_has_older_texts(item) || item->is_test)
+        if (item->is_test)
                 return false;
         return item->event == NOTICE_EXPIRING ? wording_has_ended(item)
                                               : item->event == NOTICE_PROBED_AGAIN && says_down(item);
@@ -131,8 +130,7 @@ static const char *variant_text(const NoticeItem *item) {
 }
 
 const char *wording_text(const NoticeItem *item) {
-        return (notice_item_has_older_texts(item) ? older_text(item) : variant_text(item))
-                               ?: wordings[item->event].text;
+        return variant_text(item) ?: wordings[item->event].text;
 }
 
 int notice_event_from_verb(const char *verb) {

@@ -340,12 +340,13 @@ static void test_the_only_witness(void) {
         cluster_end();
 }
 
-/* The older node may have to repeat the message. */
-static void test_older_texts_beside_an_older_node(void) {
+/* That node words the item itself if it has to send it. */
+static void test_texts_beside_an_older_node(void) {
         begin(3);
         host_pose_as(2, LEVEL_FIFTH_RELEASE);
         play_targets(/* fail= */ true, MINUTE);
-        assert_matches(mail_with("DOWN web")->body, "\nweb:80\n[23] of 3 nodes agree\n");
+        assert_matches(mail_with("DOWN web")->body, "\nweb:80\nseen by [23] of 3 nodes that monitor it\n");
+        g_assert_cmpuint(notice_first(mail_with("DOWN web")->notice)->wording, ==, 4);
         cluster_end();
 }
 
@@ -426,6 +427,6 @@ int main(int argc, char **argv) {
         g_test_add_func("/mails/skipped/released-words", test_a_released_node_skips_in_words);
         g_test_add_func("/mails/unwatched-with-an-open-note", test_unwatched_points_out_an_open_note);
         g_test_add_func("/mails/only-witness", test_the_only_witness);
-        g_test_add_func("/mails/older-texts", test_older_texts_beside_an_older_node);
+        g_test_add_func("/mails/older-node", test_texts_beside_an_older_node);
         return g_test_run();
 }

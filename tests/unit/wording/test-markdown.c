@@ -90,20 +90,11 @@ static void test_previews(void) {
         assert_request("rocketchat", notice, NULL, ",\"parseUrls\":false}");
 }
 
-static void test_older_message_keeps_its_bytes(void) {
-        _cleanup_(notice_freep) Notice *notice = outage();
-
-        ((NoticeItem *) notice->items->pdata[0])->wording = NOTICE_WORDING_OLDER;
-        assert_request("slack", notice, NULL, "DOWN _web\\nno *.gz\\n");
-        assert_request("slack", notice, NULL, "3 of 3 nodes agree\"}");
-}
-
 int main(int argc, char **argv) {
         g_test_init(&argc, &argv, NULL);
         g_test_add_func("/wording/markdown/quote", test_quote);
         g_test_add_func("/wording/markdown/default-texts", test_default_texts);
         g_test_add_func("/wording/markdown/own-template", test_own_template);
         g_test_add_func("/wording/markdown/previews", test_previews);
-        g_test_add_func("/wording/markdown/older-message", test_older_message_keeps_its_bytes);
         return g_test_run();
 }

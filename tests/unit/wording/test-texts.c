@@ -168,8 +168,6 @@ static void test_bad_news_is_not_green(void) {
         (void) notice_add_item(
                         notice, NOTICE_RECOVERED, sample_transition(CHECK_HTTP, NOTICE_RECOVERED, "n", NOW));
         assert_chat_has("🔴 RECOVERED homepage, PROBED AGAIN database\n");
-        item->wording = NOTICE_WORDING_OLDER;
-        assert_chat_has("🟢 ");
 }
 
 static void test_advice_fits_the_cause(void) {
@@ -272,22 +270,6 @@ static void test_stable_has_true_times(void) {
                         "last failed probe at " AT_NOW "\nfor details, run: quctl why database\n");
 }
 
-/* tests/data/channels/ does the same for the services. */
-static void test_older_mail_keeps_its_bytes(void) {
-        NoticeItem *item = begin(CHECK_BEAT, NOTICE_DOWN, "no beat within 25h0m0s");
-
-        item->wording = NOTICE_WORDING_OLDER;
-        item->note = g_strdup("due after 60 s");
-        item->down = USEC_PER_MINUTE;
-        assert_body(ALERT_SMTP,
-                        "no beat within 25h0m0s\n3 of 3 nodes agree\ndown for 60 s, due after 60 s\n\n"
-                        "down since " AT_NOW "\nfor details, run: quctl why backup\n");
-
-        begin(CHECK_TLS, NOTICE_EXPIRING, "")->wording = NOTICE_WORDING_OLDER;
-        assert_body(ALERT_SMTP, "certificate ends in 14 days\nmail.example.com:993\n\nat " AT_NOW "\n"
-                                "for details, run: quctl why mail\n");
-}
-
 int main(int argc, char **argv) {
         int r;
 
@@ -301,7 +283,6 @@ int main(int argc, char **argv) {
         g_test_add_func("/wording/texts/advice", test_advice_fits_the_cause);
         g_test_add_func("/wording/texts/unit", test_unit_names_its_log);
         g_test_add_func("/wording/texts/end", test_end_is_the_only_time);
-        g_test_add_func("/wording/texts/older-mail", test_older_mail_keeps_its_bytes);
         g_test_add_func("/wording/texts/template-not-bypassed", test_template_is_not_bypassed);
         g_test_add_func("/wording/texts/unstable-names-all", test_unstable_names_all_checks);
         g_test_add_func("/wording/texts/stable-times", test_stable_has_true_times);
