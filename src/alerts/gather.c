@@ -14,7 +14,7 @@
 #include "delivery/backlog.h"
 #include "delivery/notices.h"
 #include "model/from-phrase.h"
-#include "model/phrases.h"
+#include "model/item-note.h"
 #include "model/to-phrase.h"
 #include "wire/codec.h"
 #include "wording/opening.h"
@@ -221,12 +221,6 @@ static void update_quote(const Holds *holds, const Due *due, NoticeItem *item) {
         transition_explain(holds, reasons, item->transition);
 }
 
-static void add_note(NoticeItem *item, const char *text) {
-        g_autofree char *note = TAKE_PTR(item->note);
-
-        item->note = g_strconcat(note ?: "", note ? ", " : "", text, NULL);
-}
-
 /* Says why the check may be up after all, and why a window or an acknowledgement may have had no effect. */
 static void note_doubts(const Holds *holds, const Due *due, NoticeItem *item) {
         const Incident *incident = due->record->object;
@@ -235,9 +229,9 @@ static void note_doubts(const Holds *holds, const Due *due, NoticeItem *item) {
                 return;
         if (incident->phase == INCIDENT_OPEN && verdict_is_unprobed(holds->verdict, due->check->id) &&
                         !job_has_reported_failure(holds->value, due->check))
-                add_note(item, PHRASE_UNCONFIRMED);
+                item_note_add(item, NOTED_UNCONFIRMED);
         if (holds->is_disputed)
-                add_note(item, "the clocks of the nodes disagree");
+                item_note_add(item, NOTED_CLOCKS_DISAGREE);
 }
 
 /* The end of an outage points out an open note, once in a message. */
@@ -251,10 +245,11 @@ static void remind_of_note(const Holds *holds, const Notice *notice, NoticeItem 
         if (!reminder)
                 return;
         FOREACH (const NoticeItem, earlier, notice->items)
-                if (g_strcmp0(earlier->note, reminder) == 0)
+                if (item_note_has(earlier, NOTED_OPEN_NOTE) &&
+                                g_str_equal(earlier->noted->subject, reminder))
                         return;
-        g_free(item->note); /* the reminder has a command, so it needs the whole line */
-        item->note = TAKE_PTR(reminder);
+        item_note_clear(item); /* the reminder has a command, so it needs the whole line */
+        item_note_add_with(item, NOTED_OPEN_NOTE, &(ItemNote){ .subject = reminder });
 }
 
 static void describe_instability(const Holds *holds, const Check *check, NoticeItem *item) {
@@ -267,19 +262,7 @@ static void describe_instability(const Holds *holds, const Check *check, NoticeI
                 item->transition->detail = TAKE_PTR(view->unstable_detail);
         }
         if (value_n_voters(holds->value) > 1)
-                item->note = g_strconcat("confirmed by ", nodes, NULL);
-}
-
-/* RECOVERED must not sound like the end of all trouble to an alert that still waits for STABLE. */
-static void note_instability(Holds *holds, const Alert *alert, const Check *check, NoticeItem *item) {
-        g_autofree char *rest = NULL;
-
-        if (!instability_is_known(holds->value, check->id, alert))
-                return;
-        rest = TAKE_PTR(item->note);
-        add_note(item, PHRASE_STILL_UNSTABLE);
-        if (rest)
-                add_note(item, rest);
+                item_note_add_with(item, NOTED_CONFIRMED_BY, &(ItemNote){ .subject = nodes });
 }
 
 static NoticeItem *take(
@@ -300,8 +283,10 @@ static NoticeItem *take(
         remind_of_note(holds, notice, item);
         if (due->event == NOTICE_UNSTABLE)
                 describe_instability(holds, due->check, item);
-        if (due->event == NOTICE_RECOVERED && due->check)
-                note_instability(holds, alert, due->check, item);
+        /* RECOVERED must not sound like the end of all trouble to an alert that still waits for STABLE. */
+        if (due->event == NOTICE_RECOVERED && due->check &&
+                        instability_is_known(holds->value, due->check->id, alert))
+                item_note_add(item, NOTED_STILL_UNSTABLE);
         opening_apply(alert, sent, item, is_first, holds->has_older_nodes);
         return item;
 }
@@ -318,6 +303,14 @@ static size_t encoded_size(const NoticeItem *item) {
         g_autofree char *text = codec_encode_text(&notice_item_type, item);
 
         return strlen(text);
+}
+
+/* Consumes the notification. */
+static void put_notice(const Holds *holds, const Alert *alert, Notice *notice, Delta *delta) {
+        FOREACH (NoticeItem, item, notice->items)
+                if (item->noted && (holds->omits_reasons || !notice_item_fits_older_nodes(item)))
+                        item_note_drop_flags(item);
+        notices_put_new(holds->value, delta, alert, notice);
 }
 
 /* The other events wait for the alert's next message. due: sorted. */
@@ -370,10 +363,10 @@ size_t gather(Holds *holds, const Alert *alert, GArray *due, uint64_t term, Draf
                 backlog_make_room(backlog, item);
                 g_ptr_array_add(notice->items, item);
                 if (alert_is_per_incident(alert))
-                        notices_put_new(holds->value, delta, alert, TAKE_PTR(notice));
+                        put_notice(holds, alert, TAKE_PTR(notice), delta);
         }
         if (notice && notice->items->len > 0)
-                notices_put_new(holds->value, delta, alert, TAKE_PTR(notice));
+                put_notice(holds, alert, TAKE_PTR(notice), delta);
         notices_limit_failed(holds->value, delta, alert->id, /* added_id= */ NULL);
         (void) g_array_remove_range(due, 0, (unsigned) n);
         return is_single ? 2 * n : n;

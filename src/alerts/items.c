@@ -5,101 +5,93 @@
 #include "alerts/incidents.h"
 #include "alerts/rules.h"
 #include "base/text.h"
-#include "model/phrases.h"
-#include "wording/time-text.h"
+#include "model/item-note.h"
 
-static const char *why_closed(const Value *value, const Incident *incident) {
-        static const char *const texts[] = {
-                [INCIDENT_CERTIFICATE] = PHRASE_CERTIFICATE_CLOSED,
-                [INCIDENT_ALERT] = "the failing alert was changed; no delivery has shown that it works",
-                [INCIDENT_UNPROBED] =
-                                "its state was unknown when the check was changed, disabled or removed",
-                [INCIDENT_UNSTABLE] = "was unstable when the check was changed, disabled or removed",
-        };
-        const Alert *alert = value_object(value, RECORD_ALERT, incident->transition->check->id);
+static NoteFlag why_closed(const Value *value, const Incident *incident) {
+        const Check *subject = incident->transition->check;
+        const Alert *alert = value_object(value, RECORD_ALERT, subject->id);
 
-        if (incident->kind == INCIDENT_ALERT && (!alert || alert->disabled))
-                return alert ? "the failing alert was disabled" : "the failing alert was removed";
-        if (incident->kind == INCIDENT_CERTIFICATE && incident->transition->check->type == CHECK_DOMAIN)
-                return PHRASE_REGISTRATION_CLOSED;
-        return texts[incident->kind];
+        if (incident->kind == INCIDENT_CERTIFICATE)
+                return subject->type == CHECK_DOMAIN ? NOTED_REGISTRATION_CLOSED : NOTED_CERTIFICATE_CLOSED;
+        if (incident->kind != INCIDENT_ALERT)
+                return incident->kind == INCIDENT_UNPROBED ? NOTED_UNPROBED_CLOSED : NOTED_UNSTABLE_CLOSED;
+        if (!alert)
+                return NOTED_ALERT_REMOVED;
+        return alert->disabled ? NOTED_ALERT_DISABLED : NOTED_ALERT_CHANGED;
 }
 
 /* UNWATCHED may have waited, and must not be the last word about a check that has a state again. */
-static char *present_note(const Value *value, const Check *check) {
+static void note_present(NoticeItem *item, const Value *value, const Check *check) {
         const CheckStatus *status =
                         check && !check->disabled ? value_object(value, RECORD_STATUS, check->id) : NULL;
 
-        if (!status || status->state != CHECK_UP)
-                return NULL;
-        return g_strdup(PHRASE_UP_SINCE_CLOSED);
+        if (status && status->state == CHECK_UP)
+                item_note_add(item, NOTED_UP_SINCE_CLOSED);
 }
 
-/* NULL: the check is up, or CANNOT PROBE says that its state is unknown. */
-static const char *state_note(const Value *value, const Incident *incident, NoticeEvent event) {
+/* CANNOT PROBE itself says that the state is unknown. */
+static void note_state(NoticeItem *item, const Value *value, const Incident *incident) {
         const CheckStatus *status = value_object(value, RECORD_STATUS, incident->transition->check->id);
+        const CheckState state = status ? status->state : CHECK_UNKNOWN;
 
-        if (!status || status->state == CHECK_UNKNOWN)
-                return event == NOTICE_PROBED_AGAIN ? "has no result yet" : NULL;
-        if (status->state != CHECK_DOWN)
-                return NULL;
-        return status->since > incident->since ? "now" PHRASE_COUNTS_AS_DOWN : "still" PHRASE_COUNTS_AS_DOWN;
+        if (state == CHECK_UNKNOWN && item->event == NOTICE_PROBED_AGAIN)
+                item_note_add(item, NOTED_NO_RESULT);
+        else if (state == CHECK_DOWN)
+                item_note_add(item, status->since > incident->since ? NOTED_NOW_DOWN : NOTED_STILL_DOWN);
 }
 
-/* NULL: it is the server's own. */
-static char *expiring_note(const Value *value, const Incident *incident) {
+/* The server's own certificate has no name. */
+static void note_certificate(NoticeItem *item, const Value *value, const Incident *incident) {
         const Certificate *certificate =
                         value_object(value, RECORD_CERTIFICATE, incident->transition->check->id);
 
-        if (!certificate || !text_is_set(certificate->name))
-                return NULL;
-        return g_strdup_printf("CA certificate \"%s\"", certificate->name);
+        if (certificate && text_is_set(certificate->name))
+                item_note_add_with(item, NOTED_CA_CERTIFICATE, &(ItemNote){ .subject = certificate->name });
 }
 
-static void note_wait(GString *note, Holds *holds, const Incident *incident, const Check *check,
+static void note_wait(NoticeItem *item, Holds *holds, const Incident *incident, const Check *check,
                 const Alert *alert, const IncidentAlert *sent) {
         const Wait wait = wait_find(holds, incident, check, alert, sent);
-        g_autofree char *delay = plain_span_text(wait.delay);
-        g_autofree char *total = full_span_text(account_balance(holds, incident).down);
 
         if (wait.delay > 0 && incident->reopened)
-                g_string_append_printf(note, ", %s down in total", total);
+                item_note_add_with(item, NOTED_DOWN_IN_TOTAL,
+                                &(ItemNote){ .span = account_balance(holds, incident).down });
         else if (wait.delay > 0)
-                g_string_append_printf(note, ", " PHRASE_DUE_AFTER "%s", delay);
+                item_note_add_with(item, NOTED_DUE_AFTER, &(ItemNote){ .span = wait.delay });
         if (holds_hours_start(holds, alert, holds->now) > MAX(wait.due, incident->transition->when))
-                g_string_append(note, ", " PHRASE_OFF_HOURS);
+                item_note_add(item, NOTED_OFF_HOURS);
         if (wait.delay > 0 && incident->ack_by && incident->ack_until == 0)
-                g_string_append(note, ", " PHRASE_ACK_ENDED);
+                item_note_add(item, NOTED_ACK_ENDED);
 }
 
-static char *make_note(Holds *holds, const Incident *incident, const Check *check, const Alert *alert,
-                const IncidentAlert *sent, NoticeEvent event) {
-        const Value *value = holds->value;
-        g_autoptr(GString) note = g_string_new(NULL);
-
-        if (event == NOTICE_REMINDER && sent->ack_ended)
-                return g_strdup(PHRASE_ACK_ENDED);
-        if (event == NOTICE_CLOSED && incident->kind == INCIDENT_OUTAGE)
-                return present_note(value, check);
-        if (event == NOTICE_CLOSED)
-                return g_strdup(why_closed(value, incident));
-        if (notice_event_is_about_probing(event))
-                return g_strdup(state_note(value, incident, event));
-        if (event == NOTICE_EXPIRING)
-                return expiring_note(value, incident);
-        if (event != NOTICE_DOWN)
-                return NULL;
+static void note_down(NoticeItem *item, Holds *holds, const Incident *incident, const Check *check,
+                const Alert *alert, const IncidentAlert *sent) {
         if (sent->again)
-                g_string_append(note, ", " PHRASE_AGAIN);
+                item_note_add(item, NOTED_AGAIN);
         if (check)
-                note_wait(note, holds, incident, check, alert, sent);
+                note_wait(item, holds, incident, check, alert, sent);
         if (sent->maintenance)
-                g_string_append(note, ", " PHRASE_MAINTENANCE);
+                item_note_add(item, NOTED_MAINTENANCE);
         if (sent->behind)
-                g_string_append_printf(note, ", " PHRASE_BEHIND "%s", sent->behind);
+                item_note_add_with(item, NOTED_BEHIND, &(ItemNote){ .subject = sent->behind });
         if (incident->ack_until > 0)
-                g_string_append_printf(note, ", acknowledged by %s", incident->ack_by ?: "");
-        return note->len > 0 ? g_strdup(note->str + sizeof ", " - 1) : NULL;
+                item_note_add(item, NOTED_ACKNOWLEDGED);
+}
+
+static void make_note(NoticeItem *item, Holds *holds, const Incident *incident, const Check *check,
+                const Alert *alert, const IncidentAlert *sent) {
+        if (item->event == NOTICE_DOWN)
+                note_down(item, holds, incident, check, alert, sent);
+        else if (item->event == NOTICE_REMINDER && sent->ack_ended)
+                item_note_add(item, NOTED_ACK_ENDED);
+        else if (item->event == NOTICE_CLOSED && incident->kind == INCIDENT_OUTAGE)
+                note_present(item, holds->value, check);
+        else if (item->event == NOTICE_CLOSED)
+                item_note_add(item, why_closed(holds->value, incident));
+        else if (notice_event_is_about_probing(item->event))
+                note_state(item, holds->value, incident);
+        else if (item->event == NOTICE_EXPIRING)
+                note_certificate(item, holds->value, incident);
 }
 
 static void note_sent(
@@ -141,11 +133,8 @@ static void describe_outages(const Holds *holds, NoticeItem *item, const Inciden
         item->down = MAX(balance.down, 1);
         item->onset = incident_account(incident) ? incident->account->onset : ONSET_PROBE;
         item->unwatched = balance.unobserved.total > 0 ? unwatched_copy(&balance.unobserved) : NULL;
-        if (item->event == NOTICE_RECOVERED && balance.planned >= USEC_PER_MINUTE) {
-                g_autofree char *planned = full_span_text(balance.planned);
-
-                item->note = g_strdup_printf("a further %s were planned maintenance", planned);
-        }
+        if (item->event == NOTICE_RECOVERED && balance.planned >= USEC_PER_MINUTE)
+                item_note_add_with(item, NOTED_PLANNED, &(ItemNote){ .span = balance.planned });
         item->is_uncounted = !incident_is_counted(incident);
         if (item->is_uncounted)
                 return;
@@ -165,7 +154,12 @@ static NoticeItem *make_item(Holds *holds, const Incident *incident, const Check
         item->incident = g_strdup(incident->id);
         item->since = incident->since;
         item->until = incident->expires;
-        item->note = make_note(holds, incident, check, alert, sent, event);
+        if (incident->ack_until > 0 || event == NOTICE_ACKNOWLEDGED) {
+                item->until = incident->ack_until;
+                item->by = g_strdup(incident->ack_by);
+                item->reason = g_strdup(incident->ack_reason);
+        }
+        make_note(item, holds, incident, check, alert, sent);
         item->transition = transition_copy(incident->transition);
         item->transition->lead = 0;
         if (event == NOTICE_STABLE)
@@ -183,11 +177,6 @@ static NoticeItem *make_item(Holds *holds, const Incident *incident, const Check
         if (event == NOTICE_EXPIRING && item->until > notice->created)
                 item->transition->when = usec_sub(notice->created,
                                 USEC_PER_MINUTE - 1 - (item->until - notice->created - 1) % USEC_PER_MINUTE);
-        if (incident->ack_until > 0 || event == NOTICE_ACKNOWLEDGED) {
-                item->until = incident->ack_until;
-                item->by = g_strdup(incident->ack_by);
-                item->reason = g_strdup(incident->ack_reason);
-        }
         if (incident->kind == INCIDENT_OUTAGE)
                 describe_outages(holds, item, incident);
         note_sent(incident, sent, event, notice);
@@ -214,9 +203,10 @@ static NoticeItem *make_late_down(Holds *holds, const Incident *incident, const 
         open.transition = &down;
         open.ack_until = 0;
         item = make_item(holds, &open, check, alert, sent, NOTICE_DOWN, notice);
-        g_free(item->note);
-        item->note = g_strconcat(incident->phase == INCIDENT_CLOSED ? PHRASE_THEN_CLOSED : "then up again",
-                        down.check->type == CHECK_BEAT ? "" : "; delayed by a long queue", NULL);
+        item_note_clear(item);
+        item_note_add(item, incident->phase == INCIDENT_CLOSED ? NOTED_THEN_CLOSED : NOTED_THEN_UP);
+        if (down.check->type != CHECK_BEAT)
+                item_note_add(item, NOTED_LONG_QUEUE);
         item->transition->when = incident->transition->when;
         item->down = MAX(account_balance(holds, incident).down, 1);
         return item;

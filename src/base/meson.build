@@ -10,6 +10,7 @@ room_sources = files(
         'pattern.c',
         'recurrence.c',
         'short-list.c',
+        'span.c',
         'strtab.c',
         'text.c',
         'timestamp.c',

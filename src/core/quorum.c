@@ -179,7 +179,8 @@ static void enqueue(Core *core, Instant now, const Alert *alert, const Transitio
         item->incident = g_strdup_printf(
                         "quorum-%.8s-%" G_GUINT64_FORMAT, quorum->node_id, quorum->since / USEC_PER_SEC);
         item->since = quorum->since;
-        item->note = event == NOTICE_NO_QUORUM ? unconfirmed_describe(quorum->unconfirmed, alert) : NULL;
+        if (event == NOTICE_NO_QUORUM)
+                unconfirmed_note(quorum->unconfirmed, alert, item);
         join_thread(quorum, alert, notice);
         notice_set_zone(notice, alert);
         quorum_outbox_add(&quorum->outbox, core, now, notice, opens_incident, needs_proof);

@@ -7,7 +7,7 @@
 #include "base/text.h"
 #include "cluster/voters.h"
 #include "core/state.h"
-#include "model/phrases.h"
+#include "model/item-note.h"
 
 #define LIST_MAX_BYTES 180 /* with "and N more", it fits one line of a default text */
 #define REASON_MAX_BYTES 60
@@ -220,32 +220,32 @@ static GPtrArray *list_failing(const Unconfirmed *unconfirmed, const Alert *aler
         return entries;
 }
 
-static char *join(const char *prefix, const GPtrArray *entries, const char *suffix) {
-        GString *text = g_string_new(prefix);
+static void note_list(NoticeItem *item, NoteFlag flag, const GPtrArray *entries, uint64_t count) {
+        g_autoptr(GString) list = g_string_new(NULL);
+        size_t n_other_bytes;
         unsigned n = 0;
 
+        item_note_add_with(item, flag, &(ItemNote){ .count = count });
+        n_other_bytes = strlen(item->note);
         FOREACH (const char, entry, entries) {
-                if (n > 0 && text->len + strlen(entry) + strlen(suffix) > LIST_MAX_BYTES)
+                if (n > 0 && n_other_bytes + list->len + strlen(entry) > LIST_MAX_BYTES)
                         break;
-                g_string_append_printf(text, "%s%s", n++ > 0 ? ", " : "", entry);
+                g_string_append_printf(list, "%s%s", n++ > 0 ? ", " : "", entry);
         }
-        short_list_end(text, entries->len - n);
-        return g_string_free(g_string_append(text, suffix), /* free_segment= */ FALSE);
+        short_list_end(list, entries->len - n);
+        item_note_add_with(item, flag, &(ItemNote){ .subject = list->str });
 }
 
-char *unconfirmed_describe(const Unconfirmed *unconfirmed, const Alert *alert) {
+void unconfirmed_note(const Unconfirmed *unconfirmed, const Alert *alert, NoticeItem *item) {
         g_autoptr(GPtrArray) failing = list_failing(unconfirmed, alert), unseen = g_ptr_array_new();
-        g_autofree char *rest = NULL;
 
         FOREACH (const Record, check, unconfirmed->unseen)
                 if (alert_applies(alert, check->object))
                         g_ptr_array_add(unseen, (char *) name_of(check));
-        if (failing->len == 0 && unseen->len == 0)
-                return g_strdup("no failing checks to report");
-        if (failing->len == 0)
-                return join(PHRASE_UNSEEN, unseen, "");
-        if (unseen->len > 0)
-                rest = g_strdup_printf("; %u %s" PHRASE_UNSEEN_END, unseen->len,
-                                unseen->len == 1 ? "check is" : "checks are");
-        return join(PHRASE_FAILING_HERE, failing, rest ?: "");
+        if (failing->len > 0)
+                note_list(item, NOTED_FAILING_HERE, failing, unseen->len);
+        else if (unseen->len > 0)
+                note_list(item, NOTED_UNSEEN, unseen, /* count= */ 0);
+        else
+                item_note_add(item, NOTED_NONE_FAILING);
 }

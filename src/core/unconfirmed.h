@@ -21,6 +21,6 @@ char **unconfirmed_take(Unconfirmed *unconfirmed);
 bool unconfirmed_has_new(const Unconfirmed *unconfirmed, const Alert *alert);
 /* CLOCK_BOOTTIME, for the check of the alert that has failed longest. USEC_INFINITY: none fails. */
 usec_t unconfirmed_failing_since(const Unconfirmed *unconfirmed, const Alert *alert);
-/* One line about the checks of the alert: the failing ones, new ones first, and those that this node does
- * not probe. */
-char *unconfirmed_describe(const Unconfirmed *unconfirmed, const Alert *alert);
+/* Gives a NO QUORUM its note, about the checks of the alert: the failing ones, new ones first, and those
+ * that this node does not probe. */
+void unconfirmed_note(const Unconfirmed *unconfirmed, const Alert *alert, NoticeItem *item);

@@ -172,6 +172,25 @@ Reason *reason_from_answer(const char *answer, bool is_mail) {
         return found ? reason_copy(found) : reason_new();
 }
 
+/* ---- notes ---- */
+
+uint64_t note_flags_from_phrase(const NoticeItem *item) {
+        const char *note = item->note;
+
+        if (!text_is_set(note))
+                return 0;
+        if (item->event == NOTICE_EXPIRING)
+                return NOTED(NOTED_CA_CERTIFICATE);
+        if (g_str_equal(note, "now" PHRASE_COUNTS_AS_DOWN))
+                return NOTED(NOTED_NOW_DOWN);
+        if (g_str_equal(note, "still" PHRASE_COUNTS_AS_DOWN))
+                return NOTED(NOTED_STILL_DOWN);
+        if (after(note, PHRASE_UP_SINCE_CLOSED))
+                return NOTED(NOTED_UP_SINCE_CLOSED);
+        return (after(note, PHRASE_AGAIN) ? NOTED(NOTED_AGAIN) : 0) |
+               (strstr(note, PHRASE_UNCONFIRMED) ? NOTED(NOTED_UNCONFIRMED) : 0);
+}
+
 /* ---- IDs, errors and hints ---- */
 
 IncidentKind incident_kind_from_phrase(const char *incident_id) {

@@ -26,6 +26,11 @@ GPtrArray *reasons_of_detail(const GPtrArray *reasons, const char *detail, Check
 /* The kind, fault, status and field of a failed attempt. model/answer-reason.h completes them. */
 Reason *reason_from_answer(const char *answer, bool is_mail);
 
+/* ---- notes ---- */
+
+/* Of NoticeItem.note, the flags that choose a text, a sign or advice. */
+uint64_t note_flags_from_phrase(const NoticeItem *item);
+
 /* ---- IDs, errors and hints ---- */
 
 IncidentKind incident_kind_from_phrase(const char *incident_id);

@@ -5,6 +5,7 @@
 
 #include "base/limits.h"
 #include "model/from-phrase.h"
+#include "model/item-note.h"
 #include "model/to-phrase.h"
 
 DEFINE_STRTAB(notice_event, NoticeEvent, "DOWN", "RECOVERED", "UP", "UNWATCHED", "TEST", "REMINDER",
@@ -95,6 +96,7 @@ static const Field notice_item_fields[] = {
         FIELD(NoticeItem, down, FIELD_USEC),
         FIELD(NoticeItem, voter, FIELD_STRING, .max = NAME_MAX_BYTES),
         FIELD(NoticeItem, onset, FIELD_ENUM, .names = &onset_table),
+        FIELD(NoticeItem, noted, FIELD_OBJECT, .object = &item_note_type),
         FIELD(NoticeItem, extra, FIELD_EXTRA, .max = STATE_EXTRA_MAX_BYTES),
 };
 const ObjectType notice_item_type = OBJECT_TYPE(NoticeItem, "item", notice_item_fields);

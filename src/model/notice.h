@@ -106,9 +106,10 @@ typedef struct NoticeItem {
         usec_t until;           /* the end of the acknowledgement or of the certificate */
         char *by;               /* who acknowledged */
         char *reason;
-        char *note;         /* "again, after maintenance" */
-        uint64_t collapsed; /* later outages that were dropped while the alert was failing */
-        bool is_test;       /* the event did not happen */
+        char *note;             /* "again, held back by maintenance" */
+        struct ItemNote *noted; /* the same as flags; use model/item-note.h for both */
+        uint64_t collapsed;     /* later outages that were dropped while the alert was failing */
+        bool is_test;           /* the event did not happen */
         uint64_t wording;
         char *thread;      /* the ID of the alert's first notification about the incident; NULL: this one */
         char *host;        /* the names of the nodes that run a unit or exec check */

@@ -31,20 +31,8 @@
 /* in the note of a notification */
 #define PHRASE_AGAIN "again" /* comes first */
 #define PHRASE_UNCONFIRMED "not confirmed: the check is not observed now"
-#define PHRASE_DUE_AFTER "due after "
-#define PHRASE_OFF_HOURS "held back outside the alert's hours"
-#define PHRASE_MAINTENANCE "held back by maintenance"
-#define PHRASE_BEHIND "held back behind "
-#define PHRASE_ACK_ENDED "no longer acknowledged"
-#define PHRASE_STILL_UNSTABLE "still counts as unstable"
 #define PHRASE_COUNTS_AS_DOWN " counts as down" /* after "still" or "now" */
-#define PHRASE_THEN_CLOSED "then no longer watched"
 #define PHRASE_UP_SINCE_CLOSED "it has been enabled since, and is up"
-#define PHRASE_CERTIFICATE_CLOSED "the expiring certificate is no longer watched"
-#define PHRASE_REGISTRATION_CLOSED "the expiring registration is no longer watched"
-#define PHRASE_FAILING_HERE "failing here, unconfirmed: "
-#define PHRASE_UNSEEN "not probed here, state unknown: "
-#define PHRASE_UNSEEN_END " not probed here" /* after "; 2 checks are" */
 
 /* in errors */
 #define PHRASE_NO_QUORUM "No quorum" /* counts only if a node sends no error code */
@@ -54,6 +42,3 @@
 
 /* in the hint of a node, between a fact and a command */
 #define PHRASE_SEE ": see "
-
-/* "again, after maintenance" gives "after maintenance". NULL gives "". */
-const char *phrase_after_again(const char *note);

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "base/limits.h"
+#include "base/span.h"
 #include "base/text.h"
 #include "model/phrases.h"
 
@@ -144,6 +145,98 @@ static char *word(const Reason *reason, const void *unused) {
 
 char *reasons_to_phrase(const GPtrArray *reasons) {
         return reasons_join(reasons, word, /* userdata= */ NULL);
+}
+
+/* ---- notes ---- */
+
+/* Consumes the value. */
+static char *around(const char *start, char *value_consumed, const char *end) {
+        g_autofree char *value = value_consumed;
+
+        return g_strconcat(start, value, end, NULL);
+}
+
+static char *failing_here(const char *checks, uint64_t n_unseen) {
+        g_autofree char *unseen = g_strdup_printf("; %" G_GUINT64_FORMAT " %s not probed here", n_unseen,
+                        n_unseen == 1 ? "check is" : "checks are");
+
+        return g_strconcat("failing here, unconfirmed: ", checks, n_unseen > 0 ? unseen : "", NULL);
+}
+
+/* Without a default, the compiler demands a case for each flag. */
+char *note_flag_to_phrase(const NoticeItem *item, NoteFlag flag) {
+        const ItemNote *note = item->noted;
+        const char *subject = note->subject ?: "";
+
+        switch (flag) {
+        case NOTED_AGAIN:
+                return g_strdup(PHRASE_AGAIN);
+        case NOTED_DOWN_IN_TOTAL:
+                return around("", full_span_text(note->span), " down in total");
+        case NOTED_DUE_AFTER:
+                return around("due after ", plain_span_text(note->span), "");
+        case NOTED_OFF_HOURS:
+                return g_strdup("held back outside the alert's hours");
+        case NOTED_ACK_ENDED:
+                return g_strdup("no longer acknowledged");
+        case NOTED_MAINTENANCE:
+                return g_strdup("held back by maintenance");
+        case NOTED_BEHIND:
+                return g_strconcat("held back behind ", subject, NULL);
+        case NOTED_ACKNOWLEDGED:
+                return g_strconcat("acknowledged by ", item->by, NULL);
+        case NOTED_THEN_UP:
+                return g_strdup("then up again");
+        case NOTED_THEN_CLOSED:
+                return g_strdup("then no longer watched");
+        case NOTED_LONG_QUEUE:
+                return g_strdup("delayed by a long queue");
+        case NOTED_UNCONFIRMED:
+                return g_strdup(PHRASE_UNCONFIRMED);
+        case NOTED_CLOCKS_DISAGREE:
+                return g_strdup("the clocks of the nodes disagree");
+        case NOTED_STILL_UNSTABLE:
+                return g_strdup("still counts as unstable");
+        case NOTED_PLANNED:
+                return around("a further ", full_span_text(note->span), " were planned maintenance");
+        case NOTED_OPEN_NOTE:
+                return g_strdup(subject);
+        case NOTED_UP_SINCE_CLOSED:
+                return g_strdup(PHRASE_UP_SINCE_CLOSED);
+        case NOTED_CERTIFICATE_CLOSED:
+                return g_strdup("the expiring certificate is no longer watched");
+        case NOTED_REGISTRATION_CLOSED:
+                return g_strdup("the expiring registration is no longer watched");
+        case NOTED_UNPROBED_CLOSED:
+                return g_strdup("its state was unknown when the check was changed, disabled or removed");
+        case NOTED_UNSTABLE_CLOSED:
+                return g_strdup("was unstable when the check was changed, disabled or removed");
+        case NOTED_ALERT_CHANGED:
+                return g_strdup("the failing alert was changed; no delivery has shown that it works");
+        case NOTED_ALERT_DISABLED:
+                return g_strdup("the failing alert was disabled");
+        case NOTED_ALERT_REMOVED:
+                return g_strdup("the failing alert was removed");
+        case NOTED_NO_RESULT:
+                return g_strdup("has no result yet");
+        case NOTED_NOW_DOWN:
+                return g_strdup("now" PHRASE_COUNTS_AS_DOWN);
+        case NOTED_STILL_DOWN:
+                return g_strdup("still" PHRASE_COUNTS_AS_DOWN);
+        case NOTED_CA_CERTIFICATE:
+                return g_strdup_printf("CA certificate \"%s\"", subject);
+        case NOTED_CONFIRMED_BY:
+                return g_strconcat("confirmed by ", subject, NULL);
+        case NOTED_NONE_FAILING:
+                return g_strdup("no failing checks to report");
+        case NOTED_FAILING_HERE:
+                return failing_here(subject, note->count);
+        case NOTED_UNSEEN:
+                return g_strconcat("not probed here, state unknown: ", subject, NULL);
+        case _NOTE_FLAG_MAX:
+                break;
+        }
+        return NULL;
 }
 
 /* ---- IDs and errors ---- */

@@ -5,6 +5,7 @@
  * them, so they never change. The caller frees all results that are not const. */
 
 #include "model/incident.h"
+#include "model/item-note.h"
 #include "model/reason.h"
 
 /* ---- reasons ---- */
@@ -23,6 +24,11 @@ const char *bad_disk_to_phrase(void);
 char *http_status_to_phrase(unsigned status, const char *words); /* "status 503 Service Unavailable" */
 char *redirect_to_phrase(const char *origin);                    /* of a probe that has passed there */
 char *exit_status_to_phrase(int64_t status);                     /* "exit status 137" */
+
+/* ---- notes ---- */
+
+/* The part of NoticeItem.note for one flag of item->noted. */
+char *note_flag_to_phrase(const NoticeItem *item, NoteFlag flag);
 
 /* ---- IDs and errors ---- */
 

@@ -5,6 +5,7 @@
 
 #include "base/limits.h"
 #include "base/text.h"
+#include "model/item-note.h"
 #include "wording/reason.h"
 #include "wording/time-text.h"
 #include "wording/wording.h"
@@ -100,7 +101,7 @@ static char *advice_for_unit(const NoticeItem *item) {
 }
 
 static const char *advice_for_expiry(const NoticeItem *item) {
-        if (text_is_set(item->note)) /* it names a CA certificate */
+        if (item_note_has(item, NOTED_CA_CERTIFICATE))
                 return "switch to a newer certificate chain, or renew the CA if it is yours";
         return wording_has_ended(item) ? "renew it now" : "renew it before then";
 }

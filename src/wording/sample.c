@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "base/limits.h"
+#include "model/item-note.h"
 #include "model/kinds.h"
 #include "model/reason.h"
 #include "wire/codec.h"
@@ -83,7 +84,7 @@ Notice *sample_event(CheckKind kind, NoticeEvent event, const char *node_id, use
         else if (event == NOTICE_UNSTABLE) {
                 g_free(item->transition->detail);
                 item->transition->detail = sample_detail(kind, event);
-                item->note = g_strdup("confirmed by alpha, bravo");
+                item_note_add_with(item, NOTED_CONFIRMED_BY, &(ItemNote){ .subject = "alpha, bravo" });
         }
         return notice;
 }

@@ -71,6 +71,10 @@ static TemplateString keep_lines(MessageContext *context, const char *text, size
         return keep_escaped(context, g_strstrip(joined));
 }
 
+TemplateString message_context_keep_lines(MessageContext *context, const char *text) {
+        return keep_lines(context, text, DETAIL_MAX_BYTES);
+}
+
 static TemplateString keep_time(MessageContext *context, usec_t when) {
         return message_context_keep(
                         context, when > 0 ? usec_to_rfc3339(when, /* without_fraction= */ true) : NULL);

@@ -27,3 +27,4 @@ TemplateString message_context_keep(MessageContext *context, char *text_consumed
 /* Likewise for a name that is no variable. The `escapes` of the context must still exist. */
 TemplateString message_context_keep_name(MessageContext *context, const char *name);
 TemplateString message_context_keep_detail(MessageContext *context, const char *detail); /* likewise */
+TemplateString message_context_keep_lines(MessageContext *context, const char *text);    /* likewise */

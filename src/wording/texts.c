@@ -8,7 +8,6 @@
 #include "base/text.h"
 #include "config/unstable-fit.h"
 #include "model/incident.h"
-#include "model/phrases.h"
 #include "template/template.h"
 #include "wording/footer.h"
 #include "wording/note.h"
@@ -140,14 +139,10 @@ static char *shorten_line(char *text) {
         return whole ? text_shorten(whole, LINE_UNITS) : NULL;
 }
 
-static bool is_unconfirmed(const NoticeItem *item) {
-        return strstr(item->note ?: "", PHRASE_UNCONFIRMED);
-}
-
 /* Who saw an outage. NULL: the item is no DOWN, a job has reported itself, or the target names its node. */
 static char *witness_text(const NoticeItem *item, MessageContext *context) {
         const Transition *transition = item->transition;
-        const char *seen = is_unconfirmed(item) ? "last seen down by " : "seen by ";
+        const char *seen = item_note_has(item, NOTED_UNCONFIRMED) ? "last seen down by " : "seen by ";
 
         if (item->event != NOTICE_DOWN || transition->check->type == CHECK_BEAT)
                 return NULL;
@@ -178,8 +173,7 @@ static char *sequel_text(const NoticeItem *item, const TemplateContext *variable
 static char *calm_text(const NoticeItem *item) {
         g_autofree char *calm = NULL;
 
-        if (item->event != NOTICE_DOWN || item->down == 0 ||
-                        !g_str_has_prefix(item->note ?: "", PHRASE_AGAIN))
+        if (item->event != NOTICE_DOWN || item->down == 0 || !item_note_has(item, NOTED_AGAIN))
                 return NULL;
         calm = span_text(INCIDENT_CALM_USEC);
         return g_strconcat("the all-clear follows once it has been up for ", calm, NULL);
@@ -202,13 +196,12 @@ static char *outlook_text(const Writer *writer, const NoticeItem *item) {
 static TemplateContext plain_variables(
                 const Writer *writer, const NoticeItem *item, MessageContext *context) {
         TemplateContext v = *message_context_get(context);
-        g_autofree char *reason = NULL;
+        g_autofree char *reason = reason_in_plain_words(item), *note = note_in_plain_words(item);
 
         if (item->until > 0)
                 v.until = message_context_keep(context, moment_text(item->until, writer->zones));
-        reason = reason_in_plain_words(item);
         v.snapshot.detail = message_context_keep_detail(context, reason);
-        v.note = message_context_keep(context, note_in_plain_words(item, v.note.bytes));
+        v.note = message_context_keep_lines(context, note);
         return v;
 }
 
@@ -425,7 +418,6 @@ static char *shorten_summary(const NoticeItem *item, const char *summary, size_t
 /* "DOWN disk: 2 % free (on alpha, down since 2026-05-12 18:23:05 UTC)" */
 static char *default_line(const Writer *writer, const NoticeItem *item, MessageContext *context) {
         const TemplateContext variables = plain_variables(writer, item, context), *v = &variables;
-        const char *doubt = NOTE_UNCONFIRMED;
         g_autofree char *summary = shorten_summary(item, v->summary.bytes,
                         writer->options->names_all ? LINE_UNITS : GATHERED_LINE_UNITS);
         g_autoptr(GString) remarks = g_string_new(NULL);
@@ -434,8 +426,8 @@ static char *default_line(const Writer *writer, const NoticeItem *item, MessageC
         add_part(remarks, ", ", writer->options->is_mail ? footer_time_text(item, writer->zones) : NULL);
         if (writer->options->is_mail && item->event == NOTICE_DOWN)
                 add_part(remarks, ", ", shorten_line(lateness_remark(item, v->note.bytes, writer->zones)));
-        if (is_unconfirmed(item) && !strstr(remarks->str, doubt))
-                add_part(remarks, ", ", g_strdup(doubt));
+        else if (item_note_has(item, NOTED_UNCONFIRMED))
+                add_part(remarks, ", ", g_strdup(NOTE_UNCONFIRMED));
         add_part(remarks, ", ", writer->options->is_mail ? calm_text(item) : NULL);
         add_part(remarks, ", ", sequel_text(item, v));
         add_part(remarks, ", ", unwatched_text(item, writer->zones));

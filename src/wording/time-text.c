@@ -1,60 +1,11 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "wording/time-text.h"
 
-#include <assert.h>
 #include <time.h>
 
 #include "base/text.h"
 #include "base/zone.h"
-#include "model/phrases.h"
 #include "wording/message-zone.h"
-
-typedef struct Unit {
-        usec_t size;
-        const char *name;
-} Unit;
-
-static const Unit units[] = { { USEC_PER_SEC, "s" }, { USEC_PER_MINUTE, "min" }, { USEC_PER_HOUR, "h" },
-        { USEC_PER_DAY, "days" } };
-
-/* Each unit is used up to twice the next one. */
-static const Unit *unit_for(usec_t span) {
-        size_t i = 0;
-
-        while (i + 1 < G_N_ELEMENTS(units) && span >= 2 * units[i + 1].size)
-                i++;
-        return &units[i];
-}
-
-char *span_text(usec_t span) {
-        const Unit *unit = unit_for(span);
-
-        return g_strdup_printf("%" G_GUINT64_FORMAT " %s", span / unit->size, unit->name);
-}
-
-char *full_span_text(usec_t span) {
-        const Unit *unit = unit_for(span);
-        g_autofree char *start = span_text(span);
-        GString *text = g_string_new(start);
-
-        while (unit > units) {
-                span %= unit->size;
-                unit--;
-                assert(unit->size > 0);
-                if (span >= unit->size)
-                        g_string_append_printf(
-                                        text, " %" G_GUINT64_FORMAT " %s", span / unit->size, unit->name);
-        }
-        return g_string_free(text, /* free_segment= */ FALSE);
-}
-
-char *plain_span_text(usec_t span) {
-        if (span > 0 && span < USEC_PER_SEC)
-                return usec_to_duration(span);
-        if (span == USEC_PER_MINUTE)
-                return g_strdup("1 min");
-        return span == USEC_PER_HOUR ? g_strdup("1 h") : full_span_text(span);
-}
 
 static int64_t local_seconds(usec_t when, const GPtrArray *zones) {
         return (int64_t) (when / USEC_PER_SEC) + zone_offset_at(zones, when)->seconds;
@@ -137,11 +88,6 @@ char *downtime_text(const NoticeItem *item) {
         return g_strconcat(span, more, NULL);
 }
 
-/* A note that names only the alert's delay is not shown. */
-static bool is_late(const NoticeItem *item, const char *note) {
-        return text_is_set(note) || g_str_has_prefix(item->note ?: "", PHRASE_DUE_AFTER);
-}
-
 /* Consumes the text. */
 static char *with_note(char *text, const char *note, bool in_parentheses) {
         g_autofree char *start = text;
@@ -166,13 +112,12 @@ static char *describe_lateness(
         g_autofree char *span = plain_span_text(down - down % USEC_PER_SEC), *outages = NULL, *since = NULL;
 
         if (item->outages <= 1 && !item->is_uncounted)
-                return is_late(item, note) ? with_note(g_strconcat("down for ", span, NULL), note,
-                                                             in_parentheses)
-                                           : NULL;
+                return text_is_set(item->note) ? with_note(g_strconcat("down for ", span, NULL), note,
+                                                                 in_parentheses)
+                                               : NULL;
 
         outages = outages_text(item);
         since = clock_text(item->since, zones, is_on_other_day(item, item->since, zones));
-        note = phrase_after_again(note);
         if (!*note)
                 return g_strdup_printf("%s since %s", outages, since);
         return with_note(g_strdup_printf("down for %s; %s since %s", span, outages, since), note,

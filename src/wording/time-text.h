@@ -4,11 +4,9 @@
 /* How messages give times and durations. zones: Notice.zones, so that every node sends the same bytes. The
  * caller frees the texts. */
 
+#include "base/span.h"
 #include "model/notice.h"
 
-char *span_text(usec_t span);       /* "92 s", "12 min", "4 h", "3 days" */
-char *full_span_text(usec_t span);  /* to the second: "92 s", "4 h 12 min 5 s" */
-char *plain_span_text(usec_t span); /* as full_span_text(), but "1 min", "1 h" and "500ms" */
 char *moment_text(usec_t when, const GPtrArray *zones); /* "2026-05-12 18:23:05 UTC" */
 
 /* Whether the incident may have begun long before NoticeItem.since: it was found after a time without a
@@ -16,8 +14,8 @@ char *moment_text(usec_t when, const GPtrArray *zones); /* "2026-05-12 18:23:05 
 bool outage_was_found_late(const NoticeItem *item);
 /* How long the check was down in the incident: "12 min", "16 s or more", "92 s in 2 outages". */
 char *downtime_text(const NoticeItem *item);
-/* The last line of a DOWN: "second outage since 18:23 UTC". note: NoticeItem.note as it is to be
- * shown. NULL: the outage is new, and the message is not late. */
+/* The last line of a DOWN: "second outage since 18:23 UTC". note: note_in_plain_words(), escaped. NULL: the
+ * outage is new, and the message is not late. */
 char *lateness_text(const NoticeItem *item, const char *note, const GPtrArray *zones);
 /* The same for one line among several, which is in parentheses already. */
 char *lateness_remark(const NoticeItem *item, const char *note, const GPtrArray *zones);

@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "base/text.h"
-#include "model/phrases.h"
+#include "model/item-note.h"
 #include "wording/reason.h"
 
 DEFINE_STRTAB(event_class, EventClass, "down", "reminder", "expiring", "acknowledged", "recovered", "up",
@@ -78,7 +78,7 @@ bool wording_is_about_unknown_run(const NoticeItem *item) {
 }
 
 static bool says_down(const NoticeItem *item) {
-        return g_str_has_suffix(item->note ?: "", PHRASE_COUNTS_AS_DOWN);
+        return item_note_has(item, NOTED_NOW_DOWN) || item_note_has(item, NOTED_STILL_DOWN);
 }
 
 bool wording_is_worse_than_its_verb(const NoticeItem *item) {
@@ -96,7 +96,7 @@ const char *wording_sign(const NoticeItem *item) {
 
 static const char *closed_text(const NoticeItem *item) {
         const Transition *transition = item->transition;
-        const bool is_up_now = g_str_has_prefix(item->note ?: "", PHRASE_UP_SINCE_CLOSED);
+        const bool is_up_now = item_note_has(item, NOTED_UP_SINCE_CLOSED);
 
         if (text_is_set(item->note) && transition->from == CHECK_UNKNOWN && item->down == 0) /* no outage */
                 return "{{.Note}}\n" TARGET;

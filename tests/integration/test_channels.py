@@ -239,8 +239,8 @@ def test_the_page_shows_the_real_messages():
         event("EXPIRING", Until="2026-05-29T04:12:00Z"), event("RENEWED", Until="2026-08-13T04:12:00Z"),
         event("TEST", "sample-check"),
         {"Gathered": [event("RECOVERED"), *(event("DOWN", name, "no reply") for name in ("switch", "db", "mail"))]},
-        event("NO QUORUM", "alpha", "cannot reach bravo and charlie",
-              Note="failing here, unconfirmed: homepage (connection refused)"), event("QUORUM", "alpha"),
+        event("NO QUORUM", "alpha", "this node cannot reach bravo and charlie",
+              Note="may be down, seen by this node: homepage (connection refused)"), event("QUORUM", "alpha"),
         event("ALERT FAILING", "oncall", "status 404: no_service"), event("ALERT WORKING", "oncall"),
         event("CANNOT PROBE", detail="3 abstain: no route"), event("PROBED AGAIN")]
     rendered = [subprocess.run([QUCTL, "alert", "render", "--type=slack", "--body=", "--data=-"], input=json.dumps(data),

@@ -782,7 +782,7 @@ MUTANTS = {
     "the wait for the hours is time without a verdict": (
         "alerts/items.c", "&& event != NOTICE_PROBED_AGAIN", ""),
     "an unconfirmed DOWN does not say so": (
-        "alerts/gather.c", "add_note(item, PHRASE_UNCONFIRMED);", ";"),
+        "alerts/gather.c", "item_note_add(item, NOTED_UNCONFIRMED);", ";"),
     "an old error page is quoted as current": (
         "alerts/gather.c", "update_quote(holds, due, item);", ""),
     "the tags of an alert are ignored": (

@@ -6,6 +6,7 @@
 #include "base/limits.h"
 #include "config/settings.h"
 #include "fixture.h"
+#include "model/item-note.h"
 #include "wire/codec.h"
 #include "wording/message.h"
 #include "wording/opening.h"
@@ -207,6 +208,44 @@ static void test_opening_is_small(void) {
         g_assert_cmpuint(strlen(json), <=, 384);
 }
 
+/* Decodes the item as the second release does, which knows the fields up to is_test. */
+static bool second_release_reads(const NoticeItem *item) {
+        const size_t n_known =
+                        (size_t) (object_field(&notice_item_type, "is_test") - notice_item_type.fields) + 1;
+        g_autofree Field *fields = g_memdup2(notice_item_type.fields, (n_known + 1) * sizeof *fields);
+        g_autofree char *json = codec_encode_text(&notice_item_type, item), *error = NULL;
+        _cleanup_(notice_item_freep) NoticeItem *read = NULL;
+        ObjectType type = notice_item_type;
+
+        fields[n_known] = notice_item_type.fields[notice_item_type.n_fields - 1]; /* FIELD_EXTRA */
+        type.fields = fields;
+        type.n_fields = n_known + 1;
+        return codec_decode(&type, json, strlen(json), (void **) &read, &error) >= 0;
+}
+
+static void test_flags_are_kept_only_if_they_fit(void) {
+        _cleanup_(notice_freep) Notice *notice = sample_event(CHECK_EXEC, NOTICE_DOWN, "n", WALL);
+        NoticeItem *item = notice->items->pdata[0];
+        unsigned n_fitting = 0, n_unreadable = 0;
+
+        item->thread = g_strnfill(NAME_MAX_BYTES, 't');
+        item->host = g_strnfill(NAME_MAX_BYTES, 'h');
+        item->opening = opening_copy(&(Opening){ .name = item->host, .target = item->thread });
+        for (size_t n = 1; n <= 2 * NAME_MAX_BYTES; n++) {
+                g_autofree char *subject = g_strnfill(n, '"');
+
+                item_note_add_with(item, NOTED_BEHIND, &(ItemNote){ .subject = subject });
+                n_unreadable += !second_release_reads(item);
+                if (notice_item_fits_older_nodes(item))
+                        n_fitting++;
+                else
+                        item_note_drop_flags(item);
+                g_assert_true(second_release_reads(item));
+        }
+        g_assert_cmpuint(n_fitting, >=, NAME_MAX_BYTES);
+        g_assert_cmpuint(n_unreadable, >, 0);
+}
+
 /* ---- SMS ---- */
 
 static void assert_sms(const char *text, size_t max, const char *expected) {
@@ -248,6 +287,7 @@ int main(int argc, char **argv) {
         g_test_add_func("/alerts/corrections/labels-outlast-the-upgrade", test_labels_outlast_the_upgrade);
         g_test_add_func("/alerts/corrections/certificate-is-a-warning", test_certificate_is_a_warning);
         g_test_add_func("/alerts/corrections/opening-is-small", test_opening_is_small);
+        g_test_add_func("/alerts/corrections/note-fits", test_flags_are_kept_only_if_they_fit);
         g_test_add_func("/alerts/corrections/sms", test_sms);
         g_test_add_func("/alerts/corrections/default-texts-fit-the-sms-alphabet",
                         test_default_texts_fit_the_sms_alphabet);

@@ -350,6 +350,24 @@ static void test_texts_beside_an_older_node(void) {
         cluster_end();
 }
 
+static void test_note_has_flags_unless_a_node_is_older(void) {
+        for (int has_older = 0; has_older <= 1; has_older++) {
+                const NoticeItem *item;
+
+                cluster_begin(3);
+                add_check("web", ",'after':'1m'");
+                if (has_older)
+                        host_pose_as(2, LEVEL_SIXTH_RELEASE);
+                play_targets(/* fail= */ true, 3 * MINUTE);
+                item = notice_first(mail_with("DOWN web")->notice);
+                g_assert_cmpstr(item->note, ==, "due after 1 min");
+                g_assert_cmpint(!item->noted, ==, has_older);
+                assert_matches(mail_with("DOWN web")->body,
+                                has_older ? "\ndown for .* \\(due after 1 min\\)\n" : "\ndown for [^(]*\n");
+                cluster_end();
+        }
+}
+
 static bool is_skipped(const char *members) {
         g_autofree char *json = g_strdup_printf(
                         "{\"notice\":\"n\",\"recipient\":\"r\",\"attempt\":1,\"result\":\"delivered\",%s}",
@@ -427,6 +445,7 @@ int main(int argc, char **argv) {
         g_test_add_func("/mails/skipped/released-words", test_a_released_node_skips_in_words);
         g_test_add_func("/mails/unwatched-with-an-open-note", test_unwatched_points_out_an_open_note);
         g_test_add_func("/mails/only-witness", test_the_only_witness);
+        g_test_add_func("/mails/note-flags", test_note_has_flags_unless_a_node_is_older);
         g_test_add_func("/mails/older-node", test_texts_beside_an_older_node);
         return g_test_run();
 }

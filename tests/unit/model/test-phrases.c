@@ -3,7 +3,6 @@
 /* The texts are those of 1.0.0. */
 
 #include "model/from-phrase.h"
-#include "model/phrases.h"
 
 static void assert_facts(const char *hint, const char *expected) {
         g_autofree char *facts = text_without_advice(hint);
@@ -12,8 +11,6 @@ static void assert_facts(const char *hint, const char *expected) {
 }
 
 static void test_released_texts(void) {
-        g_assert_cmpstr(phrase_after_again("again, after maintenance"), ==, "after maintenance");
-        g_assert_cmpstr(phrase_after_again("again"), ==, "");
         g_assert_cmpint(incident_kind_from_phrase("web-certificate-3"), ==, INCIDENT_CERTIFICATE);
         g_assert_cmpint(incident_kind_from_phrase("ops-failing-1"), ==, INCIDENT_ALERT);
         g_assert_cmpint(incident_kind_from_phrase("web-unprobed-12"), ==, INCIDENT_UNPROBED);

@@ -4,6 +4,7 @@
 #include <json-glib/json-glib.h>
 
 #include "base/limits.h"
+#include "model/item-note.h"
 #include "wire/codec.h"
 #include "wording/message.h"
 #include "wording/request.h"
@@ -209,7 +210,8 @@ static void test_down_again(void) {
         item->since = WALL - USEC_PER_DAY;
         item->changed = WALL - 3 * USEC_PER_MINUTE;
         item->outages = 4;
-        item->note = g_strdup("again, held back by maintenance");
+        item_note_add(item, NOTED_AGAIN);
+        item_note_add(item, NOTED_MAINTENANCE);
         assert_says(notice, "\ndown for 3 min; 4 outages since 2026-05-11 15:01 UTC (not sent during "
                             "maintenance, which has ended)\n"
                             "\ndown since 2026-05-12 14:58:32 UTC\n" WHY "-- '-it'\\''s $(db)'\n");

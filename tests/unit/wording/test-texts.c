@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* The variants of the default texts. docs/channels.md has the usual text of each event, and a test compares
  * it. */
-#include "model/phrases.h"
+#include "model/item-note.h"
 #include "model/reason.h"
 #include "wording/message-zone.h"
 #include "wording/message.h"
@@ -58,7 +58,7 @@ static void test_delayed_down(void) {
 
         item->transition->total = item->transition->not_ok = 1;
         item->voter = g_strdup("alpha");
-        item->note = g_strdup("due after 1 min");
+        item_note_add_with(item, NOTED_DUE_AFTER, &(ItemNote){ .span = USEC_PER_MINUTE });
         item->down = USEC_PER_MINUTE + USEC_PER_SEC / 2;
         item->since = NOW - USEC_PER_MINUTE;
         assert_body(ALERT_PRESET,
@@ -139,21 +139,33 @@ static void assert_chat_has(const char *expected) {
 }
 
 static void test_notes(void) {
-        static const char note[] = "due after 1 min, " PHRASE_BEHIND "gateway, " PHRASE_UNCONFIRMED;
+        static const char note[] = "due after 1 min, held back behind a, due after b, not confirmed: the "
+                                   "check is not observed now";
         NoticeItem *item = begin(CHECK_TCP, NOTICE_DOWN, "timeout");
         g_autofree char *variable = NULL;
 
-        item->note = g_strdup(note);
+        item_note_add(item, NOTED_UNCONFIRMED);
+        item_note_add_with(item, NOTED_BEHIND, &(ItemNote){ .subject = "a, due after b" });
+        item_note_add_with(item, NOTED_DUE_AFTER, &(ItemNote){ .span = USEC_PER_MINUTE });
         item->down = USEC_PER_MINUTE;
         assert_chat_has("\nlast seen down by 3 of 3 nodes that monitor it\ndown for 1 min (not sent earlier "
-                        "because of a problem with its dependency gateway, there is no clear result now, so "
+                        "because of a problem with its dependency a, due after b, there is no clear result "
+                        "now, so "
                         "it may be up again)\n");
         variable = body_for(ALERT_SMTP, "{{.Note}}");
         g_assert_cmpstr(variable, ==, note);
 
-        begin_with(CHECK_NODE, NOTICE_NO_QUORUM,
-                        &(Reason){ .kind = REASON_NODES_UNREACHED, .text = "cannot reach b" })
-                        ->note = g_strdup(PHRASE_FAILING_HERE "web (a; b); 2 checks are" PHRASE_UNSEEN_END);
+        item->noted->flags |= NOTED(_NOTE_FLAG_MAX); /* of a newer version */
+        assert_chat_has(note);
+        item_note_drop_flags(item); /* as from an older node */
+        assert_chat_has(note);
+        assert_chat_has("\nlast seen down by ");
+
+        item = begin_with(CHECK_NODE, NOTICE_NO_QUORUM,
+                        &(Reason){ .kind = REASON_NODES_UNREACHED, .text = "cannot reach b" });
+        item_note_add_with(item, NOTED_FAILING_HERE, &(ItemNote){ .subject = "web (a; b)", .count = 2 });
+        g_assert_cmpstr(item->note, ==,
+                        "failing here, unconfirmed: web (a; b); 2 checks are not probed here");
         assert_chat_has("\nmonitoring is impaired, so outages may be missed\nthis node cannot reach b\nmay "
                         "be down, seen by this node: web (a; b)\nstate unknown to this node: 2 more "
                         "checks\n");
@@ -163,7 +175,7 @@ static void test_bad_news_is_not_green(void) {
         NoticeItem *item = begin(CHECK_TCP, NOTICE_PROBED_AGAIN, "");
 
         assert_chat_has("🟢 PROBED AGAIN database\nit is up; ");
-        item->note = g_strdup("now" PHRASE_COUNTS_AS_DOWN);
+        item->note = g_strdup("now counts as down");
         assert_chat_has("🔴 PROBED AGAIN database\nit is down, and needs attention; ");
         (void) notice_add_item(
                         notice, NOTICE_RECOVERED, sample_transition(CHECK_HTTP, NOTICE_RECOVERED, "n", NOW));
@@ -176,10 +188,10 @@ static void test_advice_fits_the_cause(void) {
         assert_first_line("this monitoring node is out of service: disk full or failing");
         assert_chat_has("; check this node's disk\n");
         (void) begin(CHECK_NODE, NOTICE_DOWN,
-                        PHRASE_NODE_UNCOUNTED PHRASE_BAD_DISK); /* of an older master */
+                        "node does not count: disk full or failing"); /* of an older master */
         assert_first_line("node does not count: disk full or failing");
         assert_chat_has("; check this node's disk\n");
-        (void) begin(CHECK_NODE, NOTICE_DOWN, PHRASE_NODE_SILENT);
+        (void) begin(CHECK_NODE, NOTICE_DOWN, "node does not respond");
         assert_chat_has("; check this node's host and its network\n");
         begin(CHECK_TLS, NOTICE_EXPIRING, "")->note = g_strdup("CA certificate \"Root\"");
         assert_chat_has("\nswitch to a newer certificate chain");
