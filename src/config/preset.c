@@ -11,8 +11,8 @@
 #define LOWER "abcdefghijklmnopqrstuvwxyz"
 #define REQUEST_KEYS "url, method, headers, basic, json, form"
 #define PRESET_KEYS                                                                                         \
-        "title, docs, fields, " REQUEST_KEYS                                                                \
-        ", events, limits, escape, markdown, no_previews, answer, results, sms, per_incident, repeat"
+        "title, docs, fields, " REQUEST_KEYS ", events, limits, escape, defuse, markdown, no_previews, "    \
+        "answer, results, sms, per_incident, repeat"
 
 typedef struct Reader {
         Preset *preset;
@@ -235,17 +235,24 @@ static bool read_limit(Reader *reader, const char *name, const Tree *tree) {
                refuse(reader, tree, name, "expected a positive number");
 }
 
-static bool read_escape(Reader *reader, const char *name, const Tree *tree) {
+static bool read_replacement(Reader *reader, const char *key, const char *name, const Tree *tree) {
         return (*name && tree->kind == TREE_SCALAR &&
                                MAX(strlen(name), strlen(tree->text)) <= PRESET_ESCAPE_MAX_BYTES) ||
-               refuse(reader, tree, "escape",
-                               "expected a text and its replacement, of at most %d bytes each",
+               refuse(reader, tree, key, "expected a text and its replacement, of at most %d bytes each",
                                PRESET_ESCAPE_MAX_BYTES);
 }
 
+static bool read_escape(Reader *reader, const char *name, const Tree *tree) {
+        return read_replacement(reader, "escape", name, tree);
+}
+
+static bool read_defuse(Reader *reader, const char *name, const Tree *tree) {
+        return read_replacement(reader, "defuse", name, tree);
+}
+
 static bool read_markdown(Reader *reader, const Tree *tree) {
-        return !tree || (tree->kind == TREE_SCALAR && is_one_of("backslash, code", tree->text)) ||
-               refuse(reader, tree, "markdown", "use backslash or code");
+        return !tree || (tree->kind == TREE_SCALAR && is_one_of("backslash, card, code", tree->text)) ||
+               refuse(reader, tree, "markdown", "use backslash, card or code");
 }
 
 static bool read_no_preview(Reader *reader, const char *name, const Tree *tree) {
@@ -308,6 +315,7 @@ static bool read_root(Reader *reader, const Tree *root) {
                read_request(reader, root) && read_pairs(reader, root, "events", SIZE_MAX, read_event) &&
                read_pairs(reader, root, "limits", SIZE_MAX, read_limit) &&
                read_pairs(reader, root, "escape", PRESET_ESCAPES_MAX, read_escape) &&
+               read_pairs(reader, root, "defuse", PRESET_ESCAPES_MAX, read_defuse) &&
                read_markdown(reader, tree_get(root, "markdown")) &&
                read_pairs(reader, root, "no_previews", SIZE_MAX, read_no_preview) &&
                read_flag(reader, root, "sms", "true", "false", &is_sms) &&

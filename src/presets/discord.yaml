@@ -7,7 +7,7 @@ json:
   content: "{{.Sign}}{{.Message}}{{if .Sign}}\n-# notice {{.ID}}{{end}}"
   allowed_mentions: "{{.Mentions}}"
 limits: {content: 2000}
-escape: {"@everyone": "@\u200beveryone", "@here": "@\u200bhere", "<@": "<@\u200b", "](": "]\u200b("}
+defuse: {"@everyone": "@\u200beveryone", "@here": "@\u200bhere", "<@": "<@\u200b", "](": "]\u200b("}
 markdown: backslash
 no_previews: {flags: 4} # SUPPRESS_EMBEDS
 repeat: visible

@@ -7,5 +7,5 @@ json:
   text: "{{.Sign}}{{.Message}}"
   thread: {threadKey: "{{.Incident}}"}
 limits: {text: 10000}
-escape: {"<": "<\u200b"}
+defuse: {"<": "<\u200b"}
 markdown: code

@@ -13,6 +13,7 @@ events:
   up: none
   acknowledged: none
   recovered: {json: {state: ok}}
-escape: {"](": "]\u200b(", "<": "<\u200b"} # its default templates pass the message on to Slack
+escape: {"<": "<\u200b"} # its default templates pass the message on to Slack
+defuse: {"](": "]\u200b("}
 per_incident: true
 repeat: merged

@@ -15,6 +15,7 @@ events:
   up: none
   acknowledged: none
   recovered: {json: {status: resolved}}
-escape: {"](": "]\u200b(", "<": "<\u200b", "\n": "\n\n"} # the description is Markdown
+escape: {"<": "<\u200b", "\n": "\n\n"} # the description is Markdown
+defuse: {"](": "]\u200b("}
 per_incident: true
 repeat: merged

@@ -9,7 +9,7 @@ json:
   channel: "{{.channel}}"
 limits: {text: 16383}
 # <!channel> is a mention. <url|text> is a link even with an invisible character, so | becomes a similar sign.
-escape: {"@": "@\u200b", "](": "]\u200b(", "<": "<\u200b", "|": "\u2223"}
+defuse: {"@": "@\u200b", "](": "]\u200b(", "<": "<\u200b", "|": "\u2223"}
 markdown: backslash
 no_previews: {props: {remove_link_preview: "true"}}
 results:

@@ -50,6 +50,7 @@ released_preset_files = files(
         'released/slack.yaml',
         'released/splunk.yaml',
         'released/teams.yaml',
+        'released/telegram.yaml',
         'released/twilio.yaml',
         'released/vonage.yaml',
         'released/webex.yaml',

@@ -11,7 +11,7 @@ headers: {OCS-APIRequest: "true", Accept: application/json}
 json:
   message: "{{.Sign}}{{.Message}}"
 limits: {message: 32000}
-escape: {"@": "@\u200b", "](": "]\u200b("}
+defuse: {"@": "@\u200b", "](": "]\u200b("}
 markdown: backslash
 results:
   - {status: 400, is: retry} # any error that has no status of its own

@@ -10,7 +10,7 @@ json:
   channel: "{{.channel}}"
 limits: {text: 5000}
 # <url|text> is a link even with an invisible character, so | becomes a similar sign.
-escape: {"@": "@\u200b", "](": "]\u200b(", "<": "<\u200b", "|": "\u2223"}
+defuse: {"@": "@\u200b", "](": "]\u200b(", "<": "<\u200b", "|": "\u2223"}
 markdown: code
 no_previews: {parseUrls: false}
 results:

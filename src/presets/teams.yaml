@@ -18,8 +18,9 @@ json:
           - {type: TextBlock, text: "{{.Text}}", wrap: true}
         msteams: {width: Full}
 limits: {text: 4000} # twice, and 28 KB in all
-escape: {"](": "]\u200b(", "\n": "\n\n"} # one line end is a blank in a TextBlock
-markdown: backslash
+escape: {"\n": "\n\n"} # one line end is a blank in a TextBlock
+defuse: {"](": "]\u200b("}
+markdown: card
 results:
   - {status: 400, text: WorkflowTriggerIsNotEnabled, is: blocked} # the flow is turned off
   # The URL of a connector answers 200, and names the real status in its text.

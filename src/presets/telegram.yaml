@@ -11,4 +11,4 @@ json: # without parse_mode: text is text
   text: "{{.Sign}}{{.Message}}"
   link_preview_options: {is_disabled: true}
 limits: {text: 4096}
-escape: {"@": "@\u200b"}
+defuse: {"@": "@\u200b"}

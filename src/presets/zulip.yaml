@@ -13,7 +13,7 @@ form:
   topic: '{{if eq .Count 1}}{{.Check.Name}}{{else}}several checks{{end}}'
   content: "{{.Sign}}{{.Message}}"
 limits: {topic: 60, content: 10000}
-escape: {"@": "@\u200b", "](": "]\u200b("}
+defuse: {"@": "@\u200b", "](": "]\u200b("}
 markdown: code
 results:
   - {status: 400, json: {code: STREAM_DOES_NOT_EXIST}, is: blocked}

@@ -54,6 +54,39 @@ static bool begins_entity(const char *p) {
         return n > 0 && p[n + 1] == ';';
 }
 
+/* Chats take ":100:" in "2001:db8:100::1" for an emoji. No other number but 1234 names one, so times and
+ * ports stay as they are. */
+static bool begins_emoji(const char *p) {
+        const size_t n = *p == ':' ? strspn(p + 1, "_+-" G_CSET_a_2_z G_CSET_A_2_Z G_CSET_DIGITS) : 0;
+
+        if (n == 0 || p[n + 1] != ':')
+                return false;
+        return strspn(p + 1, G_CSET_DIGITS) < n || strncmp(p, ":100:", n + 2) == 0 ||
+               strncmp(p, ":1234:", n + 2) == 0;
+}
+
+static bool has_emoji(Word word) {
+        for (const char *p = word.start; p < word.end; p++)
+                if (begins_emoji(p))
+                        return true;
+        return false;
+}
+
+static bool is_emphasis(Word word, const char *p) {
+        return (*p == '*' || *p == '_') && is_inline_sign(word, p);
+}
+
+/* A card has only emphasis, links and lists, and a list loses nothing of its text. */
+static void append_for_card(GString *quoted, Word word) {
+        for (const char *p = word.start; p < word.end; p++) {
+                const bool would_escape = *p == '\\' && p[1] && strchr("[])", p[1]);
+
+                if (is_emphasis(word, p) || would_escape || (*p == '[' && is_block_sign(word, p)))
+                        g_string_append_c(quoted, '\\');
+                g_string_append_c(quoted, *p);
+        }
+}
+
 static void append_with_backslashes(GString *quoted, Word word) {
         for (const char *p = word.start; p < word.end; p++) {
                 if (is_inline_sign(word, p) || is_block_sign(word, p) || is_list_sign(word, p))
@@ -64,23 +97,38 @@ static void append_with_backslashes(GString *quoted, Word word) {
         }
 }
 
-static void append_replacing_backticks(GString *quoted, const char *start, const char *end, const char *by) {
-        for (const char *p = start; p < end; p++)
-                if (*p == '`')
-                        g_string_append(quoted, by);
-                else
-                        g_string_append_c(quoted, *p);
-}
-
 /* A list loses nothing of its text, and would look worse with a dash in code. */
 static void append_as_code(GString *quoted, Word word) {
-        bool has_sign = false;
+        bool has_sign = has_emoji(word);
 
         for (const char *p = word.start; p < word.end; p++)
                 has_sign = has_sign || is_inline_sign(word, p) || is_block_sign(word, p);
         g_string_append(quoted, has_sign ? "`" : "");
-        append_replacing_backticks(quoted, word.start, word.end, LIKE_A_BACKTICK);
+        for (const char *p = word.start; p < word.end; p++)
+                if (*p == '`')
+                        g_string_append(quoted, LIKE_A_BACKTICK);
+                else
+                        g_string_append_c(quoted, *p);
         g_string_append(quoted, has_sign ? "`" : "");
+}
+
+/* Mattermost would show a backslash before the colon of an emoji. */
+static void append_word(GString *quoted, Word word, Markdown markdown) {
+        if (markdown == MARKDOWN_CARD)
+                append_for_card(quoted, word);
+        else if (markdown == MARKDOWN_CODE || has_emoji(word))
+                append_as_code(quoted, word);
+        else
+                append_with_backslashes(quoted, word);
+}
+
+/* Chats turn a URL into a link before they look for other signs than code. A card does not. */
+static void append_url(GString *quoted, Word url, Markdown markdown) {
+        for (const char *p = url.start; p < url.end; p++)
+                if (*p == '`' || (markdown == MARKDOWN_CARD && is_emphasis(url, p)))
+                        g_string_append_printf(quoted, "%%%02X", (unsigned) *p);
+                else
+                        g_string_append_c(quoted, *p);
 }
 
 /* Returns `end` if there is none. */
@@ -107,14 +155,49 @@ char *markdown_quote(const char *text, Markdown markdown) {
                 const char *end = p + strcspn(p, " \n");
                 const Word word = { p, find_url(p, end), begins_line };
 
-                if (markdown == MARKDOWN_BACKSLASH)
-                        append_with_backslashes(quoted, word);
-                else
-                        append_as_code(quoted, word);
-                append_replacing_backticks(quoted, word.end, end, "%60");
+                append_word(quoted, word, markdown);
+                append_url(quoted, (Word){ .start = word.end, .end = end }, markdown);
                 p = end + strspn(end, " \n");
                 g_string_append_len(quoted, end, p - end);
                 begins_line = memchr(end, '\n', (size_t) (p - end)) || end == text;
         }
         return g_string_free(quoted, /* free_segment= */ FALSE);
+}
+
+/* The pair whose text begins at p, or NULL. */
+static const char *const *find_pair(const char *const *pairs, const char *p) {
+        for (; pairs && *pairs; pairs += 2)
+                if (**pairs == *p && strncmp(p, *pairs, strlen(*pairs)) == 0)
+                        return pairs;
+        return NULL;
+}
+
+/* Of the URL in a word: what follows its host. Returns `end` if there is none. */
+static const char *find_path(const char *start, const char *end) {
+        const char *url = find_url(start, end), *host = url < end ? strchr(url, '/') + 2 : end;
+
+        return host + strcspn(host, "/?# \n");
+}
+
+/* An invisible character within a path would lead to another page. So "/@ann" becomes "/%40ann". */
+char *markdown_escape(const char *text, const Escapes *escapes) {
+        GString *escaped = g_string_new(NULL);
+        const char *end = text, *path = text; /* of the word that p is in */
+
+        for (const char *p = text; *p;) {
+                const char *const *pair = find_pair(escapes->always, p);
+                const char *const *defusing = pair ? NULL : find_pair(escapes->defuse, p);
+
+                if (p >= end) {
+                        end = p + strcspn(p, " \n");
+                        path = find_path(p, end);
+                }
+                pair = pair ?: defusing;
+                if (defusing && p >= path && p < end)
+                        g_string_append_uri_escaped(escaped, pair[0], NULL, /* allow_utf8= */ FALSE);
+                else
+                        g_string_append_len(escaped, pair ? pair[1] : p, pair ? -1 : 1);
+                p += pair ? strlen(pair[0]) : 1;
+        }
+        return g_string_free(escaped, /* free_segment= */ FALSE);
 }

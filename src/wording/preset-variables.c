@@ -50,18 +50,27 @@ static void fit(PresetVariables *variables, TemplateString *text, const char *li
         *text = message_context_keep(variables->storage, g_string_free(s, /* free_segment= */ FALSE));
 }
 
-static void add_message(PresetVariables *variables, const Message *message, const Tree *escape,
-                TextOptions options) {
-        const char *escapes[2 * PRESET_ESCAPES_MAX + 1] = {}, *line_end = "\n";
+/* Fills `pairs` from a mapping, which may be NULL. Returns NULL if there are none. */
+static const char *const *read_pairs(const Tree *mapping, const char *pairs[2 * PRESET_ESCAPES_MAX + 1]) {
+        size_t n = 0;
 
-        for (size_t i = 0, n = 0; escape && i < tree_n_pairs(escape); i++)
-                if (g_str_equal(tree_key(escape, i)->text, "\n"))
-                        line_end = tree_value(escape, i)->text;
-                else {
-                        escapes[n++] = tree_key(escape, i)->text;
-                        escapes[n++] = tree_value(escape, i)->text;
+        for (size_t i = 0; mapping && i < tree_n_pairs(mapping); i++)
+                if (!g_str_equal(tree_key(mapping, i)->text, "\n")) {
+                        pairs[n++] = tree_key(mapping, i)->text;
+                        pairs[n++] = tree_value(mapping, i)->text;
                 }
-        options.escapes = *escapes ? (char *const *) escapes : NULL;
+        pairs[n] = NULL;
+        return n > 0 ? pairs : NULL;
+}
+
+static void add_message(PresetVariables *variables, const Message *message, const Tree *escaping,
+                TextOptions options) {
+        const Tree *escape = tree_get(escaping, "escape"), *newline = tree_get(escape, "\n");
+        const char *line_end = newline ? newline->text : "\n";
+        const char *always[2 * PRESET_ESCAPES_MAX + 1], *defuse[2 * PRESET_ESCAPES_MAX + 1];
+
+        options.escapes = (Escapes){ read_pairs(escape, always),
+                read_pairs(tree_get(escaping, "defuse"), defuse) };
         variables->storage = texts_render(message, &options);
         variables->message = *message_context_get(variables->storage);
         fit(variables, &variables->message.title, line_end);
@@ -97,12 +106,12 @@ static void add_incident(PresetVariables *variables, const Preset *preset, const
 }
 
 PresetVariables *preset_variables_new(const Preset *preset, const Alert *alert, const char *recipient,
-                const Message *message, const Tree *escape, TextOptions options) {
+                const Message *message, const Tree *escaping, TextOptions options) {
         PresetVariables *variables = g_new0(PresetVariables, 1);
         DatumField *fields = g_new0(DatumField,
                         type_context.n_fields + G_N_ELEMENTS(incident_fields) + preset->fields->len);
 
-        add_message(variables, message, escape, options);
+        add_message(variables, message, escaping, options);
         add_incident(variables, preset, alert, notice_first(message->notice));
         variables->type = type_context;
         variables->type.fields = memcpy(fields, type_context.fields, type_context.n_fields * sizeof *fields);

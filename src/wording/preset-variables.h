@@ -24,10 +24,10 @@ typedef struct PresetVariables {
         MessageContext *storage;
 } PresetVariables;
 
-/* escape: that mapping of the preset, or NULL; it replaces options.escapes. Preset, alert and recipient are
- * borrowed. */
+/* escaping: the tree of the preset, whose replacements become options.escapes; NULL: none. Preset, alert and
+ * recipient are borrowed. */
 PresetVariables *preset_variables_new(const Preset *preset, const Alert *alert, const char *recipient,
-                const Message *message, const Tree *escape, TextOptions options);
+                const Message *message, const Tree *escaping, TextOptions options);
 PresetVariables *preset_variables_free(PresetVariables *variables);
 DEFINE_CLEANUP(PresetVariables, preset_variables_free);
 

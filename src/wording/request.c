@@ -97,6 +97,8 @@ static Markdown markdown_of(const Builder *builder) {
 
         if (!markdown)
                 return MARKDOWN_NONE;
+        if (g_str_equal(markdown->text, "card"))
+                return MARKDOWN_CARD;
         return g_str_equal(markdown->text, "code") ? MARKDOWN_CODE : MARKDOWN_BACKSLASH;
 }
 
@@ -412,24 +414,24 @@ static void list_secrets(Builder *builder) {
         }
 }
 
-static void use_variables(Builder *builder, const Tree *escape, Markdown markdown) {
-        const TextOptions options = { .markdown = markdown,
+/* Only the body is escaped. */
+static void use_variables(Builder *builder, bool for_body) {
+        const TextOptions options = { .markdown = for_body ? markdown_of(builder) : MARKDOWN_NONE,
                 .omits_stable = is_declined(block_of(builder->tree, NOTICE_STABLE)) };
 
         (void) preset_variables_free(builder->variables);
         builder->variables = preset_variables_new(builder->preset, builder->alert, builder->recipient,
-                        builder->message, escape, options);
+                        builder->message, for_body ? builder->tree : NULL, options);
 }
 
 static void build(Builder *builder) {
-        const Tree *escape = tree_get(builder->tree, "escape");
-        const Markdown markdown = markdown_of(builder);
+        const Tree *tree = builder->tree;
 
-        use_variables(builder, escape, markdown);
-        builder->event = block_of(builder->tree, message_context_event(builder->variables->storage));
+        use_variables(builder, /* for_body= */ true);
+        builder->event = block_of(tree, message_context_event(builder->variables->storage));
         set_header(builder->request, "Content-Type", build_body(builder));
-        if (escape || markdown != MARKDOWN_NONE)
-                use_variables(builder, /* escape= */ NULL, MARKDOWN_NONE);
+        if (tree_get(tree, "escape") || tree_get(tree, "defuse") || tree_get(tree, "markdown"))
+                use_variables(builder, /* for_body= */ false);
         build_headers(builder);
         build_method(builder);
         build_url(builder);

@@ -14,8 +14,8 @@ struct MessageContext {
         TemplateContext context;
         TemplateCheck check;
         NoticeEvent event;
-        GPtrArray *texts;     /* owned: strings, and arrays of TemplateString */
-        char *const *escapes; /* borrowed */
+        GPtrArray *texts; /* owned: strings, and arrays of TemplateString */
+        Escapes escapes;  /* its lists are borrowed */
 };
 
 TemplateString message_context_keep(MessageContext *context, char *text_consumed) {
@@ -27,21 +27,14 @@ static TemplateString keep_copy(MessageContext *context, const char *text) {
         return message_context_keep(context, g_strdup(text));
 }
 
-static TemplateString keep_escaped(MessageContext *context, const char *text) {
-        GString *s;
-
-        if (!context->escapes || !text)
+static TemplateString keep_with(MessageContext *context, const char *text, const Escapes *escapes) {
+        if (!text || (!escapes->always && !escapes->defuse))
                 return keep_copy(context, text);
-        s = g_string_new(NULL);
-        while (*text) {
-                char *const *pair = context->escapes;
+        return message_context_keep(context, markdown_escape(text, escapes));
+}
 
-                while (*pair && (**pair != *text || strncmp(text, *pair, strlen(*pair)) != 0))
-                        pair += 2;
-                g_string_append_len(s, *pair ? pair[1] : text, *pair ? -1 : 1);
-                text += *pair ? strlen(*pair) : 1;
-        }
-        return message_context_keep(context, g_string_free(s, /* free_segment= */ FALSE));
+static TemplateString keep_escaped(MessageContext *context, const char *text) {
+        return keep_with(context, text, &context->escapes);
 }
 
 static TemplateString keep_line(MessageContext *context, const char *text, size_t max) {
@@ -58,7 +51,8 @@ TemplateString message_context_keep_detail(MessageContext *context, const char *
         return keep_line(context, detail, DETAIL_MAX_BYTES);
 }
 
-static TemplateString keep_lines(MessageContext *context, const char *text, size_t max) {
+static TemplateString keep_lines(
+                MessageContext *context, const char *text, size_t max, const Escapes *escapes) {
         g_auto(GStrv) lines = g_strsplit(text ?: "", "\n", -1);
         g_autofree char *joined = NULL;
 
@@ -68,11 +62,11 @@ static TemplateString keep_lines(MessageContext *context, const char *text, size
                 *p = text_clean(g_strchomp(g_strdelimit(raw, "\t", ' ')), max);
         }
         joined = g_strjoinv("\n", lines);
-        return keep_escaped(context, g_strstrip(joined));
+        return keep_with(context, g_strstrip(joined), escapes);
 }
 
 TemplateString message_context_keep_lines(MessageContext *context, const char *text) {
-        return keep_lines(context, text, DETAIL_MAX_BYTES);
+        return keep_lines(context, text, DETAIL_MAX_BYTES, &context->escapes);
 }
 
 static TemplateString keep_time(MessageContext *context, usec_t when) {
@@ -111,7 +105,8 @@ static void fill_check(MessageContext *context, const Check *check) {
                 .body_match = keep_escaped(context, check->body_match),
                 .alert_ids = keep_list(context, check->alert_ids),
                 .suppress_alert_ids = keep_list(context, check->suppress_alert_ids),
-                .description = keep_lines(context, check->description, DESCRIPTION_MAX_BYTES),
+                .description = keep_lines(context, check->description, DESCRIPTION_MAX_BYTES,
+                                &(Escapes){ .always = context->escapes.always }),
         };
 }
 
@@ -140,7 +135,7 @@ static TemplateTime to_time(usec_t when) {
                         (int64_t) (when / USEC_PER_SEC), (unsigned) (when % USEC_PER_SEC) * NSEC_PER_USEC);
 }
 
-MessageContext *message_context_new(const Message *message, const NoticeItem *item, char *const *escapes) {
+MessageContext *message_context_new(const Message *message, const NoticeItem *item, const Escapes *escapes) {
         MessageContext *context = g_new0(MessageContext, 1);
         const Transition *transition = item->transition;
         const Wording *wording = &wordings[item->event];
@@ -148,7 +143,7 @@ MessageContext *message_context_new(const Message *message, const NoticeItem *it
         assert(transition->check);
 
         context->texts = g_ptr_array_new_with_free_func(g_free);
-        context->escapes = escapes;
+        context->escapes = escapes ? *escapes : (Escapes){};
         context->event = item->event;
         fill_check(context, transition->check);
         context->context = (TemplateContext){

@@ -9,12 +9,13 @@
 
 #include "model/notice.h"
 #include "template/context.h"
+#include "wording/markdown.h"
 
 typedef struct MessageContext MessageContext;
 
 /* The variables of one item of message->notice. Names, targets, details and notes become one line. Then
- * `escapes` is applied to them: pairs of a text and its replacement, or NULL. */
-MessageContext *message_context_new(const Message *message, const NoticeItem *item, char *const *escapes);
+ * `escapes`, which may be NULL, is applied to them. The description is not defused. */
+MessageContext *message_context_new(const Message *message, const NoticeItem *item, const Escapes *escapes);
 MessageContext *message_context_free(MessageContext *context);
 DEFINE_CLEANUP(MessageContext, message_context_free);
 

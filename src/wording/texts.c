@@ -236,13 +236,13 @@ static char *default_text(Writer *writer, const NoticeItem *item, MessageContext
                 g_string_append_printf(text,
                                 "\n%" G_GUINT64_FORMAT " more outage%s while this alert was failing",
                                 item->collapsed, item->collapsed == 1 ? "" : "s");
-        add_part(text, "\n", description_text(item, &variables));
         return g_string_free(text, /* free_segment= */ FALSE);
 }
 
-/* The variables of one item, with the default texts. */
-static MessageContext *describe(Writer *writer, const NoticeItem *item) {
-        MessageContext *context = message_context_new(writer->message, item, writer->options->escapes);
+/* The variables of one item, with the default texts. quotes: whether their Markdown is quoted, except in
+ * .Title. The description never is: the administrator has written it for this reader. */
+static MessageContext *describe(Writer *writer, const NoticeItem *item, bool quotes) {
+        MessageContext *context = message_context_new(writer->message, item, &writer->options->escapes);
         TemplateContext *v = message_context_get(context);
         g_autofree char *title = NULL;
 
@@ -260,6 +260,12 @@ static MessageContext *describe(Writer *writer, const NoticeItem *item) {
                         context, g_strdup_printf("%s: %.*s", v->title.bytes,
                                                  (int) strcspn(v->text.bytes, "\n"), v->text.bytes));
         v->message = message_context_keep(context, g_strdup_printf("%s\n%s", v->title.bytes, v->text.bytes));
+        if (quotes) {
+                quote_variable(writer, context, &v->summary);
+                quote_variable(writer, context, &v->text);
+                quote_variable(writer, context, &v->message);
+        }
+        add_lines(context, "\n", description_text(item, v));
         return context;
 }
 
@@ -301,14 +307,11 @@ static MessageContext *describe_quoted(Writer *writer, const NoticeItem *item, c
 
         if (writer->options->markdown == MARKDOWN_NONE || strchr(template, '`'))
                 return NULL;
-        context = describe(writer, item);
+        context = describe(writer, item, /* quotes= */ true);
         v = message_context_get(context);
         quote_variable(writer, context, &v->snapshot.detail);
         quote_variable(writer, context, &v->reason);
         quote_variable(writer, context, &v->note);
-        quote_variable(writer, context, &v->summary);
-        quote_variable(writer, context, &v->text);
-        quote_variable(writer, context, &v->message);
         return context;
 }
 
@@ -338,15 +341,17 @@ static char *own_text(
 }
 
 static MessageContext *write_one(Writer *writer, const NoticeItem *item) {
-        MessageContext *context = describe(writer, item);
-        TemplateContext *v = message_context_get(context);
+        MessageContext *context = describe(writer, item, /* quotes= */ false);
         char *subject = own_text(writer, item, context, /* is_subject= */ true);
         char *body = own_text(writer, item, context, /* is_subject= */ false);
+        TemplateContext *v;
 
+        if (writer->options->markdown != MARKDOWN_NONE) {
+                (void) message_context_free(context);
+                context = describe(writer, item, /* quotes= */ true);
+        }
+        v = message_context_get(context);
         quote_variable(writer, context, &v->title);
-        quote_variable(writer, context, &v->summary);
-        quote_variable(writer, context, &v->text);
-        quote_variable(writer, context, &v->message);
         if (subject)
                 v->title = v->summary = message_context_keep(context, subject);
         if (body) {
@@ -387,7 +392,8 @@ static char *gather_titles(Writer *writer, const GPtrArray *items, bool with_tem
 
         for (unsigned i = 0, end = 0; i < items->len; i = end) {
                 const NoticeItem *item = items->pdata[i];
-                _cleanup_(message_context_freep) MessageContext *context = describe(writer, item);
+                _cleanup_(message_context_freep) MessageContext *context =
+                                describe(writer, item, /* quotes= */ false);
                 g_autofree char *own =
                                 with_template ? own_text(writer, item, context, /* is_subject= */ true)
                                               : NULL;
@@ -437,14 +443,13 @@ static char *default_line(const Writer *writer, const NoticeItem *item, MessageC
 }
 
 /* Indents the description under the line of its check. */
-static void add_description(const Writer *writer, GString *text, const NoticeItem *item,
-                const TemplateContext *variables) {
+static void add_description(GString *text, const NoticeItem *item, const TemplateContext *variables) {
         g_autofree char *description = description_text(item, variables);
         g_auto(GStrv) lines = description ? g_strsplit(description, "\n", -1) : NULL;
 
         for (char **p = lines; p && *p; p++)
                 if (**p)
-                        add_part(text, "\n  ", markdown_quote(*p, writer->options->markdown));
+                        add_part(text, "\n  ", g_strdup(*p));
 }
 
 /* In a chat, descriptions must not crowd out the names of further checks, or the link. */
@@ -464,7 +469,7 @@ static char *names_line(const Writer *writer, const GPtrArray *items, unsigned f
 
                 if (item->event != event)
                         continue;
-                context = message_context_new(writer->message, item, writer->options->escapes);
+                context = message_context_new(writer->message, item, &writer->options->escapes);
                 add_part(names, ", ", g_strdup(message_context_get(context)->check->name.bytes));
         }
         return names->len > 0 ? g_strdup_printf("also %s: %s", wordings[event].verb, names->str) : NULL;
@@ -494,7 +499,8 @@ static char *gather_lines(Writer *writer, const GPtrArray *items, bool *ret_used
         *ret_used_template = false;
         for (n = 0; n < items->len && (names_all || has_room_for_line(text, n, names_follow)); n++) {
                 const NoticeItem *item = items->pdata[n];
-                _cleanup_(message_context_freep) MessageContext *context = describe(writer, item);
+                _cleanup_(message_context_freep) MessageContext *context =
+                                describe(writer, item, /* quotes= */ false);
                 g_autofree char *line = NULL;
 
                 if (n < GATHERED_LINES && text->len < TEMPLATE_OUTPUT_MAX_BYTES)
@@ -507,7 +513,7 @@ static char *gather_lines(Writer *writer, const GPtrArray *items, bool *ret_used
                 } else {
                         add_part(text, "\n", quote(writer, default_line(writer, item, context)));
                         if (names_all || has_room_in_chat(text, items, message_context_get(context)))
-                                add_description(writer, text, item, message_context_get(context));
+                                add_description(text, item, message_context_get(context));
                 }
                 while (text->str[text->len - 1] == '\n')
                         g_string_truncate(text, text->len - 1);
@@ -523,7 +529,7 @@ static char *gather_lines(Writer *writer, const GPtrArray *items, bool *ret_used
 
 /* items: those for the title. lines: all. */
 static MessageContext *write_several(Writer *writer, const GPtrArray *items, const GPtrArray *lines) {
-        MessageContext *context = describe(writer, items->pdata[0]);
+        MessageContext *context = describe(writer, items->pdata[0], /* quotes= */ false);
         TemplateContext *v = message_context_get(context);
         g_autofree char *heading = gather_titles(writer, items, /* with_template= */ false);
         bool used_template;

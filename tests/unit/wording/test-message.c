@@ -457,7 +457,7 @@ static void test_discord_neutralises_data(void) {
         message = render("oncall", NOTICE_DOWN);
         g_assert_nonnull(strstr(content_of(message),
                         "\\\\*\\\\*x\\\\*\\\\* @\u200beveryone <@\u200b1> \\\\`c\\\\` [a]\u200b(b)"));
-        g_assert_nonnull(strstr(content_of(message), "https://example.com/%60@\u200bhere%60"));
+        g_assert_nonnull(strstr(content_of(message), "https://example.com/%60%40here%60"));
         g_assert_nonnull(strstr(
                         content_of(message), "\\\\`@\u200beveryone\\\\` <@\u200b&5> \\\\`\\\\`\\\\` fence"));
         finish();

@@ -44,7 +44,7 @@ static void test_mistakes(void) {
         assert_invalid(FIELDS "{a: {help: h, pattern: '('}}", "not a regular expression");
         assert_invalid(FIELDS "{a: {help: h, secret: yes}}", "use true or false");
         assert_invalid(FIELDS "{a: {help: h, secret: true, default: x}}", "defaults are public");
-        assert_invalid(BODY "{}\nmarkdown: [code]", "use backslash or code");
+        assert_invalid(BODY "{}\nmarkdown: [code]", "use backslash, card or code");
         assert_invalid(BODY "{a: b}\nno_previews: {a: c}", "lacks this member");
         assert_invalid(BODY "[]\nno_previews: {a: c}", "needs a mapping in json");
         assert_invalid(BODY "{}\nsms: yes", "use true or false");
