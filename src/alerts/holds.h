@@ -45,12 +45,12 @@ typedef struct Holds {
         usec_t boottime;             /* the same instant; only the notifier sets it */
         Skipped skipped;             /* until now */
         Absence offline;             /* see notifier_set_offline() */
-        bool lacks_uplink;           /* see notifier_set_lacks_uplink() */
+        bool lacks_uplink;           /* see NotifierInputs */
         usec_t behind, ahead;        /* see holds_doubt_clock() */
         bool is_disputed;            /* likewise */
-        bool omits_reasons;          /* see notifier_set_omits_reasons() */
+        bool omits_reasons;          /* see NotifierInputs */
         bool has_older_nodes;        /* see opening_apply() */
-        bool may_mark;               /* see notifier_set_may_mark() */
+        bool may_mark;               /* see NotifierInputs */
         const GPtrArray *open_notes; /* see notifier_set_open_notes(); may be NULL */
         /* When the answers given so far can change without a commit: */
         usec_t until;      /* at this instant, */

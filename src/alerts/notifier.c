@@ -51,9 +51,8 @@ struct Notifier {
         Value *withheld_in;  /* what they borrow from; NULL if there are none */
         GPtrArray *open_notes;
         usec_t resumed; /* CLOCK_REALTIME: the end of the last time without a master */
-        Skipped skipped;
+        NotifierInputs inputs;
         Absence offline;
-        bool lacks_uplink;
         bool doubts_clock;
         usec_t behind, ahead; /* see notifier_set_clock() */
 
@@ -69,9 +68,6 @@ struct Notifier {
         usec_t not_before;
         bool is_committing;
         bool had_conflict;
-        bool has_older_nodes;
-        bool may_mark;
-        bool omits_reasons;
         unsigned first_alert; /* the first one for which the last change had no room */
 };
 
@@ -710,15 +706,15 @@ Delta *notifier_plan(Notifier *notifier, const Value *value, uint64_t term, usec
                 return NULL;
         holds = holds_new(value, notifier->timing, notifier->verdict, realtime_usec);
         holds->boottime = now_usec;
-        holds->skipped = notifier->skipped;
+        holds->skipped = notifier->inputs.skipped;
         holds->offline = notifier->offline;
-        holds->lacks_uplink = notifier->lacks_uplink;
+        holds->lacks_uplink = notifier->inputs.lacks_uplink;
         holds->open_notes = notifier->open_notes;
         if (notifier->doubts_clock)
                 holds_doubt_clock(holds, notifier->behind, notifier->ahead);
-        holds->has_older_nodes = notifier->has_older_nodes;
-        holds->may_mark = notifier->may_mark;
-        holds->omits_reasons = notifier->omits_reasons;
+        holds->has_older_nodes = notifier->inputs.has_older_nodes;
+        holds->may_mark = notifier->inputs.may_mark;
+        holds->omits_reasons = notifier->inputs.omits_reasons;
         return plan(notifier, holds, term, now_usec);
 }
 
@@ -745,32 +741,15 @@ void notifier_set_resumed(Notifier *notifier, usec_t resumed) {
         notifier->hash = (RecordDigest){}; /* the last pass is outdated */
 }
 
-void notifier_set_skipped(Notifier *notifier, Skipped skipped) {
-        notifier->skipped = skipped;
-}
-
 void notifier_set_offline(Notifier *notifier, usec_t from, usec_t to) {
         notifier->offline = (Absence){ from, to };
         notifier->hash = (RecordDigest){}; /* the last pass is outdated */
 }
 
-void notifier_set_lacks_uplink(Notifier *notifier, bool lacks_uplink) {
-        notifier->lacks_uplink = lacks_uplink;
-}
-
-void notifier_set_older_nodes(Notifier *notifier, bool has_older_nodes) {
-        notifier->has_older_nodes = has_older_nodes;
-}
-
-void notifier_set_may_mark(Notifier *notifier, bool may_mark) {
-        if (notifier->may_mark == may_mark)
-                return;
-        notifier->may_mark = may_mark;
-        notifier->hash = (RecordDigest){}; /* the last pass is outdated */
-}
-
-void notifier_set_omits_reasons(Notifier *notifier, bool omits) {
-        notifier->omits_reasons = omits;
+void notifier_set_inputs(Notifier *notifier, const NotifierInputs *inputs) {
+        if (notifier->inputs.may_mark != inputs->may_mark)
+                notifier->hash = (RecordDigest){}; /* the last pass is outdated */
+        notifier->inputs = *inputs;
 }
 
 void notifier_set_open_notes(Notifier *notifier, GPtrArray *notes) {

@@ -19,6 +19,19 @@ Notifier *notifier_new(
 Notifier *notifier_free(Notifier *notifier);
 DEFINE_CLEANUP(Notifier, notifier_free);
 
+/* What the rules need besides the cluster state. */
+typedef struct NotifierInputs {
+        Skipped skipped;   /* until now */
+        bool lacks_uplink; /* this is the only node, and it has none now */
+        /* A node lacks the corrected presets. That counts for the incidents that alerts learn of from now
+         * on. */
+        bool has_older_nodes;
+        bool may_mark;      /* all nodes know the mark "unstable"; otherwise no check gets a new one */
+        bool omits_reasons; /* a node lacks FEATURE_REASONS, so new records have only the sentences */
+} NotifierInputs;
+/* Call this before each notifier_plan(). They are copied. */
+void notifier_set_inputs(Notifier *notifier, const NotifierInputs *inputs);
+
 /* Returns the records to commit, which may be none. Returns NULL at no cost if nothing can have become due
  * since the last call. now_usec: CLOCK_BOOTTIME. */
 Delta *notifier_plan(Notifier *notifier, const Value *value, uint64_t term, usec_t now_usec,
@@ -30,17 +43,8 @@ void notifier_answered(Notifier *notifier, ChangeOutcome outcome, usec_t now_use
 void notifier_set_clock(Notifier *notifier, bool is_agreed, usec_t behind, usec_t ahead);
 /* The cluster had no master until this instant of CLOCK_REALTIME. */
 void notifier_set_resumed(Notifier *notifier, usec_t resumed);
-void notifier_set_skipped(Notifier *notifier, Skipped skipped); /* until now; before each notifier_plan() */
 /* The only node had no uplink between these instants of CLOCK_REALTIME. */
 void notifier_set_offline(Notifier *notifier, usec_t from, usec_t to);
-void notifier_set_lacks_uplink(Notifier *notifier, bool lacks_uplink); /* before each notifier_plan() */
-/* Whether a node lacks the corrected presets. It counts for the incidents that alerts learn of from now
- * on. */
-void notifier_set_older_nodes(Notifier *notifier, bool has_older_nodes);
-/* Whether all nodes know the mark "unstable". Otherwise no check gets a new one. */
-void notifier_set_may_mark(Notifier *notifier, bool may_mark);
-/* While a node is older, records get a sentence without its reasons. */
-void notifier_set_omits_reasons(Notifier *notifier, bool omits);
 /* Of StatusNote, oldest first; consumed. RECOVERED points out those about its check. */
 void notifier_set_open_notes(Notifier *notifier, GPtrArray *notes);
 const GPtrArray *notifier_open_notes(const Notifier *notifier); /* may be NULL */

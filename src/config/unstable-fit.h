@@ -18,10 +18,6 @@ typedef enum UnstableFit {
 /* It parses only a user's own preset that contains the name of one of these two events. */
 UnstableFit alert_unstable_fit(const Alert *alert);
 
-static inline bool alert_words_unstable(const Alert *alert) {
-        return alert_unstable_fit(alert) == UNSTABLE_FITS;
-}
-
 /* A comment is enough to name it. The text may be NULL in both. */
 bool template_names_unstable(const char *text);
 /* It tells events apart by .Event, but does not name UNSTABLE. */

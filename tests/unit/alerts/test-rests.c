@@ -193,7 +193,7 @@ static void test_time_is_repeated(void) {
         master_set_delay(&m, 30 * SEC);
         master_go_down(&m, CHECK);
         assert_all_rest(&m);
-        notifier_set_skipped(m.notifier, (Skipped){ .repeated = 30 * SEC });
+        notifier_set_inputs(m.notifier, &(NotifierInputs){ .skipped.repeated = 30 * SEC });
         commit_unrelated(&m);
         g_assert_true(master_has_sent(&m, NOTICE_DOWN));
 }

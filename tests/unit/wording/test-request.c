@@ -210,7 +210,7 @@ static void test_built_in_has_both_blocks(void) {
                 _cleanup_(tree_freep) Tree *tree = NULL;
 
                 g_assert_cmpint(preset_parse(p->name, p->text, &preset, &tree, NULL), ==, 0);
-                g_assert_true(alert_words_unstable(&(Alert){ .preset = preset->text }));
+                g_assert_cmpint(alert_unstable_fit(&(Alert){ .preset = preset->text }), ==, UNSTABLE_FITS);
                 g_assert_cmpint(!preset_unstable_block(tree), ==,
                                 !tree_get(tree_get(tree, "events"), "expiring"));
         }
