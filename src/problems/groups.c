@@ -23,11 +23,12 @@ bool check_is_unstable(const CheckInfo *check) {
 }
 
 /* No signal announces the detail, so a client may have none yet, or one of an earlier phase. After a
- * restart, the mark also outlasts the failures that the nodes remember. */
+ * restart, the mark also outlasts the failures that the nodes remember. An outage does not move
+ * last_failure, so probes may have failed since then. */
 char *instability_reason(Instability instability, const char *detail, const char *last_failure) {
         if (instability == INSTABILITY_SETTLING && last_failure)
                 return g_strdup_printf(
-                                "no probe has failed since %s; waiting for more good probes", last_failure);
+                                "no brief failure since %s; waiting for more good probes", last_failure);
         if (instability == INSTABILITY_SETTLING)
                 return g_strdup("waiting for a run of good probes");
         if (text_is_set(detail))

@@ -41,7 +41,7 @@ char *footer_time_text(const NoticeItem *item, const GPtrArray *zones) {
         case NOTICE_UP:
                 return time_after("up since", transition->when, zones);
         case NOTICE_STABLE:
-                return time_after("last failed probe at", transition->when, zones);
+                return time_after("unstable until", transition->when, zones);
         case NOTICE_NO_QUORUM:
         case NOTICE_ALERT_FAILING:
         case NOTICE_UNSTABLE:

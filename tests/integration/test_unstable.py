@@ -137,7 +137,7 @@ def test_the_period_ends_with_the_failures():
 
         for verb in (["status"], ["status", "--summary"], ["why", "shop"]):
             text = follower.quctl(*verb).stdout
-            assert re.search(r"no probe has failed since \d\d:\d\d; waiting", text), text
+            assert re.search(r"no brief failure since \d\d:\d\d; waiting", text), text
 
         def ended_periods():
             rows = json.loads(follower.quctl("--json=short", "history", "shop", "--unstable").stdout)

@@ -33,7 +33,7 @@ static const Situation situations[] = {
                         "12 of the last 40 probes failed: status 502" },
         { "f", "", CHECK_UP, "svc0 is up, but unstable", "0", "p, unstable" },
         { "cu", "", CHECK_UP, "svc0 is up, but unstable", "01", "waiting for a run of good probes" },
-        { "e", "", CHECK_UP, "svc0 is up, but unstable", "0", "no probe has failed since " },
+        { "e", "", CHECK_UP, "svc0 is up, but unstable", "0", "no brief failure since " },
         { "t", "", CHECK_UP, "svc0 is up, but unstable", "0",
                         "the connection of the node may be the cause" },
         { "uff", "", CHECK_UP, "2 checks are up, but unstable", "" },

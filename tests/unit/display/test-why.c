@@ -110,7 +110,7 @@ static void test_time_unstable_stops_with_the_failures(void) {
         settling = why_cause(&e, now);
         g_assert_cmpstr(failing, ==, "web is up, but has been unstable for 30m: some probes have failed");
         g_assert_cmpstr(settling, ==,
-                        "web is up, but was unstable for 6m: no probe has failed since 10:06; waiting for "
+                        "web is up, but was unstable for 6m: no brief failure since 10:06; waiting for "
                         "more good probes");
 }
 

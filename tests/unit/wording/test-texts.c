@@ -279,7 +279,7 @@ static void test_stable_has_true_times(void) {
         begin(CHECK_TCP, NOTICE_STABLE, "")->since = NOW - 6 * USEC_PER_MINUTE;
         assert_body(ALERT_SMTP,
                         "probes have stopped failing; it was unstable for 6 min\ndb.example.com:5432\n\n"
-                        "last failed probe at " AT_NOW "\nfor details, run: quctl why database\n");
+                        "unstable until " AT_NOW "\nfor details, run: quctl why database\n");
 }
 
 int main(int argc, char **argv) {
