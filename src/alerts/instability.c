@@ -8,14 +8,20 @@
 #define FAILURES_POLL_USEC (5 * USEC_PER_SEC) /* one more failed probe causes no pass by itself */
 
 /* A voter that has restarted knows only since when it has seen no failure. That is the best date unless an
- * earlier master has committed one. */
-static usec_t find_last_failure(const Holds *holds, const FailureAges *ages, const CheckStatus *status) {
+ * earlier master has committed one. If its first probe followed a time without a master, nobody has seen a
+ * failure since that time began. */
+static usec_t find_last_failure(
+                const Holds *holds, const Check *check, const FailureAges *ages, const CheckStatus *status) {
         const usec_t committed = status->instability == INSTABILITY_SETTLING ? status->unstable_until : 0;
         const usec_t seen = MAX(committed, usec_sub(holds->now, ages->end));
+        const usec_t first_probe = usec_add(holds->skipped.to, check_interval(check) + check_timeout(check));
+        usec_t clean_since = usec_sub(holds->now, ages->clean);
 
         if (seen >= status->unstable_since)
                 return seen;
-        return MAX(usec_sub(holds->now, ages->clean), status->unstable_since);
+        if (clean_since <= first_probe)
+                clean_since = MIN(clean_since, holds->skipped.from);
+        return MAX(clean_since, status->unstable_since);
 }
 
 Mark instability_next(const Holds *holds, const Check *check, const CheckStatus *status) {
@@ -40,9 +46,10 @@ Mark instability_next(const Holds *holds, const Check *check, const CheckStatus 
         case STEADINESS_FAILING:
                 return (Mark){ INSTABILITY_FAILING, mark.since };
         case STEADINESS_CALM:
-                return (Mark){ INSTABILITY_SETTLING, mark.since, find_last_failure(holds, &ages, status) };
+                return (Mark){ INSTABILITY_SETTLING, mark.since,
+                        find_last_failure(holds, check, &ages, status) };
         case STEADINESS_STEADY:
-                return (Mark){ .until = find_last_failure(holds, &ages, status) };
+                return (Mark){ .until = find_last_failure(holds, check, &ages, status) };
         case STEADINESS_UNKNOWN:
                 break;
         }
@@ -57,24 +64,32 @@ void instability_clear(CheckStatus *status) {
 
 /* ---- who is notified ---- */
 
-/* incident may be NULL. */
-static bool is_known_to(const Incident *incident, const Alert *alert) {
+/* NULL: there is no incident, or the alert awaits no end of it. */
+static const IncidentAlert *find_knowing(const Incident *incident, const Alert *alert) {
         const IncidentAlert *sent = incident ? incident_find_alert(incident, alert->id) : NULL;
 
-        return sent && sent->knows;
+        return sent && sent->knows ? sent : NULL;
 }
 
+/* A service that has rejected UNSTABLE gets no STABLE. */
 bool instability_is_known(const Value *value, const char *check_id, const Alert *alert) {
         const CheckStatus *status = value_object(value, RECORD_STATUS, check_id);
+        const IncidentAlert *sent;
+        const Notice *notice;
 
-        return status && status->unstable_incident &&
-               is_known_to(value_object(value, RECORD_INCIDENT, status->unstable_incident), alert);
+        if (!status || !status->unstable_incident)
+                return false;
+        sent = find_knowing(value_object(value, RECORD_INCIDENT, status->unstable_incident), alert);
+        if (!sent)
+                return false;
+        notice = value_object(value, RECORD_NOTICE, sent->notice_id);
+        return !notice || notice_may_be_known(notice);
 }
 
 bool instability_yields_to_outage(const Value *value, const Check *check, const Alert *alert) {
         const Incident *outage = value_incident(value, check->id);
 
-        return (outage && outage->phase == INCIDENT_OPEN) || is_known_to(outage, alert);
+        return (outage && outage->phase == INCIDENT_OPEN) || find_knowing(outage, alert);
 }
 
 /* Finding the fit may parse a preset, and a pass asks for each check and each pair of alerts. */

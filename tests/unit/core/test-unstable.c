@@ -422,6 +422,30 @@ static void test_recovered_does_not_wait(void) {
         cluster_end();
 }
 
+static bool reject_unstable(Host *host, const CoreEffect *effect) {
+        if (effect->kind != CORE_DELIVER || !g_str_has_prefix(effect->deliver.message->subject, "UNSTABLE"))
+                return probe(host, effect);
+        g_assert_true(core_may_deliver(host->core, host_now(host), effect->number));
+        core_delivered(host->core, host_now(host), effect->number,
+                        &(AttemptOutcome){ .result = ATTEMPT_REFUSED, .answer = "status 400" });
+        return true;
+}
+
+static void test_rejected_unstable(void) {
+        cluster_options.intercept = reject_unstable;
+        begin(1);
+        break_one_of_three();
+        assert_mails(15 * MINUTE, "");
+        g_assert_cmpint(mark_of("web"), ==, INSTABILITY_FAILING);
+        world = (World){ "web", .percent = 100 };
+        assert_mails(3 * MINUTE, "DOWN web");
+        world = (World){};
+        assert_mails(HOUR, "RECOVERED web");
+        g_assert_null(strstr(((const Message *) cluster.mails->pdata[0])->body, "STABLE"));
+        cluster_end();
+        cluster_options.intercept = probe;
+}
+
 static void test_outage_while_settling(void) {
         usec_t until;
 
@@ -577,6 +601,21 @@ static void test_restarts(void) {
         cluster_end();
 }
 
+static void test_switched_off(void) {
+        usec_t stopped;
+
+        begin_unstable(1);
+        stopped = cluster_now().realtime;
+        host_stop(0);
+        world = (World){};
+        cluster_play(8 * HOUR);
+        host_start(0);
+        assert_mails(65 * MINUTE, "STABLE web");
+        g_assert_cmpuint(status_of("web")->unstable_until, <=, stopped);
+        g_assert_cmpuint(status_of("web")->unstable_until, >=, stopped - 2 * MINUTE);
+        cluster_end();
+}
+
 static void test_missing_probes_are_no_improvement(void) {
         begin_unstable(1);
         host_stop(0);
@@ -633,12 +672,14 @@ int main(int argc, char **argv) {
         g_test_add_func("/unstable/outage/still-failing", test_recovered_does_not_wait);
         g_test_add_func("/unstable/outage/after-recovered", test_unstable_after_recovered);
         g_test_add_func("/unstable/outage/later-level", test_later_level_gets_no_stable);
+        g_test_add_func("/unstable/outage/rejected", test_rejected_unstable);
         g_test_add_func("/unstable/settings/off", test_off);
         g_test_add_func("/unstable/settings/disable", test_disable);
         g_test_add_func("/unstable/settings/remove", test_remove);
         g_test_add_func("/unstable/settings/hours", test_hours);
         g_test_add_func("/unstable/settings/templates", test_templates);
         g_test_add_func("/unstable/nodes/restarts", test_restarts);
+        g_test_add_func("/unstable/nodes/switched-off", test_switched_off);
         g_test_add_func("/unstable/nodes/older", test_waits_for_older_nodes);
         g_test_add_func("/unstable/nodes/missing-probes", test_missing_probes_are_no_improvement);
         g_test_add_func("/unstable/settings/new-target", test_new_target);
