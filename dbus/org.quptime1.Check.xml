@@ -225,11 +225,11 @@
       - kind (s): such as "timeout" or "job-failed". quctl-json(7) lists the kinds, and later versions may add more.
       - fault (s): where the cause lies: "target", "node", "settings", "service" or "unknown"
       - text (s): the sentence, without advice for a shell
-      - status (x): the HTTP status or the exit status, or 0
+      - status (t): the HTTP status or the exit status, or 0
       - subject (s): the unit, the scheduled run or the origin that the sentence is about, or empty
       - field (s): the setting that is at fault, or empty
       - abstains (b): the nodes cannot probe, so this is no failure of the check
-      - votes (t): the number of nodes that give this reason now, or 0 for the error that decided the state
+      - votes (t): how many nodes give this reason, if Detail says so: for abstentions, and if the failures differ. Else 0.
     -->
     <property name="Reasons" type="aa{sv}" access="read"/>
 

@@ -183,7 +183,7 @@ typedef struct BeatOptions {
         bool fail;
         bool log;
         char *message;
-        int64_t exit_status;
+        uint64_t exit_status;
         char *run;
         usec_t at; /* of a beat from a backup */
         usec_t duration;
@@ -195,7 +195,7 @@ static const Field beat_options_fields[] = {
         FIELD(BeatOptions, fail, FIELD_BOOL),
         FIELD(BeatOptions, log, FIELD_BOOL),
         FIELD(BeatOptions, message, FIELD_STRING, .max = BEAT_MESSAGE_MAX_BYTES),
-        FIELD(BeatOptions, exit_status, FIELD_INT),
+        FIELD(BeatOptions, exit_status, FIELD_UINT),
         FIELD(BeatOptions, run, FIELD_STRING, .max = BEAT_RUN_MAX_BYTES),
         FIELD(BeatOptions, at, FIELD_TIME),
         FIELD(BeatOptions, duration, FIELD_DURATION),

@@ -194,6 +194,10 @@ static char *message_of(const BeatPath *path, const char *body, size_t body_size
 
 char *beat_path_arguments(const BeatPath *path, const char *body, size_t body_size) {
         g_autofree char *message = message_of(path, body, body_size);
+        g_autofree char *status = exit_status_to_phrase(path->exit_status);
+        /* The bus has no negative numbers. So such a status of Windows is sent as its 32 bits, unless the
+         * message already has it with its sign. */
+        const bool is_in_message = path->exit_status < 0 && g_str_equal(message, status);
         /* Preallocated, because growing would leave copies of the token in memory. */
         GString *json = g_string_sized_new(2 * SECRET_FIELD_MAX_BYTES);
 
@@ -204,8 +208,8 @@ char *beat_path_arguments(const BeatPath *path, const char *body, size_t body_si
         codec_append_text(json, message);
         if (path->log) /* an older daemon rejects the option, even if it is false */
                 g_string_append(json, ",\"log\":true");
-        if (path->exit_status != 0 && !path->is_for_older_daemon)
-                g_string_append_printf(json, ",\"exit_status\":%" PRId64, path->exit_status);
+        if (path->exit_status != 0 && !is_in_message && !path->is_for_older_daemon)
+                g_string_append_printf(json, ",\"exit_status\":%" PRIu32, (uint32_t) path->exit_status);
         if (path->run) {
                 g_string_append(json, ",\"run\":");
                 codec_append_text(json, path->run);

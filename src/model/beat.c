@@ -28,7 +28,7 @@ static const Field beat_fields[] = {
         FIELD(Beat, absent_from, FIELD_USEC),
         FIELD(Beat, absent_until, FIELD_USEC),
         FIELD(Beat, excused_number, FIELD_UINT),
-        FIELD(Beat, exit_status, FIELD_INT),
+        FIELD(Beat, exit_status, FIELD_UINT),
         FIELD(Beat, exit_number, FIELD_UINT),
         FIELD(Beat, extra, FIELD_EXTRA, .max = STATE_EXTRA_MAX_BYTES),
 };
@@ -90,8 +90,8 @@ char *beat_message(const char *text, bool failed, size_t max) {
 }
 
 Reason *beat_failure(const Beat *beat) {
-        const int64_t status = beat->exit_number == beat->number ? beat->exit_status : 0;
-        g_autofree char *exit = status != 0 ? exit_status_to_phrase(status) : NULL;
+        const uint64_t status = beat->exit_number == beat->number ? beat->exit_status : 0;
+        g_autofree char *exit = status != 0 ? exit_status_to_phrase((int64_t) status) : NULL;
         Reason *reason = reason_copy(&(Reason){ .kind = REASON_JOB_FAILED, .status = status });
 
         /* A job without output has its status as its message, which is all that older nodes show. */
@@ -103,7 +103,8 @@ Reason *beat_failure(const Beat *beat) {
 
 char *beat_failure_text(const Beat *beat) {
         _cleanup_(reason_freep) Reason *failure = beat_failure(beat);
-        g_autofree char *exit = failure->status != 0 ? exit_status_to_phrase(failure->status) : NULL;
+        g_autofree char *exit =
+                        failure->status != 0 ? exit_status_to_phrase((int64_t) failure->status) : NULL;
 
         return reason_to_phrase(&(Reason){ .text = exit, .quote = failure->quote });
 }

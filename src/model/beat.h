@@ -23,7 +23,7 @@ typedef struct Beat {
         char *message;
         /* Of a job that has failed; 0: not known. In a record it holds only for the beat with that number,
          * like the excuse below. */
-        int64_t exit_status;
+        uint64_t exit_status;
         uint64_t exit_number;
         usec_t duration;       /* from the start to the last beat; 0: no start was reported */
         usec_t started_at;     /* of a run that has not ended; 0: none */

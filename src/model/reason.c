@@ -27,7 +27,7 @@ static const Field reason_fields[] = {
         FIELD(Reason, addition, FIELD_STRING, .flags = FIELD_INTERNAL),
         FIELD(Reason, quote, FIELD_STRING, .flags = FIELD_INTERNAL),
         FIELD(Reason, hint, FIELD_STRING, .flags = FIELD_INTERNAL),
-        FIELD(Reason, status, FIELD_INT),
+        FIELD(Reason, status, FIELD_UINT),
         FIELD(Reason, limit, FIELD_USEC, .flags = FIELD_INTERNAL),
         FIELD(Reason, subject, FIELD_STRING),
         FIELD(Reason, field, FIELD_STRING, .max = NAME_MAX_BYTES),
@@ -67,7 +67,7 @@ static size_t value_size(const Field *field, const Reason *reason) {
         case FIELD_ENUM:
                 return text_size(object_enum_name(field, reason), NAME_MAX_BYTES);
         default:
-                return strlen("-9223372036854775807");
+                return strlen("9223372036854775807");
         }
 }
 

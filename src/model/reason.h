@@ -89,7 +89,7 @@ typedef struct Reason {
         char *hint;
 
         /* Values. Each kind has few of them. */
-        int64_t status;    /* of HTTP or SMTP, or an exit status */
+        uint64_t status;   /* of HTTP or SMTP, or an exit status */
         usec_t limit;      /* that was exceeded */
         char *subject;     /* what the sentence names: a scheduled run, an origin, nodes */
         char *field;       /* the setting that is at fault, as in JSON: "smtp_port" */

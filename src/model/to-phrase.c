@@ -45,7 +45,7 @@ char *exit_status_to_phrase(int64_t status) {
 }
 
 static char *failed_job(const Reason *reason) {
-        g_autofree char *exit = reason->status != 0 ? exit_status_to_phrase(reason->status) : NULL;
+        g_autofree char *exit = reason->status != 0 ? exit_status_to_phrase((int64_t) reason->status) : NULL;
 
         return g_strjoin(": ", PHRASE_JOB_FAILED, exit, NULL);
 }

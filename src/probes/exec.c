@@ -28,7 +28,7 @@ static void finish_exited(Probe *probe, const RunResult *result) {
                                 result->status < PLUGIN_UNKNOWN ? OBSERVATION_FAILED : OBSERVATION_ABSTAINED,
                                 &(Reason){ .kind = result->status < PLUGIN_UNKNOWN ? REASON_PLUGIN_FAILED
                                                                                    : REASON_OTHER,
-                                                .status = (int64_t) result->status,
+                                                .status = result->status,
                                                 .text = text,
                                                 .quote = summary });
 }

@@ -159,8 +159,8 @@ static Reason *reason_saying(char *text_consumed) {
 
 /* Another command may have caused the result, such as ExecStop=. The end of the main process counts only if
  * it fits. 0: it has not exited with an error. */
-static int64_t failing_status(const char *result, int64_t code, int64_t status) {
-        return is(result, "exit-code") && code == CLD_EXITED ? status : 0;
+static uint64_t failing_status(const char *result, int64_t code, int64_t status) {
+        return is(result, "exit-code") && code == CLD_EXITED ? (uint8_t) status : 0;
 }
 
 /* "SIGSEGV", or NULL if no signal has caused the result. */
@@ -184,7 +184,7 @@ static Reason *failed_unit(const UnitState *unit, const char *name) {
         reason->kind = REASON_UNIT_FAILED;
         reason->subject = g_strdup(unit->id);
         reason->status = failing_status(unit->failure, unit->failure_code, unit->failure_status);
-        exit = reason->status != 0 ? exit_status_to_phrase(reason->status) : NULL;
+        exit = reason->status != 0 ? exit_status_to_phrase((int64_t) reason->status) : NULL;
         if (exit || signal)
                 reason->addition = exit ? g_strconcat(": ", exit, NULL)
                                         : g_strconcat(": killed by ", signal, NULL);
@@ -193,14 +193,14 @@ static Reason *failed_unit(const UnitState *unit, const char *name) {
 
 /* "crashed with status 1, and restarts" */
 static Reason *crashed_unit(const UnitState *unit) {
-        const int64_t status = failing_status(unit->result, unit->exit_code, unit->exit_status);
+        const uint64_t status = failing_status(unit->result, unit->exit_code, unit->exit_status);
         g_autofree char *signal = failing_signal(unit->result, unit->exit_code, unit->exit_status);
         Reason *reason = reason_copy(
                         &(Reason){ .kind = REASON_UNIT_CRASHED, .status = status, .subject = unit->id });
 
         if (status != 0)
                 reason->text = g_strdup_printf(
-                                "crashed with status %" G_GINT64_FORMAT ", and restarts", status);
+                                "crashed with status %" G_GUINT64_FORMAT ", and restarts", status);
         else if (signal)
                 reason->text = g_strdup_printf("crashed with %s, and restarts", signal);
         else

@@ -139,6 +139,9 @@ def test_beats():
         wait_for("both facts", lambda: shown()["detail"] == "the job failed: exit status 137: dumping table orders")
         reason, = shown()["reasons"]
         assert (reason["kind"], reason["fault"], reason["status"]) == ("job-failed", "target", 137)
+        for body, text in (b"", "exit status -1"), (b"crash", "exit status 4294967295: crash"):
+            assert get(url + "/-1", body) == (200, "OK")
+            wait_for("a status of Windows", lambda: shown()["detail"] == "the job failed: " + text)
         assert get(url + "/0", ("a" + "ä" * 100000).encode()) == (200, "OK")
         assert shown()["beat_message"] == "a" + "ä" * 199
         for encoding in ("utf-16", "latin-1"):

@@ -195,7 +195,7 @@ static void test_brief_failure(void) {
         finish();
 }
 
-static void report_exit(int64_t exit_status, const char *message) {
+static void report_exit(uint64_t exit_status, const char *message) {
         const Beat beat = { .check_id = (char *) "job",
                 .at = instant(nodes + 1).realtime,
                 .failed = true,
@@ -220,9 +220,9 @@ static void test_exit_status_and_output(void) {
         report(1, SUCCESS);
         assert_after(10, CHECK_UP);
         g_assert_null(status()->reasons);
-        report_exit(-1, "exit status -1");
+        report_exit(3, "exit status 3");
         assert_after(10, CHECK_DOWN);
-        g_assert_cmpstr(status()->detail, ==, "the job failed: exit status -1");
+        g_assert_cmpstr(status()->detail, ==, "the job failed: exit status 3");
 
         report(1, SUCCESS);
         assert_after(10, CHECK_UP);

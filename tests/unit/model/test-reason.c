@@ -137,7 +137,7 @@ static GPtrArray *largest_reasons(size_t max_bytes) {
                 g_autoptr(GPtrArray) reasons = NULL;
 
                 (void) reasons_add(&reasons,
-                                &(Reason){ .kind = REASON_JOB_FAILED, .status = INT64_MIN, .quote = quote });
+                                &(Reason){ .kind = REASON_JOB_FAILED, .status = INT64_MAX, .quote = quote });
                 largest = reasons_copy_within(reasons, max_bytes);
         }
         return largest;
