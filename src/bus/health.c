@@ -10,6 +10,7 @@
 #include <string.h>
 
 #include "base/text.h"
+#include "model/reason.h"
 
 #define SLACK_USEC (2 * USEC_PER_SEC) /* for a vote to reach this node */
 
@@ -98,12 +99,21 @@ static void record_detail(Reading *reading, const Reading *new, const Check *che
         reading->has_detail = new->has_detail;
 }
 
+/* The same sentence has another kind if an older node gives it. */
+static unsigned hash_detail(const CheckView *view) {
+        unsigned hash = g_str_hash(view->detail ?: "");
+
+        FOREACH (const Reason, reason, view->reasons)
+                hash = ((hash * 33 + reason->kind) * 33 + reason->fault) * 33 + (unsigned) reason->status;
+        return hash;
+}
+
 usec_t health_record_check(Health *health, const Check *check, const CheckView *view, usec_t now) {
         const Reading new = {
                 .digest = (unsigned) view->total,
                 .doubt = view->stale ? view->doubt : DOUBT_NONE,
                 .stale_since = view->stale ? usec_sub(now, view->stale_for) : 0,
-                .detail = g_str_hash(view->detail ?: ""),
+                .detail = hash_detail(view),
                 .detail_since = now,
                 .detail_is_calm = !text_is_set(view->detail),
                 .has_detail = text_is_set(view->detail),

@@ -113,8 +113,14 @@ static GPtrArray *show_reasons(const Check *check, const CheckView *view) {
         g_autoptr(GPtrArray) reasons = reasons_of_detail(view->reasons, view->detail, check->type);
         GPtrArray *shown = reasons_new();
 
-        FOREACH (const Reason, reason, reasons)
-                g_ptr_array_add(shown, reason_for_clients(reason));
+        FOREACH (const Reason, reason, reasons) {
+                Reason *row = reason_for_clients(reason);
+
+                /* This number changes without a signal, like the property Ok. */
+                if (!row->abstains && reasons_count_failures(reasons) == 1)
+                        row->votes = 0;
+                g_ptr_array_add(shown, row);
+        }
         return shown;
 }
 

@@ -124,13 +124,19 @@ static bool is_failing_vote(const Reason *reason) {
         return reason->votes > 0 && !reason->abstains;
 }
 
+unsigned reasons_count_failures(const GPtrArray *reasons) {
+        unsigned n = 0;
+
+        FOREACH (const Reason, reason, reasons)
+                n += is_failing_vote(reason);
+        return n;
+}
+
 char *reasons_join(const GPtrArray *reasons, reason_word_t word, const void *userdata) {
         g_autoptr(GString) line = g_string_new(NULL);
         bool follows_failure = false;
-        unsigned n_failures = 0;
+        const unsigned n_failures = reasons_count_failures(reasons);
 
-        FOREACH (const Reason, reason, reasons)
-                n_failures += is_failing_vote(reason);
         FOREACH (const Reason, reason, reasons) {
                 g_autofree char *sentence = word(reason, userdata);
 

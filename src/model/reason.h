@@ -121,6 +121,7 @@ GPtrArray *reasons_copy(const GPtrArray *reasons);
 /* Appends a copy, and returns it. Creates the list if necessary. */
 Reason *reasons_add(GPtrArray **reasons, const Reason *reason);
 const Reason *reasons_find(const GPtrArray *reasons, ReasonKind kind); /* NULL: none */
+unsigned reasons_count_failures(const GPtrArray *reasons); /* the different ones, in a summary of votes */
 /* A copy to store or to send. NULL if its JSON may have more than max_bytes: the sentence must then do. */
 GPtrArray *reasons_copy_within(const GPtrArray *reasons, size_t max_bytes);
 

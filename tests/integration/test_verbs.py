@@ -688,9 +688,12 @@ def keys_are_documented(play):
     told["check list"] |= set(CHECK_KEYS) | {"name", "default", "kind", "until", "reason"}
     told["check list"] |= CHECK_SETTINGS  # the manual refers to quptime-cluster.yaml(5), which is made of the table
     told["check list"] -= {"quptime", "cluster", "yaml", "5"}
+    reasons = (ROOT / "man" / "quctl-json.7").read_text().partition(".SH REASONS\n")[2].partition("\n.TP")[0]
+    of_reasons = set(re.findall(r"[a-z]+", " ".join(re.findall(r"(?m)^\.BR (.*)", reasons)))) - {"kind"}
     for verb in LISTS - {"config show", "doctor", "monitor"}:
         seen = play.keys[verb]
         seen -= {"kept"} if verb == "alert list" else set()  # a secret, see SECRETS
+        seen -= of_reasons if verb in ("status", "check list") else set()  # only a check that fails has them
         assert seen <= told[verb], (verb, seen - told[verb])
         if verb != "why":  # of which some lists may be empty
             assert told[verb] - {"and", "status", "s"} == seen, (verb, told[verb] ^ seen)
