@@ -111,8 +111,16 @@
     <property name="Answer" type="s" access="read"/>
 
     <!-- FailedTest: From a test message that did not arrive until a message arrives: "alert_id", the "revision" that
-      was tested, the time "at", and the "answer" without secrets. Otherwise it is empty. -->
+      was tested, the time "at", the "answer" without secrets, and its "reason". Otherwise it is empty. -->
     <property name="FailedTest" type="a{sv}" access="read"/>
+
+    <!-- Reason: The cause of Answer, with the members of a check's Reasons. Its "text" names no option and no
+      command. Its "field" is the setting to correct if the "fault" is "settings". With another fault, it is the
+      setting to check if the alert has never worked. Empty if nothing failed. -->
+    <property name="Reason" type="a{sv}" access="read"/>
+
+    <!-- RetryAt: The time of the next attempt to send a notification that has failed, or empty. -->
+    <property name="RetryAt" type="s" access="read"/>
 
     <!-- CustomMessage: Deprecated. Whether the alert has a subject or body template. -->
     <property name="CustomMessage" type="b" access="read">

@@ -125,9 +125,12 @@ void alert_failure_add(AlertFailure *failure, const Value *value, const Alert *a
                 keep_earliest(&failure->since, notice->created);
                 if (is_about_checks)
                         keep_earliest(&failure->checks_since, notice->created);
+                if (recipient->state == DELIVERY_OWED && recipient->retry_at > 0)
+                        keep_earliest(&failure->retry_at, recipient->retry_at);
                 if (recipient->at >= failure->at) {
                         failure->at = recipient->at;
                         failure->answer = recipient->answer;
+                        failure->reason = recipient_reason(recipient);
                         failure->needs_edit = recipient_needs_edit(recipient);
                 }
         }

@@ -24,12 +24,14 @@ Delta *alerts_on_change(const Value *before, const Value *after, const char *nod
 typedef struct AlertFailure {
         usec_t since; /* CLOCK_REALTIME, creation of the oldest such notification */
         /* These two leave out the notifications that are only about other alerts. 0: there is none. */
-        usec_t checks_since;  /* like `since` */
-        usec_t pending_since; /* creation of the oldest pending notification, failed or not */
-        const char *answer;   /* of the last attempt; borrowed from the value */
-        usec_t at;            /* of that attempt */
-        bool needs_edit;      /* an edit of the alert can fix it */
-        bool is_retrying;     /* a pending notification has failed, perhaps before an edit */
+        usec_t checks_since;         /* like `since` */
+        usec_t pending_since;        /* creation of the oldest pending notification, failed or not */
+        const char *answer;          /* of the last attempt; borrowed from the value */
+        const struct Reason *reason; /* of that answer, likewise; may be NULL */
+        usec_t at;                   /* of that attempt */
+        usec_t retry_at;             /* of the next attempt that is planned; 0: none */
+        bool needs_edit;             /* an edit of the alert can fix it */
+        bool is_retrying;            /* a pending notification has failed, perhaps before an edit */
 } AlertFailure;
 /* Returns false if the alert has no failures. */
 bool alert_failure(const Value *value, const Alert *alert, AlertFailure *ret);

@@ -16,6 +16,7 @@
 #include "cluster/periods.h"
 #include "config/json-entries.h"
 #include "config/secrets.h"
+#include "model/answer-reason.h"
 #include "model/credential.h"
 #include "model/from-phrase.h"
 #include "model/page.h"
@@ -213,9 +214,18 @@ void *show_alert(Bus *bus, const void *object) {
         info->failing_since = state->failure.since;
         info->answer = g_strdup(state->failure.answer);
         info->failed_test = failed_test_copy(manager_alert_failed_test(bus->manager, alert->id));
+        info->retry_at = state->failure.retry_at;
+        if (info->failing_since > 0)
+                info->reason = answer_reason(alert, info->answer, state->failure.reason);
+        if (info->failed_test) {
+                _cleanup_(reason_freep) Reason *brief = info->failed_test->reason;
+
+                info->failed_test->reason = answer_reason(alert, info->failed_test->answer, brief);
+        }
 
         digest = with_text(with_time(0, info->failing_since), info->answer);
         digest = with_time(digest, info->failed_test ? info->failed_test->at : 0);
+        digest = with_time(digest, info->retry_at);
         for (char **node = info->lacking; *node; node++)
                 digest = with_text(digest, *node);
         health_record(bus->health, RECORD_ALERT, alert->id, digest);

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "core/effect.h"
+#include "model/reason.h"
 
 CoreEffect *core_effect_free(CoreEffect *effect) {
         if (!effect)
@@ -59,6 +60,8 @@ CoreEffect *core_effect_free(CoreEffect *effect) {
                 break;
         case CORE_TESTED:
                 g_free(effect->test.text);
+                g_free(effect->test.fact);
+                (void) reason_free(effect->test.reason);
                 (void) change_free(effect->test.change);
                 break;
         case CORE_DECIDED:
@@ -69,6 +72,7 @@ CoreEffect *core_effect_free(CoreEffect *effect) {
                 g_free(effect->attempt.recipient);
                 g_free(effect->attempt.sender);
                 g_free(effect->attempt.answer);
+                g_free(effect->attempt.fact);
                 break;
         case CORE_TEMPLATE:
                 (void) record_unref(effect->bad_template.notice);

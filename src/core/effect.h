@@ -64,8 +64,10 @@ typedef struct DeliverEffect {
 } DeliverEffect;
 
 typedef struct TestEffect {
-        bool delivered; /* to all recipients */
-        char *text;     /* a sentence for each recipient */
+        bool delivered;        /* to all recipients */
+        char *text;            /* a sentence for each recipient */
+        char *fact;            /* the same for a form */
+        struct Reason *reason; /* of the last failure, or NULL */
         Change *change; /* to submit before the caller is answered: delivery/failed-tests.h; may be NULL */
 } TestEffect;
 
@@ -76,6 +78,7 @@ typedef struct AttemptEffect {
         char *sender;   /* a node ID */
         bool delivered;
         char *answer; /* of the server */
+        char *fact;   /* the same without advice for a shell */
 } AttemptEffect;
 
 typedef struct BadTemplateEffect {

@@ -69,6 +69,7 @@ typedef struct DeliveredParams {
         char *answer; /* secrets removed */
         bool skipped;
         bool may_have_arrived;
+        struct Reason *reason; /* as in AttemptOutcome */
 } DeliveredParams;
 DECLARE_OBJECT(DeliveredParams, delivered_params);
 /* Also true for the sentence that released nodes send instead of the member. */

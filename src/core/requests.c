@@ -22,6 +22,7 @@ void requests_answer(Core *core, const Delivery *delivery, const AttemptOutcome 
                                         .result = (int) outcome->result,
                                         .retry_after = outcome->retry_after_usec,
                                         .answer = (char *) outcome->answer,
+                                        .reason = (struct Reason *) outcome->reason,
                                         .skipped = outcome->skipped,
                                         .may_have_arrived = outcome->may_have_arrived,
                         });

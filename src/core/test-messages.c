@@ -14,6 +14,8 @@
 #include "core/state.h"
 #include "delivery/failed-tests.h"
 #include "delivery/retry.h"
+#include "model/answer-reason.h"
+#include "model/form-words.h"
 #include "wording/message.h"
 
 struct TestMessage {
@@ -24,7 +26,9 @@ struct TestMessage {
         bool all_delivered;
         bool has_arrived; /* at a recipient */
         char *failure;    /* the last answer that was no delivery, or NULL */
+        Reason *reason;   /* of that answer, or NULL */
         GString *text;
+        GString *fact; /* the same for a form */
 };
 
 void test_message_free(void *p) {
@@ -32,7 +36,9 @@ void test_message_free(void *p) {
 
         g_free(test->alert_id);
         g_free(test->failure);
+        (void) reason_free(test->reason);
         g_string_free(test->text, /* free_segment= */ TRUE);
+        g_string_free(test->fact, /* free_segment= */ TRUE);
         g_free(test);
 }
 
@@ -80,16 +86,22 @@ Notice *core_test_notice(const Value *value, const char *alert_id, const char *n
 
 /* ---- outcomes ---- */
 
-static void say(const Delivery *delivery, const char *words, const char *answer) {
-        GString *text = delivery->test->text;
+static void add_line(GString *text, const char *recipient, const char *words, const char *answer) {
+        g_string_append_printf(text, "%s%s: %s: %s", text->len > 0 ? "\n    " : "", recipient, words,
+                        answer && *answer ? answer : "no answer");
+}
 
-        g_string_append_printf(text, "%s%s: %s: %s", text->len > 0 ? "\n    " : "",
-                        delivery->params->recipient, words, answer && *answer ? answer : "no answer");
+static void say(const Delivery *delivery, const char *words, const AttemptOutcome *outcome) {
+        g_autofree char *fact = answer_for_form(outcome->answer, outcome->reason);
+
+        add_line(delivery->test->text, delivery->params->recipient, words, outcome->answer);
+        add_line(delivery->test->fact, delivery->params->recipient, words, fact);
 }
 
 /* A faulty template fails the test, but its message arrives with the default text. */
 static Change *change_failed_test(const Core *core, Instant now, const TestMessage *test) {
-        const FailedTest failed = { test->alert_id, test->revision, now.realtime, test->failure };
+        const FailedTest failed = { test->alert_id, test->revision, now.realtime, test->failure,
+                test->reason };
 
         if (test->failure)
                 return failed_test_put(core->value, &failed);
@@ -105,12 +117,14 @@ static void settle(Core *core, Instant now, Delivery *delivery, const AttemptOut
                         : outcome->result == ATTEMPT_REFUSED || outcome->result == ATTEMPT_NEEDS_EDIT
                                         ? "refused"
                                         : "not delivered",
-                        outcome->answer);
+                        outcome);
         test->all_delivered = test->all_delivered && outcome->result == ATTEMPT_DELIVERED;
         test->has_arrived |= outcome->result == ATTEMPT_DELIVERED && !outcome->skipped;
         if (outcome->result != ATTEMPT_DELIVERED) {
                 g_free(test->failure);
                 test->failure = text_clean(outcome->answer ?: "no answer", DETAIL_MAX_BYTES);
+                (void) reason_free(test->reason);
+                test->reason = reason_copy(outcome->reason);
         }
         (void) g_ptr_array_remove_fast(core->deliveries, delivery);
         if (--test->n_waiting > 0)
@@ -123,6 +137,8 @@ static void settle(Core *core, Instant now, Delivery *delivery, const AttemptOut
         effect->test.delivered = test->all_delivered;
         effect->test.change = change_failed_test(core, now, test);
         effect->test.text = g_strdup(test->text->str);
+        effect->test.fact = g_strdup(test->fact->str);
+        effect->test.reason = reason_copy(test->reason);
         (void) g_ptr_array_remove_fast(core->tests, test);
 }
 
@@ -166,7 +182,7 @@ void test_message_ended(Core *core, Instant now, Delivery *delivery, const Attem
                                 notice_event_to_string(end));
 
                 delivery->test->all_delivered &= outcome->result == ATTEMPT_DELIVERED;
-                say(delivery, follows, outcome->answer);
+                say(delivery, follows, outcome);
                 g_free(delivery->params->notice);
                 delivery->params->notice = uuid_new(&core->seed);
                 delivery->params->event = (int) end;
@@ -179,7 +195,7 @@ void test_message_ended(Core *core, Instant now, Delivery *delivery, const Attem
                 settle(core, now, delivery, outcome);
                 return;
         }
-        say(delivery, words, outcome->answer);
+        say(delivery, words, outcome);
         start(core, now, delivery, next);
 }
 
@@ -202,17 +218,20 @@ static void begin(Core *core, Instant now, TestMessage *test, const DeliverParam
         settle(core, now, delivery, &(AttemptOutcome){ .result = ATTEMPT_RETRY, .answer = answer });
 }
 
+static void add_fault(GString *text, const char *template, const Diagnostic *fault) {
+        g_string_append_printf(text, "%s%s, line %u, column %u: %.*s; the default text was sent instead%s",
+                        text->len > 0 ? "\n    " : "", template, fault->line, fault->column,
+                        (int) strcspn(fault->text, "\n"), fault->text, strchrnul(fault->text, '\n'));
+}
+
 /* If a template fails, the default text is sent but the test fails. */
 static void note_faults(TestMessage *test, const GPtrArray *faults) {
-        for (unsigned i = 0; i < faults->len; i++) {
-                const Diagnostic *fault = g_ptr_array_index(faults, i);
+        FOREACH (const Diagnostic, fault, faults) {
+                g_autofree char *label = form_label(&alert_type, fault->field ?: "template");
 
                 test->all_delivered = false;
-                g_string_append_printf(test->text,
-                                "%s%s, line %u, column %u: %.*s; the default text was sent instead%s",
-                                test->text->len > 0 ? "\n    " : "", fault->field, fault->line,
-                                fault->column, (int) strcspn(fault->text, "\n"), fault->text,
-                                strchrnul(fault->text, '\n'));
+                add_fault(test->text, fault->field, fault);
+                add_fault(test->fact, label, fault);
         }
 }
 
@@ -249,6 +268,7 @@ uint64_t core_test(Core *core, Instant now, const CoreTest *what) {
         test->revision = alert->revision;
         test->all_delivered = true;
         test->text = g_string_new(NULL);
+        test->fact = g_string_new(NULL);
         test->n_waiting = notice->recipients->len;
         g_ptr_array_add(core->tests, test);
         note_faults(test, faults);

@@ -4,7 +4,6 @@
 #include <assert.h>
 
 #include "base/limits.h"
-#include "base/text.h"
 #include "delivery/notices.h"
 #include "delivery/retry.h"
 
@@ -131,8 +130,7 @@ bool recipient_begin_again(Recipient *recipient) {
 /* The part of a result that is the same for both outboxes. Returns whether the message was delivered. What a
  * failure means depends on whether another node can try. */
 static bool recipient_take_result(Recipient *recipient, const AttemptOutcome *outcome) {
-        g_free(recipient->answer);
-        recipient->answer = text_clean(outcome->answer, DETAIL_MAX_BYTES);
+        recipient_set_answer(recipient, outcome->answer, outcome->reason);
         recipient->attempts++;
         recipient->redirects += outcome->may_have_arrived;
         if (outcome->result != ATTEMPT_DELIVERED)

@@ -73,8 +73,7 @@ static NoticeItem *find_copy(const Notice *copy, const NoticeItem *item) {
 
 static void expire(Recipient *recipient, const char *reason) {
         recipient->state = DELIVERY_GAVE_UP;
-        g_free(recipient->answer);
-        recipient->answer = g_strdup(reason);
+        recipient_set_answer(recipient, reason, /* reason= */ NULL);
 }
 
 static void drop(Backlog *backlog, const Pending *pending) {

@@ -7,6 +7,7 @@
 #include "base/limits.h"
 #include "base/text.h"
 #include "delivery/notices.h"
+#include "model/answer-reason.h"
 
 /* What a delivery said about one check. */
 typedef struct Subject {
@@ -41,7 +42,8 @@ DeliveryReport *delivery_report_new_of(const Notice *notice, const NoticeItem *i
         report->recipient = g_strdup(recipient->address);
         report->result = g_strdup(delivery_state_to_string(recipient->state));
         report->attempts = recipient->attempts;
-        report->answer = text_clean(recipient->answer, DETAIL_MAX_BYTES);
+        report->answer = text_clean(
+                        answer_fact(recipient->answer, recipient_reason(recipient)), DETAIL_MAX_BYTES);
         report->node_id = g_strdup(node_id);
         report->created = notice->created;
         report->at = recipient->at;

@@ -6,6 +6,7 @@
 #include "base/limits.h"
 #include "delivery/lane.h"
 #include "delivery/outbox-state.h"
+#include "model/reason.h"
 
 /* The delay before a refused change is retried, since the cause may persist. */
 #define COMMIT_AGAIN_USEC (500 * USEC_PER_MSEC)
@@ -65,6 +66,7 @@ static void finished_destroy(gpointer data) {
         g_free(finished->notice_id);
         g_free(finished->recipient);
         g_free((char *) finished->outcome.answer);
+        (void) reason_free((Reason *) finished->outcome.reason);
         g_free((char *) finished->outcome.node_id);
         g_strfreev((char **) finished->outcome.able);
         g_free(finished);
@@ -455,6 +457,7 @@ void outbox_record(Outbox *outbox, const char *notice_id, const char *recipient,
         finished->recipient = g_strdup(recipient);
         finished->outcome = *outcome;
         finished->outcome.answer = g_strdup(outcome->answer);
+        finished->outcome.reason = reason_copy(outcome->reason);
         finished->outcome.node_id = g_strdup(outcome->node_id);
         finished->outcome.able = g_strdupv((char **) outcome->able);
         g_ptr_array_add(outbox->finished, finished);

@@ -6,6 +6,8 @@
 #include "config/diagnostic.h"
 #include "core/core.h"
 #include "diagnosis/trial.h"
+#include "model/answer-reason.h"
+#include "model/form-words.h"
 #include "node/credentials.h"
 #include "node/messages.h"
 #include "wording/message.h"
@@ -24,6 +26,8 @@ typedef struct AlertTrial {
         usec_t when;         /* names the incident of the test */
         GPtrArray *attempts; /* of Attempt: those in flight */
         GString *answer;
+        GString *fact;  /* the same for a form */
+        Reason *reason; /* of the last failure, or NULL */
         bool all_delivered;
 } AlertTrial;
 
@@ -47,6 +51,8 @@ static void alert_trial_free(void *p) {
 
         g_ptr_array_unref(trial->attempts);
         (void) g_string_free(trial->answer, /* free_segment= */ TRUE);
+        (void) g_string_free(trial->fact, /* free_segment= */ TRUE);
+        (void) reason_free(trial->reason);
         (void) alert_free(trial->alert);
         (void) value_unref(trial->planned);
         g_free(trial);
@@ -54,15 +60,39 @@ static void alert_trial_free(void *p) {
 
 /* ---- the answer ---- */
 
-static void say(AlertTrial *trial, bool is_good, const char *subject, const char *text) {
-        g_string_append_printf(trial->answer, "%s%s: %s: %s", trial->answer->len > 0 ? "\n" : "", subject,
+static void add_line(GString *lines, bool is_good, const char *subject, const char *text) {
+        g_string_append_printf(lines, "%s%s: %s: %s", lines->len > 0 ? "\n" : "", subject,
                         is_good ? "delivered" : "failed", text ?: "no answer");
-        trial->all_delivered &= is_good;
+}
+
+static void say(AlertTrial *trial, const char *recipient, const AttemptOutcome *outcome) {
+        const bool is_good = outcome->result == ATTEMPT_DELIVERED;
+        g_autofree char *fact = answer_for_form(outcome->answer, outcome->reason);
+
+        add_line(trial->answer, is_good, recipient, outcome->answer);
+        add_line(trial->fact, is_good, recipient, fact);
+        if (is_good)
+                return;
+        trial->all_delivered = false;
+        (void) reason_free(trial->reason);
+        trial->reason = reason_copy(outcome->reason);
+}
+
+static void say_fault(AlertTrial *trial, const Diagnostic *fault) {
+        g_autofree char *label = form_label(&alert_type, fault->field ?: "template");
+
+        add_line(trial->answer, /* is_good= */ false, fault->field, fault->text);
+        add_line(trial->fact, /* is_good= */ false, label, diagnostic_fact(fault));
+        trial->all_delivered = false;
 }
 
 static void reply_if_complete(AlertTrial *trial) {
         const TestResult result = {
-                .alert = trial->alert->name, .delivered = trial->all_delivered, .answer = trial->answer->str
+                .alert = trial->alert->name,
+                .delivered = trial->all_delivered,
+                .answer = trial->answer->str,
+                .fact = g_string_equal(trial->fact, trial->answer) ? NULL : trial->fact->str,
+                .reason = trial->reason,
         };
         g_autoptr(GPtrArray) results = g_ptr_array_new_with_free_func(test_result_free_item);
 
@@ -95,7 +125,7 @@ static void on_sent(void *userdata, const AttemptOutcome *outcome) {
                         outcome->result == ATTEMPT_DELIVERED || outcome->result == ATTEMPT_UNKNOWN;
 
         attempt->sending = NULL; /* frees itself after this call */
-        say(trial, outcome->result == ATTEMPT_DELIVERED, attempt->recipient, outcome->answer);
+        say(trial, attempt->recipient, outcome);
         /* A service that keeps incidents would leave that of the test open. */
         if (may_have_arrived && attempt->event == NOTICE_DOWN && alert_is_per_incident(trial->alert))
                 start(trial, attempt->recipient, NOTICE_RECOVERED);
@@ -114,12 +144,13 @@ static void start(AlertTrial *trial, const char *recipient, NoticeEvent event) {
         *attempt = (Attempt){ .trial = trial, .recipient = g_strdup(recipient), .event = event };
         r = message_render(trial->planned, notice, &message, &flags, faults);
         FOREACH (const Diagnostic, fault, faults) /* the default text is sent instead */
-                say(trial, /* is_good= */ false, fault->field, fault->text);
+                say_fault(trial, fault);
         if (r >= 0)
                 r = send_start(trial->trials->senders, trial->alert, recipient, message, is_always_allowed,
                                 on_sent, attempt, &attempt->sending);
         if (r < 0) {
-                say(trial, /* is_good= */ false, recipient, g_strerror(-r));
+                say(trial, recipient,
+                                &(AttemptOutcome){ .result = ATTEMPT_UNREACHED, .answer = g_strerror(-r) });
                 attempt_free(attempt);
                 return;
         }
@@ -140,6 +171,7 @@ static void begin(AlertTrials *trials, Value *planned_consumed, Alert *alert_con
                 .when = local_time(trials->local),
                 .attempts = g_ptr_array_new_with_free_func(attempt_free),
                 .answer = g_string_new(NULL),
+                .fact = g_string_new(NULL),
                 .all_delivered = true,
         };
         g_ptr_array_add(trials->list, trial);

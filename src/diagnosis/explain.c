@@ -86,7 +86,7 @@ void explain_sent(LocalNode *local, const CoreEffect *effect) {
                 .address = effect->attempt.recipient,
                 .state = effect->attempt.delivered ? DELIVERY_DELIVERED : DELIVERY_OWED,
                 .attempts = effect->attempt.count,
-                .answer = effect->attempt.answer,
+                .answer = effect->attempt.fact,
         };
         ReportParams params = { .check = (char *) notice_item_check_id(notice_first(notice)) };
         g_autofree char *text = NULL;

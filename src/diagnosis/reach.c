@@ -4,6 +4,7 @@
 #include <assert.h>
 
 #include "base/limits.h"
+#include "model/reason.h"
 #include "node/credentials.h"
 #include "transport/transport.h"
 #include "wire/codec.h"
@@ -114,6 +115,7 @@ static void on_tried(void *userdata, const AttemptOutcome *outcome) {
         try->sending = NULL; /* frees itself after this call */
         g_free(try->reached->problem);
         try->reached->problem = g_strdup(outcome->result == ATTEMPT_DELIVERED ? "" : outcome->answer);
+        try->reached->reason = reason_copy(outcome->reason);
         for (unsigned i = 0; i < reach->tries->len; i++)
                 if (((const Try *) g_ptr_array_index(reach->tries, i))->sending)
                         return;

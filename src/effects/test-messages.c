@@ -8,6 +8,7 @@
 #include "base/text.h"
 #include "delivery/failed-tests.h"
 #include "effects/quota.h"
+#include "model/reason.h"
 #include "node/messages.h"
 #include "transport/transport.h"
 #include "wire/codec.h"
@@ -26,7 +27,7 @@ typedef struct Test {
         uint64_t *numbers;  /* of core_test(), by result */
         unsigned n_begun;
         unsigned n_running;
-        size_t size; /* of all answers */
+        size_t size, fact_size; /* of all answers, and of their facts */
 } Test;
 
 struct TestMessages {
@@ -68,12 +69,16 @@ static void end(Test *test) {
 /* ---- one alert after another ---- */
 
 /* What does not fit into one answer is left out. */
-static void settle(Test *test, unsigned i, bool delivered, const char *answer) {
+static void settle(Test *test, unsigned i, const TestEffect *outcome) {
         TestResult *result = g_ptr_array_index(test->results, i);
+        const char *fact = g_strcmp0(outcome->fact, outcome->text) != 0 ? outcome->fact : NULL;
 
-        test->size += strlen(answer);
-        result->delivered = delivered;
-        result->answer = g_strdup(test->size <= TEST_TEXT_MAX_BYTES ? answer : "(omitted)");
+        test->size += strlen(outcome->text);
+        test->fact_size += strlen(fact ?: "");
+        result->delivered = outcome->delivered;
+        result->answer = g_strdup(test->size <= TEST_TEXT_MAX_BYTES ? outcome->text : "(omitted)");
+        result->fact = test->size + test->fact_size <= TEST_TEXT_MAX_BYTES ? g_strdup(fact) : NULL;
+        result->reason = reason_copy(outcome->reason);
 }
 
 static void begin_alert(Test *test, unsigned i) {
@@ -86,7 +91,9 @@ static void begin_alert(Test *test, unsigned i) {
         if (test->numbers[i] > 0)
                 test->n_running++;
         else
-                settle(test, i, false, "not sent: the check, the alert or its recipients were removed");
+                settle(test, i,
+                                &(TestEffect){ .text = "not sent: the check, the alert or its recipients "
+                                                       "were removed" });
 }
 
 static void advance(Test *test) {
@@ -132,7 +139,7 @@ void test_messages_sent(TestMessages *tests, const CoreEffect *effect) {
                 for (unsigned k = 0; k < test->n_begun; k++) {
                         if (test->numbers[k] != effect->number)
                                 continue;
-                        settle(test, k, effect->test.delivered, effect->test.text);
+                        settle(test, k, &effect->test);
                         record(test, effect->test.change);
                         return;
                 }

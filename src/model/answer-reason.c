@@ -65,32 +65,50 @@ void reason_blame_alert(Reason *reason, const Alert *alert) {
 static char *sentence_without_hint(const Reason *reason) {
         const bool proposes = reason->fault == FAULT_SETTINGS && reason->field && reason->subject;
         g_autofree char *value = proposes ? g_strconcat("the new value is ", reason->subject, NULL) : NULL;
-        g_autofree char *sentence = NULL;
         Reason plain = *reason;
 
         plain.hint = value;
-        sentence = reason_to_phrase(&plain);
-        return text_clean(sentence, BRIEF_TEXT_MAX_BYTES);
+        return reason_to_phrase(&plain);
+}
+
+static Reason *brief_with_text(const Reason *reason, const char *text) {
+        g_autofree char *field =
+                        reason->field ? g_strcanon(g_strdup(reason->field), G_CSET_a_2_z G_CSET_DIGITS, '_')
+                                      : NULL;
+        g_autofree char *cut = text_is_set(text) ? text_clean(text, BRIEF_TEXT_MAX_BYTES) : NULL;
+
+        return reason_copy(&(Reason){ .kind = reason->kind,
+                        .fault = reason_fault(reason),
+                        .status = reason->status,
+                        .field = field,
+                        .text = cut });
 }
 
 Reason *reason_brief(const Reason *reason) {
         g_autofree char *text = text_is_set(reason->hint) ? sentence_without_hint(reason) : NULL;
 
-        return reason_copy(&(Reason){ .kind = reason->kind,
-                        .fault = reason_fault(reason),
-                        .status = reason->status,
-                        .field = reason->field,
-                        .text = text });
+        return brief_with_text(reason, text);
+}
+
+Reason *reason_received(const Reason *reason) {
+        return reason ? brief_with_text(reason, reason->text) : NULL;
+}
+
+static Reason *read_answer(const Alert *alert, const char *answer) {
+        _cleanup_(reason_freep) Reason *read =
+                        reason_from_answer(answer ?: "", alert_kind(alert) == ALERT_SMTP);
+
+        reason_blame_alert(read, alert);
+        return reason_brief(read);
 }
 
 Reason *answer_reason(const Alert *alert, const char *answer, const Reason *reason) {
-        _cleanup_(reason_freep) Reason *read = NULL;
+        Reason *whole = reason && !reason_equal(reason, &(Reason){}) ? reason_copy(reason)
+                                                                     : read_answer(alert, answer);
 
-        if (reason && !reason_equal(reason, &(Reason){}))
-                return reason_copy(reason);
-        read = reason_from_answer(answer ?: "", alert_kind(alert) == ALERT_SMTP);
-        reason_blame_alert(read, alert);
-        return reason_brief(read);
+        g_free(whole->text);
+        whole->text = g_strdup(answer_fact(answer, reason));
+        return whole;
 }
 
 const char *answer_fact(const char *answer, const Reason *reason) {

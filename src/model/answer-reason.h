@@ -22,8 +22,11 @@ void reason_blame_alert(Reason *reason, const Alert *alert);
  * always fits into what an older node keeps of unknown fields. */
 Reason *reason_brief(const Reason *reason);
 
-/* A copy of the brief reason. An older node gives none, so reason may be NULL or empty: then it is read
- * from the answer. */
+/* The same for a brief reason from another node, which may exceed its limits. NULL gives NULL. */
+Reason *reason_received(const Reason *reason);
+
+/* For clients and decisions: the brief reason, with the fact as its text. An older node gives no reason, so
+ * it may be NULL or empty. It is then read from the answer. */
 Reason *answer_reason(const Alert *alert, const char *answer, const Reason *reason);
 
 /* These accept NULL for the answer and for the brief reason. */

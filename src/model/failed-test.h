@@ -8,8 +8,9 @@
 
 typedef struct FailedTest {
         char *alert_id;
-        uint64_t revision; /* of the alert that was tested */
-        usec_t at;         /* CLOCK_REALTIME */
-        char *answer;      /* of the server, without secrets */
+        uint64_t revision;     /* of the alert that was tested */
+        usec_t at;             /* CLOCK_REALTIME */
+        char *answer;          /* of the server, without secrets */
+        struct Reason *reason; /* as in model/answer-reason.h; may be NULL */
 } FailedTest;
 DECLARE_OBJECT(FailedTest, failed_test);

@@ -3,6 +3,8 @@
 
 #include "base/limits.h"
 #include "model/problem.h"
+#include "model/reason.h"
+#include "model/remedy.h"
 
 static const Field notified_alert_fields[] = {
         FIELD(NotifiedAlert, name, FIELD_STRING),
@@ -60,6 +62,7 @@ static const Field finding_fields[] = {
         FIELD(Finding, verdict, FIELD_STRING),
         FIELD(Finding, detail, FIELD_STRING),
         FIELD(Finding, remedy, FIELD_STRING),
+        FIELD(Finding, action, FIELD_OBJECT, .object = &remedy_type),
 };
 const ObjectType finding_type = OBJECT_TYPE(Finding, "finding", finding_fields);
 
@@ -67,6 +70,8 @@ static const Field test_result_fields[] = {
         FIELD(TestResult, alert, FIELD_STRING, .max = NAME_MAX_BYTES),
         FIELD(TestResult, delivered, FIELD_BOOL),
         FIELD(TestResult, answer, FIELD_STRING, .max = TEST_TEXT_MAX_BYTES),
+        FIELD(TestResult, fact, FIELD_STRING, .max = TEST_TEXT_MAX_BYTES),
+        FIELD(TestResult, reason, FIELD_OBJECT, .object = &reason_type),
 };
 const ObjectType test_result_type = OBJECT_TYPE(TestResult, "test", test_result_fields);
 

@@ -3,9 +3,12 @@
 
 #include <assert.h>
 
+#include "base/hash.h"
 #include "base/limits.h"
+#include "base/text.h"
 #include "model/from-phrase.h"
 #include "model/item-note.h"
+#include "model/reason.h"
 #include "model/to-phrase.h"
 
 DEFINE_STRTAB(notice_event, NoticeEvent, "DOWN", "RECOVERED", "UP", "UNWATCHED", "TEST", "REMINDER",
@@ -116,9 +119,28 @@ static const Field recipient_fields[] = {
         FIELD(Recipient, met, FIELD_UINT),
         FIELD(Recipient, in_doubt, FIELD_BOOL),
         FIELD(Recipient, redirects, FIELD_UINT),
+        FIELD(Recipient, reason, FIELD_OBJECT, .object = &reason_type),
+        FIELD(Recipient, answer_hash, FIELD_UINT),
         FIELD(Recipient, extra, FIELD_EXTRA, .max = STATE_EXTRA_MAX_BYTES),
 };
 const ObjectType recipient_type = OBJECT_TYPE(Recipient, "recipient", recipient_fields);
+
+static uint64_t hash_of_answer(const Recipient *recipient) {
+        return (uint32_t) hash_text(recipient->answer ?: "");
+}
+
+void recipient_set_answer(Recipient *recipient, const char *answer, const Reason *reason) {
+        g_free(recipient->answer);
+        (void) reason_free(recipient->reason);
+        recipient->answer = text_clean(answer, DETAIL_MAX_BYTES);
+        recipient->reason = reason_copy(reason);
+        recipient->answer_hash = reason ? hash_of_answer(recipient) : 0;
+}
+
+const Reason *recipient_reason(const Recipient *recipient) {
+        return recipient->reason && recipient->answer_hash == hash_of_answer(recipient) ? recipient->reason
+                                                                                        : NULL;
+}
 
 static const Field zone_offset_fields[] = {
         FIELD(ZoneOffset, from, FIELD_USEC),

@@ -156,9 +156,17 @@ typedef struct Recipient {
         uint64_t met;       /* recent results, as bits 1 << AttemptResult */
         bool in_doubt;      /* an attempt had an unknown outcome; never reset */
         uint64_t redirects; /* attempts with AttemptOutcome.may_have_arrived */
+        /* Of the answer; read it with recipient_reason(). An older master replaces the answer but keeps
+         * these two. */
+        struct Reason *reason;
+        uint64_t answer_hash;
         char *extra;
 } Recipient;
 DECLARE_OBJECT(Recipient, recipient);
+
+/* Both are copied, and may be NULL. The reason is a brief one: model/answer-reason.h. */
+void recipient_set_answer(Recipient *recipient, const char *answer, const struct Reason *reason);
+const struct Reason *recipient_reason(const Recipient *recipient); /* NULL: none came with the answer */
 
 /* Both keep Notice.zones within STATE_EXTRA_MAX_BYTES. */
 #define ZONE_OFFSETS_MAX 8

@@ -3,6 +3,7 @@
 
 #include "base/limits.h"
 #include "model/notice.h"
+#include "model/reason.h"
 
 static const Field test_alert_params_fields[] = {
         FIELD(TestAlertParams, alert, FIELD_STRING, .max = NAME_MAX_BYTES, .flags = FIELD_REQUIRED),
@@ -57,6 +58,7 @@ const ObjectType try_params_type = OBJECT_TYPE(TryParams, "trial", try_params_fi
 static const Field reached_fields[] = {
         FIELD(Reached, alert, FIELD_STRING, .max = NAME_MAX_BYTES, .flags = FIELD_REQUIRED),
         FIELD(Reached, problem, FIELD_STRING),
+        FIELD(Reached, reason, FIELD_OBJECT, .object = &reason_type),
 };
 const ObjectType reached_type = OBJECT_TYPE(Reached, "server", reached_fields);
 

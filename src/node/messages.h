@@ -72,8 +72,9 @@ DECLARE_OBJECT(ClockResult, clock_result);
 
 /* One alert's mail server or webhook, as the receiver reaches it. */
 typedef struct Reached {
-        char *alert;   /* its id */
-        char *problem; /* secrets removed; "": none */
+        char *alert;           /* its id */
+        char *problem;         /* secrets removed; "": none */
+        struct Reason *reason; /* of the problem, as in model/answer-reason.h; may be NULL */
 } Reached;
 DECLARE_OBJECT(Reached, reached);
 

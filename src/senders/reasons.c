@@ -5,14 +5,9 @@
 #include "net/authorities.h"
 
 Reason *reason_of_failed_dial(const DialOutcome *outcome) {
-        Reason *reason = reason_copy(REASON_OF(
-                        outcome->result == DIAL_UNABLE ? FAULT_NODE : FAULT_SERVICE, outcome->detail));
-
-        if (outcome->is_refused)
-                reason->kind = REASON_CONNECTION_REFUSED;
-        else if (outcome->result == DIAL_FAILED && !*outcome->address)
-                reason->kind = REASON_LOOKUP_FAILED;
-        return reason;
+        return reason_copy(&(Reason){ .kind = outcome->kind,
+                        .fault = outcome->result == DIAL_UNABLE ? FAULT_NODE : FAULT_SERVICE,
+                        .text = (char *) outcome->detail });
 }
 
 Reason *reason_to_distrust(Network *network, const char *ca, const TlsPeer *peer, const char *host) {

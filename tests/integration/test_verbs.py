@@ -48,7 +48,7 @@ ALERT_KEYS = ["id", "name", "type", "default", "disabled", "smtp_host", "smtp_po
               "smtp_from", "smtp_to", "smtp_starttls", "senders", "subject_template", "body_template",
               "smtp_from_name", "pending", "lacking", "failing_since", "answer", "endpoint", "revision", "remind", "command",
               "owed", "discord_webhook", "proxy", "tags", "after", "hours", "hours_for", "time_zone", "ca", "smtp_implicit_tls",
-              "oauth_url", "oauth_client", "oauth_scope", "oauth_secret", "failed_test"]
+              "oauth_url", "oauth_client", "oauth_scope", "oauth_secret", "failed_test", "reason", "retry_at"]
 
 
 @dataclasses.dataclass
@@ -506,7 +506,7 @@ DOCUMENT = [
     no(REFUSED, "edit", 'Cannot run the editor "/nonexistent"', env={"SYSTEMD_EDITOR": "/nonexistent"}),
     no(USAGE, "edit database", "Unexpected argument"),
     ok("doctor", r"(?s)ok    daemon .*\nok    cluster .*peer .*"),
-    ok("--json=short doctor", keys=["name", "verdict", "detail", "remedy"]),
+    ok("--json=short doctor", keys=["name", "verdict", "detail", "remedy", "action"]),
     ok("-q doctor", ""),
     no(USAGE, "doctor now", "Unexpected argument"),
 ]

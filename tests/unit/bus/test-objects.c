@@ -397,7 +397,7 @@ static void test_verbs(void) {
 
         reply = manager_call(&w, client, "TestAlert", "s", "pager");
         answer = read_all(reply);
-        g_assert_cmpstr(answer, ==, "alert pager delivered 1 answer 250 queued ");
+        g_assert_cmpstr(answer, ==, "alert pager delivered 1 answer 250 queued fact  reason ");
         (void) sd_bus_message_unref(reply);
 
         assert_done(manager_call(&w, client, "TestCheck", "ss", "homepage", "up"));

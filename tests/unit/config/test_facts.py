@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
-"""A form shows the fact of a warning or an error, so no fact may name a command, an option or a stored name.
+"""A form shows the fact of a warning, a refusal or a failed test. No fact may name a command, option or stored name.
 
-This reads the sources, and so covers the texts that test-form-refusals.c does not provoke.
+This reads the sources, and so covers the texts that test-form-refusals.c and the tests of the senders do not provoke.
 """
 
 import pathlib
@@ -11,12 +11,16 @@ import sys
 SOURCES = pathlib.Path(__file__).resolve().parents[3] / "src"
 FILES = ["config/warnings-*.c", "config/near-miss.c", "config/validate*.c", "config/settings.c", "config/condition.c",
          "config/newer.c", "cluster/side-effects.c", "cluster/plan-object.c", "cluster/plan-note.c",
-         "cluster/plan-check.c", "cluster/plan-window.c", "alerts/change-warnings.c"]
+         "cluster/plan-check.c", "cluster/plan-window.c", "alerts/change-warnings.c",
+         "senders/smtp*.c", "senders/webhook*.c", "senders/token*.c", "senders/http-post.c", "senders/command.c",
+         "senders/re*.c"]
 STRING = r'"(?:\\.|[^"\\\n])*"'
 STRINGS = rf"(?:{STRING}\s*)+"
 ARGUMENT = rf'(?:{STRING}|[^";])*?'
 # What only a shell or a file gets: advice, a hint, and the first text of a sentence in two wordings.
 FOR_SHELL = "|".join([
+    rf"(?:\.|->)hint = {ARGUMENT}{STRINGS}(?:RUNNER_ALERTS {STRINGS})?",
+    r"\*shell_hint\(.*?\n}",
     rf"(?:\.advice =|advice =\s*\w+\(|warning_set_advice\(\w+,|#define \w+_ADVICE)[\s\\]*{STRINGS}",
     rf"(?:refuse_with_hint\(reterr|diagnostic_add_shell_hint\(){ARGUMENT}{STRINGS}\);",
     rf"plan_refuse_with_hint\(\s*plan, \w+,\s*(?:[^\"]*\? {STRINGS}: )?{STRINGS}",
@@ -25,8 +29,8 @@ FOR_SHELL = "|".join([
 ])
 TOKEN = re.compile(rf"/\*.*?\*/|'(?:\\.|[^'\\])'|{FOR_SHELL}|({STRINGS})", re.S)
 SHELL_WORDS = re.compile(r"\b(quctl|systemctl|journalctl|timedatectl)\b|(?<![\w-])--[a-z]")
-# A warning about a file, a setting that no form has, and the setting of another program.
-NO_FIELDS = re.compile(r"smtp_starttls: true|election_timeout|max_connect_errors")
+# A warning about a file, a setting that no form has, and names of other programs.
+NO_FIELDS = re.compile(r"smtp_starttls: true|election_timeout|max_connect_errors|access_token")
 
 
 def names_key(text):

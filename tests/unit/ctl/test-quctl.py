@@ -1783,7 +1783,8 @@ class Doctor(Case):
         self.assertRegex(text, r"(?m)^ok +daemon +version \S+ is running$")
         self.assertRegex(text, r"(?m)^warn +disk +nearly\\x1b full\n +-> make room$")
         self.assertRegex(text, r"(?m)^\(failures: 0, warnings: 1\)$")
-        self.assertEqual(self.rows(0)["clock"], {"name": "clock", "verdict": "ok", "detail": "right", "remedy": ""})
+        self.assertEqual(self.rows(0)["clock"],
+                         {"name": "clock", "verdict": "ok", "detail": "right", "remedy": "", "action": None})
         self.assertNotIn("(", self.found("--no-legend", status=0).splitlines()[-1])
         self.assertEqual(self.found("-q", status=0), "")
 
