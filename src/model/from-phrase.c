@@ -251,3 +251,18 @@ char *text_without_advice(const char *text) {
         }
         return g_string_free(facts, /* free_segment= */ FALSE);
 }
+
+bool phrase_take_hint(GString *hints, const char *known) {
+        return g_string_replace(hints, known, "", /* limit= */ 1) > 0;
+}
+
+char **other_hints_from_phrase(const char *hints) {
+        g_autofree char *facts = text_without_advice(hints);
+        g_auto(GStrv) clauses = g_strsplit(facts, "; ", -1);
+        g_autoptr(GStrvBuilder) others = g_strv_builder_new();
+
+        for (char **clause = clauses; *clause; clause++)
+                if (**clause && !after(*clause, "alert ") && !g_str_has_suffix(*clause, " more alerts"))
+                        g_strv_builder_add(others, *clause);
+        return g_strv_builder_end(others);
+}

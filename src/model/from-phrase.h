@@ -43,3 +43,7 @@ const char *refused_start_from_phrase(const char *status); /* why the daemon has
 /* The hint of a node, for readers without a shell: "an edit was rejected; run quctl doctor" loses its second
  * clause. It is never for the words of a job or a server. Accepts NULL. The caller frees the result. */
 char *text_without_advice(const char *text);
+/* A daemon before 1.2.0 has its problems only in its hint. Removes a known one, and says if it was there. */
+bool phrase_take_hint(GString *hints, const char *known);
+/* The facts that remain. Those about alerts are left out, because the rows of the alerts show them. */
+char **other_hints_from_phrase(const char *hints);

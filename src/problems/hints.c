@@ -2,59 +2,62 @@
 #include "problems/hints.h"
 
 #include <assert.h>
-#include <string.h>
 
 #include "base/names.h"
 #include "model/from-phrase.h"
 #include "model/remedy.h"
 
 #define SEE_DOCTOR ": see \"quctl doctor\""
+#define WORDS(fact, advice) fact, fact advice
 
 static const struct {
-        const char *text;
+        const char *fact;
+        const char *text; /* the fact, and advice for a terminal */
         ProblemKind kind;
         Severity severity; /* SEVERITY_OK: problems/of-nodes.c finds this problem */
         RemedyAction action;
         const char *field; /* that the action edits */
 } hints[_HINT_MAX] = {
-        [HINT_REMOVED] = { "this node was removed from its cluster and no longer probes; to reuse the host, "
-                           "run \"quctl node reset\"",
+        [HINT_REMOVED] = { WORDS("this node was removed from its cluster and no longer probes",
+                                           "; to reuse the host, run \"quctl node reset\""),
                         PROBLEM_NODE_REMOVED, SEVERITY_CRITICAL, REMEDY_RESET_NODE },
         /* The claim may be false, so the remedy must destroy nothing. */
-        [HINT_REMOVAL_CLAIMED] = { "another node reports that this node was removed; if that is correct, "
-                                   "run "
-                                   "\"quctl node reset\"",
+        [HINT_REMOVAL_CLAIMED] = { WORDS("another node reports that this node was removed",
+                                                   "; if that is correct, run \"quctl node reset\""),
                         PROBLEM_NODE_REMOVED, SEVERITY_CRITICAL, REMEDY_DIAGNOSE },
-        [HINT_DISK_FAILED] = { "cannot write to disk: this node probes, but does not count towards the "
-                               "quorum" },
-        [HINT_NO_QUORUM] = { "without a quorum, no outages are reported; see \"man quptime-operations\"" },
-        [HINT_CLOCKS_DISAGREE] = { "the clocks of the nodes disagree, so maintenance and acknowledgements "
-                                   "may "
-                                   "not hold notifications back; check them with \"quctl doctor\"",
+        [HINT_DISK_FAILED] = { WORDS("cannot write to disk",
+                        ": this node probes, but does not count towards the quorum") },
+        [HINT_NO_QUORUM] = { WORDS(
+                        "without a quorum, no outages are reported", "; see \"man quptime-operations\"") },
+        [HINT_CLOCKS_DISAGREE] = { WORDS("the clocks of the nodes disagree, so maintenance and "
+                                         "acknowledgements "
+                                         "may not hold notifications back",
+                                                   "; check them with \"quctl doctor\""),
                         PROBLEM_CLOCK_WRONG, SEVERITY_WARNING, REMEDY_DIAGNOSE },
-        [HINT_CLOCK_WRONG] = { "this node's clock is wrong, so it uses the time of the other nodes; check "
-                               "it "
-                               "with \"timedatectl\"",
+        [HINT_CLOCK_WRONG] = { WORDS("this node's clock is wrong, so it uses the time of the other nodes",
+                                               "; check it with \"timedatectl\""),
                         PROBLEM_CLOCK_WRONG, SEVERITY_WARNING, REMEDY_DIAGNOSE },
-        [HINT_UNCOUNTED] = { "a live node does not count" SEE_DOCTOR },
-        [HINT_HEARTBEAT_FAILS] = { "no node can call heartbeat_url" SEE_DOCTOR, PROBLEM_HEARTBEAT_FAILING,
-                        SEVERITY_WARNING, REMEDY_DIAGNOSE },
-        [HINT_NEWER_FEATURES] = { "the cluster uses features of a newer version; upgrade this node, and see "
-                                  "\"quctl doctor\"",
+        [HINT_UNCOUNTED] = { WORDS("a live node does not count", SEE_DOCTOR) },
+        [HINT_HEARTBEAT_FAILS] = { WORDS("no node can call heartbeat_url", SEE_DOCTOR),
+                        PROBLEM_HEARTBEAT_FAILING, SEVERITY_WARNING, REMEDY_DIAGNOSE },
+        [HINT_NEWER_FEATURES] = { WORDS("the cluster uses features of a newer version",
+                                                  "; upgrade this node, and see \"quctl doctor\""),
                         PROBLEM_NODE_OUTDATED, SEVERITY_INFO, REMEDY_DIAGNOSE },
-        [HINT_OVERLOADED] = { "this node cannot keep up with its checks" SEE_DOCTOR, PROBLEM_NODE_OVERLOADED,
-                        SEVERITY_WARNING, REMEDY_DIAGNOSE },
-        [HINT_OTHER_PORT] = { "this node does not listen on its advertised port; unless that port is "
-                              "forwarded, correct the address with \"quctl node edit\"",
+        [HINT_OVERLOADED] = { WORDS("this node cannot keep up with its checks", SEE_DOCTOR),
+                        PROBLEM_NODE_OVERLOADED, SEVERITY_WARNING, REMEDY_DIAGNOSE },
+        [HINT_OTHER_PORT] = { WORDS("this node does not listen on its advertised port",
+                                              "; unless that port is "
+                                              "forwarded, correct the address with \"quctl node edit\""),
                         PROBLEM_PORT_DIFFERS, SEVERITY_INFO, REMEDY_EDIT_NODE, "advertise" },
-        [HINT_NO_SPARE_NODE] = { "no further node may fail; start the dead node, or remove it with \"quctl "
-                                 "node remove\"",
+        [HINT_NO_SPARE_NODE] = { WORDS("no further node may fail", "; start the dead node, or remove it "
+                                                                   "with \"quctl node remove\""),
                         PROBLEM_FEW_NODES, SEVERITY_INFO, REMEDY_DIAGNOSE },
-        [HINT_TWO_NODES] = { "two nodes tolerate no failure; add a third", PROBLEM_FEW_NODES, SEVERITY_INFO,
-                        REMEDY_INVITE_NODE },
-        [HINT_FOUR_NODES] = { "four nodes tolerate only one failure, like three; add or remove a node",
+        [HINT_TWO_NODES] = { WORDS("two nodes tolerate no failure", "; add a third"), PROBLEM_FEW_NODES,
+                        SEVERITY_INFO, REMEDY_INVITE_NODE },
+        [HINT_FOUR_NODES] = { WORDS("four nodes tolerate only one failure, like three",
+                                              "; add or remove a node"),
                         PROBLEM_FEW_NODES, SEVERITY_INFO, REMEDY_INVITE_NODE },
-        [HINT_EDIT_REJECTED] = { "an edit of " FILE_CLUSTER " was rejected" SEE_DOCTOR,
+        [HINT_EDIT_REJECTED] = { WORDS("an edit of " FILE_CLUSTER " was rejected", SEE_DOCTOR),
                         PROBLEM_EDIT_REJECTED, SEVERITY_WARNING, REMEDY_PREVIEW_CONFIG },
 };
 
@@ -64,14 +67,14 @@ const char *hint_text(Hint hint) {
 }
 
 static Problem *add(GPtrArray *problems, ProblemKind kind, Severity severity, const char *clause) {
-        char *fact = text_without_advice(clause);
+        char *fact = g_strdup(clause);
 
         *fact = g_ascii_toupper(*fact);
         return problem_add(problems, kind, severity, /* subject= */ NULL, /* subject_id= */ NULL, fact);
 }
 
 void hint_add_problem(Hint hint, const char *directory, GPtrArray *problems) {
-        g_autofree char *clause = g_strndup(hint_text(hint), strcspn(hint_text(hint), ";")), *file = NULL;
+        g_autofree char *file = NULL;
         Remedy *remedy;
 
         if (hints[hint].severity == SEVERITY_OK)
@@ -80,28 +83,20 @@ void hint_add_problem(Hint hint, const char *directory, GPtrArray *problems) {
                 file = g_strconcat(directory ?: ".", "/" FILE_CLUSTER_REJECTED, NULL);
         remedy = remedy_of(hints[hint].action, file);
         remedy->field = g_strdup(hints[hint].field);
-        add(problems, hints[hint].kind, hints[hint].severity, clause)->remedy = remedy;
-}
-
-/* problems/of-alerts.c finds these in the rows of the alerts. */
-static bool is_about_alerts(const char *clause) {
-        return g_str_has_prefix(clause, "alert ") || g_str_has_suffix(clause, " more alerts");
+        add(problems, hints[hint].kind, hints[hint].severity, hints[hint].fact)->remedy = remedy;
 }
 
 static void read_hint(const NodeInfo *node, GPtrArray *problems) {
         g_autoptr(GString) rest = g_string_new(node->hint);
-        g_autofree char *facts = NULL;
-        g_auto(GStrv) clauses = NULL;
+        g_auto(GStrv) facts = NULL;
 
         for (Hint hint = 0; hint < _HINT_MAX; hint++)
-                if (g_string_replace(rest, hints[hint].text, "", /* limit= */ 1) > 0)
+                if (phrase_take_hint(rest, hints[hint].text))
                         hint_add_problem(hint, node->directory, problems);
 
-        facts = text_without_advice(rest->str);
-        clauses = g_strsplit(facts, "; ", -1);
-        for (char **clause = clauses; *clause; clause++)
-                if (**clause && !is_about_alerts(*clause))
-                        problem_set_episode(add(problems, PROBLEM_OTHER, SEVERITY_INFO, *clause), *clause);
+        facts = other_hints_from_phrase(rest->str);
+        for (char **fact = facts; *fact; fact++)
+                problem_set_episode(add(problems, PROBLEM_OTHER, SEVERITY_INFO, *fact), *fact);
 }
 
 void problems_of_this_node(const NodeInfo *node, usec_t now, GPtrArray *problems) {
