@@ -12,6 +12,7 @@
 #include "base/limits.h"
 #include "base/text.h"
 #include "cluster/voters.h"
+#include "model/answer-reason.h"
 #include "model/beat.h"
 #include "model/reason.h"
 #include "model/to-phrase.h"
@@ -547,6 +548,17 @@ static bool is_fault_of_uplink(const Holds *holds, const AlertFailure *failure) 
         return failure->is_retrying && (holds->lacks_uplink || was_offline);
 }
 
+/* The detail is the whole answer, as released. */
+static void explain_failure(const Holds *holds, const Alert *alert, const AlertFailure *failure,
+                Transition *transition) {
+        g_autoptr(GPtrArray) reasons = reasons_new();
+        Reason *reason = answer_reason(alert, failure->answer, failure->reason);
+
+        set_text(&reason->text, failure->answer);
+        g_ptr_array_add(reasons, reason);
+        transition_explain(holds, text_is_set(failure->answer) ? reasons : NULL, transition);
+}
+
 /* Notifications about alerts open no incident, or two alerts could report each other without end. And an
  * incident lasts until the alert has caught up, or each late notification could open another. */
 static void update_alerts(Holds *holds, GHashTable *open, const Transition *by, Delta *delta) {
@@ -574,7 +586,7 @@ static void update_alerts(Holds *holds, GHashTable *open, const Transition *by, 
                                         failure.checks_since / USEC_PER_SEC);
 
                         incident->since = failure.checks_since;
-                        set_text(&incident->transition->detail, failure.answer);
+                        explain_failure(holds, alert, &failure, incident->transition);
                         delta_put_object(delta, RECORD_INCIDENT, incident);
                 }
         }

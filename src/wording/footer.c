@@ -5,6 +5,8 @@
 
 #include "base/limits.h"
 #include "base/text.h"
+#include "model/alert.h"
+#include "model/form-words.h"
 #include "model/item-note.h"
 #include "wording/reason.h"
 #include "wording/time-text.h"
@@ -113,6 +115,55 @@ static const char *advice_for_monitoring(const NoticeItem *item) {
                                                            : "check the monitoring nodes and their network";
 }
 
+/* The first reason with this fault, or NULL. */
+static const Reason *find_fault(const GPtrArray *reasons, Fault fault) {
+        FOREACH (const Reason, reason, reasons)
+                if (reason_fault(reason) == fault)
+                        return reason;
+        return NULL;
+}
+
+static char *advice_for_settings(const ObjectType *type, const Reason *reason) {
+        g_autofree char *name = text_clean(reason->field, NAME_MAX_BYTES);
+        g_autofree char *label = form_label(type, g_strcanon(name, G_CSET_a_2_z G_CSET_DIGITS, '_'));
+
+        if (!*label)
+                return g_strdup_printf("review the settings of the %s", type->name);
+        return g_strdup_printf("review the setting \"%s\" of the %s", label, type->name);
+}
+
+/* A service that is away, such as a token server, needs no advice: each probe asks it again. */
+static char *advice_for_blind_check(const NoticeItem *item) {
+        g_autoptr(GPtrArray) reasons = transition_reasons(item->transition);
+        const Reason *setting = find_fault(reasons, FAULT_SETTINGS);
+        const char *own_trouble = find_fault(reasons, FAULT_NODE) ? advice_for_monitoring(item) : NULL;
+
+        if (setting)
+                return advice_for_settings(&check_type, setting);
+        if (reasons_find(reasons, REASON_NODES_DISAGREE))
+                return g_strjoin(", then ", "try the target yourself", own_trouble, NULL);
+        return g_strdup(own_trouble);
+}
+
+static char *advice_for_failing_alert(const NoticeItem *item, const char *name) {
+        g_autoptr(GPtrArray) reasons = transition_reasons(item->transition);
+        const Reason *setting = find_fault(reasons, FAULT_SETTINGS);
+        g_autofree char *review = setting ? advice_for_settings(&alert_type, setting) : NULL;
+        g_autofree char *words = review ? g_strconcat(review, ", then run: quctl alert test", NULL) : NULL;
+
+        if (words)
+                return command_text(words, name);
+        if (find_fault(reasons, FAULT_NODE))
+                return command_text(
+                                "check the nodes that send and their network, then run: quctl alert test",
+                                name);
+        if (find_fault(reasons, FAULT_SERVICE))
+                return command_text("its service is away, and quptime retries; to try now, run: quctl alert "
+                                    "test",
+                                name);
+        return NULL;
+}
+
 char *footer_advice_text(const NoticeItem *item, const char *name) {
         if (item->is_test)
                 return NULL;
@@ -131,30 +182,43 @@ char *footer_advice_text(const NoticeItem *item, const char *name) {
         case NOTICE_NO_QUORUM:
                 return g_strdup(advice_for_monitoring(item));
         case NOTICE_ALERT_FAILING:
-                return command_text("check the alert's settings and its service, then run: quctl alert test",
-                                name);
+                return advice_for_failing_alert(item, name);
         case NOTICE_CANNOT_PROBE:
                 if (wording_is_about_unknown_run(item))
                         return command_text("check the job's log; if the run worked, record that with: "
                                             "quctl beat",
                                         name);
-                if (item_has_reason(item, REASON_NODES_DISAGREE))
-                        return g_strconcat(
-                                        "try the target yourself, then ", advice_for_monitoring(item), NULL);
-                return g_strdup(advice_for_monitoring(item));
+                return advice_for_blind_check(item);
         default:
                 return NULL;
         }
 }
 
-const char *footer_common_advice(const NoticeItem *item) {
+/* NULL if the checks need different advice, or none. */
+static char *advice_for_blind_checks(const Notice *notice, const NoticeItem *first) {
+        g_autofree char *common = advice_for_blind_check(first);
+
+        FOREACH (const NoticeItem, item, notice->items) {
+                g_autofree char *own =
+                                item->event == NOTICE_CANNOT_PROBE ? advice_for_blind_check(item) : NULL;
+
+                if (item->event == NOTICE_CANNOT_PROBE && g_strcmp0(own, common) != 0)
+                        return NULL;
+        }
+        return TAKE_PTR(common);
+}
+
+char *footer_common_advice(const Notice *notice, const NoticeItem *item) {
+        g_autofree char *advice = NULL;
+
         if (item->is_test)
                 return NULL;
         if (item->event == NOTICE_EXPIRING)
-                return "renew or replace each one that is listed as EXPIRING";
-        if (item->event == NOTICE_CANNOT_PROBE && !wording_is_about_unknown_run(item))
-                return "outages of these would not be noticed; check the monitoring nodes and their network";
-        return NULL;
+                return g_strdup("renew or replace each one that is listed as EXPIRING");
+        if (item->event != NOTICE_CANNOT_PROBE || wording_is_about_unknown_run(item))
+                return NULL;
+        advice = advice_for_blind_checks(notice, item);
+        return g_strjoin("; ", "outages of these would not be noticed", advice, NULL);
 }
 
 char *footer_command_text(const NoticeItem *item, const char *name) {

@@ -15,4 +15,4 @@ char *footer_advice_text(const NoticeItem *item, const char *name);
 /* "for details, run: quctl why homepage" */
 char *footer_command_text(const NoticeItem *item, const char *name);
 /* The advice for several items with the event of this one. NULL: there is none that fits them all. */
-const char *footer_common_advice(const NoticeItem *item);
+char *footer_common_advice(const Notice *notice, const NoticeItem *item);

@@ -106,7 +106,9 @@ static bool shares_its_event(const Writer *writer, const NoticeItem *item) {
 static void add_footer(const Writer *writer, MessageContext *context, const NoticeItem *item) {
         const char *name = message_context_get(context)->check->name.bytes;
         const bool is_single = writer->message->notice->items->len == 1;
-        const char *common_advice = shares_its_event(writer, item) ? footer_common_advice(item) : NULL;
+        g_autofree char *common_advice =
+                        shares_its_event(writer, item) ? footer_common_advice(writer->message->notice, item)
+                                                       : NULL;
         g_autofree char *time = NULL, *advice = NULL;
         GString *footer;
 

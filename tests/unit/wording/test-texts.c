@@ -197,6 +197,55 @@ static void test_advice_fits_the_cause(void) {
         assert_chat_has("\nswitch to a newer certificate chain");
 }
 
+static const Reason expired_secret = { REASON_TOKEN_REFUSED, .text = "no OAuth token",
+        .field = "oauth_secret", .abstains = true, .votes = 3 };
+static const Reason no_route = { REASON_NO_ROUTE, .abstains = true, .votes = 3 };
+
+static void test_only_own_trouble_points_to_the_network(void) {
+        (void) begin_with(CHECK_HTTP, NOTICE_CANNOT_PROBE, &no_route);
+        assert_chat_has(" UTC\ncheck the monitoring nodes and their network\n");
+        (void) begin_with(CHECK_HTTP, NOTICE_CANNOT_PROBE, &expired_secret);
+        assert_chat_has(" UTC\nreview the setting \"Client secret\" of the check\n");
+        (void) begin_with(CHECK_HTTP, NOTICE_CANNOT_PROBE,
+                        &(Reason){ REASON_NO_TOKEN, .text = "no OAuth token" });
+        assert_chat_has(" UTC\nfor details, run: ");
+        (void) begin(CHECK_HTTP, NOTICE_CANNOT_PROBE, "3 abstain: an unknown cause");
+        assert_chat_has(" UTC\nfor details, run: ");
+}
+
+static void add_blind_check(const Reason *reason) {
+        Transition *transition = sample_transition(CHECK_TCP, NOTICE_CANNOT_PROBE, "n", NOW);
+        g_autoptr(GPtrArray) reasons = NULL;
+
+        (void) reasons_add(&reasons, reason);
+        transition_set_reasons(transition, reasons);
+        (void) notice_add_item(notice, NOTICE_CANNOT_PROBE, transition);
+}
+
+static void test_common_advice_fits_all(void) {
+        (void) begin_with(CHECK_HTTP, NOTICE_CANNOT_PROBE, &no_route);
+        add_blind_check(&no_route);
+        assert_chat_has("\noutages of these would not be noticed; check the monitoring nodes and their "
+                        "network\n");
+        add_blind_check(&expired_secret);
+        assert_chat_has("\noutages of these would not be noticed\n");
+}
+
+static void test_advice_for_a_failing_alert(void) {
+        (void) begin_with(CHECK_HTTP, NOTICE_ALERT_FAILING,
+                        &(Reason){ REASON_HTTP_STATUS, FAULT_SETTINGS, .text = "status 404", .status = 404,
+                                        .field = "url" });
+        assert_chat_has("\nsending failed: status 404\n");
+        assert_chat_has("\nreview the setting \"URL\" of the alert, then run: quctl alert test ");
+        (void) begin_with(CHECK_HTTP, NOTICE_ALERT_FAILING,
+                        &(Reason){ REASON_TIMEOUT, FAULT_SERVICE, .text = "timeout after 30s" });
+        assert_chat_has("\nsending failed: timeout after 30s\n");
+        assert_chat_has("\nits service is away, and quptime retries; to try now, run: quctl alert test ");
+        (void) begin_with(
+                        CHECK_HTTP, NOTICE_ALERT_FAILING, &(Reason){ REASON_MAIL_STATUS, .text = "554 no" });
+        assert_chat_has(" UTC\nfor details, run: ");
+}
+
 static void test_unit_names_its_log(void) {
         (void) begin_with(CHECK_UNIT, NOTICE_DOWN,
                         &(Reason){ .kind = REASON_UNIT_FAILED, .text = "failed", .subject = "job.service" });
@@ -293,6 +342,10 @@ int main(int argc, char **argv) {
         g_test_add_func("/wording/texts/notes", test_notes);
         g_test_add_func("/wording/texts/signs", test_bad_news_is_not_green);
         g_test_add_func("/wording/texts/advice", test_advice_fits_the_cause);
+        g_test_add_func("/wording/only-own-trouble-points-to-the-network",
+                        test_only_own_trouble_points_to_the_network);
+        g_test_add_func("/wording/common-advice-fits-all", test_common_advice_fits_all);
+        g_test_add_func("/wording/advice-for-a-failing-alert", test_advice_for_a_failing_alert);
         g_test_add_func("/wording/texts/unit", test_unit_names_its_log);
         g_test_add_func("/wording/texts/end", test_end_is_the_only_time);
         g_test_add_func("/wording/texts/template-not-bypassed", test_template_is_not_bypassed);
