@@ -85,6 +85,7 @@
       - since (s): a time, or empty
       - due_at (s), due (b): when the problem is worth a notification, and whether that time has come. The time is
         empty while maintenance, a dependency or an acknowledgement holds it back, and if it is never due.
+      - retry_at (s): the time of the next attempt if a service is away, or empty
 
       An outage is due after its shortest delay, also without an alert and outside the hours of an alert.
     -->
@@ -432,6 +433,8 @@
       - alert (s): the name of the alert
       - delivered (b): whether the notification was delivered
       - answer (s): one line for each recipient
+      - fact (s): the same for a form, with labels instead of options; empty if the answer fits
+      - reason (a{sv}): "kind", "fault", "status" and "field" of the last failure, as in an alert's Reason
 
       Fails with Refused if no alert applies, or if too many tests are running. The limits are 8 per node and 32 per
       cluster.
@@ -995,7 +998,7 @@
       ExplainError: Returns the parts of an error about a change, for a form. text is the whole message of the error.
       The node keeps its last 64 errors. For any other text, and if the master is older, the parts are empty.
       - field (s): the field of the object, if the error concerns one
-      - fact (s): the message without the field, and without commands and options of quctl
+      - fact (s): the message without the field, and without commands and options. Other fields have their labels.
       - remedy (a{sv}): as in CheckDocument()
     -->
     <method name="ExplainError">
@@ -1186,6 +1189,7 @@
       - verdict (s): "ok", "warn" or "fail"
       - detail (s): the finding
       - remedy (s): the fix, or empty
+      - action (a{sv}): the fix as data, like the remedy in CheckDocument(); may be empty
 
       The daemon queries the clocks of the other nodes and looks up one host name. All nodes connect to the mail servers
       and webhooks, at most once in five seconds and without sending a notification. The call takes up to seven seconds.

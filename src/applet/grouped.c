@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "base/text.h"
-#include "problems/advice.h"
+#include "display/words.h"
 
 #define NAMES_MAX 10
 
@@ -36,7 +36,7 @@ static void word_one(Grouped *grouped, const Problem *problem) {
                 return;
         }
         grouped->title = g_strdup(problem->fact);
-        grouped->body = problem_advice(problem) ?: g_strdup("");
+        grouped->body = problem_advice_text(problem) ?: g_strdup("");
         *grouped->body = g_ascii_toupper(*grouped->body);
 }
 

@@ -6,6 +6,7 @@
 #include "base/list.h"
 #include "base/text.h"
 #include "display/words.h"
+#include "model/answer-reason.h"
 #include "model/from-phrase.h"
 #include "problems/of-alerts.h"
 
@@ -64,7 +65,7 @@ static char *failing_alerts_text(const GPtrArray *alerts, const GPtrArray *peers
                 return NULL;
         if (n > 1)
                 return g_strdup_printf("%u alerts are failing: %s", n, names->str);
-        reason = alert_failure_reason(last);
+        reason = answer_fact(alert_failure_reason(last), last->reason);
         return g_strdup_printf(
                         "Alert %s is failing%s%s", names->str, text_is_set(reason) ? ": " : "", reason);
 }

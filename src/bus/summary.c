@@ -82,8 +82,8 @@ GPtrArray *summary_complete_findings(Bus *bus, const GPtrArray *tested) {
                 if (!name)
                         continue;
                 remove_passed(findings, name);
-                g_ptr_array_add(findings,
-                                finding_copy(&(Finding){ name, (char *) "warn", problem->fact, advice }));
+                g_ptr_array_add(findings, finding_copy(&(Finding){ name, (char *) "warn", problem->fact,
+                                                          advice, problem->remedy }));
         }
         return findings;
 }

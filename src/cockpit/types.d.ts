@@ -41,6 +41,7 @@ interface Problem {
     subject_id: string;
     fact: string;
     remedy?: Remedy;
+    retry_at?: string;
 }
 
 /** The result of GetSummary(). */

@@ -7,7 +7,6 @@
 #include "display/cells.h"
 #include "display/history-text.h"
 #include "display/words.h"
-#include "problems/advice.h"
 #include "problems/headline.h"
 #include "problems/of-nodes.h"
 
@@ -97,7 +96,7 @@ static void add_problems(GPtrArray *lines, const Overview *overview) {
         g_autoptr(GPtrArray) problems = overview_beside_rows(overview, SHOWN_PER_KIND, &n_more);
 
         FOREACH (const Problem, problem, problems) {
-                g_autofree char *advice = problem_advice(problem);
+                g_autofree char *advice = problem_advice_text(problem);
 
                 line_add(add_topic(lines, severity_color(problem->severity), topics[problem->severity]),
                                 COLOR_NONE, problem->fact);

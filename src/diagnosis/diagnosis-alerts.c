@@ -10,6 +10,7 @@
 #include "config/preset.h"
 #include "config/warnings.h"
 #include "diagnosis/diagnosis.h"
+#include "model/answer-reason.h"
 #include "model/document.h"
 #include "model/remedy.h"
 #include "net/detail.h"
@@ -18,6 +19,8 @@
 #include "problems/advice.h"
 #include "problems/of-alerts.h"
 #include "wire/codec.h"
+
+#define PROGRAM_ADVICE "install and allow the program on these nodes: see \"man quptime-runner\""
 
 typedef struct Report {
         const char *node_id;
@@ -59,30 +62,88 @@ static const Reached *find(const ReachResult *result, const char *alert_id) {
         return NULL;
 }
 
-/* Returns "node alpha: connection refused; …" or "". ret_reached counts the nodes that can send: one that
- * lacks the credential has only tried the mail server. */
-static char *list_problems(
-                const LocalNode *local, const GArray *reports, const Alert *alert, unsigned *ret_reached) {
-        g_auto(GStrv) lacking = core_lacking(local->core, instant_now(), alert, /* ret_n_live= */ NULL);
-        GString *problems = g_string_new(NULL);
+/* What the nodes have found when they connected to the server of one alert. */
+typedef struct Trials {
+        /* nodes that can send; one that lacks the credential has only tried the mail server */
+        unsigned n_reached;
+        GString *problems; /* "node alpha: connection refused; …" */
+        Reason *reason;    /* of the first problem, or NULL */
+} Trials;
 
-        *ret_reached = 0;
+static void trials_done(Trials *trials) {
+        (void) g_string_free(trials->problems, /* free_segment= */ TRUE);
+        (void) reason_free(trials->reason);
+}
+
+static Trials trials_of(const LocalNode *local, const GArray *reports, const Alert *alert) {
+        g_auto(GStrv) lacking = core_lacking(local->core, instant_now(), alert, /* ret_n_live= */ NULL);
+        Trials trials = { .problems = g_string_new(NULL) };
+
         for (unsigned i = 0; i < reports->len; i++) {
                 const Report *report = &g_array_index(reports, Report, i);
                 const Reached *reached = find(report->result, alert->id);
+                _cleanup_(reason_freep) Reason *reason = NULL;
                 g_autofree char *text = NULL;
 
                 if (!reached)
                         continue;
                 if (!reached->problem || !*reached->problem) {
-                        *ret_reached += !strv_has(lacking, report->node_id);
+                        trials.n_reached += !strv_has(lacking, report->node_id);
                         continue;
                 }
-                text = detail_clean(reached->problem, strlen(reached->problem));
-                g_string_append_printf(problems, "%snode %s: %s", problems->len > 0 ? "; " : "",
+                reason = answer_reason(alert, reached->problem, reached->reason);
+                text = detail_clean(reason->text, strlen(reason->text));
+                g_string_append_printf(trials.problems, "%snode %s: %s",
+                                trials.problems->len > 0 ? "; " : "",
                                 value_node_name(local->value, report->node_id), text);
+                if (!trials.reason)
+                        trials.reason = TAKE_PTR(reason);
         }
-        return g_string_free(problems, /* free_segment= */ FALSE);
+        return trials;
+}
+
+/* Adds a failure, with the advice that follows from its reason. retry_at: 0 if no attempt is planned. */
+static void report_failure(const LocalNode *local, const Alert *alert, const Reason *reason, usec_t retry_at,
+                const char *detail, GPtrArray *findings) {
+        _cleanup_(remedy_freep) Remedy *remedy =
+                        alert_remedy(alert, reason, core_failed_test(local->core, alert->id));
+        const bool waits = remedy && remedy->action == REMEDY_TEST_ALERT && retry_at > 0;
+        g_autofree char *when = waits ? usec_to_rfc3339(retry_at, /* without_fraction= */ true) : NULL;
+        g_autofree char *advice = problem_advice_with_retry(&(Problem){ .remedy = remedy }, when);
+        g_autofree char *name = g_strdup_printf("alert %s", alert->name);
+
+        if (reason_fault(reason) == FAULT_NODE) /* its remedy is the doctor */
+                return finding_add(findings, name, GRADE_FAIL,
+                                alert_kind(alert) == ALERT_COMMAND
+                                                ? PROGRAM_ADVICE
+                                                : "check the nodes that send, and their network",
+                                "%s", detail);
+        finding_add(findings, name, GRADE_FAIL, advice, "%s", detail);
+        finding_offer(findings, remedy);
+}
+
+static void report_failing(const LocalNode *local, const Alert *alert, const AlertFailure *failure,
+                const Trials *trials, GPtrArray *findings) {
+        _cleanup_(reason_freep) Reason *reason = answer_reason(alert, failure->answer, failure->reason);
+        g_autofree char *since = usec_to_rfc3339(failure->since, /* without_fraction= */ true);
+        g_autofree char *detail = g_strdup_printf("failing since %s: %s%s%s", since,
+                        *reason->text ? reason->text : "no answer",
+                        trials->reason ? "; cannot send from " : "", trials->problems->str);
+        const bool lacks_program = alert_kind(alert) == ALERT_COMMAND && trials->reason;
+
+        report_failure(local, alert, lacks_program ? trials->reason : reason, failure->retry_at, detail,
+                        findings);
+}
+
+static void report_no_sender(const Alert *alert, const char *name, GPtrArray *findings) {
+        _cleanup_(remedy_freep) Remedy *edit =
+                        remedy_of_edit(REMEDY_EDIT_ALERT, alert->name, "senders", /* value= */ NULL);
+        g_autofree char *command = remedy_to_command(edit);
+        g_autofree char *advice = g_strdup_printf(
+                        "start a node that may send it and has its credentials, or run \"%s\"", command);
+
+        finding_add(findings, name, GRADE_FAIL, advice,
+                        "none of the nodes that may send this alert is reachable");
 }
 
 static void report_untested(const Alert *alert, const char *name, GPtrArray *findings) {
@@ -97,48 +158,31 @@ static void report_untested(const Alert *alert, const char *name, GPtrArray *fin
 
 static void check_alert(
                 const LocalNode *local, const Alert *alert, const GArray *reports, GPtrArray *findings) {
-        unsigned reached = 0;
-        g_autofree char *problems = list_problems(local, reports, alert, &reached);
-        g_autofree char *name = g_strdup_printf("alert %s", alert->name), *since = NULL, *remedy = NULL;
+        _cleanup_(trials_done) Trials trials = trials_of(local, reports, alert);
+        g_autofree char *name = g_strdup_printf("alert %s", alert->name);
+        g_autofree char *unable = g_strconcat("cannot send from ", trials.problems->str, NULL);
         g_auto(GStrv) able = core_able(local->core, instant_now(), alert);
+        const bool is_command = alert_kind(alert) == ALERT_COMMAND;
         AlertFailure failure;
-        bool is_command = alert_kind(alert) == ALERT_COMMAND;
-        bool fails = alert_failure(local->value, alert, &failure);
 
-        if (is_command && *problems)
-                remedy = g_strdup(
-                                "install and allow the program on these nodes: see \"man quptime-runner\"");
-        else if (fails) {
-                _cleanup_(remedy_freep) Remedy *edit = alert_remedy(alert, failure.answer);
-
-                remedy = problem_advice(&(Problem){ .remedy = edit });
-        } else if (reached == 0) {
-                g_autofree char *word = text_shell_word(alert->name);
-
-                remedy = g_strdup_printf("fix the alert with \"quctl alert edit %s\", then run \"quctl "
-                                         "alert test %s\"",
-                                word, word);
-        }
-        if (fails) {
-                since = usec_to_rfc3339(failure.since, /* without_fraction= */ true);
-                finding_add(findings, name, GRADE_FAIL, remedy, "failing since %s: %s%s%s", since,
-                                failure.answer && *failure.answer ? failure.answer : "no answer",
-                                *problems ? "; cannot send from " : "", problems);
-        } else if (!*able)
-                finding_add(findings, name, GRADE_FAIL, remedy,
-                                "none of the nodes that may send this alert is reachable");
-        else if (*problems)
-                finding_add(findings, name, reached == 0 ? GRADE_FAIL : GRADE_WARN,
-                                remedy
-                                                ?: "allow outgoing connections on these nodes; until then "
-                                                   "the other nodes send",
-                                "cannot send from %s", problems);
-        else if (reached > 0)
+        if (alert_failure(local->value, alert, &failure))
+                report_failing(local, alert, &failure, &trials, findings);
+        else if (!*able)
+                report_no_sender(alert, name, findings);
+        else if (trials.reason && trials.n_reached == 0)
+                report_failure(local, alert, trials.reason, /* retry_at= */ 0, unable, findings);
+        else if (trials.reason)
+                finding_add(findings, name, GRADE_WARN,
+                                is_command ? PROGRAM_ADVICE
+                                           : "allow outgoing connections on these nodes; until then the "
+                                             "other nodes send",
+                                "%s", unable);
+        else if (trials.n_reached > 0)
                 finding_add(findings, name, GRADE_OK, NULL, "%s %u node%s",
                                 is_command                      ? "program found on"
                                 : text_is_set(alert->oauth_url) ? "token received and server reachable from"
                                                                 : "server reachable from",
-                                reached, reached == 1 ? "" : "s");
+                                trials.n_reached, trials.n_reached == 1 ? "" : "s");
         else
                 report_untested(alert, name, findings);
 }
@@ -158,9 +202,11 @@ static void check_warnings(const LocalNode *local, GPtrArray *findings) {
         g_autoptr(GPtrArray) warnings = warnings_find(&document, /* before= */ NULL, local_time(local));
 
         FOREACH (const ConfigWarning, warning, warnings)
-                if (!warning->is_transient)
+                if (!warning->is_transient) {
                         finding_add(findings, warning->topic, warning->is_failure ? GRADE_FAIL : GRADE_WARN,
                                         warning->advice, "%s", warning->fact);
+                        finding_offer(findings, warning->remedy);
+                }
 }
 
 static bool sends_secret_unencrypted(const Alert *alert) {

@@ -1,7 +1,10 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "diagnosis/finding.h"
 
+#include <assert.h>
 #include <stdarg.h>
+
+#include "model/remedy.h"
 
 void finding_add(GPtrArray *findings, const char *name, Grade grade, const char *remedy, const char *format,
                 ...) {
@@ -16,4 +19,9 @@ void finding_add(GPtrArray *findings, const char *name, Grade grade, const char 
         finding->detail = g_strdup_vprintf(format, ap);
         va_end(ap);
         g_ptr_array_add(findings, finding);
+}
+
+void finding_offer(GPtrArray *findings, const Remedy *remedy) {
+        assert(findings->len > 0);
+        ((Finding *) findings->pdata[findings->len - 1])->action = remedy_copy(remedy);
 }

@@ -10,3 +10,5 @@ typedef enum Grade { GRADE_OK, GRADE_WARN, GRADE_FAIL } Grade;
 /* remedy: NULL if there is nothing to do */
 void finding_add(GPtrArray *findings, const char *name, Grade grade, const char *remedy, const char *format,
                 ...) __attribute__((format(printf, 5, 6)));
+/* Gives the last finding its remedy as data, for a client without a shell. It is copied, and may be NULL. */
+void finding_offer(GPtrArray *findings, const struct Remedy *remedy);

@@ -5,6 +5,7 @@
 #include "base/text.h"
 #include "client/hold-text.h"
 #include "display/cells.h"
+#include "problems/advice.h"
 #include "problems/reasons.h"
 
 #define UNSTABLE_WORDS "up, unstable"
@@ -106,4 +107,14 @@ char *peer_phrase(const PeerInfo *peer, const NodeInfo *node, usec_t now_realtim
         if (peer->peer.joining)
                 return g_strdup("joining");
         return g_strdup(g_strcmp0(peer->peer.node_id, node->master) == 0 ? "master" : "");
+}
+
+char *problem_advice_text(const Problem *problem) {
+        g_autoptr(GDateTime) retry =
+                        problem->retry_at > 0 ? g_date_time_new_from_unix_local(
+                                                                (int64_t) (problem->retry_at / USEC_PER_SEC))
+                                              : NULL;
+        g_autofree char *clock = retry ? g_date_time_format(retry, "%H:%M") : NULL;
+
+        return problem_advice_with_retry(problem, clock);
 }

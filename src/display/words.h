@@ -4,6 +4,7 @@
 /* How every front end words a check and a node for people. display/cells.h has the cells
  * that scripts read. No text is escaped. The caller frees those that are not const. */
 
+#include "model/problem.h"
 #include "problems/groups.h"
 
 const char *check_marked_word(const CheckInfo *check); /* check_word(), or "up, unstable" */
@@ -23,6 +24,10 @@ char *check_holds_phrase(const CheckInfo *check, usec_t now_realtime);
 
 /* "master", "offline for 2m", "not counted", "joining", or "" */
 char *peer_phrase(const PeerInfo *peer, const NodeInfo *node, usec_t now_realtime);
+
+/* problem_advice(), after the local time of the next attempt if there is one: 'retrying at 09:14; to try
+ * now, run "quctl alert test ops"'. NULL: there is no advice. */
+char *problem_advice_text(const Problem *problem);
 
 static inline const char *plural(uint64_t n) {
         return n == 1 ? "" : "s";

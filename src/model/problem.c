@@ -31,6 +31,7 @@ static const Field problem_fields[] = {
         FIELD(Problem, since, FIELD_TIME),
         FIELD(Problem, due_at, FIELD_TIME),
         FIELD_AS("due", Problem, is_due, FIELD_BOOL),
+        FIELD(Problem, retry_at, FIELD_TIME),
 };
 const ObjectType problem_type = OBJECT_TYPE(Problem, "problem", problem_fields);
 

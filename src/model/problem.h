@@ -56,6 +56,7 @@ typedef struct Problem {
         usec_t since;          /* CLOCK_REALTIME; 0: not known */
         usec_t due_at;         /* when it is worth a notification; 0: it is held back, or never is */
         bool is_due;           /* that time has come */
+        usec_t retry_at;       /* when quptime tries again, if waiting may end the problem; or 0 */
 } Problem;
 DECLARE_OBJECT(Problem, problem);
 

@@ -171,7 +171,7 @@ char *remedy_to_command(const Remedy *remedy) {
         if (action->edits && text_is_set(remedy->field))
                 append_option(command, remedy);
         else if (action->edits)
-                g_string_append(command, " OPTION");
+                g_string_append(command, " --help"); /* it lists the settings */
         if (looks_like_option)
                 g_string_append_printf(command, " -- %s", subject);
         return g_string_free(command, /* free_segment= */ FALSE);

@@ -19,3 +19,10 @@ char *problem_advice(const Problem *problem) {
                         &(Remedy){ .action = REMEDY_TEST_ALERT, .subject = problem->remedy->subject });
         return g_strdup_printf("run \"%s\", then \"%s\"", command, test);
 }
+
+char *problem_advice_with_retry(const Problem *problem, const char *when) {
+        g_autofree char *advice = problem_advice(problem);
+
+        return advice && when ? g_strdup_printf("retrying at %s; to try now, %s", when, advice)
+                              : TAKE_PTR(advice);
+}

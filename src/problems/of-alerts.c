@@ -1,48 +1,13 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "problems/of-alerts.h"
 
-#include <string.h>
-
 #include "base/text.h"
+#include "model/answer-reason.h"
 #include "model/credential.h"
-#include "model/from-phrase.h"
 #include "model/remedy.h"
 #include "model/setting.h"
 
 /* ---- remedies ---- */
-
-/* Senders of every release report only a text. The first phrase that it contains names the field. */
-static const struct {
-        const char *phrase, *field;
-} mail_faults[] = {
-        { "--smtp-implicit-tls", "smtp_implicit_tls" }, { "--smtp-port", "smtp_port" },
-        { "--oauth-secret", "oauth_secret" }, { "--oauth-url", "oauth_url" },
-        { "OAuth token", "oauth_scope" },
-        { "authentication failed: 535", "smtp_password" }, /* RFC 4954: the credentials are invalid */
-        { ": 530", "smtp_user" },                          /* likewise: a login is required */
-};
-
-static const char *find_mail_field(const char *answer) {
-        for (size_t i = 0; i < G_N_ELEMENTS(mail_faults); i++)
-                if (strstr(answer, mail_faults[i].phrase))
-                        return mail_faults[i].field;
-        return NULL;
-}
-
-/* A service answers 401, 403 or 404 to a wrong token or URL. NULL: the alert has none or several. */
-static const char *find_wrong_secret(const Alert *alert, const char *answer) {
-        const char *name = NULL;
-        unsigned n = 0;
-
-        if (!strstr(answer, "status 401") && !strstr(answer, "status 403") && !strstr(answer, "status 404"))
-                return NULL;
-        FOREACH (const Setting, setting, alert->settings)
-                if (!setting->is_public) {
-                        name = setting->name;
-                        n++;
-                }
-        return n == 1 ? name : NULL;
-}
 
 static Remedy *remedy_of_field(const Alert *alert, const char *field) {
         Remedy *remedy = remedy_of_edit(REMEDY_EDIT_ALERT, alert->name, field, /* value= */ NULL);
@@ -52,31 +17,15 @@ static Remedy *remedy_of_field(const Alert *alert, const char *field) {
         return remedy;
 }
 
-static const char *find_field(const Alert *alert, const char *answer) {
-        return alert_kind(alert) == ALERT_SMTP ? find_mail_field(answer) : find_wrong_secret(alert, answer);
-}
+Remedy *alert_remedy(const Alert *alert, const Reason *reason, bool failed_test) {
+        const char *field = text_is_set(reason->field) ? reason->field : NULL;
+        const Fault fault = reason_fault(reason);
 
-Remedy *alert_remedy(const Alert *alert, const char *answer) {
-        return remedy_of_field(alert, find_field(alert, answer ?: ""));
-}
-
-/* The field with the address of the server, if the answer points to that. */
-static const char *find_wrong_address(const Alert *alert, const char *answer) {
-        const bool is_other_host = strstr(answer, "no such host") || strstr(answer, "is not valid for");
-        const bool is_other_port = strstr(answer, "connection refused");
-
-        if (!is_other_host && !is_other_port && !strstr(answer, "redirects are not followed"))
-                return NULL;
-        if (alert_kind(alert) == ALERT_SMTP)
-                return is_other_port ? "smtp_port" : "smtp_host";
-        if (alert_setting(alert, "url"))
-                return "url";
-        return alert_setting(alert, "server") ? "server" : NULL;
-}
-
-Remedy *alert_remedy_of_test(const Alert *alert, const char *answer) {
-        return remedy_of_field(
-                        alert, find_field(alert, answer ?: "") ?: find_wrong_address(alert, answer ?: ""));
+        if (fault == FAULT_NODE)
+                return remedy_of(REMEDY_DIAGNOSE, /* subject= */ NULL);
+        if (fault == FAULT_SETTINGS || (field && failed_test))
+                return remedy_of_field(alert, field);
+        return fault == FAULT_SERVICE ? remedy_of(REMEDY_TEST_ALERT, alert->name) : NULL;
 }
 
 /* ---- failures ---- */
@@ -106,25 +55,26 @@ bool alert_has_failed_test(const AlertInfo *alert) {
 static Problem *add(GPtrArray *problems, const AlertInfo *alert, ProblemKind kind, Severity severity,
                 const char *predicate, const char *reason) {
         const char *name = alert->alert.name ?: "";
-        g_autofree char *facts = text_without_advice(reason);
         Problem *problem = problem_add(problems, kind, severity, name, alert->alert.id,
                         g_strdup_printf("Alert %s %s", name, predicate));
 
-        problem_add_reason(problem, facts);
+        problem_add_reason(problem, reason);
         return problem;
 }
 
 /* An alert without a sender begins to fail with its first notification. Until then it is not due. */
 static void add_failing(const ClusterReading *reading, const AlertInfo *alert, GPtrArray *problems) {
+        _cleanup_(reason_freep) Reason *reason =
+                        answer_reason(&alert->alert, alert_failure_reason(alert), alert->reason);
         Problem *problem = add(problems, alert, PROBLEM_ALERT_FAILING, SEVERITY_CRITICAL, "is failing",
-                        alert_failure_reason(alert));
+                        reason->text);
 
         if (!has_sender(alert, reading->peers))
                 problem->remedy = remedy_of(REMEDY_DIAGNOSE, /* subject= */ NULL);
-        else if (alert_has_failed_test(alert))
-                problem->remedy = alert_remedy_of_test(&alert->alert, alert->answer);
         else
-                problem->remedy = alert_remedy(&alert->alert, alert->answer);
+                problem->remedy = alert_remedy(&alert->alert, reason, alert_has_failed_test(alert));
+        if (problem->remedy && problem->remedy->action == REMEDY_TEST_ALERT)
+                problem->retry_at = alert->retry_at;
         problem->since = alert->failing_since;
         if (problem->since > 0)
                 problem->due_at = usec_add(
@@ -135,13 +85,14 @@ static void add_failing(const ClusterReading *reading, const AlertInfo *alert, G
 static void add_untested(const AlertInfo *alert, GPtrArray *problems) {
         const FailedTest *test = alert->failed_test;
         const bool was_edited = test->revision != alert->alert.revision;
+        _cleanup_(reason_freep) Reason *reason = answer_reason(&alert->alert, test->answer, test->reason);
         Problem *problem = add(problems, alert, PROBLEM_ALERT_UNTESTED, SEVERITY_WARNING,
                         was_edited ? "failed its last test, and was edited since" : "failed its last test",
-                        was_edited ? NULL : test->answer);
+                        was_edited ? NULL : reason->text);
 
         problem->since = problem->due_at = test->at;
         problem->remedy = was_edited ? remedy_of(REMEDY_TEST_ALERT, alert->alert.name)
-                                     : alert_remedy_of_test(&alert->alert, test->answer);
+                                     : alert_remedy(&alert->alert, reason, /* failed_test= */ true);
 }
 
 static void add_lacking(const ClusterReading *reading, const AlertInfo *alert, GPtrArray *problems) {

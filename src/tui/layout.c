@@ -7,7 +7,7 @@
 
 #include "display/cells.h"
 #include "display/text.h"
-#include "problems/advice.h"
+#include "display/words.h"
 #include "problems/headline.h"
 #include "tui/help.h"
 
@@ -370,7 +370,7 @@ static unsigned draw_problems(const Layout *layout, Canvas *canvas, unsigned end
                 (void) canvas_text(canvas, (int) --end, 2, width, STYLE_NOTICE, layout->history_problem);
         for (unsigned i = MIN(problems->len, canvas_height(canvas) / HEIGHT_PER_PROBLEM); i-- > 0;) {
                 const Problem *problem = problems->pdata[i];
-                g_autofree char *advice = problem_advice(problem);
+                g_autofree char *advice = problem_advice_text(problem);
                 g_autofree char *text = g_strjoin(" -> ", problem->fact, advice, NULL);
 
                 (void) canvas_text(canvas, (int) --end, 2, width,

@@ -43,6 +43,7 @@ foreach t : [
         'import_meanings',
         'verbs',
         'runner',
+        'advice',
         'doctor',
         'status_page',
         'http',

@@ -27,9 +27,10 @@ function offerTest(form, id, read) {
     let working = null;
     addTryButton(form, "Send a test", "This host really sends a message. Nothing is saved.", async () => {
         const fields = read();
-        const [[{ delivered, answer }]] = await change("configure", "TryAlert", id, fields);
+        const [[{ delivered, answer, fact }]] = await change("configure", "TryAlert", id, fields);
         working = delivered ? fields : null;
-        form.showOutcome(callout(delivered ? "good" : "bad", `The test ${outcomeText(delivered, answer)}`), []);
+        const text = `The test ${outcomeText(delivered, fact || answer)}`;
+        form.showOutcome(callout(delivered ? "good" : "bad", text), []);
     });
     return () => isSame(working, read());
 }
@@ -73,8 +74,8 @@ export async function editAlert(id) {
 /** @param {Row} alert */
 export async function testAlert(alert) {
     clearMessages();
-    const [[{ delivered, answer }]] = await change("test", "TestAlert", alert.id);
-    showMessage(`The test of ${alert.name} ${outcomeText(delivered, answer)}`, delivered ? "good" : "bad");
+    const [[{ delivered, answer, fact }]] = await change("test", "TestAlert", alert.id);
+    showMessage(`The test of ${alert.name} ${outcomeText(delivered, fact || answer)}`, delivered ? "good" : "bad");
     if (delivered)
         announceDelivery();
 }

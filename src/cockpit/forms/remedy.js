@@ -42,6 +42,12 @@ const BUTTONS = {
 /** The other remedies concern the hosts, and the doctor explains them. */
 const OTHER_BUTTON = { label: "Examine", act: () => go("nodes") };
 
+/**
+ * For the doctor's own page, which needs no button that leads there.
+ * @param {Remedy | undefined} remedy
+ */
+export const mendButton = remedy => remedy?.action && remedy.action in BUTTONS ? remedyButton(remedy) : null;
+
 /** @param {Remedy | undefined} remedy */
 export function remedyButton(remedy) {
     if (!remedy?.action || remedy.action === "none" || !currentCluster())

@@ -7,7 +7,7 @@ import { removeObject, setEnabled } from "../forms/object.js";
 import { el } from "../ui/dom.js";
 import { badge, button, card, emptyState, item, toneOf } from "../ui/parts.js";
 import { shortDuration } from "../ui/words.js";
-import { problemsOf } from "./problems.js";
+import { problemsOf, problemText } from "./problems.js";
 
 /** @param {Row} alert */
 function description(alert) {
@@ -28,7 +28,7 @@ function row(alert, problems) {
         alert.tags.map((/** @type {string} */ tag) => badge(tag)),
         alert.disabled && badge("disabled", "notice"),
         el("p", { class: "small dim" }, description(alert)),
-        problems.map(problem => el("p", { class: `small ${toneOf(problem.severity)}` }, `${problem.fact}.`)),
+        problems.map(problem => el("p", { class: `small ${toneOf(problem.severity)}` }, problemText(problem))),
     ];
     return item(alert.id, null, content,
         may("test") && button("Test", () => testAlert(alert), "quiet"),

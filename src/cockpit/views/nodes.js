@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
 // The nodes, and the findings of "quctl doctor".
 
+import { mendButton } from "../forms/remedy.js";
 import { quctl } from "../host.js";
 import { redraw } from "../live.js";
 import { el } from "../ui/dom.js";
@@ -34,13 +35,13 @@ function nodeRow(node) {
 }
 
 /** @param {Row} finding */
-function findingRow({ name, verdict, detail, remedy }) {
+function findingRow({ name, verdict, detail, remedy, action }) {
     return item(name, icon(toneOf(verdict)), [
         el("b", {}, name),
         verdict !== "ok" && badge(verdict, toneOf(verdict)),
         el("p", { class: "small" }, detail),
         remedy && el("details", { class: "small" }, el("summary", {}, "How to fix it in a shell"), remedy),
-    ]);
+    ], mendButton(action));
 }
 
 function doctorCard() {

@@ -4,6 +4,7 @@
 import { remedyButton } from "../forms/remedy.js";
 import { el } from "../ui/dom.js";
 import { card, icon, item, toneOf } from "../ui/parts.js";
+import { clockText } from "../ui/words.js";
 
 /** @param {Problem} problem */
 const needsAttention = problem => ["critical", "warning"].includes(problem.severity);
@@ -12,8 +13,12 @@ const needsAttention = problem => ["critical", "warning"].includes(problem.sever
 export const problemsOf = (cluster, id) => cluster.overview.problems.filter(problem => problem.subject_id === id);
 
 /** @param {Problem} problem */
+export const problemText = ({ fact, retry_at: retryAt }) =>
+    retryAt ? `${fact}. Retrying at ${clockText(retryAt)}.` : `${fact}.`;
+
+/** @param {Problem} problem */
 export function problemRow(problem) {
-    return item(problem.id, icon(toneOf(problem.severity)), el("p", {}, `${problem.fact}.`),
+    return item(problem.id, icon(toneOf(problem.severity)), el("p", {}, problemText(problem)),
         remedyButton(problem.remedy));
 }
 

@@ -17,6 +17,7 @@
 #include "display/cells.h"
 #include "display/table.h"
 #include "display/text.h"
+#include "model/answer-reason.h"
 #include "model/remedy.h"
 #include "problems/advice.h"
 #include "problems/of-alerts.h"
@@ -159,8 +160,11 @@ const Verb verb_alert_remove = {
 };
 
 /* The alert may have been removed meanwhile. Then there is no advice. */
-static ExitStatus fail_test(Context *context, const char *id_or_name, const char *text) {
+static ExitStatus fail_test(
+                Context *context, const char *id_or_name, const GPtrArray *results, const char *text) {
+        const TestResult *result = list_length(results) > 0 ? results->pdata[0] : NULL;
         _cleanup_(client_error_done) ClientError error = {};
+        _cleanup_(reason_freep) Reason *reason = NULL;
         _cleanup_(remedy_freep) Remedy *remedy = NULL;
         g_autoptr(GPtrArray) alerts = NULL;
         g_autofree char *advice = NULL;
@@ -168,11 +172,16 @@ static ExitStatus fail_test(Context *context, const char *id_or_name, const char
 
         if (client_read(context->client, "ListAlerts", &alerts, &error) >= 0)
                 alert = row_find(alerts, &alert_info_type, id_or_name);
-        remedy = alert ? alert_remedy_of_test(alert, text) : NULL;
+        reason = alert && result ? answer_reason(alert, text, result->reason) : NULL;
+        remedy = reason ? alert_remedy(alert, reason, /* failed_test= */ true) : NULL;
         advice = problem_advice(&(Problem){ .remedy = remedy });
         if (!advice)
                 return fail(STATUS_FAILED, "The test failed: %s", text);
-        return fail(STATUS_FAILED, "The test failed: %s\n    To correct the alert, %s.", text, advice);
+        return fail(STATUS_FAILED, "The test failed: %s\n    %s, %s.", text,
+                        remedy->action == REMEDY_EDIT_ALERT   ? "To correct the alert"
+                        : remedy->action == REMEDY_TEST_ALERT ? "When the service is back"
+                                                              : "To examine the nodes",
+                        advice);
 }
 
 static ExitStatus run_test(Context *context, const Arguments *arguments) {
@@ -189,7 +198,7 @@ static ExitStatus run_test(Context *context, const Arguments *arguments) {
         text = test_results_text(answer->results, /* is_check= */ false, &delivered);
         escaped = text_escape_lines(text);
         if (!delivered)
-                return fail_test(context, id_or_name, text);
+                return fail_test(context, id_or_name, answer->results, text);
         if (is_for_people(context))
                 confirm_test(context, "through alert", id_or_name, answer->results);
         else if (wants_text(context))

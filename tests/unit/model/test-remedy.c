@@ -35,7 +35,7 @@ static void test_edits(void) {
                 RemedyAction action;
                 const char *field, *value, *command;
         } cases[] = {
-                { REMEDY_EDIT_ALERT, NULL, NULL, "quctl alert edit x OPTION" },
+                { REMEDY_EDIT_ALERT, NULL, NULL, "quctl alert edit x --help" },
                 { REMEDY_EDIT_ALERT, "smtp_port", "465", "quctl alert edit x --smtp-port 465" },
                 { REMEDY_EDIT_ALERT, "smtp_password", NULL, "quctl alert edit x --smtp-password-file -" },
                 { REMEDY_EDIT_ALERT, "smtp_password", "", "quctl alert edit x --smtp-password ''" },

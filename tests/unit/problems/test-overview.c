@@ -4,6 +4,7 @@
 
 #include <string.h>
 
+#include "model/reason.h"
 #include "model/remedy.h"
 #include "model/setting.h"
 #include "model/to-phrase.h"
@@ -295,7 +296,7 @@ static void test_mistyped_server(void) {
                 { "smtp", "TLS: certificate is not valid for a.example; it is for b.example",
                                 "--smtp-host HOST" },
                 { "smtp", "connection refused (smtp.example.com:465)", "--smtp-port PORT" },
-                { "smtp", "554 5.7.1 no", "OPTION" },
+
                 { "webhook", "resolve: no such host", "--url-file -" },
                 { "webhook", "status 302; redirects are not followed, so enter the final URL",
                                 "--url-file -" },
@@ -325,6 +326,43 @@ static void test_server_that_is_down_is_not_mistyped(void) {
         ops->answer = g_strdup("connection refused (smtp.example.com:587)");
         read_world(&w);
         g_assert_null(worst(&w)->remedy->field);
+}
+
+/* The answer always says something else than the reason, because only the reason may count. */
+static void test_advice_follows_the_cause(void) {
+        static const struct {
+                Reason reason;
+                const char *advice; /* NULL: none */
+        } cases[] = {
+                { { REASON_MAIL_STATUS, FAULT_SERVICE, .status = 421 },
+                                "retrying at 09:14; to try now, run \"quctl alert test ops\"" },
+                { { REASON_CONNECTION_REFUSED, FAULT_SERVICE, .field = "smtp_port" },
+                                "retrying at 09:14; to try now, run \"quctl alert test ops\"" },
+                { { REASON_MAIL_STATUS, FAULT_SETTINGS, .field = "smtp_to" },
+                                "run \"quctl alert edit ops --smtp-to ADDRESS\", then \"quctl alert test "
+                                "ops\"" },
+                { { REASON_LOGIN_REFUSED },
+                                "run \"quctl alert edit ops --help\", then \"quctl alert test ops\"" },
+                { { REASON_NO_ROUTE }, "run \"quctl doctor\"" },
+                { { REASON_MAIL_STATUS, .status = 554 }, NULL },
+        };
+
+        for (size_t i = 0; i < G_N_ELEMENTS(cases); i++) {
+                _cleanup_(world_done) World w = world_new();
+                AlertInfo *ops = add_alert(&w, "ops", "smtp");
+                g_autofree char *advice = NULL;
+
+                ops->failing_since = NOW;
+                ops->retry_at = NOW + MINUTE;
+                ops->answer = g_strdup("554 run rsync --delete; check --smtp-port");
+                ops->reason = reason_copy(&cases[i].reason);
+                read_world(&w);
+                advice = problem_advice_with_retry(
+                                worst(&w), worst(&w)->retry_at == NOW + MINUTE ? "09:14" : NULL);
+                g_assert_cmpstr(advice, ==, cases[i].advice);
+                g_assert_cmpstr(worst(&w)->fact, ==,
+                                "Alert ops is failing: 554 run rsync --delete; check --smtp-port");
+        }
 }
 
 static void test_other_port(void) {
@@ -379,6 +417,7 @@ static void test_words_of_others_stay(void) {
 
 int main(int argc, char *argv[]) {
         g_test_init(&argc, &argv, NULL);
+        g_test_add_func("/overview/advice-follows-the-cause", test_advice_follows_the_cause);
         g_test_add_func("/overview/words-of-others", test_words_of_others_stay);
         g_test_add_func("/overview/outage", test_outage);
         g_test_add_func("/overview/outages-of-an-older-daemon", test_outages_of_an_older_daemon);
