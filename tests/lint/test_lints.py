@@ -138,6 +138,10 @@ TESTS = {
     "an applet that uses code for terminals": in_tree(
         "includes.py", "applet", "src/applet/window.c:3", "only applet and base and model and problems", args=[ORDER]
     ),
+    "code that searches a sentence": in_tree(
+        "phrases.py", "phrases", "src/wording/reader.c:2: only", "PHRASE_ON_FIRE is new", "lacks the kind on-fire",
+        ": 3 complaints"
+    ),
     "a file without licence": in_tree("spdx.py", "spdx", "src/nameless.c:1: no line"),
     "a script without licence": in_tree("spdx.py", "spdx", "src/script:1: no line"),
     "a test that does not exist": in_tree(
