@@ -297,7 +297,9 @@ static char *discreet_text(const Writer *writer, const NoticeItem *item, const M
 
         if (!notice_event_is_about_stability(item->event) || !template_may_misread_unstable(template))
                 return NULL;
-        return quote(writer, g_strdup(strstr(template, ".Check.Name") ? v->title.bytes : v->verb.bytes));
+        if (strstr(template, ".Check.Name"))
+                return quote(writer, g_strdup(v->title.bytes));
+        return g_strconcat(item->is_test ? "TEST " : "", v->verb.bytes, NULL);
 }
 
 /* A template keeps its own Markdown, and the names that it may compare or put into a link. Only text from

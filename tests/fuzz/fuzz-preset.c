@@ -50,7 +50,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size) {
         FOREACH (const PresetField, field, preset->fields)
                 alert_set(alert, field->name, "https://example.org/\"aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa");
         (void) alert_bind(alert, &(Alert){ .type_name = "own", .preset = text }, NULL, &fault);
-        for (NoticeEvent event = 0; event <= NOTICE_EXPIRING; event++)
+        for (NoticeEvent event = 0; event < _NOTICE_EVENT_MAX; event++)
                 try_event(alert, event);
         return 0;
 }

@@ -80,6 +80,15 @@ static void test_certificate(void) {
         g_assert_cmpuint(fixture_n(value, RECORD_INCIDENT), ==, 0);
 }
 
+/* A receiver that fails on the warning must still get the DOWN. */
+static void test_warning_has_its_own_message(void) {
+        start(2);
+        serve(WALL + 14 * DAY);
+        flip(1, CHECK_DOWN, WALL);
+        expect(WALL, "DOWN name-1, EXPIRING name-0");
+        g_assert_null(strstr(last_text, "DOWN"));
+}
+
 /* "oncall" has a delay of 30 minutes. hours: of the alert before it, which has no delay; may be NULL. */
 static void start_with_later_level(const char *hours) {
         Alert *first = fixture_discord("first", true), *later = fixture_discord("oncall", true);
@@ -869,5 +878,6 @@ int main(int argc, char **argv) {
         g_test_add_func("/alerts/notifier/certificate-later-level", test_certificate_and_later_level);
         g_test_add_func("/alerts/notifier/certificate-no-earlier-level",
                         test_certificate_without_earlier_level);
+        g_test_add_func("/alerts/notifier/warning-alone", test_warning_has_its_own_message);
         return g_test_run();
 }

@@ -292,6 +292,8 @@ static void test_template_is_not_bypassed(void) {
                         "UNSTABLE database");
         (void) begin(CHECK_TCP, NOTICE_STABLE, "");
         assert_template_gives(ALERT_SMTP, "{{if eq .Event \"down\"}}trouble{{end}}", "STABLE");
+        begin(CHECK_TCP, NOTICE_STABLE, "")->is_test = true;
+        assert_template_gives(ALERT_SMTP, "{{if eq .Event \"down\"}}trouble{{end}}", "TEST STABLE");
 }
 
 static void add_checks(NoticeEvent event, unsigned n) {
