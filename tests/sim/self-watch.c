@@ -5,6 +5,7 @@
 
 #include <string.h>
 
+#include "../inside.h"
 #include "oracle.h"
 #include "scripts.h"
 #include "wire/codec.h"
@@ -88,9 +89,9 @@ static bool lacks_disks(const Sim *sim, const SimNode *node) {
         return n_bad > 0 && n_good * 2 <= n;
 }
 
+/* A new master commits the old value again. A node that lacks only that commit is behind too. */
 static void note_progress(Sim *sim, SimNode *node) {
-        if (!sim->oracle->newest ||
-                        !value_differs(core_value(node->core), sim->oracle->newest, RECORD_KINDS_ALL))
+        if (consensus_committed_seq(node_consensus(node)) >= sim->oracle->newest_seq)
                 node->current_at = sim->now;
         if (sim->now > node->current_at + BEHIND_USEC &&
                         sim_clock(sim, node) > node->seen.started + BEHIND_USEC)
