@@ -102,7 +102,7 @@ static bool is_in_the_way(
 
 /* For so long a window still holds. The delays run meanwhile. */
 static usec_t after_window(const Moment *at) {
-        return at->pauses_only ? 0 : at->rules->grace;
+        return at->pauses_only ? at->excused_for : at->rules->grace;
 }
 
 /* check: `held`, or one of its dependencies. Validation rejects cycles. */

@@ -17,6 +17,7 @@
 #define QUEUED_USEC (2 * USEC_PER_SEC)     /* until the master has certainly noted that a DOWN has no room */
 #define ROUND_USEC (5 * USEC_PER_SEC)      /* one that is under way confirms too */
 #define CLOCK_SET_USEC (65 * USEC_PER_SEC) /* until the master notices that its wall clock was set */
+#define EXCUSED_USEC (2 * USEC_PER_MINUTE)
 
 /* What one alert was sent about one outage. */
 typedef struct Pair {
@@ -737,6 +738,18 @@ static bool may_wait_for_others(const Sim *sim, const Outage *outage, const Pair
         return false;
 }
 
+/* After a window, an outage counts as planned until a round has failed, or for two minutes. Only the master
+ * knows which answers have arrived in time for that round. */
+static bool is_still_planned(
+                const Moment *at, const Outage *outage, const Check *check, const Alert *alert) {
+        const Incident *incident = value_object(at->value, RECORD_INCIDENT, outage->id);
+        Moment after = *at;
+
+        after.excused_for = EXCUSED_USEC;
+        return incident && incident->account && incident->account->kind == TIME_MAINTENANCE &&
+               moment_pauses(&after, check, alert, outage->since);
+}
+
 /* at: with the rounds; surely: without them */
 static DelayState delay_state(const Sim *sim, const Moment *at, const Moment *surely, const Outage *outage,
                 const Pair *pair, const Check *check, const Alert *alert) {
@@ -746,7 +759,7 @@ static DelayState delay_state(const Sim *sim, const Moment *at, const Moment *su
         if (outage->is_blind || is_acknowledged(at, outage, pair, check, alert, /* surely= */ false))
                 return DELAY_UNSURE;
         if (!moment_pauses(at, check, alert, outage->since))
-                return DELAY_COUNTS;
+                return is_still_planned(at, outage, check, alert) ? DELAY_UNSURE : DELAY_COUNTS;
         return sim->skew == 0 && moment_pauses(surely, check, alert, outage->since) &&
                                                surely_waits(surely, outage, pair, check, alert)
                                ? DELAY_PAUSES
