@@ -68,15 +68,16 @@ static Colour colour_of(const Host *host, Watched what) {
         }
 }
 
-void outputs_read_present(const Host *host, const Day *day, Evidence *evidence, int t) {
+bool outputs_read_present(const Host *host, const Day *day, Evidence *evidence, int t) {
         const KnowledgeNow now = now_of(host);
+        bool is_degraded = false;
 
         for (Watched what = 0; what < FIRST_ALERT; what++) {
                 const char *id = day_watches(day, what) ? id_of(host, what) : NULL;
                 const CheckStatus *status =
                                 id ? value_object(core_value(host->core), RECORD_STATUS, id) : NULL;
                 const bool is_stored_down = status && status->state == CHECK_DOWN;
-                const bool is_flaky = what == WEBSITE && (day->facts[t] & SITE_IS_FLAKY);
+                const bool is_flaky = day_is_ever_flaky(day, what);
 
                 if (!id)
                         continue;
@@ -84,7 +85,9 @@ void outputs_read_present(const Host *host, const Day *day, Evidence *evidence, 
                         continue; /* to save time */
                 evidence->of[what].colour[t] = colour_of(host, what);
                 evidence->of[what].status_down[t] = is_stored_down && know(id, &now).doubt == DOUBT_NONE;
+                is_degraded |= evidence->of[what].colour[t] == YELLOW;
         }
+        return is_degraded;
 }
 
 /* A query of the history, as the daemon makes it. */
@@ -150,12 +153,40 @@ static Duration total_of_history(const CheckPast *past) {
         return total;
 }
 
-static int total_of_report(const History *history, const CheckPast *past) {
+static ReportRow *report_of(const History *history, const CheckPast *past) {
         const Interval range = { (int64_t) history->since, (int64_t) history->until };
-        _cleanup_(report_row_freep) ReportRow *report =
-                        report_row_of(&(Subject){}, past, &range, &(SlotLabels){}, &(SlotLabels){});
+
+        return report_row_of(&(Subject){}, past, &range, &(SlotLabels){}, &(SlotLabels){});
+}
+
+static int total_of_report(const History *history, const CheckPast *past) {
+        _cleanup_(report_row_freep) ReportRow *report = report_of(history, past);
 
         return (int) report->seconds.of[TIME_DOWN];
+}
+
+static int second_of(usec_t instant, usec_t began) {
+        return instant > 0 ? (int) (instant / SEC) - (int) (began / SEC) : PLAY_MAX;
+}
+
+void outputs_read_periods(const Host *host, usec_t began, Evidence *evidence) {
+        _cleanup_(query_done) Query query = {};
+
+        query_init(&query, host);
+        for (Watched what = next_check(host, 0); what < FIRST_ALERT; what = next_check(host, what + 1)) {
+                _cleanup_(check_past_freep) CheckPast *past = query_check(&query, id_of(host, what));
+                _cleanup_(report_row_freep) ReportRow *report = report_of(&query.history, past);
+                g_autoptr(GPtrArray) rows =
+                                incident_rows_of_marks(/* reader= */ NULL, /* subject= */ NULL, past);
+
+                evidence->of[what].report_unstable = (int) report->unstable;
+                FOREACH (const IncidentRow, row, rows) {
+                        const UnstableTime period = { second_of(row->start, began),
+                                second_of(row->end, began) };
+
+                        g_array_append_val(evidence->of[what].periods, period);
+                }
+        }
 }
 
 static Duration total_of_page(

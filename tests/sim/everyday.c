@@ -21,6 +21,7 @@ typedef struct Probe {
         Watched what;
         int began, deadline;
         bool is_lone_voter;
+        bool is_dropped; /* by a flaky target */
 } Probe;
 
 static struct {
@@ -29,6 +30,8 @@ static struct {
         int t, mailed_at;
         unsigned n_mails_read;
         bool awaits_an_end;
+        bool is_degraded; /* any check, when the page was last read */
+        GRand *chance;
         GQueue probes;           /* of Probe: those that have no answer yet */
         GHashTable *undelivered; /* IDs of the mails that were tried */
         uint64_t n_changes;
@@ -83,12 +86,12 @@ static usec_t certificate_end(void) {
         return world.began + (usec_t) ages_at * SEC + (is_renewed ? 90 : 14) * USEC_PER_DAY;
 }
 
-/* Three of each ten requests fail, in an order that differs by day, node and ten. */
-static bool flaky_request_fails(const Host *host) {
+/* The order of the failures differs by day, node and ten. */
+static bool fails_among_ten(const Host *host) {
         const unsigned n = world.n_requests[index_of(host)]++;
         const guint32 seed[] = { g_str_hash(world.day->name), (guint32) index_of(host), n / 10 };
         g_autoptr(GRand) chance = g_rand_new_with_seed_array(seed, G_N_ELEMENTS(seed));
-        int failures_left = 3;
+        int failures_left = world.day->percent / 10;
         bool fails = false;
 
         for (int i = 0; i <= (int) (n % 10); i++) {
@@ -96,6 +99,13 @@ static bool flaky_request_fails(const Host *host) {
                 failures_left -= fails;
         }
         return fails;
+}
+
+static bool is_dropped(const Host *host, Watched what) {
+        if (!day_is_flaky(world.day, what, world.t))
+                return false;
+        return world.day->is_night ? g_rand_int_range(world.chance, 0, 100) < world.day->percent
+                                   : fails_among_ten(host);
 }
 
 /* The product decides, by a control question that gets no reply. */
@@ -117,7 +127,7 @@ static bool answer(const Probe *probe, ObservationResult result, const char *det
         Observation *copy = observation_copy(&observation);
 
         if (result == OBSERVATION_FAILED && (!is_public || is_online(probe->host, world.t)))
-                world.evidence->of[probe->what].probe_failed[probe->began] = true;
+                world.evidence->of[probe->what].failed_on[probe->began] |= 1U << index_of(probe->host);
         copy->reason = result == OBSERVATION_OK ? NULL : reason_from_phrase(detail, CHECK_TCP);
         copy->is_public = is_public && probe->is_lone_voter && result != OBSERVATION_ABSTAINED;
         core_probed(probe->host->core, host_now(probe->host), probe->number, copy);
@@ -128,8 +138,8 @@ static bool answer(const Probe *probe, ObservationResult result, const char *det
 static bool finish(const Probe *probe) {
         const bool is_cut_off = (probe->what == WEBSITE || probe->what == HOURLY) &&
                                 !is_online(probe->host, world.t);
-        const bool hangs =
-                        probe->what == WEBSITE && holds(SITE_HANGS) && !holds(SITE_REFUSES | GATEWAY_FAILS);
+        const bool hangs = day_hangs(world.day, probe->what, world.t) ||
+                           (probe->is_dropped && world.day->times_out);
 
         if (probe->host == cluster.hosts && holds(FIRST_NODE_BOOTS))
                 return answer(probe, OBSERVATION_ABSTAINED, "no route");
@@ -145,15 +155,17 @@ static bool finish(const Probe *probe) {
                 return answer(probe, OBSERVATION_FAILED, "timeout");
         if (day_is_down(world.day, probe->what, world.t))
                 return answer(probe, OBSERVATION_FAILED, "connection refused");
-        if (probe->what == WEBSITE && holds(SITE_IS_FLAKY) && flaky_request_fails(probe->host))
+        if (probe->is_dropped)
                 return answer(probe, OBSERVATION_FAILED, "status 502");
         return answer(probe, OBSERVATION_OK, "");
 }
 
 static void start_probe(Host *host, const CoreEffect *effect) {
         const Check *check = effect->probe.check->object;
-        const Probe probe = { host, effect->number, watched_by_name(check->name), world.t,
-                world.t + (int) (check_timeout(check) / SEC), effect->probe.is_lone_voter };
+        const Watched what = watched_by_name(check->name);
+        const Probe probe = { host, effect->number, what, world.t,
+                world.t + (int) (check_timeout(check) / SEC), effect->probe.is_lone_voter,
+                is_dropped(host, what) };
 
         /* As in net/dns-control.c: the control question that shows the reach follows the first name that is
          * found. The other targets are addresses, so until then a daemon knows nothing of its resolver. */
@@ -286,6 +298,14 @@ static void add_special_checks(const Day *day) {
         }
 }
 
+static void delay_flaky_checks(const Day *day) {
+        g_autofree char *after = g_strdup_printf("{'after':'%ds'}", day->check_delay);
+
+        for (Watched what = 0; day->check_delay > 0 && what < JOB; what++)
+                if (day_is_ever_flaky(day, what))
+                        assert_done(cluster_change(CHANGE_EDIT, "check", watched_names[what], after));
+}
+
 static void set_up(const Day *day) {
         static const char *const checks[] = {
                 "{'name':'gateway','type':'icmp','target':'192.168.1.1'}",
@@ -312,6 +332,7 @@ static void set_up(const Day *day) {
         if (day->n_nodes > 1)
                 assert_done(cluster_change(CHANGE_EDIT, "check", "printer", "{'nodes':['c']}"));
         add_special_checks(day);
+        delay_flaky_checks(day);
         report_beat(JOB);
         cluster_play(30 * SEC);
         if (day->has_cron)
@@ -368,12 +389,13 @@ static bool awaits_an_end(void) {
 
 static bool is_over(void) {
         const int since_end = world.t - world.day->end;
+        const bool was_flaky = world.day->all_facts & (SITE_IS_FLAKY | RACK_IS_FLAKY);
 
         if (since_end <= TO_NORMAL)
                 return false;
-        if (since_end > RETRY_PAUSE + CALM)
+        if (since_end > (was_flaky ? TO_STEADY : RETRY_PAUSE) + CALM)
                 return true;
-        return world.t > world.mailed_at + NEXT_MAIL &&
+        return world.t > world.mailed_at + NEXT_MAIL && !world.is_degraded &&
                (g_hash_table_size(world.undelivered) == 0 || since_end > RETRY_PAUSE) && !awaits_an_end();
 }
 
@@ -383,7 +405,7 @@ static void look(uint64_t *n_entries) {
         if (!host->core)
                 return;
         if (world.t == world.day->end + TO_NORMAL || world.t % LOOK_EVERY == 0)
-                outputs_read_present(host, world.day, world.evidence, world.t);
+                world.is_degraded = outputs_read_present(host, world.day, world.evidence, world.t);
         for (Watched what = 0; world.t % MOMENT_EVERY == 0 && what < FIRST_ALERT; what++)
                 if (day_is_down(world.day, what, world.t))
                         world.evidence->of[what].moments[world.t / MOMENT_EVERY] =
@@ -395,10 +417,13 @@ static void look(uint64_t *n_entries) {
 
 Evidence *everyday_play(const Day *day) {
         g_autoptr(GHashTable) undelivered = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
+        g_autoptr(GRand) chance = g_rand_new_with_seed(g_str_hash(day->name));
         ClusterTiming timing = CLUSTER_TIMING_DEFAULT;
         uint64_t n_entries = 0;
 
-        world = (typeof(world)){ .day = day, .evidence = evidence_new(), .undelivered = undelivered };
+        world = (typeof(world)){
+                .day = day, .evidence = evidence_new(), .undelivered = undelivered, .chance = chance
+        };
         timing.election_default = ELECTION_NEW_USEC;
         archives_begin();
         cluster_options.intercept = intercept;
@@ -416,6 +441,7 @@ Evidence *everyday_play(const Day *day) {
         }
         world.evidence->end = world.t;
         outputs_read_history(users_host(), world.evidence);
+        outputs_read_periods(users_host(), world.began, world.evidence);
         for (Watched what = 0; what < FIRST_ALERT; what++)
                 world.evidence->of[what].last = outputs_read_totals(users_host(), what);
         cluster_end();

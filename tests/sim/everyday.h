@@ -6,6 +6,8 @@
 #include "../unit/core/archives.h"
 #include "judge.h"
 
-void outputs_read_present(const Host *host, const Day *day, Evidence *evidence, int t);
+/* Returns whether any check is degraded. */
+bool outputs_read_present(const Host *host, const Day *day, Evidence *evidence, int t);
+void outputs_read_periods(const Host *host, usec_t began, Evidence *evidence); /* began: second 0 */
 void outputs_read_history(const Host *host, Evidence *evidence);
 Totals outputs_read_totals(const Host *host, Watched what); /* not read, if there is no such check */

@@ -1,14 +1,13 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-/* The five laws, clause by clause. A clause returns a sentence about its first breach, or NULL. */
+/* The five laws, clause by clause. A clause returns a sentence about its first breach, or NULL.
+ * judge-flaky.c has those that only a flaky target can break. */
 
 #include <string.h>
 
-#include "judge-truth.h"
+#include "judge-flaky.h"
 
-#define ROUNDING 2 /* the history counts whole seconds, at both ends of an outage */
-#define ANY_LEVEL (-1)
-#define MAY_BE_DOWN (IS_OUTAGE | IS_FLAKY)
+#define MAY_BE_DOWN (IS_OUTAGE | SEEMS_DOWN)
 
 static bool is_node(const Trial *trial) {
         return trial->what >= NODE_A && trial->what < FIRST_ALERT;
@@ -31,25 +30,9 @@ static int precision_of(const Trial *trial) {
         return trial->what == HOURLY ? MINUTES(60) + PRECISION : PRECISION;
 }
 
-/* Whether that news is the last word at some time between the two. */
-static bool is_named(const Trial *trial, Watched what, Verb verb, int level, int from, int to) {
-        EACH (const Line, line, trial->all_lines) {
-                if (line->what != what || line->verb != verb || (level != ANY_LEVEL && line->level != level))
-                        continue;
-                if (line->at <= to && line->ended_at >= from)
-                        return true;
-        }
-        return false;
-}
-
 /* How old the cause of a message can be. */
 static int news_since(const Trial *trial, const Line *line) {
         return written_from(trial, line) - PRECISION - TO_NOTIFY;
-}
-
-static char *accuse(const Line *line, const char *charge) {
-        return g_strdup_printf("level %d gets %s at %d, %s: %s", line->level + 1, verb_names[line->verb],
-                        line->at, charge, line->text);
 }
 
 /* The bad news that this line ends, or NULL. */
@@ -66,7 +49,9 @@ static const Line *beginning_of(const Trial *trial, const Line *end) {
 
 static char *unread_duration(const Trial *trial) {
         EACH (const Line, line, trial->lines) {
-                g_autoptr(GArray) spans = line->verb == RECOVERED ? text_spans(line->text) : NULL;
+                g_autoptr(GArray) spans = line->verb == RECOVERED || line->verb == STABLE
+                                                          ? text_spans(line->text)
+                                                          : NULL;
 
                 if (spans && spans->len == 0)
                         return accuse(line, "without a duration");
@@ -87,22 +72,23 @@ static char *unread_votes(const Trial *trial) {
 
 /* ---- 1. No false alarm ---- */
 
-/* A RECOVERED can say that the target is still unstable. */
-static bool says_unstable(const Line *line) {
-        return line->verb == UNSTABLE ||
-               (line->verb == RECOVERED &&
-                               g_regex_match_simple("unstable", line->text, G_REGEX_CASELESS, 0));
-}
-
 /* For QUORUM and STABLE. QUORUM can end the news of another node. */
 static bool follows_bad_news(const Trial *trial, const Line *end) {
         EACH (const Line, line, trial->all_lines) {
                 if (line->level != end->level || line->mail > end->mail)
                         continue;
                 if (end->verb == QUORUM ? line->verb == NO_QUORUM
-                                        : line->what == end->what && says_unstable(line))
+                                        : line->what == end->what && line->says_unstable)
                         return true;
         }
+        return false;
+}
+
+/* By chance, the probes can miss all failures for a while. STABLE may then wait for its turn. */
+static bool probes_were_calm(const Trial *trial, int until) {
+        for (int t = until; t >= until - CALM - TO_NOTIFY; t--)
+                if (!is_majority(trial, nodes_failed(trial, t - CALM + PRECISION, t)))
+                        return true;
         return false;
 }
 
@@ -134,7 +120,7 @@ static bool has_cause(const Trial *trial, const Line *line) {
                 return follows_bad_news(trial, line);
         case STABLE:
                 return follows_bad_news(trial, line) &&
-                       count(trial, IS_FLAKY, since, line->at) <= line->at - since;
+                       (count(trial, IS_FLAKY, since, line->at) == 0 || probes_were_calm(trial, line->at));
         case UNWATCHED:
                 return count(trial, IS_DISABLED, 0, line->at) > 0;
         case ACKNOWLEDGED:
@@ -199,12 +185,14 @@ static char *false_recovery(const Trial *trial) {
 /* Only time in which the nodes could have looked again makes a failure old. */
 static char *false_red(const Trial *trial) {
         int age = PLAY_MAX;
+        bool was_flaky = false;
 
         for (int t = 0; t < trial->end; t++) {
+                was_flaky |= is(trial, IS_FLAKY, t);
                 age = is(trial, HAS_FAILED, t) ? 0 : age + !is(trial, NO_MAJORITY | OUT_OF_SIGHT, t);
                 if (trial->outputs->colour[t] == RED && age > TO_NORMAL)
                         return g_strdup_printf("down on the page at %d, and nothing had failed", t);
-                if (trial->outputs->colour[t] == YELLOW && count(trial, IS_FLAKY, 0, t) == 0)
+                if (trial->outputs->colour[t] == YELLOW && !was_flaky)
                         return g_strdup_printf("degraded on the page at %d, and it was never flaky", t);
         }
         return NULL;
@@ -219,8 +207,8 @@ static char *false_incident(const Trial *trial) {
 /* ---- 2. One story ---- */
 
 static bool agrees_with_history(const Trial *trial, const Span *span) {
-        const int n_outages = is(trial, IS_FLAKY, day_first(trial->day, SITE_IS_FLAKY))
-                                              ? count_all(trial, HAS_FAILED)
+        const int n_outages = day_is_ever_flaky(trial->day, trial->what)
+                                              ? count_turns_to(trial, RED)
                                               : count_all_stretches(trial, IS_VISIBLE);
         const int slack = ROUNDING * MAX(n_outages, 1);
 
@@ -230,16 +218,6 @@ static bool agrees_with_history(const Trial *trial, const Span *span) {
                                 shown->down - slack < span->duration.down + span->unit)
                         return true;
         return false;
-}
-
-/* The first duration of a message is the one that it is about. Others may follow, such as the time that was
- * planned. Returns false if it has none. */
-static bool first_span(const Line *line, Span *ret) {
-        g_autoptr(GArray) spans = text_spans(line->text);
-
-        if (spans->len > 0)
-                *ret = g_array_index(spans, Span, 0);
-        return spans->len > 0;
 }
 
 static char *mail_differs(const Trial *trial) {
@@ -384,7 +362,7 @@ static char *wrong_meanwhile(const Trial *trial) {
                 const Totals *totals = &trial->outputs->moments[t / MOMENT_EVERY];
                 const bool is_shown = surely_lasted(trial, t) > TO_SHOW - PRECISION;
 
-                if (totals->page.down > lasted_at_most(trial, t) ||
+                if ((totals->is_read && totals->page.down > lasted_at_most(trial, t)) ||
                                 (is_shown && totals->page.down < surely_lasted(trial, t)))
                         return describe_totals(totals, t);
         }
@@ -520,12 +498,20 @@ static bool outage_is_told(const Trial *trial, int level, int from, int to) {
         return is_named(trial, trial->what, DOWN, level > 0 ? level : ANY_LEVEL, from, to);
 }
 
-static char *outage_unnamed(const Trial *trial) {
-        const int allowance = TO_NOTIFY + (is_node(trial) ? NODE_SILENCE : 0);
+/* The longer time to confirm the outage of a flaky target counts for the delay. */
+static int time_to_down(const Trial *trial, int level) {
+        const int usual = day_delay(trial->day, trial->what, level) + TO_NOTIFY +
+                          (is_node(trial) ? NODE_SILENCE : 0);
 
+        if (!day_is_ever_flaky(trial->day, trial->what))
+                return usual;
+        return MAX(usual, TO_DOWN_IF_FLAKY + time_for_timeouts(trial, trial->day->end - 1));
+}
+
+static char *outage_unnamed(const Trial *trial) {
         for (int level = 0; is_check(trial) && level < trial->day->n_levels; level++) {
                 const int t = find_silence(
-                                trial, IS_VISIBLE, level_delays[level] + allowance, level, outage_is_told);
+                                trial, IS_VISIBLE, time_to_down(trial, level), level, outage_is_told);
 
                 if (t >= 0)
                         return g_strdup_printf("still down at %d, and level %d does not know", t, level + 1);
@@ -535,20 +521,29 @@ static char *outage_unnamed(const Trial *trial) {
         return NULL;
 }
 
-static bool flakiness_is_told(const Trial *trial, int level, int from, int to) {
-        EACH (const Line, line, trial->lines)
-                if (line->verb == RECOVERED && line->at <= to && says_unstable(line))
-                        return true;
-        return is_named(trial, trial->what, UNSTABLE, ANY_LEVEL, from, to) ||
-               is_named(trial, trial->what, DOWN, ANY_LEVEL, from, to);
+/* In the rack, the UNSTABLE of one check makes that of the next wait. */
+static int time_for_spacing(const Trial *trial) {
+        return watched_is_in_rack(trial->what) ? CALM : 0;
 }
 
-/* While the target is down or the nodes are away, they cannot count its failures. */
-static char *flakiness_unnamed(const Trial *trial) {
-        const int patience = TO_UNSTABLE + count_all(trial, IS_DOWN | IS_BLIND | NODE_TROUBLE);
-        const int t = find_silence(trial, IS_FLAKY, patience, 0, flakiness_is_told);
+static bool flakiness_is_told(const Trial *trial, int level, int from, int to) {
+        return is_named(trial, trial->what, UNSTABLE, ANY_LEVEL, from, to) ||
+               is_named(trial, trial->what, DOWN, ANY_LEVEL,
+                               from - TO_UNSTABLE_AGAIN - time_for_spacing(trial), to);
+}
 
-        return t < 0 ? NULL : g_strdup_printf("still failing 30 %% at %d, and no mail says so", t);
+/* While the target is down or the nodes are away, they cannot count its failures. The outage of a night
+ * comes only after them. */
+static char *flakiness_unnamed(const Trial *trial) {
+        const int lost = trial->day->is_night ? 0 : count_all(trial, IS_DOWN | IS_BLIND | NODE_TROUBLE);
+        const int patience = TO_UNSTABLE + lost + time_for_spacing(trial);
+        const int t = trial->day->percent < MANY_PERCENT
+                                      ? -1
+                                      : find_silence(trial, IS_FLAKY, patience, 0, flakiness_is_told);
+
+        return t < 0 ? NULL
+                     : g_strdup_printf("still failing %d %% at %d, and no mail says so", trial->day->percent,
+                                       t);
 }
 
 static bool blindness_is_told(const Trial *trial, int level, int from, int to) {
@@ -620,7 +615,7 @@ static char *green_page(const Trial *trial) {
                 const bool counts = is(trial, trial->what == CRON ? IS_VISIBLE : IS_OUTAGE, t);
 
                 lasted = counts && page_is_served(trial, t) ? lasted + 1 : 0;
-                if (lasted > patience && trial->outputs->colour[t] == GREEN)
+                if (lasted > patience + time_for_timeouts(trial, t) && trial->outputs->colour[t] == GREEN)
                         return g_strdup_printf("green at %d, after %d s of outage", t, lasted);
         }
         return NULL;
@@ -635,7 +630,7 @@ static char *never_red(const Trial *trial) {
                 const bool is_owed = is(trial, IS_VISIBLE, t) && page_is_served(trial, t);
 
                 lasted = is_owed && trial->outputs->colour[t] != RED ? lasted + 1 : 0;
-                if (lasted > patience)
+                if (lasted > patience + time_for_timeouts(trial, t))
                         return g_strdup_printf("not seen red at %d, for %d s of outage", t, lasted);
         }
         return NULL;
@@ -652,7 +647,7 @@ static char *never_degraded(const Trial *trial) {
                                      is_named(trial, trial->what, UNSTABLE, ANY_LEVEL, t, t);
 
                 lasted = is_owed && colour != YELLOW && colour != RED ? lasted + 1 : 0;
-                if (lasted > TO_SHOW)
+                if (lasted > TO_SHOW && !probes_were_calm(trial, t))
                         return g_strdup_printf(
                                         "not seen degraded at %d, for %d s after UNSTABLE", t, lasted);
         }
@@ -705,7 +700,8 @@ static char *before_delay(const Trial *trial) {
                 g_autofree char *charge = NULL;
 
                 if (!is_its_news(trial, line) || is_final || count(trial, MAY_BE_DOWN, 0, line->at) == 0 ||
-                                trouble_before(trial, line) >= level_delays[line->level])
+                                trouble_before(trial, line) >=
+                                                day_delay(trial->day, trial->what, line->level))
                         continue;
                 charge = g_strdup_printf(
                                 "after %d s of unacknowledged trouble", trouble_before(trial, line));
@@ -736,8 +732,6 @@ static bool may_wake(const Trial *trial, const Line *line) {
                        count(trial, IS_DOWN, 0, line->at) >= delay;
         case CANNOT_PROBE:
                 return count(trial, OUT_OF_SIGHT | IS_FLAKY, 0, line->at) >= delay;
-        case UNSTABLE:
-                return count(trial, IS_FLAKY, 0, line->at) >= delay;
         case EXPIRING:
                 return line->at - day_first(trial->day, CERTIFICATE_AGES) >= delay;
         default:
@@ -788,12 +782,11 @@ static char *said_twice(const Trial *trial) {
         return NULL;
 }
 
-/* The checks of the rack have one cause, and are judged together. Each time that the nodes see it again is
- * another cause, as far as they can know. */
+/* The checks of the rack have one cause, and are judged together. Their marks begin and end far apart, so
+ * frequent_warnings() limits those mails. */
 static char *find_more_mails(const Trial *trial, int per_cause) {
         const Watched last = trial->what == RACK ? RACK + RACK_SIZE - 1 : trial->what;
-        const int n_causes = count_all_stretches(trial, IS_DOWN) + count_all_stretches(trial, IS_FLAKY) +
-                             count_all_stretches(trial, IS_BLIND);
+        const int n_causes = count_causes(trial);
 
         for (int level = 0; level < trial->day->n_levels; level++) {
                 unsigned mail = G_MAXUINT;
@@ -802,6 +795,9 @@ static char *find_more_mails(const Trial *trial, int per_cause) {
                 EACH (const Line, line, trial->all_lines) {
                         if (line->level != level || line->what < trial->what || line->what > last ||
                                         line->verb == ACKNOWLEDGED)
+                                continue;
+                        if (line->verb == STABLE ||
+                                        (line->verb == UNSTABLE && watched_is_in_rack(trial->what)))
                                 continue;
                         n += line->mail != mail;
                         mail = line->mail;
@@ -844,6 +840,7 @@ static int end_is_due(const Trial *trial, const Line *news) {
                                 [due];
 }
 
+/* stable_missing() judges the end of UNSTABLE. */
 static char *no_end(const Trial *trial) {
         EACH (const Line, line, trial->lines)
                 if (verb_is_bad_news(line->verb) && line->verb != UNSTABLE &&
@@ -878,7 +875,11 @@ static const struct {
         { 2, "too-short", too_short },
         { 2, "missing-doubt", missing_doubt },
         { 2, "needless-doubt", needless_doubt },
+        { 2, "period-too-long", period_too_long },
+        { 2, "period-too-short", period_too_short },
+        { 2, "period-differs", period_differs },
         { 3, "outage-unnamed", outage_unnamed },
+        { 3, "outage-hidden", outage_hidden },
         { 3, "flakiness-unnamed", flakiness_unnamed },
         { 3, "blindness-unnamed", blindness_unnamed },
         { 3, "lost-quorum-unnamed", lost_quorum_unnamed },
@@ -893,7 +894,12 @@ static const struct {
         { 4, "said-twice", said_twice },
         { 4, "too-many-mails", too_many_mails },
         { 4, "flood-of-mails", flood_of_mails },
+        { 4, "loud-warning", loud_warning },
+        { 4, "frequent-warnings", frequent_warnings },
+        { 4, "page-flickers", page_flickers },
         { 5, "not-normal", not_normal },
+        { 5, "still-degraded", still_degraded },
+        { 5, "stable-missing", stable_missing },
         { 5, "no-end", no_end },
 };
 

@@ -31,8 +31,10 @@ Evidence *evidence_new(void) {
         Evidence *evidence = g_new0(Evidence, 1);
 
         evidence->mails = mails_new();
-        for (Watched what = 0; what < N_WATCHED; what++)
+        for (Watched what = 0; what < N_WATCHED; what++) {
                 evidence->of[what].ended = g_array_sized_new(FALSE, FALSE, sizeof(Duration), 1);
+                evidence->of[what].periods = g_array_sized_new(FALSE, FALSE, sizeof(UnstableTime), 1);
+        }
         return evidence;
 }
 
@@ -42,14 +44,18 @@ Evidence *evidence_copy(const Evidence *evidence) {
         copy->mails = mails_new();
         EACH (const Mail, mail, evidence->mails)
                 evidence_add_mail(copy, mail->at, mail->level, mail->subject, mail->body);
-        for (Watched what = 0; what < N_WATCHED; what++)
+        for (Watched what = 0; what < N_WATCHED; what++) {
                 copy->of[what].ended = g_array_copy(evidence->of[what].ended);
+                copy->of[what].periods = g_array_copy(evidence->of[what].periods);
+        }
         return copy;
 }
 
 void evidence_free(Evidence *evidence) {
-        for (Watched what = 0; what < N_WATCHED; what++)
+        for (Watched what = 0; what < N_WATCHED; what++) {
                 g_array_unref(evidence->of[what].ended);
+                g_array_unref(evidence->of[what].periods);
+        }
         g_array_unref(evidence->mails);
         g_free(evidence);
 }
@@ -148,6 +154,20 @@ bool text_votes(const char *text, int *ret_agreeing, int *ret_voters) {
         return true;
 }
 
+static bool text_says_unstable(const char *text) {
+        static GRegex *regex;
+        g_autoptr(GMatchInfo) match = search(&regex, "(?i)unstable", text);
+
+        return g_match_info_matches(match);
+}
+
+static bool text_names_stable(const char *text) {
+        static GRegex *regex;
+        g_autoptr(GMatchInfo) match = search(&regex, "\\bSTABLE\\b", text);
+
+        return g_match_info_matches(match);
+}
+
 /* ---- lines ---- */
 
 static void line_done(void *line) {
@@ -159,6 +179,8 @@ static bool add_line(GArray *lines, Line line, const GMatchInfo *title, char *te
         line.verb = name_in(title, 1, verb_names, N_VERBS);
         line.what = name_in(title, 2, watched_names, N_WATCHED);
         line.text = text;
+        line.says_unstable = line.verb == UNSTABLE || (line.verb == RECOVERED && text_says_unstable(text));
+        line.promises_stable = line.verb == UNSTABLE || (line.verb != STABLE && text_names_stable(text));
         if (line.verb == N_VERBS || line.what == N_WATCHED) {
                 g_free(text);
                 return false;
@@ -216,13 +238,24 @@ GArray *mails_read(const Evidence *evidence, const Mail **ret_unread) {
         return lines;
 }
 
-/* STABLE needs an hour of good probes, and no law asks for it. So a play does not wait for it. */
+int line_stable_at(const GArray *lines, const Line *promise) {
+        EACH (const Line, end, lines)
+                if (end->level == promise->level && end->what == promise->what &&
+                                end->mail >= promise->mail &&
+                                (end->verb == STABLE || end->verb == UNWATCHED))
+                        return end->at;
+        return PLAY_MAX;
+}
+
 bool evidence_awaits_an_end(const Evidence *evidence) {
         const Mail *unread;
         g_autoptr(GArray) lines = mails_read(evidence, &unread);
 
-        EACH (const Line, line, lines)
-                if (verb_is_bad_news(line->verb) && line->verb != UNSTABLE && line->ended_at == PLAY_MAX)
+        EACH (const Line, line, lines) {
+                if (verb_is_bad_news(line->verb) && line->ended_at == PLAY_MAX)
                         return true;
+                if (line->promises_stable && line_stable_at(lines, line) == PLAY_MAX)
+                        return true;
+        }
         return false;
 }

@@ -37,7 +37,8 @@ typedef struct Line {
         Verb verb;
         Watched what;
         bool is_whole_mail;
-        int ended_at; /* of bad news: when this level got its end. PLAY_MAX: never */
+        bool says_unstable, promises_stable; /* UNSTABLE does both, and RECOVERED can */
+        int ended_at;                        /* of bad news: when this level got its end. PLAY_MAX: never */
         char *text;
 } Line;
 
@@ -50,6 +51,7 @@ typedef struct Line {
 /* Of Line, as they arrived. *ret_unread: the first mail that was not understood in full, or NULL. */
 GArray *mails_read(const Evidence *evidence, const Mail **ret_unread);
 bool line_ends(const Line *end, const Line *news);
+int line_stable_at(const GArray *lines, const Line *promise); /* when it was kept; PLAY_MAX: never */
 
 /* A duration in a text: "2 min 5 s or more". */
 typedef struct Span {

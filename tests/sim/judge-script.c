@@ -75,13 +75,6 @@ typedef struct Plot {
         unsigned placement, setup;
 } Plot;
 
-static unsigned take_digit(unsigned *number, unsigned base) {
-        const unsigned digit = *number % base;
-
-        *number /= base;
-        return digit;
-}
-
 static const Event *event_by_name(const char *name) {
         for (size_t i = 0; i < N_EVENTS; i++)
                 if (g_str_equal(events[i].name, name))
@@ -98,12 +91,16 @@ static unsigned count_plots(const Event *special) {
         return n;
 }
 
-unsigned day_count(void) {
+static unsigned first_night(void) {
         unsigned n = N_EVERYDAY;
 
         for (size_t i = 0; i < G_N_ELEMENTS(special_events); i++)
                 n += N_SETUPS * count_plots(&special_events[i]);
         return n;
+}
+
+unsigned day_count(void) {
+        return first_night() + night_count();
 }
 
 static Plot special_plot(unsigned number) {
@@ -167,8 +164,13 @@ static void follow_cron(Day *day) {
 }
 
 void day_name(Day *day, unsigned number) {
-        Plot plot = plot_of(number);
+        Plot plot;
 
+        day->is_night = number >= first_night();
+        if (day->is_night)
+                return night_name(day, number - first_night());
+        plot = plot_of(number);
+        day->percent = MANY_PERCENT;
         day->has_cron = plot.first->has_cron;
         day->has_dependency = take_digit(&plot.setup, 2);
         day->n_levels = take_digit(&plot.setup, 2) ? N_LEVELS : 1;
@@ -180,17 +182,25 @@ void day_name(Day *day, unsigned number) {
                         plot.second ? plot.second->name : "");
 }
 
-void day_write(Day *day, unsigned number) {
-        const int start = ELECTION + (int) (number * 7 % 30); /* anywhere between two probes */
+static void add_events(Day *day, unsigned number, int start) {
         const Plot plot = plot_of(number);
         const int length = plot.first->stretches[0].to;
         const int offsets[N_PLACEMENTS] = { 10, length / 2, length + 15 };
 
-        *day = (Day){};
-        day_name(day, number);
         add_event(day, plot.first, start);
         if (plot.second)
                 add_event(day, plot.second, start + offsets[plot.placement]);
+}
+
+void day_write(Day *day, unsigned number) {
+        const int start = ELECTION + (int) (number * 7 % 30); /* anywhere between two probes */
+
+        *day = (Day){};
+        day_name(day, number);
+        if (day->is_night)
+                night_write(day, number - first_night(), start);
+        else
+                add_events(day, number, start);
         postpone_commands(day);
         if (day->has_cron)
                 follow_cron(day);
@@ -203,8 +213,8 @@ bool day_watches(const Day *day, Watched what) {
                 return (int) what - FIRST_ALERT < day->n_levels;
         if (what >= NODE_A)
                 return day->n_nodes > 1;
-        if (what >= RACK && what < JOB)
-                return day->all_facts & RACK_FAILS;
+        if (watched_is_in_rack(what))
+                return day->all_facts & (RACK_FAILS | RACK_IS_FLAKY);
         return what != CRON || day->has_cron;
 }
 
@@ -270,5 +280,31 @@ bool day_is_down(const Day *day, Watched what, int t) {
                 return day_mail_fails(day, (int) what - FIRST_ALERT, t);
         if (what >= NODE_A)
                 return day->n_nodes > 1 && !day_node_is_linked(day, (int) what - NODE_A, t);
-        return day->facts[t] & (what >= RACK && what < JOB ? RACK_FAILS : causes[what]);
+        return day->facts[t] & (watched_is_in_rack(what) ? RACK_FAILS | RACK_HANGS : causes[what]);
+}
+
+bool day_hangs(const Day *day, Watched what, int t) {
+        const unsigned facts = day->facts[t];
+
+        if (what == WEBSITE)
+                return (facts & SITE_HANGS) && !(facts & (SITE_REFUSES | GATEWAY_FAILS));
+        return watched_is_in_rack(what) && (facts & RACK_HANGS);
+}
+
+static unsigned flakiness_of(Watched what) {
+        if (what == WEBSITE)
+                return SITE_IS_FLAKY;
+        return watched_is_in_rack(what) ? RACK_IS_FLAKY : 0;
+}
+
+bool day_is_flaky(const Day *day, Watched what, int t) {
+        return day->facts[t] & flakiness_of(what);
+}
+
+bool day_is_ever_flaky(const Day *day, Watched what) {
+        return day->all_facts & flakiness_of(what);
+}
+
+int day_delay(const Day *day, Watched what, int level) {
+        return MAX(level_delays[level], day_is_ever_flaky(day, what) ? day->check_delay : 0);
 }

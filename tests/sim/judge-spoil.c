@@ -10,7 +10,7 @@
 #include "judge-mails.h"
 
 #define DAYS_MIN 20     /* that each spoiler must have changed */
-#define RARE_DAYS_MIN 2 /* if it needs three nodes or a special event */
+#define RARE_DAYS_MIN 2 /* if few days suit it */
 
 /* lines: of the mails as they were. Returns whether it has changed anything. */
 typedef bool (*Spoiler)(const Day *day, const GArray *lines, Evidence *evidence);
@@ -279,6 +279,131 @@ static bool no_expiring(const Day *day, const GArray *lines, Evidence *evidence)
                drop_news(lines, evidence, EXPIRING);
 }
 
+static char *an_hour_more(Duration duration) {
+        return g_strdup_printf("%d s", duration.down + MINUTES(60));
+}
+
+static bool long_stable(const Day *day, const GArray *lines, Evidence *evidence) {
+        return replace_durations(lines, evidence, STABLE, an_hour_more, /* reword= */ false);
+}
+
+/* In history, report and STABLE alike, so only the truth can tell. */
+static bool date_periods_by_page(const GArray *lines, Evidence *evidence, bool at_start) {
+        Outputs *outputs = &evidence->of[WEBSITE];
+        UnstableTime *period = &g_array_index(outputs->periods, UnstableTime, 0);
+        int *end = at_start ? &period->from : &period->to, t;
+
+        if (outputs->periods->len == 0)
+                return false;
+        for (t = *end; t < period->to && outputs->colour[t] != YELLOW;)
+                t++;
+        while (!at_start && t < evidence->end && outputs->colour[t] != GREEN)
+                t++;
+        outputs->report_unstable += at_start ? *end - t : t - *end;
+        *end = t;
+        EACH (const Line, line, lines)
+                if (line->verb == STABLE) {
+                        g_free(mail_of(evidence, line)->body);
+                        mail_of(evidence, line)->body = g_strdup_printf("%d s", period->to - period->from);
+                }
+        return true;
+}
+
+/* If the warning comes late, the judge cannot know which failures have led to it. */
+static bool late_start(const Day *day, const GArray *lines, Evidence *evidence) {
+        const guint8 *colour = evidence->of[WEBSITE].colour;
+
+        return memchr(colour, YELLOW, MINUTES(5)) && !memchr(colour, RED, MINUTES(5)) &&
+               date_periods_by_page(lines, evidence, /* at_start= */ true);
+}
+
+static bool late_end(const Day *day, const GArray *lines, Evidence *evidence) {
+        return date_periods_by_page(lines, evidence, /* at_start= */ false);
+}
+
+static bool report_not_unstable(const Day *day, const GArray *lines, Evidence *evidence) {
+        Outputs *outputs = &evidence->of[WEBSITE];
+        const bool is_changed = outputs->report_unstable > outputs->last.report;
+
+        outputs->report_unstable = 0;
+        return is_changed;
+}
+
+/* The first level gets DOWN when the failures begin, and nothing more until the last RECOVERED. */
+static bool stale_down(const Day *day, const GArray *lines, Evidence *evidence) {
+        const int dies_at = MIN(day_first(day, SITE_REFUSES), day_first(day, SITE_HANGS));
+        const Line *down = NULL;
+
+        if (!day->is_night || dies_at == PLAY_MAX)
+                return false;
+        EACH (const Line, line, lines)
+                if (line->level == 0 && line->verb == DOWN && !down)
+                        down = line;
+        if (!down || down->at < dies_at)
+                return false;
+        for (int t = 0; t < evidence->end; t++)
+                if (evidence->of[WEBSITE].failed_on[t]) {
+                        (void) replace_durations(lines, evidence, DOWN, one_second, /* reword= */ false);
+                        move_mail(evidence, down, t + level_delays[0]);
+                        return true;
+                }
+        return false;
+}
+
+static void copy_mail(Evidence *evidence, const Mail *mail, int at, int level) {
+        evidence_add_mail(evidence, at, level, mail->subject, mail->body);
+}
+
+static bool unstable_escalates(const Day *day, const GArray *lines, Evidence *evidence) {
+        g_autoptr(Evidence) before = evidence_copy(evidence);
+
+        EACH (const Line, line, lines)
+                if (day->n_levels > 1 && (line->verb == UNSTABLE || line->verb == STABLE))
+                        copy_mail(evidence, mail_of(before, line), line->at, /* level= */ 1);
+        return evidence->mails->len > before->mails->len;
+}
+
+static bool stable_twice(const Day *day, const GArray *lines, Evidence *evidence) {
+        EACH (const Line, line, lines)
+                if (line->verb == STABLE) {
+                        copy_mail(evidence, mail_of(evidence, line), line->at + MINUTES(5), line->level);
+                        return true;
+                }
+        return false;
+}
+
+static bool no_stable(const Day *day, const GArray *lines, Evidence *evidence) {
+        EACH (const Line, line, lines)
+                if (line->verb == STABLE)
+                        mail_of(evidence, line)->level = N_LEVELS;
+        return drop_mails(evidence, N_LEVELS);
+}
+
+static bool empty_promise(const Day *day, const GArray *lines, Evidence *evidence) {
+        EACH (const Line, line, lines)
+                if (line->verb == RECOVERED && line->level > 0 && line->is_whole_mail) {
+                        Mail *mail = mail_of(evidence, line);
+                        g_autofree char *old = mail->body;
+
+                        mail->body = g_strconcat(old, "\nSTABLE will follow", NULL);
+                        return true;
+                }
+        return false;
+}
+
+/* For one minute in five. */
+static bool page_blinks(const Day *day, const GArray *lines, Evidence *evidence) {
+        guint8 *colour = evidence->of[WEBSITE].colour;
+        bool is_changed = false;
+
+        for (int t = 0; day->is_night && day->end > ONE_CAUSE && t < day->end; t++)
+                if (colour[t] == YELLOW && t / MINUTES(1) % 5 == 0) {
+                        colour[t] = GREEN;
+                        is_changed = true;
+                }
+        return is_changed;
+}
+
 static const struct {
         const char *name;
         Spoiler spoil;
@@ -306,6 +431,16 @@ static const struct {
         { "Page never degraded", page_never_degraded, .is_rare = true },
         { "No ALERT FAILING", no_alert_failing, .is_rare = true },
         { "No EXPIRING", no_expiring, .is_rare = true },
+        { "STABLE says an hour more", long_stable },
+        { "Unstable only from the warning on", late_start, .is_rare = true },
+        { "Unstable until the page is green", late_end },
+        { "No unstable time in the report", report_not_unstable },
+        { "An old DOWN stands for a total outage", stale_down, .is_rare = true },
+        { "UNSTABLE to the second level too", unstable_escalates },
+        { "STABLE again after 5 minutes", stable_twice },
+        { "No STABLE", no_stable },
+        { "RECOVERED promises a later level STABLE", empty_promise },
+        { "Page green for one minute in five", page_blinks, .is_rare = true },
 };
 
 /* ---- the table ---- */
@@ -348,6 +483,8 @@ static bool spoil_day(GArray *known, const Day *day, Row *rows) {
 
 /* Three nodes take long, and few days reach the second level. */
 static unsigned sampled_every(const Day *day) {
+        if (day->is_night)
+                return g_str_has_prefix(day->name, "night/one/site/") ? 3 : G_MAXUINT;
         if (day->n_nodes > 1)
                 return 331;
         if (g_str_has_suffix(day->name, "/alone"))

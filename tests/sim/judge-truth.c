@@ -4,6 +4,7 @@
 #define NODE_FAULTS                                                                                         \
         (UPLINK_FAILS | FIRST_NODE_OFF | FIRST_NODE_BOOTS | FIRST_NODE_PAUSED | LAST_NODE_OFF |             \
                         POWER_FAILS | LINES_CHOKE | TUNNEL_FAILS)
+#define ONE_ROUND 16 /* a timeout, and the pauses around it */
 
 int count(const Trial *trial, unsigned traits, int from, int to) {
         int n = 0;
@@ -75,14 +76,13 @@ static unsigned traits_of(const Trial *trial, int t) {
         traits |= day_is_down(trial->day, trial->what, t) ? IS_DOWN : 0;
         traits |= site & IN_WINDOW ? IS_PLANNED : 0;
         traits |= site & DISABLED ? IS_DISABLED : 0;
-        traits |= site & SITE_IS_FLAKY ? IS_FLAKY : 0;
+        traits |= day_is_flaky(trial->day, trial->what, t) ? IS_FLAKY : 0;
         traits |= day_has_quorum(trial->day, t) ? 0 : NO_MAJORITY;
         traits |= is_out_of_sight(trial, t) ? OUT_OF_SIGHT : 0;
         traits |= facts & NODE_FAULTS ? NODE_TROUBLE : 0;
         if ((traits & IS_DOWN) && !(traits & (IS_PLANNED | IS_DISABLED)))
                 traits |= traits & IS_BLIND ? IS_OUTAGE : IS_OUTAGE | IS_VISIBLE;
-        if (trial->what >= JOB ? traits & IS_OUTAGE
-                               : trial->outputs->probe_failed[t] && !(traits & IS_PLANNED))
+        if (trial->what >= JOB ? traits & IS_OUTAGE : trial->outputs->failed_on[t] && !(traits & IS_PLANNED))
                 traits |= HAS_FAILED;
         return traits;
 }
@@ -127,10 +127,89 @@ static void find_acknowledged(Trial *trial) {
         }
 }
 
+/* Such an outage begins with the failures that have led to the red page, and ends with that page. */
+static void find_seeming_outages(Trial *trial) {
+        int later = PLAY_MAX * 2; /* the next red second, or the next of these failures */
+        Colour shown = GREEN;
+
+        for (int t = trial->end - 1; t >= 0; t--) {
+                shown = trial->outputs->colour[t] ?: shown;
+                if (shown == RED || (trial->outputs->failed_on[t] && later - t <= ONE_ROUND))
+                        later = t;
+                if (later - t <= ONE_ROUND && is(trial, IS_FLAKY, t))
+                        trial->traits[t] |= SEEMS_DOWN;
+        }
+}
+
 void trial_find_traits(Trial *trial) {
         for (int t = 0; t < trial->end; t++)
                 trial->traits[t] = traits_of(trial, t);
         if (trial->what == CRON)
                 excuse_cron(trial);
+        if (day_is_ever_flaky(trial->day, trial->what))
+                find_seeming_outages(trial);
         find_acknowledged(trial);
+}
+
+/* ---- what the clauses share ---- */
+
+bool is_named(const Trial *trial, Watched what, Verb verb, int level, int from, int to) {
+        EACH (const Line, line, trial->all_lines) {
+                if (line->what != what || line->verb != verb || (level != ANY_LEVEL && line->level != level))
+                        continue;
+                if (line->at <= to && line->ended_at >= from)
+                        return true;
+        }
+        return false;
+}
+
+char *accuse(const Line *line, const char *charge) {
+        return g_strdup_printf("level %d gets %s at %d, %s: %s", line->level + 1, verb_names[line->verb],
+                        line->at, charge, line->text);
+}
+
+bool first_span(const Line *line, Span *ret) {
+        g_autoptr(GArray) spans = text_spans(line->text);
+
+        if (spans->len > 0)
+                *ret = g_array_index(spans, Span, 0);
+        return spans->len > 0;
+}
+
+bool is_majority(const Trial *trial, unsigned nodes) {
+        return 2 * __builtin_popcount(nodes) > trial->day->n_nodes;
+}
+
+unsigned nodes_failed(const Trial *trial, int from, int to) {
+        unsigned nodes = 0;
+
+        for (int t = MAX(from, 0); t <= MIN(to, trial->end - 1); t++)
+                nodes |= trial->outputs->failed_on[t];
+        return nodes;
+}
+
+int count_turns_to(const Trial *trial, Colour colour) {
+        Colour last = GREEN;
+        int n = 0;
+
+        for (int t = 0; t < trial->end; t++) {
+                const Colour shown = trial->outputs->colour[t] ?: last;
+
+                n += shown == colour && shown != last;
+                last = shown;
+        }
+        return n;
+}
+
+int count_causes(const Trial *trial) {
+        return count_stretches(trial, IS_DOWN, 0, trial->end) +
+               count_stretches(trial, IS_FLAKY, 0, trial->end) +
+               count_stretches(trial, IS_BLIND, 0, trial->end) +
+               (count(trial, IS_FLAKY, 0, trial->end) - 1) / ONE_CAUSE;
+}
+
+int time_for_timeouts(const Trial *trial, int t) {
+        return day_is_ever_flaky(trial->day, trial->what) && day_hangs(trial->day, trial->what, t)
+                               ? FOR_TIMEOUTS
+                               : 0;
 }

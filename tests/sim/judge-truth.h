@@ -5,6 +5,9 @@
 
 #include "judge-mails.h"
 
+#define ROUNDING 2 /* the history counts whole seconds, at both ends of an outage */
+#define ANY_LEVEL (-1)
+
 /* What can be true of it in one second. */
 typedef enum Trait {
         IS_DOWN = 1 << 0,
@@ -18,6 +21,7 @@ typedef enum Trait {
         OUT_OF_SIGHT = 1 << 8, /* the nodes work, but those that probe it cannot reach it or cannot report */
         NODE_TROUBLE = 1 << 9, /* of any node */
         IS_ACKNOWLEDGED = 1 << 10,
+        SEEMS_DOWN = 1 << 11, /* it is flaky, and so many probes fail in a row that the page is red */
         IS_BLIND = NO_MAJORITY | OUT_OF_SIGHT | IS_DISABLED,
 } Trait;
 
@@ -46,3 +50,19 @@ int count_stretches(const Trial *trial, unsigned traits, int from, int to);
 
 /* When that line can have been written at the earliest. Only a failure of the mail lets it grow old. */
 int written_from(const Trial *trial, const Line *line);
+
+/* Whether that news is the last word at some time between the two. */
+bool is_named(const Trial *trial, Watched what, Verb verb, int level, int from, int to);
+char *accuse(const Line *line, const char *charge);
+/* The first duration of a message is the one that it is about. Others may follow, such as the time that was
+ * planned. Returns false if it has none. */
+bool first_span(const Line *line, Span *ret);
+
+/* Sets of nodes have a bit for each. */
+unsigned nodes_failed(const Trial *trial, int from, int to);
+bool is_majority(const Trial *trial, unsigned nodes);
+
+int count_turns_to(const Trial *trial, Colour colour); /* of the page */
+/* Each time that the nodes see the trouble again is another cause, as far as they can know. */
+int count_causes(const Trial *trial);
+int time_for_timeouts(const Trial *trial, int t); /* FOR_TIMEOUTS, if that applies then */

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-/* quptime-judge [--every N] [--tell] [PATTERN…]: plays the days whose names match, and judges them. */
+/* quptime-judge [--every N] [--tell] [PATTERN…]: plays the days whose names match, and judges them.
+ * Without a pattern, it plays all but the nights. */
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -17,7 +18,7 @@ static bool matches(const Day *day, char **patterns) {
         for (char **p = patterns; *p; p++)
                 if (g_pattern_match_simple(*p, day->name))
                         return true;
-        return !*patterns;
+        return !*patterns && !day->is_night;
 }
 
 static void tell_story(const Day *day, const Evidence *evidence) {
@@ -33,6 +34,10 @@ static void tell_story(const Day *day, const Evidence *evidence) {
                                                 g_strdelimit(body, "\n", '|'));
                 }
         }
+        for (Watched what = 0; what < N_WATCHED; what++)
+                EACH (const UnstableTime, period, evidence->of[what].periods)
+                        (void) printf("%s was unstable from %d to %d\n", watched_names[what], period->from,
+                                        period->to);
 }
 
 static void play(Run *run, Day *day, unsigned number) {

@@ -10,7 +10,7 @@
 #include <glib.h>
 
 #define MINUTES(n) ((n) *60)
-#define PLAY_MAX MINUTES(80)
+#define PLAY_MAX MINUTES(225)
 #define N_LEVELS 3
 #define MOMENT_EVERY 100 /* history, report and page are read that often during an outage */
 
@@ -30,6 +30,16 @@ enum {
         CALM = MINUTES(10),        /* outages that are closer are one incident */
         TO_NORMAL = MINUTES(2),
         FEW_MAILS = 4, /* for one cause and one person */
+
+        /* For a target that has failed some of its requests. */
+        MANY_PERCENT = 30,               /* TO_UNSTABLE holds from this share on */
+        TO_UNSTABLE_AGAIN = MINUTES(5),  /* after a RECOVERED */
+        TO_DOWN_IF_FLAKY = MINUTES(3),   /* until the first level knows that it has stopped answering */
+        FOR_TIMEOUTS = MINUTES(1),       /* more for that and for the page, if the requests time out */
+        TO_STEADY = MINUTES(62),         /* until the page is green again */
+        TO_STEADY_IF_MANY = MINUTES(40), /* likewise */
+        FEW_CHANGES = 6,                 /* of the page, for one cause */
+        ONE_CAUSE = MINUTES(60),         /* each further hour of such failures counts as another cause */
 };
 
 /* The set-up. */
@@ -58,7 +68,7 @@ typedef enum Fact {
         LINES_CHOKE = 1 << 16,    /* all stall most of the time, so the nodes can agree on nothing */
         TUNNEL_FAILS = 1 << 17,   /* of the last node, which still probes and sends mail */
 
-        SITE_IS_FLAKY = 1 << 18,     /* it fails 3 of each 10 requests of a node */
+        SITE_IS_FLAKY = 1 << 18,     /* it fails Day.percent of the requests */
         RACK_FAILS = 1 << 19,        /* one host with twelve checks */
         CRON_SKIPS = 1 << 20,        /* the job does not run */
         CRON_OVERDUE = 1 << 21,      /* follows from the others: no beat has arrived in time */
@@ -66,6 +76,8 @@ typedef enum Fact {
         FIRST_ALERT_FAILS = 1 << 23, /* the later levels get their mail */
         CERTIFICATE_AGES = 1 << 24,  /* the website's first certificate has 14 days left */
         CERTIFICATE_RENEWS = 1 << 25,
+        RACK_IS_FLAKY = 1 << 26,
+        RACK_HANGS = 1 << 27,
 } Fact;
 
 /* The hourly check and the website have public names. Only the last node probes the printer. */
@@ -86,15 +98,31 @@ typedef enum Watched {
 extern const char *const watched_names[N_WATCHED];
 extern const int level_delays[N_LEVELS];
 
+static inline bool watched_is_in_rack(Watched what) {
+        return what >= RACK && what < JOB;
+}
+
 typedef struct Day {
         char name[96];
         int n_nodes, n_levels;
         bool has_dependency; /* of the website on the gateway */
         bool has_cron;
-        int end; /* of the last event */
+        bool is_night;  /* each request fails by chance; by day, each ten have the same number of failures */
+        int percent;    /* of the requests that a flaky target fails */
+        bool times_out; /* these requests */
+        int check_delay; /* the --after of the website and of the rack */
+        int end;         /* of the last event */
         unsigned all_facts;
         unsigned facts[PLAY_MAX];
 } Day;
+
+/* A day's number has a digit for each choice. */
+static inline unsigned take_digit(unsigned *number, unsigned base) {
+        const unsigned digit = *number % base;
+
+        *number /= base;
+        return digit;
+}
 
 /* judge-script.c */
 unsigned day_count(void);
@@ -109,6 +137,15 @@ bool day_has_quorum(const Day *day, int t);
 bool day_cron_reports(const Day *day, int t); /* and a node takes the beat */
 bool day_mail_fails(const Day *day, int level, int t);
 bool day_is_down(const Day *day, Watched what, int t);
+bool day_hangs(const Day *day, Watched what, int t); /* it is down, and its requests time out */
+bool day_is_flaky(const Day *day, Watched what, int t);
+bool day_is_ever_flaky(const Day *day, Watched what);
+int day_delay(const Day *day, Watched what, int level);
+
+/* judge-nights.c: the last days by number */
+unsigned night_count(void);
+void night_name(Day *day, unsigned number);
+void night_write(Day *day, unsigned number, int start); /* the facts, after night_name() */
 
 typedef struct Mail {
         int at, level;
@@ -129,15 +166,23 @@ typedef struct Totals {
         int report;
 } Totals;
 
+/* A time in which the history calls a check unstable. */
+typedef struct UnstableTime {
+        int from, to; /* to: PLAY_MAX if it has no end */
+} UnstableTime;
+
 /* What the outputs other than mail say about one check or node. */
 typedef struct Outputs {
-        bool probe_failed[PLAY_MAX]; /* one that began then, on a node with an uplink */
+        /* a bit for each node with an uplink whose probe began then, and failed */
+        guint8 failed_on[PLAY_MAX];
         bool acknowledged[PLAY_MAX]; /* the command has listed it */
         bool status_down[PLAY_MAX];  /* and current; read together with the colour */
         guint8 colour[PLAY_MAX];     /* on the page; read every few seconds while anything is wrong */
         GArray *ended;               /* of Duration: each ended incident, whenever the history grew */
         Totals moments[PLAY_MAX / MOMENT_EVERY];
-        Totals last; /* after the play */
+        Totals last;         /* after the play */
+        GArray *periods;     /* of UnstableTime, likewise */
+        int report_unstable; /* likewise */
 } Outputs;
 
 typedef struct Evidence {

@@ -139,7 +139,8 @@ test('truth', quptime_truth, suite: ['sim', 'plain'], args: ['--assert', '--chec
 
 quptime_judge = executable(
         'quptime-judge',
-        files('judge.c', 'judge-known.c', 'judge-laws.c', 'judge-mails.c', 'judge-script.c', 'judge-spoil.c', 'judge-truth.c'),
+        files('judge.c', 'judge-flaky.c', 'judge-known.c', 'judge-laws.c', 'judge-mails.c', 'judge-nights.c'),
+        files('judge-script.c', 'judge-spoil.c', 'judge-truth.c'),
         files('everyday.c', 'everyday-outputs.c', 'history-file.c', 'history-replay.c'),
         files('../unit/core/archives.c', '../unit/core/cluster.c', '../../src/archive/rows.c'),
         c_args: '-DKNOWN_FAILURES="@0@"'.format(meson.current_source_dir() / 'known-failures.txt'),
@@ -153,6 +154,8 @@ foreach t : [
         ['judge-spoiled', ['plain'], ['--spoil']],
         ['judge-one-node', ['plain'], ['one*']],
         ['judge-three-nodes', ['plain', 'background'], ['--every', '13', 'three*']],
+        ['judge-nights', ['plain'], ['--every', '7', 'night/one/*']],
+        ['judge-three-nights', ['plain', 'background'], ['--every', '29', 'night/three/*']],
 ]
         test(t[0], quptime_judge, suite: ['sim'] + t[1], args: t[2], timeout: 900)
 endforeach

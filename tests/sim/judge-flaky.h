@@ -1,0 +1,16 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+/* The clauses about a target that fails some of its requests. judge-laws.c lists them under their laws. */
+
+#include "judge-truth.h"
+
+char *period_too_long(const Trial *trial);
+char *period_too_short(const Trial *trial);
+char *period_differs(const Trial *trial);
+char *outage_hidden(const Trial *trial);
+char *loud_warning(const Trial *trial);
+char *frequent_warnings(const Trial *trial);
+char *page_flickers(const Trial *trial);
+char *still_degraded(const Trial *trial);
+char *stable_missing(const Trial *trial);
