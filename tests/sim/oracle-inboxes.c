@@ -151,7 +151,8 @@ static bool is_still_true(const Value *value, const Alert *recipient, const Noti
         if (item->event == NOTICE_CANNOT_PROBE)
                 return oracle_n_voters(value, value_object(value, RECORD_CHECK, id)) == 0;
         if (item->event == NOTICE_UNSTABLE)
-                return g_strcmp0(mark_of(value, id), item->incident) == 0;
+                return g_strcmp0(mark_of(value, id), item->incident) == 0 ||
+                       episodes_yield_to_outage(value, id, recipient);
         if (item->event == NOTICE_ALERT_FAILING)
                 return alert && alert_failure(value, alert, &(AlertFailure){});
         if (!status)
@@ -162,7 +163,7 @@ static bool is_still_true(const Value *value, const Alert *recipient, const Noti
                         oracle_n_voters(value, value_object(value, RECORD_CHECK, id)) == 0)
                 return recipient->hours_for_usec > 0 ||
                        (is_latest && (incident->reopened || incident->resumed > 0 ||
-                                                     incident->ack_until > 0 || mark_of(value, id)));
+                                                     incident->ack_until > 0));
         return is_latest && status->state == CHECK_DOWN;
 }
 

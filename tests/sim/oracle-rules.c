@@ -174,10 +174,6 @@ static Outage *find_next(const Sim *sim, const Outage *outage, const Alert *aler
 /* How long the check must have been up before RECOVERED. An alert that waits has seen only one outage. */
 static usec_t recovery_wait(const Moment *at, const Outage *outage, const Pair *pair, const Check *check,
                 const Alert *alert) {
-        const CheckStatus *status = value_object(at->value, RECORD_STATUS, outage->check_id);
-
-        if (moment_knows_mark(at, check, alert))
-                return at->rules->calm * (status->instability == INSTABILITY_FAILING ? 6 : 1);
         if (outage->reopened && (pair->again || (delay_of(check, alert) == 0 && alert->hours_for_usec == 0)))
                 return at->rules->calm;
         return at->now + at->ahead < outage->ack_until || moment_in_window(at, check, 0) ? at->rules->grace

@@ -50,12 +50,14 @@ typedef struct Delay {
         usec_t counted, paused; /* at least, of the time down */
 } Delay;
 
-/* What the probes of one voter show. */
+/* What the probes of one voter show. Several can be true, and the first one with a majority decides. */
 typedef enum Reading {
-        READING_NONE, /* it has made no probe, or abstains */
-        READING_UNSTABLE,
-        READING_FEW_DROPS,
+        READING_NONE,
+        READING_UNSTABLE, /* it has enough drops, and is not calm */
+        READING_FAILING,  /* it has failed, and is not calm */
         READING_STEADY,
+        READING_CALM,    /* half way to steady */
+        READING_ERRATIC, /* it has had blips; this concerns only the rounds */
         _READING_MAX
 } Reading;
 
@@ -200,13 +202,22 @@ void marks_watch(Sim *sim, const SimNode *master, usec_t passed); /* passed: 0 f
 /* So recently that its votes may still count. */
 bool marks_majority_found(const Sim *sim, const Value *value, const Check *check, Reading reading);
 Reading marks_sure_reading(const Sim *sim, const Check *check); /* of a majority; the master must know it */
+/* Outside an outage, at that instant of the cluster's time or later. surely: the master must know it. */
+bool marks_majority_failed(
+                const Sim *sim, const Value *value, const Check *check, usec_t since, bool surely);
+bool marks_is_watched(const Check *check); /* for the mark; check may be NULL */
+/* By the blips of a majority, whatever its mark. */
+bool marks_may_be_erratic(const Sim *sim, const char *check_id);
+bool marks_is_surely_erratic(Sim *sim, const char *check_id);
 
 /* oracle-episodes.c */
 void reader_free(void *reader);
-bool moment_knows_mark(const Moment *at, const Check *check, const Alert *alert); /* check may be NULL */
+/* Whether the check is down, or the alert waits for its RECOVERED. UNSTABLE and STABLE wait meanwhile. */
+bool episodes_yield_to_outage(const Value *value, const char *check_id, const Alert *alert);
 bool episodes_is_about(const NoticeItem *item);
 const char *episodes_objection(Sim *sim, const Moment *at, const Alert *alert, const NoticeItem *item);
 void episodes_note(Sim *sim, const Moment *at, const Made *made, const Alert *alert, const NoticeItem *item);
+void episodes_follow(Sim *sim, const Value *after);
 void episodes_watch(Sim *sim, const SimNode *master, usec_t passed); /* passed: 0 for a new master */
 
 /* oracle-silence.c */

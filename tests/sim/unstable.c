@@ -12,6 +12,7 @@
         "\"default\":true,\"after\":\"30s\"}"
 #define MARK_USEC (3 * USEC_PER_MINUTE)   /* 5 drops take 25 probes on average */
 #define STEADY_USEC (3 * USEC_PER_MINUTE) /* 120 probes by a slow clock, and an election */
+#define DOWN_USEC (70 * USEC_PER_SEC)     /* 20 rounds by a slow clock, and an election */
 
 static bool is_marked(Sim *sim) {
         return mark_of(sim->oracle->newest, SCENE_CHECK);
@@ -23,6 +24,12 @@ static bool is_not_marked(Sim *sim) {
 
 static bool is_reported(Sim *sim) {
         return sim->scene->n_events[NOTICE_UNSTABLE] > 0;
+}
+
+static bool is_down(Sim *sim) {
+        const CheckStatus *status = value_object(sim->oracle->newest, RECORD_STATUS, SCENE_CHECK);
+
+        return status->state == CHECK_DOWN;
 }
 
 static void begin(Sim *sim) {
@@ -99,7 +106,7 @@ static void play_episode(Sim *sim) {
         scene_end(sim);
 }
 
-/* The outage comes before or after the mark. Either UNSTABLE or RECOVERED tells the alert of the mark. */
+/* The outage comes before or after the mark. UNSTABLE waits for its end, and so does STABLE. */
 static void play_outage(Sim *sim) {
         const bool is_down_first = sim_chance(sim, 50);
 
@@ -110,9 +117,10 @@ static void play_outage(Sim *sim) {
                 targets_all(sim, TARGET_UP);
         }
         targets_fail_some(sim, /* percent= */ 45, /* in_rounds= */ true);
-        await(sim, is_marked, MARK_USEC, "the mark");
+        await(sim, is_reported, MARK_USEC, "UNSTABLE");
         scene_pass(sim, sim_random(sim, SCENE_DECIDE_USEC));
         targets_all(sim, TARGET_REFUSES);
+        await(sim, is_down, DOWN_USEC, "the outage");
         deliver(sim);
         crash_master_soon(sim);
         targets_all(sim, TARGET_UP);
@@ -120,6 +128,7 @@ static void play_outage(Sim *sim) {
         deliver(sim);
 
         scene_expect(sim, NOTICE_RECOVERED, sim->scene->n_events[NOTICE_DOWN], "after the episode");
+        scene_expect(sim, NOTICE_UNSTABLE, 1, "after the episode");
         scene_expect(sim, NOTICE_STABLE, 1, "after the episode");
         scene_end(sim);
 }
