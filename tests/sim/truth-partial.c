@@ -10,7 +10,7 @@
 #define BEFORE_USEC USEC_PER_HOUR /* the trouble begins within the next hour */
 #define FAILING_USEC (6 * USEC_PER_HOUR)
 #define TRIAL_USEC (11 * USEC_PER_HOUR)
-#define MESSAGES_MAX 12 /* in the median trial: two an hour */
+#define MESSAGES_MAX 6 /* in the median trial: one an hour */
 
 static const struct {
         unsigned percent;
