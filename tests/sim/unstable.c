@@ -117,6 +117,9 @@ static void play_outage(Sim *sim) {
                 targets_all(sim, TARGET_UP);
         }
         targets_fail_some(sim, /* percent= */ 45, /* in_rounds= */ true);
+        await(sim, is_marked, MARK_USEC, "the mark");
+        /* With two voters, the check could otherwise stay down for many minutes. */
+        targets_fail_some(sim, /* percent= */ 45, /* in_rounds= */ false);
         await(sim, is_reported, MARK_USEC, "UNSTABLE");
         scene_pass(sim, sim_random(sim, SCENE_DECIDE_USEC));
         targets_all(sim, TARGET_REFUSES);
