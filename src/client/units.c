@@ -36,6 +36,10 @@ static char **unit_list(sd_bus *bus, const char *unit, const char *property) {
         return list;
 }
 
+bool unit_is_installed(sd_bus *bus, const char *unit) {
+        return bus && unit_has(bus, unit, "LoadState", "loaded");
+}
+
 char **unit_addresses(sd_bus *bus, const char *unit) {
         _cleanup_(sd_bus_message_unrefp) sd_bus_message *reply = NULL;
         g_autoptr(GStrvBuilder) addresses = g_strv_builder_new();

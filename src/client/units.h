@@ -11,6 +11,9 @@
  * is_here: it is this machine, so the addresses of the sockets can be compared with the kernel's. */
 void units_diagnose(sd_bus *bus, bool is_here, GPtrArray *findings);
 
+/* False also if that is not known. bus may be NULL. */
+bool unit_is_installed(sd_bus *bus, const char *unit);
+
 /* The TCP addresses of a socket unit, such as "[::]:9902". NULL: it does not run, or that is not known. The
  * caller frees. */
 char **unit_addresses(sd_bus *bus, const char *unit);

@@ -143,6 +143,7 @@ static char **likely_units(const BackupHead *head, const Document *saved) {
 
 /* systemctl enables nothing if one unit is missing, so each package has its own command. */
 void backup_name_units(const Context *context, const BackupHead *head, const Document *saved) {
+        sd_bus *bus = context->client ? client_message_bus(context->client) : NULL;
         g_auto(GStrv) wanted = likely_units(head, saved),
                       enabled = context->host || context->machine ? NULL : backup_enabled_units();
         g_autoptr(GString) own = g_string_new(NULL), of_http = g_string_new(NULL);
@@ -157,8 +158,9 @@ void backup_name_units(const Context *context, const BackupHead *head, const Doc
                                 "\"systemctl enable --now%s\".",
                                 own->str);
         if (of_http->len > 0)
-                inform(context,
-                                "To serve HTTP on this host, install the package quptime-http, and run "
-                                "\"systemctl enable --now%s\".",
+                inform(context, "To serve HTTP on this host, %srun \"systemctl enable --now%s\".",
+                                unit_is_installed(bus, PUBLIC_SOCKET_UNIT)
+                                                ? ""
+                                                : "install the package quptime-http, and ",
                                 of_http->str);
 }

@@ -91,13 +91,16 @@ typedef enum Obstacle {
         OBSTACLE_NO_ADDRESS, /* the socket is open, but the node advertises only loopback */
 } Obstacle;
 
-static const char *advice_about(Obstacle obstacle) {
+static const char *advice_about(const Context *context, Obstacle obstacle) {
         switch (obstacle) {
         case OBSTACLE_NOT_SERVED:
                 if (text_is_set(g_getenv(ENV_UNPRIVILEGED_SOCKET))) /* as in a container */
                         return "\nThe node accepts it while \"quptime-http --public\" runs. To have another "
                                "address\nprinted, run \"quctl cluster edit --beat-url "
                                "https://HOST/beat/\".\n";
+                if (unit_is_installed(client_message_bus(context->client), PUBLIC_SOCKET_UNIT))
+                        return "\nThe node accepts it after you run\n\"systemctl enable "
+                               "--now " PUBLIC_SOCKET_UNIT "\". For TLS, see quptime-web(7).\n";
                 return "\nThe node accepts it after you install the package quptime-http and run\n"
                        "\"systemctl enable --now " PUBLIC_SOCKET_UNIT "\". For TLS, see quptime-web(7).\n";
         case OBSTACLE_LOOPBACK_SOCKET:
@@ -179,7 +182,8 @@ static void print_json(
                 const Context *context, const Answer *answer, char *url, char *command, Obstacle obstacle) {
         static const char *const after_edit[] = { "version", "token", "url", "command", "advice",
                 "terminal_command", NULL };
-        g_autofree char *advice_line = g_strstrip(g_strdelimit(g_strdup(advice_about(obstacle)), "\n", ' '));
+        g_autofree char *advice_line =
+                        g_strstrip(g_strdelimit(g_strdup(advice_about(context, obstacle)), "\n", ' '));
         g_autofree char *terminal_command = command_for_crontab(url, /* for_people= */ true);
         const NewToken shown = {
                 .id = answer->id,
@@ -213,10 +217,10 @@ void beat_token_print(Context *context, const Answer *answer, const char *id_or_
                 (void) printf("\nRun this directly after the job, as in \"JOB; curl ...\". It reports the "
                               "job's exit "
                               "status.\nThe token is not shown again.\n\n  %s\n%s",
-                                command, advice_about(obstacle));
+                                command, advice_about(context, obstacle));
         else
                 (void) printf("\nRun this after the job, for example in its crontab line. The token is not "
                               "shown "
                               "again. To report a failed job too, append /$? to the URL.\n\n  %s\n%s",
-                                command, advice_about(obstacle));
+                                command, advice_about(context, obstacle));
 }

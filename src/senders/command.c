@@ -68,7 +68,7 @@ static void on_exited(Sending *sending, uint64_t status) {
         g_autofree char *text = g_strdup_printf("exit status %" G_GUINT64_FORMAT, status);
         const Reason reason = {
                 .text = text,
-                .status = (int64_t) status,
+                .status = status,
                 .fault = status == EX_TEMPFAIL ? FAULT_SERVICE : FAULT_UNKNOWN,
                 .hint = status != 0 ? ", see \"journalctl -u quptime-runner@" RUNNER_ALERTS "\"" : NULL,
         };

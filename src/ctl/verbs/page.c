@@ -212,6 +212,10 @@ static void print_address(Context *context, const char *name) {
                 confirm_phrase(context, "this node serves it at /%s/ on %s", name, *addresses);
         else if (text_is_set(g_getenv(ENV_UNPRIVILEGED_SOCKET))) /* as in a container */
                 confirm_phrase(context, "\"quptime-http --public\" serves it at /%s/", name);
+        else if (unit_is_installed(bus, PUBLIC_SOCKET_UNIT))
+                confirm_phrase(context,
+                                "to serve it at /%s/, enable " PUBLIC_SOCKET_UNIT ": see quptime-web(7)",
+                                name);
         else
                 confirm_phrase(context,
                                 "to serve it at /%s/, install and enable quptime-http: see quptime-web(7)",
