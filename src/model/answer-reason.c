@@ -46,6 +46,7 @@ static const char *field_of_kind(const Reason *reason, const Alert *alert) {
         case REASON_BAD_CERTIFICATE: /* its subject is a host that the certificate is not for */
                 return text_is_set(reason->subject) ? address_field(alert, "smtp_host") : NULL;
         case REASON_CONNECTION_REFUSED:
+        case REASON_WRONG_ANSWER: /* another protocol */
                 return address_field(alert, "smtp_port");
         case REASON_HTTP_STATUS: /* a service answers so to a wrong token or URL */
                 return reason->status == 401 || reason->status == 403 || reason->status == 404

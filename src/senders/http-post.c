@@ -73,6 +73,7 @@ static void on_transferred(void *userdata, CURL *easy, CURLcode code, const char
         HttpPost *post = userdata;
         const Transfer *transfer = TAKE_PTR(post->transfer);
         g_autofree char *text = NULL;
+        Reason reason;
 
         if (post->distrust)
                 return post_end(post, ATTEMPT_UNREACHED, post->distrust);
@@ -100,7 +101,8 @@ static void on_transferred(void *userdata, CURL *easy, CURLcode code, const char
                 return post_answered(post);
 
         text = transfer_error_text(transfer, code);
-        post_lost(post, REASON_OF(FAULT_SERVICE, text));
+        reason = reason_of_failed_transfer(transfer, text);
+        post_lost(post, &reason);
 }
 
 /* ---- libcurl's call-backs ---- */

@@ -10,6 +10,16 @@ Reason *reason_of_failed_dial(const DialOutcome *outcome) {
                         .text = (char *) outcome->detail });
 }
 
+/* A server that rejects the handshake, or does not speak TLS on this port, is not away. */
+Reason reason_of_failed_transfer(const Transfer *transfer, const char *text) {
+        const TlsCause cause = transfer_tls_fault(transfer)->cause;
+        const bool is_lost = cause == TLS_NO_FAULT || cause == TLS_CLOSED || cause == TLS_BROKEN;
+
+        return (Reason){ .kind = cause == TLS_NOT_TLS ? REASON_WRONG_ANSWER : REASON_OTHER,
+                .fault = is_lost ? FAULT_SERVICE : FAULT_UNKNOWN,
+                .text = (char *) text };
+}
+
 Reason *reason_to_distrust(Network *network, const char *ca, const TlsPeer *peer, const char *host) {
         _cleanup_(trust_clear) Trust trust = authorities_trust(network->authorities, ca, peer, host);
         Reason reason = { REASON_BAD_CERTIFICATE, .text = trust.problem };

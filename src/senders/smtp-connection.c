@@ -157,8 +157,9 @@ static void fail_starttls(SmtpConnection *connection, const char *cause) {
         g_autofree char *text = g_strdup_printf("TLS: STARTTLS failed: %s%s",
                         g_str_has_prefix(cause, "TLS: ") ? cause + strlen("TLS: ") : cause,
                         withholds ? "; the password is not sent without TLS" : "");
+        const Reason reason = reason_of_failed_transfer(connection->transfer, text);
 
-        fail(connection, ATTEMPT_UNREACHED, REASON_OF(FAULT_SERVICE, text));
+        fail(connection, ATTEMPT_UNREACHED, &reason);
 }
 
 /* A server that expects TLS from the first byte waits for the client, and the client for its greeting. */
@@ -175,6 +176,7 @@ static void fail_transfer(SmtpConnection *connection, CURLcode code) {
         g_autofree char *text = transfer_error_text(connection->transfer, code);
         const char *reply = relay_reply_text(connection->reply);
         const Reason replied = relay_reason(relay_reply_code(connection->reply), reply);
+        Reason lost = reason_of_failed_transfer(connection->transfer, text);
 
         if (code == CURLE_LOGIN_DENIED)
                 return connection->options.token ? fail_token(connection) : fail_login(connection);
@@ -194,7 +196,7 @@ static void fail_transfer(SmtpConnection *connection, CURLcode code) {
                                                         "--smtp-starttls=false" });
         if (replied.status >= 400)
                 return fail(connection, ATTEMPT_RETRY, &replied);
-        fail(connection, ATTEMPT_UNREACHED, with_greeting_hint(connection, REASON_OF(FAULT_SERVICE, text)));
+        fail(connection, ATTEMPT_UNREACHED, with_greeting_hint(connection, &lost));
 }
 
 /* ---- libcurl's dialogue ---- */

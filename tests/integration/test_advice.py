@@ -69,6 +69,20 @@ def test_only_a_shell_gets_options():
     mail.stop()
 
 
+def test_server_without_tls_is_not_taken_for_one_that_is_away():
+    mail = harness.SmtpReceiver().start()
+    with Cluster(1) as cluster:
+        node = cluster.up().nodes[0]
+        add_alert(node, mail, "--smtp-implicit-tls")
+        node.quctl("alert", "add", "webhook", "hook", "--url", f"https://127.0.0.1:{mail.port}/")
+
+        for name, option in ("ops", "--smtp-port PORT"), ("hook", "--url-file -"):
+            refused = node.quctl("alert", "test", name, check=False).stderr
+            assert "the reply is not TLS" in refused, refused
+            assert f'To correct the alert, run "quctl alert edit {name} {option}"' in refused, refused
+    mail.stop()
+
+
 def test_preset_keeps_a_field_named_reason():
     with Cluster(1) as cluster:
         node = cluster.up().nodes[0]
