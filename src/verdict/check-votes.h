@@ -26,7 +26,8 @@ enum {
         ROUNDS_NEEDED = 2,
         ERRATIC_ROUNDS_UP = 5,
         ERRATIC_ROUNDS_DOWN = 20,
-        ERRATIC_DELAYS_MAX = 60 /* of confirm_delay: its rounds are also enough after two minutes */
+        ERRATIC_ROUNDS_UNDONE = 5, /* of these, by a good one */
+        ERRATIC_DELAYS_MAX = 60    /* of confirm_delay: its rounds are also enough after two minutes */
 };
 
 #define ROUNDS_KEPT 8 /* closed ones, per check */

@@ -18,7 +18,8 @@
  *
  * Two rounds prove nothing about an erratic check, which is known to fail at random. If half of its requests
  * fail, so do the probe and both rounds in one interval of eight. So it goes down after 20 failed rounds in
- * a row, which take 40 seconds. If they time out, the 10 rounds of two minutes are enough.
+ * a row, which take 40 seconds. If they time out, the 10 rounds of two minutes are enough. A good round
+ * undoes only 5 failed ones. Otherwise a service that crashes just after each start would stay up.
  *
  * It comes up after 5 good rounds, so that it does not flap while most requests fail. But these need not be
  * in a row: a failed round is forgiven if it follows a good answer. Otherwise a balancer that takes turns,
@@ -254,6 +255,14 @@ static void close_round(Verdict *verdict, CheckVotes *votes, usec_t now_usec) {
 
         if (said == CHECK_DOWN && votes->is_erratic && votes->may_slip) {
                 votes->may_slip = false;
+                check_votes_set_phase(verdict, votes, CHECK_PHASE_BETWEEN,
+                                usec_add(now_usec, verdict->timing.confirm_delay));
+                return;
+        }
+
+        if (said == CHECK_UP && votes->n_agreed > ERRATIC_ROUNDS_UNDONE) {
+                votes->n_agreed -= ERRATIC_ROUNDS_UNDONE;
+                votes->rounds_began = now_usec;
                 check_votes_set_phase(verdict, votes, CHECK_PHASE_BETWEEN,
                                 usec_add(now_usec, verdict->timing.confirm_delay));
                 return;

@@ -409,6 +409,16 @@ static void test_then_dies(void) {
         }
 }
 
+static void test_crash_loop(void) {
+        begin_unstable(1);
+        for (unsigned i = 0; i < 10; i++) {
+                fail_for(31 * SEC);
+                cluster_play(3 * SEC);
+        }
+        assert_mails_so_far("UNSTABLE web; DOWN web");
+        cluster_end();
+}
+
 static void test_recovered_does_not_wait(void) {
         begin_unstable(3);
         for (unsigned i = 0; i < 3; i++) {
@@ -672,6 +682,7 @@ int main(int argc, char **argv) {
         g_test_add_func("/unstable/outage/still-failing", test_recovered_does_not_wait);
         g_test_add_func("/unstable/outage/after-recovered", test_unstable_after_recovered);
         g_test_add_func("/unstable/outage/later-level", test_later_level_gets_no_stable);
+        g_test_add_func("/unstable/outage/crash-loop", test_crash_loop);
         g_test_add_func("/unstable/outage/rejected", test_rejected_unstable);
         g_test_add_func("/unstable/settings/off", test_off);
         g_test_add_func("/unstable/settings/disable", test_disable);
