@@ -272,9 +272,10 @@ static void add_rule(Page *page) {
                                 interval, timeout, fresh);
         line_printf(lines_add(page->lines), COLOR_NONE,
                         "The state changes after %" G_GUINT64_FORMAT
-                        " consecutive rounds agree, %s apart. Each round needs %" G_GUINT64_FORMAT
+                        "%s rounds agree, %s apart. Each round needs %" G_GUINT64_FORMAT
                         " of %" G_GUINT64_FORMAT " node%s.",
-                        e->rounds_needed, delay, e->majority, e->voters, plural(e->voters));
+                        e->rounds_needed, e->rounds_needed > 2 ? "" : " consecutive", delay, e->majority,
+                        e->voters, plural(e->voters));
 }
 
 /* ---- votes ---- */

@@ -24,7 +24,7 @@ typedef enum HoldPlace {
         /* A DOWN waits for a delay or for hours. Of a check: every DOWN does, or only some do. */          \
         X(HOLD_WAITING, "waiting", HOLD_IN_CHECK, "DOWN at UNTIL")                                          \
         X(HOLD_ESCALATING, "escalating", HOLD_IN_CHECK, "NAME at UNTIL")                                    \
-        X(HOLD_NOT_OBSERVED, "not observed", HOLD_IN_LADDER, "its delay stands still")                      \
+        X(HOLD_NOT_OBSERVED, "not observed", HOLD_IN_LADDER, "its delay is paused")                         \
         X(HOLD_PROBING, "probing", 0, "a dependency is being probed")                                       \
         X(HOLD_DEFAULT_ALERT_WORKS, "default alert works", 0, "is left to a default alert")                 \
         X(HOLD_AWAITS_VOTES, "awaits votes", HOLD_IN_WITHHELD,                                              \

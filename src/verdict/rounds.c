@@ -162,12 +162,16 @@ static void open_first_round(Verdict *verdict, CheckVotes *votes, usec_t now_use
 }
 
 /* Transition.lead. One node's old failure must not date the outage, so it reaches back no further than one
- * probe and the rounds can take. */
+ * probe and the rounds can take. An erratic check has many old failures, so only the time that its rounds
+ * have really taken counts. */
 static usec_t time_to_confirm(const Verdict *verdict, const CheckVotes *votes, usec_t now_usec) {
         const usec_t since = ballot_failing_since(
                         &votes->ballot, check_votes_fresh_after(verdict, votes, now_usec));
-        const usec_t longest = check_timeout(votes->check) +
-                               check_votes_time_for_rounds(verdict, votes, votes->is_erratic);
+        const usec_t rounds =
+                        votes->is_erratic ? verdict->timing.confirm_delay + now_usec - votes->rounds_began
+                                          : check_votes_time_for_rounds(
+                                                            verdict, votes, /* is_erratic= */ false);
+        const usec_t longest = check_timeout(votes->check) + rounds;
         const usec_t lead = usec_sub(vote_instant(now_usec, 0), since);
 
         return MIN(MIN(lead, longest), usec_sub(now_usec, verdict->led_since));
@@ -243,6 +247,20 @@ static void remember(CheckVotes *votes, const Tally *tally, CheckState said) {
                         votes->past[0].awaited |= UINT64_C(1) << i;
 }
 
+/* The round has not contradicted the state. Returns whether the rounds of an erratic check continue. */
+static bool forgive_round(CheckVotes *votes, CheckState said, usec_t now_usec) {
+        if (said == CHECK_DOWN && votes->is_erratic && votes->may_slip) {
+                votes->may_slip = false;
+                return true;
+        }
+        if (said == CHECK_UP && votes->n_agreed > ERRATIC_ROUNDS_UNDONE) {
+                votes->n_agreed -= ERRATIC_ROUNDS_UNDONE;
+                votes->rounds_began = now_usec;
+                return true;
+        }
+        return false;
+}
+
 static void close_round(Verdict *verdict, CheckVotes *votes, usec_t now_usec) {
         Tally tally = ballot_tally_answers(&votes->ballot);
         CheckState state = check_votes_state(votes), said = tally_majority(&tally);
@@ -253,26 +271,15 @@ static void close_round(Verdict *verdict, CheckVotes *votes, usec_t now_usec) {
                 return;
         }
 
-        if (said == CHECK_DOWN && votes->is_erratic && votes->may_slip) {
-                votes->may_slip = false;
-                check_votes_set_phase(verdict, votes, CHECK_PHASE_BETWEEN,
-                                usec_add(now_usec, verdict->timing.confirm_delay));
-                return;
-        }
-
-        if (said == CHECK_UP && votes->n_agreed > ERRATIC_ROUNDS_UNDONE) {
-                votes->n_agreed -= ERRATIC_ROUNDS_UNDONE;
-                votes->rounds_began = now_usec;
-                check_votes_set_phase(verdict, votes, CHECK_PHASE_BETWEEN,
-                                usec_add(now_usec, verdict->timing.confirm_delay));
-                return;
-        }
-
         if (said != CHECK_UNKNOWN) {
                 ballot_refute(&votes->ballot, state, check_votes_fresh_after(verdict, votes, now_usec));
                 votes->refuted_round = votes->round;
         }
-        check_votes_restart(verdict, votes, now_usec);
+        if (forgive_round(votes, said, now_usec))
+                check_votes_set_phase(verdict, votes, CHECK_PHASE_BETWEEN,
+                                usec_add(now_usec, verdict->timing.confirm_delay));
+        else
+                check_votes_restart(verdict, votes, now_usec);
 }
 
 void check_votes_answer(Verdict *verdict, CheckVotes *votes, size_t voter, const Observation *answer,
