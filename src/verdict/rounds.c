@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "model/reason.h"
 #include "verdict/check-votes.h"
 
 #include <assert.h>
@@ -177,6 +178,12 @@ static usec_t time_to_confirm(const Verdict *verdict, const CheckVotes *votes, u
         return MIN(MIN(lead, longest), usec_sub(now_usec, verdict->led_since));
 }
 
+/* Such a reason changes no word of a message, and clients read its kind from the votes. In the records of a
+ * mass outage it would cost a tenth more memory. */
+static bool only_labels_its_text(const Reason *reason) {
+        return reason->text && !reason->quote && !reason->hint && !reason->subject && reason->status == 0;
+}
+
 static void propose(Verdict *verdict, CheckVotes *votes, const Tally *tally, usec_t now_usec) {
         g_autoptr(GPtrArray) reasons = ballot_failing_answer(
                         &votes->ballot, /* may_quote= */ votes->candidate == CHECK_DOWN);
@@ -193,6 +200,8 @@ static void propose(Verdict *verdict, CheckVotes *votes, const Tally *tally, use
         transition->lead = transition->to == CHECK_DOWN ? time_to_confirm(verdict, votes, now_usec) : 0;
         transition->unknown_for = transition->from == CHECK_UNKNOWN ? unprobed_duration(votes, now_usec) : 0;
         transition_set_reasons(transition, reasons);
+        if (reasons && only_labels_its_text(reasons->pdata[0]))
+                transition_drop_reasons(transition);
 
         check_votes_set_phase(verdict, votes, CHECK_PHASE_PROPOSED, USEC_INFINITY);
         push_effect(verdict, VERDICT_TRANSITION, votes, transition);
