@@ -291,20 +291,6 @@ bool day_hangs(const Day *day, Watched what, int t) {
         return watched_is_in_rack(what) && (facts & RACK_HANGS);
 }
 
-static unsigned flakiness_of(Watched what) {
-        if (what == WEBSITE)
-                return SITE_IS_FLAKY;
-        return watched_is_in_rack(what) ? RACK_IS_FLAKY : 0;
-}
-
-bool day_is_flaky(const Day *day, Watched what, int t) {
-        return day->facts[t] & flakiness_of(what);
-}
-
-bool day_is_ever_flaky(const Day *day, Watched what) {
-        return day->all_facts & flakiness_of(what);
-}
-
 int day_delay(const Day *day, Watched what, int level) {
         return MAX(level_delays[level], day_is_ever_flaky(day, what) ? day->check_delay : 0);
 }

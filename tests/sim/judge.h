@@ -138,9 +138,21 @@ bool day_cron_reports(const Day *day, int t); /* and a node takes the beat */
 bool day_mail_fails(const Day *day, int level, int t);
 bool day_is_down(const Day *day, Watched what, int t);
 bool day_hangs(const Day *day, Watched what, int t); /* it is down, and its requests time out */
-bool day_is_flaky(const Day *day, Watched what, int t);
-bool day_is_ever_flaky(const Day *day, Watched what);
 int day_delay(const Day *day, Watched what, int level);
+
+static inline unsigned flakiness_of(Watched what) {
+        if (what == WEBSITE)
+                return SITE_IS_FLAKY;
+        return watched_is_in_rack(what) ? RACK_IS_FLAKY : 0;
+}
+
+static inline bool day_is_flaky(const Day *day, Watched what, int t) {
+        return day->facts[t] & flakiness_of(what);
+}
+
+static inline bool day_is_ever_flaky(const Day *day, Watched what) {
+        return day->all_facts & flakiness_of(what);
+}
 
 /* judge-nights.c: the last days by number */
 unsigned night_count(void);
