@@ -108,11 +108,12 @@ static char **choices_of(const Field *field) {
 
 static FormField *describe_field(const Field *field, const FormWords *words) {
         const char *help = words->help ?: field->help;
+        const char *option = field->option ?: field->alias ?: field->name;
         FormField *row = form_field_new();
 
         *row = (FormField){
                 .name = g_strdup(field->name),
-                .label = words->label ? g_strdup(words->label) : form_label(/* type= */ NULL, field->option ?: field->alias ?: field->name),
+                .label = words->label ? g_strdup(words->label) : form_label(/* type= */ NULL, option),
                 .section = g_strdup(words->section),
                 .input = g_strdup(input_names[form_field_input(field)]),
                 .help = referent_of(field) ? g_strdup(help) : help_of(field, help),
