@@ -21,7 +21,7 @@ SEEDS_MAX = int(os.environ.get("SEEDS_MAX", 1000))
 UNIT_CPU_SECONDS = 60  # ends a mutant that loops
 SIMULATOR = "tests/sim/quptime-sim"
 JUDGE = "tests/sim/quptime-judge"
-JUDGE_DAYS = "one/refusal/*"
+JUDGE_DAYS = ("one/refusal/*", "one/hang/*", "night/one/site/*/hang/1")
 QUCTL_TESTS = "tests/unit/ctl/test-quctl.py"
 
 MUTANTS = {
@@ -141,7 +141,7 @@ MUTANTS = {
         "consensus/replication.c", "if (peering->echo < peering->asked_at)", "if (false)"),
     # verdict
     "flips after one round": (
-        "verdict/rounds.c", "n_agreed >= ROUNDS_NEEDED", "n_agreed >= 1"),
+        "verdict/rounds.c", "if (!is_erratic) return ROUNDS_NEEDED;", "if (!is_erratic) return 1;"),
     "majority of whoever spoke": (
         "verdict/ballot.c", "majority_of(tally->n)", "majority_of(MAX(tally->ok + tally->not_ok, 1))"),
     "half of the voters is a majority": (
@@ -823,16 +823,32 @@ MUTANTS = {
         "core/quorum-outbox.c", "count_losses(core) < pending->loss &&", "false &&"),
     "a true NO QUORUM is dropped": (
         "history/recorder.c", "skipped.losses += unled >= now->failover_max;", ""),
-    "each failed probe is a drop": (
-        "verdict/recent.c", "has_failed && recent_would_drop(recent) &&", "has_failed &&"),
+    "an outage is a drop": (
+        "verdict/recent.c", "if (!was_outage)", "if (true)"),
     "a drop counts in a window": (
         "verdict/own-probes.c", "return is_in_window(value, check, realtime_usec);", "return false;"),
     "one voter sets the mark": (
         "verdict/steadiness.c", "if (n_unstable >= majority)", "if (n_unstable > 0)"),
     "the mark ends with the drops": (
-        "alerts/instability.c", "? INSTABILITY_SETTLING : mark;", "? INSTABILITY_NONE : mark;"),
+        "alerts/instability.c", "case STEADINESS_CALM: return", "case STEADINESS_CALM: (void)"),
     "half of the good probes end the mark": (
-        "verdict/recent.c", "recent->n_good >= STEADY_PROBES &&", "recent->n_good >= STEADY_PROBES / 2 &&"),
+        "verdict/recent.c", "== 0 && has_waited(recent, 1, now_usec)", "== 0 && has_waited(recent, 2, now_usec)"),
+    "the mark always waits for 120 good probes": (
+        "verdict/recent.c", "knows_gap ? STEADY_GAPS", "false ? STEADY_GAPS"),
+    "the mark never waits for more than 20 good probes": (
+        "verdict/recent.c", "STEADY_GAPS * recent->gap / GAP_UNITS", "0"),
+    "a period begins with its mark": (
+        "alerts/instability.c", "MIN(since, holds->now)", "holds->now"),
+    "a period ends with its mark": (
+        "alerts/instability.c", "if (seen >= status->unstable_since) return seen;", "return holds->now;"),
+    "a marked check goes down after two rounds": (
+        "verdict/rounds.c", "? ERRATIC_ROUNDS_UP : ERRATIC_ROUNDS_DOWN", "? ERRATIC_ROUNDS_UP : ROUNDS_NEEDED"),
+    "a marked check comes up after two rounds": (
+        "verdict/rounds.c", "? ERRATIC_ROUNDS_UP : ERRATIC_ROUNDS_DOWN", "? ROUNDS_NEEDED : ERRATIC_ROUNDS_DOWN"),
+    "blips do not prolong the rounds": (
+        "verdict/recent.c", "size_of(recent->blips) >= ERRATIC_BLIPS", "false"),
+    "no failed round is forgiven": (
+        "verdict/rounds.c", "votes->is_erratic && votes->may_slip", "false"),
     "a mark begins with an older node": (
         "alerts/instability.c", "holds->may_mark &&", ""),
     "no wait for other checks": (
@@ -852,15 +868,24 @@ MUTANTS = {
     "an inherited outage ends while its check is down": (
         "alerts/inherited.c", "status && status->state == CHECK_UP", "status"),
     "UNSTABLE goes to all levels": (
-        "alerts/instability.c", "if (!alert_is_first_level(holds, check, alert))", "if (false)"),
+        "alerts/instability.c", "if (!is_first_level(holds, check, alert))", "if (false)"),
+    "a check's delay makes all levels the first": (
+        "alerts/instability.c", "comes_before(holds, other, alert)",
+        "down_delay(check, other) < down_delay(check, alert)"),
+    "UNSTABLE has no delay": (
+        "alerts/instability.c", "usec_add(status->unstable_since, down_delay(check, alert))", "status->unstable_since"),
     "UNSTABLE during an outage": (
-        "alerts/instability.c", "if (is_in_outage(holds->value, check, alert))", "if (false)"),
+        "alerts/instability.c", "if (instability_yields_to_outage(holds->value, check, alert))", "if (false)"),
+    "STABLE during an outage": (
+        "alerts/rules.c", "instability_yields_to_outage(holds->value, check, alert)", "false"),
     "UNSTABLE when the drops are over": (
-        "alerts/instability.c", "if (!steadiness_is_bad(steadiness))", "if (false)"),
-    "no STABLE after a RECOVERED that names the mark": (
-        "alerts/gather.c", "gather_entry(draft, unstable, alert)->knows = true;", ";"),
-    "RECOVERED does not wait while the drops last": (
-        "alerts/instability.c", "? FAILING_CALM_FACTOR : 1", "? 1 : 1"),
+        "alerts/instability.c", "if (age == USEC_INFINITY) return false;", "if (age == USEC_INFINITY) return true;"),
+    "each check has its own UNSTABLE": (
+        "alerts/withhold.c", "candidate->spacing.unstable_at > 0 ?", "false ?"),
+    "each check has its own STABLE": (
+        "alerts/withhold.c", "candidate->spacing.stable_at > 0 ?", "false ?"),
+    "a mark that returns has a new incident": (
+        "alerts/incidents.c", "g_hash_table_lookup(ended, check->id)", "NULL"),
 }
 
 # Other tests notice these too, but they are updated with the texts. So only the judge counts.
@@ -869,6 +894,19 @@ FOR_THE_JUDGE = {
     "a mail doubles the duration": DOUBLED,
     "a reworded mail doubles the duration": (
         *DOUBLED, "wording/wording.c", "was down for {{.Downtime}}", "the outage lasted {{.Downtime}}"),
+    "every check needs the longer rounds": (
+        "verdict/steadiness.c", "return check_votes_is_marked(votes) || n >=", "return true || n >="),
+    "all failed rounds are forgiven": (
+        "verdict/rounds.c", "votes->may_slip = false;", ""),
+    "rounds that time out have no limit": (
+        "verdict/rounds.c", "now_usec >= usec_add(votes->rounds_began, longest)", "false"),
+    "RECOVERED waits for an hour after UNSTABLE": (
+        "alerts/rules.c", "if (incident->reopened && !has_seen_one_outage",
+        "if (check && instability_is_known(holds->value, check->id, alert)) return USEC_PER_HOUR;"
+        "if (incident->reopened && !has_seen_one_outage"),
+    "RECOVERED promises STABLE to all levels": (
+        "alerts/gather.c", "instability_is_known(holds->value, due->check->id, alert)",
+        "((const CheckStatus *) value_object(holds->value, RECORD_STATUS, due->check->id))->instability"),
 }
 MUTANTS.update(FOR_THE_JUDGE)
 
@@ -963,9 +1001,9 @@ def try_quctl(build, *selection):
     return case and ("ctl-quctl", case)
 
 
-def try_judge(build, days):
+def try_judge(build, *days):
     """("judge", the first of these days that breaks a law), or None. A mail that it cannot read breaks none."""
-    run = subprocess.run([build.mutant(JUDGE), days], capture_output=True, text=True)
+    run = subprocess.run([build.mutant(JUDGE), *days], capture_output=True, text=True)
     convicted = re.search(r"^(\S+) [1-5] ", run.stdout, re.M)
     if convicted:
         subprocess.run([build.original(JUDGE), convicted[1]], capture_output=True, check=True)
@@ -983,7 +1021,7 @@ def notice(build, name, recorded):
     """What notices the mutant: (seed, reason), (unit test, case), or None."""
     build.compile(mutate(build.source, name))
     if name in FOR_THE_JUDGE:
-        return recorded and try_judge(build, recorded[1]) or try_judge(build, JUDGE_DAYS)
+        return recorded and try_judge(build, recorded[1]) or try_judge(build, *JUDGE_DAYS)
     if MUTANTS[name][0].startswith("ctl/"):
         return recorded and try_quctl(build, recorded[1]) or try_quctl(build)
     found = None
