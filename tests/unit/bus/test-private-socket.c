@@ -574,7 +574,8 @@ static void test_gdbus(void) {
         answer = world_run(&w, GDBUS("call", THERE, "--method", BUS_INTERFACE_MANAGER ".TestAlert", "pager"),
                         NULL);
         g_assert_cmpstr(answer, ==,
-                        "([{'alert': <'pager'>, 'delivered': <true>, 'answer': <'250 queued'>}],)\n");
+                        "([{'alert': <'pager'>, 'delivered': <true>, 'answer': <'250 queued'>, "
+                        "'fact': <''>, 'reason': <@a{sv} {}>}],)\n");
         value = world_run(&w,
                         GDBUS("call", THERE, "--method", "org.freedesktop.DBus.Properties.Get",
                                         BUS_INTERFACE_MANAGER, "Quorum"),
