@@ -294,7 +294,7 @@ def test_the_records_of_formats_3_to_5():
 
 def test_the_messages_of_formats_3_to_5():
     objects = []
-    for line in sorted(lines(FORMAT3 / "messages.txt") | lines(FORMAT4 / "messages.txt") | lines(FORMAT5 / "messages.txt")):
+    for line in sorted({line for release in (FORMAT3, FORMAT4, FORMAT5) for line in lines(release / "messages.txt")}):
         method, text = line.split(" ", 1)
         message = json.loads(text)
         objects.append(("envelope", "params", text))
