@@ -38,6 +38,16 @@ char *period_too_long(const Trial *trial) {
         return NULL;
 }
 
+/* History and page follow one mark, also if no UNSTABLE was sent because the check was down. */
+char *period_not_shown(const Trial *trial) {
+        EACH (const UnstableTime, period, trial->outputs->periods)
+                if (trial->day->is_night && next_shown(trial, YELLOW, MAX(period->from, 0)) == PLAY_MAX &&
+                                next_shown(trial, GREEN, period->to) != PLAY_MAX)
+                        return g_strdup_printf("unstable from %d to %d, but never shown as degraded",
+                                        period->from, period->to);
+        return NULL;
+}
+
 static bool is_in_period(const Trial *trial, int t) {
         EACH (const UnstableTime, period, trial->outputs->periods)
                 if (t >= period->from - PRECISION && t <= period->to + PRECISION)

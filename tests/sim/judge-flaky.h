@@ -6,6 +6,7 @@
 #include "judge-truth.h"
 
 char *period_too_long(const Trial *trial);
+char *period_not_shown(const Trial *trial);
 char *period_too_short(const Trial *trial);
 char *period_differs(const Trial *trial);
 char *outage_hidden(const Trial *trial);

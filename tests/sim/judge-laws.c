@@ -878,6 +878,7 @@ static const struct {
         { 2, "period-too-long", period_too_long },
         { 2, "period-too-short", period_too_short },
         { 2, "period-differs", period_differs },
+        { 2, "period-not-shown", period_not_shown },
         { 3, "outage-unnamed", outage_unnamed },
         { 3, "outage-hidden", outage_hidden },
         { 3, "flakiness-unnamed", flakiness_unnamed },
