@@ -48,7 +48,7 @@ def test_a_service():
 
 def test_a_crash_names_its_status():
     node = bed.shared().cluster()
-    write(node, {"crash.service": "[Service]\nExecStart=sh -c 'exit 7'\nRestart=on-failure\nRestartSec=1h"})
+    write(node, {"crash.service": '[Service]\nExecStart=sh -c "exit 7"\nRestart=on-failure\nRestartSec=1h'})
     with node.own_checks("unit", {"crash": "crash.service"}, *bed.FAST):
         node.systemctl("start", "crash")
         node.expect("crash", "down", "crashed with status 7, and restarts")
