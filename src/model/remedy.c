@@ -39,7 +39,7 @@ static const ActionInfo actions[_REMEDY_ACTION_MAX] = {
         [REMEDY_PREVIEW_CONFIG] = { "preview-config", "quctl config diff", "FILE" },
         [REMEDY_EDIT_CLUSTER] = { "edit-cluster", "quctl cluster edit", NULL, &document_type },
         [REMEDY_DIAGNOSE] = { "diagnose", "quctl doctor" },
-        [REMEDY_SHOW_LOG] = { "show-log", "journalctl -u quptime" },
+        [REMEDY_SHOW_LOG] = { "show-log", "journalctl -u", "quptime" },
 };
 DEFINE_STRTAB_OF(remedy_action, RemedyAction, actions);
 

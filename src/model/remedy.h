@@ -36,7 +36,7 @@ typedef enum RemedyAction {
         REMEDY_PREVIEW_CONFIG, /* the subject is a file */
         REMEDY_EDIT_CLUSTER,
         REMEDY_DIAGNOSE,
-        REMEDY_SHOW_LOG,
+        REMEDY_SHOW_LOG, /* the subject is a unit; empty: the daemon */
         _REMEDY_ACTION_MAX
 } RemedyAction;
 DECLARE_STRTAB(remedy_action, RemedyAction);

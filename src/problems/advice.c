@@ -12,6 +12,8 @@ char *problem_advice(const Problem *problem) {
                 return g_strdup_printf("run \"%s\", use \"quctl config apply\" if you want the edit, and "
                                        "delete the file",
                                 command);
+        if (problem->remedy->action == REMEDY_SHOW_LOG)
+                return g_strdup_printf("run \"%s\" on the node that has tried", command);
         if (problem->remedy->action != REMEDY_EDIT_ALERT)
                 return g_strdup_printf("run \"%s\"", command);
 

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "problems/of-alerts.h"
 
+#include "base/names.h"
 #include "base/text.h"
 #include "model/answer-reason.h"
 #include "model/credential.h"
@@ -25,7 +26,11 @@ Remedy *alert_remedy(const Alert *alert, const Reason *reason, bool failed_test)
                 return remedy_of(REMEDY_DIAGNOSE, /* subject= */ NULL);
         if (fault == FAULT_SETTINGS || (field && failed_test))
                 return remedy_of_field(alert, field);
-        return fault == FAULT_SERVICE ? remedy_of(REMEDY_TEST_ALERT, alert->name) : NULL;
+        if (fault == FAULT_SERVICE)
+                return remedy_of(REMEDY_TEST_ALERT, alert->name);
+        if (alert_kind(alert) == ALERT_COMMAND && reason->status != 0) /* only the runner has its output */
+                return remedy_of(REMEDY_SHOW_LOG, "quptime-runner@" RUNNER_ALERTS);
+        return NULL;
 }
 
 /* ---- failures ---- */

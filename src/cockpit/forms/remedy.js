@@ -15,7 +15,9 @@ const go = (...path) => cockpit.location.go(path);
 /** @param {string} name the daemon takes it for an ID too */
 const objectNamed = name => ({ id: name, name });
 
-export const showLog = () => cockpit.jump("/system/logs#/?priority=info&service=quptime.service");
+/** @param {string} unit */
+const showLogOf = unit => cockpit.jump(`/system/logs#/?priority=info&service=${encodeURIComponent(unit)}.service`);
+export const showLog = () => showLogOf("quptime");
 
 /**
  * `act` gets the subject. If it returns a form, that shows the remedy's field.
@@ -37,7 +39,7 @@ const BUTTONS = {
     "edit-window": { label: "Edit the maintenance", needs: "on-call", act: name => editMaintenance(name) },
     "remove-window": { label: "Show the maintenance", act: () => go("maintenance") },
     "edit-page": { label: "Edit the page", needs: "configure", tab: "pages", act: name => editPage(name) },
-    "show-log": { label: "Show the log", act: showLog },
+    "show-log": { label: "Show the log", act: unit => showLogOf(unit || "quptime") },
 };
 /** The other remedies concern the hosts, and the doctor explains them. */
 const OTHER_BUTTON = { label: "Examine", act: () => go("nodes") };

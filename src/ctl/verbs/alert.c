@@ -175,7 +175,7 @@ static ExitStatus fail_test(
         reason = alert && result ? answer_reason(alert, text, result->reason) : NULL;
         remedy = reason ? alert_remedy(alert, reason, /* failed_test= */ true) : NULL;
         advice = problem_advice(&(Problem){ .remedy = remedy });
-        if (!advice)
+        if (!advice || remedy->action == REMEDY_SHOW_LOG) /* the answer of a program names its log */
                 return fail(STATUS_FAILED, "The test failed: %s", text);
         return fail(STATUS_FAILED, "The test failed: %s\n    %s, %s.", text,
                         remedy->action == REMEDY_EDIT_ALERT   ? "To correct the alert"

@@ -22,7 +22,8 @@ static void assert_command(Remedy *remedy_consumed, const char *expected) {
 static void test_subjects(void) {
         assert_command(remedy_of(REMEDY_ACKNOWLEDGE, "shop"), "quctl ack shop");
         assert_command(remedy_of(REMEDY_TEST_ALERT, NULL), "quctl alert test ALERT");
-        assert_command(remedy_of(REMEDY_SHOW_LOG, "alpha"), "journalctl -u quptime");
+        assert_command(remedy_of(REMEDY_SHOW_LOG, NULL), "journalctl -u quptime");
+        assert_command(remedy_of(REMEDY_SHOW_LOG, "other"), "journalctl -u other");
         assert_command(remedy_of(REMEDY_ENABLE_ALERT, "it's $HOME"), "quctl alert enable 'it'\\''s $HOME'");
         assert_command(remedy_of_edit(REMEDY_EDIT_CHECK, "--all", "probes", "3"),
                         "quctl check edit --probes 3 -- --all");

@@ -365,6 +365,17 @@ static void test_advice_follows_the_cause(void) {
         }
 }
 
+static void test_failed_program_points_to_its_log(void) {
+        _cleanup_(world_done) World w = world_new();
+        AlertInfo *pager = add_alert(&w, "pager", "command");
+
+        pager->failing_since = NOW;
+        pager->answer = g_strdup("exit status 1");
+        pager->reason = reason_copy(&(Reason){ .status = 1 });
+        read_world(&w);
+        assert_advice(&w, "run \"journalctl -u 'quptime-runner@alerts'\" on the node that has tried");
+}
+
 static void test_other_port(void) {
         _cleanup_(world_done) World w = world_new();
 
@@ -434,5 +445,6 @@ int main(int argc, char *argv[]) {
                         test_server_that_is_down_is_not_mistyped);
         g_test_add_func("/overview/other-port", test_other_port);
         g_test_add_func("/overview/mass-outage", test_mass_outage);
+        g_test_add_func("/overview/failed-program-points-to-its-log", test_failed_program_points_to_its_log);
         return g_test_run();
 }
