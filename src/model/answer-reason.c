@@ -60,6 +60,8 @@ static const char *field_of_kind(const Reason *reason, const Alert *alert) {
 void reason_blame_alert(Reason *reason, const Alert *alert) {
         if (!reason->field)
                 reason->field = g_strdup(field_of_kind(reason, alert));
+        if (reason->kind == REASON_NO_SUCH_HOST && reason->field)
+                reason->fault = FAULT_SETTINGS;
 }
 
 /* If a hint proposes a value, the subject has it. */

@@ -15,7 +15,8 @@
 #include "model/alert.h"
 #include "model/reason.h"
 
-/* Gives a reason without a field the one that its kind points to, if there is one. */
+/* Gives a reason without a field the one that its kind points to, if there is one. A host that does not
+ * exist is the fault of that field. */
 void reason_blame_alert(Reason *reason, const Alert *alert);
 
 /* The kind, fault, status and field. It has a text only if the sentence has a hint for a shell. The result

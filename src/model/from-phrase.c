@@ -152,7 +152,7 @@ static const AnswerPhrase webhook_answers[] = {
 };
 
 static const AnswerPhrase connection_answers[] = {
-        { "no such host", { REASON_NO_SUCH_HOST, FAULT_SERVICE } },
+        { "no such host", { REASON_NO_SUCH_HOST } },
         { "is not valid for", { REASON_BAD_CERTIFICATE, .subject = "the host" } },
         { "connection refused", { REASON_CONNECTION_REFUSED, FAULT_SERVICE } },
         {},

@@ -5,9 +5,13 @@
 #include "net/authorities.h"
 
 Reason *reason_of_failed_dial(const DialOutcome *outcome) {
-        return reason_copy(&(Reason){ .kind = outcome->kind,
-                        .fault = outcome->result == DIAL_UNABLE ? FAULT_NODE : FAULT_SERVICE,
-                        .text = (char *) outcome->detail });
+        Reason reason = { .kind = outcome->kind, .text = (char *) outcome->detail };
+
+        if (outcome->result == DIAL_UNABLE)
+                reason.fault = FAULT_NODE;
+        else if (outcome->kind != REASON_NO_SUCH_HOST) /* a service that is away keeps its name */
+                reason.fault = FAULT_SERVICE;
+        return reason_copy(&reason);
 }
 
 /* A server that rejects the handshake, or does not speak TLS on this port, is not away. */

@@ -178,9 +178,10 @@ static Reason *problem_without_answer(const Reason *cause) {
         const bool may_be_mistyped = cause->kind == REASON_NO_SUCH_HOST ||
                                      cause->kind == REASON_LOOKUP_FAILED ||
                                      cause->kind == REASON_CONNECTION_REFUSED;
+        const Fault fault = cause->kind == REASON_NO_SUCH_HOST ? FAULT_SETTINGS : cause->fault;
 
-        return reason_copy(&(Reason){ REASON_NO_TOKEN, cause->fault, .text = TOKEN_PROBLEM,
-                        .addition = details, .quote = cause->quote, .hint = cause->hint,
+        return reason_copy(&(Reason){ REASON_NO_TOKEN, fault, .text = TOKEN_PROBLEM, .addition = details,
+                        .quote = cause->quote, .hint = cause->hint,
                         .field = may_be_mistyped ? "oauth_url" : cause->field });
 }
 

@@ -376,6 +376,19 @@ static void test_failed_program_points_to_its_log(void) {
         assert_advice(&w, "run \"journalctl -u 'quptime-runner@alerts'\" on the node that has tried");
 }
 
+static void test_unknown_host_is_not_away(void) {
+        _cleanup_(world_done) World w = world_new();
+        AlertInfo *fixed = add_alert(&w, "phone", "telegram");
+
+        fixed->failing_since = NOW;
+        fixed->answer = g_strdup("resolve: no such host");
+        read_world(&w);
+        assert_advice(&w, NULL);
+        alert_set(&fixed->alert, "server", "https://typo.example");
+        read_world(&w);
+        g_assert_cmpstr(worst(&w)->remedy->field, ==, "server");
+}
+
 static void test_other_port(void) {
         _cleanup_(world_done) World w = world_new();
 
@@ -446,5 +459,6 @@ int main(int argc, char *argv[]) {
         g_test_add_func("/overview/other-port", test_other_port);
         g_test_add_func("/overview/mass-outage", test_mass_outage);
         g_test_add_func("/overview/failed-program-points-to-its-log", test_failed_program_points_to_its_log);
+        g_test_add_func("/overview/unknown-host-is-not-away", test_unknown_host_is_not_away);
         return g_test_run();
 }

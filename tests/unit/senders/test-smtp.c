@@ -64,6 +64,18 @@ static void expect_message(
         sent_clear(&sent);
 }
 
+static void expect_blame(Fixture *f, const Alert *alert, Fault fault, const char *field) {
+        Message message = make_message();
+        Sent sent = {};
+
+        sent_start(f, alert, "ops@four.test", &message, &sent);
+        turn_until(f, &sent.done);
+        g_assert_nonnull(sent.reason);
+        g_assert_cmpint(sent.reason->fault, ==, fault);
+        g_assert_cmpstr(sent.reason->field, ==, field);
+        sent_clear(&sent);
+}
+
 static char *last_mail(void) {
         g_autofree char *name = g_strdup_printf("mail.%u", n_mails), *path = in_folder(name);
         char *text;
@@ -316,6 +328,7 @@ static void test_network(void) {
         expect_message(&f, &alert, "ops@four.test", ATTEMPT_UNREACHED, NO_GREETING);
         alert.smtp_host = (char *) "nowhere.test";
         expect_message(&f, &alert, "ops@four.test", ATTEMPT_UNREACHED, unknown);
+        expect_blame(&f, &alert, FAULT_SETTINGS, "smtp_host");
         alert = make_alert("127.0.0.1", "plain");
         expect_message(&f, &alert, "hang@four.test", ATTEMPT_UNKNOWN, "timeout after 400ms");
         fixture_close(&f);
