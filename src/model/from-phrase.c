@@ -169,6 +169,8 @@ Reason *reason_from_answer(const char *answer, bool is_mail) {
         const Reason *found = find_answer(is_mail ? mail_answers : webhook_answers, answer)
                                               ?: find_answer(connection_answers, answer);
 
+        if (after(answer, "proxy ")) /* what follows is not about the server */
+                return reason_copy(&(Reason){ .fault = FAULT_SERVICE, .field = "proxy" });
         return found ? reason_copy(found) : reason_new();
 }
 

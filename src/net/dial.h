@@ -24,9 +24,10 @@ typedef struct DialOutcome {
         const char *address; /* the last one tried, numeric, "" for none */
         usec_t resolve;      /* how long both took */
         usec_t connect;
-        usec_t detour;    /* between the two, before the address that connected was tried */
-        usec_t own_delay; /* the part of `resolve` that the resolver may have caused */
-        bool is_refused;  /* by one of the addresses */
+        usec_t detour;     /* between the two, before the address that connected was tried */
+        usec_t own_delay;  /* the part of `resolve` that the resolver may have caused */
+        bool is_refused;   /* by one of the addresses */
+        bool blames_proxy; /* with DIAL_UNABLE of a Route: the proxy is dead, or refuses this node */
 } DialOutcome;
 
 /* outcome: borrowed for the call. The dial is freed after it. */

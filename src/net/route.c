@@ -93,7 +93,9 @@ static void route_finish(Route *route, DialResult result, const char *detail) {
 
 static void route_fail(Route *route, DialResult result, const char *text) {
         g_autofree char *detail = proxy_text(route->options.proxy, text);
+        const bool is_own_trouble = route->outcome.result == DIAL_UNABLE; /* of the dial to the proxy */
 
+        route->outcome.blames_proxy = result == DIAL_UNABLE && !is_own_trouble;
         route_finish(route, result, detail);
 }
 

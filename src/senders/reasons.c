@@ -7,7 +7,10 @@
 Reason *reason_of_failed_dial(const DialOutcome *outcome) {
         Reason reason = { .kind = outcome->kind, .text = (char *) outcome->detail };
 
-        if (outcome->result == DIAL_UNABLE)
+        if (outcome->blames_proxy) {
+                reason.fault = FAULT_SERVICE;
+                reason.field = "proxy";
+        } else if (outcome->result == DIAL_UNABLE)
                 reason.fault = FAULT_NODE;
         else if (outcome->kind != REASON_NO_SUCH_HOST) /* a service that is away keeps its name */
                 reason.fault = FAULT_SERVICE;

@@ -148,6 +148,7 @@ static char *advice_for_blind_check(const NoticeItem *item) {
 static char *advice_for_failing_alert(const NoticeItem *item, const char *name) {
         g_autoptr(GPtrArray) reasons = transition_reasons(item->transition);
         const Reason *setting = find_fault(reasons, FAULT_SETTINGS);
+        const Reason *away = find_fault(reasons, FAULT_SERVICE);
         g_autofree char *review = setting ? advice_for_settings(&alert_type, setting) : NULL;
         g_autofree char *words = review ? g_strconcat(review, ", then run: quctl alert test", NULL) : NULL;
 
@@ -157,7 +158,9 @@ static char *advice_for_failing_alert(const NoticeItem *item, const char *name) 
                 return command_text(
                                 "check the nodes that send and their network, then run: quctl alert test",
                                 name);
-        if (find_fault(reasons, FAULT_SERVICE))
+        if (away && g_strcmp0(away->field, "proxy") == 0)
+                return command_text("check its proxy, then run: quctl alert test", name);
+        if (away)
                 return command_text("its service is away, and quptime retries; to try now, run: quctl alert "
                                     "test",
                                 name);

@@ -296,6 +296,7 @@ static void test_mistyped_server(void) {
                 { "smtp", "TLS: certificate is not valid for a.example; it is for b.example",
                                 "--smtp-host HOST" },
                 { "smtp", "connection refused (smtp.example.com:465)", "--smtp-port PORT" },
+                { "smtp", "proxy p:1: resolve: no such host (smtp.example.com:465)", "--proxy URL" },
 
                 { "webhook", "resolve: no such host", "--url-file -" },
                 { "webhook", "status 302; redirects are not followed, so enter the final URL",

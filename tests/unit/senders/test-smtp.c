@@ -317,6 +317,7 @@ static void test_network(void) {
         g_autofree char *refused = g_strdup_printf("connection refused (127.0.0.1:%u)", port_of(closed));
         g_autofree char *unknown =
                         g_strdup_printf("resolve: no such host (nowhere.test:%u)", port_of(silent));
+        g_autofree char *dead_proxy = g_strdup_printf("http://127.0.0.1:%u", port_of(closed));
         Fixture f;
 
         fixture_open_with(&f, ca_file,
@@ -329,6 +330,8 @@ static void test_network(void) {
         alert.smtp_host = (char *) "nowhere.test";
         expect_message(&f, &alert, "ops@four.test", ATTEMPT_UNREACHED, unknown);
         expect_blame(&f, &alert, FAULT_SETTINGS, "smtp_host");
+        alert.proxy = dead_proxy;
+        expect_blame(&f, &alert, FAULT_SERVICE, "proxy");
         alert = make_alert("127.0.0.1", "plain");
         expect_message(&f, &alert, "hang@four.test", ATTEMPT_UNKNOWN, "timeout after 400ms");
         fixture_close(&f);

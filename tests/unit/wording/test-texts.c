@@ -241,6 +241,11 @@ static void test_advice_for_a_failing_alert(void) {
                         &(Reason){ REASON_TIMEOUT, FAULT_SERVICE, .text = "timeout after 30s" });
         assert_chat_has("\nsending failed: timeout after 30s\n");
         assert_chat_has("\nits service is away, and quptime retries; to try now, run: quctl alert test ");
+        (void) begin_with(CHECK_HTTP, NOTICE_ALERT_FAILING,
+                        &(Reason){ .fault = FAULT_SERVICE,
+                                        .text = "proxy p:1: no answer",
+                                        .field = "proxy" });
+        assert_chat_has("\ncheck its proxy, then run: quctl alert test ");
         (void) begin_with(
                         CHECK_HTTP, NOTICE_ALERT_FAILING, &(Reason){ REASON_MAIL_STATUS, .text = "554 no" });
         assert_chat_has(" UTC\nfor details, run: ");
