@@ -154,6 +154,7 @@ static const AnswerPhrase webhook_answers[] = {
 static const AnswerPhrase connection_answers[] = {
         { "no such host", { REASON_NO_SUCH_HOST } },
         { "is not valid for", { REASON_BAD_CERTIFICATE, .subject = "the host" } },
+        { "issuer is not trusted", { REASON_BAD_CERTIFICATE, FAULT_SETTINGS, .field = "ca" } },
         { "connection refused", { REASON_CONNECTION_REFUSED, FAULT_SERVICE } },
         {},
 };

@@ -399,7 +399,7 @@ static Trust search_result(const Search *search) {
                         g_strdup("TLS: the key of a CA is larger than quptime accepts") }
                                               : over_limit();
         if (search->rank == PATH_UNTRUSTED)
-                return (Trust){ TRUST_BAD, untrusted(path) };
+                return (Trust){ TRUST_BAD, untrusted(path), .lacks_anchor = true };
         if (search->rank == PATH_INVALID)
                 return (Trust){ TRUST_BAD, invalid(search) };
         if (search->rank == PATH_UNSUPPORTED)

@@ -28,6 +28,7 @@ typedef struct Trust {
         usec_t lifetime;        /* of the certificate that ends then */
         char *end_name;         /* of the CA that ends then; NULL: the server's own certificate does */
         bool is_for_other_host; /* with TRUST_BAD */
+        bool lacks_anchor;      /* with TRUST_BAD: no trusted CA has issued it */
 } Trust;
 
 void trust_clear(Trust *trust);

@@ -35,7 +35,7 @@ Reason *reason_to_distrust(Network *network, const char *ca, const TlsPeer *peer
                 return NULL;
         if (trust.result == TRUST_EXPIRED)
                 reason.fault = FAULT_SERVICE;
-        else if (trust.result == TRUST_UNABLE && text_is_set(ca)) {
+        else if (trust.lacks_anchor || (trust.result == TRUST_UNABLE && text_is_set(ca))) {
                 reason.fault = FAULT_SETTINGS;
                 reason.field = "ca";
         } else if (trust.result == TRUST_UNABLE)

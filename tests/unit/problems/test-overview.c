@@ -297,6 +297,8 @@ static void test_mistyped_server(void) {
                                 "--smtp-host HOST" },
                 { "smtp", "connection refused (smtp.example.com:465)", "--smtp-port PORT" },
                 { "smtp", "proxy p:1: resolve: no such host (smtp.example.com:465)", "--proxy URL" },
+                { "webhook", "TLS: certificate issuer is not trusted: the certificate is self-signed",
+                                "--ca FILE" },
 
                 { "webhook", "resolve: no such host", "--url-file -" },
                 { "webhook", "status 302; redirects are not followed, so enter the final URL",

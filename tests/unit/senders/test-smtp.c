@@ -131,6 +131,7 @@ static void test_security(void) {
                         "TLS: certificate issuer is not trusted: \"stranger\"; the server may omit an "
                         "intermediate certificate");
         g_assert_cmpint(g_access(stolen, F_OK), <, 0); /* it was not shown the password */
+        expect_blame(&f, &foreign, FAULT_SETTINGS, "ca");
         expect_message(&f, &name, "ops@four.test", ATTEMPT_UNREACHED, NULL);
         expect_message(&f, &plain, "ops@four.test", ATTEMPT_UNREACHED,
                         "TLS: the mail server does not offer STARTTLS; check --smtp-port, or send "
