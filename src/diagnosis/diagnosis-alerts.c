@@ -102,6 +102,18 @@ static Trials trials_of(const LocalNode *local, const GArray *reports, const Ale
         return trials;
 }
 
+/* A remedy has one edit, so only the advice for a terminal names a second way. Consumes the advice. */
+static char *with_other_way(char *advice_consumed, const Alert *alert, const Reason *reason) {
+        g_autofree char *advice = advice_consumed, *command = NULL;
+        _cleanup_(remedy_freep) Remedy *plain = NULL;
+
+        if (!advice || reason->kind != REASON_NO_STARTTLS)
+                return TAKE_PTR(advice);
+        plain = remedy_of_edit(REMEDY_EDIT_ALERT, alert->name, "smtp_starttls", "false");
+        command = remedy_to_command(plain);
+        return g_strdup_printf("%s; to send unencrypted instead, run \"%s\"", advice, command);
+}
+
 /* Adds a failure, with the advice that follows from its reason. retry_at: 0 if no attempt is planned. */
 static void report_failure(const LocalNode *local, const Alert *alert, const Reason *reason, usec_t retry_at,
                 const char *detail, GPtrArray *findings) {
@@ -109,7 +121,8 @@ static void report_failure(const LocalNode *local, const Alert *alert, const Rea
                         alert_remedy(alert, reason, core_failed_test(local->core, alert->id));
         const bool waits = remedy && remedy->action == REMEDY_TEST_ALERT && retry_at > 0;
         g_autofree char *when = waits ? usec_to_rfc3339(retry_at, /* without_fraction= */ true) : NULL;
-        g_autofree char *advice = problem_advice_with_retry(&(Problem){ .remedy = remedy }, when);
+        g_autofree char *advice = with_other_way(
+                        problem_advice_with_retry(&(Problem){ .remedy = remedy }, when), alert, reason);
         g_autofree char *name = g_strdup_printf("alert %s", alert->name);
 
         if (reason_fault(reason) == FAULT_NODE) /* its remedy is the doctor */

@@ -133,6 +133,7 @@ typedef struct AnswerPhrase {
 /* In each table, the first phrase that an answer contains counts. */
 static const AnswerPhrase mail_answers[] = {
         { "--smtp-implicit-tls", { .fault = FAULT_SERVICE, .field = "smtp_implicit_tls" } },
+        { "--smtp-starttls=false", { REASON_NO_STARTTLS, .field = "smtp_port" } },
         { "--smtp-port", { .fault = FAULT_SETTINGS, .field = "smtp_port" } },
         { "--oauth-secret", { REASON_TOKEN_REFUSED, .field = "oauth_secret" } },
         { "--oauth-url", { REASON_TOKEN_REFUSED, .field = "oauth_url" } },

@@ -43,6 +43,7 @@ DECLARE_STRTAB(fault, Fault);
         X(REASON_TOKEN_REFUSED, "token-refused", FAULT_SETTINGS)                                            \
         X(REASON_LOGIN_REFUSED, "login-refused", FAULT_SETTINGS)                                            \
         X(REASON_MAIL_STATUS, "mail-status", FAULT_UNKNOWN)                                                 \
+        X(REASON_NO_STARTTLS, "no-starttls", FAULT_SETTINGS)                                                \
         /* plug-ins, units and jobs */                                                                      \
         X(REASON_PLUGIN_FAILED, "plugin-failed", FAULT_TARGET)                                              \
         X(REASON_UNIT_FAILED, "unit-failed", FAULT_TARGET)                                                  \

@@ -189,8 +189,7 @@ static void fail_transfer(SmtpConnection *connection, CURLcode code) {
                 return fail_starttls(connection, connection->refuses_starttls ? reply : text);
         if (code == CURLE_USE_SSL_FAILED)
                 return fail(connection, ATTEMPT_UNREACHED,
-                                &(Reason){ .fault = FAULT_SETTINGS,
-                                                .field = "smtp_port",
+                                &(Reason){ REASON_NO_STARTTLS, .field = "smtp_port",
                                                 .text = "TLS: the mail server does not offer STARTTLS",
                                                 .hint = "check --smtp-port, or send unencrypted with "
                                                         "--smtp-starttls=false" });

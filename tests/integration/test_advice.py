@@ -66,6 +66,7 @@ def test_only_a_shell_gets_options():
         assert untested["fact"].endswith("failed its last test: TLS: the mail server does not offer STARTTLS"), untested
         assert untested["remedy"]["field"] == "smtp_port", untested
         assert not OPTION.search(finding(node)["detail"]) and finding(node)["action"]["field"] == "smtp_port"
+        assert finding(node)["remedy"].endswith('run "quctl alert edit ops --smtp-starttls=false"'), finding(node)
     mail.stop()
 
 
