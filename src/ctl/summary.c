@@ -7,8 +7,10 @@
 #include "display/cells.h"
 #include "display/history-text.h"
 #include "display/words.h"
+#include "model/remedy.h"
 #include "problems/headline.h"
 #include "problems/of-nodes.h"
+#include "problems/reasons.h"
 
 #define SHOWN_PER_KIND 5
 
@@ -22,8 +24,17 @@ static void add_remark(Table *table, const char *remark) {
         table_add_color(table, remark, COLOR_NOTICE);
 }
 
+/* A row stands for the problem of its check, so it names the option of the remedy. */
+static char *advised_reason(const CheckInfo *check, usec_t now) {
+        _cleanup_(remedy_freep) Remedy *edit = check_setting_remedy(check);
+        g_autofree char *reason = check_reason(check, now), *option = edit ? remedy_to_option(edit) : NULL;
+
+        return option && *reason ? g_strconcat(reason, "; check ", option, NULL) : TAKE_PTR(reason);
+}
+
 static char *detail_of(const CheckInfo *check, usec_t now) {
-        g_autofree char *reason = check_reason(check, now), *time = text_response_time(check->response_time);
+        g_autofree char *reason = advised_reason(check, now),
+                        *time = text_response_time(check->response_time);
         const char *separator = *reason ? "; " : "";
 
         if (check_is_unstable(check) || check_dissent(check))

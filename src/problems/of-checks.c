@@ -137,10 +137,15 @@ static void add_stale(const Subject *subject) {
         const usec_t delay = subject->reading->delays.cannot_probe ?: CANNOT_PROBE_USEC;
         g_autofree char *reason = check_reasons_text(check);
         char *claim = g_strconcat(subject->name, " is without a current state", NULL);
+        Problem *problem = add_warning(subject, PROBLEM_CHECK_STALE, claim, check->stale_since,
+                        MAX(delay, 2 * check_interval(&check->check)));
+        Remedy *edit = check_setting_remedy(check);
 
-        problem_add_reason(add_warning(subject, PROBLEM_CHECK_STALE, claim, check->stale_since,
-                                           MAX(delay, 2 * check_interval(&check->check))),
-                        *reason ? reason : check_info_stale_words(check));
+        problem_add_reason(problem, *reason ? reason : check_info_stale_words(check));
+        if (edit) {
+                (void) remedy_free(problem->remedy);
+                problem->remedy = edit;
+        }
 }
 
 static bool is_unstable(const Subject *subject) {

@@ -1,7 +1,9 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "problems/reasons.h"
 
+#include "base/text.h"
 #include "model/from-phrase.h"
+#include "model/remedy.h"
 #include "model/to-phrase.h"
 
 static GPtrArray *reasons_of(const CheckInfo *check) {
@@ -29,4 +31,12 @@ uint64_t check_leading_abstentions(const CheckInfo *check) {
         const Reason *first = reasons ? reasons->pdata[0] : NULL;
 
         return first && first->abstains ? first->votes : 0;
+}
+
+Remedy *check_setting_remedy(const CheckInfo *check) {
+        FOREACH (const Reason, reason, check->reasons)
+                if (reason->abstains && reason_fault(reason) == FAULT_SETTINGS && text_is_set(reason->field))
+                        return remedy_of_edit(REMEDY_EDIT_CHECK, check->check.name, reason->field,
+                                        /* value= */ NULL);
+        return NULL;
 }

@@ -11,3 +11,5 @@ char *check_votes_summary(const CheckInfo *check); /* "1 abstains: no ICMP permi
 char *check_reasons_text(const CheckInfo *check);
 /* The number of abstentions that this text leaves out at its start, or 0. */
 uint64_t check_leading_abstentions(const CheckInfo *check);
+/* The edit of the setting that keeps nodes from probing. NULL: no reason names one. */
+struct Remedy *check_setting_remedy(const CheckInfo *check);

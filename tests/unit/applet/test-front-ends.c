@@ -9,6 +9,7 @@
 #include "ctl/summary.h"
 #include "display/cells.h"
 #include "http/private-html.h"
+#include "model/reason.h"
 #include "tui/layout.h"
 
 #define NOW (20000 * USEC_PER_DAY)
@@ -147,6 +148,15 @@ static bool has_warning(const Situation *situation) {
         return is_unstable(situation) || strchr(situation->checks, 'n');
 }
 
+static char *text_of(const GPtrArray *lines) {
+        GString *text = g_string_new(NULL);
+
+        FOREACH (const Line, line, lines)
+                for (unsigned i = 0; i < line->spans->len; i++)
+                        g_string_append(text, g_array_index(line->spans, Span, i).text);
+        return g_string_free(text, /* free_segment= */ FALSE);
+}
+
 static void assert_status(const Situation *situation, const ClusterReading *reading) {
         _cleanup_(overview_freep) Overview *overview = overview_of(reading);
         _cleanup_(query_counts_freep) QueryCounts *counts = NULL;
@@ -156,13 +166,10 @@ static void assert_status(const Situation *situation, const ClusterReading *read
         };
         g_autoptr(GPtrArray) lines = summary_lines(&summary, &(SummaryStyle){});
         g_autofree char *json = summary_json(&summary, &(SummaryStyle){});
-        g_autoptr(GString) text = g_string_new(NULL);
+        g_autofree char *text = text_of(lines);
         const Line *first = lines->pdata[0];
 
-        FOREACH (const Line, line, lines)
-                for (unsigned i = 0; i < line->spans->len; i++)
-                        g_string_append(text, g_array_index(line->spans, Span, i).text);
-        assert_shows(situation, text->str);
+        assert_shows(situation, text);
         g_assert_cmpint(g_array_index(first->spans, Span, 0).color, ==,
                         has_warning(situation) ? COLOR_NOTICE : headline_color(shown_state(situation)));
         assert_shows(situation, after(json, "\"text\":"));
@@ -255,6 +262,26 @@ static void test_situation(const void *data) {
         assert_applet(situation, &reading);
 }
 
+static void test_row_names_the_option(void) {
+        const NodeInfo node = { .initialized = true, .quorum = true };
+        g_autoptr(GPtrArray) checks = g_ptr_array_new(), none = g_ptr_array_new(), reasons = NULL,
+                             lines = NULL;
+        CheckInfo api = { .check.name = (char *) "api", .detail = (char *) "1 abstains: no OAuth token" };
+        _cleanup_(overview_freep) Overview *overview = NULL;
+        StatusSummary summary = { { NOW, &node, none, none, checks },
+                .counts = &(QueryCounts){ .total = 1 } };
+        g_autofree char *text = NULL;
+
+        (void) reasons_add(&reasons, &(Reason){ REASON_TOKEN_REFUSED, .text = "no OAuth token",
+                                                     .field = "oauth_url", .abstains = true, .votes = 1 });
+        api.reasons = reasons;
+        g_ptr_array_add(checks, &api);
+        summary.overview = overview = overview_of(&summary.reading);
+        lines = summary_lines(&summary, &(SummaryStyle){});
+        text = text_of(lines);
+        (void) after(text, "cannot probe: no OAuth token; check --oauth-url");
+}
+
 int main(int argc, char *argv[]) {
         (void) g_setenv("TZ", "UTC", /* overwrite= */ TRUE);
         g_test_init(&argc, &argv, NULL);
@@ -264,5 +291,6 @@ int main(int argc, char *argv[]) {
 
                 g_test_add_data_func(path, &situations[i], test_situation);
         }
+        g_test_add_func("/front-ends/row-names-the-option", test_row_names_the_option);
         return g_test_run();
 }

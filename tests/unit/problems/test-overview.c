@@ -215,6 +215,12 @@ static void test_without_verdict(void) {
         assert_list(&w, "warning check-stale shop");
         shop->stale_since--;
         assert_list(&w, "warning check-stale shop!");
+        assert_advice(&w, "run \"quctl why shop\"");
+        (void) reasons_add(&shop->reasons,
+                        &(Reason){ REASON_TOKEN_REFUSED, .text = "no OAuth token", .field = "oauth_url",
+                                        .abstains = true, .votes = 1 });
+        assert_list(&w, "warning check-stale shop!");
+        assert_advice(&w, "run \"quctl check edit shop --oauth-url URL\"");
 
         g_free(shop->stale_reason);
         shop->stale_reason = g_strdup("no-master");
