@@ -41,6 +41,7 @@ DECLARE_STRTAB(fault, Fault);
         /* logins and mails */                                                                              \
         X(REASON_NO_TOKEN, "no-token", FAULT_SERVICE)                                                       \
         X(REASON_TOKEN_REFUSED, "token-refused", FAULT_SETTINGS)                                            \
+        X(REASON_NO_CREDENTIAL, "no-credential", FAULT_SETTINGS)                                            \
         X(REASON_LOGIN_REFUSED, "login-refused", FAULT_SETTINGS)                                            \
         X(REASON_MAIL_STATUS, "mail-status", FAULT_UNKNOWN)                                                 \
         X(REASON_NO_STARTTLS, "no-starttls", FAULT_SETTINGS)                                                \

@@ -223,26 +223,29 @@ static int probe_begin(Probe *probe) {
 }
 
 /* Replaces the names of credentials by their values. Returns why that failed, or NULL. */
-static char *read_credentials(Probe *probe) {
+static Reason *read_credentials(Probe *probe) {
         for (const Field *field = check_type.fields; field < check_type.fields + check_type.n_fields;
                         field++) {
                 _cleanup_(diagnostic_freep) Diagnostic *diagnostic = NULL;
-                g_autofree char *mark = NULL;
-                char *error = NULL;
+                g_autofree char *mark = NULL, *error = NULL;
                 Check *check;
+                int r;
 
                 if (!(field->flags & FIELD_CREDENTIAL) ||
                                 !credential_of(*FIELD_AT(char *const, field, probe->check)))
                         continue;
                 check = check_to_change(probe);
                 mark = g_steal_pointer(FIELD_AT(char *, field, check));
-                if (credential_read_lines(g_getenv(ENV_CREDENTIALS), credential_of(mark),
-                                    field_allowed_controls(field), FIELD_AT(char *, field, check),
-                                    &error) < 0)
-                        return error;
-                if (probe_settings_validate(check, &diagnostic) < 0)
-                        return g_strdup_printf(
+                r = credential_read_lines(g_getenv(ENV_CREDENTIALS), credential_of(mark),
+                                field_allowed_controls(field), FIELD_AT(char *, field, check), &error);
+                if (r == -ENOENT)
+                        return reason_copy(&(Reason){ REASON_NO_CREDENTIAL, .text = error,
+                                        .subject = (char *) credential_of(mark) });
+                if (r >= 0 && probe_settings_validate(check, &diagnostic) < 0)
+                        error = g_strdup_printf(
                                         "the credential \"%s\": %s", credential_of(mark), diagnostic->text);
+                if (error)
+                        return reason_copy(&(Reason){ .fault = FAULT_SETTINGS, .text = error });
         }
         return NULL;
 }
@@ -250,7 +253,7 @@ static char *read_credentials(Probe *probe) {
 /* A probe that has waited longer than its timeout abstains. */
 static void begin_next(ProbeContext *context) {
         Probe *probe = probe_context_next(context);
-        g_autofree char *detail = NULL;
+        _cleanup_(reason_freep) Reason *unread = NULL;
         int r;
 
         if (now_boottime() > usec_add(probe->began_usec, probe->timeout)) {
@@ -259,10 +262,9 @@ static void begin_next(ProbeContext *context) {
                 probe_finish_with(probe, OBSERVATION_ABSTAINED, &(Reason){ .kind = REASON_OVERLOADED });
                 return;
         }
-        detail = probe->parent ? NULL : read_credentials(probe);
-        if (detail)
-                return probe_finish_with(probe, OBSERVATION_ABSTAINED,
-                                &(Reason){ .fault = FAULT_SETTINGS, .text = detail });
+        unread = probe->parent ? NULL : read_credentials(probe);
+        if (unread)
+                return probe_finish_with(probe, OBSERVATION_ABSTAINED, unread);
         r = probe_begin(probe);
         if (r < 0)
                 finish_unstarted(probe, r);

@@ -36,6 +36,8 @@ static char *plain_text(const Reason *reason) {
 
         if (reason->kind == REASON_NODES_UNREACHED) /* that node sends the message itself */
                 return g_strconcat("this node ", reason->text, NULL);
+        if (reason->kind == REASON_NO_CREDENTIAL && text_is_set(reason->subject))
+                return g_strdup_printf("the credential \"%s\" is missing on %s", reason->subject, who);
         if (text_is_set(reason->text))
                 return NULL;
 

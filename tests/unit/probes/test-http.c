@@ -7,6 +7,7 @@
 #include "../net/helper.h"
 #include "base/limits.h"
 #include "fixture.h"
+#include "model/credential.h"
 #include "net/authorities.h"
 #include "net/route.h"
 #include "probes/html-text.h"
@@ -707,6 +708,21 @@ static void test_oauth(void) {
         check.all_addresses = true;
         expect_with_oauth(&f, check, "token/3600/0", "bearer/t4", OBSERVATION_OK, "");
         expect_path(&f, "n-tokens/4", OBSERVATION_OK, "");
+        fixture_close(&f);
+}
+
+static void test_missing_credential(void) {
+        g_autofree char *target = url("http", "127.0.0.1", "http", "ok"), *mark = credential_mark("none");
+        _cleanup_(observation_freep) Observation *observation = NULL;
+        Check check = make_check(CHECK_HTTP, target);
+        Fixture f;
+
+        check.bearer = mark;
+        fixture_open(&f, &options);
+        observation = observe(&f, &check);
+        g_assert_cmpstr(observation->detail, ==, "the credential \"none\" is missing on this node");
+        g_assert_cmpint(observation->reason->kind, ==, REASON_NO_CREDENTIAL);
+        g_assert_cmpstr(observation->reason->subject, ==, "none");
         fixture_close(&f);
 }
 
@@ -1433,6 +1449,7 @@ int main(int argc, char **argv) {
         g_test_add_func("/probes/http/cancel", test_cancel);
         g_test_add_func("/probes/http/many", test_many);
         g_test_add_func("/probes/http/match", test_match);
+        g_test_add_func("/probes/http/missing-credential", test_missing_credential);
         r = g_test_run();
 
         helper_stop(&server);

@@ -117,6 +117,11 @@ static void test_abstentions(void) {
         (void) begin_with(CHECK_TCP, NOTICE_CANNOT_PROBE,
                         &(Reason){ .kind = REASON_RESOLVER_FAILS, .votes = 3, .abstains = true });
         assert_first_line("3 monitoring nodes cannot probe it: the local resolver fails");
+        (void) begin_with(CHECK_HTTP, NOTICE_CANNOT_PROBE,
+                        &(Reason){ REASON_NO_CREDENTIAL,
+                                        .text = "the credential \"api\" is missing on this node",
+                                        .subject = "api", .votes = 3, .abstains = true });
+        assert_first_line("3 monitoring nodes cannot probe it: the credential \"api\" is missing on each");
         item = begin_with(CHECK_TCP, NOTICE_CANNOT_PROBE,
                         &(Reason){ .kind = REASON_NO_ROUTE, .votes = 1, .abstains = true });
         item->voter = g_strdup("alpha");
