@@ -61,6 +61,7 @@ DECLARE_STRTAB(fault, Fault);
         X(REASON_RESOLVER_SILENT, "resolver-silent", FAULT_NODE)                                            \
         X(REASON_RESOLVER_SLOW, "resolver-slow", FAULT_NODE)                                                \
         X(REASON_RESOLVER_DENIES, "resolver-denies", FAULT_NODE)                                            \
+        X(REASON_NO_NSS_MODULE, "no-nss-module", FAULT_NODE)                                                \
         X(REASON_OVERLOADED, "overloaded", FAULT_NODE)                                                      \
         X(REASON_STALLED, "stalled", FAULT_NODE)                                                            \
         /* the nodes of the cluster */                                                                      \

@@ -19,6 +19,7 @@ const char *reason_kind_to_phrase(ReasonKind kind) {
                 [REASON_RESOLVER_SILENT] = PHRASE_RESOLVER_SILENT,
                 [REASON_RESOLVER_SLOW] = "this node's resolver is slow",
                 [REASON_RESOLVER_DENIES] = "this node's resolver denies names that exist",
+                [REASON_NO_NSS_MODULE] = "this node cannot load an NSS module that may know the name",
                 [REASON_OVERLOADED] = "this node cannot keep up with its checks",
                 [REASON_STALLED] = "this node stalled",
                 [REASON_NODE_SILENT] = PHRASE_NODE_SILENT,

@@ -39,9 +39,7 @@ static const struct {
         [LOOKUP_ABSTAIN_SEARCH_SILENCE] = { RESOLVE_UNABLE, REASON_OTHER, SEARCH_SILENCE },
         [LOOKUP_ABSTAIN_SLOW] = { RESOLVE_UNABLE, REASON_RESOLVER_SLOW },
         [LOOKUP_ABSTAIN_NO_MDNS] = { RESOLVE_UNABLE, REASON_OTHER, NO_MDNS },
-        [LOOKUP_ABSTAIN_NO_MODULE] = { RESOLVE_UNABLE, REASON_OTHER,
-                        "this node cannot load an NSS module that may know the name; run \"quctl doctor\" "
-                        "there" },
+        [LOOKUP_ABSTAIN_NO_MODULE] = { RESOLVE_UNABLE, REASON_NO_NSS_MODULE },
         [LOOKUP_ABSTAIN_NSS_STARVED] = { RESOLVE_UNABLE, REASON_OVERLOADED,
                         "too many names wait for the C library of this node" },
 };

@@ -104,6 +104,8 @@ static void set_result(Observation *observation, ObservationResult result, const
         reason.text = text;
         reason.addition = addition;
         reason.quote = quote;
+        if (reason.kind == REASON_NO_NSS_MODULE) /* a lookup has only a kind and a sentence */
+                reason.hint = "run \"quctl doctor\" there";
         if (result == OBSERVATION_FAILED && reason_fault(&reason) != FAULT_TARGET)
                 reason.fault = FAULT_TARGET;
         observation->result = result;

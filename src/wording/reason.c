@@ -59,6 +59,8 @@ static char *plain_text(const Reason *reason) {
                 return g_strdup("the local resolver is slow");
         case REASON_RESOLVER_DENIES:
                 return g_strdup("the local resolver denies names that exist");
+        case REASON_NO_NSS_MODULE:
+                return g_strconcat(who, " cannot load an NSS module that may know the name", NULL);
         case REASON_OVERLOADED:
                 return g_strconcat(who, " cannot keep up with its checks", NULL);
         case REASON_STALLED:

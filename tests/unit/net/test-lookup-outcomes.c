@@ -20,7 +20,7 @@
 #define SLOW "this node's resolver is slow"
 #define BLOCKS "the name resolves to 0.0.0.0 or ::, so a resolver may block it"
 #define BUSY "too many names wait for the C library of this node"
-#define NO_MODULE "this node cannot load an NSS module that may know the name; run \"quctl doctor\" there"
+#define NO_MODULE "this node cannot load an NSS module that may know the name"
 
 typedef struct Row {
         const char *name;

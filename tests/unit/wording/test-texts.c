@@ -122,6 +122,10 @@ static void test_abstentions(void) {
                                         .text = "the credential \"api\" is missing on this node",
                                         .subject = "api", .votes = 3, .abstains = true });
         assert_first_line("3 monitoring nodes cannot probe it: the credential \"api\" is missing on each");
+        (void) begin_with(CHECK_TCP, NOTICE_CANNOT_PROBE,
+                        &(Reason){ REASON_NO_NSS_MODULE, .votes = 1, .abstains = true });
+        assert_first_line("1 monitoring node cannot probe it: the node cannot load an NSS module that may "
+                          "know the name");
         item = begin_with(CHECK_TCP, NOTICE_CANNOT_PROBE,
                         &(Reason){ .kind = REASON_NO_ROUTE, .votes = 1, .abstains = true });
         item->voter = g_strdup("alpha");
