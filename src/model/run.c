@@ -22,6 +22,7 @@ static const Field run_result_fields[] = {
         FIELD(RunResult, status, FIELD_UINT),
         FIELD(RunResult, output, FIELD_STRING, .max = RUN_OUTPUT_MAX_BYTES, .flags = FIELD_TEXT),
         FIELD(RunResult, errors, FIELD_STRING, .max = RUN_OUTPUT_MAX_BYTES, .flags = FIELD_TEXT),
+        FIELD(RunResult, hint, FIELD_STRING, .max = NAME_MAX_BYTES),
 };
 const ObjectType run_result_type = OBJECT_TYPE(RunResult, "result", run_result_fields);
 

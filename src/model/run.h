@@ -37,6 +37,7 @@ typedef struct RunResult {
         uint64_t status; /* RUN_EXITED */
         char *output;    /* RUN_EXITED: standard output */
         char *errors;    /* RUN_EXITED: standard error; otherwise the reason */
+        char *hint;      /* RUN_NOT_STARTED: as Reason.hint */
 } RunResult;
 DECLARE_OBJECT(RunResult, run_result);
 

@@ -54,7 +54,8 @@ static void on_done(void *userdata, const RunResult *received) {
         if (result->end == RUN_TIMED_OUT)
                 probe_finish_as(probe, OBSERVATION_FAILED, REASON_TIMEOUT, result->errors);
         else
-                probe_finish(probe, OBSERVATION_ABSTAINED, result->errors);
+                probe_finish_with(probe, OBSERVATION_ABSTAINED,
+                                &(Reason){ .text = result->errors, .hint = result->hint });
 }
 
 static const char *on_starting(void *userdata) {

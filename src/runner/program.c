@@ -78,11 +78,6 @@ int program_find(char *const *directories, uid_t owner, const char *name, char *
                 char **reterr_text) {
         g_autofree char *base = g_path_get_basename(name), *all = g_strjoinv(", ", (char **) directories);
 
-        if (!*all)
-                return FAIL(-ENOENT, reterr_text,
-                                "no programs are allowed on this node: set " ENV_PROGRAMS
-                                ", see \"man quptime-runner\"");
-
         for (char *const *directory = directories; *directory; directory++) {
                 g_autofree char *path = g_build_filename(*directory, base, NULL);
 

@@ -7,6 +7,7 @@
 #include <sys/socket.h>
 
 #include "base/limits.h"
+#include "base/names.h"
 #include "base/text.h"
 #include "model/command-login.h"
 #include "runner/process.h"
@@ -72,6 +73,11 @@ static void run(const WorkerSettings *settings, const RunRequest *request, int f
 
         if (command_split(request->command, &argv, &problem) < 0) {
                 result->errors = g_strdup(problem);
+                return;
+        }
+        if (!*settings->directories) {
+                result->errors = g_strdup("no programs are allowed on this node: set " ENV_PROGRAMS);
+                result->hint = g_strdup(", see \"man quptime-runner\"");
                 return;
         }
         if (program_find(settings->directories, settings->owner, argv[0], &path, &result->errors) < 0)

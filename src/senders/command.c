@@ -86,7 +86,10 @@ static void on_done(void *userdata, const RunResult *result) {
         if (result->end == RUN_EXITED)
                 on_exited(sending, result->status);
         else if (result->end == RUN_NOT_STARTED)
-                sending_finish(sending, ATTEMPT_UNREACHED, 0, REASON_OF(FAULT_NODE, result->errors));
+                sending_finish(sending, ATTEMPT_UNREACHED, 0,
+                                &(Reason){ .fault = FAULT_NODE,
+                                                .text = result->errors,
+                                                .hint = result->hint });
         else
                 sending_finish(sending, result->end == RUN_NOT_ALLOWED ? ATTEMPT_RETRY : ATTEMPT_UNKNOWN, 0,
                                 REASON_OF(FAULT_UNKNOWN, result->errors));

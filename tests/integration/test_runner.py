@@ -192,6 +192,20 @@ def test_a_missing_or_lying_runner_is_no_outage():
             h.expect("ok", "unknown", reason)
 
 
+def test_only_a_shell_is_sent_to_the_manual():
+    fact = "no programs are allowed on this node: set QUPTIME_PROGRAMS"
+    advised = f'{fact}, see "man quptime-runner"'
+    with host() as h:
+        for name in "checks", "alerts":
+            h.start_runner(name, QUPTIME_PROGRAMS="")
+        h.add("ok")
+        h.expect("ok", "unknown", advised)
+        h.node.quctl("alert", "add", "command", "pager", "--command", "ok")
+        assert advised in h.node.quctl("alert", "test", "pager", check=False).stderr
+        summary = h.node.quctl("status", "--summary", check=False).stdout
+        assert summary.count(fact) == 2 and "man quptime-runner" not in summary, summary
+
+
 def test_outcomes_of_a_command_alert():
     with host() as h:
         h.program("run", 'echo hunter2; eval "$1"')
