@@ -218,23 +218,20 @@ static void begin(Core *core, Instant now, TestMessage *test, const DeliverParam
         settle(core, now, delivery, &(AttemptOutcome){ .result = ATTEMPT_RETRY, .answer = answer });
 }
 
-/* For UNSTABLE and STABLE, the replacement may be the verb alone. */
-static void add_fault(GString *text, NoticeEvent event, const char *template, const Diagnostic *fault) {
-        const char *sent = notice_event_is_about_stability(event) ? "another" : "the default";
-
+static void add_fault(GString *text, const char *sent, const char *template, const Diagnostic *fault) {
         g_string_append_printf(text, "%s%s, line %u, column %u: %.*s; %s text was sent instead%s",
                         text->len > 0 ? "\n    " : "", template, fault->line, fault->column,
                         (int) strcspn(fault->text, "\n"), fault->text, sent, strchrnul(fault->text, '\n'));
 }
 
 /* If a template fails, another text is sent but the test fails. */
-static void note_faults(TestMessage *test, NoticeEvent event, const GPtrArray *faults) {
+static void note_faults(TestMessage *test, const char *sent, const GPtrArray *faults) {
         FOREACH (const Diagnostic, fault, faults) {
                 g_autofree char *label = form_label(&alert_type, fault->field ?: "template");
 
                 test->all_delivered = false;
-                add_fault(test->text, event, fault->field, fault);
-                add_fault(test->fact, event, label, fault);
+                add_fault(test->text, sent, fault->field, fault);
+                add_fault(test->fact, sent, label, fault);
         }
 }
 
@@ -274,7 +271,7 @@ uint64_t core_test(Core *core, Instant now, const CoreTest *what) {
         test->fact = g_string_new(NULL);
         test->n_waiting = notice->recipients->len;
         g_ptr_array_add(core->tests, test);
-        note_faults(test, what->event, faults);
+        note_faults(test, message_replacement(notice), faults);
         if (faults->len > 0) {
                 CoreEffect *effect = core_emit(core, CORE_TEMPLATE);
 

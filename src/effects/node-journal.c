@@ -10,6 +10,7 @@
 #include "delivery/notices.h"
 #include "loop/journal.h"
 #include "store/store.h"
+#include "wording/message.h"
 
 static void log_disk(const LocalNode *local, bool is_writable) {
         const char *reason = local->store ? store_failure(local->store) : NULL;
@@ -125,6 +126,7 @@ void node_journal_overload(bool overloaded) {
 
 static void log_faults(const CoreEffect *effect) {
         const Notice *notice = effect->bad_template.notice->object;
+        const char *sent = message_replacement(notice);
 
         for (unsigned i = 0; i < effect->bad_template.faults->len; i++) {
                 const Diagnostic *fault = g_ptr_array_index(effect->bad_template.faults, i);
@@ -136,8 +138,9 @@ static void log_faults(const CoreEffect *effect) {
                                                 { JOURNAL_ALERT_NAME, notice->alert_name },
                                                 { JOURNAL_NOTIFICATION, notice->id },
                                                 { JOURNAL_DETAIL, sentence }),
-                                "Alert %s: %s, line %u, column %u: %s. The default text is sent instead.",
-                                notice->alert_name, fault->field, fault->line, fault->column, sentence);
+                                "Alert %s: %s, line %u, column %u: %s. %c%s text is sent instead.",
+                                notice->alert_name, fault->field, fault->line, fault->column, sentence,
+                                g_ascii_toupper(*sent), sent + 1);
         }
 }
 

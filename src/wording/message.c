@@ -167,3 +167,10 @@ int message_render_for_sender(const Value *value, const Notice *notice, Message 
         *ret = message;
         return 0;
 }
+
+const char *message_replacement(const Notice *notice) {
+        FOREACH (const NoticeItem, item, notice->items)
+                if (notice_event_is_about_stability(item->event))
+                        return "another";
+        return "the default";
+}

@@ -26,6 +26,10 @@ int message_render_for_sender(const Value *value, const Notice *notice, Message 
 /* Adds the subject and the body to a message that has neither. Returns MessageFlags. */
 unsigned message_write_texts(Message *message, AlertKind type, GPtrArray *faults);
 
+/* Which text is sent if a template fails for this notice: "the default", or "another". For UNSTABLE and
+ * STABLE, that may be the verb alone. */
+const char *message_replacement(const Notice *notice);
+
 /* Like message_render(), without a cluster state. A template that is NULL or "" selects the default text. */
 Message *message_make(AlertKind type, const Notice *notice, const char *cluster_id,
                 const char *subject_template, const char *body_template, unsigned *ret_flags,

@@ -81,6 +81,14 @@ def test_what_does_not_parse_is_refused():
     smtp.stop()
 
 
+def test_the_verb_alone_is_not_called_the_default_text():
+    with Cluster(1) as cluster:
+        node = cluster.up().nodes[0]
+        done = node.quctl("alert", "render", "--event", "unstable", "--body", '{{if eq .Event "down"}}down{{end}}',
+                          check=False)
+        assert "the result is empty; another text is sent instead" in done.stderr, done
+
+
 def test_what_fails_falls_back():
     http, smtp, hook = HttpTarget().start(), SmtpReceiver().start(), Webhook().start()
     with Cluster(2) as cluster:

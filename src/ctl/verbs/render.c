@@ -170,10 +170,10 @@ static ExitStatus print_rendering(const Context *context, const Rendering *rende
         for (unsigned i = 0; i < faults->len; i++) {
                 const Diagnostic *fault = g_ptr_array_index(faults, i);
 
-                status = fail(STATUS_FAILED,
-                                "%s, line %u, column %u: %.*s; the default text is sent instead%s",
+                status = fail(STATUS_FAILED, "%s, line %u, column %u: %.*s; %s text is sent instead%s",
                                 fault->field, fault->line, fault->column, (int) strcspn(fault->text, "\n"),
-                                fault->text, strchrnul(fault->text, '\n'));
+                                fault->text, message_replacement(rendering->notice),
+                                strchrnul(fault->text, '\n'));
         }
         return status;
 }

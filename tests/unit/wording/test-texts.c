@@ -298,10 +298,13 @@ static void assert_template_gives(AlertKind kind, const char *template, const ch
 }
 
 static void test_template_is_not_bypassed(void) {
+        (void) begin(CHECK_TCP, NOTICE_DOWN, "");
+        g_assert_cmpstr(message_replacement(notice), ==, "the default");
         (void) begin(CHECK_TCP, NOTICE_UNSTABLE, "secret reason");
         assert_template_gives(ALERT_PRESET, "{{.Event}} {{.Verb}}", "expiring UNSTABLE");
         assert_template_gives(ALERT_PRESET, "{{if eq .Verb \"UNSTABLE\"}}flaky{{end}}", "flaky");
         assert_template_gives(ALERT_PRESET, "{{if eq .Event \"down\"}}trouble{{end}}", "UNSTABLE");
+        g_assert_cmpstr(message_replacement(notice), ==, "another");
         assert_template_gives(ALERT_PRESET, "{{if eq .Event \"down\"}}{{.Check.Name}}{{end}}",
                         "UNSTABLE database");
         (void) begin(CHECK_TCP, NOTICE_STABLE, "");
