@@ -358,11 +358,11 @@ static char *with_phrase(const char *cause, const Transfer *transfer, CURLcode c
         return g_strdup_printf("%s (%s)", cause, phrase);
 }
 
-char *transfer_error_text(const Transfer *transfer, CURLcode code) {
+char *transfer_error_words(const Transfer *transfer, CURLcode code) {
         long error = 0;
 
         if (transfer->tls_fault.cause != TLS_NO_FAULT)
-                return tls_fault_text(&transfer->tls_fault);
+                return tls_fault_words(&transfer->tls_fault);
         if (transfer->wants_another_connection)
                 return g_strdup("the server refused the request without processing it");
         (void) curl_easy_getinfo(transfer->easy, CURLINFO_OS_ERRNO, &error);
@@ -396,8 +396,21 @@ char *transfer_error_text(const Transfer *transfer, CURLcode code) {
                 return g_strdup("timeout: the server stopped answering");
         case CURLE_PEER_FAILED_VERIFICATION:
         case CURLE_SSL_CONNECT_ERROR:
-                return with_phrase("TLS: the handshake failed", transfer, code);
+                return with_phrase("the handshake failed", transfer, code);
         default:
                 return with_phrase("the exchange with the server failed", transfer, code);
         }
+}
+
+static bool has_failed_in_tls(const Transfer *transfer, CURLcode code) {
+        if (transfer->tls_fault.cause != TLS_NO_FAULT)
+                return true;
+        return !transfer->wants_another_connection &&
+               (code == CURLE_PEER_FAILED_VERIFICATION || code == CURLE_SSL_CONNECT_ERROR);
+}
+
+char *transfer_error_text(const Transfer *transfer, CURLcode code) {
+        g_autofree char *words = transfer_error_words(transfer, code);
+
+        return g_strconcat(has_failed_in_tls(transfer, code) ? "TLS: " : "", words, NULL);
 }

@@ -64,3 +64,4 @@ bool transfer_rejects_location(const Transfer *transfer, CURLcode code);
 /* Within the done function: what TLS reported, and the error for users. The caller frees the text. */
 const TlsFault *transfer_tls_fault(const Transfer *transfer);
 char *transfer_error_text(const Transfer *transfer, CURLcode code);
+char *transfer_error_words(const Transfer *transfer, CURLcode code); /* without the label "TLS: " */

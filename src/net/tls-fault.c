@@ -83,18 +83,24 @@ static char *in_brackets(const char *meaning, const char *label, const char *phr
                 text[strlen(text) - 1] = 0;
         if (g_ascii_isupper(text[0]) && !g_ascii_isupper(text[1]))
                 text[0] = g_ascii_tolower(text[0]);
-        return g_strdup_printf("TLS: %s (%s%s)", meaning, label, text);
+        return g_strdup_printf("%s (%s%s)", meaning, label, text);
 }
 
-char *tls_fault_text(const TlsFault *fault) {
+char *tls_fault_words(const TlsFault *fault) {
         if (fault->cause == TLS_ALERT)
                 return in_brackets(alert_meaning(fault),
                                 "alert: ", gnutls_alert_get_name(fault->alert) ?: "unknown");
         if (fault->cause == TLS_MALFORMED_CERTIFICATE)
                 return in_brackets("quptime cannot read the server's certificate", "", fault->phrase);
         if (cause_meaning(fault))
-                return g_strconcat("TLS: ", cause_meaning(fault), NULL);
+                return g_strdup(cause_meaning(fault));
         return in_brackets(fault->in_handshake ? "the server's handshake is invalid"
                                                : "the server sent invalid data",
                         "", fault->phrase);
+}
+
+char *tls_fault_text(const TlsFault *fault) {
+        g_autofree char *words = tls_fault_words(fault);
+
+        return g_strconcat("TLS: ", words, NULL);
 }

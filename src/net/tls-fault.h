@@ -37,4 +37,5 @@ typedef struct TlsFault {
 
 /* Whether other clients may reach the server. insecure: the user accepts any certificate. */
 bool tls_fault_is_own_limit(const TlsFault *fault, bool insecure);
-char *tls_fault_text(const TlsFault *fault); /* begins with "TLS: "; the caller frees */
+char *tls_fault_text(const TlsFault *fault);  /* begins with "TLS: "; the caller frees */
+char *tls_fault_words(const TlsFault *fault); /* the same without that label */

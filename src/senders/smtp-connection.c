@@ -154,8 +154,7 @@ static void fail_login(SmtpConnection *connection) {
 
 static void fail_starttls(SmtpConnection *connection, const char *cause) {
         const bool withholds = connection->options.logs_in && !requires_tls(connection);
-        g_autofree char *text = g_strdup_printf("TLS: STARTTLS failed: %s%s",
-                        g_str_has_prefix(cause, "TLS: ") ? cause + strlen("TLS: ") : cause,
+        g_autofree char *text = g_strdup_printf("TLS: STARTTLS failed: %s%s", cause,
                         withholds ? "; the password is not sent without TLS" : "");
         const Reason reason = reason_of_failed_transfer(connection->transfer, text);
 
@@ -174,6 +173,7 @@ static Reason *with_greeting_hint(const SmtpConnection *connection, Reason *reas
 
 static void fail_transfer(SmtpConnection *connection, CURLcode code) {
         g_autofree char *text = transfer_error_text(connection->transfer, code);
+        g_autofree char *words = transfer_error_words(connection->transfer, code);
         const char *reply = relay_reply_text(connection->reply);
         const Reason replied = relay_reason(relay_reply_code(connection->reply), reply);
         Reason lost = reason_of_failed_transfer(connection->transfer, text);
@@ -186,7 +186,7 @@ static void fail_transfer(SmtpConnection *connection, CURLcode code) {
         if (connection->distrust)
                 return fail(connection, ATTEMPT_UNREACHED, connection->distrust);
         if (awaits_tls(connection))
-                return fail_starttls(connection, connection->refuses_starttls ? reply : text);
+                return fail_starttls(connection, connection->refuses_starttls ? reply : words);
         if (code == CURLE_USE_SSL_FAILED)
                 return fail(connection, ATTEMPT_UNREACHED,
                                 &(Reason){ REASON_NO_STARTTLS, .field = "smtp_port",
