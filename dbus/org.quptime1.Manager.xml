@@ -1019,7 +1019,7 @@
       Each has line (t), column (t), field (s), text (s), and fact (s): the text without commands and options of quctl.
       remedy (a{sv}) has:
       - action (s): "none", or one such as "add-alert" or "edit-check"; later versions may add others
-      - subject (s): the name of the object; if it is empty, the user chooses one
+      - subject (s): the name of the object; if it is empty, the user chooses one. For "show-log", it is a unit.
       - field, value (s): what to edit; if value is empty, the user enters one
       - clears (b): the field is to be emptied
       - secret (b): the field is a secret
