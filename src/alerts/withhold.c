@@ -82,6 +82,8 @@ static bool is_confirmed(Withholder *withholder, Holds *holds, const Incident *i
         g_autofree char *key = NULL;
         usec_t asked;
 
+        assert(check); /* the rules begin nothing about a check that is gone */
+
         if (!was_held && (incident->transition->term == withholder->term || !check->depends_on ||
                                          !*check->depends_on))
                 return true;
@@ -137,6 +139,8 @@ static HoldKind confirm_expiry(
                 Withholder *withholder, Holds *holds, const Incident *incident, const Check *check) {
         g_autofree char *key = NULL;
         usec_t asked;
+
+        assert(check);
 
         if (verdict_sees_renewal(withholder->verdict, check->id, withholder->now)) {
                 (void) is_before(withholder, withholder->now + RENEWAL_POLL_USEC);
