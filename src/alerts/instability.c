@@ -8,7 +8,7 @@
 #define FAILURES_POLL_USEC (5 * USEC_PER_SEC) /* one more failed probe causes no pass by itself */
 
 /* A voter that has restarted knows only since when it has seen no failure. That is the best date unless an
- * earlier master has committed one. If its first probe followed a time without a master, nobody has seen a
+ * earlier master has committed one. If its first probe followed a time without a master, no node has seen a
  * failure since that time began. */
 static usec_t find_last_failure(
                 const Holds *holds, const Check *check, const FailureAges *ages, const CheckStatus *status) {
