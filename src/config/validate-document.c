@@ -11,7 +11,6 @@
 #include "config/node-entries.h"
 #include "config/validate.h"
 #include "model/document-list.h"
-#include "model/to-phrase.h"
 
 static int refuse(Diagnostic **reterr, const char *list, unsigned index, const char *field,
                 char *text_consumed) {
@@ -60,7 +59,9 @@ static int check_names(
                                                         "name",
                                                         name));
                 if (!g_hash_table_insert(names, (void *) name, object))
-                        return refuse(reterr, list->name, i, "name", name_taken_to_phrase(name));
+                        return refuse(reterr, list->name, i, "name",
+                                        g_strdup_printf("\"%s\" is already in use; choose another name",
+                                                        name));
         }
         return 0;
 }

@@ -12,7 +12,6 @@
 #include "config/host.h"
 #include "config/validate.h"
 #include "model/page-words.h"
-#include "model/to-phrase.h"
 
 static int refuse(Diagnostic **reterr, const char *field, char *text_consumed) {
         if (reterr)
@@ -133,7 +132,9 @@ static int validate_group(const Page *page, unsigned index, Diagnostic **reterr)
                 return refuse(reterr, "name", text);
         for (unsigned i = 0; i < index; i++)
                 if (g_str_equal(((const PageGroup *) page->groups->pdata[i])->name, group->name))
-                        return refuse(reterr, "name", name_taken_to_phrase(group->name));
+                        return refuse(reterr, "name",
+                                        g_strdup_printf("\"%s\" is already in use; choose another name",
+                                                        group->name));
         r = validate_texts(&page_group_type, group, reterr);
         return r < 0 ? r : validate_tags(group->tags, reterr);
 }

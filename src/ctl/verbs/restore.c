@@ -17,7 +17,6 @@
 #include "ctl/transfer.h"
 #include "ctl/verbs.h"
 #include "model/document-list.h"
-#include "model/from-phrase.h"
 #include "wire/codec.h"
 
 #define WARNINGS_SHOWN 10U /* of one kind */
@@ -237,15 +236,41 @@ static void show_plan(const Context *context, const Backup *backup, const GPtrAr
                                                 : "the history and the last beats are left out");
 }
 
+/* The list with the entry whose name is refused: "alerts[2].name". NULL: the error is about something
+ * else. */
+static const DocumentList *list_of_refused_name(const char *field) {
+        for (size_t i = 0; i < DOCUMENT_N_LISTS; i++)
+                if (g_str_has_prefix(field, document_lists[i].name) && g_str_has_suffix(field, "].name"))
+                        return &document_lists[i];
+        return NULL;
+}
+
+/* An entry of the cluster has this name, but is not the backup's entry. NULL: there is none. */
+static const char *find_taken_name(const Restore *restore, const DocumentList *list) {
+        g_autoptr(GHashTable) saved = document_list_index(list, restore->saved);
+        g_autoptr(GHashTable) names = g_hash_table_new(g_str_hash, g_str_equal);
+
+        FOREACH (const void, entry, document_list_get(list, restore->saved))
+                g_hash_table_add(names, (void *) document_list_label(list, entry));
+        FOREACH (const void, entry, document_list_get(list, restore->current))
+                if (!g_hash_table_contains(saved, document_list_id(list, entry)) &&
+                                g_hash_table_contains(names, document_list_label(list, entry)))
+                        return document_list_label(list, entry);
+        return NULL;
+}
+
 /* The positions are those in the configuration, which is only one line of the file. */
-static ExitStatus fail_restore(ExitStatus status, const Draft *draft, const ClientError *error) {
-        g_autofree char *taken = name_taken_from_phrase(error->problem);
+static ExitStatus fail_restore(
+                const Restore *restore, ExitStatus status, const Draft *draft, const ClientError *error) {
+        const DocumentList *list = list_of_refused_name(error->field ?: "");
+        const char *taken = list ? find_taken_name(restore, list) : NULL;
 
         if (error->line == 0)
                 return draft_fail(status, draft, error);
         if (taken)
                 return fail(status,
-                                "Cannot restore %s: the name %s. Rename or remove that entry of this "
+                                "Cannot restore %s: the name \"%s\" is already in use. Rename or remove "
+                                "that entry of this "
                                 "cluster, and try again. If it was created again, you can instead use "
                                 "--missing.",
                                 draft->label, taken);
@@ -283,7 +308,7 @@ static ExitStatus carry_out(const Restore *restore, const Draft *draft, bool dif
         if (differs) {
                 status = draft_apply(context, draft, &version, &error);
                 if (status != STATUS_DONE)
-                        return fail_restore(status, draft, &error);
+                        return fail_restore(restore, status, draft, &error);
                 confirm_phrase(context, "restored the configuration");
         }
         if (backup->history) {
@@ -306,7 +331,7 @@ static ExitStatus propose(const Restore *restore, const Arguments *arguments, co
 
         status = draft_check(context, &draft, &differences, &warnings, &error);
         if (status != STATUS_DONE)
-                return fail_restore(status, &draft, &error);
+                return fail_restore(restore, status, &draft, &error);
         FOREACH (DocumentWarning, warning, warnings)
                 warning->line = warning->column = 0;
         warnings_show(warnings, draft.label);
