@@ -29,7 +29,6 @@
 #include "manager/manager.h"
 #include "manager/rebuild.h"
 #include "membership/recovery.h"
-#include "model/to-phrase.h"
 #include "node/identity-files.h"
 #include "probes/converters.h"
 #include "store/file.h"
@@ -247,10 +246,10 @@ static bool is_permanent(int r) {
 
 static int refuse(const char *text, int r) {
         const char *why = text ?: g_strerror(-r);
-        g_autofree char *status = refused_start_to_phrase(why); /* a second line would be another variable */
+        const int first_line = (int) strcspn(why, "\n"); /* a second line would be another variable */
 
         journal_event(EVENT_START_REFUSED, NULL, "%s", why);
-        (void) sd_notifyf(0, "ERRNO=%d\nSTATUS=%s", -r, status);
+        (void) sd_notifyf(0, "ERRNO=%d\nSTATUS=refused to start: %.*s", -r, first_line, why);
         return is_permanent(r) ? EXIT_CONFIG : EXIT_FAILURE;
 }
 

@@ -11,8 +11,6 @@
 
 #include "base/names.h"
 
-#define SHOW_COMMAND "quctl config show"
-
 void client_error_done(ClientError *error) {
         g_free(error->name);
         g_free(error->text);
@@ -89,8 +87,7 @@ int client_error_set_from_daemon(ClientError *reterr, int code, const char *name
 
         *reterr = (ClientError){ .code = code, .name = g_strdup(name), .text = g_strdup(message) };
         reterr->problem = g_strdup(read_field(read_position(message, reterr), reterr));
-        /* Some conflicts come with this advice already. */
-        if (g_str_equal(name, BUS_ERROR_CONFLICT) && !strstr(message, SHOW_COMMAND))
-                reterr->remedy = "Run \"" SHOW_COMMAND "\" to get the current cluster configuration.";
+        if (g_str_equal(name, BUS_ERROR_CONFLICT))
+                reterr->remedy = "Run \"quctl config show\" to get the current cluster configuration.";
         return code;
 }

@@ -11,7 +11,6 @@
 #include "base/usec.h"
 #include "client/connection.h"
 #include "client/internal.h"
-#include "model/from-phrase.h"
 
 #define SYSTEMD "org.freedesktop.systemd1"
 #define SERVICE "quptime_2eservice"
@@ -47,23 +46,33 @@ static char *unit_text(sd_bus *bus, const char *unit, const char *interface, con
         return answer && sd_bus_message_read_basic(answer, 's', &text) > 0 ? g_strdup(text) : NULL;
 }
 
-/* The reason from the daemon or from systemd. NULL: the service runs or may still start. */
+/* The daemon tells systemd an error number only when it refuses to start. */
+static bool has_refused(sd_bus *bus) {
+        _cleanup_(sd_bus_message_unrefp) sd_bus_message *answer =
+                        ask_systemd(bus, SERVICE, "Service", "StatusErrno", "i");
+        int32_t error = 0;
+
+        return answer && sd_bus_message_read_basic(answer, 'i', &error) > 0 && error != 0;
+}
+
+/* A sentence with the reason from the daemon or from systemd. NULL: the service runs or may still start. */
 static char *find_failure(sd_bus *bus) {
         g_autofree char *state = unit_text(bus, SERVICE, "Unit", "ActiveState");
         g_autofree char *detail = unit_text(bus, SERVICE, "Unit", "SubState");
         g_autofree char *status = unit_text(bus, SERVICE, "Service", "StatusText");
         g_autofree char *result = NULL;
         bool again = g_strcmp0(detail, "auto-restart") == 0;
-        const char *refused = refused_start_from_phrase(status);
+        const bool refused = status && *status && has_refused(bus);
 
         /* a daemon that ran and crashed is started again within a second */
         if (g_strcmp0(state, "failed") != 0 && !(again && (refused || !status || !*status)))
                 return NULL;
-        if (refused)
-                return g_strdup(refused);
+        if (refused) /* its status is "refused to start: …" */
+                return g_strconcat("The daemon has ", status, NULL);
         result = unit_text(bus, SERVICE, "Service", "Result");
-        return g_strdup_printf(
-                        "systemd reports \"%s\". See \"systemctl status quptime\".", result ?: "failed");
+        return g_strdup_printf("The daemon does not start: systemd reports \"%s\". See \"systemctl status "
+                               "quptime\".",
+                        result ?: "failed");
 }
 
 /* Only root may call StartUnit. Other users use bus activation. */
@@ -89,7 +98,7 @@ static int on_answer(sd_bus_message *answer, void *userdata, sd_bus_error *reter
 }
 
 static int refuse(ClientError *reterr, const char *why) {
-        return client_error_set_remedy(reterr, -ENOTCONN, RESTART_COMMAND, "The daemon does not start: %.*s",
+        return client_error_set_remedy(reterr, -ENOTCONN, RESTART_COMMAND, "%.*s",
                         (int) strlen(why) - g_str_has_suffix(why, "."), why);
 }
 
@@ -120,7 +129,8 @@ int service_start(sd_bus *bus, ClientError *reterr) {
                         ;
                 (void) sd_bus_wait(bus, LOOK_AGAIN_USEC);
         }
-        return refuse(reterr, "timed out after 15 s. See \"systemctl status quptime\".");
+        return refuse(reterr, "The daemon does not start: timed out after 15 s. See \"systemctl status "
+                              "quptime\".");
 }
 
 /* whether systemd has this socket open; where: a path or a D-Bus address */

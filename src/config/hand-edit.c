@@ -319,7 +319,7 @@ static bool check_removals(Judge *judge) {
                                                 "\"version:\" that this node knows. To remove an entry, "
                                                 "start from %s.",
                                                 list->type->name, document_list_label(list, object),
-                                                judge->input->asked ? "the output of \"quctl config show\""
+                                                judge->input->asked ? "the current configuration"
                                                                     : "the current " FILE_CLUSTER);
                 }
         }
@@ -510,7 +510,7 @@ static bool check_lost_updates(Judge *judge) {
                                 "Repeat your edit in %s. To apply all values of the file, remove its line "
                                 "\"version:\".",
                                 judge->version, difference_field(difference), entry,
-                                judge->input->asked ? "the output of \"quctl config show\""
+                                judge->input->asked ? "the current configuration"
                                                     : "the current " FILE_CLUSTER);
         }
         return true;

@@ -39,15 +39,12 @@ static void test_messages_of_released_daemons(void) {
 }
 
 static void test_remedy(void) {
-        _cleanup_(client_error_done) ClientError bare = {}, advised = {}, own = {};
+        _cleanup_(client_error_done) ClientError bare = {}, own = {};
 
         (void) client_error_set_from_daemon(&bare, -EIO, BUS_ERROR_CONFLICT,
                         "The cluster configuration is at version 7, but this change is based on version 6.");
         g_assert_cmpstr(bare.remedy, ==,
                         "Run \"quctl config show\" to get the current cluster configuration.");
-        (void) client_error_set_from_daemon(&advised, -EIO, BUS_ERROR_CONFLICT,
-                        "To remove an entry, start from the output of \"quctl config show\".");
-        g_assert_null(advised.remedy);
 
         (void) client_error_set_remedy(&own, -ENOTCONN, "Start it.", "No daemon at %s", "/run");
         g_assert_cmpstr(own.text, ==, "No daemon at /run. Start it.");
