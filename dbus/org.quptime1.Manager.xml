@@ -1322,6 +1322,8 @@
 
     <!-- Hint: A warning for the administrator, or empty. -->
     <property name="Hint" type="s" access="read"/>
+    <!-- PlainHint: The same without commands, for a reader who has no shell. -->
+    <property name="PlainHint" type="s" access="read"/>
     <!-- LocalProblems: The problems that no other object shows, as in GetSummary(), but without their times. -->
     <property name="LocalProblems" type="aa{sv}" access="read"/>
     <!-- Time: The cluster's clock. It dates all other times, and may differ from the caller's. -->

@@ -73,6 +73,12 @@ char *open_notes_reminder(const GPtrArray *notes, const Value *value, const char
         return g_strconcat(text, "; ", remedy, NULL);
 }
 
+char *open_notes_plain_reminder(const GPtrArray *notes, const Value *value) {
+        const StatusNote *note = NULL;
+
+        return describe_newest(notes, value, /* check_id= */ NULL, &note);
+}
+
 void open_notes_add_problem(const GPtrArray *notes, const Value *value, GPtrArray *problems) {
         const StatusNote *note = NULL;
         char *fact = describe_newest(notes, value, /* check_id= */ NULL, &note);

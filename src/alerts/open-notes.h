@@ -16,5 +16,6 @@ bool open_note_is_current(const StatusNote *note, const Value *value);
 /* Both, for the newest note about the check. check_id: NULL for any. Returns NULL if there is none.
  * A notice is meant to stay, so it gets no reminder. */
 char *open_notes_reminder(const GPtrArray *notes, const Value *value, const char *check_id);
+char *open_notes_plain_reminder(const GPtrArray *notes, const Value *value); /* without the remedy */
 /* The same for any check, as an entry of the list of problems. */
 void open_notes_add_problem(const GPtrArray *notes, const Value *value, GPtrArray *problems);

@@ -7,7 +7,7 @@
 #include "base/text.h"
 #include "display/words.h"
 #include "model/answer-reason.h"
-#include "model/from-phrase.h"
+#include "problems/hints.h"
 #include "problems/of-alerts.h"
 
 char *checks_are(unsigned n, const char *what) {
@@ -39,8 +39,8 @@ static Trouble connection_trouble(const Summary *summary, const DaemonView *view
 }
 
 /* The hint may have the reason, for example that the node was removed. */
-static Trouble quorum_trouble(const char *daemon_hint) {
-        g_autofree char *hint = text_without_advice(daemon_hint);
+static Trouble quorum_trouble(const NodeInfo *node) {
+        g_autofree char *hint = node_plain_hint(node);
         g_autofree char *text = g_strconcat("This node detects no outages. Other nodes may have a quorum.",
                         text_is_set(hint) ? " Hint: " : "", hint, NULL);
 
@@ -75,7 +75,7 @@ static void find_cluster_troubles(Summary *summary, const DaemonView *view, cons
         const unsigned n_stale = (unsigned) overview_count(overview, PROBLEM_CHECK_STALE, SEVERITY_WARNING);
 
         if (!view->node->quorum)
-                summary->troubles[TROUBLE_QUORUM] = quorum_trouble(view->node->hint);
+                summary->troubles[TROUBLE_QUORUM] = quorum_trouble(view->node);
         else if (n_stale > 0)
                 summary->troubles[TROUBLE_STALE] = (Trouble){ checks_are(n_stale, "stale"),
                         g_strdup("The nodes cannot confirm the current state.") };
@@ -108,8 +108,7 @@ static char *figures_of(const DaemonView *view, const Counts *counts) {
 
 void summary_init(Summary *summary, const DaemonView *view, const Overview *overview, const Counts *counts) {
         const bool is_current = !view->problem && !view->is_connecting;
-        g_autofree char *hint =
-                        text_without_advice(is_current && view->node->quorum ? view->node->hint : NULL);
+        g_autofree char *hint = is_current && view->node->quorum ? node_plain_hint(view->node) : NULL;
 
         *summary = (Summary){
                 .state = is_current ? row_state_of(overview->state) : ROW_UNKNOWN,

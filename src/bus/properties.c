@@ -318,6 +318,7 @@ NodeInfo *show_node(Bus *bus) {
                 .beat_url = meta ? meta->beat_url : NULL,
                 .cockpit_url = meta ? meta->cockpit_url : NULL,
                 .hint = (char *) status.hint,
+                .plain_hint = (char *) status.plain_hint,
                 .problems = status.problems,
                 .time = manager_time(bus->manager),
         };

@@ -77,6 +77,7 @@ typedef struct AttemptEffect {
         uint64_t count; /* from 1 */
         char *sender;   /* a node ID */
         bool delivered;
+        bool skipped; /* counts as delivered, but the service does not take this event */
         char *answer; /* of the server */
         char *fact;   /* the same without advice for a shell */
 } AttemptEffect;

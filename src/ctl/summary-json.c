@@ -8,7 +8,7 @@
 #include "display/chart.h"
 #include "display/history-text.h"
 #include "display/words.h"
-#include "model/from-phrase.h"
+#include "problems/hints.h"
 #include "problems/of-alerts.h"
 #include "problems/of-checks.h"
 #include "problems/of-nodes.h"
@@ -130,7 +130,7 @@ char *summary_json(const StatusSummary *summary, const SummaryStyle *style) {
 
         json_append_object(json, &overview_type, overview, keys);
         g_string_truncate(json, json->len - 1); /* more members follow */
-        append_taken(json, "hint", text_without_advice(reading->node->hint));
+        append_taken(json, "hint", node_plain_hint(reading->node));
         append_taken(json, "time", usec_to_rfc3339(reading->at, /* without_fraction= */ true));
         append_groups(json, overview);
         append_nodes(json, reading);

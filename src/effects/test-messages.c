@@ -124,8 +124,7 @@ static void record(Test *test, const Change *change) {
 
 void test_messages_attempted(TestMessages *tests, const CoreEffect *effect) {
         const Notice *notice = effect->attempt.notice->object;
-        const bool has_arrived = effect->attempt.delivered &&
-                                 g_strcmp0(effect->attempt.answer, ANSWER_NOT_NEEDED) != 0;
+        const bool has_arrived = effect->attempt.delivered && !effect->attempt.skipped;
         Change *change = has_arrived ? failed_test_forget(tests->local->value, notice->alert_id) : NULL;
 
         if (change)

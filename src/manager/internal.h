@@ -67,6 +67,7 @@ struct Manager {
 
         /* of status.c */
         CheckView *shown;               /* the last result of manager_check_view() */
+        char *plain_hint;               /* borrowed by the last ManagerStatus */
         char *hint, *old_hint;          /* borrowed by the last two ManagerStatus */
         GPtrArray *problems;            /* borrowed by the last ManagerStatus */
         char *troubles;                 /* see manager_set_troubles() */

@@ -329,6 +329,7 @@ Manager *manager_free(Manager *m) {
         (void) check_view_free(m->shown);
         g_free(m->hint);
         g_free(m->old_hint);
+        g_free(m->plain_hint);
         g_clear_pointer(&m->problems, g_ptr_array_unref);
         g_free(m->troubles);
         (void) value_unref(m->local.value);

@@ -48,9 +48,8 @@ static bool has_rejected_edit(const Manager *m) {
         return access(path, F_OK) >= 0;
 }
 
-/* Returns the text of the most important one, or "". */
-static const char *find_hints(
-                const Manager *m, const ManagerStatus *status, bool uncounted, GPtrArray *problems) {
+/* Returns the most important one, or _HINT_MAX. */
+static Hint find_hints(const Manager *m, const ManagerStatus *status, bool uncounted, GPtrArray *problems) {
         const Core *core = m->local.core;
         const ClusterClock *clock = core_clock(core);
         const bool applies[_HINT_MAX] = {
@@ -69,21 +68,19 @@ static const char *find_hints(
                 [HINT_TWO_NODES] = status->n_voters == 2 && status->live == 2,
                 [HINT_FOUR_NODES] = status->n_voters == 4 && status->live == 4,
         };
-        const char *first = NULL;
+        Hint first = _HINT_MAX;
 
         for (Hint hint = 0; hint < _HINT_MAX; hint++)
                 if (applies[hint]) {
-                        first = first ?: hint_text(hint);
+                        first = MIN(first, hint);
                         hint_add_problem(hint, status->directory, problems);
                 }
-        return first ?: "";
+        return first;
 }
 
-/* Appends the alerts that lack a credential or a live sender, a rejected edit, and an open note. */
-static const char *add_hints(Manager *m, const char *hint, bool is_rejected, size_t *ret_cluster_length) {
-        g_autofree char *note = open_notes_reminder(
-                        core_open_notes(m->local.core), m->local.value, /* check_id= */ NULL);
-        g_autoptr(GString) text = g_string_new(hint);
+/* The alerts that lack a credential or a live sender. */
+static char *alert_hints(Manager *m) {
+        GString *text = g_string_new(NULL);
         unsigned n_hints = 0, n_live = 0;
         size_t n;
         Record *const *alerts = value_slice(m->local.value, RECORD_ALERT, &n);
@@ -118,26 +115,55 @@ static const char *add_hints(Manager *m, const char *hint, bool is_rejected, siz
         }
         if (n_hints > HINT_ALERTS_MAX)
                 g_string_append_printf(text, "; and %u more alerts", n_hints - HINT_ALERTS_MAX);
-        *ret_cluster_length = text->len;
+        return g_string_free(text, /* free_segment= */ FALSE);
+}
+
+typedef struct HintTexts {
+        GString *text, *plain;
+} HintTexts;
+
+static void add_clause(const HintTexts *texts, const char *text, const char *plain) {
+        const char *separator = texts->text->len > 0 ? "; " : "";
+
+        if (!text_is_set(text))
+                return;
+        g_string_append_printf(texts->text, "%s%s", separator, text);
+        g_string_append_printf(texts->plain, "%s%s", separator, plain);
+}
+
+/* The first hint is followed by those about alerts, a rejected edit, and an open note. */
+static void word_hints(Manager *m, Hint first, bool is_rejected, ManagerStatus *status) {
+        const GPtrArray *notes = core_open_notes(m->local.core);
+        g_autofree char *note = open_notes_reminder(notes, m->local.value, /* check_id= */ NULL);
+        g_autofree char *plain_note = open_notes_plain_reminder(notes, m->local.value);
+        g_autofree char *alerts = alert_hints(m);
+        g_autoptr(GString) text = g_string_new(NULL), plain = g_string_new(NULL);
+        const HintTexts texts = { text, plain };
+
+        if (first < _HINT_MAX)
+                add_clause(&texts, hint_text(first), hint_plain_text(first));
+        add_clause(&texts, alerts, alerts);
+        status->cluster_hint_length = text->len;
         if (is_rejected)
-                g_string_append_printf(
-                                text, "%s%s", text->len > 0 ? "; " : "", hint_text(HINT_EDIT_REJECTED));
+                add_clause(&texts, hint_text(HINT_EDIT_REJECTED), hint_plain_text(HINT_EDIT_REJECTED));
         if (note && text->len + strlen(note) + 2 <= DETAIL_MAX_BYTES)
-                g_string_append_printf(text, "%s%s", text->len > 0 ? "; " : "", note);
+                add_clause(&texts, note, plain_note);
         if (g_strcmp0(m->hint, text->str) != 0) {
                 g_free(m->old_hint);
                 m->old_hint = m->hint;
-                m->hint = g_string_free(g_steal_pointer(&text), /* free_segment= */ FALSE);
+                m->hint = g_strdup(text->str);
+                g_free(m->plain_hint);
+                m->plain_hint = g_strdup(plain->str);
         }
-        return m->hint;
+        status->hint = m->hint;
+        status->plain_hint = m->plain_hint;
 }
 
 static void add_problems(Manager *m, ManagerStatus *status, bool uncounted) {
         const bool is_rejected = has_rejected_edit(m);
         GPtrArray *problems = problem_list_new();
 
-        status->hint = add_hints(m, find_hints(m, status, uncounted, problems), is_rejected,
-                        &status->cluster_hint_length);
+        word_hints(m, find_hints(m, status, uncounted, problems), is_rejected, status);
         if (is_rejected)
                 hint_add_problem(HINT_EDIT_REJECTED, status->directory, problems);
         open_notes_add_problem(core_open_notes(m->local.core), m->local.value, problems);
@@ -196,6 +222,7 @@ void manager_status(Manager *m, ManagerStatus *ret) {
                 .master = "",
                 .master_via = "",
                 .hint = "waiting for quctl init",
+                .plain_hint = "waiting to be set up",
         };
         if (m->local.core)
                 add_cluster(m, ret);

@@ -176,6 +176,10 @@ Reason *reason_from_answer(const char *answer, bool is_mail) {
         return found ? reason_copy(found) : reason_new();
 }
 
+bool phrase_says_skipped(const char *answer) {
+        return g_strcmp0(answer, PHRASE_SKIPPED) == 0;
+}
+
 /* ---- notes ---- */
 
 uint64_t note_flags_from_phrase(const NoticeItem *item) {
@@ -215,18 +219,9 @@ bool phrase_says_no_such_method(const char *error) {
         return g_strcmp0(error, PHRASE_NO_SUCH_METHOD) == 0;
 }
 
-char *name_taken_from_phrase(const char *error) {
-        const char *advice = error ? strstr(error, PHRASE_NAME_TAKEN) : NULL;
-
-        return advice ? g_strndup(error, (size_t) (advice - error)) : NULL;
-}
-
-const char *refused_start_from_phrase(const char *status) {
-        return status ? after(status, PHRASE_START_REFUSED) : NULL;
-}
-
 static bool names_command(const char *clause) {
-        return strstr(clause, "quctl ") || strstr(clause, "\"systemctl ") || strstr(clause, "\"man ");
+        return strstr(clause, "quctl ") || strstr(clause, "\"systemctl ") || strstr(clause, "\"man ") ||
+               strstr(clause, "\"timedatectl");
 }
 
 static bool names_option(const char *clause) {
@@ -237,7 +232,7 @@ static bool names_option(const char *clause) {
 
 /* Semicolons separate the facts and the advice. The first clause is always a fact, so an option in it only
  * loses its dashes. */
-char *text_without_advice(const char *text) {
+char *plain_hint_from_phrase(const char *text) {
         g_auto(GStrv) clauses = g_strsplit(text ?: "", "; ", -1);
         GString *facts = g_string_new(NULL);
 
@@ -261,7 +256,7 @@ bool phrase_take_hint(GString *hints, const char *known) {
 }
 
 char **other_hints_from_phrase(const char *hints) {
-        g_autofree char *facts = text_without_advice(hints);
+        g_autofree char *facts = plain_hint_from_phrase(hints);
         g_auto(GStrv) clauses = g_strsplit(facts, "; ", -1);
         g_autoptr(GStrvBuilder) others = g_strv_builder_new();
 

@@ -25,6 +25,7 @@ GPtrArray *reasons_of_detail(const GPtrArray *reasons, const char *detail, Check
 
 /* The kind, fault, status and field of a failed attempt. model/answer-reason.h completes them. */
 Reason *reason_from_answer(const char *answer, bool is_mail);
+bool phrase_says_skipped(const char *answer); /* accepts NULL */
 
 /* ---- notes ---- */
 
@@ -37,12 +38,10 @@ IncidentKind incident_kind_from_phrase(const char *incident_id);
 /* These accept NULL. */
 bool phrase_says_no_quorum(const char *error);
 bool phrase_says_no_such_method(const char *error);
-char *name_taken_from_phrase(const char *error);           /* '"web" is already in use', or NULL */
-const char *refused_start_from_phrase(const char *status); /* why the daemon has refused, or NULL */
 
-/* The hint of a node, for readers without a shell: "an edit was rejected; run quctl doctor" loses its second
- * clause. It is never for the words of a job or a server. Accepts NULL. The caller frees the result. */
-char *text_without_advice(const char *text);
+/* The hint of a daemon before 1.3.0, for readers without a shell: "an edit was rejected; run quctl doctor"
+ * loses its second clause. Accepts NULL. The caller frees the result. */
+char *plain_hint_from_phrase(const char *text);
 /* A daemon before 1.2.0 has its problems only in its hint. Removes a known one, and says if it was there. */
 bool phrase_take_hint(GString *hints, const char *known);
 /* The facts that remain. Those about alerts are left out, because the rows of the alerts show them. */

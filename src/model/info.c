@@ -98,6 +98,7 @@ static const Field node_info_fields[] = {
         FIELD(NodeInfo, cockpit_url, FIELD_STRING),
         FIELD(NodeInfo, join_bytes, FIELD_UINT),
         FIELD(NodeInfo, hint, FIELD_STRING),
+        FIELD(NodeInfo, plain_hint, FIELD_STRING),
         FIELD_AS("local_problems", NodeInfo, problems, FIELD_LIST, .object = &problem_type),
         FIELD(NodeInfo, time, FIELD_TIME, .flags = FIELD_LIVE),
 };

@@ -136,9 +136,6 @@ typedef enum DeliveryState {
 } DeliveryState;
 DECLARE_STRTAB(delivery_state, DeliveryState);
 
-/* The answer if nothing had to be sent. Released nodes send and expect exactly these words. */
-#define ANSWER_NOT_NEEDED "not sent: the service does not take this event"
-
 /* One recipient of a notice: a mail address, or "webhook". */
 typedef struct Recipient {
         char *address;

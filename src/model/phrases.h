@@ -37,8 +37,9 @@
 /* in errors */
 #define PHRASE_NO_QUORUM "No quorum" /* counts only if a node sends no error code */
 #define PHRASE_NO_SUCH_METHOD "no such method"
-#define PHRASE_NAME_TAKEN "; choose another name"
-#define PHRASE_START_REFUSED "refused to start: " /* in the status of the service */
+
+/* the whole answer of a sender */
+#define PHRASE_SKIPPED "not sent: the service does not take this event"
 
 /* in the hint of a node, between a fact and a command */
 #define PHRASE_SEE ": see "

@@ -258,10 +258,6 @@ const char *no_such_method_to_phrase(void) {
         return PHRASE_NO_SUCH_METHOD;
 }
 
-char *name_taken_to_phrase(const char *name) {
-        return g_strdup_printf("\"%s\" is already in use" PHRASE_NAME_TAKEN, name);
-}
-
-char *refused_start_to_phrase(const char *why) {
-        return g_strdup_printf(PHRASE_START_REFUSED "%.*s", (int) strcspn(why, "\n"), why);
+const char *skipped_to_phrase(void) {
+        return PHRASE_SKIPPED;
 }

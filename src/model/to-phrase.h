@@ -35,5 +35,4 @@ char *note_flag_to_phrase(const NoticeItem *item, NoteFlag flag);
 /* The ID of an incident is its subject, this phrase, a hyphen and a number. */
 const char *incident_kind_to_phrase(IncidentKind kind);
 const char *no_such_method_to_phrase(void);
-char *name_taken_to_phrase(const char *name);
-char *refused_start_to_phrase(const char *why); /* the status of the service, in one line */
+const char *skipped_to_phrase(void); /* the answer if a service does not take the event */

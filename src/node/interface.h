@@ -46,6 +46,7 @@ typedef struct ManagerStatus {
         uint64_t notes_version;
         uint64_t join_bytes;
         const char *hint;           /* a warning for the administrator, or "" */
+        const char *plain_hint;     /* the same without commands */
         size_t cluster_hint_length; /* the rest of the hint is about an open note */
         GPtrArray *problems;        /* as in NodeInfo; borrowed until the next status */
 } ManagerStatus;

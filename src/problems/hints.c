@@ -4,15 +4,18 @@
 #include <assert.h>
 
 #include "base/names.h"
+#include "base/text.h"
 #include "model/from-phrase.h"
 #include "model/remedy.h"
 
 #define SEE_DOCTOR ": see \"quctl doctor\""
-#define WORDS(fact, advice) fact, fact advice
+#define WORDS(fact, advice) fact, fact, fact advice
+#define PLAIN_WORDS(fact, rest) fact, fact rest, fact rest
 
 static const struct {
         const char *fact;
-        const char *text; /* the fact, and advice for a terminal */
+        const char *plain; /* the fact, and what a reader without a shell can use */
+        const char *text;  /* the fact, and advice for a terminal */
         ProblemKind kind;
         Severity severity; /* SEVERITY_OK: problems/of-nodes.c finds this problem */
         RemedyAction action;
@@ -25,7 +28,7 @@ static const struct {
         [HINT_REMOVAL_CLAIMED] = { WORDS("another node reports that this node was removed",
                                                    "; if that is correct, run \"quctl node reset\""),
                         PROBLEM_NODE_REMOVED, SEVERITY_CRITICAL, REMEDY_DIAGNOSE },
-        [HINT_DISK_FAILED] = { WORDS("cannot write to disk",
+        [HINT_DISK_FAILED] = { PLAIN_WORDS("cannot write to disk",
                         ": this node probes, but does not count towards the quorum") },
         [HINT_NO_QUORUM] = { WORDS(
                         "without a quorum, no outages are reported", "; see \"man quptime-operations\"") },
@@ -52,9 +55,9 @@ static const struct {
         [HINT_NO_SPARE_NODE] = { WORDS("no further node may fail", "; start the dead node, or remove it "
                                                                    "with \"quctl node remove\""),
                         PROBLEM_FEW_NODES, SEVERITY_INFO, REMEDY_DIAGNOSE },
-        [HINT_TWO_NODES] = { WORDS("two nodes tolerate no failure", "; add a third"), PROBLEM_FEW_NODES,
-                        SEVERITY_INFO, REMEDY_INVITE_NODE },
-        [HINT_FOUR_NODES] = { WORDS("four nodes tolerate only one failure, like three",
+        [HINT_TWO_NODES] = { PLAIN_WORDS("two nodes tolerate no failure", "; add a third"),
+                        PROBLEM_FEW_NODES, SEVERITY_INFO, REMEDY_INVITE_NODE },
+        [HINT_FOUR_NODES] = { PLAIN_WORDS("four nodes tolerate only one failure, like three",
                                               "; add or remove a node"),
                         PROBLEM_FEW_NODES, SEVERITY_INFO, REMEDY_INVITE_NODE },
         [HINT_EDIT_REJECTED] = { WORDS("an edit of " FILE_CLUSTER " was rejected", SEE_DOCTOR),
@@ -64,6 +67,17 @@ static const struct {
 const char *hint_text(Hint hint) {
         assert(hint < _HINT_MAX);
         return hints[hint].text;
+}
+
+const char *hint_plain_text(Hint hint) {
+        assert(hint < _HINT_MAX);
+        return hints[hint].plain;
+}
+
+char *node_plain_hint(const NodeInfo *node) {
+        const bool is_older_daemon = text_is_set(node->hint) && !text_is_set(node->plain_hint);
+
+        return is_older_daemon ? plain_hint_from_phrase(node->hint) : g_strdup(node->plain_hint ?: "");
 }
 
 static Problem *add(GPtrArray *problems, ProblemKind kind, Severity severity, const char *clause) {

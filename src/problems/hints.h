@@ -27,7 +27,10 @@ typedef enum Hint {
         _HINT_MAX
 } Hint;
 
-const char *hint_text(Hint hint); /* a fact, and advice for a terminal */
+const char *hint_text(Hint hint);       /* a fact, and advice for a terminal */
+const char *hint_plain_text(Hint hint); /* names no command */
+/* All hints of the node, for a reader without a shell. The caller frees the result. */
+char *node_plain_hint(const NodeInfo *node);
 /* Appends nothing if the rows of the nodes show the same problem. directory: NodeInfo.directory */
 void hint_add_problem(Hint hint, const char *directory, GPtrArray *problems);
 

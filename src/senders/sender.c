@@ -45,7 +45,7 @@ bool sending_is_allowed(Sending *sending) {
 void sending_skip(Sending *sending) {
         sending->skipped = true;
         sending_finish(sending, ATTEMPT_DELIVERED, /* retry_after_usec= */ 0,
-                        REASON_OF(FAULT_UNKNOWN, ANSWER_NOT_NEEDED));
+                        REASON_OF(FAULT_UNKNOWN, skipped_to_phrase()));
 }
 
 static void redact_part(const Alert *alert, char **part) {

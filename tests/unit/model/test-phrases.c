@@ -5,7 +5,7 @@
 #include "model/from-phrase.h"
 
 static void assert_facts(const char *hint, const char *expected) {
-        g_autofree char *facts = text_without_advice(hint);
+        g_autofree char *facts = plain_hint_from_phrase(hint);
 
         g_assert_cmpstr(facts, ==, expected);
 }

@@ -169,7 +169,9 @@ static void test_hint_of_an_older_daemon(void) {
 static void test_each_hint_is_read_back(void) {
         for (Hint hint = 0; hint < _HINT_MAX; hint++) {
                 g_autoptr(GPtrArray) own = problem_list_new(), read = problem_list_new();
+                g_autofree char *plain = node_plain_hint(&(NodeInfo){ .hint = (char *) hint_text(hint) });
 
+                g_assert_cmpstr(plain, ==, hint_plain_text(hint));
                 hint_add_problem(hint, /* directory= */ NULL, own);
                 problems_of_this_node(&(NodeInfo){ .hint = (char *) hint_text(hint) }, /* now= */ 0, read);
                 g_assert_cmpuint(read->len, ==, own->len);
