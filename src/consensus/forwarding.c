@@ -110,8 +110,10 @@ void forwarding_proposed(Consensus *c, const char *id) {
 void forwarding_retry(Consensus *c, const char *id) {
         Request *request = find_request(c, id);
 
-        if (request)
-                request->again_at = c->now + value_election_timeout(c, c->memory.accepted.value) / 4;
+        if (!request)
+                return;
+        request->is_under_way = false;
+        request->again_at = c->now + value_election_timeout(c, c->memory.accepted.value) / 4;
 }
 
 /* Returns the final answer, or NULL. A remembered answer is valid regardless of the leader that proposed
@@ -144,10 +146,17 @@ static void forward(Consensus *c, Request *request, const char *to) {
         request->sent_to = g_strdup(to);
         request->sent_term = c->view_term;
         request->again_at = c->now + 2 * value_election_timeout(c, c->memory.accepted.value);
+        request->is_under_way = true;
         request->maybe_done = true;
         consensus_send(c, to, CONSENSUS_METHOD_CHANGE, &forward_type, &message,
                         /* urgent= */ false,
                         /* immediate= */ true);
+}
+
+/* A copy is valid only in the term that it names. For example, a node sends a change through a peer that
+ * still names the dead leader of term 4. If that peer then wins term 5, it needs a new copy. */
+static bool was_sent_to(const Consensus *c, const Request *request, const char *node) {
+        return g_strcmp0(request->sent_to, node) == 0 && request->sent_term == c->view_term;
 }
 
 static void pursue(Consensus *c, Request *request) {
@@ -168,7 +177,7 @@ static void pursue(Consensus *c, Request *request) {
         to = *c->view_via ? c->view_via : c->view_leader;
         if (!*to || strcmp(to, c->node_id) == 0)
                 return;
-        if (g_strcmp0(request->sent_to, to) != 0 || c->now >= request->again_at)
+        if (!was_sent_to(c, request, to) || c->now >= request->again_at)
                 forward(c, request, to);
 }
 
@@ -198,11 +207,12 @@ void forwarding_connected(Consensus *c, const char *node) {
         }
 }
 
+/* The long message may be a change itself, or delay its answer. A refused change waits for neither. */
 void forwarding_postpone(Consensus *c, const char *node, usec_t now) {
         const usec_t again = now + 2 * value_election_timeout(c, c->memory.accepted.value);
 
         FOREACH (Request, request, c->requests)
-                if (g_strcmp0(request->sent_to, node) == 0)
+                if (request->is_under_way && was_sent_to(c, request, node))
                         request->again_at = again;
 }
 

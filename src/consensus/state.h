@@ -117,6 +117,7 @@ typedef struct Request {
         char *sent_to;         /* the leader, or the node that forwards to it; NULL: not sent */
         uint64_t sent_term;    /* the term of that leader */
         usec_t again_at;       /* when to send it again */
+        bool is_under_way;     /* it was forwarded, and not refused since */
         bool maybe_done;       /* it may have been proposed */
         ForwardAnswer *answer; /* held until this node sees the commit */
 } Request;

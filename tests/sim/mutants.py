@@ -131,6 +131,10 @@ MUTANTS = {
     "a lost change is not sent again": (
         "consensus/forwarding.c", "request->again_at = c->now + 2 * value_election_timeout(c, c->memory.accepted.value);",
         "request->again_at = USEC_INFINITY;"),
+    "a change waits in a new term": (
+        "consensus/forwarding.c", " && request->sent_term == c->view_term;", ";"),
+    "a refused change waits for a long message": (
+        "consensus/forwarding.c", "request->is_under_way = false;", ""),
     "a withdrawn change stays queued": (
         "consensus/forwarding.c", "batch_withdraw(c, request->change->id);", ""),
     "takes what a lower term offers": (

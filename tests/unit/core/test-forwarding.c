@@ -3,9 +3,12 @@
 /* A follower repeats a change until the master answers, and the master applies it once. */
 
 #include <glib.h>
+#include <string.h>
 
 #include "cluster.h"
 #include "consensus/messages.h"
+
+#define STEP_USEC (10 * USEC_PER_MSEC)
 
 static const char *method_to_lose; /* NULL: it was lost */
 
@@ -48,9 +51,87 @@ static void test_lost(const void *method) {
         cluster_end();
 }
 
+/* With the times of a new cluster. */
+static void begin(void) {
+        static ClusterTiming timing;
+
+        timing = CLUSTER_TIMING_DEFAULT;
+        timing.election_default = ELECTION_NEW_USEC;
+        cluster_options = (ClusterOptions){ .timing = &timing, .intercept = lose_one_message };
+        cluster_begin(3);
+}
+
+static void end(void) {
+        cluster_options = (ClusterOptions){};
+        cluster_end();
+}
+
+static void play_transfer(const Host *host, const Host *peer, usec_t lasts) {
+        for (usec_t played = 0; played < lasts; played += STEP_USEC) {
+                core_transferring(host->core, cluster_now(), peer->id, /* received= */ 0);
+                cluster_play(STEP_USEC);
+        }
+}
+
+/* The loser's change first reaches the winner under the old term. The winner refuses it, or relays it to the
+ * dead master. After the election, the two exchange the results of all checks in long messages. */
+static void fail_over(usec_t phase, bool is_relayed) {
+        Host *winner = &cluster.hosts[1], *loser = &cluster.hosts[2];
+        uint64_t version;
+
+        begin();
+        loser->is_cut_from[0] = is_relayed;
+        cluster_play(10 * SEC + phase);
+        version = value_meta(cluster_value())->version;
+
+        host_stop(0);
+        add_check_on(loser);
+        for (usec_t waited = 0; !core_is_master(winner->core, cluster_now()); waited += STEP_USEC) {
+                g_assert_cmpuint(waited, <, 2 * ELECTION_NEW_USEC);
+                cluster_play(STEP_USEC);
+        }
+        play_transfer(loser, winner, STEP_USEC);
+        g_assert_cmpint(cluster.outcome, ==, CHANGE_DONE);
+
+        cluster_play(MINUTE);
+        g_assert_cmpuint(value_meta(cluster_value())->version, ==, version + 1);
+        end();
+}
+
+static void test_failover(const void *is_relayed) {
+        for (usec_t phase = 0; phase < SEC; phase += SEC / 4)
+                fail_over(phase, is_relayed);
+}
+
+/* The long message may be the change itself, unless the master has already refused that. */
+static void test_transfer(const void *is_refused) {
+        static const char refusal[] = "{\"id\":\"forwarded\"}";
+        const Host *master = &cluster.hosts[0], *follower = &cluster.hosts[1];
+
+        begin();
+        method_to_lose = CONSENSUS_METHOD_CHANGE;
+        add_check_on(follower);
+        cluster_play(STEP_USEC);
+        if (is_refused)
+                g_assert_cmpint(core_receive(follower->core, cluster_now(), master->id,
+                                                CONSENSUS_METHOD_ANSWER, refusal, strlen(refusal),
+                                                /* reterr_text= */ NULL),
+                                ==, 0);
+
+        play_transfer(follower, master, 3 * ELECTION_NEW_USEC);
+        g_assert_cmpint(cluster.outcome, ==, is_refused ? CHANGE_DONE : CHANGE_UNKNOWN_OUTCOME);
+        cluster_play(2 * ELECTION_NEW_USEC);
+        g_assert_cmpint(cluster.outcome, ==, CHANGE_DONE);
+        end();
+}
+
 int main(int argc, char **argv) {
         g_test_init(&argc, &argv, NULL);
         g_test_add_data_func("/core/forwarding/lost-change", CONSENSUS_METHOD_CHANGE, test_lost);
         g_test_add_data_func("/core/forwarding/lost-answer", CONSENSUS_METHOD_ANSWER, test_lost);
+        g_test_add_data_func("/core/forwarding/failover/refused", NULL, test_failover);
+        g_test_add_data_func("/core/forwarding/failover/relayed", "relayed", test_failover);
+        g_test_add_data_func("/core/forwarding/transfer/under-way", NULL, test_transfer);
+        g_test_add_data_func("/core/forwarding/transfer/refused", "refused", test_transfer);
         return g_test_run();
 }
