@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "alerts/further.h"
 #include "alerts/incidents.h"
 #include "alerts/instability.h"
 #include "alerts/items.h"
@@ -278,6 +279,8 @@ static NoticeItem *take(
         item = items_send(
                         holds, draft_edit(draft, due->record), due->check, alert, sent, due->event, notice);
         update_reason(holds, due, item);
+        if (due->check && sent->knows && (due->event == NOTICE_DOWN || due->event == NOTICE_REMINDER))
+                further_failure_tell(holds, due->check, sent, item);
         update_quote(holds, due, item);
         note_doubts(holds, due, item);
         remind_of_note(holds, notice, item);

@@ -7,6 +7,7 @@ room_sources = files(
         'due.c',
         'excuse.c',
         'explanation.c',
+        'further.c',
         'gather.c',
         'holds.c',
         'hours.c',

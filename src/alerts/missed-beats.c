@@ -43,7 +43,7 @@ void missed_beats_excuse(Holds *holds, Delta *delta) {
                 Beat beat = *(const Beat *) records[i]->object;
                 const Check *check = value_object(holds->value, RECORD_CHECK, beat.check_id);
                 const Period *period = check ? holds_period(holds, check, holds->timing->grace) : NULL;
-                const bool has_succeeded = beat.number > 0 && !beat.failed;
+                const bool has_succeeded = beat.number > 0 && !beat_is_failed_run(&beat);
                 const bool is_rescheduled = beat.rescheduled_at > 0 &&
                                             !(is_excused(&beat) && beat.rescheduled_at == beat.absent_until);
 
@@ -78,7 +78,7 @@ bool absence_excuses(Absence absence, const Check *check, const Beat *beat, usec
         const usec_t earliest =
                         MIN(usec_sub(expected, early_margin(check)), beat->started_at ?: USEC_INFINITY);
 
-        if (beat->failed || is_excused(beat))
+        if (beat_is_failed_run(beat) || is_excused(beat))
                 return false;
         return earliest < absence.to && absence.from <= deadline_of(check, beat, expected);
 }
@@ -88,6 +88,11 @@ static usec_t expected_by_record(const Check *check, const Calendar *calendar, c
 
         return expected < beat->rescheduled_at ? beat_expected(check, calendar, beat->rescheduled_at)
                                                : expected;
+}
+
+/* Findings keep a check down, and say nothing about the host's next beat. */
+static bool is_down_as_late(const Value *value, const Beat *beat) {
+        return value_is_down(value, beat->check_id) && !beat_has_findings(beat);
 }
 
 static bool has_put(const Delta *delta, const Beat *beat) {
@@ -110,7 +115,7 @@ void missed_beats_excuse_absence(Holds *holds, Absence absence, Delta *delta) {
                 _cleanup_(calendar_freep) Calendar *calendar = NULL;
 
                 if (!check || is_excused(&beat) || beat.at >= absence.to ||
-                                value_is_down(holds->value, check->id))
+                                is_down_as_late(holds->value, &beat))
                         continue;
                 calendar = beat_calendar_new(check);
                 if (!absence_excuses(absence, check, &beat, expected_by_record(check, calendar, &beat)) ||
@@ -144,6 +149,18 @@ usec_t missed_beat_next_chance(const Check *check, const Calendar *calendar, con
         if (!is_excused(beat) || beat->absent_until > usec_add(now, CLOCK_AGREE_USEC))
                 return 0;
         return first_run_after_absence(check, calendar, beat);
+}
+
+/* With all excuses so far. */
+static usec_t expected_at_last(const Check *check, const Beat *beat, usec_t now) {
+        _cleanup_(calendar_freep) Calendar *calendar = beat_calendar_new(check);
+
+        return MAX(expected_by_record(check, calendar, beat),
+                        missed_beat_next_chance(check, calendar, beat, now));
+}
+
+usec_t missed_beat_deadline(const Check *check, const Beat *beat, usec_t now) {
+        return usec_add(expected_at_last(check, beat, now), beat_grace(check));
 }
 
 /* ---- messages ---- */

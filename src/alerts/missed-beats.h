@@ -29,6 +29,8 @@ void missed_beats_excuse_gap(Holds *holds, usec_t resumed, Delta *delta);
 bool absence_excuses(Absence absence, const Check *check, const Beat *beat, usec_t expected);
 /* When a beat is expected, if an absence has excused the next one. Otherwise 0. */
 usec_t missed_beat_next_chance(const Check *check, const Calendar *calendar, const Beat *beat, usec_t now);
+/* When the next beat is overdue, with its grace time and all excuses so far. */
+usec_t missed_beat_deadline(const Check *check, const Beat *beat, usec_t now);
 
 /* For any check without a verdict: whether an excused beat is the cause. */
 bool missed_beat_is_unknown(Holds *holds, const Check *check);

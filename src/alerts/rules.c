@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "alerts/rules.h"
 
+#include "alerts/further.h"
 #include "alerts/incidents.h"
 #include "alerts/instability.h"
 #include "base/text.h"
@@ -142,7 +143,9 @@ static RuleResult apply_open(Holds *holds, const Incident *incident, const Check
         if (incident->kind == INCIDENT_UNSTABLE)
                 return knows ? (RuleResult){} : apply_unstable(holds, incident, check, alert, sent);
         if (knows && incident->kind == INCIDENT_OUTAGE)
-                return send_if(is_reminder_due(holds, incident, check, alert, sent), NOTICE_REMINDER);
+                return send_if(is_reminder_due(holds, incident, check, alert, sent) ||
+                                                further_failure_is_due(holds, incident, check, alert, sent),
+                                NOTICE_REMINDER);
         if (incident->kind == INCIDENT_CERTIFICATE &&
                         leaves_warning_to_earlier_level(holds, incident, check, alert))
                 return (RuleResult){};

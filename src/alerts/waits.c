@@ -7,8 +7,7 @@
 #include "alerts/missed-beats.h"
 #include "model/beat.h"
 
-/* Whether no alert of the check that is on duty has a shorter delay. */
-static bool alert_is_first_level(Holds *holds, const Check *check, const Alert *alert) {
+bool alert_is_first_level(Holds *holds, const Check *check, const Alert *alert) {
         const GPtrArray *others = down_delay(check, alert) > 0 ? holds_alerts_of(holds, check) : NULL;
 
         FOREACH (const Alert, other, others)

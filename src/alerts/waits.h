@@ -50,3 +50,6 @@ void wait_restart(Incident *incident, bool all);
 /* Whether the check, which is down, is a job that has reported its failure. A job reports once per run, so
  * waiting does not show whether the failure is short. */
 bool job_has_reported_failure(const Value *value, const Check *check);
+
+/* Whether no alert of the check that is on duty has a shorter delay. */
+bool alert_is_first_level(Holds *holds, const Check *check, const Alert *alert);

@@ -18,6 +18,7 @@
 #include "bus/user-name.h"
 #include "cluster/beat-url.h"
 #include "loop/journal.h"
+#include "model/findings.h"
 #include "wire/codec.h"
 
 static ChangeKind kind_for_page(ChangeKind kind) {
@@ -182,6 +183,8 @@ typedef struct BeatOptions {
         bool start;
         bool fail;
         bool log;
+        bool findings;
+        bool http;
         char *message;
         uint64_t exit_status;
         char *run;
@@ -194,6 +197,8 @@ static const Field beat_options_fields[] = {
         FIELD(BeatOptions, start, FIELD_BOOL),
         FIELD(BeatOptions, fail, FIELD_BOOL),
         FIELD(BeatOptions, log, FIELD_BOOL),
+        FIELD(BeatOptions, findings, FIELD_BOOL),
+        FIELD(BeatOptions, http, FIELD_BOOL),
         FIELD(BeatOptions, message, FIELD_STRING, .max = BEAT_MESSAGE_MAX_BYTES),
         FIELD(BeatOptions, exit_status, FIELD_UINT),
         FIELD(BeatOptions, run, FIELD_STRING, .max = BEAT_RUN_MAX_BYTES),
@@ -227,7 +232,7 @@ int read_beat(const ChangeArguments *a, Change **ret, sd_bus_error *reterr) {
                         beat_url_check(snapshot_value(a->connection->bus->snapshot), a->target, a->token);
         _cleanup_(beat_options_freep) BeatOptions *options = NULL;
         usec_t now = manager_time(a->connection->bus->manager);
-        g_autofree char *text = NULL;
+        g_autofree char *text = NULL, *findings = NULL;
 
         if (!check)
                 return bus_error_setf(reterr, BUS_ERROR_NOT_FOUND,
@@ -253,6 +258,8 @@ int read_beat(const ChangeArguments *a, Change **ret, sd_bus_error *reterr) {
                                 reterr, BUS_ERROR_INVALID, "log cannot be combined with start or fail.");
         if (options->exit_status != 0 && !options->fail)
                 return sd_bus_error_set(reterr, BUS_ERROR_INVALID, "exit_status needs fail.");
+        if (options->findings && !options->fail)
+                return sd_bus_error_set(reterr, BUS_ERROR_INVALID, "findings needs fail.");
         if (options->log) {
                 /* At a higher priority, a job could use up the journal's rate limit for the daemon. */
                 journal_debug("The job of check %s logged: %s", check->name, options->message ?: "");
@@ -260,13 +267,16 @@ int read_beat(const ChangeArguments *a, Change **ret, sd_bus_error *reterr) {
                 return 0;
         }
 
+        findings = options->findings ? findings_cut(options->message, BEAT_MESSAGE_MAX_BYTES) : NULL;
         *ret = new_change(a, CHANGE_BEAT);
         (*ret)->body = codec_encode_text(
                         &beat_type, &(Beat){ .check_id = check->id,
                                                     .at = options->start ? 0 : now,
                                                     .started_at = options->start ? now : 0,
                                                     .failed = options->fail,
-                                                    .message = options->message,
+                                                    .message = findings ?: options->message,
+                                                    .lists_findings = options->findings,
+                                                    .over_http = options->http,
                                                     .exit_status = options->exit_status,
                                                     .run = options->start ? options->run : NULL,
                                                     .ended_run = options->start ? NULL : options->run });

@@ -6,6 +6,7 @@
 
 #include "base/text.h"
 #include "cluster/plan.h"
+#include "model/findings.h"
 #include "model/peer.h"
 #include "model/to-phrase.h"
 #include "wire/codec.h"
@@ -106,6 +107,23 @@ static void start_run(Beat *beat, const Beat *report) {
         beat->run = g_strdup(report->run);
 }
 
+/* Before `beat` becomes the reported one. */
+static void take_details(Beat *beat, const Beat *report) {
+        const GPtrArray *known = beat_has_findings(beat) ? beat->findings : NULL;
+        GPtrArray *findings = NULL;
+
+        beat->lists_findings = report->failed && report->lists_findings;
+        if (beat->lists_findings)
+                findings = findings_date(report->message, report->at, beat->message, known);
+        g_clear_pointer(&beat->findings, g_ptr_array_unref);
+        beat->findings = findings;
+        g_free(beat->node_id);
+        beat->node_id = g_strdup(report->node_id);
+        beat->over_http = report->over_http;
+        beat->unheard_from = 0;
+        beat->details_number = beat->number + 1;
+}
+
 static void end_run(Beat *beat, const Beat *report) {
         usec_t duration = usec_sub(report->at, beat->started_at);
         /* If runs overlap, the success of an earlier one must not hide that the latest one hangs. */
@@ -113,6 +131,7 @@ static void end_run(Beat *beat, const Beat *report) {
                                   text_is_set(report->ended_run) &&
                                   !g_str_equal(beat->run, report->ended_run);
 
+        take_details(beat, report);
         beat->number++;
         beat->at = report->at;
         beat->delay = report->delay;

@@ -153,7 +153,9 @@ bool beats_take(Core *core, Instant now, const Change *change) {
 
         if (!watch->sending.beat && !watch->next.beat)
                 g_ptr_array_add(core->beats->busy, watch);
-        beat->number = watch->last->number;
+        beat->number = beat->details_number = watch->last->number;
+        g_free(beat->node_id);
+        beat->node_id = g_strdup(core->node_id);
         if (feature_is_lacked(core, FEATURE_REASONS))
                 beat->exit_status = 0;
         beat->exit_number = beat->exit_status != 0 ? beat->number : 0;
@@ -392,12 +394,17 @@ static void judge(const BeatWatch *watch, Instant now, usec_t offline_since, Obs
         const Check *check = watch->check->object;
         const Beat *beat = watch->last;
         usec_t expected = next_beat_at(watch, now);
+        const bool is_missing =
+                        runs_too_long(watch, now) || now.realtime > usec_add(expected, beat_grace(check));
+        const bool shows_replaced = watch->owes_failure &&
+                                    usec_distance(now.realtime, beat->replaced_at) < REPLACED_USEC;
 
-        if (beat->failed || (watch->owes_failure &&
-                                            usec_distance(now.realtime, beat->replaced_at) < REPLACED_USEC))
+        if (beat_is_failed_run(beat) || shows_replaced)
                 return vote_failed(beat, observation);
-        if (runs_too_long(watch, now) || now.realtime > usec_add(expected, beat_grace(check)))
+        if (is_missing)
                 return judge_missing(watch, now, offline_since, observation);
+        if (beat_has_findings(beat))
+                return vote_failed(beat, observation);
         if (expected == USEC_INFINITY && watch->calendar)
                 return abstain(observation, FAULT_SETTINGS, "the schedule matches no further time");
         if (expected == USEC_INFINITY)
@@ -440,7 +447,7 @@ void beats_judge_waiting(const Core *core, Instant now, Observation *observation
         if (!report->beat || report->beat->at == 0)
                 return;
         beat = *report->beat;
-        beat.exit_number = ++beat.number;
+        beat.exit_number = beat.details_number = ++beat.number;
         beat.delay = 0;
         beat.started_at = beat.rescheduled_at = 0;
         local = *watch;

@@ -12,6 +12,7 @@
 #include "base/secret.h"
 #include "base/text.h"
 #include "model/beat.h"
+#include "model/findings.h"
 #include "model/to-phrase.h"
 #include "wire/codec.h"
 #include "wire/json-path.h"
@@ -129,6 +130,7 @@ void beat_path_take_query(BeatPath *path, const BeatQuery *query) {
                 path->start = true;
         path->is_stated |= report != REPORT_NONE;
         path->message = query->message;
+        path->findings = g_strcmp0(query->findings, "1") == 0;
         /* An odd ID must not cost the job its beat. */
         if (text_is_set(run) && strlen(run) <= BEAT_RUN_MAX_BYTES && !run[strspn(run, run_characters)])
                 path->run = run;
@@ -182,8 +184,11 @@ void beat_path_take_body(BeatPath *path, const char *body, size_t body_size) {
 
 static char *message_of(const BeatPath *path, const char *body, size_t body_size) {
         g_autofree char *valid = output_text_decode(body, body_size);
+        const char *text = *valid ? valid : path->message;
         g_autofree char *message = g_strstrip(
-                        beat_message(*valid ? valid : path->message, path->fail, BEAT_MESSAGE_MAX_BYTES));
+                        path->findings && path->fail
+                                        ? findings_cut(text, BEAT_MESSAGE_MAX_BYTES)
+                                        : beat_message(text, path->fail, BEAT_MESSAGE_MAX_BYTES));
 
         if (path->start) /* Healthchecks' clients may send a body, but a start has no message */
                 return g_strdup("");
@@ -210,6 +215,10 @@ char *beat_path_arguments(const BeatPath *path, const char *body, size_t body_si
                 g_string_append(json, ",\"log\":true");
         if (path->exit_status != 0 && !is_in_message && !path->is_for_older_daemon)
                 g_string_append_printf(json, ",\"exit_status\":%" PRIu32, (uint32_t) path->exit_status);
+        if (path->findings && path->fail && !path->is_for_older_daemon)
+                g_string_append(json, ",\"findings\":true");
+        if (!path->is_for_older_daemon)
+                g_string_append(json, ",\"http\":true");
         if (path->run) {
                 g_string_append(json, ",\"run\":");
                 codec_append_text(json, path->run);

@@ -15,9 +15,10 @@ typedef struct BeatPath {
         bool start;
         bool fail;
         bool log;                 /* only a message, which changes nothing */
+        bool findings;            /* the message of a failure lists them: model/findings.h */
         bool is_stated;           /* the URL says what happened, so the body does not */
         int64_t exit_status;      /* 0: none, or success */
-        bool is_for_older_daemon; /* it rejects the option exit_status */
+        bool is_for_older_daemon; /* it rejects the options http, findings and exit_status */
         const char *message;      /* of the query; borrowed, and may be NULL */
         const char *run;          /* likewise */
 } BeatPath;
@@ -29,9 +30,10 @@ int beat_path_parse(const char *text, BeatPath *ret);
 
 /* The parameters that jobs send to other monitors. Each text is borrowed. */
 typedef struct BeatQuery {
-        const char *text;    /* the whole query, percent-encoded */
-        const char *message; /* may be NULL */
-        const char *run;     /* rid of Healthchecks; may be NULL */
+        const char *text;     /* the whole query, percent-encoded */
+        const char *message;  /* may be NULL */
+        const char *run;      /* rid of Healthchecks; may be NULL */
+        const char *findings; /* our own; may be NULL */
 } BeatQuery;
 void beat_path_take_query(BeatPath *path, const BeatQuery *query);
 /* After the query: takes a failure that a form or a JSON object reports. body: any bytes. */

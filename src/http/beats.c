@@ -32,7 +32,7 @@ typedef struct BeatCall {
         HttpBeats *beats;
         char *check;   /* as in the path */
         GQueue caller; /* the Request; empty if it was dropped */
-        bool has_exit_status;
+        bool is_for_older_daemon;
 } BeatCall;
 
 static void call_free(void *p) {
@@ -100,7 +100,7 @@ static void on_answer(void *userdata, const ClientError *error, const Answer *an
                 request_respond_text(request, SOUP_STATUS_OK, "OK");
         else if (request && is_refusal(error))
                 refuse(beats, request);
-        else if (request && call->has_exit_status && g_strcmp0(error->name, BUS_ERROR_INVALID) == 0)
+        else if (request && !call->is_for_older_daemon && g_strcmp0(error->name, BUS_ERROR_INVALID) == 0)
                 start_call(beats, request, /* is_for_older_daemon= */ true);
         else if (request)
                 respond_unavailable(request);
@@ -123,6 +123,7 @@ static void start_call(HttpBeats *beats, Request *request, bool is_for_older_dae
                 .text = request_query(request),
                 .message = message_parameter(request),
                 .run = request_parameter(request, "rid"),
+                .findings = request_parameter(request, "findings"),
         };
         BeatCall *call = g_new0(BeatCall, 1);
         size_t size;
@@ -134,7 +135,7 @@ static void start_call(HttpBeats *beats, Request *request, bool is_for_older_dae
         path.is_for_older_daemon = is_for_older_daemon;
         arguments = beat_path_arguments(&path, body, size);
 
-        call->has_exit_status = path.exit_status != 0 && !is_for_older_daemon;
+        call->is_for_older_daemon = is_for_older_daemon;
         call->beats = beats;
         call->check = g_strndup(text, strcspn(text, "/") + 1);
         g_ptr_array_add(beats->calls, call);

@@ -6,6 +6,7 @@
 #include "base/limits.h"
 #include "base/output-text.h"
 #include "base/text.h"
+#include "model/findings.h"
 #include "model/to-phrase.h"
 
 #define EARLY_ALWAYS_USEC (10 * USEC_PER_SEC)
@@ -30,9 +31,28 @@ static const Field beat_fields[] = {
         FIELD(Beat, excused_number, FIELD_UINT),
         FIELD(Beat, exit_status, FIELD_UINT),
         FIELD(Beat, exit_number, FIELD_UINT),
+        FIELD(Beat, details_number, FIELD_UINT),
+        FIELD(Beat, lists_findings, FIELD_BOOL),
+        FIELD(Beat, findings, FIELD_LIST, .object = &beat_finding_type, .max = FINDINGS_MAX),
+        FIELD(Beat, node_id, FIELD_STRING, .max = NAME_MAX_BYTES),
+        FIELD(Beat, over_http, FIELD_BOOL),
+        FIELD(Beat, unheard_from, FIELD_USEC),
         FIELD(Beat, extra, FIELD_EXTRA, .max = STATE_EXTRA_MAX_BYTES),
 };
 const ObjectType beat_type = OBJECT_TYPE(Beat, "beat", beat_fields);
+
+bool beat_has_details(const Beat *beat) {
+        return beat->details_number == beat->number;
+}
+
+bool beat_has_findings(const Beat *beat) {
+        return beat->failed && beat->lists_findings && beat_has_details(beat);
+}
+
+/* A host reports on time whatever it has found, so its silence is another failure. */
+bool beat_is_failed_run(const Beat *beat) {
+        return beat->failed && !beat_has_findings(beat);
+}
 
 usec_t beat_grace(const Check *check) {
         return check->grace > 0 ? check->grace : BEAT_GRACE_DEFAULT_USEC;
@@ -93,11 +113,13 @@ Reason *beat_failure(const Beat *beat) {
         const uint64_t status = beat->exit_number == beat->number ? beat->exit_status : 0;
         g_autofree char *exit = status != 0 ? exit_status_to_phrase((int64_t) status) : NULL;
         Reason *reason = reason_copy(&(Reason){ .kind = REASON_JOB_FAILED, .status = status });
+        const size_t room = BEAT_REASON_MAX_BYTES - (exit ? strlen(exit) + strlen(": ") : 0);
 
         /* A job without output has its status as its message, which is all that older nodes show. */
-        if (!exit || g_strcmp0(beat->message, exit) != 0)
-                reason->quote = beat_message(beat->message, /* failed= */ true,
-                                BEAT_REASON_MAX_BYTES - (exit ? strlen(exit) + strlen(": ") : 0));
+        if (exit && g_strcmp0(beat->message, exit) == 0)
+                return reason;
+        reason->quote = beat_has_findings(beat) ? findings_cut(beat->message, room)
+                                                : beat_message(beat->message, /* failed= */ true, room);
         return reason;
 }
 

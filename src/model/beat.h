@@ -38,9 +38,22 @@ typedef struct Beat {
         usec_t absent_from;
         usec_t absent_until;
         uint64_t excused_number;
+        /* The remaining members hold only while this is the number of the beat: beat_has_details(). */
+        uint64_t details_number;
+        bool lists_findings; /* its message does: model/findings.h */
+        GPtrArray *findings; /* of BeatFinding; only in a record */
+        char *node_id;       /* of the node that took the beat; NULL: not known */
+        bool over_http;
+        usec_t unheard_from; /* since then, no live node takes beats over HTTP; 0: one does */
         char *extra;
 } Beat;
 DECLARE_OBJECT(Beat, beat);
+
+/* False if an older master has committed the beat, and has copied the details of an earlier one. */
+bool beat_has_details(const Beat *beat);
+bool beat_has_findings(const Beat *beat);
+/* Whether the check is down for as long as this is its last beat, whenever the next one is due. */
+bool beat_is_failed_run(const Beat *beat);
 
 usec_t beat_grace(const Check *check); /* effective */
 /* The caller frees it. NULL: the check has no schedule, or this host lacks its time zone. */

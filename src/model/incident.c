@@ -27,6 +27,9 @@ static const Field incident_alert_fields[] = {
         FIELD(IncidentAlert, queued, FIELD_BOOL),
         FIELD(IncidentAlert, time_held, FIELD_USEC),
         FIELD(IncidentAlert, held_from, FIELD_USEC),
+        FIELD(IncidentAlert, told_findings, FIELD_USEC),
+        FIELD(IncidentAlert, told_silence, FIELD_UINT),
+        FIELD(IncidentAlert, further_at, FIELD_USEC),
         FIELD(IncidentAlert, extra, FIELD_EXTRA, .max = STATE_EXTRA_MAX_BYTES),
 };
 const ObjectType incident_alert_type = OBJECT_TYPE(IncidentAlert, "alert", incident_alert_fields);

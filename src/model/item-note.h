@@ -51,6 +51,8 @@ typedef enum NoteFlag {
         NOTED_NONE_FAILING,
         NOTED_FAILING_HERE, /* subject: a list of checks; count: the checks that this node does not probe */
         NOTED_UNSEEN,       /* subject: a list of those */
+        /* STILL DOWN */
+        NOTED_FURTHER_FAILURE, /* alerts/further.h */
         _NOTE_FLAG_MAX
 } NoteFlag;
 

@@ -17,6 +17,7 @@ room_sources = files(
         'failed-test.c',
         'field.c',
         'fingerprint.c',
+        'findings.c',
         'from-phrase.c',
         'form-words.c',
         'history.c',

@@ -234,6 +234,8 @@ char *note_flag_to_phrase(const NoticeItem *item, NoteFlag flag) {
                 return failing_here(subject, note->count);
         case NOTED_UNSEEN:
                 return g_strconcat("not probed here, state unknown: ", subject, NULL);
+        case NOTED_FURTHER_FAILURE:
+                return g_strdup("there is a further failure since the last message");
         case _NOTE_FLAG_MAX:
                 break;
         }

@@ -179,6 +179,8 @@ char *footer_advice_text(const NoticeItem *item, const char *name) {
         case NOTICE_DOWN:
                 return g_strdup(advice_for_outage(item));
         case NOTICE_REMINDER:
+                if (item_note_has(item, NOTED_FURTHER_FAILURE)) /* an acknowledgement does not stop these */
+                        return NULL;
                 return command_text("to pause these reminders, run: quctl ack", name);
         case NOTICE_EXPIRING:
                 return g_strdup(advice_for_expiry(item));

@@ -46,7 +46,7 @@ static void try_beat(const char *text, Input body) {
 
         if (beat_path_parse(text, &path) < 0)
                 return;
-        beat_path_take_query(&path, &(BeatQuery){ .text = text });
+        beat_path_take_query(&path, &(BeatQuery){ .text = text, .findings = strlen(text) % 2 ? "1" : NULL });
         beat_path_take_body(&path, body.n > 0 ? body.p : "", body.n);
         json = beat_path_arguments(&path, body.n > 0 ? body.p : "", body.n);
         PROMISE(codec_decode(&call_type, json, strlen(json), (void **) &call, NULL) >= 0);

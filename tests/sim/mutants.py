@@ -504,7 +504,7 @@ MUTANTS = {
     "an absence excuses no beat": (
         "alerts/missed-beats.c", "return earliest < absence.to &&", "return false && earliest < absence.to &&"),
     "every absence excuses a beat": (
-        "alerts/missed-beats.c", "beat->failed || is_excused(beat)", "beat->failed",
+        "alerts/missed-beats.c", "beat_is_failed_run(beat) || is_excused(beat)", "beat_is_failed_run(beat)",
         "alerts/missed-beats.c", "!check || is_excused(&beat) ||", "!check || beat.absent_until == absence.to ||"),
     "a corrected beat check stays down": (
         "alerts/incidents.c", "!awaits_first_beat(before, after, check, by->when)", "true"),

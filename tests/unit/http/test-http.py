@@ -353,6 +353,9 @@ class Beats(Case):
                                      ("?state=run", "", ('"start":{"b":true}', '"fail":{"b":false}')),
                                      ("?state=complete", "", ('"start":{"b":false}', '"fail":{"b":false}')),
                                      ("/start?rid=a-1", "", ('"start":{"b":true}', '"run":{"s":"a-1"}')),
+                                     ("/fail?findings=1", "new; " + "old; " * 99,
+                                      ('"findings":{"b":true}', '"new; old')),
+                                     ("", "", ('"http":{"b":true}',)),
                                      ("/0", log, ('"first xx',)), ("/1", log, ('xx last"',))):
             self.assertEqual(self.beat(f"job/{TOKEN}{suffix}", "--data", body)[0], 200)
             for text in wanted:

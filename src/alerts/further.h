@@ -1,0 +1,24 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+/* A further failure of a host whose check is down already. Without this rule, one forgotten unit would hide
+ * all later failures. The failure is a new finding (model/findings.h), or the host's silence after a beat
+ * with findings. Each alert that has the DOWN then gets STILL DOWN, at most once an hour:
+ *
+ *   10:00   a.service fails        DOWN
+ *   10:05   b.service fails        STILL DOWN
+ *   10:20   /var is full
+ *   10:30   a.service is mended    nothing, and never for a finding that goes away
+ *   11:05                          STILL DOWN, unless /var has room again
+ *
+ * The changing output of an ordinary job is no further failure. */
+
+#include "alerts/holds.h"
+
+/* For an open outage that the alert knows. */
+bool further_failure_is_due(Holds *holds, const Incident *incident, const Check *check, const Alert *alert,
+                const IncidentAlert *sent);
+
+/* For a DOWN or STILL DOWN about an open outage: gives the item the latest findings, which the votes may
+ * still lack, and notes in `sent` what the alert now knows. */
+void further_failure_tell(Holds *holds, const Check *check, IncidentAlert *sent, NoticeItem *item);
