@@ -140,6 +140,9 @@
     <!-- Expires: The end of a domain's registration as YYYY-MM-DD, if a user has entered it. -->
     <property name="Expires" type="s" access="read"/>
 
+    <!-- DownOn: The exit statuses that mean down for an exec check, such as "2,4-6". Empty means 1 and 2. -->
+    <property name="DownOn" type="s" access="read"/>
+
     <!-- Every: The time between the beats of a job, unless the check has a schedule. -->
     <property name="Every" type="s" access="read"/>
 

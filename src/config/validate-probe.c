@@ -109,6 +109,9 @@ static Diagnostic *validate_response(const Check *check) {
         if (check_expects(check, 0) < 0)
                 return REFUSE("expect_status", "the value is not an HTTP status; use 100 to 599, or a set "
                                                "such as 200,300-399");
+        if (check_is_down_on(check, 0) < 0)
+                return REFUSE("down_on",
+                                "not the exit status of a failure; use 1 to 255, or a set such as 1,3-5");
         if (text_is_set(check->body_regex) && pattern_validate(check->body_regex, &problem) < 0)
                 return REFUSE("body_regex", "not a regular expression: %s", problem);
         return NULL;

@@ -82,6 +82,7 @@ typedef struct Check {
         char **conditions;       /* config/condition.h */
         char *send, *match;      /* with the escapes of text_unescape() */
         usec_t slower_than;
+        char *down_on;                /* exit statuses of a program, as in "2,4-6"; empty: 1 and 2 */
         char *rdap_server;            /* a base URL, or a bootstrap file; empty: the file of IANA */
         char *expires;                /* of a domain, as YYYY-MM-DD; empty: the registry is asked */
         char *dns_record, *dns_rcode; /* model/dns.h */
@@ -124,7 +125,9 @@ uint64_t check_expect_status(const Check *check); /* the first of these */
 int check_expects(const Check *check, unsigned status); /* 1 or 0; -EINVAL: expect_status is invalid */
 const char *check_data(const Check *check);             /* data or secret_data; NULL: none */
 const char *check_method(const Check *check);           /* effective */
-size_t probes_count(const char *probes);                /* of a check or of the cluster; 0: no number */
+/* Whether this exit status of its program means down: 1 or 0; -EINVAL: down_on is invalid. */
+int check_is_down_on(const Check *check, unsigned exit_status);
+size_t probes_count(const char *probes); /* of a check or of the cluster; 0: no number */
 /* A secret field is set, or the URL has a user. or_credential: the name of a credential counts, too. */
 bool check_has_secret(const Check *check, bool or_credential);
 bool check_can_quote_body(const Check *check);  /* validation would accept quote_body */

@@ -40,6 +40,8 @@ static const FormWords check_words[] = {
         { "max_runtime", "Longest run", ANSWER,
                         "Fail if the job runs longer after it has reported its start" },
         { "expires", "Registered until", ANSWER },
+        { "down_on", "Down on exit status", ANSWER,
+                        "Such as 2,3,4. After any other failure, a node abstains" },
         { "invert", "Must fail", ANSWER },
 
         { "method", "Method", REQUEST },

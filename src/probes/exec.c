@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "base/names.h"
+#include "base/text.h"
 #include "model/command-login.h"
 #include "model/plugin-output.h"
 #include "model/to-phrase.h"
@@ -17,17 +18,18 @@ enum { PLUGIN_OK, PLUGIN_WARNING, PLUGIN_CRITICAL, PLUGIN_UNKNOWN };
 static void finish_exited(Probe *probe, const RunResult *result) {
         const bool has_output = result->output[strspn(result->output, " \n")] != '\0';
         g_autofree char *summary = plugin_output_summary(has_output ? result->output : result->errors);
-        const bool names_status = !*summary || result->status > PLUGIN_UNKNOWN;
-        g_autofree char *text = names_status ? exit_status_to_phrase((int64_t) result->status) : NULL;
+        /* The output of a plug-in for Nagios names its result. That of another program does not. */
+        const bool is_plugin = result->status <= PLUGIN_UNKNOWN && !text_is_set(probe->check->down_on);
+        g_autofree char *text =
+                        is_plugin && *summary ? NULL : exit_status_to_phrase((int64_t) result->status);
+        const bool is_down = check_is_down_on(probe->check, result->status) > 0;
 
         probe->is_answer = true;
         if (result->status == PLUGIN_OK)
                 probe_finish(probe, OBSERVATION_OK, "");
         else
-                probe_finish_with(probe,
-                                result->status < PLUGIN_UNKNOWN ? OBSERVATION_FAILED : OBSERVATION_ABSTAINED,
-                                &(Reason){ .kind = result->status < PLUGIN_UNKNOWN ? REASON_PLUGIN_FAILED
-                                                                                   : REASON_OTHER,
+                probe_finish_with(probe, is_down ? OBSERVATION_FAILED : OBSERVATION_ABSTAINED,
+                                &(Reason){ .kind = is_down ? REASON_PLUGIN_FAILED : REASON_OTHER,
                                                 .status = result->status,
                                                 .text = text,
                                                 .quote = summary });

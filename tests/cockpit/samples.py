@@ -46,7 +46,7 @@ CHECKS = {
         {"schedule": "0 2 * * 1,3 UTC", "token": SECRET + "2"},
     ]),
     "unit": ("dbus.service", [{}]),
-    "exec": ("check_dummy 0 'a b'", [{}]),
+    "exec": ("check_dummy 0 'a b'", [{"down_on": "2,4-6"}]),
     "udp": ("localhost:1", [{**DIALOGUE, **SLOW}, {**DIALOGUE, **INVERTED}]),
     "domain": ("example.com", [
         {"rdap_server": "https://localhost:1/", "ca": CERTIFICATE, "conditions": ["expiry > 3d"]},

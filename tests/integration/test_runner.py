@@ -44,8 +44,9 @@ class Host:
         (self.programs / name).write_text(f"#!/bin/sh\n{script}\n")
         (self.programs / name).chmod(mode)
 
-    def add(self, name, command=None, timeout="4s"):
-        self.node.quctl("check", "add", "exec", name, command or name, "--interval", timeout, "--timeout", timeout)
+    def add(self, name, command=None, *options, timeout="4s"):
+        self.node.quctl("check", "add", "exec", name, command or name, "--interval", timeout, "--timeout", timeout,
+                        *options)
 
     def expect(self, name, state, detail=""):
         def seen():
@@ -101,7 +102,15 @@ def test_results_of_plugins():
             h.add(name, timeout="30s")  # at short intervals, they would starve each other on a busy machine
         h.program("echo", "printf '<%s>' \"$@\"; exit 2")
         h.add("quotes", f"{h.programs}/echo 'a b' $HOME * ; `id`", timeout="30s")
+        h.program("exit", 'echo "said $1"; exit "$1"')
+        listed = {0: "up", 1: "unknown", 3: "down", 5: "down", 6: "unknown"}
+        for status in listed:
+            h.add(f"exit-{status}", f"exit {status}", "--down-on", "3,4-5", timeout="30s")
         h.expect("quotes", "down", "<a b><$HOME><*><;><`id`>")
+        for status, state in listed.items():
+            h.expect(f"exit-{status}", state, f"exit status {status}: said {status}" if status else "")
+        h.node.quctl("check", "edit", "exit-1", "--down-on", "")
+        assert h.expect("exit-1", "down")["detail"] == "said 1"
         for name, (_, state, detail) in cases.items():
             h.expect(name, state, detail)
 
@@ -151,8 +160,8 @@ def test_no_process_is_left():
         h.start_runner("checks")
         h.program("fork", "trap '' TERM; sleep 99 & a=$!; setsid sleep 99 & echo $$ $a $! >>$BASE/$1; sleep $2")
         h.add("exits", "fork exits 0.2")
-        h.add("silent", "fork silent 99", "1s")
-        h.add("removed", "fork removed 99", "1h")
+        h.add("silent", "fork silent 99", timeout="1s")
+        h.add("removed", "fork removed 99", timeout="1h")
         h.expect("exits", "up")
         h.expect("silent", "down", "timed out")
         wait_for("it runs", lambda: h.lines("removed"))

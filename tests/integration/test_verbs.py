@@ -304,6 +304,7 @@ KINDS = [
     ok("check add domain name example.org --rdap-server http://127.0.0.1:{closed}/", r"added check name \(domain\) id=.*\n",
        err="no alert applies"),
     no(REFUSED, "check add domain x 'a b'", "not a domain"),
+    *(no(REFUSED, f"check add exec x x --down-on {bad}", "1 to 255") for bad in ("0", "1,256", "4-3", "1,", "two")),
     *(ok(f"-q check remove {name}") for name in ("mx", "cron", "disk", "backup", "ntp", "name")),
 ]
 
