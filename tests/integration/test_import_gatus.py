@@ -91,7 +91,7 @@ GATUS = [
     ({"url": "ssh://a.test:2", "ssh": {"username": "u", "password": "hunter"}}, [], {}, "not the login"),
     ({"url": "ws://a.test"}, [], {"follow": "off", "secret_headers": "Sec-WebSocket-Key: " + "A" * 22 + "=="}, "only"),
     ({"url": "sctp://a.test:1"}, [], None, "sctp"),
-    ({"url": "grpc://a.test:1"}, [], None, "grpc"),
+    ({"url": "grpc://a.test:1"}, [], None, 'recipe "gRPC"'),
     (DNS, ["[DNS_RCODE] == NXDOMAIN"], {"dns_rcode": "NXDOMAIN", "resolvers": ["192.0.2.53"]}, None),
     (DNS, ["[CONNECTED] == true"], {"dns_rcode": None}, "NOERROR"),
     # a name or a port that must not answer

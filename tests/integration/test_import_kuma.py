@@ -98,6 +98,9 @@ MONITORS = [
     ({"type": "group", "maxretries": 1}, None, "maxretries"),
     ({"type": "system-service"}, None, "type unit"),
     ({"type": "docker"}, None, "not supported"),
+    *(({"type": kind}, None, f'recipe "{recipe}"') for kind, recipe in (
+        ("postgres", "PostgreSQL"), ("mysql", "MariaDB"), ("redis", "Redis"), ("grpc-keyword", "gRPC"),
+        ("mongodb", "Other programs"), ("sqlserver", "Other programs"))),
     ({"url": "http://app:3000"}, {}, "Docker"),
 ]
 

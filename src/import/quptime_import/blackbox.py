@@ -10,7 +10,7 @@ from . import files, hosts, names, prometheus, regexes
 from .fields import Entry, comparison, dns_text, escaped, expect_body, headers, host_header, tag, without_authorization
 from .notices import Rank
 from .result import Result
-from .source import Skip, Source
+from .source import Skip, Source, unsupported
 
 STARTTLS_PORTS = {"25": "smtp", "587": "smtp", "143": "imap", "110": "pop3", "389": "ldap", "5432": "postgres"}
 TIMEOUT_OFFSET = 0.5  # the exporter answers this much before the scrape times out
@@ -211,7 +211,7 @@ PROBERS = {"http": http, "tcp": tcp, "dns": dns, "icmp": icmp}
 def add_target(result: Result, name: str, module: Source, target: prometheus.Target, tags: list[str]) -> None:
     prober = module.required("prober")
     if prober not in PROBERS:
-        raise Skip(f"the prober {prober} is not supported")
+        raise unsupported("prober", prober)
     source = module.section(prober)
     family = {"ip4": 4, "ip6": 6}[source.text("preferred_ip_protocol", "ip6")]
     is_fixed = not source.flag("ip_protocol_fallback", True) and prober != "dns"

@@ -8,7 +8,7 @@ from . import csv_table, hosts, names
 from .fields import Entry, address, duration, expect_body, tag
 from .notices import Rank
 from .result import REDIRECTS, Result
-from .source import FLAGS, Skip, Source
+from .source import FLAGS, Skip, Source, unsupported
 
 # with the numbers of UptimeRobot's API
 TYPES = {"http": "https?|httphttps|1", "keyword": "keyword|2", "icmp": "ping|icmp|3", "tcp": "port|tcp|4",
@@ -57,12 +57,12 @@ def kind_of(result: Result, row: Source, target: str, port: str) -> str:
     if kind := word_of(written, TYPES):
         return kind
     if written and scheme not in ("http", "https"):
-        raise Skip(f"the type {written} is not supported")
+        raise unsupported("type", written)
     if written:
         result.note(f"the type {written} is not known, so the check requests the URL")
     if scheme:
         if scheme.isdigit() or not (kind := word_of(scheme, TYPES)):
-            raise Skip(f"the protocol {scheme} is not supported")
+            raise unsupported("protocol", scheme)
         return kind
     if not csv_table.likeness(target) and not port:
         raise Skip("the row has no URL")

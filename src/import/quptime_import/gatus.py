@@ -13,7 +13,7 @@ from .gatus_alerts import Alerts
 from .gatus_conditions import Conditions
 from .notices import Rank
 from .result import Result
-from .source import FLAGS, Skip, Source
+from .source import FLAGS, Skip, Source, unsupported
 
 # Gatus ignores all other keys, and people use some for anchors.
 SERVER_KEYS = ("announcements concurrency connectivity debug disable-monitoring-lock metrics remote security "
@@ -98,7 +98,7 @@ def probe(result: Result, source: Source, url: str, body: str) -> Entry:
         if any(source.mapping("ssh").values()):
             result.note("only the greeting of the SSH server is checked, not the login or the command", Rank.LOST)
         return {"type": "tcp", "target": rest if re.search(r":\d+$", rest) else f"{rest}:22", "match": "SSH-"}
-    raise Skip(f"the protocol {scheme} is not supported" if rest and scheme.isalnum() else "the URL is not valid")
+    raise unsupported("protocol", scheme) if rest and scheme.isalnum() else Skip("the URL is not valid")
 
 
 def registered_domain(result: Result, url: str) -> str:

@@ -11,7 +11,7 @@ from .fields import (Entry, address, comparison, dns_text, duration, expect_body
 from .kuma_data import Row
 from .notices import Rank
 from .result import AFTER_MAX, Result
-from .source import Skip, Source
+from .source import Skip, Source, unsupported
 
 HTTP_KINDS = ("http", "keyword", "json-query")
 LOGINS = {"": "", "basic": "user=basic_auth_user password=basic_auth_pass", "bearer": "bearer=bearer_token",
@@ -223,7 +223,7 @@ def convert_kind(result: Result, kind: str, monitor: Source, row: Row) -> Entry:
         return push(monitor, row)
     if kind == "system-service":
         raise Skip("the node of the service is not known; add a check of the type unit")
-    raise Skip(f"the type {kind} is not supported")
+    raise unsupported("type", kind)
 
 
 def timeout_of(kind: str, check: Entry, row: Row) -> float:
