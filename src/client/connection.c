@@ -311,7 +311,7 @@ int connection_open_again(Connection *connection) {
                 return open_address(where, /* is_bus= */ true, ret);
         case CLIENT_HOST:
                 return connection->options.on_desktop ? ssh_open(where, &connection->ssh, ret)
-                                                      : sd_bus_open_system_remote(ret, where);
+                                                      : ssh_open_on_terminal(where, ret);
         case CLIENT_MACHINE:
                 return sd_bus_open_system_machine(ret, where);
         case CLIENT_MACHINE_USER:

@@ -15,6 +15,9 @@
 
 #define HOST_MAX_BYTES 512
 #define PIPE_BYTES (64 * 1024) /* all that a pipe holds */
+/* With "ControlMaster auto", the user's own sessions would travel through this ssh, and end with it. It
+ * still uses a master that exists. */
+#define NO_MASTER "-oControlMaster=no"
 
 struct Ssh {
         GPid pid;
@@ -37,7 +40,7 @@ static char *destination_of(const char *host) {
 
 static int spawn(Ssh *ssh, const char *host, int fd) {
         g_autofree char *destination = destination_of(host);
-        const char *const argv[] = { "ssh", "-xT", "-oBatchMode=yes", "-oConnectTimeout=10",
+        const char *const argv[] = { "ssh", "-xT", NO_MASTER, "-oBatchMode=yes", "-oConnectTimeout=10",
                 "-oServerAliveInterval=5", "-oServerAliveCountMax=3", "-oClearAllForwardings=yes", "--",
                 destination, "systemd-stdio-bridge", NULL };
         g_autoptr(GError) error = NULL;
@@ -104,6 +107,71 @@ Ssh *ssh_free(Ssh *ssh) {
         closep(&ssh->errors_fd);
         g_free(ssh);
         return NULL;
+}
+
+/* ---- on a terminal ---- */
+
+/* Cuts the text at its first such character, and returns what follows. NULL: it has none. */
+static char *cut_at(char *text, char separator) {
+        char *found = strchr(text, separator);
+
+        if (!found)
+                return NULL;
+        *found = '\0';
+        return found + 1;
+}
+
+/* The forms of systemctl -H: [USER@]HOST[:PORT][/CONTAINER], or HOST:CONTAINER. NULL: it has none of
+ * them. */
+static GStrv terminal_command(const char *text) {
+        g_autoptr(GStrvBuilder) command = g_strv_builder_new();
+        g_autofree char *start = g_strdup(text), *destination = NULL, *option = NULL;
+        char *container = cut_at(start, '/'), *address = cut_at(start, '[');
+        char *rest = address ? cut_at(address, ']') : start;
+        char *port = rest ? cut_at(rest, ':') : NULL;
+
+        if (!rest)
+                return NULL;
+        if (port && !g_ascii_string_to_unsigned(port, 10, 0, UINT16_MAX, NULL, NULL)) {
+                if (container)
+                        return NULL;
+                container = TAKE_PTR(port);
+        }
+        /* The remote shell reads the name of the container. */
+        if (container && container[strspn(container, G_CSET_a_2_z G_CSET_A_2_Z G_CSET_DIGITS "._-")])
+                return NULL;
+
+        destination = g_strconcat(start, address, NULL);
+        g_strv_builder_add_many(command, "ssh", "-xT", NO_MASTER, NULL);
+        if (port)
+                g_strv_builder_add_many(command, "-p", port, NULL);
+        g_strv_builder_add_many(command, "--", destination, "systemd-stdio-bridge", NULL);
+        if (container && *container) {
+                option = g_strconcat("--machine=", container, NULL);
+                g_strv_builder_add(command, option);
+        }
+        return g_strv_builder_end(command);
+}
+
+int ssh_open_on_terminal(const char *host, sd_bus **ret) {
+        _cleanup_(sd_bus_close_unrefp) sd_bus *bus = NULL;
+        g_auto(GStrv) command = terminal_command(host);
+        int r;
+
+        if (!command)
+                return -EINVAL;
+        r = sd_bus_new(&bus);
+        if (r >= 0)
+                r = sd_bus_set_exec(bus, command[0], command);
+        if (r >= 0)
+                r = sd_bus_set_bus_client(bus, /* b= */ 1);
+        if (r >= 0)
+                r = sd_bus_start(bus);
+        if (r < 0)
+                return r;
+
+        *ret = TAKE_PTR(bus);
+        return 0;
 }
 
 /* ---- errors ---- */

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* The system bus of another host, for a client without a terminal. Unlike sd_bus_open_system_remote(), this
- * ssh never prompts, detects a dead link, and keeps its error message. */
+/* The system bus of another host. Unlike that of sd_bus_open_system_remote(), this ssh never becomes the
+ * master of shared connections. */
 
 #include <stdbool.h>
 
@@ -13,7 +13,11 @@ typedef struct Ssh Ssh;
 /* Whether the text has the form [USER@]HOST[:PORT]. */
 bool ssh_host_is_valid(const char *host);
 
-/* Does not wait. If ssh fails, the bus is disconnected. 0 or -errno. */
+/* ssh may prompt, and prints its own errors. host: as for systemctl -H. 0 or -errno. */
+int ssh_open_on_terminal(const char *host, sd_bus **ret);
+
+/* For a client without a terminal: ssh never prompts, detects a dead link, and keeps its error message.
+ * Does not wait. If ssh fails, the bus is disconnected. 0 or -errno. */
 int ssh_open(const char *host, Ssh **ret, sd_bus **ret_bus);
 Ssh *ssh_free(Ssh *ssh); /* ends the process */
 

@@ -93,6 +93,7 @@ def test_follows_a_host_and_remembers_it(d):
         start_on_bus(node, d.system)
         d.start("-H", "ops@alpha:2222")
         wait_until("it waits for init", lambda: "quctl init" in d.line("troubles"))
+        assert " -oControlMaster=no " in started.read_text()
         assert started.read_text().endswith("-- ssh://ops@alpha:2222 systemd-stdio-bridge\n"), started.read_text()
         node.init(cluster.secret)
         wait_until("connected", lambda: d.line("headline") == "Nothing is monitored")

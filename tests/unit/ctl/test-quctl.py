@@ -1057,7 +1057,17 @@ while True:
             lines = file.read().splitlines()
         self.assertEqual(len(lines), 6)
         for line in lines:
-            self.assertRegex(line, r"\bops@bravo systemd-stdio-bridge\b")
+            self.assertEqual(line, "-xT -oControlMaster=no -- ops@bravo systemd-stdio-bridge")
+        for host, words in (
+            ("bravo:2222", "-p 2222 -- bravo systemd-stdio-bridge"),
+            ("ops@[::1]:22/box", "-p 22 -- ops@::1 systemd-stdio-bridge --machine=box"),
+            ("bravo:box", "-- bravo systemd-stdio-bridge --machine=box"),
+        ):
+            self.out("-H", host, "fingerprint")
+            with open(seen, encoding="utf-8") as file:
+                self.assertEqual(file.read().splitlines()[-1], "-xT -oControlMaster=no " + words)
+        for host in "[::1", "bravo/a;b", "bravo:a/b":
+            self.assertIn("Invalid argument", self.error("-H", host, "fingerprint", status=3))
 
     def test_host_out_of_reach(self):
         self.program("ssh", "import sys\nsys.exit('ssh: no route')\n")
