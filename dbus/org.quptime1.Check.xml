@@ -101,6 +101,9 @@
     <!-- OauthScope: The scope of the token, or empty. -->
     <property name="OauthScope" type="s" access="read"/>
 
+    <!-- OauthParams: Further parameters of the token request, each as NAME=VALUE. -->
+    <property name="OauthParams" type="as" access="read"/>
+
     <!-- Send: The text that a TCP or UDP check sends, or empty. -->
     <property name="Send" type="s" access="read"/>
 

@@ -51,6 +51,7 @@
 #define BODIES_KEPT_MAX_BYTES (64 * 1024 * 1024)  /* of all probes together */
 #define REQUEST_DATA_MAX_BYTES 8192
 #define REQUEST_HEADERS_MAX 16
+#define OAUTH_PARAMS_MAX 16
 #define JSON_EXPECTATIONS_MAX 16
 #define CONDITIONS_MAX 16
 #define REGEX_MAX_BYTES 512
@@ -208,8 +209,6 @@
 #define MAIL_CONNECTIONS_MAX 3                 /* to one server; Microsoft 365 accepts no more */
 #define MAIL_MECHANISMS_MAX_BYTES 128          /* of a server's list, as an error quotes it */
 #define OAUTH_TOKEN_MAX_BYTES 16384            /* libcurl sends no line of more than 64 KiB */
-#define OAUTH_KEPT_MAX_USEC (1 * USEC_PER_HOUR)
-#define OAUTH_KEPT_DEFAULT_USEC (5 * USEC_PER_MINUTE) /* if the server gives a token no lifetime */
 
 /* presets */
 #define PRESETS_MAX 64 /* besides the built-in ones */

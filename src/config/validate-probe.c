@@ -100,7 +100,12 @@ static Diagnostic *validate_login(const Check *check) {
                 return REFUSE("bearer", "contains a space; enter only the token, without \"Bearer\"");
         if (text_is_set(check->oauth_url) && (has_user || has_bearer || has_url_login))
                 return REFUSE("oauth_url", "use only one of OAuth, {user}, {bearer} and a user in the URL");
-        return oauth_problem(check->oauth_url, check->oauth_client, check->oauth_scope, check->oauth_secret);
+        return oauth_problem(&(OauthSettings){ .url = check->oauth_url,
+                        .client = check->oauth_client,
+                        .scope = check->oauth_scope,
+                        .secret = check->oauth_secret,
+                        .params = check->oauth_params,
+                        .proxy = check->proxy });
 }
 
 static Diagnostic *validate_response(const Check *check) {

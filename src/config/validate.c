@@ -318,8 +318,12 @@ static int validate_mail_address(const char *field, const char *address, Diagnos
 }
 
 static int validate_oauth(const Alert *alert, Diagnostic **reterr) {
-        _cleanup_(diagnostic_freep) Diagnostic *problem = oauth_problem(
-                        alert->oauth_url, alert->oauth_client, alert->oauth_scope, alert->oauth_secret);
+        _cleanup_(diagnostic_freep) Diagnostic *problem =
+                        oauth_problem(&(OauthSettings){ .url = alert->oauth_url,
+                                        .client = alert->oauth_client,
+                                        .scope = alert->oauth_scope,
+                                        .secret = alert->oauth_secret,
+                                        .proxy = alert->proxy });
 
         if (problem)
                 return validate_refuse(reterr, TAKE_PTR(problem));

@@ -109,18 +109,20 @@ static GHashTable *keys_of(const char *body) {
 typedef struct ClosedGate {
         const ObjectType *type;
         const Field *field;
+        const FieldGate *rule;
         const Peer *peer;
 } ClosedGate;
 
 static void add_closed_gates(const Core *core, const ObjectType *type, GHashTable *keys, GArray *gates) {
         for (const Field *field = type->fields; field < type->fields + type->n_fields; field++) {
-                ClosedGate gate = { .type = type, .field = field };
-
                 if (field->gate.level == LEVEL_NONE || !g_hash_table_contains(keys, field->name))
                         continue;
-                gate.peer = find_member_below(core, field->gate.level, /* with_unknown= */ true);
-                if (gate.peer)
-                        g_array_append_val(gates, gate);
+                for (const FieldGate *rule = &field->gate; rule; rule = rule->next) {
+                        const Peer *peer = find_member_below(core, rule->level, /* with_unknown= */ true);
+
+                        if (peer)
+                                g_array_append_val(gates, ((ClosedGate){ type, field, rule, peer }));
+                }
         }
 }
 
@@ -138,12 +140,12 @@ static GArray *find_closed_gates(const Core *core, const Change *change) {
         return gates;
 }
 
-static bool needs_level(const Field *field, const void *object, const void *before) {
-        if (object_field_is_empty(field, object))
+static bool needs_level(const ClosedGate *gate, const void *object, const void *before) {
+        if (object_field_is_empty(gate->field, object))
                 return false;
-        if (field->gate.applies)
-                return field->gate.applies(object, before);
-        return !before || !object_field_equal(field, before, object);
+        if (gate->rule->applies)
+                return gate->rule->applies(object, before);
+        return !before || !object_field_equal(gate->field, before, object);
 }
 
 static bool is_brought(const ClosedGate *gate, const Value *value, const Delta *delta) {
@@ -152,7 +154,7 @@ static bool is_brought(const ClosedGate *gate, const Value *value, const Delta *
         FOREACH (const DeltaOp, op, delta->ops) {
                 if (!op->record || record_object_type(op->kind) != gate->type)
                         continue;
-                if (needs_level(gate->field, op->record->object, value_object(value, op->kind, op->id)))
+                if (needs_level(gate, op->record->object, value_object(value, op->kind, op->id)))
                         return true;
         }
         return false;
@@ -191,7 +193,7 @@ ChangeAnswer *features_refusal(const Core *core, const Change *change) {
                 const ClosedGate *gate = &g_array_index(gates, ClosedGate, i);
 
                 if (is_brought(gate, core->value, delta))
-                        return refuse(core, change, &gate->field->gate, gate->peer);
+                        return refuse(core, change, gate->rule, gate->peer);
         }
         return NULL;
 }

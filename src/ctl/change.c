@@ -69,15 +69,20 @@ static bool is_built_in(const Verb *verb, const Flag *flag) {
 /* These settings mean nothing without the first one, so clearing that clears them too. */
 static void clear_companions(GString *json, const Verb *verb, const Arguments *arguments) {
         static const char *const pairs[][2] = { { "hours", "hours-for" }, { "oauth-url", "oauth-client" },
-                { "oauth-url", "oauth-scope" }, { "oauth-url", "oauth-secret" } };
+                { "oauth-url", "oauth-scope" }, { "oauth-url", "oauth-param" },
+                { "oauth-url", "oauth-secret" } };
 
         for (size_t i = 0; i < G_N_ELEMENTS(pairs); i++) {
                 const Flag *first = flag_find(verb->flags, pairs[i][0], 0),
                            *other = flag_find(verb->flags, pairs[i][1], 0);
 
-                if (is_built_in(verb, first) && is_built_in(verb, other) &&
-                                g_strcmp0(arguments_text(arguments, first->name), "") == 0 &&
-                                !arguments_given(arguments, other->name))
+                if (!is_built_in(verb, first) || !is_built_in(verb, other) ||
+                                g_strcmp0(arguments_text(arguments, first->name), "") != 0 ||
+                                arguments_given(arguments, other->name))
+                        continue;
+                if (other->type == FLAG_LIST)
+                        append_list(json, other->field, NULL);
+                else
                         append_field(json, other->field, "");
         }
 }

@@ -73,6 +73,7 @@ typedef struct Check {
         char *user, *password, *bearer;
         char *oauth_url; /* the token endpoint; empty: no OAuth */
         char *oauth_client, *oauth_scope, *oauth_secret;
+        char **oauth_params; /* "name=value" */
         Follow follow;
         bool quote_body;
         bool invert;

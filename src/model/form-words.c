@@ -58,6 +58,7 @@ static const FormWords check_words[] = {
         { "oauth_url", "Token URL", LOGIN },
         { "oauth_client", "Client ID", LOGIN },
         { "oauth_scope", "Scope", LOGIN },
+        { "oauth_params", "Token parameters", LOGIN, "One NAME=VALUE on each line, such as audience=URL" },
         { "oauth_secret", "Client secret", LOGIN },
 
         { "server_name", "Server name", TLS, "Request and verify this name instead of the host" },

@@ -49,13 +49,14 @@ typedef struct Observation {
         /* The target has asked for a pause or refused a login, or an early probe would abstain alike. Only
          * core_probed() reads this: it is neither copied nor sent. */
         bool keeps_pace;
-        bool is_public;        /* a lone voter has found only public addresses; neither copied nor sent */
-        char *detail;          /* UTF-8, no control characters; "" when ok */
-        struct Reason *reason; /* that gives the detail; NULL when ok, and from an older node */
-        char *address;         /* the numeric address used, "" when none */
-        usec_t age;            /* since the probe ended, when sent; the receiver stamps now - age */
-        usec_t total;          /* duration of the probe */
-        usec_t resolve;        /* phases, each 0 where it did not happen */
+        usec_t look_again_usec; /* CLOCK_BOOTTIME of a probe that can decide; 0: none. Like keeps_pace. */
+        bool is_public;         /* a lone voter has found only public addresses; neither copied nor sent */
+        char *detail;           /* UTF-8, no control characters; "" when ok */
+        struct Reason *reason;  /* that gives the detail; NULL when ok, and from an older node */
+        char *address;          /* the numeric address used, "" when none */
+        usec_t age;             /* since the probe ended, when sent; the receiver stamps now - age */
+        usec_t total;           /* duration of the probe */
+        usec_t resolve;         /* phases, each 0 where it did not happen */
         usec_t connect;
         usec_t tls;
         usec_t first_byte;

@@ -224,6 +224,7 @@ static TokenClient token_client_of(const Probe *probe) {
                 .url = probe->check->oauth_url,
                 .id = probe->check->oauth_client,
                 .scope = probe->check->oauth_scope,
+                .params = probe->check->oauth_params,
                 .secret = probe->check->oauth_secret,
                 .ca = probe->check->ca,
                 .proxy = probe->token_proxy,

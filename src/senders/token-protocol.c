@@ -29,9 +29,20 @@ bool token_answer_is_refusal(const TokenAnswer *answer) {
 static void append_parameter(GString *form, const char *name, const char *value) {
         if (!text_is_set(value))
                 return;
-        g_string_append_printf(form, "&%s=", name);
+        g_string_append_c(form, '&');
+        g_string_append_uri_escaped(form, name, /* reserved_chars_allowed= */ NULL, /* allow_utf8= */ FALSE);
+        g_string_append_c(form, '=');
         g_string_append_uri_escaped(
                         form, value, /* reserved_chars_allowed= */ NULL, /* allow_utf8= */ FALSE);
+}
+
+static void append_further_parameters(GString *form, char *const *params) {
+        for (; params && *params; params++) {
+                g_auto(GStrv) parts = g_strsplit(*params, "=", 2);
+
+                if (parts[0])
+                        append_parameter(form, parts[0], parts[1]);
+        }
 }
 
 /* Unlike in other basic authentication, both parts are percent-encoded. */
@@ -52,6 +63,7 @@ HttpRequest *token_request_new(const TokenClient *client, bool uses_basic) {
 
         append_parameter(form, "client_id", uses_basic ? NULL : client->id);
         append_parameter(form, "scope", client->scope);
+        append_further_parameters(form, client->params);
         append_parameter(form, "client_secret", uses_basic ? NULL : client->secret);
 
         request->method = g_strdup("POST");
@@ -96,13 +108,14 @@ static usec_t time_to_keep(JsonObject *json) {
         else if (type == G_TYPE_INT64 || type == G_TYPE_DOUBLE)
                 usec = json_node_get_double(node) * (double) USEC_PER_SEC / 2;
         else
-                return OAUTH_KEPT_DEFAULT_USEC;
-        return usec > 0 ? (usec_t) MIN(usec, (double) OAUTH_KEPT_MAX_USEC) : 0;
+                return TOKEN_LIFETIME_DEFAULT_USEC / 2;
+        return usec > 0 ? (usec_t) MIN(usec, (double) TOKEN_LIFETIME_MAX_USEC) : 0;
 }
 
-/* Why a successful answer has no usable token, or NULL. */
+/* Why a successful answer has no usable token, or NULL. The target judges its type: Apigee, for example,
+ * calls a bearer token "BearerToken". */
 static const char *token_fault(JsonObject *json) {
-        const char *token = string_member(json, "access_token"), *type = string_member(json, "token_type");
+        const char *token = string_member(json, "access_token");
 
         if (!text_is_set(token))
                 return "the answer contains no access_token";
@@ -111,7 +124,7 @@ static const char *token_fault(JsonObject *json) {
         for (const char *p = token; *p; p++)
                 if (!g_ascii_isgraph(*p)) /* XOAUTH2 separates its parts with a control character */
                         return "the token contains invalid characters";
-        return type && g_ascii_strcasecmp(type, "bearer") != 0 ? "the token is not a bearer token" : NULL;
+        return NULL;
 }
 
 /* Other parts of the body are never quoted, because they may contain a token. */

@@ -13,9 +13,13 @@
 #define REASON_OF_TOKEN(whose_fault, details)                                                               \
         (&(Reason){ REASON_NO_TOKEN, (whose_fault), .text = TOKEN_PROBLEM, .addition = ": " details })
 
+#define TOKEN_LIFETIME_MAX_USEC (30 * USEC_PER_DAY)
+#define TOKEN_LIFETIME_DEFAULT_USEC (10 * USEC_PER_MINUTE) /* if the server names none */
+
 /* The settings of an alert or a check that lead to a token. All are borrowed. */
 typedef struct TokenClient {
         const char *url, *id, *scope;
+        char *const *params;                  /* "name=value"; may be NULL */
         const char *secret;                   /* not the name of a credential */
         const char *ca, *proxy, *dns_servers; /* as in HttpPostOptions */
         const Alert *alert; /* of a mail: it shares no token, and an edit needs a new one */

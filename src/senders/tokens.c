@@ -52,10 +52,13 @@ struct TokenWait {
         void *userdata;
 };
 
-/* Only the last part can contain a line break. */
+/* Only the last part can contain a line break or a tab. */
 static char *key_of(const TokenClient *client) {
-        return g_strjoin("\n", client->url, client->id ?: "", client->scope ?: "", client->secret ?: "",
-                        client->proxy ?: "", client->dns_servers ?: "", client->ca ?: "", NULL);
+        g_autofree char *params = client->params ? g_strjoinv("\t", (char **) client->params) : NULL;
+
+        return g_strjoin("\n", client->url, client->id ?: "", client->scope ?: "", params ?: "",
+                        client->secret ?: "", client->proxy ?: "", client->dns_servers ?: "",
+                        client->ca ?: "", NULL);
 }
 
 static Entry *entry_new(Tokens *tokens, const TokenClient *client) {

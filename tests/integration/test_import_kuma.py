@@ -67,7 +67,7 @@ MONITORS = [
     ({"authMethod": "ntlm"}, None, "ntlm"),
     (OAUTH, {"oauth_url": "https://id.test/token", "oauth_client": "c", "oauth_secret": "hunter", "oauth_scope": "a b"},
      "after a redirect"),
-    ({**OAUTH, "oauth_audience": "api"}, {"oauth_client": "c"}, "oauth_audience is not carried over"),
+    ({**OAUTH, "oauth_audience": "api"}, {"oauth_params": ["audience=api"]}, "after a redirect"),
     ({**OAUTH, "authMethod": None}, {"oauth_url": None}, None),
     ({"type": "keyword", "keyword": "a/b"}, {"body_match": "a/b"}, None),
     ({"type": "keyword", "keyword": "a", "invertKeyword": True}, {"conditions": ["body !contains a"]}, None),

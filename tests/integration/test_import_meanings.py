@@ -75,7 +75,11 @@ def test_blackbox():
 
 def test_blackbox_oauth():
     login = {"token_url": "https://id.test/token", "client_id": "c", "client_secret_file": "key", "scopes": ["a", "b"]}
-    logins = {"plain": login, "audience": {**login, "endpoint_params": {"audience": "api"}},
+    logins = {"plain": login,
+              "audience": {**login, "endpoint_params": {"audience": "api", "resource": "a=b,c"}},
+              "own": {**login, "scopes": [], "token_url": "http://127.0.0.1:8080/token",
+                      "endpoint_params": {"grant_type": "client_credentials", "scope": "s"}},
+              "person": {**login, "endpoint_params": {"grant_type": "password", "password": "hunter"}},
               "jwt": {**login, "grant_type": "urn:ietf:params:oauth:grant-type:jwt-bearer"}}
     modules = {name: {"prober": "http", "http": {"oauth2": login}} for name, login in logins.items()}
     jobs = [{"job_name": name, "metrics_path": "/probe", "params": {"module": [name], "target": [f"{name}.test"]},
@@ -86,7 +90,9 @@ def test_blackbox_oauth():
     expect(done, {
         "plain.test": ({"oauth_url": "https://id.test/token", "oauth_client": "c", "oauth_secret": "hunter",
                         "oauth_scope": "a b"}, "after a redirect"),
-        "audience.test": ({"oauth_client": "c"}, "endpoint_params is not carried over"),
+        "audience.test": ({"oauth_params": ["audience=api", "resource=a=b,c"]}, "after a redirect"),
+        "own.test": ({"oauth_scope": "s", "oauth_params": None}, "after a redirect"),
+        "person.test": (None, "only the grant client_credentials"),
         "jwt.test": (None, "only the grant client_credentials"),
     })
     assert "OAuth" not in about_the_file(done)

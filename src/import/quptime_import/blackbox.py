@@ -16,6 +16,7 @@ STARTTLS_PORTS = {"25": "smtp", "587": "smtp", "143": "imap", "110": "pop3", "38
 TIMEOUT_OFFSET = 0.5  # the exporter answers this much before the scrape times out
 # These also serve /probe. The numbers are their ports.
 OTHER_EXPORTERS = re.compile(r":(7979|9219|9222|9469)$|(json|ssl|domain|script)[-_]?exporter")
+CLIENT_GRANT = "client_credentials"
 HTTP_VERSIONS = {"HTTP/1.1", "HTTP/2.0"}
 
 
@@ -77,13 +78,16 @@ def expect_response(result: Result, check: Entry, source: Source) -> None:
 
 
 def log_in_with_oauth(result: Result, source: Source, check: Entry) -> None:
-    if source.text("grant_type", "client_credentials") != "client_credentials":
-        raise Skip("of http.oauth2, only the grant client_credentials is supported")
+    params = source.text_mapping("endpoint_params")
+    # In Go, these parameters may replace the grant, and may give the scope if "scopes" does not.
+    grants = {source.text("grant_type", CLIENT_GRANT), params.pop("grant_type", CLIENT_GRANT)}
+    if grants != {CLIENT_GRANT}:
+        raise Skip(f"of http.oauth2, only the grant {CLIENT_GRANT} is supported")
+    scope = params.pop("scope", "")
     check.update(oauth_url=source.required("token_url"), oauth_client=source.required("client_id"),
                  oauth_secret=value_or_file(result, source, "client_secret").strip(),
-                 oauth_scope=" ".join(source.texts("scopes")))
-    if source.mapping("endpoint_params"):
-        result.note_keys(["http.oauth2.endpoint_params"], Rank.LOST)
+                 oauth_scope=" ".join(source.texts("scopes")) or scope,
+                 oauth_params=[f"{name}={value}" for name, value in params.items()])
     if check["ca"]:
         result.note("the CA certificates of the check now also verify the token server; add its CA if it has another")
 

@@ -94,9 +94,10 @@ def log_in(result: Result, monitor: Source, row: Row) -> Entry:
         raise Skip(f"the authentication method {method} is not supported")
     if not method and "basic_auth_user" in monitor:
         result.note("basic_auth_user is not carried over, because no authentication method is selected")
+    login = mapped(monitor, LOGINS[method])
     if method == "oauth2-cc" and "oauth_audience" in monitor:
-        result.note_keys(["oauth_audience"], Rank.LOST)
-    return mapped(monitor, LOGINS[method])
+        login["oauth_params"] = ["audience=" + monitor.text("oauth_audience")]
+    return login
 
 
 def json_headers(source: Source, key: str) -> dict[str, str]:

@@ -177,6 +177,7 @@ static void test_rules_of_own_fields(void) {
                 { OAUTH, "oauth_secret: missing" },
                 { OAUTH ", oauth_secret: {credential: c}", NULL },
                 { OAUTH ", oauth_secret: s, smtp_password: hunter2", "smtp_password: cannot be combined" },
+                { OAUTH_AT("http://127.0.0.1:8080/") ", oauth_secret: s", NULL },
                 { OAUTH_AT("http://id.example.com/") ", oauth_secret: s",
                                 "oauth_url: the secret would be sent" },
                 { OAUTH_AT("https://c:hunter2@id.example.com/") ", oauth_secret: s",

@@ -362,6 +362,7 @@ static void test_counts(void) {
 }
 
 #define HTTP "type: http, target: 'https://h', "
+#define OAUTH "oauth_url: 'http://localhost/', oauth_client: c, oauth_secret: hush, "
 #define DNS "type: dns, target: h, "
 #define CERT "client_cert: '-----BEGIN CERTIFICATE-----', "
 
@@ -389,6 +390,13 @@ static void test_probe_settings(void) {
                 { HTTP "oauth_secret: hush", "oauth_url" },
                 { HTTP "oauth_url: 'https://a/', oauth_secret: hush", "oauth_client" },
                 { HTTP "oauth_url: 'https://a/', oauth_client: c", "oauth_secret" },
+                { HTTP "oauth_params: [a=b]", "oauth_url" },
+                { HTTP OAUTH "oauth_params: [hush]", "oauth_params" },
+                { HTTP OAUTH "oauth_params: ['audience: hush=']", "oauth_params" },
+                { HTTP OAUTH "oauth_params: [a=b, grant_type=password]", "oauth_params" },
+                { HTTP OAUTH "oauth_params: [client_secret=hush]", "oauth_params" },
+                { HTTP OAUTH "oauth_params: [password=hush]", "oauth_params" },
+                { HTTP OAUTH "proxy: 'http://proxy:3128'", "oauth_url" },
                 { HTTP "oauth_url: 'http://a/', oauth_client: c, oauth_secret: hush", "oauth_url" },
                 { HTTP "oauth_url: 'https://a/', oauth_client: c, oauth_secret: hush, bearer: b",
                                 "oauth_url" },

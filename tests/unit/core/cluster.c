@@ -211,14 +211,19 @@ char *cluster_play_for_mails(usec_t lasts) {
 
 /* ---- hosts ---- */
 
+/* The second and the third release send none. */
+static uint64_t level_in_hello(const Host *host) {
+        if (host->poses_as == 0)
+                return LEVEL_OWN;
+        return host->poses_as > LEVEL_THIRD_RELEASE ? host->poses_as : LEVEL_NONE;
+}
+
 static void connect_host(Host *host) {
         EACH_RUNNING(other) {
                 if (other == host)
                         continue;
-                core_connected(host->core, host_now(host), other->id,
-                                other->poses_as ? LEVEL_NONE : LEVEL_OWN);
-                core_connected(other->core, host_now(other), host->id,
-                                host->poses_as ? LEVEL_NONE : LEVEL_OWN);
+                core_connected(host->core, host_now(host), other->id, level_in_hello(other));
+                core_connected(other->core, host_now(other), host->id, level_in_hello(host));
         }
 }
 

@@ -354,6 +354,23 @@ static void test_fields_need_a_level(void) {
         cluster_end();
 }
 
+#define LOGIN "'oauth_client':'c','oauth_secret':'s','oauth_url':"
+
+static void test_gates_of_oauth(void) {
+        cluster_begin(3);
+        host_pose_as(2, LEVEL_SIXTH_RELEASE);
+        assert_done(cluster_change(CHANGE_ADD, "check", NULL,
+                        "{'name':'w','type':'http','target':'http://a'," LOGIN "'https://localhost/'}"));
+        assert_refused(cluster_change(CHANGE_EDIT, "check", "w", "{'oauth_params':['audience=a']}"),
+                        "A token request can have parameters");
+        assert_refused(cluster_change(CHANGE_EDIT, "check", "w", "{" LOGIN "'http://localhost/'}"),
+                        "A token URL can use http://");
+        host_pose_as(2, LEVEL_SEVENTH_RELEASE);
+        assert_done(cluster_change(CHANGE_EDIT, "check", "w",
+                        "{'oauth_params':['audience=a']," LOGIN "'http://localhost/'}"));
+        cluster_end();
+}
+
 /* Adds a check with an alert that this node does not know, although the master might. */
 static bool is_invalid_here(const char *member) {
         _cleanup_(change_answer_freep) ChangeAnswer *answer = NULL;
@@ -443,6 +460,7 @@ int main(int argc, char **argv) {
         g_test_add_func("/core/members/pages-need-a-level", test_pages_need_a_level);
         g_test_add_func("/core/members/fields-need-a-level", test_fields_need_a_level);
         g_test_add_func("/core/members/master-judges-other-changes", test_master_judges_other_changes);
+        g_test_add_func("/core/members/gates-of-oauth", test_gates_of_oauth);
         g_test_add_func("/core/members/no-gate-is-ignored", test_no_gate_is_ignored);
         g_test_add_func("/core/members/coming-levels", test_levels_of_coming_members);
         return g_test_run();
