@@ -2,6 +2,7 @@
 roff_pages = [
         'quctl.1',
         'quctl-json.7',
+        'quptime-beat.1',
         'quptime-import.1',
         'quptime-journal.7',
         'quptime-runner.8',

@@ -53,6 +53,14 @@ configure_file(
         install_dir: systemunitdir,
 )
 install_data('quptime-backup.timer', install_dir: systemunitdir)
+configure_file(
+        input: 'quptime-beat.service.in',
+        output: 'quptime-beat.service',
+        configuration: unit_words,
+        install_dir: systemunitdir,
+)
+install_data('quptime-beat.timer', install_dir: systemunitdir)
+install_data('beat-preset', rename: '80-quptime-beat.preset', install_dir: systemunitdir + '-preset')
 install_data('quptime-master.target', 'quptime-up@.target', 'quptime-down@.target', install_dir: systemunitdir)
 if libsoup_server.found()
         # Each socket has its own service, because systemd cannot add a socket to a service that runs.

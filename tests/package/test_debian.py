@@ -187,6 +187,16 @@ def cockpit(suite):
             apt-get -qq purge cockpit-quptime; test ! -e /usr/share/cockpit/quptime; quctl --version""")
 
 
+def server_without_a_daemon(suite):
+    with bare_system(suite) as root:
+        run(DEBIAN_ROOT, root, build(suite, NEW), "sh", "-ec", f"""
+            apt-get -qq update; apt-get -qq install ./quptime-beat_*.deb
+            test "$(quptime-beat --version)" = "quptime-beat {NEW}"; command -v curl; test ! -e /usr/bin/quptimed
+            test -e /lib/systemd/system/quptime-beat.timer; test -z "$(find /etc -name 'quptime*')"
+            apt-get -qq install ./quptime_*.deb; mkdir /etc/quptime-beat
+            apt-get -qq purge quptime-beat; test -z "$(find /etc /usr /lib/ -name '*quptime-beat*')" """)
+
+
 def lintian(suite):
     run(DEBIAN_ROOT, f"build-{suite}-{output('dpkg', '--print-architecture')}", build(suite, NEW), "sh", "-ec",
         "command -v lintian || { apt-get -qq update; apt-get -qq install lintian; };"
@@ -202,4 +212,4 @@ def autopkgtest(suite):
 
 if __name__ == "__main__":
     harness.main(globals() | for_each_suite(
-        rolling_upgrade, lifecycle, beside_a_new_polkit, cockpit, lintian, autopkgtest))
+        rolling_upgrade, lifecycle, beside_a_new_polkit, cockpit, server_without_a_daemon, lintian, autopkgtest))

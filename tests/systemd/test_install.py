@@ -20,7 +20,8 @@ def test_everything_is_in_its_place():
     if WHY:
         return WHY
     with one_node() as node:
-        for unit in ("quptime.service", "quptime.socket", "quptime-control.socket", "quptime-backup.timer"):
+        for unit in ("quptime.service", "quptime.socket", "quptime-control.socket", "quptime-backup.timer",
+                     "quptime-beat.timer"):
             assert node.show("LoadState", unit) == "loaded", unit
             assert node.show("UnitFileState", unit) == "disabled", unit
         # sysusers.d and tmpfiles.d were obeyed at boot

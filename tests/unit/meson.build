@@ -41,6 +41,15 @@ test(
         timeout: 300,
 )
 test(
+        'beat-script',
+        python,
+        args: ['-B', files('beat/test_script.py')],
+        suite: ['unit', 'plain'],
+        protocol: 'tap',
+        timeout: 900,
+        env: {'QUPTIME_BUILD': meson.project_build_root(), 'QUPTIME_PATIENCE': patience},
+)
+test(
         'test-tools',
         python,
         args: ['-B', files('test_tools.py')],

@@ -1,0 +1,8 @@
+# SPDX-License-Identifier: LGPL-2.1-or-later
+configure_file(
+        input: 'quptime-beat',
+        output: 'quptime-beat',
+        configuration: {'VERSION': meson.project_version()},
+        install_dir: get_option('bindir'),
+        install_mode: 'rwxr-xr-x',
+)

@@ -1,0 +1,350 @@
+# SPDX-License-Identifier: LGPL-2.1-or-later
+"""quptime-beat before fake nodes. Each case runs with dash and GNU's tools, and with nothing but BusyBox and curl."""
+
+import contextlib
+import functools
+import http.server
+import os
+import pathlib
+import random
+import shutil
+import signal
+import socket
+import subprocess
+import sys
+import tempfile
+import threading
+
+ROOT = pathlib.Path(__file__).resolve().parents[3]
+sys.path.insert(0, str(ROOT / "tests" / "integration"))
+import harness  # noqa: E402
+from harness import wait_for  # noqa: E402
+from needs import need  # noqa: E402
+
+SCRIPT = ROOT / "src" / "beat" / "quptime-beat"
+TOKEN = os.urandom(16).hex()
+PATH = f"/beat/check/{TOKEN}"
+TIMEOUT = 60 * harness.PATIENCE
+SYSTEMCTL = """#!/bin/sh
+case $1 in
+list-units) cat "$HOME/units" ;;
+show) printf 'Result=exit-code\\nExecMainStatus=2\\n' ;;
+is-system-running) cat "$HOME/system" ;;
+esac
+"""
+
+
+class Node(http.server.ThreadingHTTPServer):
+    """beats: (suffix, body) of each answered request. A request waits until `answers` is set."""
+
+    class Handler(http.server.BaseHTTPRequestHandler):
+        def do_GET(self):
+            body = self.rfile.read(int(self.headers.get("Content-Length", 0)))
+            self.server.n_asked += 1
+            self.server.answers.wait()
+            status = self.server.status
+            self.server.beats.append((self.path.removeprefix(PATH + "/"), body))
+            self.send_response(status)
+            self.end_headers()
+
+        do_POST = do_GET
+
+        def log_message(self, *_):
+            pass
+
+    def __init__(self):
+        super().__init__(("127.0.0.1", 0), self.Handler)
+        self.beats, self.n_asked, self.status, self.answers = [], 0, 200, threading.Event()
+        self.answers.set()
+        self.url = f"http://127.0.0.1:{self.server_port}{PATH}"
+        threading.Thread(target=self.serve_forever, args=[0.01], daemon=True).start()
+
+    def suffixes(self):
+        return [suffix.partition("?")[0] for suffix, _ in self.beats]
+
+
+class Server(contextlib.ExitStack):
+    """The host of the script. Its URL file has a dead node, and then self.node."""
+
+    def __init__(self, shell):
+        super().__init__()
+        need(shell, "curl")
+        self.dir = pathlib.Path(self.enter_context(tempfile.TemporaryDirectory(prefix="quptime-")))
+        self.bin, self.urls, self.node = self.dir / "bin", self.dir / "urls", self.enter_context(Node())
+        self.callback(self.node.shutdown)
+        self.callback(self.node.answers.set)
+        closed = self.enter_context(socket.socket())
+        closed.bind(("127.0.0.1", 0))
+        self.dead_url = f"http://127.0.0.1:{closed.getsockname()[1]}{PATH}"
+        self.urls.write_text(f"{self.dead_url}\n{self.node.url}\n")
+        self.bin.mkdir()
+        (self.dir / "tmp").mkdir()
+        self.env = {"PATH": str(self.bin), "HOME": str(self.dir), "TMPDIR": str(self.dir / "tmp")}
+        if shell == "busybox":
+            for applet in subprocess.check_output(["busybox", "--list"], text=True).split():
+                (self.bin / applet).symlink_to(shutil.which("busybox"))
+        else:
+            (self.bin / "sh").symlink_to(shutil.which(shell))
+            self.env["PATH"] += ":/usr/bin:/bin"
+        (self.bin / "curl").symlink_to(shutil.which("curl"))
+        self.script = [self.bin / "sh", SCRIPT]
+
+    def replace(self, program, text):
+        (self.bin / program).unlink(missing_ok=True)
+        (self.bin / program).write_text(text)
+        (self.bin / program).chmod(0o755)
+
+    def start(self, job, *options, **streams):
+        """Whatever stays behind ends with the case."""
+        streams = {"stdin": subprocess.PIPE, "stdout": subprocess.PIPE, "stderr": subprocess.PIPE, **streams}
+        process = subprocess.Popen([*self.script, "run", "--url-file", self.urls, *options, "--", "sh", "-c", job],
+                                   env=self.env, cwd=self.dir, start_new_session=True, **streams)
+        self.callback(end_group, process)
+        return process
+
+    def run(self, job, *options, given=b"", **streams):
+        process = self.start(job, *options, **streams)
+        out, err = process.communicate(given, TIMEOUT)
+        assert TOKEN.encode() not in (out or b"") + (err or b"")
+        return process.returncode, out, err
+
+    def fail_units(self, *failed, activating=()):
+        self.replace("systemctl", SYSTEMCTL)
+        (self.dir / "units").write_text("".join([f"{unit} loaded failed failed A job\n" for unit in failed] +
+                                                [f"{unit} loaded activating start A job\n" for unit in activating]))
+
+    def look(self, *options, mounts=None, status=0):
+        """Returns the bodies that the node gets. mounts: commands that make the only mounts that count."""
+        ignored = "/*" if mounts is None else "/\n/[!m]*\n/m[!n]*\n/mnt/ignored/"
+        (self.dir / "ignore").write_text(f"# a comment\r\n  old-*.service \r\n{ignored}")
+        command = [*self.script, "host", "--url-file", self.urls, f"--state-dir={self.dir}/state",
+                   "--ignore-file", self.dir / "ignore", *options]
+        if mounts is not None:
+            command = [shutil.which("unshare"), "-rm", "/bin/sh", "-ec",
+                       f'(PATH=/usr/bin:/bin; mount -t tmpfs none /mnt; cd /mnt; {mounts}); exec "$@"', "sh", *command]
+        self.node.beats.clear()
+        done = subprocess.run(command, env=self.env, capture_output=True, text=True, timeout=TIMEOUT)
+        self.said = done.stdout + done.stderr
+        assert done.returncode == status and TOKEN not in self.said, done
+        assert all(suffix == ("fail?findings=1" if body else "0") for suffix, body in self.node.beats), self.node.beats
+        return [body.decode() for _, body in self.node.beats]
+
+
+def end_group(process):
+    with contextlib.suppress(ProcessLookupError):
+        os.killpg(process.pid, signal.SIGKILL)
+    process.wait()
+
+
+def shows_token():
+    for path in (path for name in ("cmdline", "environ") for path in pathlib.Path("/proc").glob(f"[0-9]*/{name}")):
+        with contextlib.suppress(OSError):
+            if TOKEN.encode() in path.read_bytes():
+                return True
+    return False
+
+
+# ---- run ----
+
+def a_job_is_reported(server):
+    assert server.run("cat; echo trouble >&2; exit 3", given=b"input\n") == (3, b"input\n", b"trouble\n")
+    (end, body), = (beat for beat in server.node.beats if not beat[0].startswith("start?"))
+    assert end.startswith("3?rid=") and sorted(body.split()) == [b"input", b"trouble"], server.node.beats
+    assert server.run("echo secret; echo secret >&2", "--no-output") == (0, b"secret\n", b"secret\n")
+    assert server.node.suffixes()[-1] == "0" and server.node.beats[-1][1] == b""
+    assert server.run("kill -s KILL $$") == (137, b"", b"") and server.node.suffixes()[-1] == "137"
+    assert not list((server.dir / "tmp").iterdir())
+
+
+def a_job_keeps_its_environment(server):
+    server.env |= {name: "mine" for name in ("url", "status", "answers", "timer", "run_id")}
+    job = "env | grep -v ^SHLVL= | sort; umask; grep SigIgn /proc/self/status"
+    assert server.run(job)[1] == subprocess.check_output(["sh", "-c", job], env=server.env, cwd=server.dir)
+
+
+def a_job_does_not_wait_for_a_silent_node(server):
+    server.node.answers.clear()
+    process = server.start("echo started; read -r line; exit 4")
+    assert process.stdout.readline() == b"started\n"
+    wait_for("the start is on its way", lambda: server.node.n_asked == 1)
+    assert not shows_token()
+    process.stdin.close()
+    wait_for("the job has ended", lambda: list(server.dir.glob("tmp/*/ended.4")))
+    assert server.node.n_asked == 1
+    server.node.answers.set()
+    assert process.wait(TIMEOUT) == 4 and server.node.suffixes() == ["start", "4"]
+    assert len({suffix.partition("?rid=")[2] for suffix, _ in server.node.beats}) == 1
+
+
+def the_result_is_repeated_in_the_background(server):
+    server.replace("sleep", "#!/bin/sh\nexec /bin/sleep $(($1 == 10 ? 0 : $1)).1\n")
+    server.node.status = 503
+    status, out, err = server.run("echo done; exit 5")
+    assert (status, out) == (5, b"done\n") and b"HTTP status 503" in err and b"curl: (7)" in err, err
+    server.node.status = 200
+    wait_for("a node has taken it", lambda: not list((server.dir / "tmp").iterdir()))
+    assert server.node.suffixes()[-1] == "5" and server.node.beats[-1][1] == b"done\n"
+
+
+def signals_reach_the_job_while_all_nodes_are_dead(server):
+    server.urls.write_text(server.dead_url)
+    for number in signal.SIGHUP, signal.SIGINT, signal.SIGQUIT, signal.SIGTERM, signal.SIGUSR1:
+        process = server.start(f"trap 'echo caught; exit 7' {number:d}; echo ready; sleep 99 >&- 2>&- & wait")
+        assert process.stdout.readline() == b"ready\n"
+        process.send_signal(number)
+        assert process.communicate(timeout=TIMEOUT)[0] == b"caught\n" and process.returncode == 7, number
+
+
+def a_signal_to_the_group_is_reported(server):
+    for number in signal.SIGINT, signal.SIGTERM:
+        process = server.start("echo ready; read -r line; echo $line; exec sleep 99")
+        process.stdin.write(b"again\n")
+        process.stdin.flush()
+        assert process.stdout.read(12) == b"ready\nagain\n"
+        wait_for("the start", lambda: server.node.suffixes()[-1:] == ["start"])
+        os.killpg(process.pid, number)
+        assert process.communicate(timeout=TIMEOUT) == (b"", b"") and process.returncode == -number
+        assert server.node.suffixes()[-1] == str(128 + number) and server.node.beats[-1][1] == b"ready\nagain\n"
+
+
+def output_may_be_huge_and_binary(server):
+    data = random.Random(1).randbytes(1 << 20) * 8
+    assert server.run("cat; exit 1", given=data) == (1, data, b"") and server.node.beats[-1][1] == data[-400:]
+
+
+def output_keeps_its_order_and_its_errors(server):
+    job = "for i in $(seq 200); do echo out $i; echo err $i >&2; done"
+    in_order = "".join(f"out {i}\nerr {i}\n" for i in range(1, 201))
+    assert server.run(job, stderr=subprocess.STDOUT)[1] == in_order.encode()
+    with open("/dev/full", "wb") as full:
+        assert server.run("echo dump | cat", stdout=full)[0] == 1 and b"No space" in server.node.beats[-1][1]
+    process = server.start("exec yes")
+    process.stdout.close()
+    assert process.wait(TIMEOUT) == 128 + signal.SIGPIPE
+
+
+def children_of_the_job_live_on(server):
+    process = server.start("exec 3<&0; (read -r line <&3; seq 50000) & echo parent; exit 6")
+    assert process.wait(TIMEOUT) == 6 and server.node.beats[-1][1] == b"parent\n"
+    assert process.communicate(timeout=TIMEOUT)[0].endswith(b"\n49999\n50000\n")
+
+
+def a_job_runs_without_a_url_or_tmpdir(server):
+    server.env["TMPDIR"] = "/nonexistent"
+    assert server.run("echo ran; exit 3") == (3, b"ran\n", b"") and server.node.suffixes()[-1] == "3"
+    server.urls.write_text(TOKEN)
+    status, out, err = server.run("echo ran; exit 3")
+    assert (status, out) == (3, b"ran\n") and b"has no URL" in err
+    server.urls.unlink()
+    assert server.run("echo ran")[:2] == (0, b"ran\n")
+    assert server.run("echo ran", "--url-file", server.node.url)[:2] == (2, b"")
+
+
+# ---- host ----
+
+def url_files_as_people_save_them(server):
+    server.fail_units()
+    url = server.node.url
+    for text, encoding in ((f"# {url}/old\r\n\r\n  {url}/ \r\n", "utf-8-sig"), (f"{url}\r\n", "utf-16"),
+                           (f'URL="{url}"', "ascii"), (f"curl -fsS -o /dev/null {url}/$?\n", "ascii"),
+                           (f"{url}?status=up&msg=OK\n", "ascii")):
+        server.urls.write_text(text, encoding)
+        assert server.look("--test") == [""], text
+
+
+def only_changes_are_sent_and_the_newest_come_first(server):
+    server.fail_units("old-one.service", "quptime-beat.service", activating=["new.service"])
+    assert server.look() == [""] and server.look() == [] and server.said == ""
+    server.fail_units("b.service")
+    assert server.look() == ["b.service: exit status 2"]
+    server.fail_units(activating=["b.service"])
+    assert server.look() == []
+    server.fail_units("b.service", r"c\x2d.mount")
+    assert server.look() == [r"c\x2d.mount: exit status 2; b.service: exit status 2"] and server.look() == []
+
+    many = [f"job-{n}.service" for n in range(7)]
+    server.fail_units(*many)
+    server.look()
+    server.fail_units(*many, "z.service")
+    body, = server.look()
+    assert body.startswith("z.service: exit status 2; job-0") and body.endswith("2; and more") and len(body) <= 170
+
+    state, = (server.dir / "state").iterdir()
+    sent_at, rest = state.read_text().split("\n", 1)
+    state.write_text(f"{max(int(sent_at) - 600, 0) or 'never'}\n{rest}")
+    assert server.look() == [body]
+
+
+def a_failed_report_is_repeated(server):
+    server.fail_units()
+    server.look()
+    server.fail_units("b.service")
+    server.node.status = 302
+    server.look(status=1)
+    server.node.status = 200
+    assert server.look() == ["b.service: exit status 2"]
+    assert server.look("--test", status=1) and "curl: (7)" in server.said and ": OK\n" in server.said
+    server.fail_units("b.service", "stopped.service")
+    (server.dir / "system").write_text("stopping")
+    assert server.look() == []
+
+
+def can_mount():
+    return subprocess.run("unshare -rm mount -t tmpfs none /mnt".split(), capture_output=True).returncode == 0
+
+
+def full_file_systems(server):
+    if not can_mount():
+        return "needs a mount namespace"
+    disk = 'disk() { mkdir "$1"; mount -t tmpfs -o size=400k,nr_inodes=20 x "$1"; head -c "$2" /dev/zero >"$1/f"; }; '
+    server.fail_units()
+    assert server.look(mounts=disk + """
+        disk 'my 1;disk' 384k; mkdir bound; mount --bind 'my 1;disk' bound
+        disk ignored 400k; disk fine 360k; disk hidden 400k; mount -t tmpfs none hidden
+        disk cdrom 400k; mount -o remount,bind,ro cdrom
+        disk mail 0; cd mail; touch $(seq 18)""") == [
+        "/mnt/mail has used over 90 % of its inodes; /mnt/my 1,disk is over 90 % full"]
+    server.replace("systemctl", "#!/bin/sh\nexit 0\n")
+    full = ["/mnt/var is over 90 % full"]
+    for percent, sent in (96, full), (97, []), (89, []), (88, [""]), (89, []):
+        assert server.look(mounts=f"{disk} disk var {4 * percent}k") == sent, percent
+    assert server.look("--limit", "80", mounts=disk + "disk var 340k") == ["/mnt/var is over 80 % full"]
+    return None
+
+
+def a_hanging_file_system(server):
+    """The time limit is short here, and nothing kills stat, as in the kernel's uninterruptible sleep."""
+    if not can_mount():
+        return "needs a mount namespace"
+    server.fail_units()
+    os.mkfifo(server.dir / "stuck")
+    server.replace("timeout", """#!/bin/sh
+        case $* in
+        *KILL*/mnt) exec cat "$HOME/stuck" ;;
+        '10 cat') exec /usr/bin/timeout 1 cat ;;
+        esac
+        exec /usr/bin/timeout "$@" """)
+    try:
+        assert server.look(mounts="true") == ["/mnt does not answer"]
+    finally:
+        os.close(os.open(server.dir / "stuck", os.O_RDWR))
+    return None
+
+
+def with_server(case, shell):
+    with Server(shell) as server:
+        return case(server)
+
+
+CASES = (a_job_is_reported, a_job_keeps_its_environment, a_job_does_not_wait_for_a_silent_node,
+         the_result_is_repeated_in_the_background, signals_reach_the_job_while_all_nodes_are_dead,
+         a_signal_to_the_group_is_reported, output_may_be_huge_and_binary, output_keeps_its_order_and_its_errors,
+         children_of_the_job_live_on, a_job_runs_without_a_url_or_tmpdir, url_files_as_people_save_them,
+         only_changes_are_sent_and_the_newest_come_first, a_failed_report_is_repeated, full_file_systems,
+         a_hanging_file_system)
+
+if __name__ == "__main__":
+    for ignored_in_the_background in signal.SIGHUP, signal.SIGINT, signal.SIGQUIT:
+        signal.signal(ignored_in_the_background, signal.SIG_DFL)
+    harness.main({f"test_{case.__name__}_{shell}": functools.partial(with_server, case, shell)
+                  for case in CASES for shell in ("dash", "busybox")})
