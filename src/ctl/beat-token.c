@@ -10,11 +10,17 @@
 #include "base/text.h"
 #include "client/units.h"
 #include "cluster/beat-url.h"
+#include "ctl/beat-commands.h"
+#include "ctl/fields.h"
 #include "ctl/id-prefix.h"
 #include "ctl/json.h"
 #include "ctl/output.h"
 #include "ctl/verbs.h"
 
+#define FLAG_NEW_TOKEN "new-token"
+#define FLAG_FOR_SERVER "for-server"
+#define SERVER_EVERY "10m" /* as quptime-beat sends */
+#define SERVER_GRACE "10m" /* for a reboot just before a beat is due */
 #define TOKEN_BYTES (BEAT_GENERATED_TOKEN_CHARS / 2)
 #define PUBLIC_PORT 9902 /* of quptime-http-public.socket */
 
@@ -26,6 +32,8 @@ typedef struct NewToken {
         char *command;
         char *advice;
         char *terminal_command;
+        char **urls;
+        char *server_commands;
 } NewToken;
 
 static const Field new_token_fields[] = {
@@ -36,24 +44,48 @@ static const Field new_token_fields[] = {
         FIELD(NewToken, command, FIELD_STRING),
         FIELD(NewToken, advice, FIELD_STRING),
         FIELD(NewToken, terminal_command, FIELD_STRING),
+        FIELD(NewToken, urls, FIELD_STRV),
+        FIELD(NewToken, server_commands, FIELD_STRING),
 };
 static const ObjectType new_token_type = OBJECT_TYPE(NewToken, "token", new_token_fields);
 
-const Flag beat_token_flag = {
-        .name = FLAG_NEW_TOKEN,
-        .type = FLAG_BOOL,
-        .help = "Generate the token of a beat check, and print a curl command",
+const Flag beat_token_flags[] = {
+        { .name = FLAG_NEW_TOKEN,
+                        .type = FLAG_BOOL,
+                        .help = "Generate the token of a beat check, and print a curl command" },
+        { .name = FLAG_FOR_SERVER,
+                        .type = FLAG_BOOL,
+                        .help = "Generate the token, and print commands that watch a server's disks and "
+                                "units" },
 };
 
-ExitStatus beat_token_generate(Context *context, const Arguments *arguments) {
+bool beat_token_is_wanted(const Flag *flags, const Arguments *arguments) {
+        return flag_find(flags, FLAG_NEW_TOKEN, 0) &&
+               (arguments_bool(arguments, FLAG_NEW_TOKEN) || arguments_bool(arguments, FLAG_FOR_SERVER));
+}
+
+static void prepare_for_server(Context *context, const Arguments *arguments, GString *json) {
+        const bool is_new = context->verb->kind;
+
+        if (is_new && !arguments_given(arguments, "every") && !arguments_given(arguments, "schedule"))
+                append_field(json, "every", SERVER_EVERY);
+        if (is_new && !arguments_given(arguments, "grace"))
+                append_field(json, "grace", SERVER_GRACE);
+        /* A pipe may lead to the server's shell, so it gets nothing but the commands. */
+        if (!is_for_people(context) && context->json == JSON_OFF)
+                context->quiet = true;
+}
+
+ExitStatus beat_token_generate(Context *context, const Arguments *arguments, GString *json) {
         uint8_t bytes[TOKEN_BYTES];
         GString *token;
 
-        if (!flag_find(context->verb->flags, FLAG_NEW_TOKEN, 0) ||
-                        !arguments_bool(arguments, FLAG_NEW_TOKEN))
+        if (!beat_token_is_wanted(context->verb->flags, arguments))
                 return STATUS_DONE;
         if (arguments_given(arguments, "token"))
-                return fail(STATUS_USAGE, "--new-token cannot be combined with --token or --token-file.");
+                return fail(STATUS_USAGE, "--%s cannot be combined with --token or --token-file.",
+                                arguments_bool(arguments, FLAG_NEW_TOKEN) ? FLAG_NEW_TOKEN
+                                                                          : FLAG_FOR_SERVER);
         if (getrandom(bytes, sizeof bytes, /* flags= */ 0) != sizeof bytes)
                 return fail(STATUS_FAILED, "Cannot generate a token: %s.", g_strerror(errno));
 
@@ -62,14 +94,17 @@ ExitStatus beat_token_generate(Context *context, const Arguments *arguments) {
                 g_string_append_printf(token, "%02x", bytes[i]);
         explicit_bzero(bytes, sizeof bytes);
         context->new_token = g_string_free(token, /* free_segment= */ FALSE);
+        append_field(json, "token", context->new_token);
+        if (arguments_bool(arguments, FLAG_FOR_SERVER))
+                prepare_for_server(context, arguments, json);
         return STATUS_DONE;
 }
 
 /* The advertised host, with the brackets of an IPv6 address. */
-static char *host_of_node(const NodeInfo *node) {
-        const char *colon = node && node->advertise ? strrchr(node->advertise, ':') : NULL;
+static char *host_of(const char *advertise) {
+        const char *colon = advertise ? strrchr(advertise, ':') : NULL;
 
-        return colon ? g_strndup(node->advertise, (size_t) (colon - node->advertise)) : g_strdup("HOST");
+        return colon ? g_strndup(advertise, (size_t) (colon - advertise)) : g_strdup("HOST");
 }
 
 /* The setting may name the site alone. */
@@ -121,22 +156,8 @@ static bool is_loopback(const char *host_or_address) {
                g_str_equal(host_or_address, "localhost");
 }
 
-/* The URL up to the ID. */
-static char *find_url(Context *context, Obstacle *ret_obstacle) {
-        _cleanup_(client_error_done) ClientError ignored = {};
-        _cleanup_(node_info_freep) NodeInfo *node = NULL;
-        sd_bus *bus = client_message_bus(context->client);
-        g_auto(GStrv) addresses = NULL;
-        g_autofree char *host = NULL;
-        const char *address;
-
-        *ret_obstacle = OBSTACLE_NONE;
-        if (client_read_node(context->client, &node, &ignored) >= 0 && text_is_set(node->beat_url))
-                return url_of_setting(node->beat_url);
-
-        host = host_of_node(node);
-        addresses = bus ? unit_addresses(bus, PUBLIC_SOCKET_UNIT) : NULL;
-        address = addresses ? *addresses : NULL;
+/* The URL of this node, up to the ID. address: of its socket, or NULL. */
+static char *own_url(const char *host, const char *address, Obstacle *ret_obstacle) {
         if (!address) {
                 *ret_obstacle = OBSTACLE_NOT_SERVED;
                 return g_strdup_printf("http://%s:%d/beat/", host, PUBLIC_PORT);
@@ -145,24 +166,49 @@ static char *find_url(Context *context, Obstacle *ret_obstacle) {
                 *ret_obstacle = is_loopback(host) ? OBSTACLE_NO_ADDRESS : OBSTACLE_NONE;
                 return g_strdup_printf("http://%s%s/beat/", host, strrchr(address, ':'));
         }
-        if (is_loopback(address))
-                *ret_obstacle = OBSTACLE_LOOPBACK_SOCKET;
+        *ret_obstacle = is_loopback(address) ? OBSTACLE_LOOPBACK_SOCKET : OBSTACLE_NONE;
         return g_strdup_printf("http://%s/beat/", address);
 }
 
-/* The retries last 5 minutes, to outlast a reboot. While a host in the same network is off, curl gets "no
- * route to host", which it retries only with --retry-all-errors. A script may install the command unseen
- * for a curl before 7.71, which rejects that option, and may append to the token. */
-static char *command_for_crontab(const char *url, bool for_people) {
-        g_autofree char *shown_url = text_escape(url);
-        GString *command = g_string_new(NULL);
+/* Assumes that the other nodes have the port of this one. */
+static void add_urls_of_others(Context *context, const char *address, const char *tail, GPtrArray *urls) {
+        const char *port = address ? strrchr(address, ':') : NULL;
+        _cleanup_(client_error_done) ClientError ignored = {};
+        g_autoptr(GPtrArray) peers = NULL;
 
-        g_string_printf(command, "curl -fsS -m 15 --retry 30 --retry-delay 10 %s -o /dev/null %s%s",
-                        for_people ? "--retry-all-errors" : "--retry-connrefused", shown_url,
-                        for_people ? "/$?" : "");
-        /* cron takes % for a line break. Both cron and the shell remove the backslash. */
-        (void) g_string_replace(command, "%", "\\%", /* limit= */ 0);
-        return g_string_free(command, /* free_segment= */ FALSE);
+        if (client_read(context->client, "ListPeers", &peers, &ignored) < 0)
+                return;
+        FOREACH (const PeerInfo, info, peers) {
+                g_autofree char *host = host_of(info->peer.advertise);
+                g_autofree char *url = g_strconcat(
+                                "http://", host, port ?: ":" G_STRINGIFY(PUBLIC_PORT), "/beat/", tail, NULL);
+
+                if (!info->self && text_is_set(info->peer.advertise) &&
+                                !g_ptr_array_find_with_equal_func(urls, url, g_str_equal, /* index= */ NULL))
+                        g_ptr_array_add(urls, TAKE_PTR(url));
+        }
+}
+
+/* One URL for each node, this one first. With a reverse proxy there is only one URL, because the others
+ * would send the token without TLS. tail: "ID/TOKEN". */
+static char **find_urls(Context *context, const char *tail, Obstacle *ret_obstacle) {
+        _cleanup_(client_error_done) ClientError ignored = {};
+        _cleanup_(node_info_freep) NodeInfo *node = NULL;
+        sd_bus *bus = client_message_bus(context->client);
+        g_auto(GStrv) addresses = bus ? unit_addresses(bus, PUBLIC_SOCKET_UNIT) : NULL;
+        const char *address = addresses ? *addresses : NULL;
+        const bool is_set = client_read_node(context->client, &node, &ignored) >= 0 &&
+                            text_is_set(node->beat_url);
+        g_autofree char *host = host_of(node ? node->advertise : NULL), *first = NULL;
+        GPtrArray *urls = g_ptr_array_new();
+
+        *ret_obstacle = OBSTACLE_NONE;
+        first = is_set ? url_of_setting(node->beat_url) : own_url(host, address, ret_obstacle);
+        g_ptr_array_add(urls, g_strconcat(first, tail, NULL));
+        if (!is_set && *ret_obstacle != OBSTACLE_LOOPBACK_SOCKET)
+                add_urls_of_others(context, address, tail, urls);
+        g_ptr_array_add(urls, NULL);
+        return (char **) g_ptr_array_free(urls, /* free_seg= */ FALSE);
 }
 
 /* With the ID, the URL survives a rename. */
@@ -178,49 +224,93 @@ static char *segment_of_check(Context *context, const char *id_or_name) {
                         /* allow_utf8= */ FALSE);
 }
 
-static void print_json(
-                const Context *context, const Answer *answer, char *url, char *command, Obstacle obstacle) {
+static void print_json(const Context *context, const Answer *answer, char **urls, Obstacle obstacle) {
         static const char *const after_edit[] = { "version", "token", "url", "command", "advice",
-                "terminal_command", NULL };
+                "terminal_command", "urls", "server_commands", NULL };
         g_autofree char *advice_line =
                         g_strstrip(g_strdelimit(g_strdup(advice_about(context, obstacle)), "\n", ' '));
-        g_autofree char *terminal_command = command_for_crontab(url, /* for_people= */ true);
+        g_autofree char *command = beat_command_for_scripts(urls[0]);
+        g_autofree char *terminal_command = beat_command_for_people(urls);
+        g_autofree char *server_commands = beat_commands_for_server(urls);
         const NewToken shown = {
                 .id = answer->id,
                 .version = answer->version,
                 .token = context->new_token,
-                .url = url,
-                .command = command,
+                .url = urls[0],
+                .command = is_for_people(context) ? terminal_command : command,
                 .advice = advice_line,
                 .terminal_command = terminal_command,
+                .urls = urls,
+                .server_commands = server_commands,
         };
 
         json_print_object(
                         &new_token_type, &shown, text_is_set(answer->id) ? NULL : after_edit, context->json);
 }
 
-void beat_token_print(Context *context, const Answer *answer, const char *id_or_name) {
-        g_autofree char *segment = NULL, *base = NULL, *url = NULL, *command = NULL;
+static void print_advice(const Context *context, char *const *urls, Obstacle obstacle, FILE *stream) {
+        (void) fputs(advice_about(context, obstacle), stream);
+        if (urls[1])
+                (void) fputs("\nEach of the other nodes takes beats only if it runs " PUBLIC_SOCKET_UNIT
+                             ".\n",
+                                stream);
+}
+
+static void print_for_server(const Context *context, char *const *urls, Obstacle obstacle) {
+        g_autofree char *commands = beat_commands_for_server(urls);
+
+        if (!context->quiet)
+                (void) puts("\nOn the server, install the package quptime-beat, and paste these lines as "
+                            "root.\n"
+                            "The token is not shown again. For other systems, see quptime-jobs(7).\n");
+        (void) fputs(commands, stdout);
+        (void) fflush(stdout);
+        print_advice(context, urls, obstacle, stderr);
+}
+
+static void print_for_people(const Context *context, char *const *urls, Obstacle obstacle) {
+        g_autofree char *command = beat_command_for_people(urls);
+
+        (void) printf("\nRun this directly after the job, as in \"JOB; COMMAND\". It reports the job's exit "
+                      "status.\nThe token is not shown again.\n\n  %s\n\n"
+                      "Or save this in a file, and use \"quptime-beat run --url-file FILE -- JOB\":\n\n",
+                        command);
+        for (char *const *url = urls; *url; url++) {
+                g_autofree char *shown = text_escape(*url);
+
+                (void) printf("  %s\n", shown);
+        }
+        print_advice(context, urls, obstacle, stdout);
+}
+
+static void print_for_scripts(const Context *context, const char *url, Obstacle obstacle) {
+        g_autofree char *command = beat_command_for_scripts(url);
+
+        (void) printf("\nRun this after the job, for example in its crontab line. The token is not shown "
+                      "again. To report a failed job too, append /$? to the URL.\n\n  %s\n%s",
+                        command, advice_about(context, obstacle));
+}
+
+void beat_token_print(
+                Context *context, const Arguments *arguments, const Answer *answer, const char *id_or_name) {
+        const bool is_for_server = arguments_bool(arguments, FLAG_FOR_SERVER);
+        g_autofree char *segment = NULL, *tail = NULL;
+        g_auto(GStrv) urls = NULL;
         Obstacle obstacle;
 
-        if (context->quiet && context->json == JSON_OFF) {
+        if (context->quiet && context->json == JSON_OFF && !is_for_server) {
                 (void) puts(context->new_token);
                 return;
         }
         segment = segment_of_check(context, id_or_name);
-        base = find_url(context, &obstacle);
-        url = g_strconcat(base, segment, "/", context->new_token, NULL);
-        command = command_for_crontab(url, is_for_people(context));
+        tail = g_strconcat(segment, "/", context->new_token, NULL);
+        urls = find_urls(context, tail, &obstacle);
         if (context->json != JSON_OFF)
-                print_json(context, answer, url, command, obstacle);
+                print_json(context, answer, urls, obstacle);
+        else if (is_for_server)
+                print_for_server(context, urls, obstacle);
         else if (is_for_people(context))
-                (void) printf("\nRun this directly after the job, as in \"JOB; curl ...\". It reports the "
-                              "job's exit "
-                              "status.\nThe token is not shown again.\n\n  %s\n%s",
-                                command, advice_about(context, obstacle));
+                print_for_people(context, urls, obstacle);
         else
-                (void) printf("\nRun this after the job, for example in its crontab line. The token is not "
-                              "shown "
-                              "again. To report a failed job too, append /$? to the URL.\n\n  %s\n%s",
-                                command, advice_about(context, obstacle));
+                print_for_scripts(context, urls[0], obstacle);
 }

@@ -1,17 +1,18 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* The option --new-token of beat checks. */
+/* The options --new-token and --for-server of beat checks. */
 
 #include "ctl/context.h"
 #include "ctl/options.h"
 
-#define FLAG_NEW_TOKEN "new-token"
+extern const Flag beat_token_flags[2];
 
-extern const Flag beat_token_flag;
-
-/* Sets context->new_token if the option was given. */
-ExitStatus beat_token_generate(Context *context, const Arguments *arguments);
-/* Prints the command that sends a beat. With --quiet, prints only the token. With --json, the object
- * includes the answer to the change. */
-void beat_token_print(Context *context, const Answer *answer, const char *id_or_name);
+/* True if one of these options was given. */
+bool beat_token_is_wanted(const Flag *flags, const Arguments *arguments);
+/* If so, sets context->new_token, and appends the fields that the options set. */
+ExitStatus beat_token_generate(Context *context, const Arguments *arguments, GString *json);
+/* Prints the commands that send a beat. With --quiet, prints only the token, or only the commands for the
+ * server. With --json, the object includes the answer to the change. */
+void beat_token_print(
+                Context *context, const Arguments *arguments, const Answer *answer, const char *id_or_name);

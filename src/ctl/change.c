@@ -92,9 +92,7 @@ ExitStatus change_call(Context *context, GString *json_consumed, const Arguments
         ClientError error = {};
         ExitStatus status;
 
-        status = beat_token_generate(context, arguments);
-        if (context->new_token)
-                append_field(json_consumed, "token", context->new_token);
+        status = beat_token_generate(context, arguments, json_consumed);
         append_fields(json_consumed, context->verb->flags, arguments);
         g_string_append(json_consumed, "}}");
         text = g_string_free(json_consumed, /* free_segment= */ FALSE);
@@ -138,7 +136,7 @@ ExitStatus change_add(Context *context, const Arguments *arguments) {
                 confirm_change(context, answer->version, "added %s %s (%s) id=%s", verb->type->name,
                                 arguments_word(arguments, 0), verb->kind, answer->id);
         if (context->new_token)
-                beat_token_print(context, answer, answer->id);
+                beat_token_print(context, arguments, answer, answer->id);
         return status;
 }
 
@@ -158,12 +156,10 @@ static void print_done(const Context *context, const Answer *answer, const char 
 }
 
 static bool changes_anything(const Flag *flags, const Arguments *arguments) {
-        for (; flags->name; flags++)
-                if (flags->field ? arguments_given(arguments, flags->name)
-                                 : g_str_equal(flags->name, FLAG_NEW_TOKEN) &&
-                                                                arguments_bool(arguments, flags->name))
+        for (const Flag *flag = flags; flag->name; flag++)
+                if (flag->field && arguments_given(arguments, flag->name))
                         return true;
-        return false;
+        return beat_token_is_wanted(flags, arguments);
 }
 
 ExitStatus change_edit(Context *context, const Arguments *arguments) {
@@ -195,7 +191,8 @@ ExitStatus change_edit(Context *context, const Arguments *arguments) {
                 return status;
         print_done(context, answer, id_or_name);
         if (context->new_token)
-                beat_token_print(context, answer, arguments_text(arguments, "name") ?: id_or_name);
+                beat_token_print(
+                                context, arguments, answer, arguments_text(arguments, "name") ?: id_or_name);
         return status;
 }
 

@@ -123,7 +123,7 @@ const Flag *flags_from_fields(const ObjectType *type, const char *kind) {
                         add_field(flags, field, /* is_new= */ kind);
         }
         if (type == &check_type && (!kind || g_str_equal(kind, check_kind_to_string(CHECK_BEAT))))
-                g_array_append_vals(flags, &beat_token_flag, 1);
+                g_array_append_vals(flags, beat_token_flags, G_N_ELEMENTS(beat_token_flags));
         if (type == &check_type && g_strcmp0(kind, check_kind_to_string(CHECK_BEAT)) != 0)
                 g_array_append_vals(flags, &dry_run_flag, 1);
         if (!kind && object_field(type, "preset"))

@@ -4,6 +4,7 @@ room_sources = files(
         'ask.c',
         'backup-file.c',
         'backup-host.c',
+        'beat-commands.c',
         'beat-token.c',
         'call.c',
         'change.c',

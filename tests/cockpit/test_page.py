@@ -234,7 +234,7 @@ def test_the_url_of_a_beat_is_shown_once():
     page.fill(type="beat")
     page.fill(name="backup", every="1d")
     page.click("Add")
-    page.sees("your-job; curl")
+    page.sees("0 2 * * * your-job; curl")
     url = page.text("pre")
     page.submit("Done")
     page.received.clear()
@@ -245,6 +245,34 @@ def test_the_url_of_a_beat_is_shown_once():
     page.submit("Save", grace="1h")
     assert url.split("/")[-1] not in "".join(page.received)
     world.node.run("curl", "-fsS", url)
+
+
+def test_the_cron_line_has_the_times_of_its_check():
+    page = visit("checks")
+    page.click("Add check")
+    page.fill(type="beat")
+    page.fill(name="hourly", schedule="15 * * * * Europe/Berlin")
+    page.click("Add")
+    page.sees("with the time zone Europe/Berlin")
+    page.sees("15 * * * * your-job; ")
+    page.submit("Done")
+    quctl("check", "remove", "hourly")
+
+
+def test_a_server_gets_the_lines_that_quctl_prints():
+    def without_token(text):
+        return re.sub(r"/\w{32}\b", "/TOKEN", text).strip()
+
+    page = visit("checks")
+    page.click("Watch a server")
+    page.fill(name="web1")
+    page.click("Add")
+    page.sees("quptime-beat host --test")
+    shown = page.text("pre")
+    page.submit("Done")
+    assert without_token(shown) == without_token(world.node.quctl("check", "edit", "web1", "--for-server").stdout)
+    assert (check("web1")["every"], check("web1")["grace"]) == ("10m0s", "10m0s")
+    quctl("check", "remove", "web1")
 
 
 def test_a_changed_probe_is_tried_before_it_is_saved():

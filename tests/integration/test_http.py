@@ -101,6 +101,40 @@ def test_command_on_a_terminal():
     return None
 
 
+def test_jobs_and_servers_try_each_node():
+    """Only the last node takes beats."""
+    if not os.path.exists(HTTP):
+        return "needs the package libsoup-3.0-dev"
+    with Cluster(2) as cluster, served(cluster.up().nodes[1], public=True) as root:
+        node, other = cluster.nodes
+        node.quctl("node", "edit", other.name, "--advertise", f"localhost:{other.port}")
+
+        def run(commands):
+            commands = commands.replace("http://localhost:9902", root).replace("127.0.0.1:9902", "127.0.0.1:9")
+            return subprocess.run(["sh", "-c", commands], env={"PATH": os.environ["PATH"]}, capture_output=True, text=True)
+
+        def shown(name):
+            return json.loads(node.quctl("--json=short", "check", "list", name).stdout)[0]
+
+        job = json.loads(node.quctl("--json=short", "check", "add", "beat", "job", "--every", "1d", "--new-token").stdout)
+        assert job["urls"] == [job["url"], job["url"].replace("127.0.0.1", "localhost")]
+        assert run("(exit 3); " + job["terminal_command"]).returncode == 0
+        wait_for("the failure", lambda: shown("job")["detail"] == "the job failed: exit status 3")
+
+        script, place = harness.BUILD / "src" / "beat" / "quptime-beat", node.dir.with_name("server")
+        done = run(f"echo '{job['terminal_command']}' >{place}.url; {script} run --url-file {place}.url -- ls /missing")
+        assert done.returncode == 2
+        wait_for("the output", lambda: "exit status 2: ls: " in shown("job")["detail"])
+
+        pasted = node.quctl("check", "add", "beat", "web1", "--for-server").stdout
+        assert (shown("web1")["every"], shown("web1")["grace"]) == ("10m0s", "10m0s")
+        done = run("systemctl() { echo systemctl $*; }\n" + pasted.replace("/etc/quptime-beat", str(place)).replace(
+            "quptime-beat host", f"{script} host --url-file {place}/host.url --state-dir {place}"))
+        assert done.stdout.endswith(": OK\nsystemctl enable --now quptime-beat.timer\n"), done
+        assert (place / "host.url").stat().st_mode & 0o777 == 0o600 and shown("web1")["last_beat"]
+    return None
+
+
 def test_beats():
     if not os.path.exists(HTTP):
         return "needs the package libsoup-3.0-dev"
@@ -150,7 +184,8 @@ def test_beats():
 
         edited = json.loads(node.quctl("--json=short", "check", "edit", name, "--new-token").stdout)
         new = edited["token"]
-        assert list(edited) == ["version", "token", "url", "command", "advice", "terminal_command"]
+        assert list(edited) == ["version", "token", "url", "command", "advice", "terminal_command", "urls",
+                                "server_commands"]
         assert edited["url"] == f"http://127.0.0.1:9902/beat/{check_id}/{new}"
         assert edited["command"] == command.replace(token, new) and "quptime-http" in edited["advice"]
         assert get(url)[0] in (404, 429) and get(url.replace(token, new) + "/") == (200, "OK")

@@ -61,11 +61,29 @@ def escalate(hosts):
         wait_for("the setting", lambda: re.search(r"unstable: \W?off", hosts.alpha.quctl("config", "show").stdout))
 
 
+def watch_a_server(hosts, page):
+    """The server is alpha here."""
+    def reported():
+        return hosts.bravo.sh("quctl why web1 || true")
+
+    server = hosts.alpha
+    pasted = re.search(r"(?ms)^mkdir .*\.timer$", hosts.run(page.take("Watch the disks and services of a server")))[0]
+    assert server.run("sh", "-s", input=pasted).stdout.count(": OK\n") == 3 and server.is_active("quptime-beat.timer")
+    server.sh("""mount -t tmpfs -o size=64k none /mnt; head -c 64k /dev/zero >/mnt/file
+                 systemd-run --unit=dump --wait sh -c 'exit 2'; systemctl start quptime-beat.service""")
+    wait_for("both findings", lambda: all(
+        text in reported() for text in ("/mnt is over 90 % full", "dump.service: exit status 2")), 60)
+    server.sh("systemctl disable --now quptime-beat.timer; systemctl reset-failed dump; umount /mnt")
+    server.quctl("check", "remove", "web1")
+
+
 def monitor_jobs(hosts):
     with Page("docs/jobs.md") as page:
-        hosts.run(page.take("Monitor a cron job") + page.take("Monitor a systemd service") + page.take("Watch a timer"))
+        hosts.run(page.take("Servers and jobs"))
+        watch_a_server(hosts, page)
+        hosts.run(page.take("Monitor a cron job or a backup") + page.take("On a node") + page.take("Watch a timer"))
     hosts.bravo.run("runuser", "-u", "backup", "--", "quctl", "beat", "backup", "--token-file", "/etc/backup.token")
-    line = re.search(r"(?m)^0 2 \* \* \* root (.+)", (ROOT / page.path).read_text())[1]
+    line = re.search(r"(?m)^0 2 \* \* \* root (if .+)", (ROOT / page.path).read_text())[1]
     for job, state in ("false", "down"), ("true", "up"):
         hosts.bravo.sh(line.replace("/usr/local/bin/backup", job))
         hosts.bed.all_see("backup", state, [hosts.alpha])

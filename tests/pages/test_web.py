@@ -40,7 +40,7 @@ def follow_the_pages(hosts, page):
     hosts.bravo.run("curl", "-sS", f"http://{SITE}:9902/")
 
     hosts.run(page.take("Serve the page"))
-    hosts.run(Page("docs/jobs.md").take("Monitor a cron job"), on="alpha")
+    hosts.run(Page("docs/jobs.md").take("Monitor a cron job or a backup"), on="alpha")
     printed = hosts.alpha.quctl("check", "edit", "backup", "--new-token").stdout
     return re.search(rf"curl .* https://{SITE}/beat/\S+", printed)[0]
 

@@ -2,12 +2,17 @@
 // The URL of a beat check. quctl generates the token and knows the address, and the page shows both once.
 
 import { needsRoot } from "../access.js";
-import { run } from "../host.js";
+import { list, run } from "../host.js";
 import { currentCluster } from "../live.js";
 import { EXPOSURE, offerServing, readServing, serve } from "../serving.js";
 import { el, update } from "../ui/dom.js";
 import { button, callout } from "../ui/parts.js";
+import { cronTimesOf } from "./cron-times.js";
 import { openForm } from "./form.js";
+import { rowWithId } from "./object.js";
+
+/** As in quptime-beat(1). */
+export const SERVER_TIMES = { every: "10m0s", grace: "10m0s" };
 
 /** @param {string} title @param {string} text */
 function copyable(title, text) {
@@ -20,50 +25,71 @@ function copyable(title, text) {
     return [el("div", { class: "spread" }, el("b", {}, title), isSecureContext && copyButton), code];
 }
 
+/** @typedef {{urls: string[], terminal_command: string, server_commands: string}} Printed by quctl */
+
 /**
- * Shows the URL for other hosts, and why they may not reach it.
- * @param {string} url
- * @param {string} command with that URL
+ * Returns why other hosts may not reach the URLs, and a function that puts this host's public name into a text.
+ * @param {string[]} urls
  * @param {() => unknown} onServed
- * @returns {Promise<Content>}
+ * @returns {Promise<[Content, (text: string) => string]>}
  */
-async function describeUrl(url, command, onServed) {
+async function describeServing(urls, onServed) {
     const isChosen = Boolean(currentCluster()?.node.BeatUrl); // by the administrator, for a web server
     const serving = await readServing();
     const isServedHere = !isChosen && serving.state === "on";
-    const shown = isServedHere ? serving.origin + new URL(url).pathname : url;
-    const { hostname: host, origin } = new URL(shown);
-    return [
-        copyable("URL", shown),
-        copyable("For cron, with your times and job",
-            `0 2 * * * your-job; ${command.replace(new URL(url).origin, origin)}`),
+    const { origin } = new URL(urls[0]);
+    const notes = [
         !isChosen && offerServing(serving, `This host takes no beats yet. ${EXPOSURE}`, () => serve().then(onServed)),
         !isChosen && serving.state === "local" &&
             callout("notice", "This URL works only on this host. Other hosts need the address of your web server."),
-        isServedHere && el("p", { class: "small dim" }, `A job on another host must be able to reach ${host}.`),
+        isServedHere && el("p", { class: "small dim" },
+            `A job on another host must be able to reach ${new URL(serving.origin).hostname}.`),
+        urls.length > 1 && el("p", { class: "small dim" }, "Each of the other nodes must be set up to take beats too."),
     ];
+    return [notes, text => isServedHere ? text.replaceAll(`${origin}/`, `${serving.origin}/`) : text];
+}
+
+/** @param {Row} check @param {string} command */
+function cronLine(check, command) {
+    const { times, zone } = cronTimesOf(check);
+    if (!times)
+        return copyable("After your job", `your-job; ${command}`);
+    return copyable(`For cron${zone && `, on a host with the time zone ${zone}`}`, `${times} your-job; ${command}`);
 }
 
 /**
  * Returns when the user has closed the dialog.
  * @param {string} id
- * @param {string} name
+ * @param {boolean} isServer the check is for the disks and units of a server, and not for a job
  */
-export async function showNewBeatUrl(id, name) {
+export async function showNewBeatUrl(id, isServer = false) {
+    const check = rowWithId(await list("FindChecks", id), id);
     const argv = ["quctl", "--system", "--json=short", "check", "edit", "--new-token", "--", id];
-    const output = await run(argv, { asRoot: needsRoot("configure") });
-    const { url, terminal_command: command } = JSON.parse(output);
+    /** @type {Printed} */
+    const printed = JSON.parse(await run(argv, { asRoot: needsRoot("configure") }));
     const details = el("div", { class: "stack" });
-    /** @returns {Promise<void>} */
-    const describe = async () => update(details, await describeUrl(url, command, describe));
+
+    async function describe() {
+        const [notes, named] = await describeServing(printed.urls, describe);
+        const forServer = copyable("On the server, install the package quptime-beat, and paste this as root",
+            named(printed.server_commands));
+        const forJob = [
+            copyable(printed.urls.length > 1 ? "URLs, one for each node" : "URL", named(printed.urls.join("\n"))),
+            cronLine(check, named(printed.terminal_command)),
+            check.every === SERVER_TIMES.every &&
+                el("details", {}, el("summary", {}, "For the disks and services of a server"), forServer),
+        ];
+        update(details, [isServer ? forServer : forJob, notes]);
+    }
+
     await describe();
+    const purpose = isServer
+        ? "The server then reports its failed services and full disks. Copy these lines now, because they are"
+        : "The job requests this URL after each run. Copy it now, because it is";
     const { dialog } = openForm({
-        title: `The URL of ${name}`,
+        title: isServer ? `Watch ${check.name}` : `The URL of ${check.name}`,
         verb: "Done",
-        intro: [
-            el("p", {}, "The job requests this URL after each run. Copy it now, because it is not shown again."),
-            details,
-        ],
+        intro: [el("p", {}, `${purpose} not shown again.`), details],
     });
     await new Promise(resolve => dialog.addEventListener("close", resolve));
 }
@@ -75,6 +101,6 @@ export function replaceBeatUrl(check) {
         intro: "The present URL stops working.",
         verb: "Replace",
         isDangerous: true,
-        submit: () => showNewBeatUrl(check.id, check.name),
+        submit: () => showNewBeatUrl(check.id),
     });
 }

@@ -7,7 +7,7 @@ import { el } from "../ui/dom.js";
 import { showError } from "../ui/messages.js";
 import { callout, icon, item, toneOf } from "../ui/parts.js";
 import { resultText } from "../ui/words.js";
-import { showNewBeatUrl } from "./beat-url.js";
+import { SERVER_TIMES, showNewBeatUrl } from "./beat-url.js";
 import { isSame } from "./control.js";
 import { openForm } from "./form.js";
 import { addTryButton, editObject, fieldsOfNew, formFieldsOf, reportSaved, rowWithId } from "./object.js";
@@ -75,10 +75,10 @@ async function openSaved(id) {
 }
 
 /** @param {Form} form @param {Row} values @param {string} trialText */
-async function saveNew(form, values, trialText) {
+async function saveNew(form, values, trialText, isServer = false) {
     const [id, version] = await change("configure", "AddCheck", values);
     if (values.type === "beat" && !values.token)
-        await showNewBeatUrl(id, values.name).catch(showError);
+        await showNewBeatUrl(id, isServer).catch(showError);
     cockpit.location.go(["checks"]);
     await reportSaved(form, `Added ${values.name}. ${trialText}`, version, () => openSaved(id));
 }
@@ -131,6 +131,17 @@ function openNewCheck(title, fields, initial) {
 export async function addCheck() {
     const form = openNewCheck("Add a check", await fieldsOfNew("Check", "http"), { type: "http" });
     form.control("target")?.input?.focus();
+}
+
+export async function addServer() {
+    const fields = (await fieldsOfNew("Check", "beat")).filter(field => field.name === "name");
+    openForm({
+        title: "Watch a server",
+        intro: "A small script on the server reports failed services and full disks. The server need not be a node.",
+        fields: fields.map(field => ({ ...field, example: "web1" })),
+        verb: "Add",
+        submit: (values, form) => saveNew(form, { ...values, ...SERVER_TIMES, type: "beat" }, "", true),
+    });
 }
 
 /**

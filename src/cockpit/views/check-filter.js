@@ -4,7 +4,7 @@
 import { may } from "../access.js";
 import { option, setOptions } from "../address.js";
 import { ORDERS, SEARCH_MAX } from "../checks.js";
-import { addCheck } from "../forms/check.js";
+import { addCheck, addServer } from "../forms/check.js";
 import { el } from "../ui/dom.js";
 import { button, chip, choice } from "../ui/parts.js";
 
@@ -25,6 +25,7 @@ export function toolbar(summary) {
         tags.length > 0 &&
             choice("Tag", [["", "All tags"], ...tags.map(tag => [tag, tag])], option("tag"), tag => setFilter({ tag })),
         choice("Order", ORDERS, option("sort"), sort => setFilter({ sort })),
+        may("configure") && button("Watch a server", addServer),
         may("configure") && button("Add check", addCheck, "primary"));
 }
 

@@ -1,0 +1,69 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "ctl/beat-commands.h"
+
+#include <glib.h>
+
+#include "base/text.h"
+#include "display/text.h"
+
+#define CURL "curl -fsS -m 15"
+/* The retries last 5 minutes, to outlast a reboot. */
+#define RETRIES "30"
+#define RETRY_DELAY_SEC "10"
+#define CURL_WITH_RETRIES CURL " --retry " RETRIES " --retry-delay " RETRY_DELAY_SEC
+/* cron takes commands of up to 1,000 bytes. A cluster of 9 nodes has no quorum if these are all dead. */
+#define CRON_URLS_MAX 5
+#define SERVER_DIR "/etc/quptime-beat"
+
+/* cron takes % for a line break. Both cron and the shell remove the backslash. */
+static char *finish_for_cron(GString *command_consumed) {
+        (void) g_string_replace(command_consumed, "%", "\\%", /* limit= */ 0);
+        return g_string_free(command_consumed, /* free_segment= */ FALSE);
+}
+
+static char *command_for_one(const char *url, const char *option, const char *suffix) {
+        g_autofree char *shown = text_escape(url);
+        GString *command = g_string_new(NULL);
+
+        g_string_printf(command, CURL_WITH_RETRIES " %s -o /dev/null %s%s", option, shown, suffix);
+        return finish_for_cron(command);
+}
+
+char *beat_command_for_scripts(const char *url) {
+        return command_for_one(url, "--retry-connrefused", "");
+}
+
+char *beat_command_for_people(char *const *urls) {
+        GString *command;
+
+        /* While a host in the same network is off, curl gets "no route to host", which it retries only with
+         * --retry-all-errors. */
+        if (!urls[1])
+                return command_for_one(urls[0], "--retry-all-errors", "/$?");
+
+        /* curl's own retries would stay with a dead node. */
+        command = g_string_new("(s=$?; for try in $(seq " RETRIES "); do for url in");
+        for (size_t i = 0; urls[i] && i < CRON_URLS_MAX; i++) {
+                g_autofree char *word = text_shell_word(urls[i]);
+
+                g_string_append_printf(command, " %s", word);
+        }
+        g_string_append(command, "; do " CURL " -o /dev/null \"$url/$s\" && exit; done; "
+                                 "sleep " RETRY_DELAY_SEC "; done; exit 1)");
+        return finish_for_cron(command);
+}
+
+/* A here-document keeps the token out of the process list. */
+char *beat_commands_for_server(char *const *urls) {
+        GString *commands = g_string_new(
+                        "mkdir -p " SERVER_DIR " && (umask 077 && cat >" SERVER_DIR "/host.url) <<'END'\n");
+
+        for (; *urls; urls++) {
+                g_autofree char *shown = text_escape(*urls);
+
+                g_string_append_printf(commands, "%s\n", shown);
+        }
+        g_string_append(commands,
+                        "END\nquptime-beat host --test; systemctl enable --now quptime-beat.timer\n");
+        return g_string_free(commands, /* free_segment= */ FALSE);
+}

@@ -1,0 +1,12 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+/* The shell commands that send beats from another host. urls: those of one check, at least one, in the order
+ * in which to try them. The caller frees each result. */
+
+/* For a script, which may append to the token, and may have a curl before 7.71. */
+char *beat_command_for_scripts(const char *url);
+/* One line for a crontab or a shell. It reports the exit status of the command before it. */
+char *beat_command_for_people(char *const *urls);
+/* Lines for a root shell, which make quptime-beat(1) watch the host. */
+char *beat_commands_for_server(char *const *urls);
