@@ -169,7 +169,7 @@ def a_job_does_not_wait_for_a_silent_node(server):
     wait_for("the start is on its way", lambda: server.node.n_asked == 1)
     assert not shows_token()
     process.stdin.close()
-    wait_for("the job has ended", lambda: list(server.dir.glob("tmp/*/ended.4")))
+    wait_for("the job has ended", lambda: not list(server.dir.glob("tmp/*/pid")))
     assert server.node.n_asked == 1
     server.node.answers.set()
     assert process.wait(TIMEOUT) == 4 and server.node.suffixes() == ["start", "4"]
@@ -230,7 +230,7 @@ def children_of_the_job_live_on(server):
 
 
 def a_job_runs_without_a_url_or_tmpdir(server):
-    server.env["TMPDIR"] = "/nonexistent"
+    assert server.run("rm -r tmp; exit 4") == (4, b"", b"") and server.node.suffixes()[-1] == "4"
     assert server.run("echo ran; exit 3") == (3, b"ran\n", b"") and server.node.suffixes()[-1] == "3"
     server.urls.write_text(TOKEN)
     status, out, err = server.run("echo ran; exit 3")
