@@ -67,7 +67,7 @@ static bool is_built_in(const Verb *verb, const Flag *flag) {
 }
 
 /* These settings mean nothing without the first one, so clearing that clears them too. */
-static void clear_companions(GString *json, const Verb *verb, const Arguments *arguments) {
+void change_clear_companions(GString *json, const Verb *verb, const Arguments *arguments) {
         static const char *const pairs[][2] = { { "hours", "hours-for" }, { "oauth-url", "oauth-client" },
                 { "oauth-url", "oauth-scope" }, { "oauth-url", "oauth-param" },
                 { "oauth-url", "oauth-secret" } };
@@ -185,7 +185,7 @@ ExitStatus change_edit(Context *context, const Arguments *arguments) {
         g_string_append_c(json, '{');
         if (arguments_bool(arguments, FLAG_RELOAD_PRESET))
                 append_field(json, "type", context->verb->kind);
-        clear_companions(json, context->verb, arguments);
+        change_clear_companions(json, context->verb, arguments);
         status = change_call(context, json, arguments, &answer);
         if (status != STATUS_DONE)
                 return status;

@@ -21,5 +21,7 @@ ExitStatus change_call(Context *context, GString *json_consumed, const Arguments
 ExitStatus change_one(Context *context, const char *id, const char *label);
 /* Appends the kind and the arguments of a new object to an open JSON object. */
 void change_append_new(GString *json, const Verb *verb, const Arguments *arguments);
+/* For an edit: appends the fields that an emptied option takes with it. */
+void change_clear_companions(GString *json, const Verb *verb, const Arguments *arguments);
 /* Replaces the field name in the daemon's error with the name of the option. */
 void change_name_option(const Verb *verb, const Arguments *arguments, ClientError *error);

@@ -26,6 +26,8 @@ static ExitStatus try_change(Context *context, const Arguments *arguments, Answe
         g_string_append_c(json, '{');
         if (verb->kind)
                 change_append_new(json, verb, arguments);
+        else
+                change_clear_companions(json, verb, arguments);
         append_fields(json, verb->flags, arguments);
         text = g_string_free(g_string_append(json, "}}"), /* free_segment= */ FALSE);
 
