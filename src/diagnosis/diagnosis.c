@@ -352,8 +352,10 @@ static void conclude(Diagnosis *diagnosis) {
                 diagnosis_check_alerts(local, diagnosis->own_servers, poll_answers(diagnosis->servers),
                                 diagnosis->findings);
         diagnosis_check_alert_settings(local, diagnosis->findings);
-        if (local->core)
+        if (local->core) {
+                diagnosis_check_abstentions(local, diagnosis->findings);
                 diagnosis_check_pages(local, diagnosis->findings);
+        }
         release(diagnosis);
         diagnosis->waiting = g_ptr_array_new();
         for (unsigned i = 0; i < waiting->len; i++)
