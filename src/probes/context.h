@@ -8,6 +8,7 @@
 #include "net/dns-servers.h"
 #include "probes/http-response.h"
 #include "probes/probe.h"
+#include "probes/token-logins.h"
 #include "probes/uplink-control.h"
 #include "senders/tokens.h"
 
@@ -25,6 +26,7 @@ struct ProbeContext {
         UnitWatches *units;
         Registries *registries;
         Tokens *tokens;
+        TokenLogins *logins;
         GHashTable *readings; /* check ID -> result of plugin_output_readings() */
         size_t body_bytes;    /* that all HTTP probes keep */
         char **resolvers;     /* of the cluster */

@@ -91,11 +91,28 @@ HttpReason http_vote(const HttpFacts *facts) {
                 return HTTP_ABSTAIN_CHALLENGE;
         if (facts->lacks_token && facts->head->status > 0 && !is_server_error(facts))
                 return HTTP_ABSTAIN_WITHOUT_TOKEN;
-        if (facts->may_renew_token)
-                return HTTP_AGAIN_WITH_NEW_TOKEN;
         if (facts->digest != 0)
                 return facts->digest > 0 ? HTTP_AGAIN_WITH_DIGEST : HTTP_ABSTAIN_DIGEST;
         return vote_on_response(facts);
+}
+
+bool http_may_blame_token(HttpReason reason, const HttpFacts *facts, TokenResponse *ret) {
+        const unsigned status = facts->head->status;
+        const bool is_unavailable = status == 408 || status == 429 || status > 500;
+        const bool is_wrong = reason == HTTP_DOWN_RESPONSE || reason == HTTP_DOWN_STATUS;
+        const bool is_unexpected = is_wrong && !facts->expects_status;
+
+        if (facts->end == HTTP_END_TIMEOUT) /* there is no time for another request */
+                return false;
+        if (reason == HTTP_AGAIN_REDIRECTED || (is_unexpected && status / 100 == 3))
+                *ret = TOKEN_IS_REDIRECTED;
+        else if (is_unexpected && (status == 401 || status == 403))
+                *ret = TOKEN_IS_REFUSED;
+        else if (is_wrong && !is_unavailable)
+                *ret = TOKEN_MEETS_FAILURE;
+        else
+                return false;
+        return true;
 }
 
 ObservationResult http_reason_result(HttpReason reason) {

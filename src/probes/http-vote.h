@@ -18,6 +18,7 @@
 
 #include "model/observation.h"
 #include "probes/http-response.h"
+#include "probes/token-standing.h"
 
 typedef enum HttpEnd {
         HTTP_END_ORDERLY, /* or the probe had read enough */
@@ -44,11 +45,10 @@ typedef struct HttpFacts {
         bool awaits_proxy;     /* the proxy has the request, and nothing has come back */
         bool proxy_is_alive;
         bool proxy_has_refused, proxy_has_not_reached;
-        int digest;           /* of probe_request_challenge() */
-        bool lacks_token;     /* the request has no OAuth token, because the token server is down */
-        bool may_renew_token; /* the target has rejected the first OAuth token of this probe */
-        bool rejects_tls;     /* the handshake has failed, and not because the connection ended */
-        bool has_lost_time;   /* much of the timeout, to a repeated request or to a token server */
+        int digest;         /* of probe_request_challenge() */
+        bool lacks_token;   /* the request has no OAuth token, because the token server is down */
+        bool rejects_tls;   /* the handshake has failed, and not because the connection ended */
+        bool has_lost_time; /* much of the timeout, to a repeated request or to a token server */
 } HttpFacts;
 
 /* http_reason_result() relies on the order of these four groups. */
@@ -68,6 +68,7 @@ typedef enum HttpReason {
         HTTP_ABSTAIN_CHALLENGE,
         HTTP_ABSTAIN_WITHOUT_LOGIN,
         HTTP_ABSTAIN_WITHOUT_TOKEN,
+        HTTP_ABSTAIN_NEW_TOKEN,
         HTTP_ABSTAIN_DIGEST,
         HTTP_ABSTAIN_HEADER,
         HTTP_ABSTAIN_RESPONSE,
@@ -82,6 +83,8 @@ typedef enum HttpReason {
 } HttpReason;
 
 HttpReason http_vote(const HttpFacts *facts);
+/* Whether the request's OAuth token may be the cause of that vote. token_decide() then has the last word. */
+bool http_may_blame_token(HttpReason reason, const HttpFacts *facts, TokenResponse *ret);
 ObservationResult http_reason_result(HttpReason reason); /* not for HTTP_AGAIN_* */
 /* Whether the reason is a failure that no delay of this node can explain. */
 bool http_reason_is_answer(HttpReason reason, const HttpFacts *facts);

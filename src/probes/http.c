@@ -51,6 +51,7 @@ typedef struct Http {
         AddressScope redirected; /* of the present request: see DialOptions */
 
         TokenWait *token_wait;
+        usec_t token_issued; /* of the present request */
         bool has_waited_for_token, has_renewed_token;
         Reason *token_outage; /* why the request goes without its token; NULL: it does not */
 
@@ -238,9 +239,23 @@ static void end_without_token(Http *http, const Reason *problem) {
         probe_finish_with(http->probe, OBSERVATION_ABSTAINED, problem);
 }
 
-static void use_token(Http *http, const char *token) {
-        probe_request_set_token(http->request, token);
+static TokenLogin *login_of(const Probe *probe) {
+        const TokenClient client = token_client_of(probe);
+
+        return token_logins_get(probe->context->logins, probe->check, &client);
+}
+
+static void ask_with_login(Http *http, const TokenLogin *login) {
+        probe_request_set_token(http->request, login->token);
+        http->token_issued = login->standing.token.issued;
         http_repeat(http);
+}
+
+static void use_token(Http *http, const char *token, const TokenTimes *times) {
+        TokenLogin *login = login_of(http->probe);
+
+        token_login_take(login, token, times);
+        ask_with_login(http, login);
 }
 
 static void on_token(void *userdata, const TokenAnswer *answer) {
@@ -249,25 +264,21 @@ static void on_token(void *userdata, const TokenAnswer *answer) {
         http->token_wait = NULL;
         http->has_waited_for_token = true;
         if (answer->token)
-                return use_token(http, answer->token);
+                return use_token(http, answer->token, &answer->times);
         http->probe->spares_target = token_answer_is_refusal(answer);
         end_without_token(http, answer->problem);
 }
 
 /* May free http. The wait is no response time, but it is part of the timeout, because a round of the master
- * does not wait longer. rejected: NULL, or the token that the target has rejected. */
-static void get_token(Http *http, const char *rejected) {
+ * does not wait longer. */
+static void fetch_token(Http *http) {
         Tokens *tokens = http->probe->context->tokens;
         const TokenClient client = token_client_of(http->probe);
-        /* A trial is to show whether the secret still works. */
-        const char *kept = http->probe->is_trial ? NULL : tokens_find_and_renew(tokens, &client);
-        const Reason *refusal = http->probe->is_trial ? NULL : tokens_refusal(tokens, &client);
+        const TokenFailure *failure = tokens_failure(tokens, &client);
 
-        if (kept && g_strcmp0(kept, rejected) != 0)
-                use_token(http, kept);
-        else if (refusal) {
-                http->probe->spares_target = true;
-                end_without_token(http, refusal);
+        if (failure && now_boottime() < failure->pause_end && !http->probe->is_trial) {
+                http->probe->spares_target = failure->is_refusal;
+                end_without_token(http, failure->problem);
         } else if (tokens_fetch(tokens, &client, on_token, http, &http->token_wait) < 0)
                 end_without_token(http, REASON_OF_TOKEN(FAULT_NODE, "cannot start the request"));
 }
@@ -275,24 +286,76 @@ static void get_token(Http *http, const char *rejected) {
 /* May free http. The token server and the target often fail together, as behind one proxy. So while that
  * server is down, the target is asked without a token, and only a failure that needs no login counts. That
  * request cannot wait for the token server, which may be silent for the whole timeout. */
-static void ask_with_oauth(Http *http) {
-        Tokens *tokens = http->probe->context->tokens;
-        const TokenClient client = token_client_of(http->probe);
-
-        if (!http->probe->is_trial && !tokens_find_and_renew(tokens, &client))
-                http->token_outage = reason_copy(tokens_outage_and_retry(tokens, &client));
-        if (!http->token_outage)
-                return get_token(http, /* rejected= */ NULL);
-        http->probe->spares_target = tokens_refusal(tokens, &client);
+static void ask_without_token(Http *http, const TokenFailure *failure) {
+        http->token_outage = reason_copy(failure->problem);
+        http->probe->spares_target = failure->is_refusal;
         http_ask(http, SCOPE_HOST);
 }
 
-/* The token may have been revoked. Another probe may have replaced it already. Until it is replaced, it is
- * kept for other checks, whose targets may accept it. */
+/* May free http. */
+static void ask_with_oauth(Http *http) {
+        Tokens *tokens = http->probe->context->tokens;
+        const TokenClient client = token_client_of(http->probe);
+        const TokenLogin *login = login_of(http->probe);
+        const TokenFailure *failure;
+        const Token *newest;
+
+        if (http->probe->is_trial) /* it is to show whether the secret still works */
+                return fetch_token(http);
+        newest = tokens_find_and_renew(tokens, &client);
+        failure = tokens_failure(tokens, &client);
+        if (token_standing_keeps(&login->standing, newest ? &newest->times : NULL, now_boottime()))
+                ask_with_login(http, login);
+        else if (newest)
+                use_token(http, newest->text, &newest->times);
+        else if (failure && failure->is_outage)
+                ask_without_token(http, failure);
+        else
+                fetch_token(http);
+}
+
+/* May free http. Another probe may have replaced the token already. But a regular renewal does not count,
+ * because the token server may have forgotten that token together with the one before. */
 static void renew_token(Http *http) {
+        const TokenClient client = token_client_of(http->probe);
+        const Token *newest = tokens_find_and_renew(http->probe->context->tokens, &client);
+
         http->has_renewed_token = true;
         http->response = http_response_free(http->response);
-        get_token(http, probe_request_token(http->request));
+        if (newest && newest->was_awaited && newest->times.issued > http->token_issued)
+                use_token(http, newest->text, &newest->times);
+        else
+                fetch_token(http);
+}
+
+/* The query of a login page differs each time. */
+static uint32_t hash_place(const char *location) {
+        g_autofree char *place = g_strndup(location, strcspn(location, "?"));
+
+        return g_str_hash(place);
+}
+
+/* Returns the vote, or what replaces it because the token may be its cause. */
+static HttpReason weigh_token(Http *http, HttpReason reason, const HttpFacts *facts, const char *finding) {
+        const TokenClient client = token_client_of(http->probe);
+        TokenFacts token = {
+                .now_usec = now_boottime(),
+                .place = reason == HTTP_AGAIN_REDIRECTED ? hash_place(finding) : 0,
+                .issued = http->token_issued,
+                .is_fetched = http->has_waited_for_token,
+        };
+        TokenStanding *standing;
+        TokenDecision decision;
+
+        if (!probe_request_token(http->request) || !http_may_blame_token(reason, facts, &token.response))
+                return reason;
+        standing = &login_of(http->probe)->standing;
+        token.issuer_fails = tokens_failure(http->probe->context->tokens, &client);
+        decision = token_decide(standing, &token);
+        token_standing_follow(standing, &token, decision);
+        if (decision == TOKEN_RENEW)
+                return HTTP_AGAIN_WITH_NEW_TOKEN;
+        return decision == TOKEN_TOO_NEW ? HTTP_ABSTAIN_NEW_TOKEN : reason;
 }
 
 /* ---- the vote ---- */
@@ -369,6 +432,9 @@ static char *reason_text(const Http *http, HttpReason reason, const HttpFacts *f
                                         "; check the target and the secret");
                 return g_strconcat(finding ?: "this may be a login page",
                                 "; " WITHHELD "; renew the secret, or enter the final URL", NULL);
+        case HTTP_ABSTAIN_NEW_TOKEN:
+                return g_strdup_printf("status %u for a new OAuth token, which may not be valid yet",
+                                facts->head->status);
         case HTTP_ABSTAIN_DIGEST:
                 return g_strdup("the digest login needs an algorithm that quptime lacks; it has MD5 and "
                                 "SHA-256");
@@ -414,7 +480,7 @@ static HttpFacts facts_of(const Http *http, HttpEnd end, const HttpHead *head) {
 
 /* May free http. */
 static void http_conclude(Http *http, const HttpFacts *facts, const char *finding, const char *ending) {
-        const HttpReason reason = http_vote(facts);
+        const HttpReason reason = weigh_token(http, http_vote(facts), facts, finding);
         g_autofree char *detail = NULL;
 
         switch (reason) {
@@ -555,7 +621,6 @@ static void on_transferred(void *userdata, CURL *easy, CURLcode code, const char
                 g_autofree char *challenges = http_head_values(head, "www-authenticate");
 
                 facts.digest = probe_request_challenge(http->request, http->url, challenges);
-                facts.may_renew_token = probe_request_token(http->request) && !http->has_renewed_token;
         }
         if (code != CURLE_OK || facts.verdict != RESPONSE_OK)
                 ending = ending_text(http, &facts, transfer, code);

@@ -29,6 +29,8 @@ room_sources = files(
         'stream-search.c',
         'tcp.c',
         'tls.c',
+        'token-logins.c',
+        'token-standing.c',
         'udp.c',
         'unit-state.c',
         'unit.c',

@@ -164,6 +164,18 @@ static void on_uplink_judged(void *userdata, bool is_dead) {
         deliver(probe);
 }
 
+/* With all_addresses, the target has accepted the token only if each address has. */
+static void end_login(Probe *probe, ObservationResult result) {
+        usec_t trial_end;
+
+        if (!text_is_set(probe->check->oauth_url) || probe->parent)
+                return;
+        trial_end = token_logins_end_probe(
+                        probe->context->logins, probe->check->id, result == OBSERVATION_OK);
+        if (trial_end > probe->due_usec)
+                probe->observation->look_again_usec = trial_end;
+}
+
 void probe_finish_with(Probe *probe, ObservationResult result, const Reason *reason) {
         ProbeContext *context = probe->context;
         Observation *observation = probe->observation;
@@ -175,6 +187,7 @@ void probe_finish_with(Probe *probe, ObservationResult result, const Reason *rea
         assert(!probe->finished);
         assert(reason);
 
+        end_login(probe, result);
         found = *reason;
         if (result == OBSERVATION_OK && probe->answered_usec > 0)
                 observation->total = probe->answered_usec - probe->began_usec;

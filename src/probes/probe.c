@@ -385,6 +385,7 @@ int probe_context_new(Network *network, loop_stalled_t loop_stalled, void *userd
         context->units = unit_watches_new(context);
         context->registries = registries_new(context);
         context->tokens = tokens_new(network, WEBHOOK_DEADLINE_USEC);
+        context->logins = token_logins_new(context->tokens);
         context->readings = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, readings_free);
 
         r = sd_event_add_defer(event, &context->deliver, on_deliver, context);
@@ -438,11 +439,13 @@ char **probe_context_readings(const ProbeContext *context, const char *check_id)
 void probe_context_outdate(ProbeContext *context, const Check *check) {
         if (check->type == CHECK_DOMAIN)
                 registries_outdate(context->registries, check);
+        token_logins_end_pauses(context->logins, check->id);
 }
 
 void probe_context_forget(ProbeContext *context, const char *check_id) {
         (void) g_hash_table_remove(context->readings, check_id);
         unit_watches_forget(context->units, check_id);
+        token_logins_forget(context->logins, check_id);
 }
 
 ProbeContext *probe_context_free(ProbeContext *context) {
@@ -462,6 +465,7 @@ ProbeContext *probe_context_free(ProbeContext *context) {
         (void) icmp_sockets_free(context->icmp);
         (void) unit_watches_free(context->units);
         (void) registries_free(context->registries);
+        (void) token_logins_free(context->logins);
         (void) tokens_free(context->tokens);
         g_hash_table_unref(context->readings);
         (void) sd_event_source_disable_unref(context->deliver);

@@ -36,7 +36,7 @@ void probe_context_set_hasten(ProbeContext *context, probe_hasten_t hasten);
 char **probe_context_readings(const ProbeContext *context, const char *check_id);
 /* Drops what the probes of a check have left behind. */
 void probe_context_forget(ProbeContext *context, const char *check_id);
-/* The next probe of the check does not settle for a stored answer. */
+/* The next probe of the check does not settle for a stored answer, or for a token that has not worked. */
 void probe_context_outdate(ProbeContext *context, const Check *check);
 
 /* observation: consumed; check_id, revision and round are filled. The probe is freed after the call. */

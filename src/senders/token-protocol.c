@@ -13,6 +13,21 @@
 #include "wording/texts.h"
 
 #define DESCRIPTION_UNITS 300 /* Microsoft's advice follows a long first sentence */
+#define MARGIN_MAX_USEC (30 * USEC_PER_SEC)
+#define RESERVE_MAX_USEC (5 * USEC_PER_MINUTE)
+#define PAUSE_MIN_USEC (10 * USEC_PER_SEC)
+/* The checks are to be observed again two minutes after a repair. That takes two early repeats of 50 s: one
+ * finds the pause ended and asks for the token, and the next one uses it. */
+#define PAUSE_MAX_USEC (40 * USEC_PER_SEC)
+#define PAUSE_ASKED_MAX_USEC (15 * USEC_PER_MINUTE) /* if the server has asked for one */
+
+TokenTimes token_times(usec_t now_usec, usec_t lifetime) {
+        const usec_t end = now_usec + lifetime - MIN(lifetime / 10, MARGIN_MAX_USEC);
+
+        return (TokenTimes){
+                .issued = now_usec, .renewal = end - MIN(lifetime / 5, RESERVE_MAX_USEC), .end = end
+        };
+}
 
 void token_answer_clear(TokenAnswer *answer) {
         (void) secret_free(answer->token);
@@ -22,6 +37,15 @@ void token_answer_clear(TokenAnswer *answer) {
 
 bool token_answer_is_refusal(const TokenAnswer *answer) {
         return answer->result == ATTEMPT_NEEDS_EDIT || answer->retry_after_usec > 0;
+}
+
+usec_t token_pause_after(const TokenAnswer *answer, usec_t previous) {
+        const bool is_open_ended = answer->problem->status == 429 && answer->retry_after_usec == 0;
+        const usec_t asked = is_open_ended ? PAUSE_ASKED_MAX_USEC
+                                           : MIN(answer->retry_after_usec, PAUSE_ASKED_MAX_USEC);
+        const usec_t wanted = MAX(2 * previous, answer->retry_after_usec);
+
+        return CLAMP(wanted, PAUSE_MIN_USEC, MAX(asked, PAUSE_MAX_USEC));
 }
 
 /* ---- the request ---- */
@@ -98,17 +122,17 @@ static const char *string_member(JsonObject *object, const char *name) {
 }
 
 /* Microsoft's older endpoint writes the number as a string. */
-static usec_t time_to_keep(JsonObject *json) {
+static usec_t lifetime_of(JsonObject *json) {
         JsonNode *node = json_object_get_member(json, "expires_in");
         const GType type = node ? json_node_get_value_type(node) : G_TYPE_INVALID;
         double usec;
 
         if (type == G_TYPE_STRING)
-                usec = g_ascii_strtod(json_node_get_string(node), NULL) * (double) USEC_PER_SEC / 2;
+                usec = g_ascii_strtod(json_node_get_string(node), NULL) * (double) USEC_PER_SEC;
         else if (type == G_TYPE_INT64 || type == G_TYPE_DOUBLE)
-                usec = json_node_get_double(node) * (double) USEC_PER_SEC / 2;
+                usec = json_node_get_double(node) * (double) USEC_PER_SEC;
         else
-                return TOKEN_LIFETIME_DEFAULT_USEC / 2;
+                return TOKEN_LIFETIME_DEFAULT_USEC;
         return usec > 0 ? (usec_t) MIN(usec, (double) TOKEN_LIFETIME_MAX_USEC) : 0;
 }
 
@@ -206,7 +230,7 @@ TokenAnswer token_judge(const HttpRequest *request, const HttpHead *head, const 
 
         if (json && head->status == 200 && !token_fault(json))
                 return (TokenAnswer){ .token = g_strdup(string_member(json, "access_token")),
-                        .kept_usec = time_to_keep(json) };
+                        .lifetime = lifetime_of(json) };
 
         if (is_temporary(head->status, json)) {
                 answer.result = ATTEMPT_RETRY;

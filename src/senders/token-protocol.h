@@ -25,9 +25,23 @@ typedef struct TokenClient {
         const Alert *alert; /* of a mail: it shares no token, and an edit needs a new one */
 } TokenClient;
 
+/* CLOCK_BOOTTIME */
+typedef struct TokenTimes {
+        usec_t issued;
+        usec_t renewal; /* from then on, its successor is requested */
+        usec_t end;     /* of its use */
+} TokenTimes;
+/* Near the end of the lifetime, there is some time for a token server that fails, and a margin for clocks:
+ *
+ *   lifetime   renewal       end
+ *   1 min      42 s          54 s
+ *   1 h        54 min 30 s   59 min 30 s */
+TokenTimes token_times(usec_t now_usec, usec_t lifetime);
+
 typedef struct TokenAnswer {
-        char *token;      /* printable ASCII of at most OAUTH_TOKEN_MAX_BYTES; NULL: the request failed */
-        usec_t kept_usec; /* how long it may be reused */
+        char *token; /* printable ASCII of at most OAUTH_TOKEN_MAX_BYTES; NULL: the request failed */
+        usec_t lifetime;
+        TokenTimes times; /* set by senders/tokens.h */
 
         /* without a token */
         AttemptResult result;
@@ -38,6 +52,9 @@ typedef struct TokenAnswer {
 void token_answer_clear(TokenAnswer *answer);
 /* An early repeat could lock the client out, or prolong a rate limit. */
 bool token_answer_is_refusal(const TokenAnswer *answer);
+/* How long checks leave the token server alone after this failure. previous: that pause after the failure
+ * before it, or 0. */
+usec_t token_pause_after(const TokenAnswer *answer, usec_t previous);
 
 /* The secret is in basic authentication, or else in the form (RFC 6749 section 2.3.1). */
 HttpRequest *token_request_new(const TokenClient *client, bool uses_basic);

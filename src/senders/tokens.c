@@ -7,9 +7,7 @@
 #include "net/clock.h"
 #include "senders/http-post.h"
 
-#define PAUSE_USEC (10 * USEC_PER_SEC)
-#define PAUSE_MAX_USEC USEC_PER_MINUTE /* a longer Retry-After would leave the checks blind */
-#define OUTAGE_KEPT_USEC USEC_PER_HOUR
+#define FAILURE_KEPT_USEC USEC_PER_HOUR
 
 struct Tokens {
         Network *network;
@@ -18,24 +16,20 @@ struct Tokens {
         GHashTable *basic_logins; /* the Entry.login of each client that needs basic authentication */
 };
 
-/* Exists while it has a token, a refusal, an outage or a request. */
+/* Exists while it has a token, a failure or a request. */
 typedef struct Entry {
         GList link;
         Tokens *tokens;
-        char *key;    /* see key_of() */
+        char *key;    /* see token_client_key() */
         Alert *alert; /* NULL: of checks */
         char *login;  /* the URL and the ID */
         char *ca, *proxy, *dns_servers;
 
-        char *token;
-        usec_t renew_usec; /* CLOCK_BOOTTIME */
+        Token token;
         sd_event_source *expiry;
 
-        Reason *refusal; /* see tokens_refusal() */
-        sd_event_source *pause;
-
-        Reason *outage; /* see tokens_outage_and_retry() */
-        sd_event_source *outage_end;
+        TokenFailure failure;
+        sd_event_source *failure_end;
 
         HttpRequest *request;
         bool uses_basic;
@@ -53,12 +47,13 @@ struct TokenWait {
 };
 
 /* Only the last part can contain a line break or a tab. */
-static char *key_of(const TokenClient *client) {
+char *token_client_key(const TokenClient *client) {
         g_autofree char *params = client->params ? g_strjoinv("\t", (char **) client->params) : NULL;
+        _cleanup_(secret_freep) char *all = g_strjoin("\n", client->url, client->id ?: "",
+                        client->scope ?: "", params ?: "", client->secret ?: "", client->proxy ?: "",
+                        client->dns_servers ?: "", client->ca ?: "", NULL);
 
-        return g_strjoin("\n", client->url, client->id ?: "", client->scope ?: "", params ?: "",
-                        client->secret ?: "", client->proxy ?: "", client->dns_servers ?: "",
-                        client->ca ?: "", NULL);
+        return g_compute_checksum_for_string(G_CHECKSUM_SHA256, all, -1);
 }
 
 static Entry *entry_new(Tokens *tokens, const TokenClient *client) {
@@ -66,7 +61,7 @@ static Entry *entry_new(Tokens *tokens, const TokenClient *client) {
 
         entry->link.data = entry;
         entry->tokens = tokens;
-        entry->key = key_of(client);
+        entry->key = token_client_key(client);
         entry->alert = client->alert ? alert_copy(client->alert) : NULL;
         entry->login = g_strjoin("\n", client->url, client->id ?: "", NULL);
         entry->ca = g_strdup(client->ca);
@@ -77,18 +72,14 @@ static Entry *entry_new(Tokens *tokens, const TokenClient *client) {
 }
 
 static void entry_forget_token(Entry *entry) {
-        entry->token = secret_free(entry->token);
+        entry->token.text = secret_free(entry->token.text);
         entry->expiry = sd_event_source_disable_unref(entry->expiry);
 }
 
-static void entry_end_pause(Entry *entry) {
-        entry->refusal = reason_free(entry->refusal);
-        entry->pause = sd_event_source_disable_unref(entry->pause);
-}
-
-static void entry_forget_outage(Entry *entry) {
-        entry->outage = reason_free(entry->outage);
-        entry->outage_end = sd_event_source_disable_unref(entry->outage_end);
+static void entry_forget_failure(Entry *entry) {
+        (void) reason_free(entry->failure.problem);
+        entry->failure = (TokenFailure){};
+        entry->failure_end = sd_event_source_disable_unref(entry->failure_end);
 }
 
 static void entry_end_request(Entry *entry) {
@@ -101,10 +92,9 @@ static void entry_end_request(Entry *entry) {
 static void entry_free(Entry *entry) {
         g_queue_unlink(&entry->tokens->entries, &entry->link);
         entry_forget_token(entry);
-        entry_end_pause(entry);
-        entry_forget_outage(entry);
+        entry_forget_failure(entry);
         entry_end_request(entry);
-        (void) secret_free(entry->key);
+        g_free(entry->key);
         (void) alert_free(entry->alert);
         g_free(entry->login);
         g_free(entry->ca);
@@ -114,7 +104,7 @@ static void entry_free(Entry *entry) {
 }
 
 static void entry_free_if_idle(Entry *entry) {
-        if (!entry->token && !entry->refusal && !entry->outage && !entry->post)
+        if (!entry->token.text && !entry->failure.problem && !entry->post)
                 entry_free(entry);
 }
 
@@ -122,16 +112,20 @@ static bool is_same_alert(const Alert *a, const Alert *b) {
         return a && b ? alert_equal(a, b) : a == b;
 }
 
-static Entry *entry_find(const Tokens *tokens, const TokenClient *client) {
-        _cleanup_(secret_freep) char *key = key_of(client);
-
+static Entry *entry_find_by_key(const Tokens *tokens, const char *key, const Alert *alert) {
         for (const GList *link = tokens->entries.head; link; link = link->next) {
                 Entry *entry = link->data;
 
-                if (g_str_equal(entry->key, key) && is_same_alert(entry->alert, client->alert))
+                if (g_str_equal(entry->key, key) && is_same_alert(entry->alert, alert))
                         return entry;
         }
         return NULL;
+}
+
+static Entry *entry_find(const Tokens *tokens, const TokenClient *client) {
+        g_autofree char *key = token_client_key(client);
+
+        return entry_find_by_key(tokens, key, client->alert);
 }
 
 static int on_expired(sd_event_source *source, uint64_t usec, void *userdata) {
@@ -140,40 +134,34 @@ static int on_expired(sd_event_source *source, uint64_t usec, void *userdata) {
         return 0;
 }
 
-static void entry_keep(Entry *entry, const TokenAnswer *answer) {
-        const usec_t reserve = entry->alert ? 0 : answer->kept_usec / 5 * 4;
-
+static void entry_keep(Entry *entry, const TokenAnswer *answer, bool was_awaited) {
+        entry_forget_failure(entry);
         entry_forget_token(entry);
-        entry->renew_usec = now_boottime() + answer->kept_usec;
         if (sd_event_add_time(entry->tokens->network->event, &entry->expiry, CLOCK_BOOTTIME,
-                            entry->renew_usec + reserve, 10 * USEC_PER_MSEC, on_expired, entry) >= 0)
-                entry->token = g_strdup(answer->token);
+                            answer->times.end, 10 * USEC_PER_MSEC, on_expired, entry) >= 0)
+                entry->token = (Token){ g_strdup(answer->token), answer->times, was_awaited };
 }
 
-static int on_paused(sd_event_source *source, uint64_t usec, void *userdata) {
-        entry_end_pause(userdata);
+static int on_failure_end(sd_event_source *source, uint64_t usec, void *userdata) {
+        entry_forget_failure(userdata);
         entry_free_if_idle(userdata);
         return 0;
 }
 
-static void entry_pause(Entry *entry, const TokenAnswer *answer) {
-        const usec_t pause = MIN(answer->retry_after_usec ?: PAUSE_USEC, PAUSE_MAX_USEC);
+static void entry_note_failure(Entry *entry, const TokenAnswer *answer) {
+        const usec_t now = now_boottime(), pause = token_pause_after(answer, entry->failure.pause);
 
-        if (sd_event_add_time(entry->tokens->network->event, &entry->pause, CLOCK_BOOTTIME,
-                            now_boottime() + pause, 10 * USEC_PER_MSEC, on_paused, entry) >= 0)
-                entry->refusal = reason_copy(answer->problem);
-}
-
-static int on_outage_end(sd_event_source *source, uint64_t usec, void *userdata) {
-        entry_forget_outage(userdata);
-        entry_free_if_idle(userdata);
-        return 0;
-}
-
-static void entry_note_outage(Entry *entry, const TokenAnswer *answer) {
-        if (sd_event_add_time(entry->tokens->network->event, &entry->outage_end, CLOCK_BOOTTIME,
-                            now_boottime() + OUTAGE_KEPT_USEC, USEC_PER_SEC, on_outage_end, entry) >= 0)
-                entry->outage = reason_copy(answer->problem);
+        entry_forget_failure(entry);
+        if (sd_event_add_time(entry->tokens->network->event, &entry->failure_end, CLOCK_BOOTTIME,
+                            now + FAILURE_KEPT_USEC, USEC_PER_SEC, on_failure_end, entry) < 0)
+                return;
+        entry->failure = (TokenFailure){
+                .problem = reason_copy(answer->problem),
+                .is_outage = answer->result != ATTEMPT_NEEDS_EDIT,
+                .is_refusal = token_answer_is_refusal(answer),
+                .pause = pause,
+                .pause_end = now + pause,
+        };
 }
 
 static Reason *problem_without_answer(const Reason *cause) {
@@ -203,14 +191,10 @@ static void entry_answer(Entry *entry, const TokenAnswer *answer) {
         for (const GList *link = waits.head; link; link = link->next)
                 ((TokenWait *) link->data)->queue = &waits;
         entry_end_request(entry);
-        entry_end_pause(entry);
-        entry_forget_outage(entry);
         if (answer->token)
-                entry_keep(entry, answer);
-        else if (!entry->alert && token_answer_is_refusal(answer))
-                entry_pause(entry, answer);
-        if (!entry->alert && !answer->token && answer->result != ATTEMPT_NEEDS_EDIT)
-                entry_note_outage(entry, answer);
+                entry_keep(entry, answer, /* was_awaited= */ waits.head);
+        else if (!entry->alert)
+                entry_note_failure(entry, answer);
         entry_free_if_idle(entry);
 
         while (waits.head) {
@@ -264,6 +248,13 @@ static void add_first_problem(const Entry *entry, TokenAnswer *answer) {
         answer->problem = reason_copy(&both);
 }
 
+/* A lifetime of 0 would cost a token for each probe. If it is true, the target refuses the token. */
+static TokenTimes times_of(const Entry *entry, const TokenAnswer *answer) {
+        const bool needs_default = answer->lifetime == 0 && !entry->alert;
+
+        return token_times(now_boottime(), needs_default ? TOKEN_LIFETIME_DEFAULT_USEC : answer->lifetime);
+}
+
 static void on_posted(void *userdata, const HttpPostOutcome *outcome) {
         Entry *entry = userdata;
         _cleanup_(token_answer_clear) TokenAnswer answer = answer_of(entry, outcome);
@@ -277,6 +268,7 @@ static void on_posted(void *userdata, const HttpPostOutcome *outcome) {
                 g_hash_table_add(entry->tokens->basic_logins, g_strdup(entry->login));
         else
                 g_hash_table_remove(entry->tokens->basic_logins, entry->login);
+        answer.times = times_of(entry, &answer);
         entry_answer(entry, &answer);
 }
 
@@ -317,39 +309,45 @@ Tokens *tokens_free(Tokens *tokens) {
 const char *tokens_find(const Tokens *tokens, const TokenClient *client) {
         const Entry *entry = entry_find(tokens, client);
 
-        return entry && now_boottime() < entry->renew_usec ? entry->token : NULL;
+        return entry && now_boottime() < entry->token.times.renewal ? entry->token.text : NULL;
 }
 
-const char *tokens_find_and_renew(Tokens *tokens, const TokenClient *client) {
+static bool entry_is_due(const Entry *entry, const Token *token, usec_t now) {
+        if (entry->post || now < entry->failure.pause_end)
+                return false;
+        return token ? now >= token->times.renewal || entry->failure.problem : entry->failure.is_outage;
+}
+
+const Token *tokens_find_and_renew(Tokens *tokens, const TokenClient *client) {
         Entry *entry = entry_find(tokens, client);
+        const usec_t now = now_boottime();
+        const Token *token =
+                        entry && entry->token.text && now < entry->token.times.end ? &entry->token : NULL;
 
-        if (!entry || !entry->token)
-                return NULL;
-        if (now_boottime() >= entry->renew_usec && !entry->post && !entry->refusal)
+        if (entry && entry_is_due(entry, token, now))
                 (void) entry_begin_request(entry, client); /* the next caller tries again */
-        return entry->token;
+        return token;
 }
 
-const Reason *tokens_refusal(const Tokens *tokens, const TokenClient *client) {
+const TokenFailure *tokens_failure(const Tokens *tokens, const TokenClient *client) {
         const Entry *entry = entry_find(tokens, client);
 
-        return entry ? entry->refusal : NULL;
+        return entry && entry->failure.problem ? &entry->failure : NULL;
 }
 
-const Reason *tokens_outage_and_retry(Tokens *tokens, const TokenClient *client) {
-        Entry *entry = entry_find(tokens, client);
+void tokens_end_pause(Tokens *tokens, const char *client_key) {
+        Entry *entry = entry_find_by_key(tokens, client_key, /* alert= */ NULL);
 
-        if (!entry || !entry->outage)
-                return NULL;
-        if (!entry->post && !entry->refusal)
-                (void) entry_begin_request(entry, client); /* the next caller tries again */
-        return entry->outage;
+        if (!entry)
+                return;
+        entry_forget_failure(entry);
+        entry_free_if_idle(entry);
 }
 
 void tokens_drop(Tokens *tokens, const TokenClient *client, const char *token) {
         Entry *entry = entry_find(tokens, client);
 
-        if (!entry || g_strcmp0(entry->token, token) != 0)
+        if (!entry || g_strcmp0(entry->token.text, token) != 0)
                 return;
         entry_forget_token(entry);
         entry_free_if_idle(entry);

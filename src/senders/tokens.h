@@ -2,7 +2,8 @@
 #pragma once
 
 /* The OAuth tokens of this node's mails, or of its probes. They stay only in memory. Callers with an equal
- * TokenClient share one token, and one request for it.
+ * TokenClient share one token, and one request for it. Mails know no pause, because deliveries have their
+ * own.
  *
  * The secret is sent in the form, as in Microsoft's documents, because servers disagree on its encoding in
  * basic authentication. But some accept only the latter. So if the client of a check is rejected, the other
@@ -19,17 +20,31 @@ typedef void (*token_done_t)(void *userdata, const TokenAnswer *answer);
 Tokens *tokens_new(Network *network, usec_t limit_usec); /* network: borrowed; the limit is of one request */
 Tokens *tokens_free(Tokens *tokens);                     /* after all waits have ended */
 
-/* Borrowed. NULL: none is kept that is in the first half of its lifetime. */
+typedef struct Token {
+        char *text;
+        TokenTimes times;
+        bool was_awaited; /* it was no renewal in the background */
+} Token;
+
+/* The last request for the token of checks. A pause follows it, because otherwise each of a hundred checks
+ * would send the same wrong secret. */
+typedef struct TokenFailure {
+        Reason *problem;
+        bool is_outage;  /* the token server was unreachable or out of order */
+        bool is_refusal; /* see token_answer_is_refusal() */
+        usec_t pause, pause_end;
+} TokenFailure;
+
+char *token_client_key(
+                const TokenClient *client); /* equal for equal clients, and no secret; the caller frees */
+
+/* Borrowed, like all results below. NULL: none is kept that is not yet due for renewal. */
 const char *tokens_find(const Tokens *tokens, const TokenClient *client);
-/* Also finds an older token, and then requests its successor without waiting. A token for 300 s is renewed
- * from 150 s on, and serves until 270 s if the token server fails. */
-const char *tokens_find_and_renew(Tokens *tokens, const TokenClient *client);
-/* The problem of a check's last request, while the token server is left alone after it; else NULL. Otherwise
- * each of a hundred checks would send the same wrong secret. Borrowed. */
-const Reason *tokens_refusal(const Tokens *tokens, const TokenClient *client);
-/* The problem of a check's last request, if the token server was unreachable or out of order; else NULL.
- * Then it also asks that server again, without waiting. Borrowed. */
-const Reason *tokens_outage_and_retry(Tokens *tokens, const TokenClient *client);
+/* Also finds a token that is due. Without waiting, it then requests the successor. Likewise, it repeats a
+ * failed request after its pause, if the caller has a token or an outage to go on with. */
+const Token *tokens_find_and_renew(Tokens *tokens, const TokenClient *client);
+const TokenFailure *tokens_failure(const Tokens *tokens, const TokenClient *client); /* NULL: none */
+void tokens_end_pause(Tokens *tokens, const char *client_key); /* of checks; forgets the failure */
 /* A server has rejected the token. A newer one stays. */
 void tokens_drop(Tokens *tokens, const TokenClient *client, const char *token);
 /* Asks the token server, even if a token is kept. That one stays if the request fails. done is never called

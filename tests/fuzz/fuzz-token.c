@@ -34,7 +34,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size) {
                 return 0;
         }
         PROMISE(head.status == 200 && *answer.token && !strchr(answer.token, ' '));
-        PROMISE(answer.kept_usec <= TOKEN_LIFETIME_MAX_USEC);
+        PROMISE(answer.lifetime <= TOKEN_LIFETIME_MAX_USEC);
         promise_clean(answer.token, OAUTH_TOKEN_MAX_BYTES);
         return 0;
 }

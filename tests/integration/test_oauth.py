@@ -262,7 +262,7 @@ def test_a_check():
 
         add = ["check", "add", "http", "api", f"http://127.0.0.1:{api.server_port}/", "--interval", "2s",
                "--ca", servers.ca, "--oauth-url", f"https://localhost:{servers.port('token')}/api/oidc/token",
-               "--oauth-client", CLIENT, "--oauth-scope", "smtp"]
+               "--oauth-client", CLIENT, "--oauth-scope", "smtp", "--oauth-param", "purpose=a,b"]
         quctl(*add, "--oauth-secret-credential", "client", "--dry-run")
         assert "no OAuth token: status 40" in quctl(*add, "--oauth-secret", NEXT_SECRET, "--dry-run", succeeds=False)
         quctl(*add, "--oauth-secret", SECRET)
@@ -288,6 +288,8 @@ def test_a_check():
         wait_for("CANNOT PROBE", lambda: relay.subjects("CANNOT PROBE"), 90)
         assert "no OAuth token: connection refused" in quctl("why", "api")
         assert len(relay.subjects("DOWN")) == 1
+        findings = json.loads(node.quctl("--json=short", "doctor", check=False).stdout)
+        assert "api cannot be probed: no OAuth token: connection refused" in [row["detail"] for row in findings]
 
         for command in ("check", "show", "api"), ("check", "list"), ("history", "api"), ("status",):
             shown += [node.quctl(*form, *command, check=False).stdout for form in ((), ("--json=short",))]
@@ -300,6 +302,7 @@ def test_a_check():
 
         assert "enter the secret again" in quctl("check", "edit", "api", "--oauth-url", "https://localhost:1/",
                                                  succeeds=False)
+        assert "status 401" in quctl("check", "edit", "api", "--oauth-url", "", "--dry-run", succeeds=False)
         quctl("check", "edit", "api", "--oauth-url", "")
 
 

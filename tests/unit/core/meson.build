@@ -13,6 +13,7 @@ unit_tests += [
         ['core-mails', files('test-mails.c'), cluster_dep],
         ['core-large-change', files('test-large-change.c'), cluster_dep],
         ['core-lines', files('test-lines.c'), cluster_dep],
+        ['core-look-again', files('test-look-again.c'), cluster_dep],
         ['core-members', files('test-members.c'), cluster_dep],
         ['core-no-quorum', files('test-no-quorum.c'), cluster_dep],
         ['core-nodes', files('test-nodes.c'), cluster_dep],

@@ -141,7 +141,8 @@ async def answer(path, fields, writer):
         lifetime, delay = rest.split("/")
         await asyncio.sleep(float(delay))
         TOKENS.append(f"t{len(TOKENS) + 1}")
-        writer.write(full(f'{{"access_token": "{TOKENS[-1]}", "expires_in": {lifetime}}}'.encode()))
+        writer.write(full(f'{{"access_token": "{TOKENS[-1]}", "token_type": "BearerToken", '
+                          f'"expires_in": {lifetime}}}'.encode()))
     elif verb == "basic-token":  # a rejected login uses up a number, so that tests can count it
         TOKENS.append(f"t{len(TOKENS) + 1}")
         given = fields.get("authorization", "none")

@@ -14,6 +14,7 @@ unit_tests += [
         ['probes-resolvers', files('test-resolvers.c'), shell_dep],
         ['probes-http-response', files('test-http-response.c'), shell_dep],
         ['probes-http', files('test-http.c'), http_test_dep],
+        ['probes-token-standing', files('test-token-standing.c'), shell_dep],
         ['probes-icmp', files('test-icmp.c'), shell_dep],
         ['probes-odd-tls', files('test-odd-tls.c'), shell_dep],
         ['probes-probe', files('test-probe.c'), shell_dep],

@@ -13,6 +13,7 @@
 #include "probes/html-text.h"
 #include "probes/http-excerpt.h"
 #include "probes/stream-search.h"
+#include "senders/token-protocol.h"
 
 #ifndef SERVER
 #error "the build names the server"
@@ -667,6 +668,15 @@ static void expect_with_oauth(Fixture *f, Check check, const char *token_path, c
         expect(f, &check, result, detail);
 }
 
+#define TOO_NEW(status) "status " #status " for a new OAuth token, which may not be valid yet"
+
+static void turn_for(Fixture *f, usec_t usec) {
+        usec_t limit = now_boottime() + usec;
+
+        while (now_boottime() < limit)
+                g_assert_cmpint(sd_event_run(f->event, 10 * USEC_PER_MSEC), >=, 0);
+}
+
 static void test_oauth(void) {
         g_autofree char *passed = g_strdup_printf(
                         WITHHELD " (after a redirect to http://four.test:%u)", helper_port(&server, "http"));
@@ -684,31 +694,90 @@ static void test_oauth(void) {
         fixture_open(&f, &options);
         expect_path(&f, "no-tokens", OBSERVATION_OK, "");
         expect_with_oauth(&f, check, "token/3600/0", "bearer/t1", OBSERVATION_OK, "");
-        expect_with_oauth(&f, check, "token/3600/0", "to//bearer/t1", OBSERVATION_OK, "");
+        expect_with_oauth(&f, check, "token/3600/0", "to//bearer/t2", OBSERVATION_OK, "");
+        expect_with_oauth(&f, check, "token/3600/0", "to//bearer/t2", OBSERVATION_OK, "");
         expect_with_oauth(
-                        &f, check, "token/3600/0", "status/403", OBSERVATION_FAILED, "status 403 Forbidden");
-        expect_path(&f, "n-tokens/1", OBSERVATION_OK, "");
+                        &f, check, "token/3600/0", "status/404", OBSERVATION_FAILED, "status 404 Not Found");
+        expect_path(&f, "n-tokens/2", OBSERVATION_OK, "");
 
-        /* one new token for each probe that gets 401 */
-        expect_with_oauth(&f, check, "token/3600/0", "bearer/t2", OBSERVATION_OK, "");
-        expect_with_oauth(&f, check, "token/3600/0", "bearer/none", OBSERVATION_FAILED,
-                        "status 401 Unauthorized");
-        expect_path(&f, "n-tokens/3", OBSERVATION_OK, "");
+        /* A token that was accepted is replaced, but a new one is kept. */
+        expect_with_oauth(&f, check, "token/3600/0", "bearer/t3", OBSERVATION_OK, "");
+        expect_with_oauth(&f, check, "token/3600/0", "status/403", OBSERVATION_ABSTAINED, TOO_NEW(403));
+        expect_with_oauth(&f, check, "token/3600/0", "bearer/none", OBSERVATION_ABSTAINED, TOO_NEW(401));
+        expect_path(&f, "n-tokens/4", OBSERVATION_OK, "");
 
-        /* but none for the 401 of another server, or for an expected one */
+        /* no token for the 401 of another server, or for an expected one */
         expect_with_oauth(&f, check, "token/3600/0", away, OBSERVATION_OK, passed);
         expect_with_oauth(&f, check, "token/3600/0", locked, OBSERVATION_ABSTAINED, withheld);
         check.expect_status = (char *) "401";
         expect_with_oauth(&f, check, "token/3600/0", "bearer/none", OBSERVATION_OK, "");
-        expect_path(&f, "n-tokens/3", OBSERVATION_OK, "");
+        expect_path(&f, "n-tokens/4", OBSERVATION_OK, "");
 
         /* the kept token is not for a check with another secret */
         check = make_check(CHECK_HTTP, NULL);
         check.oauth_secret = (char *) "another";
         check.all_addresses = true;
-        expect_with_oauth(&f, check, "token/3600/0", "bearer/t4", OBSERVATION_OK, "");
+        expect_with_oauth(&f, check, "token/3600/0", "bearer/t5", OBSERVATION_OK, "");
+
+        /* nor for one with other parameters */
+        check.oauth_params = (char *[]){ (char *) "audience=a", NULL };
+        expect_with_oauth(&f, check, "token/3600/0", "bearer/t6", OBSERVATION_OK, "");
+        expect_path(&f, "n-tokens/6", OBSERVATION_OK, "");
+        fixture_close(&f);
+}
+
+static void test_refused_token(void) {
+        g_autofree char *target = url("http", "127.0.0.1", "http", "bearer/none");
+        g_autofree char *issuer = url("http", "127.0.0.1", "http", "token/2/0");
+        _cleanup_(observation_freep) Observation *first = NULL;
+        Check check = make_check(CHECK_HTTP, target);
+        Fixture f;
+
+        check.oauth_url = issuer;
+        check.oauth_client = check.oauth_secret = (char *) "app";
+        check.all_addresses = true;
+        fixture_open(&f, &options);
+        first = observe(&f, &check);
+        g_assert_cmpint(first->result, ==, OBSERVATION_ABSTAINED);
+        g_assert_cmpuint(first->look_again_usec, >, 0);
+        turn_for(&f, usec_sub(first->look_again_usec, now_boottime()));
+        expect(&f, &check, OBSERVATION_FAILED, "127.0.0.1: status 401 Unauthorized");
+        fixture_close(&f);
+}
+
+static void test_pause_of_token_server(void) {
+        Check check = make_check(CHECK_HTTP, NULL);
+        Fixture f;
+
+        fixture_open(&f, &options);
+        expect_path(&f, "no-tokens", OBSERVATION_OK, "");
+        expect_with_oauth(&f, check, "last-token/3600", "ok", OBSERVATION_OK, "");
+        for (unsigned i = 0; i < 3; i++)
+                expect_with_oauth(&f, check, "last-token/3600", "status/401", OBSERVATION_ABSTAINED,
+                                "no OAuth token: status 503");
+        expect_path(&f, "n-tokens/2", OBSERVATION_OK, "");
+
+        probe_context_outdate(f.context, &check);
+        expect_with_oauth(&f, check, "last-token/3600", "status/401", OBSERVATION_ABSTAINED,
+                        "no OAuth token: status 503");
+        check.revision++;
+        expect_with_oauth(&f, check, "last-token/3600", "status/401", OBSERVATION_ABSTAINED,
+                        "no OAuth token: status 503");
         expect_path(&f, "n-tokens/4", OBSERVATION_OK, "");
         fixture_close(&f);
+}
+
+static void test_token_form(void) {
+        const TokenClient client = { .id = "app",
+                .secret = "s",
+                .params = (char *[]){ (char *) "resource=https://a/?b=c&d", (char *) "resource=e",
+                                (char *) "f&g=h", NULL } };
+        _cleanup_(http_request_freep) HttpRequest *request =
+                        token_request_new(&client, /* uses_basic= */ true);
+
+        g_assert_cmpstr(request->body, ==,
+                        "grant_type=client_credentials&resource=https%3A%2F%2Fa%2F%3Fb%3Dc%26d&resource=e&f%"
+                        "26g=h");
 }
 
 static void test_missing_credential(void) {
@@ -772,13 +841,6 @@ static void test_oauth_basic(void) {
         fixture_close(&f);
 }
 
-static void turn_for(Fixture *f, usec_t usec) {
-        usec_t limit = now_boottime() + usec;
-
-        while (now_boottime() < limit)
-                g_assert_cmpint(sd_event_run(f->event, 10 * USEC_PER_MSEC), >=, 0);
-}
-
 static void test_token_outlasts_its_server(void) {
         const Check check = make_check(CHECK_HTTP, NULL);
         Fixture f;
@@ -794,7 +856,7 @@ static void test_token_outlasts_its_server(void) {
         expect_with_oauth(&f, check, "last-token/8", "status/503", OBSERVATION_FAILED,
                         "status 503 Service Unavailable");
         turn_for(&f, 4 * USEC_PER_SEC);
-        expect_path(&f, "n-tokens/3", OBSERVATION_OK, "");
+        expect_path(&f, "n-tokens/2", OBSERVATION_OK, "");
         expect_with_oauth(&f, check, "last-token/8", "bearer/t1", OBSERVATION_ABSTAINED,
                         "no OAuth token: status 503");
         fixture_close(&f);
@@ -1423,6 +1485,9 @@ int main(int argc, char **argv) {
         g_test_add_func("/probes/http/proxy-of-cluster", test_proxy_of_cluster);
         g_test_add_func("/probes/http/user", test_user);
         g_test_add_func("/probes/http/oauth", test_oauth);
+        g_test_add_func("/probes/http/refused-token", test_refused_token);
+        g_test_add_func("/probes/http/pause-of-token-server", test_pause_of_token_server);
+        g_test_add_func("/probes/http/token-form", test_token_form);
         g_test_add_func("/probes/http/oauth-failures", test_oauth_failures);
         g_test_add_func("/probes/http/oauth-basic", test_oauth_basic);
         g_test_add_func("/probes/http/token-outlasts-its-server", test_token_outlasts_its_server);

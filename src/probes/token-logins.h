@@ -1,0 +1,31 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+/* The OAuth token that each check uses on this node, and its standing with the target. */
+
+#include "model/check.h"
+#include "probes/token-standing.h"
+#include "senders/tokens.h"
+
+typedef struct TokenLogins TokenLogins;
+
+typedef struct TokenLogin {
+        char *client_key;
+        uint64_t revision; /* of the check */
+        char *token;       /* NULL: none yet */
+        TokenStanding standing;
+} TokenLogin;
+
+TokenLogins *token_logins_new(Tokens *tokens); /* borrowed */
+TokenLogins *token_logins_free(TokenLogins *logins);
+
+/* Creates it if necessary. Borrowed until the loop turns. */
+TokenLogin *token_logins_get(TokenLogins *logins, const Check *check, const TokenClient *client);
+void token_login_take(TokenLogin *login, const char *token, const TokenTimes *times); /* copied */
+
+/* These three ignore a check that has no login. */
+/* Returns TokenStanding.trial_end. */
+usec_t token_logins_end_probe(TokenLogins *logins, const char *check_id, bool has_passed);
+void token_logins_end_pauses(
+                TokenLogins *logins, const char *check_id); /* for the target and the token server */
+void token_logins_forget(TokenLogins *logins, const char *check_id); /* also ends them */
