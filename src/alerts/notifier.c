@@ -519,12 +519,13 @@ static void collect_first_ups(Pass *pass) {
 static bool may_leave(Pass *pass, const Batch *batch) {
         Notifier *notifier = pass->notifier;
         const Alert *alert = batch->alert;
+        const usec_t patience = TOGETHER_USEC + verdict_probe_wait(notifier->verdict);
 
         if (batch->due->len > 0 && !alert_is_per_incident(alert)) {
                 if (is_before(pass, outbox_free_at(notifier->outbox, alert)))
                         return false;
-                if (batch->is_incomplete && is_before(pass, first_seen(pass, notifier->waiting, alert->id) +
-                                                                            TOGETHER_USEC))
+                if (batch->is_incomplete &&
+                                is_before(pass, first_seen(pass, notifier->waiting, alert->id) + patience))
                         return false;
         }
         (void) g_hash_table_remove(notifier->waiting, alert->id);

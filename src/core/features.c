@@ -20,6 +20,7 @@ static const uint64_t feature_levels[_FEATURE_MAX] = {
         [FEATURE_FAILED_TESTS] = LEVEL_SIXTH_RELEASE,
         [FEATURE_PAGE_AT_ROOT] = LEVEL_SIXTH_RELEASE,
         [FEATURE_REASONS] = LEVEL_SEVENTH_RELEASE,
+        [FEATURE_PATIENT_ROUNDS] = LEVEL_SEVENTH_RELEASE,
 };
 
 static bool is_below(const Core *core, const char *node_id, uint64_t needed, bool with_unknown) {

@@ -51,7 +51,8 @@ usec_t check_votes_fresh_after(const Verdict *verdict, const CheckVotes *votes, 
 
 usec_t check_votes_time_for_rounds(const Verdict *verdict, const CheckVotes *votes, bool is_erratic) {
         const usec_t delay = verdict->timing.confirm_delay;
-        const usec_t round = delay + check_timeout(votes->check) + verdict->timing.round_slack;
+        const usec_t round = delay + verdict->probe_wait + check_timeout(votes->check) +
+                             verdict->timing.round_slack;
 
         return (ROUNDS_NEEDED + 1) * round + (is_erratic ? ERRATIC_DELAYS_MAX * delay : 0);
 }

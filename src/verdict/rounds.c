@@ -135,8 +135,8 @@ void verdict_ask_round(Verdict *verdict, const char *check_id, usec_t now_usec) 
 }
 
 static void open_round(Verdict *verdict, CheckVotes *votes, usec_t now_usec) {
-        usec_t lasts = usec_add(
-                        check_timeout(votes->check), verdict->timing.round_slack + verdict->lateness);
+        usec_t lasts = usec_add(verdict->probe_wait + check_timeout(votes->check),
+                        verdict->timing.round_slack + verdict->lateness);
 
         ballot_clear_answers(&votes->ballot);
         votes->round = next_round(verdict);

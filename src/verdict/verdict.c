@@ -368,6 +368,14 @@ void verdict_set_lateness(Verdict *verdict, usec_t lateness) {
         verdict->lateness = lateness;
 }
 
+void verdict_set_probe_wait(Verdict *verdict, usec_t wait) {
+        verdict->probe_wait = wait;
+}
+
+usec_t verdict_probe_wait(const Verdict *verdict) {
+        return verdict->probe_wait;
+}
+
 void verdict_tick(Verdict *verdict, usec_t now_usec) {
         assert(verdict);
 

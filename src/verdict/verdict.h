@@ -79,6 +79,8 @@ void verdict_ask_round(Verdict *verdict, const char *check_id, usec_t now_usec);
 void verdict_tick(Verdict *verdict, usec_t now_usec);
 /* New rounds wait this much longer, or a timeout would never arrive over a slow line. */
 void verdict_set_lateness(Verdict *verdict, usec_t lateness);
+/* Likewise: a voter may wait this long before it probes, see schedule/throttle.h. */
+void verdict_set_probe_wait(Verdict *verdict, usec_t wait);
 /* The new effects (VerdictEffect), in order. The caller frees the array. */
 GPtrArray *verdict_take_effects(Verdict *verdict);
 /* Master: the Certificate records to commit, or NULL. Repeats them every second until they are committed. */
@@ -88,6 +90,7 @@ usec_t verdict_certificates_deadline(const Verdict *verdict);
 /* questions */
 usec_t verdict_next_deadline(const Verdict *verdict); /* of verdict_tick(); USEC_INFINITY: none */
 const Value *verdict_value(const Verdict *verdict); /* of the last verdict_configure(), for check_voters() */
+usec_t verdict_probe_wait(const Verdict *verdict);
 bool verdict_is_leading(const Verdict *verdict);
 /* Whether a transition of the check is waiting to be committed. */
 bool verdict_is_proposed(const Verdict *verdict, const char *check_id);

@@ -344,6 +344,11 @@ static Value *make_value(JsonObject *scenario) {
                 JsonObject *object = json_node_get_object(node);
                 Check *check = fixture_check(0, INTERVAL_MAX_USEC);
 
+                /* It has no server, so its probes keep no distance, and the rounds take no time. */
+                check->type = CHECK_UNIT;
+                g_free(check->target);
+                check->target = g_strdup("web.service");
+                check->nodes = g_strsplit("node-0", ",", -1);
                 g_free(check->id);
                 g_free(check->name);
                 check->id = g_strdup(get_text(object, "name"));

@@ -424,7 +424,7 @@ MUTANTS = {
     "a removed node keeps probing": (
         "core/core.c", "core->removed ? value_new_empty() :", ""),
     "a removed node probes for rounds": (
-        "core/probing.c", "!core->removed && core->probes->len", "core->probes->len"),
+        "core/probing.c", "core->removed || core->probes->len", "core->probes->len"),
     "probes outlive what they were made for": (
         "core/probing.c", "core_emit(core, CORE_CANCEL)->number = running->number; "
         "g_ptr_array_remove_index(core->probes, i - 1);", ""),

@@ -22,6 +22,7 @@ unit_tests += [
         ['core-present', files('test-present.c', 'archives.c', '../../sim/history-file.c', '../../sim/history-replay.c'), cluster_dep],
         ['core-probers', files('test-probers.c'), cluster_dep],
         ['core-probing', files('test-probing.c'), cluster_dep],
+        ['core-rate-limit', files('test-rate-limit.c'), cluster_dep],
         ['core-self-watch', files('test-self-watch.c'), cluster_dep],
         ['core-unstable', files('test-unstable.c'), cluster_dep],
         ['core-verdicts', files('test-verdicts.c', 'cluster.c'), pure_dep],

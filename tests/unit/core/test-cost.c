@@ -154,7 +154,7 @@ static void measure(unsigned n_others, Cost *ret) {
         cluster_options.intercept = count;
         cluster_begin(N_NODES);
         add_others(n_others);
-        cluster_play(10 * SEC);
+        cluster_play(20 * SEC);
         g_assert_cmpuint(trap.n, ==, N_NODES * n_others);
         for (size_t i = 0; i < G_N_ELEMENTS(steps); i++)
                 ret[i] = measure_step(i);
