@@ -308,6 +308,8 @@ static void collect_for_alert(Pass *pass, const Record *record, const Check *che
         if (result.action == RULE_HOLD) {
                 note_hold(pass, record, batch->alert, sent, &result.hold);
                 note_pause(pass, record, batch->alert, sent, &result);
+                if (result.hold.behind)
+                        withholder_watch_dependencies(&pass->notifier->withholder, pass->holds, check);
         }
         if (together_note(&batch->together, pass->holds, incident, check, batch->alert, sent, &result))
                 g_array_append_val(batch->deferred, ((Deferred){ record, check, result }));

@@ -6,6 +6,7 @@
 #include "alerts/causes.h"
 #include "base/text.h"
 #include "verdict/certificates.h"
+#include "verdict/pace.h"
 
 /* A DOWN waits at most this long for its confirming round. The confirmation then counts as long again. */
 #define CONFIRM_USEC USEC_PER_MINUTE
@@ -72,7 +73,39 @@ bool withholder_round_has_failed(const Withholder *withholder, const Check *chec
         return asked && verdict_has_failed_since(withholder->verdict, check->id, *asked);
 }
 
+void withholder_watch_dependencies(Withholder *withholder, Holds *holds, const Check *check) {
+        g_autoptr(GPtrArray) dependencies = dependencies_of(holds->value, check);
+
+        FOREACH (const Check, other, dependencies) {
+                const CheckStatus *status = value_object(holds->value, RECORD_STATUS, other->id);
+                usec_t again;
+
+                if (!status || status->state != CHECK_DOWN ||
+                                !holds_within(holds, status->since, holds->timing->behind))
+                        continue;
+                again = verdict_refresh_outage(withholder->verdict, other->id, withholder->now);
+                if (again != USEC_INFINITY)
+                        (void) holds_before(holds, holds->now + (again - withholder->now));
+        }
+}
+
+/* Whether the round that was asked for under the key is still under way, and may still be awaited. */
+static bool awaits_round(Withholder *withholder, const Check *check, const char *key) {
+        const usec_t asked = note_request(withholder, key);
+
+        return verdict_is_deciding(withholder->verdict, check->id) &&
+               is_before(withholder, asked + CONFIRM_USEC);
+}
+
 /* ---- reasons ---- */
+
+/* Whether the target may have been repaired minutes or hours ago, in a pause between its probes. */
+static bool may_be_repaired(const Withholder *withholder, const Holds *holds, const Incident *incident,
+                const Check *check) {
+        return incident->kind == INCIDENT_OUTAGE &&
+               holds->now >= usec_add(incident->transition->when, PACE_FIRST_PAUSE_USEC) &&
+               verdict_backs_off(withholder->verdict, check->id, withholder->now);
+}
 
 /* A DOWN that was held back may be outdated. And a new master does not know whether the old one was still
  * probing the dependencies. A round that reaches no majority leaves the state, so DOWN is sent. */
@@ -80,20 +113,35 @@ static bool is_confirmed(Withholder *withholder, Holds *holds, const Incident *i
                 const IncidentAlert *sent, usec_t waited_until) {
         bool was_held = waited_until > 0 || (sent && (sent->maintenance || sent->behind));
         g_autofree char *key = NULL;
-        usec_t asked;
+        bool is_taken_over;
 
         assert(check); /* the rules begin nothing about a check that is gone */
 
-        if (!was_held && (incident->transition->term == withholder->term || !check->depends_on ||
-                                         !*check->depends_on))
+        is_taken_over = incident->transition->term != withholder->term && check->depends_on &&
+                        *check->depends_on;
+        if (!was_held && !is_taken_over && !may_be_repaired(withholder, holds, incident, check))
                 return true;
         key = g_strdup_printf("%s down %" G_GUINT64_FORMAT, incident->id, waited_until);
         if (!g_hash_table_contains(withholder->asked, key))
                 verdict_confirm(withholder->verdict, check->id, withholder->now);
-        asked = note_request(withholder, key);
         holds->until_round = true;
-        return !verdict_is_deciding(withholder->verdict, check->id) ||
-               !is_before(withholder, asked + CONFIRM_USEC);
+        return !awaits_round(withholder, check, key);
+}
+
+static HoldKind confirm_reminder(Withholder *withholder, Holds *holds, const Candidate *candidate) {
+        g_autofree char *key = NULL;
+
+        assert(candidate->check);
+
+        if (!may_be_repaired(withholder, holds, candidate->incident, candidate->check))
+                return HOLD_NONE;
+        key = g_strdup_printf("%s reminder %s %" G_GUINT64_FORMAT, candidate->incident->id,
+                        candidate->alert->id, candidate->sent->last_at);
+        withholder_ask_round(withholder, candidate->check, key);
+        if (!awaits_round(withholder, candidate->check, key))
+                return HOLD_NONE;
+        holds->until_round = true;
+        return HOLD_DOWN_UNCONFIRMED;
 }
 
 /* While a RECOVERED waited for the alert's hours, the check's next incident may have begun. RECOVERED is
@@ -138,7 +186,6 @@ static bool is_recovery_confirmed(
 static HoldKind confirm_expiry(
                 Withholder *withholder, Holds *holds, const Incident *incident, const Check *check) {
         g_autofree char *key = NULL;
-        usec_t asked;
 
         assert(check);
 
@@ -148,9 +195,7 @@ static HoldKind confirm_expiry(
         }
         key = g_strdup_printf("%s expiring", incident->id);
         withholder_ask_round(withholder, check, key);
-        asked = note_request(withholder, key);
-        if (!verdict_is_deciding(withholder->verdict, check->id) ||
-                        !is_before(withholder, asked + CONFIRM_USEC))
+        if (!awaits_round(withholder, check, key))
                 return HOLD_NONE;
         holds->until_round = true;
         return HOLD_END_UNCONFIRMED;
@@ -181,6 +226,8 @@ HoldKind withhold_find(Withholder *withholder, Holds *holds, const Candidate *ca
                                                                         candidate->sent, due->waited_until))
                         return HOLD_DOWN_UNCONFIRMED;
                 break;
+        case NOTICE_REMINDER:
+                return confirm_reminder(withholder, holds, candidate);
         case NOTICE_RECOVERED:
                 if (awaits_next_down(withholder, holds, incident, check, alert))
                         return HOLD_DOWN_AGAIN;

@@ -30,6 +30,10 @@ void withholder_ask_round(Withholder *withholder, const Check *check, const char
 /* Whether a round has found the check down since that request. */
 bool withholder_round_has_failed(const Withholder *withholder, const Check *check, const char *key);
 
+/* Call this while a dependency holds back a message about the check. A dependency that was repaired must not
+ * do so until its next probe, so those that are down get a round each minute. */
+void withholder_watch_dependencies(Withholder *withholder, Holds *holds, const Check *check);
+
 /* An event for which the rules have said RULE_SEND. */
 typedef struct Candidate {
         const Incident *incident;

@@ -54,6 +54,7 @@ static const Field observation_fields[] = {
         FIELD(Observation, excerpt, FIELD_STRING, .max = EXCERPT_MAX_BYTES),
         FIELD(Observation, track, FIELD_OBJECT, .object = &track_record_type),
         FIELD(Observation, reason, FIELD_OBJECT, .object = &reason_type),
+        FIELD(Observation, keeps_pace, FIELD_BOOL),
 };
 const ObjectType observation_type = OBJECT_TYPE(Observation, "observation", observation_fields);
 

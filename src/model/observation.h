@@ -46,8 +46,7 @@ typedef struct Observation {
         uint64_t round;    /* the numbered round that asked for it, 0: the schedule's own */
         ObservationResult result;
         bool http_over_tls; /* the last response */
-        /* The target has asked for a pause or refused a login, or an early probe would abstain alike. Only
-         * core_probed() reads this: it is neither copied nor sent. */
+        /* The target has asked for a pause or refused a login, or an early probe would abstain alike. */
         bool keeps_pace;
         usec_t look_again_usec; /* CLOCK_BOOTTIME of a probe that can decide; 0: none. Like keeps_pace. */
         bool is_public;         /* a lone voter has found only public addresses; neither copied nor sent */

@@ -25,7 +25,7 @@ typedef struct Entry {
         usec_t last;        /* when it was last handed out, 0: never */
         bool at_once;       /* the slot is not a regular one: new or changed */
         bool dropped;       /* the last probe was dropped */
-        bool repeats;       /* schedule_repeat() was called since the last probe began */
+        bool repeats;       /* an early probe was asked for since the last probe began */
         usec_t retry_after; /* the last delay since the last regular slot; 0: none */
         GSequenceIter *place;
 } Entry;
@@ -116,12 +116,20 @@ static void entry_plan_retry(Schedule *schedule, Entry *entry, usec_t now_usec) 
         entry_plan_at_once(schedule, entry, now_usec, when);
 }
 
-static void entry_plan_repeat(Schedule *schedule, Entry *entry, usec_t now_usec, usec_t period) {
-        const usec_t when = now_usec + period - (now_usec + entry->hash) % period;
+bool schedule_is_worth_early_probe(const Check *check, usec_t pause) {
+        return check_interval(check) > pause + pause / 5;
+}
 
+static void entry_plan_early(Schedule *schedule, Entry *entry, usec_t now_usec, usec_t when) {
         entry->repeats = true;
-        if (check_interval(entry->check) > period + period / 5 && tick_up(when) < entry->due)
+        if (tick_up(when) < entry->due)
                 entry_plan_at_once(schedule, entry, now_usec + 1, when);
+}
+
+static void entry_plan_repeat(Schedule *schedule, Entry *entry, usec_t now_usec, usec_t period) {
+        if (schedule_is_worth_early_probe(entry->check, period))
+                entry_plan_early(schedule, entry, now_usec,
+                                now_usec + period - (now_usec + entry->hash) % period);
 }
 
 /* As after a start. Otherwise the state from before the pause would count as observed until the next slot.
@@ -296,6 +304,14 @@ void schedule_repeat(Schedule *schedule, const char *check_id, usec_t now_usec, 
 
         if (entry)
                 entry_plan_repeat(schedule, entry, now_usec, period);
+}
+
+void schedule_probe_in(Schedule *schedule, const char *check_id, usec_t now_usec, usec_t delay) {
+        guint position = 0;
+        Entry *entry = find_entry(schedule, check_id, &position);
+
+        if (entry)
+                entry_plan_early(schedule, entry, now_usec, now_usec + delay);
 }
 
 size_t schedule_take_due(Schedule *schedule, usec_t now_usec, GArray *probes) {

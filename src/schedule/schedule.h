@@ -55,12 +55,16 @@ void schedule_hasten(Schedule *schedule, const char *check_id, usec_t now_usec);
  * slot. The delay doubles each time. Dropped probes are retried too. Ignores unknown checks. */
 void schedule_retry(Schedule *schedule, const char *check_id, usec_t now_usec);
 /* Makes the check due within the period, at an instant that depends on its ID, so that many checks do not
- * bunch. Ignores unknown checks, and those whose interval is at most a fifth longer than the period. */
+ * bunch. Ignores unknown checks, and those that are not worth it: see below. */
 void schedule_repeat(Schedule *schedule, const char *check_id, usec_t now_usec, usec_t period);
+/* Makes the check due after the delay, unless it is due earlier. Ignores unknown checks. */
+void schedule_probe_in(Schedule *schedule, const char *check_id, usec_t now_usec, usec_t delay);
 
 /* Appends the due probes (DueProbe), oldest first, and plans the next ones. Returns how many were dropped
  * for being more than min(1 s, interval/4) late. */
 size_t schedule_take_due(Schedule *schedule, usec_t now_usec, GArray *probes);
 
 /* questions */
+/* Whether the interval is more than a fifth longer than the pause. */
+bool schedule_is_worth_early_probe(const Check *check, usec_t pause);
 usec_t schedule_next_deadline(const Schedule *schedule); /* on a tick; USEC_INFINITY: nothing to probe */

@@ -36,7 +36,7 @@ static bool is_excused(const Value *value, const Check *check, usec_t realtime_u
         return is_in_window(value, check, realtime_usec);
 }
 
-/* An hourly check that is down is probed every minute (verdict/pace.h). If its target answers now and then,
+/* An hourly check that is down gets early probes (verdict/pace.h). If its target answers now and then,
  * one outage would give it five drops, and the mark would last for a day. */
 static bool is_in_slow_outage(const CheckVotes *votes) {
         return check_votes_state(votes) == CHECK_DOWN && check_interval(votes->check) > USEC_PER_MINUTE;

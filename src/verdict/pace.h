@@ -1,13 +1,17 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* When a voter probes a check more often than its interval, because an old answer would otherwise decide.
+/* When a check is probed more often than its interval, because an old answer would otherwise decide.
  *
- * A check that is down would stay down until its next probe, and would hold back the checks that depend on
- * it. An old outage is less likely to end in the next minute, so the period doubles with its age:
+ * A check that is down would stay down until its next probe. But a long interval often means that a request
+ * is costly. So the pause begins at a minute, and doubles until it reaches the interval:
  *
- *   down for    less than 1 h   1 to 2 h   2 to 4 h   …   16 to 32 h
- *   period      50 s            100 s      200 s          1600 s
+ *   probe at the age of   1 min   3 min   7 min   15 min   …   17 h
+ *   next pause            2 min   4 min   8 min   16 min       17 h
+ *
+ * These instants follow from the start of the outage, so a restart or a new master does not change them.
+ * Meanwhile the state may be as old as the pause. So the master asks for a round before that state causes a
+ * message or holds one back: see alerts/withhold.h.
  *
  * A renewed certificate counts only after several probes in a row, which would take days at a long interval.
  *
@@ -15,6 +19,15 @@
 
 #include "verdict/verdict.h"
 
-/* The period for schedule_repeat(), or 0 if the interval is enough. Ask after each probe of this node has
- * become a vote, and when the state of the check changes. */
-usec_t verdict_pace(const Verdict *verdict, const char *check_id, usec_t realtime_usec);
+#define PACE_FIRST_PAUSE_USEC USEC_PER_MINUTE
+
+/* Ask these two after each probe of this node has become a vote, and when the state of the check changes.
+ * 0: the interval is enough. */
+usec_t verdict_outage_delay(const Verdict *verdict, const char *check_id, usec_t realtime_usec);
+usec_t verdict_renewal_period(const Verdict *verdict, const char *check_id, usec_t realtime_usec);
+
+/* Master: whether the check is down, its pauses grow, and a further probe does no harm. */
+bool verdict_backs_off(const Verdict *verdict, const char *check_id, usec_t now_usec);
+/* Master: asks for a round of such a check, unless it has just been probed. Returns when to call again to
+ * keep its state fresh, or USEC_INFINITY for any other check. */
+usec_t verdict_refresh_outage(Verdict *verdict, const char *check_id, usec_t now_usec);

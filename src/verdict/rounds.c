@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "base/limits.h"
+#include "verdict/pace.h"
 
 /* How a suspicion becomes a transition.
  *
@@ -105,15 +106,19 @@ static void hurry(Verdict *verdict, CheckVotes *votes, usec_t now_usec) {
         check_votes_judge(verdict, votes, now_usec);
 }
 
-/* A dependency may have failed too, long before its next probe is due. Skips those with a round since
- * then. */
+/* A dependency may have failed too, or may have been repaired, long before its next probe is due. Skips
+ * those with a round since then. */
 static void probe_dependencies(Verdict *verdict, const CheckVotes *votes, usec_t since, usec_t now_usec) {
         g_autoptr(GPtrArray) dependencies = dependencies_of(verdict->value, votes->check);
 
         FOREACH (const Check, check, dependencies) {
                 CheckVotes *other = verdict_find(verdict, check->id);
 
-                if (other && check_votes_state(other) != CHECK_DOWN && other->round_opened_at < since)
+                if (!other || other->round_opened_at >= since)
+                        continue;
+                if (check_votes_state(other) == CHECK_DOWN)
+                        (void) verdict_refresh_outage(verdict, check->id, now_usec);
+                else
                         hurry(verdict, other, now_usec);
         }
 }
