@@ -30,6 +30,14 @@ static int precision_of(const Trial *trial) {
         return trial->what == HOURLY ? MINUTES(60) + PRECISION : PRECISION;
 }
 
+/* Until a repair in that second shows. The pause between the probes of the hourly check grows with its
+ * outage. */
+static int time_to_normal(const Trial *trial, int t) {
+        const int lasted = trial->what == HOURLY ? count(trial, IS_DOWN, 0, t) : 0;
+
+        return MAX(TO_NORMAL, lasted + FIRST_PAUSE + PRECISION);
+}
+
 /* How old the cause of a message can be. */
 static int news_since(const Trial *trial, const Line *line) {
         return written_from(trial, line) - PRECISION - TO_NOTIFY;
@@ -190,7 +198,7 @@ static char *false_red(const Trial *trial) {
         for (int t = 0; t < trial->end; t++) {
                 was_flaky |= is(trial, IS_FLAKY, t);
                 age = is(trial, HAS_FAILED, t) ? 0 : age + !is(trial, NO_MAJORITY | OUT_OF_SIGHT, t);
-                if (trial->outputs->colour[t] == RED && age > TO_NORMAL)
+                if (trial->outputs->colour[t] == RED && age > time_to_normal(trial, t))
                         return g_strdup_printf("down on the page at %d, and nothing had failed", t);
                 if (trial->outputs->colour[t] == YELLOW && !was_flaky)
                         return g_strdup_printf("degraded on the page at %d, and it was never flaky", t);
@@ -823,6 +831,8 @@ static char *flood_of_mails(const Trial *trial) {
 static char *not_normal(const Trial *trial) {
         const Colour colour = trial->outputs->colour[trial->day->end + TO_NORMAL];
 
+        if (colour == RED && time_to_normal(trial, trial->day->end) > TO_NORMAL)
+                return NULL; /* false_red() limits that time */
         if (is_check(trial) && colour != GREEN && colour != YELLOW)
                 return g_strdup("not shown as up two minutes after the last fault");
         return NULL;
@@ -832,7 +842,8 @@ static char *not_normal(const Trial *trial) {
  * play. */
 static int end_is_due(const Trial *trial, const Line *news) {
         const bool has_relapsed = count_all_stretches(trial, IS_DOWN) > 1 || count_all(trial, IS_FLAKY) > 0;
-        const int due = trial->day->end + TO_NORMAL + (has_relapsed ? CALM : AFTER_HOLD);
+        const int due = trial->day->end + time_to_normal(trial, trial->day->end) +
+                        (has_relapsed ? CALM : AFTER_HOLD);
 
         if (news->verb == EXPIRING || due >= trial->end)
                 return trial->end;

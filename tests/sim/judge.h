@@ -29,7 +29,9 @@ enum {
         RETRY_PAUSE = MINUTES(17), /* at most; otherwise twice as long as the mail has failed */
         CALM = MINUTES(10),        /* outages that are closer are one incident */
         TO_NORMAL = MINUTES(2),
-        FEW_MAILS = 4, /* for one cause and one person */
+        FIRST_PAUSE = MINUTES(
+                        1), /* with a long interval, a repair shows after this and the outage's length */
+        FEW_MAILS = 4,      /* for one cause and one person */
 
         /* For a target that has failed some of its requests. */
         MANY_PERCENT = 30,               /* TO_UNSTABLE holds from this share on */
