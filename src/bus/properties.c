@@ -270,6 +270,7 @@ void *show_page(Bus *bus, const void *object) {
 void *show_peer(Bus *bus, const void *object) {
         const Peer *peer = object;
         PeerInfo *info = peer_info_new();
+        ManagerStatus status = {};
         PeerView view;
 
         if (manager_peer_view(bus->manager, peer->node_id, &view) < 0)
@@ -282,7 +283,13 @@ void *show_peer(Bus *bus, const void *object) {
         info->self = view.self;
         info->live = view.live;
         info->last_seen = view.last_seen;
-        peer_problem_explain(view.problem, peer, view.hosts, &info->problem, &info->remedy);
+        if (view.problem || view.rejection) /* only their remedies depend on the quorum */
+                manager_status(bus->manager, &status);
+        if (view.rejection)
+                rejection_explain(view.rejection, peer, status.quorum, &info->problem, &info->remedy);
+        else
+                peer_problem_explain(view.problem, peer, view.hosts, status.quorum, &info->problem,
+                                &info->remedy);
         health_record(bus->health, RECORD_PEER, peer->node_id,
                         with_text(with_text(info->live, info->problem), info->remedy));
         return info;

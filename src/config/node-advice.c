@@ -16,6 +16,29 @@ char *node_address_command(const char *node) {
         return remedy_to_command(remedy);
 }
 
+char *node_address_advice(const Peer *node, bool has_quorum) {
+        g_autofree char *command = node_address_command(peer_name(node));
+
+        if (has_quorum)
+                return g_strdup_printf("run \"%s\"", command);
+        return g_strdup("make the node reachable there, because a change of the address needs a quorum");
+}
+
+char *node_loss_advice(const Peer *node, bool has_quorum) {
+        if (!has_quorum)
+                return g_strdup("see \"Recover from a lost majority\" in \"man quptime-operations\"");
+        return g_strdup_printf("run \"quctl node replace %s\"", peer_name(node));
+}
+
+char *node_replace_advice(const Peer *node, bool has_quorum) {
+        g_autofree char *loss = node_loss_advice(node, has_quorum);
+
+        if (!has_quorum)
+                return TAKE_PTR(loss);
+        return g_strdup_printf("%s on another node, then \"quctl node reset\" and \"quctl join\" on %s",
+                        loss, peer_address_or_name(node));
+}
+
 static void append_if_other(GString *options, const char *option, const char *wanted, const char *current) {
         g_autofree char *word = text_shell_word(wanted ?: "");
 
@@ -23,10 +46,12 @@ static void append_if_other(GString *options, const char *option, const char *wa
                 g_string_append_printf(options, " --%s %s", option, word);
 }
 
-char *node_repeat_advice(const Peer *node, const char *name, const char *advertise) {
+char *node_repeat_advice(const Peer *node, const char *name, const char *advertise, bool has_quorum) {
         g_autofree char *with_port = advertise ? host_with_port(advertise, PORT_DEFAULT) : NULL;
         g_autoptr(GString) options = g_string_new(NULL);
 
+        if (!has_quorum)
+                return g_strdup("Its name and address can change only while it has a quorum.");
         append_if_other(options, "name", name, node->name);
         append_if_other(options, "advertise", with_port ?: advertise, node->advertise);
         if (options->len > 0)

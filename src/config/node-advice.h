@@ -9,9 +9,14 @@
 /* `quctl node edit NODE --advertise HOST:PORT`. node: its name, ID or address. */
 char *node_address_command(const char *node);
 
+/* What to do about a node, as the end of a sentence. has_quorum: of the node that prints it. */
+char *node_address_advice(const Peer *node, bool has_quorum); /* its address is wrong */
+char *node_loss_advice(const Peer *node, bool has_quorum);    /* it will not return */
+char *node_replace_advice(const Peer *node, bool has_quorum); /* its host runs, and is to join again */
+
 /* Sentences for an init or a join that is repeated on this node. name and advertise are what the user has
  * asked for this time, and may be NULL. */
-char *node_repeat_advice(const Peer *node, const char *name, const char *advertise);
+char *node_repeat_advice(const Peer *node, const char *name, const char *advertise, bool has_quorum);
 
 /* A reinstalled host that joins with a plain invitation becomes a further node. The old one stays dead, and
  * still counts for the majority. */

@@ -274,8 +274,10 @@ void consensus_connected(Consensus *c, usec_t now, const char *node, ConsensusEf
 
         begin(c, now, effects);
         peering = peering_find(c, node);
-        if (peering)
+        if (peering) {
                 peering->offered = (Stamp){};
+                peering->refused = (RefusedDials){};
+        }
         lease_connected(c, node);
         forwarding_connected(c, node);
         end(c);
@@ -332,10 +334,12 @@ static const struct {
 };
 
 static void dispatch(Consensus *c, const char *from, size_t handler, void *message) {
+        const bool is_sign_of_life = handlers[handler].type != &removed_type;
+
         if (strcmp(from, c->node_id) == 0 || membership_answer_barred(c, from))
                 return;
         /* A node without a value knows no members yet, and accepts any authenticated node. */
-        if (consensus_is_member(c, from) || c->shown.at.seq == 0)
+        if (is_sign_of_life && (consensus_is_member(c, from) || c->shown.at.seq == 0))
                 liveness_heard(&c->liveness, c->now, from);
         /* two hosts could vote twice, and lead twice in one term */
         if (view_seen_twice(c, c->now, from) && handlers[handler].binds &&
@@ -483,6 +487,7 @@ void consensus_peer_life(const Consensus *c, usec_t now, const char *node, PeerL
                 .problem = view_problem(c, now, node),
                 .problem_since = peering ? peering->problem_since : 0,
                 .hosts = view_two_hosts(c, now, node),
+                .rejection = view_rejection(c, now, node),
         };
 }
 

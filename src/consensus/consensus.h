@@ -26,6 +26,7 @@
 #include "consensus/effect.h"
 #include "consensus/messages.h"
 #include "consensus/problem.h"
+#include "consensus/rejection.h"
 #include "consensus/timing.h"
 
 typedef struct Consensus Consensus;
@@ -77,6 +78,8 @@ void consensus_resign(Consensus *c, bool resigns);
 /* Reports the incarnation and host (copied) seen on a connection. If a peer reports that another host uses
  * this node's identity, `node` is this node. */
 void consensus_sighted(Consensus *c, usec_t now, const char *node, uint64_t incarnation, const char *host);
+/* Reports that a connection with the node has failed for this reason. */
+void consensus_rejected(Consensus *c, usec_t now, const char *node, Rejection rejection);
 /* Reports a message for another part of this node: see PeerLife.last_message. */
 void consensus_note_message(Consensus *c, usec_t now, const char *from);
 /* Reports that a long message is still under way, to or from the node. Repeats wait meanwhile.
@@ -132,6 +135,7 @@ typedef struct PeerLife {
         PeerProblem problem;  /* why it does not count though it is live */
         usec_t problem_since; /* CLOCK_BOOTTIME, without a break; 0: not yet noted */
         const char *hosts;    /* of PEER_PROBLEM_TWO_HOSTS; borrowed until the next step */
+        Rejection rejection;  /* why it is not live though it answers */
 } PeerLife;
 void consensus_peer_life(const Consensus *c, usec_t now, const char *node, PeerLife *ret);
 /* The last heartbeat of a peer, or NULL if that is too old. ret_age may be NULL. */

@@ -195,6 +195,7 @@ void membership_receive_removed(Consensus *c, const char *from, const Removed *r
 
         if (c->removed || removed->version == 0 || !consensus_is_member(c, from))
                 return;
+        consensus_rejected(c, c->now, from, REJECTION_REMOVED);
         peering = peering_get(c, from);
         if (peering->says_removed)
                 return;

@@ -3,6 +3,7 @@
 
 #include <assert.h>
 
+#include "config/node-advice.h"
 #include "model/to-phrase.h"
 
 DEFINE_STRTAB(peer_problem, PeerProblem, "", "disk", "rolled-back", "two-hosts", "behind");
@@ -21,8 +22,8 @@ Reason *peer_problem_reason(PeerProblem problem) {
         return reason;
 }
 
-void peer_problem_explain(PeerProblem problem, const Peer *peer, const char *hosts, char **ret_text,
-                char **ret_remedy) {
+void peer_problem_explain(PeerProblem problem, const Peer *peer, const char *hosts, bool has_quorum,
+                char **ret_text, char **ret_remedy) {
         assert(peer);
         assert(ret_text);
         assert(ret_remedy);
@@ -38,9 +39,7 @@ void peer_problem_explain(PeerProblem problem, const Peer *peer, const char *hos
         case PEER_PROBLEM_ROLLED_BACK:
                 *ret_text = g_strdup("it has lost changes that it had confirmed, for example because a "
                                      "backup or snapshot was restored");
-                *ret_remedy = g_strdup_printf("run \"quctl node replace %s\" on another node, then \"quctl "
-                                              "node reset\" and \"quctl join\" on %s",
-                                peer_name(peer), peer_address_or_name(peer));
+                *ret_remedy = node_replace_advice(peer, has_quorum);
                 break;
         case PEER_PROBLEM_TWO_HOSTS:
                 *ret_text = g_strdup_printf(

@@ -20,5 +20,5 @@ DECLARE_STRTAB(peer_problem, PeerProblem);
 struct Reason *peer_problem_reason(PeerProblem problem);
 /* Describes the problem and its remedy for users. The caller frees both; they are "" if there is no problem.
  * hosts: "192.0.2.1 and 192.0.2.7" for PEER_PROBLEM_TWO_HOSTS, otherwise NULL. */
-void peer_problem_explain(PeerProblem problem, const Peer *peer, const char *hosts, char **ret_text,
-                char **ret_remedy);
+void peer_problem_explain(PeerProblem problem, const Peer *peer, const char *hosts, bool has_quorum,
+                char **ret_text, char **ret_remedy);

@@ -77,11 +77,13 @@ typedef struct Peering {
         uint64_t join_received; /* its progress */
         usec_t join_moved_at;   /* when that last changed */
         bool says_removed;      /* it reported that this node was removed */
-        /* trouble.c */
-        usec_t lead_wait;   /* after the last lead that it lost */
-        usec_t waits_until; /* the end of that wait */
-        Spell slow;         /* its answers to pings */
-        Stamp awaited;      /* it is behind until it has this value */
+        Rejection rejection;    /* the last of `refused` */
+        RefusedDials refused;   /* since the last connection */
+                                /* trouble.c */
+        usec_t lead_wait;       /* after the last lead that it lost */
+        usec_t waits_until;     /* the end of that wait */
+        Spell slow;             /* its answers to pings */
+        Stamp awaited;          /* it is behind until it has this value */
         usec_t behind_for;
 } Peering;
 
@@ -371,6 +373,7 @@ const char *view_seen_twice(const Consensus *c, usec_t now, const char *node_id)
 const char *view_two_hosts(const Consensus *c, usec_t now, const char *node_id); /* NULL: none */
 void view_heartbeat(Consensus *c, const char *from, Heartbeat *heartbeat_consumed);
 PeerProblem view_problem(const Consensus *c, usec_t now, const char *node_id);
+Rejection view_rejection(const Consensus *c, usec_t now, const char *node_id);
 void view_fetched(Consensus *c, const char *from, const Fetch *fetch);
 void view_value(Consensus *c, const char *from, const Offer *offer);
 void view_refute(Consensus *c, Stamp committed); /* committed: according to the leader */

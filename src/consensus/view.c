@@ -131,6 +131,26 @@ PeerProblem view_problem(const Consensus *c, usec_t now, const char *node_id) {
         return !problem && trouble_is_behind(c, node_id) ? PEER_PROBLEM_BEHIND : problem;
 }
 
+void consensus_rejected(Consensus *c, usec_t now, const char *node, Rejection rejection) {
+        const Peer *peer = value_peer(c->memory.accepted.value, node);
+        Peering *peering;
+
+        if (!peer || peer->joining) /* it learns the members only during its join */
+                return;
+        peering = peering_get(c, node);
+        peering->rejection = rejection;
+        refused_dials_add(&peering->refused, now);
+}
+
+Rejection view_rejection(const Consensus *c, usec_t now, const char *node_id) {
+        const Peering *peering = peering_find(c, node_id);
+
+        if (!peering || !refused_dials_persist(&peering->refused, now, c->timing.dead_after) ||
+                        liveness_is_live(&c->liveness, now, node_id) || !consensus_is_member(c, node_id))
+                return REJECTION_NONE;
+        return peering->rejection;
+}
+
 static void send_heartbeat(Consensus *c, const Peer *peer) {
         g_autoptr(GPtrArray) uncounted = list_uncounted(c);
         HistoryStanding standing;

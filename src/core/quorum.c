@@ -106,6 +106,18 @@ static void add_uncounted(GPtrArray *reasons, const Core *core, Instant now, Pee
         g_ptr_array_add(reasons, reason);
 }
 
+static void add_rejecting(GPtrArray *reasons, const Core *core, Instant now, const Peer *peer) {
+        Reason *reason;
+        PeerLife life;
+
+        consensus_peer_life(core->consensus, now.boottime, peer->node_id, &life);
+        if (!life.rejection)
+                return;
+        reason = rejection_reason(life.rejection, /* has_quorum= */ false);
+        reason->subject = g_strdup(peer_name(peer));
+        g_ptr_array_add(reasons, reason);
+}
+
 static Transition *describe(const Core *core, Instant now, bool is_lost) {
         g_autoptr(GPtrArray) peers = value_in_order(core->value, RECORD_PEER);
         g_autoptr(GPtrArray) heard = g_ptr_array_new(), silent = g_ptr_array_new();
@@ -127,6 +139,9 @@ static Transition *describe(const Core *core, Instant now, bool is_lost) {
                 (void) reasons_add(&reasons, &(Reason){ .kind = REASON_NODES_UNREACHED, .text = text->str });
         for (PeerProblem problem = PEER_PROBLEM_NONE + 1; problem < _PEER_PROBLEM_MAX; problem++)
                 add_uncounted(reasons, core, now, problem);
+        FOREACH (const Peer, peer, peers)
+                if (reasons->len <= NAMES_SHOWN_MAX)
+                        add_rejecting(reasons, core, now, peer);
         if (loss_is_unsteady(&core->quorum->loss, core, now.boottime))
                 (void) reasons_add(&reasons,
                                 &(Reason){ .text = (char *) "the nodes keep losing their master" });

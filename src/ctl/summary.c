@@ -163,7 +163,7 @@ GPtrArray *summary_lines(const StatusSummary *summary, const SummaryStyle *style
 
         if (overview->n_checks > 0)
                 add_checks(lines, summary, style);
-        else
+        else if (summary->reading.node->quorum)
                 line_add(lines_add(lines), COLOR_NONE, "To add a check, run \"quctl check add URL\".");
         (void) lines_add(lines);
         add_nodes(lines, &summary->reading);

@@ -13,6 +13,7 @@
 #include "diagnosis/reach.h"
 #include "history/entries.h"
 #include "model/kinds.h"
+#include "model/remedy.h"
 #include "net/network.h"
 #include "node/local.h"
 #include "node/poll.h"
@@ -90,7 +91,8 @@ static bool report_problem(Diagnosis *diagnosis, const char *name, const char *n
 
         if (local_peer_view(diagnosis->local, node_id, &view) < 0 || !view.problem)
                 return false;
-        peer_problem_explain(view.problem, view.peer, view.hosts, &problem, &remedy);
+        peer_problem_explain(view.problem, view.peer, view.hosts, local_has_quorum(diagnosis->local),
+                        &problem, &remedy);
         finding_add(diagnosis->findings, name, GRADE_FAIL, remedy, "%s: %s", peer_address_or_name(view.peer),
                         problem);
         return true;
@@ -110,42 +112,46 @@ static const Peer *find_successor(const LocalNode *local, const Peer *old) {
 }
 
 static char *silence_advice(const LocalNode *local, const Peer *peer, const Peer *successor) {
-        g_autofree char *edit = node_address_command(peer_name(peer));
+        const bool has_quorum = local_has_quorum(local);
+        g_autofree char *address = node_address_advice(peer, has_quorum),
+                        *loss = node_loss_advice(peer, has_quorum);
         g_autofree char *removal = successor ? node_succession_advice(peer, successor) : NULL;
         GString *advice = g_string_new("check that quptimed is running on that node, and that ");
 
         if (peer_is_outbound_only(peer))
                 g_string_append(advice, "the firewall of this node lets it connect");
         else
-                g_string_append_printf(advice, "no firewall blocks %s; if the address is wrong, run \"%s\"",
-                                peer->advertise, edit);
-        if (!*local_master(local)) /* then no node can be removed or replaced */
-                g_string_append(advice, "; if the node is lost, see \"man quptime-operations\"");
-        else if (successor)
-                g_string_append_printf(
-                                advice, "; if %s is the same host, %s", peer_name(successor), removal);
+                g_string_append_printf(advice, "no firewall blocks %s; if the address is wrong, %s",
+                                peer->advertise, address);
+        if (successor)
+                g_string_append_printf(advice, "; if %s is the same host, %s", peer_name(successor),
+                                remedy_advise_change(has_quorum, removal));
         else
-                g_string_append_printf(advice,
-                                "; if the node is lost, run \"quctl node replace %s\", or see \"man "
-                                "quptime-operations\"",
-                                peer_name(peer));
+                g_string_append_printf(advice, "; if the node is lost, %s%s", loss,
+                                has_quorum ? ", or see \"man quptime-operations\"" : "");
         return g_string_free(advice, /* free_segment= */ FALSE);
 }
 
-static void report_silent_peer(Diagnosis *diagnosis, const char *name, const Peer *peer) {
-        const Peer *successor = find_successor(diagnosis->local, peer);
-        const bool is_replaced = successor && node_succession(peer, successor) == SUCCESSION_BY_ADDRESS;
-        g_autofree char *advice = is_replaced ? node_succession_advice(peer, successor)
-                                              : silence_advice(diagnosis->local, peer, successor);
+static void report_absent_peer(Diagnosis *diagnosis, const char *name, const PeerView *view) {
+        const Peer *peer = view->peer, *successor = find_successor(diagnosis->local, peer);
+        const bool has_quorum = local_has_quorum(diagnosis->local);
+        g_autofree char *text = NULL, *advice = NULL;
 
-        if (is_replaced)
-                finding_add(diagnosis->findings, name, GRADE_FAIL, advice,
+        if (successor && node_succession(peer, successor) == SUCCESSION_BY_ADDRESS) {
+                advice = node_succession_advice(peer, successor);
+                finding_add(diagnosis->findings, name, GRADE_FAIL, remedy_advise_change(has_quorum, advice),
                                 "%s does not answer, and node %s now has its address %s", peer_name(peer),
                                 peer_name(successor), peer->advertise);
-        else
+        } else if (view->rejection) {
+                rejection_explain(view->rejection, peer, has_quorum, &text, &advice);
+                finding_add(diagnosis->findings, name, GRADE_FAIL, advice, "%s: %s",
+                                peer_address_or_name(peer), text);
+        } else {
+                advice = silence_advice(diagnosis->local, peer, successor);
                 finding_add(diagnosis->findings, name, GRADE_FAIL, advice, "%s %sdoes not answer",
                                 peer_address_or_name(peer),
                                 peer_is_outbound_only(peer) ? "is outbound-only and " : "");
+        }
 }
 
 static void report_peer(Diagnosis *diagnosis, const PollAnswer *answer) {
@@ -157,11 +163,13 @@ static void report_peer(Diagnosis *diagnosis, const PollAnswer *answer) {
         const usec_t election = consensus_election_timeout(core_consensus(local->core));
         double round_trip = (double) answer->round_trip / USEC_PER_MSEC;
         int64_t skew = skew_of(answer);
+        PeerView view;
 
-        if (!peer || report_problem(diagnosis, name, answer->node_id))
+        if (local_peer_view(local, answer->node_id, &view) < 0 ||
+                        report_problem(diagnosis, name, answer->node_id))
                 return;
         if (!answer->answered)
-                report_silent_peer(diagnosis, name, peer);
+                report_absent_peer(diagnosis, name, &view);
         else if (answer->round_trip * ROUND_TRIPS_IN_ELECTION > election) {
                 remedy = lines_remedy(local, answer->round_trip * ROUND_TRIPS_IN_ELECTION);
                 finding_add(diagnosis->findings, name, GRADE_WARN, remedy,
@@ -188,7 +196,9 @@ static void report_unconnected(Diagnosis *diagnosis, const Peer *a, const Peer *
                                         peer_name(dialler), peer_address_or_name(listener));
 
         finding_add(diagnosis->findings, name, GRADE_FAIL,
-                        peer_is_outbound_only(listener) ? GIVE_ADDRESS_REMEDY : remedy,
+                        peer_is_outbound_only(listener)
+                                        ? finding_change(diagnosis->local, GIVE_ADDRESS_REMEDY)
+                                        : remedy,
                         "%s and %s cannot reach each other, so one more failure can end the quorum",
                         peer_name(a), peer_name(b));
 }
@@ -240,7 +250,8 @@ static void report_outbound_only(Diagnosis *diagnosis) {
                 if (!peer_is_outbound_only(peer))
                         continue;
                 if (first)
-                        finding_add(diagnosis->findings, "addresses", GRADE_FAIL, GIVE_ADDRESS_REMEDY,
+                        finding_add(diagnosis->findings, "addresses", GRADE_FAIL,
+                                        finding_change(diagnosis->local, GIVE_ADDRESS_REMEDY),
                                         "%s and %s are both outbound-only, so neither can connect to the "
                                         "other",
                                         peer_name(first), peer_name(peer));
@@ -310,7 +321,8 @@ static void report_own_name(Diagnosis *diagnosis) {
         g_autofree char *advice = g_strdup_printf("if the name is mistyped, run \"%s\"", command);
 
         if (diagnosis->is_own_name && diagnosis->resolve_result != RESOLVE_FOUND)
-                finding_add(diagnosis->findings, "address", GRADE_WARN, advice,
+                finding_add(diagnosis->findings, "address", GRADE_WARN,
+                                finding_change(diagnosis->local, advice),
                                 "this node advertises the name %s, but cannot find it", diagnosis->name);
 }
 
@@ -356,6 +368,7 @@ static void conclude(Diagnosis *diagnosis) {
                 diagnosis_check_abstentions(local, diagnosis->findings);
                 diagnosis_check_pages(local, diagnosis->findings);
         }
+        findings_postpone_changes(local, diagnosis->findings);
         release(diagnosis);
         diagnosis->waiting = g_ptr_array_new();
         for (unsigned i = 0; i < waiting->len; i++)

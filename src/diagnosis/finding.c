@@ -25,3 +25,18 @@ void finding_offer(GPtrArray *findings, const Remedy *remedy) {
         assert(findings->len > 0);
         ((Finding *) findings->pdata[findings->len - 1])->action = remedy_copy(remedy);
 }
+
+const char *finding_change(const LocalNode *local, const char *advice) {
+        return remedy_advise_change(local_has_quorum(local), advice);
+}
+
+void findings_postpone_changes(const LocalNode *local, GPtrArray *findings) {
+        if (local_has_quorum(local))
+                return;
+        FOREACH (Finding, finding, findings)
+                if (remedy_needs_quorum(finding->action)) {
+                        finding->action = remedy_free(finding->action);
+                        g_free(finding->remedy);
+                        finding->remedy = g_strdup(remedy_advise_change(/* has_quorum= */ false, NULL));
+                }
+}

@@ -234,7 +234,7 @@ char *invitee_repeat_advice(const LocalNode *local, const InitOptions *options) 
 
         if (!own)
                 return g_strdup("It is no longer a member of its cluster.");
-        edit = node_repeat_advice(own, options->name, options->advertise);
+        edit = node_repeat_advice(own, options->name, options->advertise, local_has_quorum(local));
         if (!listens_elsewhere(local, options))
                 return TAKE_PTR(edit);
         return g_strdup_printf("%s To listen elsewhere, change bind_addr or bind_port in %s/node.yaml, and "
@@ -271,7 +271,7 @@ static char *why_not(const LocalNode *local, const InitOptions *options, const J
         if (!local_is_free(local))
                 return g_strdup_printf("This node already has checks, alerts or other nodes. %sTo discard "
                                        "them, run \"quctl node reset\" first.",
-                                core_is_removed(local->core)
+                                !local_has_quorum(local)
                                                 ? ""
                                                 : "To keep them, run \"quctl node invite\" here, and let "
                                                   "the other host join this one. ");

@@ -96,6 +96,24 @@ Remedy *remedy_of_edit(RemedyAction action, const char *subject, const char *fie
         return remedy;
 }
 
+bool remedy_needs_quorum(const Remedy *remedy) {
+        switch (remedy ? remedy->action : REMEDY_NONE) {
+        case REMEDY_NONE:
+        case REMEDY_EXPLAIN_CHECK:
+        case REMEDY_RESET_NODE:
+        case REMEDY_PREVIEW_CONFIG:
+        case REMEDY_DIAGNOSE:
+        case REMEDY_SHOW_LOG:
+                return false;
+        default:
+                return true;
+        }
+}
+
+const char *remedy_advise_change(bool has_quorum, const char *advice) {
+        return has_quorum ? advice : "restore the quorum first; see \"man quptime-operations\"";
+}
+
 RemedyAction remedy_action_to_edit(const char *type_name) {
         for (RemedyAction action = 0; action < _REMEDY_ACTION_MAX; action++)
                 if (actions[action].edits && g_strcmp0(actions[action].edits->name, type_name) == 0)

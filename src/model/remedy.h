@@ -58,6 +58,12 @@ Remedy *remedy_of(RemedyAction action, const char *subject);
 /* The value "" clears the field. For a secret field of a preset, the caller sets is_secret. */
 Remedy *remedy_of_edit(RemedyAction action, const char *subject, const char *field, const char *value);
 
+/* Whether only a cluster with a quorum accepts the action. remedy may be NULL. */
+bool remedy_needs_quorum(const Remedy *remedy);
+/* The rule for all advice: it must work in the state in which it is printed. A change needs a quorum, so
+ * without one this returns what comes first instead of `advice`. */
+const char *remedy_advise_change(bool has_quorum, const char *advice);
+
 /* The action that edits an object of this type, such as "check". REMEDY_NONE: there is none. */
 RemedyAction remedy_action_to_edit(const char *type_name);
 

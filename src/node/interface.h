@@ -6,6 +6,7 @@
 #include "cluster/change.h"
 #include "cluster/value.h"
 #include "consensus/problem.h"
+#include "consensus/rejection.h"
 #include "model/explanation.h"
 #include "model/info.h"
 #include "model/status-note.h"
@@ -58,6 +59,8 @@ typedef struct PeerView {
         usec_t last_seen;    /* CLOCK_REALTIME, 0: never */
         PeerProblem problem; /* why it does not count though it is live */
         const char *hosts;   /* as in PeerLife */
+        Rejection rejection; /* likewise */
+
 } PeerView;
 
 typedef struct ManagerAnswer {

@@ -31,6 +31,27 @@ bool local_may_be_removed(const LocalNode *local) {
         return local->removal_claimed && !*local_master(local) && !core_is_removed(local->core);
 }
 
+unsigned local_n_counting(const LocalNode *local) {
+        unsigned n = 0;
+
+        for (size_t i = 0; i < value_n_voters(local->value); i++) {
+                PeerLife life;
+
+                consensus_peer_life(core_consensus(local->core), now_boottime(),
+                                value_voter(local->value, i), &life);
+                n += life.live && !life.problem;
+        }
+        return n;
+}
+
+bool local_has_quorum(const LocalNode *local) {
+        const char *master = local_master(local);
+
+        if (!*master || (strcmp(master, local_node_id(local)) == 0 && !local_is_master(local)))
+                return false;
+        return local_n_counting(local) > value_n_voters(local->value) / 2;
+}
+
 bool local_is_master(const LocalNode *local) {
         return local->core && core_is_master(local->core, instant_now());
 }
@@ -67,6 +88,7 @@ int local_peer_view(const LocalNode *local, const char *node_id, PeerView *ret) 
                 .live = life.live,
                 .problem = life.live ? life.problem : PEER_PROBLEM_NONE,
                 .hosts = life.hosts,
+                .rejection = life.rejection,
         };
         if (ret->self)
                 ret->last_seen = local_time(local);

@@ -14,6 +14,7 @@
 
 typedef struct IdentityFiles IdentityFiles; /* node/identity-files.h */
 typedef struct Network Network;             /* net/network.h */
+typedef struct Outsiders Outsiders;         /* node/outsiders.h */
 typedef struct Store Store;                 /* store/store.h */
 typedef struct Transport Transport;         /* transport/transport.h */
 typedef struct TransportCall TransportCall;
@@ -33,6 +34,7 @@ typedef struct LocalNode {
         Network *network; /* not for probes */
         IdentityFiles *files;
         Calls *calls;
+        Outsiders *outsiders;
         Value *value;         /* the committed cluster state; never NULL */
         bool removal_claimed; /* a minority reports that this node was removed */
 
@@ -61,6 +63,9 @@ const char *local_master(const LocalNode *local);
 /* A minority reports its removal, and no master contradicts. After "quptimed --recover", that is all that an
  * old node ever learns: the one survivor is no majority. */
 bool local_may_be_removed(const LocalNode *local);
+/* Whether this node can make changes now: it has a master, and a majority counts. */
+bool local_has_quorum(const LocalNode *local);
+unsigned local_n_counting(const LocalNode *local); /* voters, this node included */
 /* Checks the lease against the current time. */
 bool local_is_master(const LocalNode *local);
 uint64_t local_term(const LocalNode *local);

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "problems/overview.h"
 
+#include "model/remedy.h"
 #include "problems/headline.h"
 #include "problems/hints.h"
 #include "problems/of-alerts.h"
@@ -142,6 +143,16 @@ static void list_problems(
                 g_ptr_array_add(overview->problems, g_ptr_array_steal_index(worst, 0));
 }
 
+/* See remedy_advise_change(). The doctor says how to restore the quorum. */
+static void postpone_changes(GPtrArray *problems) {
+        FOREACH (Problem, problem, problems)
+                if (remedy_needs_quorum(problem->remedy)) {
+                        (void) remedy_free(problem->remedy);
+                        problem->remedy = remedy_of(REMEDY_DIAGNOSE, /* subject= */ NULL);
+                        problem->retry_at = 0;
+                }
+}
+
 Overview *overview_builder_finish(OverviewBuilder *builder, const ClusterReading *reading) {
         Overview *overview = overview_new();
 
@@ -160,6 +171,8 @@ Overview *overview_builder_finish(OverviewBuilder *builder, const ClusterReading
         for (Severity severity = SEVERITY_CRITICAL; severity > SEVERITY_OK; severity--)
                 for (ProblemKind kind = 0; kind < _PROBLEM_KIND_MAX; kind++)
                         list_problems(builder, severity, kind, overview);
+        if (reading->node->initialized && !reading->node->quorum)
+                postpone_changes(overview->problems);
         headline_write(overview, reading->node->quorum ? builder->blindness.words : "no quorum",
                         builder->sees_outage);
         return overview;

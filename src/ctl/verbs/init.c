@@ -167,7 +167,8 @@ static ExitStatus check_uninitialized(Context *context) {
         advice = node_repeat_advice(&(Peer){ .node_id = node->node_id,
                                                     .name = node->name,
                                                     .advertise = node->advertise },
-                        arguments_text(context->typed, "name"), arguments_text(context->typed, "advertise"));
+                        arguments_text(context->typed, "name"), arguments_text(context->typed, "advertise"),
+                        node->quorum);
         return fail(STATUS_FAILED,
                         "This host is already node %s. %s To start over, run \"quctl node reset\".",
                         node->name, advice);

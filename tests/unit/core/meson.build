@@ -5,6 +5,7 @@ unit_tests += [
         ['core-clock', files('test-clock.c'), cluster_dep],
         ['core-core', files('test-core.c'), pure_dep],
         ['core-deliveries', files('test-deliveries.c'), cluster_dep],
+        ['core-departure', files('test-departure.c'), cluster_dep],
         ['core-cost', files('test-cost.c'), cluster_dep],
         ['core-forwarding', files('test-forwarding.c'), cluster_dep],
         ['core-further', files('test-further.c'), cluster_dep],
