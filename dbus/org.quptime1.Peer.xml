@@ -39,8 +39,8 @@
     </property>
 
     <!--
-      Problem: The reason why a live node does not count towards the quorum, such as a full disk. Empty if the node
-      counts.
+      Problem: The reason why a node that answers does not count towards the quorum, such as a full disk or a refused
+      connection. Empty if the node counts, or is silent.
     -->
     <property name="Problem" type="s" access="read"/>
 

@@ -86,9 +86,9 @@ void show_peers(const Context *context, const GPtrArray *peers) {
                 g_autofree char *live = NULL, *last_seen = listed_time(peer->last_seen);
 
                 live = g_strdup_printf("%s%s", peer->live ? "true" : "false",
-                                has_problem(peer)    ? " (not counted)"
-                                : peer->peer.joining ? " (joining)"
-                                                     : "");
+                                peer->live && has_problem(peer) ? " (not counted)"
+                                : peer->peer.joining            ? " (joining)"
+                                                                : "");
                 table_add(table, peer->self ? "*" : "");
                 table_add_start(table, peer->peer.node_id, shown);
                 table_add(table, peer->peer.name);

@@ -148,22 +148,25 @@ static void report_failing(const LocalNode *local, const Alert *alert, const Ale
                         findings);
 }
 
-static void report_no_sender(const Alert *alert, const char *name, GPtrArray *findings) {
+static void report_no_sender(
+                const LocalNode *local, const Alert *alert, const char *name, GPtrArray *findings) {
         _cleanup_(remedy_freep) Remedy *edit =
                         remedy_of_edit(REMEDY_EDIT_ALERT, alert->name, "senders", /* value= */ NULL);
         g_autofree char *command = remedy_to_command(edit);
-        g_autofree char *advice = g_strdup_printf(
-                        "start a node that may send it and has its credentials, or run \"%s\"", command);
+        g_autofree char *change = g_strdup_printf("run \"%s\"", command);
+        g_autofree char *advice = g_strconcat("start a node that may send it and has its credentials, or ",
+                        finding_change(local, change), NULL);
 
         finding_add(findings, name, GRADE_FAIL, advice,
                         "none of the nodes that may send this alert is reachable");
 }
 
-static void report_untested(const Alert *alert, const char *name, GPtrArray *findings) {
+static void report_untested(
+                const LocalNode *local, const Alert *alert, const char *name, GPtrArray *findings) {
         g_autofree char *word = text_shell_word(alert->name);
         g_autofree char *remedy = g_strdup_printf("run \"quctl alert test %s\"", word);
 
-        finding_add(findings, name, GRADE_WARN, remedy,
+        finding_add(findings, name, GRADE_WARN, finding_change(local, remedy),
                         "not tested: the alert is new, or its nodes are slow, run an older version, "
                         "or have over %d alerts to test",
                         REACH_ALERTS_MAX);
@@ -181,7 +184,7 @@ static void check_alert(
         if (alert_failure(local->value, alert, &failure))
                 report_failing(local, alert, &failure, &trials, findings);
         else if (!*able)
-                report_no_sender(alert, name, findings);
+                report_no_sender(local, alert, name, findings);
         else if (trials.reason && trials.n_reached == 0)
                 report_failure(local, alert, trials.reason, /* retry_at= */ 0, unable, findings);
         else if (trials.reason)
@@ -197,7 +200,7 @@ static void check_alert(
                                                                 : "server reachable from",
                                 trials.n_reached, trials.n_reached == 1 ? "" : "s");
         else
-                report_untested(alert, name, findings);
+                report_untested(local, alert, name, findings);
 }
 
 void diagnosis_check_alerts(const LocalNode *local, const ReachResult *own, const GPtrArray *answers,
@@ -250,13 +253,15 @@ static void check_presets(const LocalNode *local, const GPtrArray *alerts, GPtrA
 
                 if (text && g_strcmp0(text, alert->preset) != 0)
                         finding_add(findings, "preset", GRADE_WARN,
-                                        "to use the version of this node, run \"quctl alert edit ALERT "
-                                        "--reload-preset\"",
+                                        finding_change(local, "to use the version of this node, run \"quctl "
+                                                              "alert edit ALERT "
+                                                              "--reload-preset\""),
                                         "alert %s uses another version of the preset %s", alert->name,
                                         alert->type_name);
                 if (!alert->disabled && sends_secret_unencrypted(alert))
                         finding_add(findings, "encryption", GRADE_WARN,
-                                        "set an https:// URL with \"quctl alert edit\"",
+                                        finding_change(local,
+                                                        "set an https:// URL with \"quctl alert edit\""),
                                         "alert %s sends its secret without TLS", alert->name);
         }
 }
@@ -273,8 +278,9 @@ void diagnosis_check_alert_settings(const LocalNode *local, GPtrArray *findings)
                         continue;
                 if (alert->smtp_password && *alert->smtp_password && !alert_smtp_uses_tls(alert))
                         finding_add(findings, "encryption", GRADE_WARN,
-                                        "run \"quctl alert edit ALERT --smtp-starttls=true\", or use port "
-                                        "465",
+                                        finding_change(local, "run \"quctl alert edit ALERT "
+                                                              "--smtp-starttls=true\", or use port "
+                                                              "465"),
                                         "alert %s sends its password to an unverified server, and without "
                                         "TLS if the server offers no STARTTLS",
                                         alert->name);

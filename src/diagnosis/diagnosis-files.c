@@ -72,14 +72,28 @@ static void report(GPtrArray *findings, char *problem_consumed, const char *reme
                 finding_add(findings, NAME, GRADE_FAIL, remedy, "%s", problem);
 }
 
+/* The cluster may need the vote of this node to remove it, and a damaged node does not start again. */
+static char *rebuild_advice(const LocalNode *local) {
+        const size_t n_nodes = local_count(local, RECORD_PEER);
+        g_autofree char *command = remains_remedy(n_nodes, local_node_name(local));
+
+        if (n_nodes > 1 && local_has_quorum(local))
+                return g_strdup("run \"quctl node reset\" while the daemon still runs, then join the "
+                                "cluster again");
+        return g_strconcat("run \"systemctl stop quptime\" and ", command, NULL);
+}
+
 void diagnosis_check_files(const LocalNode *local, GPtrArray *findings) {
-        g_autofree char *command = remains_remedy(local_count(local, RECORD_PEER), local_node_name(local));
-        g_autofree char *rebuild = g_strconcat("run \"systemctl stop quptime\" and ", command, NULL);
+        g_autofree char *rebuild = rebuild_advice(local);
         g_autofree char *correct = g_strconcat("correct the file, or ", rebuild, NULL);
 
         report(findings, database_problem(local->files), rebuild);
         report(findings, node_problem(local->files), correct);
         report(findings, key_problem(local->files),
-                        "run \"quctl node rotate-key\" while the daemon still has its key");
+                        local_n_counting(local) < value_n_voters(local->value)
+                                        ? "keep this daemon running, because it still has its key; a new "
+                                          "key needs all nodes, so start or replace the missing ones"
+                                        : "run \"quctl node rotate-key\" while the daemon still has its "
+                                          "key");
         report(findings, trust_problem(local->files), "delete the file; the daemon writes it again");
 }

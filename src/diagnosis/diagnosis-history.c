@@ -44,8 +44,9 @@ static void check_clock(const LocalNode *local, const History *history, GPtrArra
 
         if (clock > 0 && until > usec_add(clock, REWIND_USEC))
                 finding_add(findings, NAME, GRADE_WARN,
-                                "check the clocks with \"timedatectl\"; if they are right now, run \"quctl "
-                                "history rewind\"",
+                                finding_change(local, "check the clocks with \"timedatectl\"; if they are "
+                                                      "right now, run \"quctl "
+                                                      "history rewind\""),
                                 "the history ends in the future, at %s; until then, its dates are wrong, "
                                 "and time up is not recorded",
                                 end);
@@ -114,9 +115,9 @@ static unsigned check_copies(
         if (n_complete > 0)
                 remedy = "wait until it is copied before you remove or replace another node";
         else if (n_away > 0)
-                remedy = "start a node that has the missing part, or " RESTORE_REMEDY;
+                remedy = finding_change(local, "start a node that has the missing part, or " RESTORE_REMEDY);
         else
-                remedy = RESTORE_REMEDY;
+                remedy = finding_change(local, RESTORE_REMEDY);
         finding_add(findings, NAME, GRADE_WARN, remedy, "incomplete on %s%s%s", partial->str,
                         lost ? "; this node lacks " : "", lost ?: "");
         return n_complete;

@@ -27,7 +27,8 @@ static void check_notes(const LocalNode *local, GPtrArray *findings) {
                 else if (open_note_is_current(notes->pdata[i - 1], local->value))
                         finding_add(findings, "open note", GRADE_OK, /* remedy= */ NULL, "%s", text);
                 else
-                        finding_add(findings, "open note", GRADE_WARN, remedy, "%s", text);
+                        finding_add(findings, "open note", GRADE_WARN, finding_change(local, remedy), "%s",
+                                        text);
         }
         if (list_length(notes) > NOTES_SHOWN_MAX)
                 finding_add(findings, "open note", GRADE_WARN, "run \"quctl note list\"",
@@ -44,11 +45,13 @@ void diagnosis_check_pages(const LocalNode *local, GPtrArray *findings) {
                 size_t n_omitted;
 
                 if (blocked)
-                        finding_add(findings, topic, GRADE_WARN, PAGE_CSS_REMEDY, "%s", blocked);
+                        finding_add(findings, topic, GRADE_WARN, finding_change(local, PAGE_CSS_REMEDY),
+                                        "%s", blocked);
                 g_array_unref(page_checks(local->value, page, &n_omitted));
                 if (n_omitted == 0)
                         continue;
                 text = page_limit_text(page, n_omitted);
-                finding_add(findings, topic, GRADE_WARN, PAGE_LIMIT_REMEDY, "%s", text);
+                finding_add(findings, topic, GRADE_WARN, finding_change(local, PAGE_LIMIT_REMEDY), "%s",
+                                text);
         }
 }

@@ -29,11 +29,13 @@ char *lines_remedy(const LocalNode *local, usec_t needed) {
         const usec_t election = consensus_election_timeout(core_consensus(local->core));
         const usec_t longer = MAX(needed, election + USEC_PER_SEC);
         const usec_t advised = CLAMP(longer, ELECTION_NEW_USEC, ELECTION_MAX_USEC);
+        g_autofree char *edit = NULL;
 
         if (election >= ELECTION_MAX_USEC)
                 return g_strdup(LINE_REMEDY);
-        return g_strdup_printf(LINE_REMEDY "; or run \"quctl cluster edit --election-timeout %us\"",
+        edit = g_strdup_printf("run \"quctl cluster edit --election-timeout %us\"",
                         (unsigned) ((advised + USEC_PER_SEC - 1) / USEC_PER_SEC));
+        return g_strconcat(LINE_REMEDY "; or ", finding_change(local, edit), NULL);
 }
 
 static unsigned minutes_of(usec_t span) {

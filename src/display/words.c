@@ -100,10 +100,11 @@ char *check_holds_phrase(const CheckInfo *check, usec_t now_realtime) {
 char *peer_phrase(const PeerInfo *peer, const NodeInfo *node, usec_t now_realtime) {
         g_autofree char *age = text_age(usec_sub(now_realtime, peer->last_seen));
 
-        if (!peer->live)
-                return peer->last_seen > 0 ? g_strconcat("offline for ", age, NULL) : g_strdup("offline");
         if (text_is_set(peer->problem))
                 return g_strdup("not counted");
+        if (!peer->live)
+                return peer->last_seen > 0 ? g_strconcat("offline for ", age, NULL) : g_strdup("offline");
+
         if (peer->peer.joining)
                 return g_strdup("joining");
         return g_strdup(g_strcmp0(peer->peer.node_id, node->master) == 0 ? "master" : "");

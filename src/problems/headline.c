@@ -43,6 +43,9 @@ static char *state_kind(const Overview *overview, ProblemKind kind, Severity lea
                 return NULL;
         if (!statements[kind].many || !text_is_set(worst->subject))
                 return g_strdup(worst->fact);
+        if (n == 1 && kind == PROBLEM_NODE_OFFLINE &&
+                        problem_reason(worst)) /* it may run, and reject this node */
+                return g_strndup(worst->fact, worst->claim_size);
         if (n == 1)
                 return g_strconcat(statements[kind].before, worst->subject, " ", statements[kind].one, NULL);
         return g_strdup_printf("%u %s", n, statements[kind].many);

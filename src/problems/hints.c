@@ -30,8 +30,16 @@ static const struct {
                         PROBLEM_NODE_REMOVED, SEVERITY_CRITICAL, REMEDY_DIAGNOSE },
         [HINT_DISK_FAILED] = { PLAIN_WORDS("cannot write to disk",
                         ": this node probes, but does not count towards the quorum") },
+        /* Any client can make this claim, so it only explains a lost quorum. */
+        [HINT_UNKNOWN_NODE] = { WORDS("without a quorum, no outages are reported, and this node rejects an "
+                                      "unknown node that names this cluster",
+                        SEE_DOCTOR) },
         [HINT_NO_QUORUM] = { WORDS(
                         "without a quorum, no outages are reported", "; see \"man quptime-operations\"") },
+        [HINT_SECOND_CLUSTER] = { WORDS("a removed node still runs, so two clusters may send notifications",
+                                                  "; run \"quctl node reset\" on each host that \"quctl "
+                                                  "doctor\" names"),
+                        PROBLEM_SECOND_CLUSTER, SEVERITY_WARNING, REMEDY_DIAGNOSE },
         [HINT_CLOCKS_DISAGREE] = { WORDS("the clocks of the nodes disagree, so maintenance and "
                                          "acknowledgements "
                                          "may not hold notifications back",

@@ -49,11 +49,12 @@ static void add_blindness(const ClusterReading *reading, const Blindness *blindn
  * an announced reboot excuses it. */
 static void add_lost(const PeerInfo *peer, const CheckInfo *check, GPtrArray *problems) {
         const char *name = peer_name(&peer->peer);
-        char *claim = g_strdup_printf("Node %s is %s", name, peer->live ? "not counted" : "offline");
+        const bool answers = text_is_set(peer->problem); /* if it is not live, with a refusal */
+        char *claim = g_strdup_printf("Node %s is %s", name, answers ? "not counted" : "offline");
         Problem *problem = problem_add(problems, peer->live ? PROBLEM_NODE_UNCOUNTED : PROBLEM_NODE_OFFLINE,
                         SEVERITY_CRITICAL, name, peer->peer.node_id, claim);
 
-        problem_add_reason(problem, peer->live ? peer->problem : NULL);
+        problem_add_reason(problem, answers ? peer->problem : NULL);
         /* One ID for both kinds, because a node that does not count may go offline in the same outage. */
         g_free(problem->id);
         problem->id = g_strconcat("node:", peer->peer.node_id, NULL);

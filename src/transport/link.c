@@ -130,7 +130,7 @@ static void dial(Link *link) {
         g_autofree char *host = NULL;
         uint16_t port;
 
-        if (link->current || link->dialling || link->resolve)
+        if (link->current || link->dialling || link->resolve || link->transport->has_stopped_dialling)
                 return;
         if (link->n_addresses > 0 && usec_sub(transport_now(link->transport), link->looked_up) <
                                                      link->transport->times.resolve) {

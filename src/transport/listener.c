@@ -62,6 +62,9 @@ static void on_open(Connection *connection) {
         if (barred) {
                 transport_log(transport, TRANSPORT_EVENT_BARRED, connection->address_text, barred->node_id,
                                 fingerprint, "a removed node tried to connect");
+                if (transport->callbacks.outsider)
+                        transport->callbacks.outsider(
+                                        transport->userdata, barred->node_id, connection->address_text);
                 handshake_reject(connection, &(Refusal){ .kind = REFUSAL_BARRED }, barred);
                 return;
         }

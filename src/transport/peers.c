@@ -51,6 +51,13 @@ static void sighted(
                 transport->callbacks.sighted(transport->userdata, node_id, incarnation, address);
 }
 
+static void rejected(const Link *link, Rejection rejection) {
+        const Transport *transport = link->transport;
+
+        if (transport->callbacks.rejected)
+                transport->callbacks.rejected(transport->userdata, link->node_id, rejection);
+}
+
 static void on_refused(Link *link, Connection *connection, const Envelope *envelope) {
         Refusal *refusal = message_params(&refusal_type, envelope);
         Transport *transport = link->transport;
@@ -60,6 +67,7 @@ static void on_refused(Link *link, Connection *connection, const Envelope *envel
                         transport->callbacks.barred(transport->userdata, link->node_id,
                                         refusal->cluster_id ?: "", refusal->version);
         } else if (refusal && refusal->kind == REFUSAL_DUPLICATE) {
+                rejected(link, REJECTION_DUPLICATE);
                 sighted(transport, identity_node_id(transport->identity), refusal->incarnation,
                                 refusal->address ?: "?");
         } else {
@@ -68,6 +76,8 @@ static void on_refused(Link *link, Connection *connection, const Envelope *envel
 
                 transport_log(transport, TRANSPORT_EVENT_REFUSED, connection->address_text, link->node_id,
                                 &link->fingerprint, text);
+                if (refusal && refusal->kind == REFUSAL_CLUSTER)
+                        rejected(link, REJECTION_CLUSTER);
         }
         (void) refusal_free(refusal);
         connection_end(connection, -EREMOTE, "refused");
@@ -210,11 +220,12 @@ static char *check_hello(const Link *link, const Hello *hello) {
         return NULL;
 }
 
-static void refuse_hello(Link *link, Connection *connection, const char *fault) {
+static void refuse_hello(Link *link, Connection *connection, Rejection rejection, const char *fault) {
         g_autofree char *text = g_strdup_printf("connection rejected: %s", fault);
 
         transport_log(link->transport, TRANSPORT_EVENT_REFUSED, connection->address_text, link->node_id,
                         &link->fingerprint, text);
+        rejected(link, rejection);
         handshake_reject(connection, &(Refusal){ .kind = REFUSAL_CLUSTER, .reason = (char *) fault }, NULL);
         if (link->dialling == connection) { /* the connection closes by itself */
                 link->dialling = NULL;
@@ -241,7 +252,7 @@ static void on_awaited_hello(Connection *connection, const Envelope *envelope) {
         if (!fault)
                 sighted(link->transport, link->node_id, hello->incarnation, connection->address_text);
         if (fault)
-                refuse_hello(link, connection, fault);
+                refuse_hello(link, connection, REJECTION_CLUSTER, fault);
         else if (!should_replace(link, connection))
                 handshake_reject(connection,
                                 &(Refusal){
@@ -269,6 +280,7 @@ static void on_dialled_open(Connection *connection) {
                 transport_log(link->transport, TRANSPORT_EVENT_WRONG_KEY, connection->address_text,
                                 link->node_id, connection_fingerprint(connection),
                                 "presented a key that does not belong to the expected node");
+                rejected(link, REJECTION_WRONG_KEY);
                 connection_end(connection, -EKEYREJECTED,
                                 "presented a key that does not belong to the expected node");
                 return;
@@ -294,7 +306,8 @@ static void on_dialled_message(Connection *connection, const Envelope *envelope)
         if (!fault)
                 sighted(link->transport, link->node_id, hello->incarnation, connection->address_text);
         if (fault)
-                refuse_hello(link, connection, fault);
+                refuse_hello(link, connection, hello->stranger ? REJECTION_UNKNOWN_KEY : REJECTION_CLUSTER,
+                                fault);
         else if (should_replace(link, connection))
                 make_current(link, connection, hello);
         else {

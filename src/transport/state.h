@@ -26,6 +26,7 @@ struct Transport {
         TransportCallbacks callbacks;
         void *userdata;
         bool closing; /* being freed */
+        bool has_stopped_dialling;
         Resolver *resolver;
         Admission admission;
         JoinKey join_key;

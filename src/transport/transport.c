@@ -265,6 +265,10 @@ void transport_set_peers(Transport *transport, const Peer *const *peers, size_t 
         }
 }
 
+void transport_stop_dialling(Transport *transport) {
+        transport->has_stopped_dialling = true;
+}
+
 void transport_allow_key(Transport *transport, const char *node_id, const char *fingerprint) {
         Link *link = link_by_node_id(transport, node_id);
 

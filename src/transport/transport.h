@@ -7,6 +7,7 @@
 
 #include <systemd/sd-event.h>
 
+#include "consensus/rejection.h"
 #include "model/peer.h"
 #include "net/network.h"
 #include "transport/identity.h"
@@ -90,6 +91,11 @@ typedef struct TransportCallbacks {
                         TransportCall *call);
         /* node_id, a member, says that this node's key was removed */
         void (*barred)(void *userdata, const char *node_id, const char *cluster_id, uint64_t version);
+        /* A connection with node_id, a member, has failed for another reason than `barred`. */
+        void (*rejected)(void *userdata, const char *node_id, Rejection rejection);
+        /* A client was turned away that takes itself for a member. node_id: of its barred key; NULL: its key
+         * is unknown, and it only claims to be in this cluster. */
+        void (*outsider)(void *userdata, const char *node_id, const char *address);
         void (*event)(void *userdata, const TransportEvent *event);
         /* See joining.h. join_state fills in the state, except node_id and cluster_id; the state owns its
          * strings. join_call is like call, from a client that has proven the secret. */
@@ -117,6 +123,8 @@ uint16_t transport_port(const Transport *transport); /* of the first socket; 0: 
  * connections of removed ones. peer_down() follows asynchronously. */
 void transport_set_peers(Transport *transport, const Peer *const *peers, size_t n_peers,
                 const Barred *const *barred, size_t n_barred);
+/* Open connections remain, and peers may still dial this node. */
+void transport_stop_dialling(Transport *transport);
 /* Accepts a second key for this peer, until its pinned key changes. */
 void transport_allow_key(Transport *transport, const char *node_id, const char *fingerprint);
 /* For new connections. The previous identity must outlive the transport, too. */

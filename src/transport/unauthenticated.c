@@ -224,12 +224,16 @@ static void on_call(Connection *connection, const Envelope *envelope) {
 static void on_hello(Connection *connection, const Envelope *envelope) {
         _cleanup_(hello_freep) Hello *hello = handshake_read_hello(envelope);
         JoinClient *client;
+        Transport *transport = connection->transport;
 
         if (!hello) {
                 reject(connection, TRANSPORT_EVENT_UNAUTHENTICATED,
                                 "unauthenticated client did not begin with hello");
                 return;
         }
+        if (transport->callbacks.outsider && g_strcmp0(hello->cluster_id, transport->cluster_id) == 0)
+                transport->callbacks.outsider(
+                                transport->userdata, /* node_id= */ NULL, connection->address_text);
         client = g_new0(JoinClient, 1);
         client->node_id = g_strdup(hello->node_id);
         (void) fingerprint_to_string(connection_fingerprint(connection), client->fingerprint);

@@ -232,6 +232,31 @@ static void test_without_verdict(void) {
         assert_list(&w, "critical no-quorum -");
 }
 
+static void test_no_change_is_advised_without_a_quorum(void) {
+        _cleanup_(world_done) World w = world_new();
+
+        w.node->problems = problem_list_new();
+        hint_add_problem(HINT_TWO_NODES, /* directory= */ NULL, w.node->problems);
+        read_world(&w);
+        assert_advice(&w, "run \"quctl node invite\"");
+        w.node->quorum = false;
+        assert_list(&w, "critical no-quorum -, info few-nodes -");
+        FOREACH (const Problem, problem, w.overview->problems)
+                g_assert_cmpint(problem->remedy->action, ==, REMEDY_DIAGNOSE);
+}
+
+static void test_node_that_rejects_this_one(void) {
+        _cleanup_(world_done) World w = world_new();
+        PeerInfo *bravo = add_peer(&w, "bravo");
+
+        bravo->live = false;
+        bravo->problem = g_strdup("it runs, but belongs to another cluster");
+        assert_list(&w, "critical node-offline bravo");
+        g_assert_nonnull(strstr(w.overview->text, "Node bravo is not counted."));
+        g_assert_cmpstr(worst(&w)->fact, ==,
+                        "Node bravo is not counted: it runs, but belongs to another cluster");
+}
+
 static void test_lost_node(void) {
         _cleanup_(world_done) World w = world_new();
         PeerInfo *bravo = add_peer(&w, "bravo");
@@ -454,6 +479,8 @@ int main(int argc, char *argv[]) {
         g_test_init(&argc, &argv, NULL);
         g_test_add_func("/overview/advice-follows-the-cause", test_advice_follows_the_cause);
         g_test_add_func("/overview/words-of-others", test_words_of_others_stay);
+        g_test_add_func("/overview/no-change-without-a-quorum", test_no_change_is_advised_without_a_quorum);
+        g_test_add_func("/overview/rejecting-node", test_node_that_rejects_this_one);
         g_test_add_func("/overview/outage", test_outage);
         g_test_add_func("/overview/outages-of-an-older-daemon", test_outages_of_an_older_daemon);
         g_test_add_func("/overview/hint-of-an-older-daemon", test_hint_of_an_older_daemon);
