@@ -1177,8 +1177,9 @@
 
     <!--
       ResetNode: Resets this node, which then waits for Init(). The argument must be this node's ID. Returns the
-      directory that the old files were moved to. Also call RemoveNode() on another node of the cluster. Requires
-      the polkit action org.quptime1.manage-trust.
+      directory that the old files were moved to. A member first leaves its cluster, and the call fails as RemoveNode()
+      would. A copy of a node, or a node without a master, does not leave. Afterwards the property Hint says which
+      case applied. The call may wait 25 s for a master. Requires the polkit action org.quptime1.manage-trust.
     -->
     <method name="ResetNode">
       <arg type="s" name="node_id" direction="in"/>

@@ -28,6 +28,8 @@
 #include "loop/timing.h"
 #include "manager/manager.h"
 #include "manager/rebuild.h"
+#include "manager/stopped-member.h"
+#include "membership/leaving.h"
 #include "membership/recovery.h"
 #include "node/identity-files.h"
 #include "probes/converters.h"
@@ -42,6 +44,7 @@ typedef struct Arguments {
         bool session_bus;
         bool reset;
         bool recover;
+        bool force;
 } Arguments;
 
 static void usage(FILE *to) {
@@ -50,8 +53,9 @@ static void usage(FILE *to) {
                      "Configuration: $QUPTIME_DIR, /etc/quptime (root) or ~/.config/quptime.\n\n"
                      "  --private-only  Serve only the private socket, not the bus\n"
                      "  --user          Serve the session bus instead of the system bus\n"
-                     "  --reset         Reset a node that fails to start, and exit\n"
+                     "  --reset         Reset a stopped node, and exit\n"
                      "  --recover       Continue as the only node after a loss of nodes or files\n"
+                     "  --force         With --reset or --recover: ignore the other nodes\n"
                      "  --version       Show the version\n"
                      "  -h, --help      Show this help\n",
                         to);
@@ -66,6 +70,7 @@ static int parse(int argc, char **argv, Arguments *arguments, int *ret_code) {
                 { "help", no_argument, NULL, 'h' },
                 { "reset", no_argument, NULL, 'r' },
                 { "recover", no_argument, NULL, 'R' },
+                { "force", no_argument, NULL, 'f' },
                 { NULL, 0, NULL, 0 },
         };
         int c;
@@ -85,6 +90,9 @@ static int parse(int argc, char **argv, Arguments *arguments, int *ret_code) {
                 case 'R':
                         arguments->recover = true;
                         break;
+                case 'f':
+                        arguments->force = true;
+                        break;
                 case 'v':
                         (void) puts("quptimed version " QUPTIME_VERSION);
                         return 0;
@@ -96,7 +104,7 @@ static int parse(int argc, char **argv, Arguments *arguments, int *ret_code) {
                         *ret_code = 2;
                         return 0;
                 }
-        if (optind < argc) {
+        if (optind < argc || (arguments->force && !arguments->reset && !arguments->recover)) {
                 (void) fprintf(stderr, "quptimed: Unexpected argument.\n");
                 usage(stderr);
                 *ret_code = 2;
@@ -317,31 +325,54 @@ static int run(const Arguments *arguments) {
         return r < 0 ? EXIT_FAILURE : r;
 }
 
-static int reset(void) {
+/* Returns the lock, or a negative exit code. */
+static int lock_for_reset(const Paths *paths) {
+        const int lock = directory_lock(paths->config_dir);
+
+        if (lock == -EBUSY)
+                return -refuse("Another quptimed is using this directory. Stop it, or run \"quctl node "
+                               "reset\" instead.",
+                                lock);
+        return lock < 0 ? -refuse(NULL, lock) : lock;
+}
+
+static int reset(bool force) {
         _cleanup_(paths_freep) Paths *paths = NULL;
         _cleanup_(closep) int lock = -1;
-        g_autofree char *where = NULL;
+        g_autofree char *where = NULL, *node_id = NULL, *hint = NULL;
+        Departure departure = DEPARTURE_ALONE;
         int r;
 
         r = paths_new(&paths);
         if (r < 0)
                 return refuse(NULL, r);
-        lock = directory_lock(paths->config_dir);
-        if (lock == -EBUSY)
-                return refuse("Another quptimed is using this directory. Stop it, or run \"quctl node "
-                              "reset\" instead.",
-                                lock);
+        lock = lock_for_reset(paths);
+        if (lock >= 0 && !force) {
+                lock = close_fd(lock); /* the node takes it */
+                if (stopped_member_leave(&departure, &node_id) < 0) {
+                        (void) fputs("To reset this node without leaving, add --force. That can stop the "
+                                     "other nodes.\n",
+                                        stderr);
+                        return EXIT_FAILURE;
+                }
+                lock = lock_for_reset(paths);
+        }
         if (lock < 0)
-                return refuse(NULL, lock);
+                return -lock;
+
         r = identity_files_archive(paths, &where);
         if (r < 0)
                 return refuse(NULL, r);
         (void) printf("This node was reset. The old files were moved to %s and %s.old.\nStart quptimed and "
                       "run \"quctl init\" or \"quctl join\".\n",
                         where, paths->database);
-        (void) printf("If this was the only node, \"quctl config apply --adopt %s/" FILE_CLUSTER
-                      "\" then restores its checks.\n",
-                        where);
+        hint = leaving_hint(departure, node_id);
+        if (hint)
+                (void) printf("Hint: %s\n", hint);
+        else
+                (void) printf("If this was the only node, \"quctl config apply --adopt %s/" FILE_CLUSTER
+                              "\" then restores its checks.\n",
+                                where);
         return EXIT_SUCCESS;
 }
 
@@ -411,7 +442,37 @@ static int recover_files(const Paths *paths, const char *damage, int damage_code
         return EXIT_SUCCESS;
 }
 
-static int recover(void) {
+/* Returns whether the recovery may continue. */
+static bool ask_others(const Recovery *recovery, bool force) {
+        _cleanup_(roll_call_done) RollCall call = {};
+        g_autofree char *names = NULL;
+        const int r = recovery_ask_others(recovery, &call);
+
+        if (r < 0) /* that is no evidence of a majority */
+                (void) fprintf(stderr, "Cannot ask the other nodes: %s.\n", g_strerror(-r));
+        if (!call.names)
+                return true;
+
+        names = g_strescape(call.names, NULL);
+        if (force || !(call.can_resume || call.continues)) {
+                (void) printf("Still running: %s. Run \"quctl node reset\" there after the recovery.\n\n",
+                                names);
+                return true;
+        }
+        (void) fprintf(stderr,
+                        "Cannot recover, because the cluster is not lost: %s answered. Nothing was "
+                        "changed.\n%s\n"
+                        "If the nodes run but cannot elect a master, add --force, and reset the other nodes "
+                        "afterwards.\n",
+                        names,
+                        call.can_resume ? "Start the daemon with \"systemctl start quptime\", and check "
+                                          "\"quctl doctor\"."
+                                        : "The cluster continues without this node. Run \"quptimed "
+                                          "--reset\", and join it again.");
+        return false;
+}
+
+static int recover(bool force) {
         _cleanup_(recovery_freep) Recovery *recovery = NULL;
         _cleanup_(paths_freep) Paths *paths = NULL;
         g_autofree char *error = NULL, *name = NULL;
@@ -425,6 +486,8 @@ static int recover(void) {
                 return recover_files(paths, error, r);
         if (r < 0)
                 return refuse(error, r);
+        if (!ask_others(recovery, force))
+                return EXIT_FAILURE;
         name = g_strescape(peer_name(recovery_survivor(recovery)), NULL);
         warn_of_recovery(recovery_value(recovery), recovery_survivor(recovery));
         if (!confirm("Is the majority lost permanently?", "yes") ||
@@ -455,7 +518,11 @@ int main(int argc, char **argv) {
         raise_descriptor_limit();
         place_temporary_files();
         converters_use_bundled();
-        code = arguments.recover ? recover() : arguments.reset ? reset() : run(&arguments);
+        if (arguments.reset || arguments.recover) /* a daemon reports an invalid value */
+                (void) timing_set(g_getenv("QUPTIME_TIMING"), NULL);
+        code = arguments.recover ? recover(arguments.force)
+               : arguments.reset ? reset(arguments.force)
+                                 : run(&arguments);
         (void) sd_notify(0, "STOPPING=1");
         return code;
 }

@@ -105,7 +105,7 @@ const Method methods[] = {
           METHOD_SENSITIVE | METHOD_JOINS | METHOD_BEFORE_INIT },
         { "RotateKey", "", "s fingerprint", BUS_ACTION_TRUST, METHOD_SLOW },
         { "RotateSecret", "", "", BUS_ACTION_TRUST, 0 },
-        { "ResetNode", "s node_id", "s directory", BUS_ACTION_TRUST, 0 },
+        { "ResetNode", "s node_id", "s directory", BUS_ACTION_TRUST, METHOD_SLOW },
         { "Diagnose", "", "aa{sv} findings", NULL, METHOD_SLOW | METHOD_BEFORE_INIT },
         { "RemoveTrust", "s node_id", "", BUS_ACTION_TRUST, METHOD_DEPRECATED },
         {}

@@ -20,6 +20,7 @@
 #include "net/nss-modules.h"
 #include "node/identity-files.h"
 #include "node/local.h"
+#include "node/outsiders.h"
 #include "probes/converters.h"
 
 #define DESCRIPTORS_SPARE 256 /* besides one for each check and a few for each peer */
@@ -276,6 +277,27 @@ static void add_quorum(const ManagerStatus *status, GPtrArray *findings) {
                         status->n_voters);
 }
 
+static const char *quorum_advice(const LocalNode *local, const ManagerStatus *status) {
+        if (status->live >= status->need)
+                return "an election takes a few seconds; if it lasts longer, follow the findings about the "
+                       "other nodes, or see \"man quptime-operations\"";
+        if (outsiders_has_unknown(local->outsiders, now_boottime()))
+                return "this node rejects an unknown node that names this cluster; if nodes were replaced "
+                       "while this one was off, run \"quctl doctor\" on a new node; otherwise see \"man "
+                       "quptime-operations\"";
+        return "start the other nodes, or follow the findings about them; if they are lost, see \"man "
+               "quptime-operations\"";
+}
+
+static void check_removed_hosts(const LocalNode *local, GPtrArray *findings) {
+        g_autofree char *hosts = outsiders_removed(local->outsiders, now_boottime(), local->value);
+
+        if (hosts)
+                finding_add(findings, "removed nodes", GRADE_WARN,
+                                "run \"quctl node reset\" on each of these hosts",
+                                "still running, so two clusters may send notifications: %s", hosts);
+}
+
 static void check_cluster(LocalNode *local, GPtrArray *findings) {
         ManagerStatus status;
 
@@ -286,8 +308,8 @@ static void check_cluster(LocalNode *local, GPtrArray *findings) {
         }
         if (core_heartbeat_problem(local->core))
                 finding_add(findings, "heartbeat", GRADE_FAIL,
-                                "check the service, or correct the URL with \"quctl cluster edit "
-                                "--heartbeat-url-file -\"",
+                                finding_change(local, "check the service, or correct the URL with \"quctl "
+                                                      "cluster edit --heartbeat-url-file -\""),
                                 "no node can call heartbeat_url: %s", core_heartbeat_problem(local->core));
         if (core_is_removed(local->core))
                 finding_add(findings, "cluster", GRADE_FAIL,
@@ -305,12 +327,7 @@ static void check_cluster(LocalNode *local, GPtrArray *findings) {
                                 "quptime\"",
                                 "no quorum: the only node cannot store changes");
         else if (!status.quorum)
-                finding_add(findings, "cluster", GRADE_FAIL,
-                                status.live < status.need
-                                                ? "start the other nodes; if they are lost, see \"man "
-                                                  "quptime-operations\""
-                                                : "an election takes a few seconds: run \"quctl doctor\" "
-                                                  "again",
+                finding_add(findings, "cluster", GRADE_FAIL, quorum_advice(local, &status),
                                 "%s: %u of %u nodes live, %u needed",
                                 status.live < status.need ? "no quorum" : "no master", status.live,
                                 status.n_voters, status.need);
@@ -320,6 +337,7 @@ static void check_cluster(LocalNode *local, GPtrArray *findings) {
 
 void diagnosis_check_host(LocalNode *local, const DiagnosisParts *parts, GPtrArray *findings) {
         check_cluster(local, findings);
+        check_removed_hosts(local, findings);
         if (local->core)
                 diagnosis_check_files(local, findings);
         check_clock(local, findings);

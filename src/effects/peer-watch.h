@@ -10,12 +10,15 @@
 typedef struct PeerWatch {
         usec_t look_at;
         RecordDigest peers;
+        bool had_quorum;
+        bool had_removed_host, had_unknown_host; /* node/outsiders.h */
         struct {
                 bool live;
                 PeerProblem problem;
+                Rejection rejection;
         } seen[PEERS_MAX]; /* in the order of those peers */
 } PeerWatch;
 
 /* Call it at each tick; a node with peers has one for each heartbeat. It tells the observer about each
- * member that has changed, and returns whether there was one. */
+ * member that has changed, and returns whether the status has changed. */
 bool peer_watch_look(PeerWatch *watch, const LocalNode *local, usec_t now);

@@ -172,6 +172,8 @@ static void run_effect(Manager *m, CoreEffect *effect) {
                 break;
         case CORE_REMOVED:
                 m->local.removal_claimed = !effect->removal.confirmed;
+                if (effect->removal.confirmed) /* or the members would take it for a second cluster */
+                        transport_stop_dialling(m->local.transport);
                 break;
         default:
                 break;

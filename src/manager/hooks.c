@@ -42,12 +42,11 @@ static int on_start_parts(void *userdata, Store *store, const Durable *durable, 
 
 static void on_join_ended(void *userdata, bool undo) {
         Manager *m = userdata;
-        g_autofree char *node_id = g_strdup(local_node_id(&m->local));
 
         m->invitee = invitee_free(m->invitee);
         rotation_offer_secret(&m->local);
         if (undo) /* closes the port, and allows other options next time */
-                manager_reset(m, node_id, call_new(m->local.calls, /* done= */ NULL, NULL));
+                manager_forget_identity(m, call_new(m->local.calls, /* done= */ NULL, NULL));
 }
 
 void manager_set_hooks(Manager *m) {

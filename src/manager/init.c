@@ -57,6 +57,7 @@ int manager_initialize(Manager *m, const InitOptions *options, bool *ret_made_se
         if (r < 0)
                 return r;
         new_node = NULL; /* consumed */
+        m->is_original = true;
         identity_files_keep_mark(m->local.files, store);
 
         r = manager_listen(m, reterr_text);
@@ -127,18 +128,14 @@ void manager_init(Manager *m, const InitOptions *options, manager_answer_t done,
 
 /* ---- reset ---- */
 
-void manager_reset(Manager *m, const char *node_id, Call *call) {
+void manager_forget_identity(Manager *m, Call *call) {
+        g_autofree char *node_id = g_strdup(local_node_id(&m->local));
         _cleanup_(value_unrefp) Value *nothing = value_new_empty();
         g_autoptr(GArray) gone = NULL;
         g_autofree char *where = NULL;
         int r;
 
-        if (strcmp(value_node_id(m->local.value, node_id), local_node_id(&m->local)) != 0) {
-                call_fail(call, CHANGE_INVALID, "This is node %s, not %s. Nothing was changed.",
-                                local_node_name(&m->local), node_id);
-                return;
-        }
-
+        g_clear_pointer(&m->reset_hint, g_free);
         gone = cluster_events(m->local.value, nothing, /* delta= */ NULL);
         announcements_before(&m->local, gone);
         manager_drop_adoptions(m);
@@ -163,4 +160,32 @@ void manager_reset(Manager *m, const char *node_id, Call *call) {
                         node_id, where);
         call_answer(call, &(ManagerAnswer){ .outcome = CHANGE_DONE, .text = where });
         manager_touch_status(m);
+}
+
+static void on_left(void *userdata, Departure departure, const ManagerAnswer *refusal) {
+        Manager *m = userdata;
+        Call *call = TAKE_PTR(m->reset_call);
+        char *hint;
+
+        if (refusal) {
+                call_answer(call, refusal);
+                m->leaving = leaving_free(m->leaving);
+                return;
+        }
+        hint = leaving_hint(departure, local_node_id(&m->local));
+        manager_forget_identity(m, call);
+        m->reset_hint = hint;
+}
+
+void manager_reset(Manager *m, const char *node_id, Call *call) {
+        if (strcmp(value_node_id(m->local.value, node_id), local_node_id(&m->local)) != 0)
+                call_fail(call, CHANGE_INVALID, "This is node %s, not %s. Nothing was changed.",
+                                local_node_name(&m->local), node_id);
+        else if (m->leaving)
+                call_fail(call, CHANGE_REFUSED,
+                                "This node is already being reset. Wait, and check with \"quctl status\".");
+        else {
+                m->reset_call = call;
+                m->leaving = leaving_start(&m->local, m->is_original, on_left, m);
+        }
 }

@@ -22,12 +22,15 @@
 #include "membership/invitee.h"
 #include "membership/join-request.h"
 #include "membership/joining.h"
+#include "membership/leaving.h"
 #include "membership/rotation.h"
 
 struct Manager {
         LocalNode local;
         Lifecycle lifecycle;
         uint64_t incarnation; /* random, of this process */
+        bool is_original;     /* this process has created the identity */
+        bool only_leaves;     /* as in ManagerOptions */
 
         /* all NULL before init */
         Archive *archive;
@@ -57,6 +60,11 @@ struct Manager {
         Adoptions *adoptions; /* never NULL */
         Invitee *invitee;     /* during "quctl join" */
         Targets *targets;     /* NULL: off */
+
+        /* of a reset */
+        Leaving *leaving;
+        Call *reset_call; /* waits for `leaving` */
+        char *reset_hint; /* what the last one has meant for the cluster; may be NULL */
 
         /* of core-loop.c */
         bool in_effects;    /* prevents recursion */

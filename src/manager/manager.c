@@ -21,6 +21,7 @@
 #include "manager/recent-changes.h"
 #include "net/tls-session.h"
 #include "node/identity-files.h"
+#include "node/outsiders.h"
 #include "senders/sender.h"
 #include "store/environment.h"
 #include "store/error.h"
@@ -83,6 +84,11 @@ int manager_start_parts(Manager *m, Store *store, const Durable *durable, char *
 }
 
 void manager_stop_parts(Manager *m) {
+        m->leaving = leaving_free(m->leaving);
+        if (m->reset_call)
+                call_fail(TAKE_PTR(m->reset_call), CHANGE_UNKNOWN_OUTCOME,
+                                "This node stopped before it was reset. It may have left its cluster. Try "
+                                "again.");
         explainer_flush(m->explainer);
         core_loop_stop(m); /* first, so that no effect reaches a freed part */
         targets_restart(m->targets);
@@ -156,6 +162,18 @@ int manager_listen(Manager *m, char **reterr_text) {
                         identity_files_bind_port(m->local.files), reterr_text);
 }
 
+/* A node that has an address waits for the dials of its peers. So a copy at another address never takes the
+ * place of an original that is off. Without the port, which a socket unit may hold, the node must dial. */
+static int listen_to_leave(Manager *m, const Value *value) {
+        const Peer *self = value_peer(value, local_node_id(&m->local));
+        g_autofree char *error = NULL;
+        const int r = manager_listen(m, &error);
+
+        if (r >= 0 && self && !peer_is_outbound_only(self))
+                transport_stop_dialling(m->local.transport);
+        return m->local.transport ? 0 : r;
+}
+
 int manager_try_listen(Manager *m, const TransportIdentity *identity, const char *address, uint16_t port,
                 char **reterr_text) {
         _cleanup_(transport_freep) Transport *draft = NULL;
@@ -182,13 +200,16 @@ static void warn_of_libraries(void) {
 
 int manager_new(Loop *loop, const ManagerOptions *options, Manager **ret, char **reterr_text) {
         _cleanup_(manager_freep) Manager *m = NULL;
+        _cleanup_(paths_freep) Paths *paths = options->paths;
+        bool is_damaged;
         int r;
 
         assert(loop);
-        assert(options);
         assert(ret);
 
         m = g_new0(Manager, 1);
+        m->only_leaves = options->only_leaves;
+        m->local.outsiders = outsiders_new();
         m->local.loop = loop;
         m->inhibitor_fd = -1;
         m->local.event = loop_event(loop);
@@ -215,7 +236,8 @@ int manager_new(Loop *loop, const ManagerOptions *options, Manager **ret, char *
                                 "Cannot set up TLS: the default priorities of this host are invalid. "
                                 "Correct the configuration of GnuTLS, usually /etc/gnutls/config.");
         warn_of_libraries();
-        r = identity_files_open(&m->local.files, reterr_text);
+        r = paths ? identity_files_open_at(TAKE_PTR(paths), &m->local.files, &is_damaged, reterr_text)
+                  : identity_files_open(&m->local.files, reterr_text);
         if (r < 0)
                 return r;
 
@@ -257,11 +279,11 @@ int manager_start(Manager *m, char **reterr_text) {
                                 "the next start tries again.",
                                 m->local.files->paths->database, g_strerror(-store_layout_error(store)));
 
-        r = manager_listen(m, reterr_text);
+        r = m->only_leaves ? listen_to_leave(m, durable->accepted) : manager_listen(m, reterr_text);
         if (r < 0)
                 return r;
 
-        m->targets = targets_new(&m->local);
+        m->targets = m->only_leaves ? NULL : targets_new(&m->local);
         r = manager_start_parts(m, TAKE_PTR(store), durable, reterr_text);
         if (r < 0)
                 return r;
@@ -332,6 +354,8 @@ Manager *manager_free(Manager *m) {
         g_free(m->plain_hint);
         g_clear_pointer(&m->problems, g_ptr_array_unref);
         g_free(m->troubles);
+        g_free(m->reset_hint);
+        (void) outsiders_free(m->local.outsiders);
         (void) value_unref(m->local.value);
         (void) identity_files_close(m->local.files);
         g_free(m);

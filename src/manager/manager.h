@@ -22,6 +22,8 @@ typedef struct Manager Manager;
 typedef struct ManagerOptions {
         int *peer_fds; /* listening sockets from systemd, consumed; may be NULL */
         size_t n_peer_fds;
+        struct Paths *paths; /* consumed; NULL: those of this user */
+        bool only_leaves;    /* see stopped-member.h */
 } ManagerOptions;
 
 /* ---- lifecycle ---- */

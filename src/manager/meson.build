@@ -10,5 +10,6 @@ room_sources = files(
         'rebuild.c',
         'recent-changes.c',
         'status.c',
+        'stopped-member.c',
         'verbs.c',
 )

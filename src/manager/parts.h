@@ -21,7 +21,9 @@ int manager_initialize(
                 Manager *manager, const InitOptions *options, bool *ret_made_secret, char **reterr_text);
 /* "quctl init" with the settings of store/environment.h. */
 int manager_init_from_environment(Manager *manager, char **reterr_text);
-/* ASK_RESET_NODE */
+/* Resets this node without asking its cluster. */
+void manager_forget_identity(Manager *manager, Call *call);
+/* ASK_RESET_NODE: leaves the cluster first. */
 void manager_reset(Manager *manager, const char *node_id, Call *call);
 /* Checks whether manager_listen() would succeed with this address. */
 int manager_try_listen(Manager *manager, const TransportIdentity *identity, const char *address,

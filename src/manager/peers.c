@@ -12,6 +12,7 @@
 #include "model/to-phrase.h"
 #include "node/identity-files.h"
 #include "node/messages.h"
+#include "node/outsiders.h"
 #include "store/nodefile.h"
 
 /* ---- members ---- */
@@ -141,6 +142,24 @@ static void on_barred(void *userdata, const char *node_id, const char *cluster_i
         core_loop_run(m);
 }
 
+static void on_rejected(void *userdata, const char *node_id, Rejection rejection) {
+        Manager *m = userdata;
+
+        if (m->local.core)
+                core_rejected(m->local.core, instant_now(), node_id, rejection);
+}
+
+static void on_outsider(void *userdata, const char *node_id, const char *address) {
+        Manager *m = userdata;
+        g_autofree char *host = NULL;
+
+        if (!m->local.core || address_split(address, &host, NULL) < 0)
+                return;
+        outsiders_add(m->local.outsiders, now_boottime(), node_id, host);
+        if (node_id) /* the only node may have no tick for a long time */
+                core_loop_defer(m);
+}
+
 static void on_event(void *userdata, const TransportEvent *event) {
         static const Event events[_TRANSPORT_EVENT_KIND_MAX] = {
                 [TRANSPORT_EVENT_UNAUTHENTICATED] = EVENT_UNAUTHENTICATED,
@@ -201,6 +220,8 @@ const TransportCallbacks peers_callbacks = {
         .message = on_message,
         .call = on_call,
         .barred = on_barred,
+        .rejected = on_rejected,
+        .outsider = on_outsider,
         .event = on_event,
         .join_state = on_join_state,
         .join_call = on_join_call,

@@ -19,6 +19,7 @@
 #include "manager/internal.h"
 #include "model/credential.h"
 #include "node/identity-files.h"
+#include "node/outsiders.h"
 #include "problems/hints.h"
 #include "transport/identity.h"
 
@@ -52,11 +53,15 @@ static bool has_rejected_edit(const Manager *m) {
 static Hint find_hints(const Manager *m, const ManagerStatus *status, bool uncounted, GPtrArray *problems) {
         const Core *core = m->local.core;
         const ClusterClock *clock = core_clock(core);
+        g_autofree char *removed = outsiders_removed(m->local.outsiders, now_boottime(), m->local.value);
         const bool applies[_HINT_MAX] = {
                 [HINT_REMOVED] = core_is_removed(core),
                 [HINT_REMOVAL_CLAIMED] = local_may_be_removed(&m->local),
                 [HINT_DISK_FAILED] = consensus_disk_failed(core_consensus(core)),
+                [HINT_UNKNOWN_NODE] = status->live < status->need &&
+                                      outsiders_has_unknown(m->local.outsiders, now_boottime()),
                 [HINT_NO_QUORUM] = status->live < status->need,
+                [HINT_SECOND_CLUSTER] = removed,
                 [HINT_CLOCKS_DISAGREE] = clock->state == CLOCK_DISPUTED,
                 [HINT_CLOCK_WRONG] = clock->state != CLOCK_DISPUTED && clock_problem(clock),
                 [HINT_UNCOUNTED] = uncounted,
@@ -196,18 +201,19 @@ static void add_cluster(Manager *m, ManagerStatus *status) {
         status->term = consensus_term(consensus);
         status->n_voters = (unsigned) value_n_voters(m->local.value);
         status->need = status->n_voters / 2 + 1;
+        status->live = local_n_counting(&m->local);
         for (unsigned i = 0; i < status->n_voters; i++) {
                 PeerLife life;
 
                 consensus_peer_life(consensus, now_boottime(), value_voter(m->local.value, i), &life);
-                status->live += life.live && !life.problem;
+
                 uncounted |= life.live && life.problem;
         }
         status->master = consensus_leader(consensus);
         status->master_via = consensus_via(consensus);
         if (strcmp(status->master, status->node_id) == 0 && !local_is_master(&m->local))
                 status->master = ""; /* it leads, but has no lease now */
-        status->quorum = status->live >= status->need && *status->master;
+        status->quorum = local_has_quorum(&m->local);
         add_problems(m, status, uncounted);
 }
 
@@ -221,7 +227,7 @@ void manager_status(Manager *m, ManagerStatus *ret) {
                 .advertise = "",
                 .master = "",
                 .master_via = "",
-                .hint = "waiting for quctl init",
+                .hint = m->reset_hint ?: "waiting for quctl init",
                 .plain_hint = "waiting to be set up",
         };
         if (m->local.core)

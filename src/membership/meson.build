@@ -6,6 +6,8 @@ room_sources = files(
         'invitee.c',
         'join-request.c',
         'joining.c',
+        'leaving.c',
         'recovery.c',
+        'roll-call.c',
         'rotation.c',
 )

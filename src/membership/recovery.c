@@ -40,7 +40,7 @@ static void make_directory(const char *path, const struct stat *owner) {
                 (void) rmdir(path);
 }
 
-static int become_owner(const Paths *paths, char **reterr_text) {
+int recovery_become_owner(const Paths *paths, char **reterr_text) {
         struct stat owner, directory;
 
         if (stat(paths->database, &owner) < 0 && (errno != ENOENT || stat(paths->config_dir, &owner) < 0))
@@ -70,7 +70,7 @@ static int open_files(Recovery *recovery, bool *reterr_is_damaged, char **reterr
 
         r = paths_new(&paths);
         if (r >= 0)
-                r = become_owner(paths, reterr_text);
+                r = recovery_become_owner(paths, reterr_text);
         if (r < 0)
                 return r;
 
@@ -125,6 +125,10 @@ Recovery *recovery_free(Recovery *recovery) {
         (void) sd_event_unref(recovery->event);
         g_free(recovery);
         return NULL;
+}
+
+int recovery_ask_others(const Recovery *recovery, RollCall *ret) {
+        return roll_call(recovery->event, recovery->files, recovery_value(recovery), ret);
 }
 
 static char *next_id(void *userdata) {

@@ -6,6 +6,7 @@ room_sources = files(
         'identity-files.c',
         'local.c',
         'messages.c',
+        'outsiders.c',
         'poll.c',
         'remains.c',
 )

@@ -22,6 +22,7 @@ from test_joining import begin, end, set_secret
 
 PREFIX = "quptime_join_"
 GONE = "has expired, was used or was withdrawn"
+QUICK = "heartbeat=250ms,dead-after=2500ms"
 
 
 def invite(node, *options):
@@ -311,7 +312,7 @@ def test_removing_a_live_node_asks():
         for verb in ("remove", "replace"):
             status, output = in_a_terminal(a, b"\n", "node", verb, b.advertise)
             assert status == 1 and f"({b.node_id[:8]}) is live" in output and "Nothing was changed" in output, output
-        assert f"quctl node remove {d.node_id}" in d.quctl("node", "reset", "--yes").stdout
+        d.kill()
         wait_for("it is not live", lambda: sum(peer["live"] for peer in a.status()["peers"]) == 3)
         for typed, words, asks in ((b"", [d.node_id], False), (b"y\n", [c.name], True), (b"", [b.name, "--yes"], False)):
             wait_for("a master", lambda: a.status()["master"])
@@ -391,8 +392,63 @@ def test_crashes_during_a_key_rotation():
             assert not (node.dir / "keys" / "next.pem").exists()
 
 
+def quptimed(node, *options, typed=""):
+    return subprocess.run([harness.QUPTIMED, *options], env=node.env(), input=typed, capture_output=True, text=True)
+
+
 def recover(node, typed):
-    return subprocess.run([harness.QUPTIMED, "--recover"], env=node.env(), input=typed, capture_output=True, text=True)
+    return quptimed(node, "--recover", typed=typed)
+
+
+def test_a_reset_is_a_removal():
+    with hosts(3, 1, timing=QUICK) as (a, b, c, copy):
+        assert "has left its cluster" in c.quctl("node", "reset", "--yes").stdout
+        healthy(a, b)
+
+        b.stop()
+        copy.stop()
+        shutil.rmtree(copy.dir)
+        shutil.copytree(b.dir, copy.dir, ignore=shutil.ignore_patterns("*.sock"))
+        healthy(a, b.start())
+        done = quptimed(copy, "--reset")
+        assert done.returncode == 0 and "another host uses the identity" in done.stdout, done
+        healthy(a, b)
+
+        b.stop()
+        done = quptimed(b, "--reset")
+        assert done.returncode == 0 and "has left its cluster" in done.stdout, done
+        healthy(a)
+
+
+def test_two_clusters():
+    with hosts(3, timing=QUICK) as (a, b, lone):
+        lone.stop()
+        done = recover(lone, "yes\nnode3\n")
+        assert done.returncode == 1 and "node1" in done.stderr and "--force" in done.stderr, done
+        assert quptimed(lone, "--recover", "--force", typed="yes\nnode3\n").returncode == 0
+        lone.start()
+        for node in a, lone:
+            wait_for("both sides say so", lambda node=node: "two clusters" in node.quctl("status", check=False).stdout)
+        assert "quctl node reset" in findings(a, "peer node3")[0]["remedy"]
+        wait_for("both hosts", lambda: re.findall("node[12]", findings(lone, "removed nodes")[0]["detail"])[1:])
+        for node in a, b:
+            assert "already removed" in node.quctl("node", "reset", "--yes").stdout
+
+
+def test_a_node_that_knows_no_member():
+    with hosts(3, 1, timing=QUICK) as (a, b, away, new):
+        away.kill()
+        wait_for("a master", lambda: a.status()["master"] not in ("", away.node_id))
+        new.quctl(*join_words(new, invite(a)))
+        a.quctl("node", "reset", "--yes")
+        b.kill()
+        away.start()
+        wait_for("the rejection", lambda: "does not know this node's key" in new.quctl("status", check=False).stdout)
+        wait_for("its side", lambda: "rejects an unknown node" in away.quctl("status", check=False).stdout)
+        wait_for("no master", lambda: not new.status()["master"])
+        remedies = " ".join(row["remedy"] for name in ("peer node2", "peer node3") for row in findings(new, name))
+        assert "start a node that it still knows" in remedies and not re.search("node (edit|replace)", remedies), remedies
+        healthy(b.start(), away, new)
 
 
 def since(node):

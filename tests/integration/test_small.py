@@ -211,8 +211,8 @@ def test_a_reset_node_can_be_invited_again():
         assert len(second.status()["peers"]) == 2
         # and a daemon that does not run
         second.stop()
-        done = subprocess.run([str(harness.QUPTIMED), "--reset"], env=second.env(), capture_output=True, text=True,
-                              timeout=20 * harness.PATIENCE)
+        done = subprocess.run([str(harness.QUPTIMED), "--reset", "--force"], env=second.env(), capture_output=True,
+                              text=True, timeout=20 * harness.PATIENCE)
         assert done.returncode == 0 and "old-" in done.stdout, done
         second.start()
         assert second.quctl("status", check=False).returncode == 1

@@ -264,6 +264,15 @@ static const Flag node_reset_flags[] = {
         {},
 };
 
+/* After a reset, the hint of the daemon says whether the node has left. */
+static void show_former_cluster(const Context *context) {
+        _cleanup_(client_error_done) ClientError ignored = {};
+        _cleanup_(node_info_freep) NodeInfo *node = NULL;
+
+        if (client_read_node(context->client, &node, &ignored) >= 0 && text_is_set(node->hint))
+                inform(context, "Hint: %s", node->hint);
+}
+
 static ExitStatus run_reset(Context *context, const Arguments *arguments) {
         g_autofree char *question = NULL, *json = NULL;
         _cleanup_(node_info_freep) NodeInfo *node = NULL;
@@ -274,8 +283,8 @@ static ExitStatus run_reset(Context *context, const Arguments *arguments) {
         if (status != STATUS_DONE)
                 return status;
 
-        question = g_strdup_printf(
-                        "Reset node %s, including its key and its copy of the cluster state?", node->name);
+        question = g_strdup_printf("Reset node %s, including its key and its copy of the cluster state%s?",
+                        node->name, node->quorum && node->quorum_need > 1 ? ", and leave the cluster" : "");
         if (!arguments_bool(arguments, "yes") && !ask_yes(question))
                 return aborted("--yes");
 
@@ -290,18 +299,16 @@ static ExitStatus run_reset(Context *context, const Arguments *arguments) {
                                 "--adopt %s/" FILE_CLUSTER "\".",
                                 answer->directory);
         else
-                inform(context,
-                                "If this host was a copy of another one, do nothing more. Otherwise, if the "
-                                "cluster still lists the node as dead, run \"quctl node remove %.*s\" on "
-                                "another node.",
-                                id_length(context), node->node_id);
+                show_former_cluster(context);
         return status;
 }
 
 const Verb verb_node_reset = {
         .name = "node reset",
         .help = "Reset this node to the state before init",
-        .more = "The old files are moved to a backup directory.\n"
+        .more = "A member first leaves its cluster, as with \"quctl node remove\". A copy of a node does "
+                "not.\n"
+                "The old files are moved to a backup directory.\n"
                 "If the daemon does not start, run \"quptimed --reset\" instead.\n",
         .flags = node_reset_flags,
         .method = "ResetNode",
