@@ -90,6 +90,9 @@
     <!-- Proxy: The proxy of the alert, with "***" for its login. Empty if there is none. -->
     <property name="Proxy" type="s" access="read"/>
 
+    <!-- Report: How often the alert sends a report on its checks: "off", "weekly" or "monthly". More values may come. -->
+    <property name="Report" type="s" access="read"/>
+
     <!-- Revision: The configuration version that last changed this alert. -->
     <property name="Revision" type="t" access="read"/>
 

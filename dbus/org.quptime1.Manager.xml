@@ -562,6 +562,17 @@
     </method>
 
     <!--
+      SendReport: Sends a report from this node's history through one alert, at once. It has only the checks that the
+      alert applies to. Of the filter of GetReport(), it takes checks, tags, from, to and time_zone. Results and limits
+      are those of TestAlert(), and a failure counts as a failed test. Requires the polkit action org.quptime1.test.
+    -->
+    <method name="SendReport">
+      <arg type="s" name="id_or_name" direction="in"/>
+      <arg type="a{sv}" name="filter" direction="in"/>
+      <arg type="aa{sv}" name="results" direction="out"/>
+    </method>
+
+    <!--
       TryAlert: Sends a test DOWN notification through an alert that is not saved. If id_or_name is empty, the fields are
       those of AddAlert(), otherwise those of EditAlert(). The errors and the rules for secrets are the same. Only this
       node sends, and it needs no quorum. The result is that of TestAlert(). Fails with Refused if this node may not

@@ -106,6 +106,7 @@ endforeach
 subdir('systemd')
 subdir('pages')
 subdir('cockpit')
+subdir('chaos') # its shim also sets the clock in integration/
 subdir('integration')
 subdir('versions')
 subdir('tui')
@@ -116,5 +117,4 @@ subdir('model')
 subdir('sim')
 subdir('fuzz')
 subdir('lint')
-subdir('chaos')
 subdir('bench') # measures, so each of its tests runs alone

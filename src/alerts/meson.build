@@ -20,6 +20,7 @@ room_sources = files(
         'notifier.c',
         'open-notes.c',
         'replaced.c',
+        'reports.c',
         'rests.c',
         'rules.c',
         'together.c',

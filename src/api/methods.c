@@ -54,6 +54,7 @@ const Method methods[] = {
         { "EnableAlert", CHANGES_OBJECT, BUS_ACTION_PAUSE, 0 },
         { "DisableAlert", CHANGES_OBJECT, BUS_ACTION_PAUSE, 0 },
         { "TestAlert", "s id_or_name", "aa{sv} results", BUS_ACTION_TEST, METHOD_SLOW },
+        { "SendReport", "s id_or_name, a{sv} filter", "aa{sv} results", BUS_ACTION_TEST, METHOD_SLOW },
         { "TryAlert", "s id_or_name, a{sv} fields", "aa{sv} results", BUS_ACTION_CONFIGURE,
           METHOD_SENSITIVE | METHOD_SLOW },
         { "ListWindows", "", "aa{sv} windows", NULL, METHOD_BEFORE_INIT | METHOD_LONG_ANSWER },

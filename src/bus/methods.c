@@ -410,6 +410,7 @@ static const Verb verbs[] = {
         { "EnableAlert", change_object, .read_change = read_enable, .type = &alert_type },
         { "DisableAlert", change_object, .read_change = read_disable, .type = &alert_type },
         { "TestAlert", call_manager, .question = ASK_TEST_ALERT },
+        { "SendReport", call_manager, .question = ASK_SEND_REPORT },
         { "TryAlert", call_manager, .question = ASK_TRY_ALERT },
         { "ListWindows", list_windows },
         { "AddWindow", add_window, .read_change = read_add, .type = &maintenance_type },

@@ -10,6 +10,7 @@
 #include "bus/internal.h"
 #include "bus/objects.h"
 #include "bus/shared-bus.h"
+#include "bus/summary.h"
 
 static Connection *connection_at(const Bus *bus, unsigned i) {
         return g_ptr_array_index(bus->connections, i);
@@ -222,6 +223,14 @@ static void on_note(void *userdata, const StatusNote *note) {
         add_signal(userdata, "NoteChanged", arguments);
 }
 
+static Overview *make_overview(void *userdata, const GPtrArray *checks) {
+        _cleanup_(overview_builder_freep) OverviewBuilder *builder = overview_builder_new();
+
+        FOREACH (const Check, check, checks)
+                summary_add_check(userdata, builder, check);
+        return summary_finish(userdata, builder);
+}
+
 static const ManagerObserver observer = {
         .node_changed = on_node_changed,
         .committed = on_committed,
@@ -232,6 +241,7 @@ static const ManagerObserver observer = {
         .stability = on_stability,
         .delivery = on_delivery,
         .note = on_note,
+        .overview = make_overview,
 };
 
 static int compare_ids(const void *a, const void *b, void *userdata) {

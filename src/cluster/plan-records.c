@@ -44,7 +44,7 @@ static bool has_owner(Plan *plan, const Record *record) {
         if (record->kind == RECORD_STATUS || record->kind == RECORD_CERTIFICATE ||
                         record->kind == RECORD_BEAT)
                 return value_find(plan->value, RECORD_CHECK, record->id);
-        if (record->kind == RECORD_FAILED_TEST)
+        if (record->kind == RECORD_FAILED_TEST || record->kind == RECORD_REPORTED)
                 return value_find(plan->value, RECORD_ALERT, record->id);
         if (record->kind == RECORD_NOTICE)
                 return has_recipients(plan->value, record->object);
@@ -59,7 +59,8 @@ static bool plan_op(Plan *plan, const ChangeOp *op) {
 
         if (kind != RECORD_STATUS && kind != RECORD_NOTICE && kind != RECORD_TEMPLATE &&
                         kind != RECORD_INCIDENT && kind != RECORD_PERIOD && kind != RECORD_CERTIFICATE &&
-                        kind != RECORD_PROBERS && kind != RECORD_BEAT && kind != RECORD_FAILED_TEST)
+                        kind != RECORD_PROBERS && kind != RECORD_BEAT && kind != RECORD_FAILED_TEST &&
+                        kind != RECORD_REPORTED)
                 return plan_refuse(plan, CHANGE_INVALID,
                                 "Records of kind \"%s\" cannot be changed directly.", op->kind ?: "");
         if (plan->change->base_version > 0 && plan->change->base_version != plan->current->version)

@@ -18,7 +18,7 @@
 DEFINE_STRTAB(record_kind, RecordKind, "meta", "peer", "barred", "alert", "check", "status", "template",
                 "notice", "change", "incident", "period", "certificate", "window", "beat", "invitation",
                 "replacement", "history", "entry", "blind", "note", "page", "probers", "failed-test",
-                "newer");
+                "reported", "newer");
 
 /* An older node would probe directly, and vote down. */
 static bool brings_proxy(const void *object, const void *before) {
@@ -152,6 +152,7 @@ static const struct {
         [RECORD_PAGE] = { &page_type, offsetof(Page, id) },
         [RECORD_PROBERS] = { &probers_type, 0, true },
         [RECORD_FAILED_TEST] = { &failed_test_type, offsetof(FailedTest, alert_id) },
+        [RECORD_REPORTED] = { &reported_type, offsetof(Reported, alert_id) },
         [RECORD_NOTE] = { &status_note_type, offsetof(StatusNote, id) },
 };
 

@@ -14,6 +14,7 @@
 #include "model/history.h"
 #include "model/incident.h"
 #include "model/invitation.h"
+#include "model/report.h"
 
 typedef enum RecordKind {
         RECORD_META,        /* one, id "": ClusterMeta */
@@ -39,6 +40,7 @@ typedef enum RecordKind {
         RECORD_PAGE,        /* Page, by id */
         RECORD_PROBERS,     /* at most one, id "": Probers */
         RECORD_FAILED_TEST, /* FailedTest, by alert_id */
+        RECORD_REPORTED,    /* Reported, by alert_id */
         RECORD_NEWER,       /* NewerRecord, by "KIND/ID": all kinds that this version does not know */
         _RECORD_KIND_MAX
 } RecordKind;

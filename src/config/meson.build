@@ -24,6 +24,7 @@ room_sources = files(
         'preset.c',
         'relink.c',
         'replace.c',
+        'report-fit.c',
         'secrets.c',
         'settings.c',
         'spelling.c',

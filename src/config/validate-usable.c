@@ -10,6 +10,7 @@
 #include "base/text.h"
 #include "base/zone.h"
 #include "config/near-miss.h"
+#include "config/report-fit.h"
 #include "config/validate.h"
 #include "model/document-list.h"
 
@@ -116,6 +117,8 @@ static Diagnostic *alert_problem(const Alert *alert, const Alert *base) {
         for (char **p = alert->smtp_to; p && *p; p++)
                 if (!strv_has(base->smtp_to, *p) && !domain_can_exist(*p))
                         return REFUSE("smtp_to", bad_domain);
+        if (alert->report != REPORT_OFF && !alert_takes_reports(alert))
+                return REFUSE("report", REPORT_UNFIT_TEXT);
         return zone_problem(alert->time_zone, base->time_zone) ?: hours_problem(alert, base) ?: command_problem("command", alert->command, base->command);
 }
 

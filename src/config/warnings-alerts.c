@@ -80,6 +80,12 @@ static void survey_alert(Survey *survey, const Alert *alert) {
                         survey_is_new(survey, WARNING_NEEDLESS_CA, alert->id, NULL))
                 survey_report(survey, WARNING_NEEDLESS_CA, "alert", alert->name,
                                 "alert %s has a CA, but sends without TLS", alert->name);
+        if (alert->report != REPORT_OFF && text_is_set(alert->body_template) &&
+                        survey_is_new(survey, WARNING_REPORT_BESIDE_TEMPLATE, alert->id, NULL))
+                survey_report(survey, WARNING_REPORT_BESIDE_TEMPLATE, "alert", alert->name,
+                                "the report of alert %s ignores its template, and shows the names and "
+                                "outages of its checks",
+                                alert->name);
         if (near_miss_of_ntfy_server(alert) &&
                         survey_is_new(survey, WARNING_TOPIC_IN_SERVER, alert->id, NULL))
                 survey_report(survey, WARNING_TOPIC_IN_SERVER, "alert", alert->name,

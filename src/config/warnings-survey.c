@@ -45,6 +45,8 @@ static const KindInfo kinds[_WARNING_KIND_MAX] = {
                         .value = "",
                         .advice = "remove the tags, or run \"quctl alert default ALERT off\"" },
         [WARNING_NEEDLESS_CA] = { .field = "ca", .value = "", .advice = "use an https URL, or remove --ca" },
+        [WARNING_REPORT_BESIDE_TEMPLATE] = { .field = "report",
+                        .advice = "if its readers must not see these, use --report off" },
         [WARNING_TOPIC_IN_SERVER] = { .field = "server", .advice = "remove the topic from --server" },
         [WARNING_TEMPLATE_LACKS_UNSTABLE] = { .field = "body_template",
                         .advice = "give it a text for {{if eq .Verb \"UNSTABLE\"}}, or add {{/* UNSTABLE "

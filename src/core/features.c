@@ -21,6 +21,7 @@ static const uint64_t feature_levels[_FEATURE_MAX] = {
         [FEATURE_PAGE_AT_ROOT] = LEVEL_SIXTH_RELEASE,
         [FEATURE_REASONS] = LEVEL_SEVENTH_RELEASE,
         [FEATURE_PATIENT_ROUNDS] = LEVEL_SEVENTH_RELEASE,
+        [FEATURE_REPORTS] = LEVEL_SEVENTH_RELEASE,
 };
 
 static bool is_below(const Core *core, const char *node_id, uint64_t needed, bool with_unknown) {
@@ -57,6 +58,10 @@ static const char *name_of_member_without(const Core *core, Feature feature) {
 
 const char *core_older_sender(const Core *core) {
         return name_of_member_without(core, FEATURE_ALERT_SETTINGS);
+}
+
+const char *core_older_reporter(const Core *core) {
+        return name_of_member_without(core, FEATURE_REPORTS);
 }
 
 const char *core_older_page_server(const Core *core) {

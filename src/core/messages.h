@@ -54,9 +54,10 @@ typedef struct DeliverParams {
         char *alert;       /* its id */
         uint64_t revision; /* minimum revision of the alert: an old password would be refused again */
         bool is_test;
-        char *check; /* test: ID of a real check; empty for the sample */
-        int event;   /* of such a test: NoticeEvent */
-        usec_t when; /* of a test */
+        char *check;               /* test: ID of a real check; empty for the sample */
+        int event;                 /* of such a test: NoticeEvent */
+        usec_t when;               /* of a test */
+        struct ReportText *report; /* that is sent like a test, or NULL */
 } DeliverParams;
 DECLARE_OBJECT(DeliverParams, deliver_params);
 

@@ -7,6 +7,7 @@
 #include <errno.h>
 #include <string.h>
 
+#include "alerts/reports.h"
 #include "base/limits.h"
 #include "base/text.h"
 #include "base/uuid.h"
@@ -56,7 +57,15 @@ static Notice *make_notice(const Value *value, const DeliverParams *params, cons
                         master, params->term, params->when);
 }
 
-Notice *test_message_notice(const Value *value, const DeliverParams *params, const char *master) {
+static Notice *make_report(const Value *value, const DeliverParams *params, const char *master) {
+        const Alert *alert = value_object(value, RECORD_ALERT, params->alert);
+
+        return alert ? report_notice_now(value, alert, params->report, params->notice, master, params->term,
+                                       params->when)
+                     : NULL;
+}
+
+static Notice *make_test(const Value *value, const DeliverParams *params, const char *master) {
         Notice *notice = make_notice(value, params, master);
         NoticeItem *item;
 
@@ -73,6 +82,10 @@ Notice *test_message_notice(const Value *value, const DeliverParams *params, con
         g_free(item->incident);
         item->incident = g_strdup_printf("test-%" G_GUINT64_FORMAT, params->when);
         return notice;
+}
+
+Notice *test_message_notice(const Value *value, const DeliverParams *params, const char *master) {
+        return params->report ? make_report(value, params, master) : make_test(value, params, master);
 }
 
 Notice *core_test_notice(const Value *value, const char *alert_id, const char *notice_id, NoticeEvent event,
@@ -256,6 +269,7 @@ uint64_t core_test(Core *core, Instant now, const CoreTest *what) {
         params->is_test = true;
         params->check = g_strdup(what->check_id);
         params->event = (int) what->event;
+        params->report = report_text_copy(what->report);
         params->when = core_now(core, now).realtime;
         notice = test_message_notice(core->value, params, core->node_id);
         if (!notice || message_render(core->value, notice, &message, &flags, faults) < 0)

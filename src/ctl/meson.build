@@ -76,4 +76,3 @@ room_sources = files(
         'votes.c',
         'why-json.c',
 )
-install_data('../../docs/examples/monthly-report', install_dir: get_option('datadir') / 'doc' / 'quptime' / 'examples')

@@ -163,7 +163,7 @@ bool notice_is_only_about_alerts(const Notice *notice) {
 
 bool notice_is_warning(const Notice *notice) {
         FOREACH (const NoticeItem, item, notice->items)
-                if (!incident_kind_is_warning(incident_kind_of_item(item)))
+                if (item->event != NOTICE_REPORT && !incident_kind_is_warning(incident_kind_of_item(item)))
                         return false;
         return true;
 }

@@ -27,7 +27,7 @@ void notice_remove_recipient(Notice *notice, guint index);
 bool alert_has_recipient(const Alert *alert, const char *address);
 bool notice_has_failed(const Notice *notice); /* permanently, for any recipient */
 bool notice_is_only_about_alerts(const Notice *notice);
-/* Whether it has only warnings: incident_kind_is_warning(). */
+/* Whether it has only warnings (incident_kind_is_warning()), or is a report. Neither delays an outage. */
 bool notice_is_warning(const Notice *notice);
 /* Whether it is a warning, and each of its checks has since had a DOWN whose end the alert still awaits. */
 bool notice_is_overtaken(const Value *value, const Notice *notice);

@@ -23,6 +23,7 @@ typedef struct Test {
         TransportCall *call; /* a remote caller, or NULL */
         char *check_id;      /* NULL: the message is about an invented check */
         NoticeEvent event;
+        ReportText *report; /* or NULL */
         GPtrArray *results; /* of TestResult, one for each alert */
         uint64_t *numbers;  /* of core_test(), by result */
         unsigned n_begun;
@@ -43,6 +44,7 @@ static void test_free(void *p) {
         g_ptr_array_unref(test->results);
         g_free(test->numbers);
         g_free(test->check_id);
+        (void) report_text_free(test->report);
         g_free(test->asker);
         g_free(test);
 }
@@ -87,7 +89,8 @@ static void begin_alert(Test *test, unsigned i) {
         test->numbers[i] = core_test(test->tests->local->core, instant_now(),
                         &(CoreTest){ .alert = result->alert,
                                         .check_id = test->check_id,
-                                        .event = test->event });
+                                        .event = test->event,
+                                        .report = test->report });
         if (test->numbers[i] > 0)
                 test->n_running++;
         else
@@ -169,6 +172,7 @@ typedef struct Request {
         const Check *check; /* or */
         const Alert *alert;
         NoticeEvent event;
+        const ReportText *report; /* for the alert, or NULL */
 } Request;
 
 static bool begin(TestMessages *tests, const Request *request, char **reterr_text) {
@@ -193,6 +197,7 @@ static bool begin(TestMessages *tests, const Request *request, char **reterr_tex
                 .tests = tests, .caller = request->caller, .call = request->call, .event = request->event
         };
         test->asker = g_strdup(request->asker);
+        test->report = report_text_copy(request->report);
         test->check_id = g_strdup(request->check ? request->check->id : NULL);
         test->numbers = g_new0(uint64_t, alerts->len);
         test->results = g_ptr_array_new_with_free_func(test_result_free_item);
@@ -224,6 +229,8 @@ void test_messages_call(TestMessages *tests, const char *from, const char *metho
                 request.alert = alert ? value_alert(value, alert->alert) : NULL;
                 request.check = check ? value_object(value, RECORD_CHECK, check->check) : NULL;
                 request.event = check ? (NoticeEvent) check->event : NOTICE_DOWN;
+                request.report = alert ? alert->report : NULL;
+                request.event = request.report ? NOTICE_REPORT : request.event;
         }
         if (r < 0 || !begin(tests, &request, &error))
                 transport_call_fail(call, error);
@@ -297,8 +304,8 @@ static int ask_master(const LocalNode *local, const Request *request) {
                 params = codec_encode_text(&test_check_params_type,
                                 &(TestCheckParams){ request->check->id, (int) request->event });
         else
-                params = codec_encode_text(
-                                &test_alert_params_type, &(TestAlertParams){ request->alert->id });
+                params = codec_encode_text(&test_alert_params_type,
+                                &(TestAlertParams){ request->alert->id, (ReportText *) request->report });
         return transport_call(local->transport, local_master(local),
                         request->check ? METHOD_TEST_CHECK : METHOD_TEST_ALERT, params,
                         /* urgent= */ false, now_boottime() + MASTER_DEADLINE_USEC, on_tested,
@@ -324,18 +331,24 @@ static void route_test(TestMessages *tests, Request *request) {
                                 value_node_name(local->value, master));
 }
 
-void test_messages_alert(TestMessages *tests, const char *id_or_name, Call *call) {
+void test_messages_report(
+                TestMessages *tests, const char *id_or_name, const ReportText *report, Call *call) {
         const LocalNode *local = tests->local;
         Request request = {
-                .caller = call, .alert = value_alert(local->value, id_or_name), .event = NOTICE_DOWN
+                .caller = call,
+                .alert = value_alert(local->value, id_or_name),
+                .event = report ? NOTICE_REPORT : NOTICE_DOWN,
+                .report = report,
         };
 
         if (!request.alert)
-                call_fail(request.caller, CHANGE_NOT_FOUND,
-                                "No alert named \"%s\". Run \"quctl alert list\" to list the alerts.",
-                                id_or_name);
+                call_fail(request.caller, CHANGE_NOT_FOUND, NO_SUCH_ALERT_FORMAT, id_or_name);
         else
                 route_test(tests, &request);
+}
+
+void test_messages_alert(TestMessages *tests, const char *id_or_name, Call *call) {
+        test_messages_report(tests, id_or_name, /* report= */ NULL, call);
 }
 
 static int event_from_state(const char *state) {

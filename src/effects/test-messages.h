@@ -7,6 +7,8 @@
 #include "core/core.h"
 #include "node/local.h"
 
+#define NO_SUCH_ALERT_FORMAT "No alert named \"%s\". Run \"quctl alert list\" to list the alerts."
+
 typedef struct TestMessages TestMessages;
 typedef struct TransportCall TransportCall;
 
@@ -19,6 +21,8 @@ DEFINE_CLEANUP(TestMessages, test_messages_free);
 /* See ASK_TEST_ALERT and ASK_TEST_CHECK. */
 void test_messages_alert(TestMessages *tests, const char *id_or_name, Call *call);
 void test_messages_check(TestMessages *tests, const char *id_or_name, const char *state, Call *call);
+/* Sends the report, which is copied, instead of a test message. */
+void test_messages_report(TestMessages *tests, const char *id_or_name, const ReportText *report, Call *call);
 
 void test_messages_sent(TestMessages *tests, const CoreEffect *effect); /* CORE_TESTED */
 /* CORE_ATTEMPTED: a notification that arrives ends the failed test of its alert. */

@@ -21,6 +21,7 @@ static const struct {
         { "settle", &current.cluster.settle },
         { "settle-max", &current.cluster.settle_max },
         { "master-target", &current.master_target },
+        { "reports", &current.reports },
         { "confirm-delay", &current.verdict.confirm_delay },
         { "round-slack", &current.verdict.round_slack },
         { "stale-min", &current.verdict.stale_min },
@@ -42,6 +43,7 @@ const Timing *timing(void) {
         if (!is_set) {
                 current = (Timing){
                         .master_target = MASTER_TARGET_DELAY_USEC,
+                        .reports = USEC_PER_MINUTE,
                         .new_election = ELECTION_NEW_USEC,
                         .cluster = CLUSTER_TIMING_DEFAULT,
                         .verdict = verdict_timing_default,

@@ -13,6 +13,7 @@ typedef struct Timing {
         VerdictTiming verdict;
         RuleTiming rules;
         usec_t master_target;
+        usec_t reports;      /* between two looks for reports that are due */
         usec_t new_election; /* what a new cluster stores; 0 if "election" is given */
 } Timing;
 

@@ -55,6 +55,7 @@ struct Manager {
         RecentChanges *recent_changes;
         Pages *pages;
         NoteWatch *note_watch;
+        struct Reporter *reporter;
 
         Diagnosis *diagnosis; /* never NULL */
         Adoptions *adoptions; /* never NULL */

@@ -22,6 +22,7 @@
 #include "net/tls-session.h"
 #include "node/identity-files.h"
 #include "node/outsiders.h"
+#include "reports/reporter.h"
 #include "senders/sender.h"
 #include "store/environment.h"
 #include "store/error.h"
@@ -54,6 +55,7 @@ int manager_start_parts(Manager *m, Store *store, const Durable *durable, char *
                 return FAIL(r, reterr_text, "Cannot start the thread of the history: %s.", g_strerror(-r));
         m->pages = pages_new(m->archive);
         m->note_watch = note_watch_new(&m->local, m->pages);
+        m->reporter = reporter_new(m->archive, m->test_messages);
         r = prober_new(&m->local, m->measurements, on_probed, m, &m->prober);
         if (r >= 0)
                 r = sender_context_new(m->local.network, /* options= */ NULL, &m->senders);
@@ -99,6 +101,7 @@ void manager_stop_parts(Manager *m) {
         announcements_flush(m->announcements);
         diagnosis_set_parts(m->diagnosis, &(DiagnosisParts){ .targets = m->targets });
 
+        m->reporter = reporter_free(m->reporter);
         m->note_watch = note_watch_free(m->note_watch);
         m->archive = archive_free(m->archive);
         m->explainer = explainer_free(m->explainer);

@@ -116,6 +116,7 @@ typedef enum QuestionKind {
         ASK_EXPLAIN_CHECK, /* id: an explanation within EXPLAIN_ASK_USEC, even without a master */
         ASK_TEST_ALERT,    /* id: one TestResult of a test DOWN notification from the master */
         ASK_TEST_CHECK,    /* id, state (such as "down"): the same for each alert of the check */
+        ASK_SEND_REPORT,   /* id of an alert, fields (a HistoryFilter): one TestResult */
         ASK_TRY_CHECK,     /* id ("": a new check), fields: a Trial, and the warnings about that change */
         ASK_TRY_ALERT,     /* id ("": a new alert), fields: one TestResult of a message from this node */
         ASK_PROBE_CHECK,   /* id: the names of the nodes that probe it now */

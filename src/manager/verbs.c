@@ -14,6 +14,7 @@
 #include "manager/recent-changes.h"
 #include "membership/invitations.h"
 #include "node/identity-files.h"
+#include "reports/reporter.h"
 #include "transport/identity.h"
 
 #define CHANGE_DEADLINE_USEC (10 * USEC_PER_SEC)
@@ -240,6 +241,8 @@ void manager_ask(Manager *m, const Question *q, manager_answer_t done, void *use
                 return test_messages_alert(m->test_messages, q->id, call);
         case ASK_TEST_CHECK:
                 return test_messages_check(m->test_messages, q->id, q->state, call);
+        case ASK_SEND_REPORT:
+                return reporter_send(m->reporter, q->id, q->fields, call);
         case ASK_TRY_CHECK:
                 return trials_try(m->trials, q->id, q->fields, call);
         case ASK_TRY_ALERT:

@@ -9,6 +9,9 @@
 typedef enum AlertKind { ALERT_SMTP, ALERT_COMMAND, ALERT_PRESET, _ALERT_KIND_MAX } AlertKind;
 DECLARE_STRTAB(alert_kind, AlertKind);
 
+typedef enum ReportPeriod { REPORT_OFF, REPORT_WEEKLY, REPORT_MONTHLY } ReportPeriod;
+DECLARE_STRTAB(report_period, ReportPeriod);
+
 #define SMTP_PORT_TLS 465     /* implicit TLS, RFC 8314 */
 #define SMTP_PORT_DEFAULT 587 /* submission, RFC 6409 */
 
@@ -28,7 +31,9 @@ typedef struct Alert {
         usec_t hours_for_usec; /* the length of each period */
         char *time_zone;       /* of the times in the default texts; empty: UTC */
         char **remind;         /* durations since DOWN, ascending; the last one repeats */
-        bool per_incident;     /* the service keeps incidents itself */
+        ReportPeriod report;
+        char *newer_report; /* Field.newer */
+        bool per_incident;  /* the service keeps incidents itself */
         char *smtp_host;
         uint64_t smtp_port; /* 0: see alert_smtp_port() */
         char *smtp_user;

@@ -106,6 +106,7 @@ static const FormWords alert_words[] = {
 
         { "tags", "For the tags", TIMES },
         { "remind", "Remind after", TIMES },
+        { "report", "Report", TIMES },
         { "hours", "Hours from", TIMES },
         { "hours_for", "Hours for", TIMES },
 

@@ -43,6 +43,7 @@ room_sources = files(
         'reason.c',
         'remedy.c',
         'replacement.c',
+        'report.c',
         'run.c',
         'setting.c',
         'stand-in.c',

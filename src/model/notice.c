@@ -13,7 +13,7 @@
 
 DEFINE_STRTAB(notice_event, NoticeEvent, "DOWN", "RECOVERED", "UP", "UNWATCHED", "TEST", "REMINDER",
                 "ACKNOWLEDGED", "EXPIRING", "RENEWED", "NO QUORUM", "QUORUM", "ALERT FAILING",
-                "ALERT WORKING", "CANNOT PROBE", "PROBED AGAIN", "UNSTABLE", "STABLE");
+                "ALERT WORKING", "CANNOT PROBE", "PROBED AGAIN", "UNSTABLE", "STABLE", "REPORT");
 DEFINE_STRTAB(delivery_state, DeliveryState, "pending", "delivered", "refused", "expired");
 
 /* DeliveryState in the database and in replicated records. Changing a name makes existing databases

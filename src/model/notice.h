@@ -25,6 +25,7 @@ typedef enum NoticeEvent {
         NOTICE_PROBED_AGAIN,
         NOTICE_UNSTABLE,
         NOTICE_STABLE,
+        NOTICE_REPORT, /* about no check: alerts/reports.h */
         _NOTICE_EVENT_MAX
 } NoticeEvent;
 DECLARE_STRTAB(notice_event, NoticeEvent);
@@ -191,6 +192,9 @@ typedef struct Notice {
         GPtrArray *zones;      /* of ZoneOffset, ascending; none: UTC */
         char *private_url;     /* the setting of the cluster at that time */
         char *extra;
+
+        /* Of a report that is not committed. It is borrowed, and neither stored nor copied. */
+        const char *report_body;
 } Notice;
 DECLARE_OBJECT(Notice, notice);
 

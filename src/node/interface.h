@@ -27,6 +27,8 @@ typedef struct ManagerObserver {
         void (*delivery)(void *userdata, const Notice *notice, const NoticeItem *item,
                         const Recipient *recipient);
         void (*note)(void *userdata, const StatusNote *note); /* it was added, replaced or withdrawn */
+        /* The problems of these checks and of the cluster, as clients get them. The caller frees them. */
+        struct Overview *(*overview)(void *userdata, const GPtrArray *checks);
 } ManagerObserver;
 
 typedef struct ManagerStatus {

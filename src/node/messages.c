@@ -7,6 +7,7 @@
 
 static const Field test_alert_params_fields[] = {
         FIELD(TestAlertParams, alert, FIELD_STRING, .max = NAME_MAX_BYTES, .flags = FIELD_REQUIRED),
+        FIELD(TestAlertParams, report, FIELD_OBJECT, .object = &report_text_type),
 };
 const ObjectType test_alert_params_type = OBJECT_TYPE(TestAlertParams, "test", test_alert_params_fields);
 

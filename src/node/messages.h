@@ -21,6 +21,7 @@
 
 typedef struct TestAlertParams {
         char *alert;
+        ReportText *report; /* to send instead of the test message, or NULL */
 } TestAlertParams;
 DECLARE_OBJECT(TestAlertParams, test_alert_params);
 

@@ -136,7 +136,9 @@ static Message *make_in_cluster(const Value *value, const Notice *notice, AlertK
         *ret_type = alert_kind(alert);
         return make_without_texts(notice, value_meta(value) ? value_meta(value)->cluster_id : NULL,
                         find_template(value, notice->subject_template_hash, alert->subject_template),
-                        find_template(value, notice->body_template_hash, alert->body_template));
+                        notice->report_body
+                                        ?: find_template(value, notice->body_template_hash,
+                                                           alert->body_template));
 }
 
 int message_render(const Value *value, const Notice *notice, Message **ret, unsigned *ret_flags,

@@ -367,6 +367,21 @@ static MessageContext *write_one(Writer *writer, const NoticeItem *item) {
         return context;
 }
 
+/* The text of a report stands in the place of the body template, and is never run. */
+static MessageContext *write_report(Writer *writer, const NoticeItem *item) {
+        MessageContext *context = describe(writer, item, /* quotes= */ false);
+        TemplateContext *v = message_context_get(context);
+
+        v->text = message_context_keep_lines(context, writer->message->body_template);
+        quote_variable(writer, context, &v->text);
+        quote_variable(writer, context, &v->title);
+        v->summary = v->title;
+        v->message = message_context_keep(context, g_strjoin("\n", v->title.bytes, v->text.bytes, NULL));
+        message_context_link_to_list(context, writer->message);
+        add_lines(context, "\n\n", g_strdup(v->link.bytes));
+        return context;
+}
+
 /* ---- several checks ---- */
 
 static EventClass class_of(const NoticeItem *item) {
@@ -594,6 +609,8 @@ MessageContext *texts_render(const Message *message, const TextOptions *options)
 
         assert(items && items->len > 0);
 
+        if (notice_first(message->notice)->event == NOTICE_REPORT)
+                return write_report(&writer, items->pdata[0]);
         FOREACH (NoticeItem, item, items)
                 if (notice_event_begins(item->event) || !g_hash_table_contains(pairs, item))
                         g_ptr_array_add(sorted, item);

@@ -9,7 +9,7 @@
 #include "wording/reason.h"
 
 DEFINE_STRTAB(event_class, EventClass, "down", "reminder", "expiring", "acknowledged", "recovered", "up",
-                "test");
+                "test", "report");
 
 #define TARGET "{{.Check.Target}}{{with .Host}} on {{.}}{{end}}"
 #define ENDING "{{if eq .Check.Type \"domain\"}}registration{{else}}certificate{{end}}"
@@ -67,6 +67,7 @@ const Wording wordings[_NOTICE_EVENT_MAX] = {
                         "{{.Note}}" },
         [NOTICE_STABLE] = { CLASS_RECOVERED, "STABLE", "🟢 ",
                         "probes have stopped failing; it was unstable for {{.For}}\n" TARGET },
+        [NOTICE_REPORT] = { CLASS_REPORT, "REPORT", "🔵 ", "" }, /* it brings its text */
 };
 
 bool wording_has_ended(const NoticeItem *item) {
@@ -137,6 +138,6 @@ int notice_event_from_verb(const char *verb) {
         for (int event = 0; verb && event < _NOTICE_EVENT_MAX; event++)
                 if (g_ascii_strcasecmp(verb, notice_event_to_string(event)) == 0 ||
                                 g_ascii_strcasecmp(verb, wordings[event].verb) == 0)
-                        return event;
+                        return event == NOTICE_REPORT ? -EINVAL : event; /* no template words it */
         return -EINVAL;
 }

@@ -14,6 +14,7 @@ typedef enum EventClass {
         CLASS_RECOVERED,
         CLASS_UP,
         CLASS_TEST,
+        CLASS_REPORT,
         _CLASS_MAX
 } EventClass;
 DECLARE_STRTAB(event_class, EventClass);

@@ -52,6 +52,7 @@ foreach t : [
         'proxy_example',
         'history',
         'one_host',
+        'reports',
         'restore',
         'typed',
         'hand_edit',
@@ -69,7 +70,7 @@ foreach t : [
                 suite: ['integration'] + build_suites.get(t, []),
                 protocol: 'tap',
                 timeout: 900,
-                depends: programs + [disk_shim],
+                depends: programs + [disk_shim, chaos_shim],
                 env: {'QUPTIME_BUILD': meson.project_build_root(), 'QUPTIME_PATIENCE': patience},
         )
 endforeach

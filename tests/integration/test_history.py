@@ -6,16 +6,12 @@ import datetime
 import io
 import json
 import os
-import pathlib
 import re
-import subprocess
-import sys
 import time
 
 import harness
 from harness import Cluster, TcpTarget, Webhook, wait_for
 
-ROOT = pathlib.Path(__file__).resolve().parents[2]
 TIMING = "confirm-delay=200ms,gather=0,calm=0"
 PAUSE = 60 if os.environ.get("QUPTIME_LONG") else 7  # shorter gaps than 5 s are not recorded
 FORMULA = "=SUM(1,2)"
@@ -129,26 +125,6 @@ def check_withdrawal(cluster, span, outage, report):
     change(second, withdrawn, "withdraw", *which, "--reason=<typo>")
 
 
-def check_monthly_report(cluster):
-    """The example of quptime-history(7), with a mail(1) that keeps the message."""
-    sent, mail = cluster.base / "sent", cluster.base / "mail"
-    mail.write_text(f'#!/bin/sh\n{{ echo "to $3"; cat; }} >>"{sent}"\n')
-    mail.chmod(0o755)
-    line = re.search(r"(?m)^0 6 1 \* \* root \S+ monthly-report (.*)", (ROOT / "docs/history.md").read_text())
-
-    def is_sent_once():
-        """An election in between can change the number."""
-        sent.write_text("")
-        for node in cluster.nodes:
-            path = f"{cluster.base}:{os.path.dirname(harness.QUCTL)}:{os.environ['PATH']}"
-            subprocess.run([sys.executable, ROOT / "docs/examples/monthly-report", *line[1].split()],
-                           env={**node.env(), "PATH": path}, check=False)
-        return sent.read_text().count("to boss@example.com\n") == 1
-
-    wait_for("exactly one mail", is_sent_once, every=0.5)
-    assert re.search(r"from \S+-01 00:00:00 .* to \S+-01 00:00:00 |when the history begins", sent.read_text())
-
-
 def response_times(node, name):
     shown = json.loads(node.quctl("check", "show", name, "--json").stdout)
     counts = [sum(row["count"] for row in shown[key]) for key in ("response_hours", "response_days")]
@@ -218,7 +194,6 @@ def test_all_nodes_have_the_same_past():
         for node in cluster.nodes[1:]:
             agrees(node)
         check_formats(last, report)
-        check_monthly_report(cluster)
         check_withdrawal(cluster, span, outage, report)
         history, (report,) = ask(first, "history", "web", *span), ask(first, "report", "web", *span)
         damage(last)

@@ -48,7 +48,8 @@ ALERT_KEYS = ["id", "name", "type", "default", "disabled", "smtp_host", "smtp_po
               "smtp_from", "smtp_to", "smtp_starttls", "senders", "subject_template", "body_template",
               "smtp_from_name", "pending", "lacking", "failing_since", "answer", "endpoint", "revision", "remind", "command",
               "owed", "discord_webhook", "proxy", "tags", "after", "hours", "hours_for", "time_zone", "ca", "smtp_implicit_tls",
-              "oauth_url", "oauth_client", "oauth_scope", "oauth_secret", "failed_test", "reason", "retry_at"]
+              "oauth_url", "oauth_client", "oauth_scope", "oauth_secret", "failed_test", "reason", "retry_at",
+              "report"]
 
 
 @dataclasses.dataclass

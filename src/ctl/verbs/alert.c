@@ -64,6 +64,8 @@ static char *alert_settings_text(const Alert *alert) {
                 g_string_append_printf(text, "after %s; ", after);
         if (text_is_set(alert->hours))
                 g_string_append_printf(text, "hours %s for %s; ", alert->hours, length);
+        if (alert->report != REPORT_OFF)
+                g_string_append_printf(text, "%s report; ", report_period_to_string(alert->report));
         if (text_is_set(alert->time_zone))
                 g_string_append_printf(text, "times in %s; ", alert->time_zone);
         if (alert->smtp_implicit_tls)

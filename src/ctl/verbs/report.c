@@ -6,13 +6,16 @@
 #include "base/zone.h"
 #include "client/history.h"
 #include "ctl/call.h"
+#include "ctl/confirm.h"
 #include "ctl/history-filter.h"
 #include "ctl/id-prefix.h"
 #include "ctl/json.h"
 #include "ctl/output.h"
 #include "ctl/pager.h"
 #include "ctl/report-json.h"
+#include "display/cells.h"
 #include "display/history-text.h"
+#include "wire/codec.h"
 
 #define DEFAULT_DAYS 30
 
@@ -258,6 +261,7 @@ static void print_json(const Context *context, const GPtrArray *rows, bool with_
 static ExitStatus read_filter(
                 Context *context, const Arguments *arguments, GTimeZone *zone, HistoryFilter **ret) {
         const char *zone_name = arguments_text(arguments, "time-zone") ?: zone_to_name(zone);
+        const bool is_sent = arguments_given(arguments, "send");
         _cleanup_(history_filter_freep) HistoryFilter *filter = NULL;
         ExitStatus status;
 
@@ -265,12 +269,32 @@ static ExitStatus read_filter(
         if (status != STATUS_DONE)
                 return status;
 
-        filter->days = context->json != JSON_OFF;
+        filter->days = context->json != JSON_OFF && !is_sent;
         filter->hours = g_strcmp0(arguments_text(arguments, "bars"), "hours") == 0;
-        filter->time_zone = filter->days ? g_strdup(zone_name) : NULL;
+        filter->time_zone = filter->days || is_sent ? g_strdup(zone_name) : NULL;
         if (filter->days && !zone_name)
                 warn("The local time zone has no name, so the days are those of UTC. Use --time-zone.");
         *ret = TAKE_PTR(filter);
+        return STATUS_DONE;
+}
+
+static ExitStatus send_report(Context *context, const char *alert, const HistoryFilter *filter) {
+        g_autoptr(GString) json = g_string_new("{\"id_or_name\":");
+        _cleanup_(answer_freep) Answer *answer = NULL;
+        g_autofree char *text = NULL;
+        ExitStatus status;
+        bool delivered;
+
+        codec_append_text(json, alert);
+        g_string_append(json, ",\"filter\":");
+        codec_encode(&history_filter_type, filter, json);
+        status = daemon_call(context, "SendReport", g_string_append_c(json, '}')->str, &answer);
+        if (status != STATUS_DONE)
+                return status;
+        text = test_results_text(answer->results, /* is_check= */ false, &delivered);
+        if (!delivered)
+                return fail(STATUS_FAILED, "The report was not delivered: %s", text);
+        confirm_phrase(context, "sent the report through alert %s", alert);
         return STATUS_DONE;
 }
 
@@ -278,7 +302,7 @@ static ExitStatus run_report(Context *context, const Arguments *arguments) {
         _cleanup_(history_filter_freep) HistoryFilter *filter = NULL;
         g_autoptr(GTimeZone) zone = NULL;
         const bool csv = arguments_bool(arguments, "csv");
-        const char *bars = arguments_text(arguments, "bars");
+        const char *bars = arguments_text(arguments, "bars"), *alert = arguments_text(arguments, "send");
         g_autoptr(GPtrArray) rows = NULL;
         ReportRange range;
         ClientError error;
@@ -286,6 +310,8 @@ static ExitStatus run_report(Context *context, const Arguments *arguments) {
 
         if (csv && context->json != JSON_OFF)
                 return fail(STATUS_USAGE, "Use only one of --csv and --json.");
+        if (alert && (csv || bars))
+                return fail(STATUS_USAGE, "--send has its own text, so it takes neither --csv nor --bars.");
         if (bars && (context->json == JSON_OFF || !g_strv_contains(bar_lengths, bars)))
                 return fail(STATUS_USAGE, "--bars must be days or hours, and needs --json.");
         status = history_zone_read(arguments, &zone);
@@ -295,6 +321,8 @@ static ExitStatus run_report(Context *context, const Arguments *arguments) {
                 status = daemon_connect(context);
         if (status != STATUS_DONE)
                 return status;
+        if (alert)
+                return send_report(context, alert, filter);
         filter->unstable = bars != NULL;
         if (client_read_report(context->client, filter, &rows, &range, &error) < 0)
                 return error_print(&error);
@@ -318,6 +346,10 @@ static const Flag report_flags[] = {
                         .type = FLAG_TEXT,
                         .value = "days|hours",
                         .help = "Add the bars of a status page to the JSON" },
+        { .name = "send",
+                        .type = FLAG_TEXT,
+                        .value = "ALERT",
+                        .help = "Send the report through this alert" },
         {},
 };
 

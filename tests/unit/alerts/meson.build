@@ -8,6 +8,7 @@ unit_tests += [
         ['alerts-incidents', files('test-incidents.c'), pure_dep],
         ['alerts-notifier', files('test-notifier.c'), pure_dep],
         ['alerts-property', files('test-property.c'), pure_dep],
+        ['alerts-reports', files('test-reports.c'), pure_dep],
         ['alerts-rests', files('test-rests.c'), [pure_dep, declare_dependency(link_args: '-Wl,--wrap=rests_note')]],
         ['alerts-together', files('test-together.c'), pure_dep],
         ['alerts-wake-ups', files('test-wake-ups.c'), pure_dep],
