@@ -359,6 +359,9 @@
       - recent (aa{sv}): the last 60 probes of this node, oldest first, each with result, total and detail (s).
         detail is the reason of a failure, if the node still knows it. The list is empty if
         the node did not answer or runs an older version. A restart, or an edit that changes the probe, clears it
+      - failure (a{sv}): the last failed probe of this node, also if the check is up again; it is empty like recent.
+        It has at, detail, address and origin (s), status (t), the five durations, and headers (aa{sv}), each with name and
+        value (s). origin is where a redirect has led.
 
       The decision in progress, if there is a master:
       - phase (s): "calm", "suspect", "round", "between" or "proposed"
@@ -873,6 +876,7 @@
       - cause (s): why the check first went down, or the most frequent reason when it became unstable
       - notified (as): the alerts for which a DOWN or UNSTABLE was created; the journal shows whether it was delivered
       - acknowledged_by, acknowledged_reason (s): the latest acknowledgement
+      - changed (s): what was different about the target when it first went down, as in the DOWN
       - later_causes (as): the first eight other causes, if the check went down again
       - withdrawn (t): the seconds that count as not observed instead of down; see WithdrawOutage()
       - withdrawn_by, withdrawn_reason (s): empty unless the outage is withdrawn

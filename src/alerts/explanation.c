@@ -161,6 +161,8 @@ static void fill_votes(Explanation *e, const ExplanationSources *from) {
                 say(mine, own, e->fresh_for);
         if (mine && from->recent)
                 mine->recent = recent_list(from->recent);
+        if (mine)
+                mine->failure = failed_probe_copy(from->failure);
 }
 
 static void fill_judgement(Explanation *e, const ExplanationSources *from) {
@@ -305,10 +307,12 @@ static void take_field(Explanation *e, const char *field, const Explanation *oth
 
 /* The recent probes come only from their own node, so they stay when its vote is replaced. */
 static void swap_recent(ExplainedVote *a, ExplainedVote *b) {
-        GPtrArray *recent = a->recent;
+        const ExplainedVote was = *a;
 
         a->recent = b->recent;
-        b->recent = recent;
+        a->failure = b->failure;
+        b->recent = was.recent;
+        b->failure = was.failure;
 }
 
 /* Uses the local list of voters, so duplicate votes and votes of non-voters are ignored. */
@@ -407,6 +411,8 @@ static void sanitize(Explanation *other) {
         for (guint i = 0; other->votes && i < other->votes->len; i++) {
                 ExplainedVote *vote = g_ptr_array_index(other->votes, i);
 
+                if (vote->failure)
+                        object_clean(&failed_probe_type, vote->failure);
                 if (!vote->result || observation_result_from_string(vote->result) < 0) {
                         g_free(vote->result);
                         vote->result = g_strdup("silent");

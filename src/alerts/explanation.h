@@ -14,7 +14,8 @@ typedef struct ExplanationSources {
         const Check *check; /* from the value */
         const CheckView *view;
         const Judgement *judgement;
-        const Recent *recent; /* may be NULL */
+        const Recent *recent;       /* may be NULL */
+        const FailedProbe *failure; /* the last one of this node, or NULL */
         const DeliveryHistory *history;
         const char *node_id;
         const char *master;

@@ -116,6 +116,7 @@ typedef struct IncidentRow {
         char *withdrawn_by;
         char *withdrawn_reason;
         uint64_t unstable; /* seconds, as in ReportRow */
+        char *changed;     /* what was different about the target */
         char *newer_kind;  /* Field.newer */
 } IncidentRow;
 DECLARE_OBJECT(IncidentRow, incident_row);

@@ -158,6 +158,7 @@ GPtrArray *incident_rows_of_check(
                         row->end = usec_of(last_observed(segments, next, &incident->time));
                 row->outages = incident->outages;
                 row->cause = g_strdup(incident->cause);
+                row->changed = g_strdup(incident->target_changes);
                 row->later_causes = g_strdupv(incident->later_causes);
                 row->notified = g_strdupv(incident->notified);
                 row->acknowledged_by = g_strdup(incident->acknowledged_by);

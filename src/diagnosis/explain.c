@@ -31,6 +31,7 @@ static Explanation *explain_here(LocalNode *local, const Check *check) {
                         verdict_view(verdict, check->id, /* with_votes= */ true, now_boottime());
         const KnowledgeNow now = local_knowledge(local);
         const Knowledge known = knowledge_of_check(&now, check->id, /* ret_view= */ NULL);
+        _cleanup_(failed_probe_freep) FailedProbe *failure = verdict_last_failure(verdict, check->id);
         Judgement judgement;
         ManagerStatus status;
         Explanation *explanation;
@@ -44,6 +45,7 @@ static Explanation *explain_here(LocalNode *local, const Check *check) {
                         .view = view,
                         .judgement = &judgement,
                         .recent = verdict_recent(verdict, check->id),
+                        .failure = failure,
                         .history = local->deliveries,
                         .node_id = status.node_id,
                         .master = status.master,

@@ -134,6 +134,8 @@ char *incident_cause_text(const IncidentRow *row, usec_t until) {
                 g_string_printf(text, "(%s withdrawn by %s: %s) ", withdrawn, row->withdrawn_by,
                                 row->withdrawn_reason ?: "");
         g_string_append(text, text_is_set(row->cause) ? row->cause : "-");
+        if (text_is_set(row->changed))
+                g_string_append_printf(text, " (changed: %s)", row->changed);
         for (char **cause = row->later_causes; cause && *cause; cause++)
                 g_string_append_printf(text, "; then %s", *cause);
         if (row->outages > 1)

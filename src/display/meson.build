@@ -9,6 +9,7 @@ room_sources = files(
         'text.c',
         'trial-lines.c',
         'why-cause.c',
+        'why-failures.c',
         'why-probes.c',
         'why.c',
         'words.c',

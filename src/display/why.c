@@ -513,5 +513,9 @@ GPtrArray *why_lines(const Explanation *explanation, const WhyStyle *style) {
         else if (text_is_set(explanation->candidate))
                 add_phase(&page);
         add_deliveries(&page);
+        if (why_has_failures(explanation)) {
+                add_section(&page, "LAST FAILED PROBES");
+                why_add_failures(page.lines, explanation, style);
+        }
         return page.lines;
 }

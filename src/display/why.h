@@ -24,6 +24,8 @@ GPtrArray *why_lines(const Explanation *explanation, const WhyStyle *style);
 void why_add_escalation(GPtrArray *lines, const Explanation *explanation, const WhyStyle *style);
 /* The table of the recent probes. It needs a why_count_probes() above 0. */
 void why_add_probes(GPtrArray *lines, const Explanation *explanation, const WhyStyle *style);
+bool why_has_failures(const Explanation *explanation);
+void why_add_failures(GPtrArray *lines, const Explanation *explanation, const WhyStyle *style);
 unsigned why_count_probes(const Explanation *explanation); /* the most that a voter has */
 /* For how long the check is or was unstable, and why: "for 6m: some probes have failed". NULL: it has no
  * such mark. The caller frees the text. */

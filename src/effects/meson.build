@@ -4,6 +4,7 @@ room_sources = files(
         'announcements.c',
         'document-file.c',
         'document-texts.c',
+        'drop-journal.c',
         'hold-watch.c',
         'levels-file.c',
         'measurements.c',

@@ -3,6 +3,7 @@
 
 #include <assert.h>
 
+#include "effects/drop-journal.h"
 #include "effects/node-journal.h"
 #include "effects/resolvers-file.h"
 #include "probes/probe.h"
@@ -26,7 +27,8 @@ struct Prober {
         ProbeContext *context;
         GHashTable *running;   /* number -> Running */
         GHashTable *abstained; /* check ID -> reason, so that only changes are logged */
-        bool overloaded;       /* as last logged */
+        DropJournal *drops;
+        bool overloaded; /* as last logged */
 };
 
 static void running_free(void *p) {
@@ -70,6 +72,7 @@ int prober_new(LocalNode *local, Measurements *measurements, prober_probed_t pro
         prober->userdata = userdata;
         prober->running = g_hash_table_new_full(g_int64_hash, g_int64_equal, NULL, running_free);
         prober->abstained = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, g_free);
+        prober->drops = drop_journal_new();
         prober->dns_memory = (DnsMemory){ resolvers_file_read(local), on_dns_memory_changed, prober };
 
         r = network_new(loop_probe_event(local->loop),
@@ -91,6 +94,7 @@ Prober *prober_free(Prober *prober) {
 
         g_hash_table_unref(prober->running);
         g_hash_table_unref(prober->abstained);
+        (void) drop_journal_free(prober->drops);
         (void) probe_context_free(prober->context);
         (void) network_free(prober->network);
         g_strfreev(prober->dns_memory.servers);
@@ -114,6 +118,7 @@ void prober_committed(Prober *prober, const Value *before, const Delta *delta) {
                 if (old && (!op->record || check_probes_differently(old, op->record->object))) {
                         probe_context_forget(prober->context, op->id);
                         (void) g_hash_table_remove(prober->abstained, op->id);
+                        drop_journal_forget(prober->drops, op->id);
                 }
         }
 }
@@ -168,6 +173,9 @@ static void on_probe_done(void *userdata, Observation *observation) {
         prober->probed(prober->userdata, observation);
         log_overload(prober);
         log_abstention(prober, check, observation);
+        if (observation->result == OBSERVATION_FAILED &&
+                        !recent_is_failing(verdict_recent(core_verdict(local->core), check->id)))
+                drop_journal_add(prober->drops, check, observation, now_boottime());
         if (observation->round != 0)
                 node_journal_vote(check, observation);
         core_probed(local->core, instant_now(), running->number, observation);

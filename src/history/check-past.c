@@ -44,6 +44,7 @@ static void past_incident_free(void *p) {
 
         (void) history_incident_free(incident->key);
         g_free(incident->cause);
+        g_free(incident->target_changes);
         g_strfreev(incident->later_causes);
         g_strfreev(incident->notified);
         g_free(incident->acknowledged_by);
@@ -87,6 +88,7 @@ static unsigned add_incident(Reader *reader, const HistoryEvent *event) {
                                                  (int64_t) (event->incident->since / USEC_PER_SEC) < from),
                 .keeps_ids = event->keeps_ids,
                 .cause = g_strdup(event->detail),
+                .target_changes = g_strdup(event->target_changes),
         };
         g_ptr_array_add(reader->past->incidents, incident);
         return reader->past->incidents->len - 1;

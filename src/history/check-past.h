@@ -17,8 +17,9 @@ typedef struct PastIncident {
         bool keeps_ids;       /* as in HistoryEvent */
         bool found_late;      /* onset_is_late() */
         uint64_t outages;
-        char *cause;         /* of its first outage */
-        char **later_causes; /* the other causes of its later outages: the first PAST_LATER_CAUSES_MAX */
+        char *cause;          /* of its first outage */
+        char *target_changes; /* of its first outage, or NULL */
+        char **later_causes;  /* the other causes of its later outages: the first PAST_LATER_CAUSES_MAX */
         char **notified;
         char *acknowledged_by; /* the latest acknowledgement */
         char *acknowledged_reason;

@@ -6,6 +6,7 @@
 #include "alerts/excuse.h"
 #include "cluster/events.h"
 #include "cluster/periods.h"
+#include "model/evidence.h"
 
 #define EVENT_OVERHEAD_BYTES 64 /* names of members, numbers and signs */
 G_STATIC_ASSERT(HISTORY_ENTRY_BYTES / EVENT_OVERHEAD_BYTES <= HISTORY_EVENTS_MAX);
@@ -34,7 +35,7 @@ static size_t size_of_texts(char *const *texts) {
  * escapes. A note gets an entry of its own. */
 static size_t size_of(const HistoryEvent *event) {
         const char *texts[] = { event->check, event->period, event->name, event->detail,
-                event->incident ? event->incident->id : NULL };
+                event->target_changes, event->incident ? event->incident->id : NULL };
         size_t size = EVENT_OVERHEAD_BYTES + size_of_texts(event->tags) + size_of_texts(event->checks);
 
         for (size_t i = 0; i < G_N_ELEMENTS(texts); i++)
@@ -160,6 +161,7 @@ static void add_state(Entries *entries, const Value *value, const char *check_id
                 uint64_t lead) {
         const CheckStatus *status = value_object(value, RECORD_STATUS, check_id);
         HistoryEvent event = { .kind = HISTORY_STATE, .check = (char *) check_id };
+        g_autofree char *changes = NULL;
         HistoryIncident key;
 
         event.state = status ? status->state : CHECK_UNKNOWN;
@@ -171,6 +173,8 @@ static void add_state(Entries *entries, const Value *value, const char *check_id
                 key = (HistoryIncident){ status->incident, incident ? incident->since : status->since };
                 event.incident = &key;
                 event.detail = status->detail;
+                changes = incident ? target_changes_text(incident->transition->changes) : NULL;
+                event.target_changes = changes;
                 event.keeps_ids = true;
                 event.lead = lead;
                 event.onset = onset_of(incident);

@@ -55,6 +55,7 @@ static const struct {
         [EVENT_EDIT_REJECTED] = { "2f1c6f0c3b5d4c1ea3a4a7b0cf1e7a18", LOG_ERR },
         [EVENT_DISK_FAILED] = { "2f1c6f0c3b5d4c1ea3a4a7b0cf1e7a19", LOG_ERR },
         [EVENT_DISK_RECOVERED] = { "2f1c6f0c3b5d4c1ea3a4a7b0cf1e7a1e", LOG_NOTICE },
+        [EVENT_PROBE_FAILED] = { "2f1c6f0c3b5d4c1ea3a4a7b0cf1e7a80", LOG_INFO },
         [EVENT_ABSTAINS] = { "2f1c6f0c3b5d4c1ea3a4a7b0cf1e7a1a", LOG_WARNING },
         [EVENT_ABSTAINS_ENDED] = { "2f1c6f0c3b5d4c1ea3a4a7b0cf1e7a1f", LOG_NOTICE },
         [EVENT_OVERLOADED] = { "2f1c6f0c3b5d4c1ea3a4a7b0cf1e7a30", LOG_WARNING },

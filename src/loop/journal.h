@@ -45,7 +45,8 @@ typedef enum Event {
         EVENT_EDIT_REJECTED,
         EVENT_DISK_FAILED,
         EVENT_DISK_RECOVERED,
-        EVENT_ABSTAINS, /* this node cannot probe a check */
+        EVENT_PROBE_FAILED, /* the first one after a good one */
+        EVENT_ABSTAINS,     /* this node cannot probe a check */
         EVENT_ABSTAINS_ENDED,
         EVENT_OVERLOADED, /* this node has more checks than it can probe */
         EVENT_OVERLOADED_ENDED,

@@ -53,6 +53,7 @@ static const Field explained_vote_fields[] = {
         FIELD(ExplainedVote, first_byte, FIELD_DURATION),
         FIELD(ExplainedVote, certificate_expires, FIELD_TIME),
         FIELD(ExplainedVote, recent, FIELD_LIST, .object = &recent_probe_type, .max = RECENT_PROBES_MAX),
+        FIELD(ExplainedVote, failure, FIELD_OBJECT, .object = &failed_probe_type),
 };
 const ObjectType explained_vote_type = OBJECT_TYPE(ExplainedVote, "vote", explained_vote_fields);
 

@@ -63,7 +63,8 @@ typedef struct ExplainedVote {
         usec_t tls;
         usec_t first_byte;
         usec_t certificate_expires;
-        GPtrArray *recent; /* of RecentProbe, oldest first */
+        GPtrArray *recent;    /* of RecentProbe, oldest first */
+        FailedProbe *failure; /* its last one, or NULL */
 } ExplainedVote;
 DECLARE_OBJECT(ExplainedVote, explained_vote);
 

@@ -41,6 +41,7 @@ static const Field history_event_fields[] = {
         FIELD(HistoryEvent, state, FIELD_ENUM, .names = &check_state_table),
         FIELD(HistoryEvent, incident, FIELD_OBJECT, .object = &history_incident_type),
         FIELD(HistoryEvent, detail, FIELD_STRING),
+        FIELD(HistoryEvent, target_changes, FIELD_STRING),
         FIELD(HistoryEvent, since, FIELD_UINT),
         FIELD(HistoryEvent, until, FIELD_UINT),
         FIELD(HistoryEvent, announced, FIELD_USEC),

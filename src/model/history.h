@@ -112,6 +112,7 @@ typedef struct HistoryEvent {
         CheckState state;
         HistoryIncident *incident;
         char *detail;
+        char *target_changes; /* of an outage: target_changes_text() */
         uint64_t since;
         uint64_t until;
         usec_t announced; /* this and the next two: as in Period */

@@ -13,6 +13,7 @@ room_sources = files(
         'document-list.c',
         'document.c',
         'error-parts.c',
+        'evidence.c',
         'explanation.c',
         'failed-test.c',
         'field.c',

@@ -6,6 +6,7 @@
 #include "base/hash.h"
 #include "base/limits.h"
 #include "base/text.h"
+#include "model/evidence.h"
 #include "model/from-phrase.h"
 #include "model/item-note.h"
 #include "model/reason.h"
@@ -37,6 +38,7 @@ static const Field transition_fields[] = {
         FIELD(Transition, when, FIELD_USEC),
         FIELD(Transition, lead, FIELD_USEC),
         FIELD_REASONS(Transition),
+        FIELD_CHANGES(Transition),
         FIELD(Transition, extra, FIELD_EXTRA, .max = STATE_EXTRA_MAX_BYTES),
 };
 const ObjectType transition_type = OBJECT_TYPE(Transition, "transition", transition_fields);

@@ -51,6 +51,7 @@ typedef struct Transition {
         uint64_t abstained;
         char *detail;       /* of the failing voter with the smallest NodeID */
         GPtrArray *reasons; /* read them with transition_reasons() */
+        GPtrArray *changes; /* of TargetChange, to down; may be NULL */
         char *node_id;      /* the master that decided */
         char *node_name;
         uint64_t term;

@@ -20,6 +20,7 @@ static const Field track_record_fields[] = {
         FIELD(TrackRecord, has_failed, FIELD_BOOL),
         FIELD(TrackRecord, calm_for, FIELD_USEC),
         FIELD(TrackRecord, drops_for, FIELD_USEC),
+        FIELD(TrackRecord, bad_server, FIELD_STRING, .max = NAME_MAX_BYTES),
 };
 const ObjectType track_record_type = OBJECT_TYPE(TrackRecord, "track", track_record_fields);
 
@@ -55,6 +56,8 @@ static const Field observation_fields[] = {
         FIELD(Observation, track, FIELD_OBJECT, .object = &track_record_type),
         FIELD(Observation, reason, FIELD_OBJECT, .object = &reason_type),
         FIELD(Observation, keeps_pace, FIELD_BOOL),
+        FIELD(Observation, facts, FIELD_OBJECT, .object = &server_facts_type),
+        FIELD_CHANGES(Observation),
 };
 const ObjectType observation_type = OBJECT_TYPE(Observation, "observation", observation_fields);
 

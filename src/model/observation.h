@@ -5,6 +5,7 @@
  * carried it. Observations are never forwarded. */
 
 #include "model/check.h"
+#include "model/evidence.h"
 
 typedef enum ObservationResult {
         OBSERVATION_OK,
@@ -27,6 +28,7 @@ typedef struct TrackRecord {
         uint64_t probes;    /* the last ones, at most UNSTABLE_WINDOW */
         uint64_t failed;    /* of these */
         char *reason;       /* the most frequent one */
+        char *bad_server;   /* the address of all of these, if other ones work */
         bool doubts_uplink; /* only a voter of LEVEL_SIXTH_RELEASE sets it */
 } TrackRecord;
 DECLARE_OBJECT(TrackRecord, track_record);
@@ -69,6 +71,8 @@ typedef struct Observation {
          * are grouped by that, and error pages contain request IDs. */
         char *excerpt;
         TrackRecord *track; /* NULL: the voter has nothing to say about the mark */
+        ServerFacts *facts; /* may be NULL; the voter takes it out, so it is never sent */
+        GPtrArray *changes; /* of TargetChange, if the probe has failed; may be NULL */
 } Observation;
 DECLARE_OBJECT(Observation, observation);
 

@@ -26,6 +26,10 @@ json:
   previous: "{{.From}}"
   detail: "{{.Snapshot.Detail}}"
   note: "{{.Note}}"
+  changed:
+    address: {from: "{{.Changed.Address.From}}", to: "{{.Changed.Address.To}}"}
+    certificate: {from: "{{.Changed.Certificate.From}}", to: "{{.Changed.Certificate.To}}"}
+    redirect: {from: "{{.Changed.Redirect.From}}", to: "{{.Changed.Redirect.To}}"}
   votes:
     ok: "{{.Snapshot.OKCount}}"
     failing: "{{.Snapshot.NotOK}}"

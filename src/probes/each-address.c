@@ -66,6 +66,14 @@ static void merge_certificates(const EachAddress *each, Observation *merged) {
         merged->certificate_name = g_strdup(first->certificate_name);
 }
 
+/* The decisive server differs from probe to probe, so only the list of addresses can be compared. */
+static void merge_facts(Observation *merged, const Observation *lookup) {
+        merged->facts = merged->facts ?: server_facts_new();
+        g_clear_pointer(&merged->facts->certificate, g_free);
+        g_free(merged->facts->addresses);
+        merged->facts->addresses = lookup->facts ? g_strdup(lookup->facts->addresses) : NULL;
+}
+
 /* Names all addresses that share the reason of the decisive one. */
 static void describe_fault(const EachAddress *each, const Part *decisive, GString *text) {
         const Observation *fault = decisive->observation;
@@ -98,6 +106,7 @@ static void vote(Probe *probe) {
 
         merged->resolve = MAX(merged->resolve, probe->observation->resolve);
         merge_certificates(each, merged);
+        merge_facts(merged, probe->observation);
         (void) observation_free(probe->observation);
         probe->observation = merged;
 

@@ -21,6 +21,7 @@
 #include "probes/http-vote.h"
 #include "probes/probe-request.h"
 #include "probes/proxy-control.h"
+#include "probes/server-facts.h"
 
 #define CAUSE_MAX_BYTES 380 /* so that a detail has room for the origin */
 #define WITHHELD "the check's secrets do not follow a redirect to another server"
@@ -94,14 +95,26 @@ static bool spares_target(const Check *check, const HttpHead *head) {
                (head->status >= 400 && http_head_value(head, "retry-after"));
 }
 
+static void note_origin(const Http *http) {
+        g_autofree char *origin = http->url ? http_url_origin(http->url) : NULL;
+
+        if (origin)
+                server_facts_note_origin(http->probe->observation, origin);
+}
+
 /* Frees http. */
 static void http_finish_with(Http *http, ObservationResult result, const Reason *reason) {
+        note_origin(http);
         if (http->response && http_response_status(http->response) > 0) {
                 http->probe->observation->http_status = http_response_status(http->response);
                 http->probe->observation->http_version = http_response_head(http->response)->version;
                 http->probe->observation->http_over_tls = http->verified;
                 http->probe->spares_target =
                                 spares_target(http->probe->check, http_response_head(http->response));
+                /* A server may echo a secret. A good answer may still turn out to be too slow. */
+                if (!check_has_secret(http->probe->check, /* or_credential= */ true))
+                        server_facts_note_headers(
+                                        http->probe->observation, http_response_head(http->response));
         }
         if (result == OBSERVATION_FAILED && http->excerpt && !http->probe->check->invert)
                 http->probe->observation->excerpt = http_excerpt_text(http->excerpt);
@@ -179,6 +192,7 @@ static void http_redirect(Http *http, const char *location) {
         }
         if (http->server_name && g_ascii_strcasecmp(next->host, http->server) == 0)
                 (void) http_url_set_host(next, http->server_name);
+        note_origin(http);
         g_ptr_array_add(http->visited, place_of(http->url));
         if (http->visited->len > REDIRECTS_MAX)
                 return end_redirects(http, next);

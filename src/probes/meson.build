@@ -25,6 +25,7 @@ room_sources = files(
         'proxy-control.c',
         'rdap.c',
         'registries.c',
+        'server-facts.c',
         'starttls.c',
         'stream-search.c',
         'tcp.c',

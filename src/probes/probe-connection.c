@@ -7,6 +7,7 @@
 #include "net/authorities.h"
 #include "net/clock.h"
 #include "probes/context.h"
+#include "probes/server-facts.h"
 
 void probe_watch_uplink(Probe *probe) {
         probe->observation->is_public = true;
@@ -20,6 +21,7 @@ void probe_note_lookup(Probe *probe, const ResolveAnswer *answer) {
         if (probe->is_lone_voter && resolve_answer_is_public(answer))
                 probe_watch_uplink(probe);
         probe->is_answer = answer->kind == REASON_NO_SUCH_HOST;
+        server_facts_note_addresses(probe->observation, answer);
 }
 
 void probe_note_rejection(Probe *probe) {
@@ -70,6 +72,7 @@ void probe_note_dial(Probe *probe, const DialOutcome *outcome) {
                 probe->reply->was_reached = true;
         g_free(observation->address);
         observation->address = g_strdup(outcome->address);
+        server_facts_note_certificate(observation, /* peer= */ NULL);
 }
 
 ObservationResult probe_result_of_dial(DialResult result) {
@@ -109,6 +112,7 @@ ObservationResult probe_verify(Probe *probe, const TlsPeer *peer, const char *ho
         const usec_t earlier = probe->observation->certificate_end;
         _cleanup_(trust_clear) Trust trust = {};
 
+        server_facts_note_certificate(probe->observation, peer);
         if (probe->check->insecure)
                 trust = tls_peer_trust_blindly(peer);
         else

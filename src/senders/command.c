@@ -34,7 +34,8 @@ static void append_item(GString *s, const Message *message, const NoticeItem *it
         append_members(s, "{", "event", c->event.bytes, "verb", c->verb.bytes, "incident", c->incident.bytes,
                         NULL);
         append_members(s, ",", "state", c->to.bytes, "previous", c->from.bytes, "node", c->node.bytes, NULL);
-        append_members(s, ",", "detail", c->snapshot.detail.bytes, "note", c->note.bytes, NULL);
+        append_members(s, ",", "detail", c->snapshot.detail.bytes, "note", c->note.bytes, "changed",
+                        c->changed.text.bytes, NULL);
         append_members(s, ",", "since", c->since.bytes, "when", c->when.bytes, "until", c->until.bytes,
                         NULL);
         append_members(s, ",\"check\":{", "id", c->check->id.bytes, "name", c->check->name.bytes, NULL);

@@ -51,6 +51,15 @@ typedef struct TemplateSnapshot {
         TemplateTime update_at;
 } TemplateSnapshot;
 
+typedef struct TemplateChange {
+        TemplateString from, to;
+} TemplateChange;
+
+typedef struct TemplateChanges {
+        TemplateString text;
+        TemplateChange redirect, address, certificate;
+} TemplateChanges;
+
 typedef struct TemplateContext {
         const TemplateCheck *check;
         TemplateString from, to, verb, verb_lower;
@@ -62,6 +71,7 @@ typedef struct TemplateContext {
         TemplateString sign, title, summary, text, message;
         TemplateString downtime, host, link;
         int64_t count, voters;
+        TemplateChanges changed;
 } TemplateContext;
 
 /* the text of a C string; NULL is empty */

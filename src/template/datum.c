@@ -68,6 +68,30 @@ const DatumType type_snapshot = {
         .n_fields = G_N_ELEMENTS(snapshot_fields),
 };
 
+static const DatumField change_fields[] = {
+        MEMBER(TemplateChange, "From", from, type_string),
+        MEMBER(TemplateChange, "To", to, type_string),
+};
+static const DatumType type_change = {
+        .name = "alerts.Change",
+        .kind = KIND_STRUCT,
+        .fields = change_fields,
+        .n_fields = G_N_ELEMENTS(change_fields),
+};
+
+static const DatumField changes_fields[] = {
+        MEMBER(TemplateChanges, "Text", text, type_string),
+        MEMBER(TemplateChanges, "Redirect", redirect, type_change),
+        MEMBER(TemplateChanges, "Address", address, type_change),
+        MEMBER(TemplateChanges, "Certificate", certificate, type_change),
+};
+static const DatumType type_changes = {
+        .name = "alerts.Changes",
+        .kind = KIND_STRUCT,
+        .fields = changes_fields,
+        .n_fields = G_N_ELEMENTS(changes_fields),
+};
+
 static const DatumField context_fields[] = {
         MEMBER(TemplateContext, "Check", check, type_check_pointer),
         MEMBER(TemplateContext, "From", from, type_string),
@@ -98,6 +122,7 @@ static const DatumField context_fields[] = {
         MEMBER(TemplateContext, "Link", link, type_string, .is_silent = true),
         MEMBER(TemplateContext, "Voters", voters, type_int, .is_silent = true),
         MEMBER(TemplateContext, "Count", count, type_int, .is_silent = true),
+        MEMBER(TemplateContext, "Changed", changed, type_changes, .is_silent = true),
 };
 const DatumType type_context = {
         .name = "alerts.TemplateContext",

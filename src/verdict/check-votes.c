@@ -23,6 +23,7 @@ CheckVotes *check_votes_free(CheckVotes *votes) {
         ballot_done(&votes->ballot);
         g_free(votes->past);
         (void) recent_free(votes->recent);
+        evidence_clear(&votes->evidence);
         (void) packed_view_free(votes->pushed);
         record_unref(votes->status);
         record_unref(votes->certificate);

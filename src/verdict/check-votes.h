@@ -5,6 +5,7 @@
 
 #include "cluster/dependencies.h"
 #include "verdict/ballot.h"
+#include "verdict/evidence.h"
 #include "verdict/packed-view.h"
 #include "verdict/verdict.h"
 
@@ -57,6 +58,7 @@ typedef struct CheckVotes {
         usec_t incomplete_since; /* a change of the certificate waits for missing votes; 0: none does */
 
         Recent *recent;        /* the probes of this node; NULL: none yet */
+        Evidence evidence;     /* of these */
         usec_t probed_at;      /* CLOCK_REALTIME of the last one's end */
         bool may_repeat;       /* the last one had no Observation.keeps_pace */
         Steadiness steadiness; /* at the last vote */

@@ -5,6 +5,7 @@ room_sources = files(
         'certificates.c',
         'check-votes.c',
         'coordinator.c',
+        'evidence.c',
         'knowledge.c',
         'lookup.c',
         'messages.c',

@@ -60,8 +60,12 @@ static TrackRecord *make_track_record(const CheckVotes *votes, usec_t now_usec) 
 
         if (!check_can_be_unstable(votes->check))
                 return NULL;
-        if (track.is_unstable || check_votes_is_marked(votes))
-                return track_record_copy(&track);
+        if (track.is_unstable || check_votes_is_marked(votes)) {
+                TrackRecord *whole = track_record_copy(&track);
+
+                whole->bad_server = evidence_bad_server(&votes->evidence, (unsigned) track.failed);
+                return whole;
+        }
         return track.is_erratic ? track_record_copy(&(TrackRecord){ .is_erratic = true }) : NULL;
 }
 
@@ -71,8 +75,11 @@ void verdict_note_own_probe(Verdict *verdict, Observation *observation, usec_t c
 
         assert(!observation->track);
 
-        if (!votes)
+        if (!votes) {
+                observation->facts = server_facts_free(observation->facts);
                 return;
+        }
+        evidence_add(&votes->evidence, observation, realtime_usec);
         votes->recent = votes->recent ?: recent_new(calm, now_usec);
         votes->probed_at = realtime_usec;
         votes->may_repeat = !observation->keeps_pace;
@@ -103,6 +110,12 @@ const Recent *verdict_recent(const Verdict *verdict, const char *check_id) {
         const CheckVotes *votes = verdict_find(verdict, check_id);
 
         return votes ? votes->recent : NULL;
+}
+
+FailedProbe *verdict_last_failure(const Verdict *verdict, const char *check_id) {
+        const CheckVotes *votes = verdict_find(verdict, check_id);
+
+        return votes ? evidence_last_failure(&votes->evidence) : NULL;
 }
 
 const Observation *verdict_last_probe(

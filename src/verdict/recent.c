@@ -212,6 +212,10 @@ bool recent_would_drop(const Recent *recent) {
         return recent->n_in_window > 0 && recent->run.length == 0;
 }
 
+bool recent_is_failing(const Recent *recent) {
+        return recent && recent->run.length > 0;
+}
+
 void recent_add(Recent *recent, const Observation *observation, RecentFlags flags, usec_t now_usec) {
         assert(recent);
 

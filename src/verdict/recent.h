@@ -42,6 +42,7 @@ typedef enum RecentFlags {
 } RecentFlags;
 void recent_add(Recent *recent, const Observation *observation, RecentFlags flags, usec_t now_usec);
 bool recent_would_drop(const Recent *recent); /* if the next probe failed */
+bool recent_is_failing(const Recent *recent); /* its last probe with a result has failed; accepts NULL */
 
 /* All that a vote can say. The reason is borrowed. A node that has just started is neither calm nor steady:
  * it has not seen enough. */

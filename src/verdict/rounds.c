@@ -207,6 +207,9 @@ static void propose(Verdict *verdict, CheckVotes *votes, const Tally *tally, use
         transition_set_reasons(transition, reasons);
         if (reasons && only_labels_its_text(reasons->pdata[0]))
                 transition_drop_reasons(transition);
+        if (transition->to == CHECK_DOWN)
+                transition->changes = ballot_agreed_changes(
+                                &votes->ballot, check_votes_fresh_after(verdict, votes, now_usec));
 
         check_votes_set_phase(verdict, votes, CHECK_PHASE_PROPOSED, USEC_INFINITY);
         push_effect(verdict, VERDICT_TRANSITION, votes, transition);

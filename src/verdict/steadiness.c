@@ -158,9 +158,12 @@ static const char *name_of(const Verdict *verdict, const CheckVotes *votes, size
         return value_node_name(verdict->value, check_votes_node(verdict, votes, slot));
 }
 
-static void append_track(GString *text, const TrackRecord *track) {
+static void append_track(GString *text, const TrackRecord *track, bool names_server) {
         g_string_append_printf(text, "%" G_GUINT64_FORMAT " of the last %" G_GUINT64_FORMAT " probes failed",
                         track->failed, track->probes);
+        if (names_server && text_is_set(track->bad_server))
+                g_string_append_printf(
+                                text, ", all of them at %s while other addresses worked", track->bad_server);
         if (text_is_set(track->reason))
                 g_string_append_printf(text, ": %s", track->reason);
 }
@@ -186,6 +189,15 @@ static const TrackRecord *find_mildest(const Verdict *verdict, const CheckVotes 
         return mildest;
 }
 
+static bool majority_blames(
+                const Verdict *verdict, const CheckVotes *votes, const char *server, usec_t now_usec) {
+        size_t n = 0;
+
+        for (size_t i = 0; i < votes->ballot.n; i++)
+                n += g_strcmp0(track_of(verdict, votes, i, now_usec)->bad_server, server) == 0;
+        return n >= majority_of(votes->ballot.n);
+}
+
 char *steadiness_detail(const Verdict *verdict, const CheckVotes *votes, usec_t now_usec) {
         const TrackRecord *mildest = find_mildest(verdict, votes, now_usec);
         g_autoptr(GString) text = NULL;
@@ -193,7 +205,7 @@ char *steadiness_detail(const Verdict *verdict, const CheckVotes *votes, usec_t 
         if (!mildest)
                 return NULL;
         text = g_string_new(NULL);
-        append_track(text, mildest);
+        append_track(text, mildest, majority_blames(verdict, votes, mildest->bad_server, now_usec));
         return cleaned(text);
 }
 
@@ -237,7 +249,7 @@ char *steadiness_dissent(const Verdict *verdict, const CheckVotes *votes, usec_t
                 if (always_fails)
                         g_string_append(text, text_is_set(vote->detail) ? vote->detail : "failed");
                 else
-                        append_track(text, vote->track);
+                        append_track(text, vote->track, /* names_server= */ true);
         }
         return text ? cleaned(text) : NULL;
 }

@@ -75,6 +75,11 @@ static bool same_voters(const Verdict *verdict, const Value *value) {
         return true;
 }
 
+static void forget_own_probes(CheckVotes *votes) {
+        votes->recent = recent_free(votes->recent);
+        evidence_clear(&votes->evidence);
+}
+
 /* A round never counts across two sets of voters: it is dropped, and so is a proposed transition. The votes
  * of the nodes that leave were true, so the state is trusted as if they were still fresh. */
 static void set_voters(Verdict *verdict, CheckVotes *votes, Voters voters, usec_t now_usec) {
@@ -87,7 +92,7 @@ static void set_voters(Verdict *verdict, CheckVotes *votes, Voters voters, usec_
         check_votes_changed(verdict, votes, now_usec);
         check_votes_restart(verdict, votes, now_usec);
         if (check_votes_slot(verdict, votes, verdict->node_id) < 0)
-                votes->recent = recent_free(votes->recent);
+                forget_own_probes(votes);
 }
 
 /* The ranks of the nodes move. */
@@ -128,7 +133,7 @@ static void change_check(Verdict *verdict, CheckVotes *votes, Record *record, us
         votes->known_since = now_usec;
         votes->majority_at = 0;
         ballot_clear(&votes->ballot);
-        votes->recent = recent_free(votes->recent);
+        forget_own_probes(votes);
         check_votes_changed(verdict, votes, now_usec);
         votes->forced = verdict->leading && !votes->check->disabled;
         if (votes->phase != CHECK_PHASE_PROPOSED)

@@ -146,6 +146,8 @@ void verdict_note_own_probe(Verdict *verdict, Observation *observation, usec_t c
 bool verdict_wants_extra_probe(const Verdict *verdict, const Observation *observation, usec_t now_usec);
 /* Those of this node, borrowed until the next step. NULL: it has made none with the present settings. */
 const Recent *verdict_recent(const Verdict *verdict, const char *check_id);
+/* Of this node, or NULL. The caller frees it. */
+FailedProbe *verdict_last_failure(const Verdict *verdict, const char *check_id);
 /* The last of them, likewise, and when it ended. Also NULL if this node abstains, or is no voter any
  * more. */
 const Observation *verdict_last_probe(

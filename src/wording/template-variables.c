@@ -5,6 +5,7 @@
 
 #include "base/limits.h"
 #include "base/text.h"
+#include "model/evidence.h"
 #include "wording/time-text.h"
 #include "wording/wording.h"
 
@@ -110,6 +111,25 @@ static void fill_check(MessageContext *context, const Check *check) {
         };
 }
 
+static TemplateChange keep_change(MessageContext *context, const GPtrArray *changes, Aspect aspect) {
+        FOREACH (const TargetChange, change, changes)
+                if (change->aspect == aspect && !change->newer_aspect)
+                        return (TemplateChange){ keep_line(context, change->from, EVIDENCE_VALUE_MAX_BYTES),
+                                keep_line(context, change->to, EVIDENCE_VALUE_MAX_BYTES) };
+        return (TemplateChange){ template_string(""), template_string("") };
+}
+
+static TemplateChanges keep_changes(MessageContext *context, const GPtrArray *changes) {
+        g_autofree char *text = target_changes_text(changes);
+
+        return (TemplateChanges){
+                .text = text ? keep_line(context, text, DETAIL_MAX_BYTES) : template_string(""),
+                .redirect = keep_change(context, changes, ASPECT_REDIRECT),
+                .address = keep_change(context, changes, ASPECT_ADDRESS),
+                .certificate = keep_change(context, changes, ASPECT_CERTIFICATE),
+        };
+}
+
 /* With the ID, the link survives a rename. An event without a page of its own leads to the list. */
 static TemplateString keep_link(MessageContext *context, const Notice *notice, const NoticeItem *item) {
         const char *base = notice->private_url;
@@ -175,6 +195,7 @@ MessageContext *message_context_new(const Message *message, const NoticeItem *it
                 .link = keep_link(context, message->notice, item),
                 .voters = (int64_t) transition->total,
                 .count = message->notice->items->len,
+                .changed = keep_changes(context, transition->changes),
         };
         context->context.snapshot = (TemplateSnapshot){
                 .check_id = context->check.id,

@@ -164,6 +164,14 @@ static char *description_text(const NoticeItem *item, const TemplateContext *var
         return item->event == NOTICE_DOWN && description.n > 0 ? g_strdup(description.bytes) : NULL;
 }
 
+/* NULL: the item is no DOWN, or nothing is known to have changed. */
+static char *changed_text(const NoticeItem *item, const TemplateContext *variables) {
+        const TemplateString changes = variables->changed.text;
+
+        return item->event == NOTICE_DOWN && changes.n > 0 ? g_strconcat("changed: ", changes.bytes, NULL)
+                                                           : NULL;
+}
+
 /* What has become of a check since its outage was closed, or NULL. */
 static char *sequel_text(const NoticeItem *item, const TemplateContext *variables) {
         const bool has_sequel = item->event == NOTICE_CLOSED && item->down > 0 && variables->note.n > 0;
@@ -227,6 +235,7 @@ static char *default_text(Writer *writer, const NoticeItem *item, MessageContext
                 if (*line)
                         g_string_append(separate(text, "\n"), line);
         }
+        add_part(text, "\n", changed_text(item, &variables));
         add_part(text, "\n", witness_text(item, context));
         if (item->event == NOTICE_DOWN)
                 add_part(text, "\n", shorten_line(lateness_text(item, variables.note.bytes, writer->zones)));
@@ -314,6 +323,7 @@ static MessageContext *describe_quoted(Writer *writer, const NoticeItem *item, c
         context = describe(writer, item, /* quotes= */ true);
         v = message_context_get(context);
         quote_variable(writer, context, &v->snapshot.detail);
+        quote_variable(writer, context, &v->changed.text);
         quote_variable(writer, context, &v->reason);
         quote_variable(writer, context, &v->note);
         return context;
@@ -454,6 +464,7 @@ static char *default_line(const Writer *writer, const NoticeItem *item, MessageC
         else if (item_note_has(item, NOTED_UNCONFIRMED))
                 add_part(remarks, ", ", g_strdup(NOTE_UNCONFIRMED));
         add_part(remarks, ", ", writer->options->is_mail ? calm_text(item) : NULL);
+        add_part(remarks, ", ", writer->options->is_mail ? changed_text(item, v) : NULL);
         add_part(remarks, ", ", sequel_text(item, v));
         add_part(remarks, ", ", unwatched_text(item, writer->zones));
         if (v->note.n > 0 && (item->event == NOTICE_RECOVERED || item->event == NOTICE_UNSTABLE))

@@ -52,6 +52,7 @@ foreach t : [
         'proxy_example',
         'history',
         'one_host',
+        'evidence',
         'reports',
         'restore',
         'typed',

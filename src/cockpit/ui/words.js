@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
 // Times, durations and figures as text, in the browser's language and time zone.
 
+const EXACT_TIMES = new Intl.DateTimeFormat(undefined, { dateStyle: "medium", timeStyle: "long", hourCycle: "h23" });
 const TIMES = new Intl.DateTimeFormat(undefined, { dateStyle: "medium", timeStyle: "short", hourCycle: "h23" });
 const CLOCK = new Intl.DateTimeFormat(undefined, { timeStyle: "short", hourCycle: "h23" });
 const DAYS = new Intl.DateTimeFormat(undefined, { dateStyle: "medium" });
@@ -15,6 +16,8 @@ const RESULTS = { ok: "passed", abstained: "could not probe", silent: "no answer
 export const resultText = result => RESULTS[result] ?? result;
 /** @param {string | number} time */
 export const timeText = time => TIMES.format(new Date(time));
+/** @param {string} time is shown to the second and with the zone, for a search in a log */
+export const exactTimeText = time => EXACT_TIMES.format(new Date(time));
 /** @param {string | number} time */
 export const clockText = time => CLOCK.format(new Date(time));
 /** @param {string | number} time */

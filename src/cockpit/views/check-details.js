@@ -1,12 +1,14 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
-// The folded parts of a check's page: votes, notifications and settings.
+// The folded parts of a check's page: votes, failed probes, notifications and settings.
 
 import { readCheck } from "../forms/check.js";
 import { fieldsOf, isSet } from "../forms/object.js";
 import { cached } from "../past.js";
 import { el } from "../ui/dom.js";
 import { fold, table, toneOf } from "../ui/parts.js";
-import { millisecondsOf, millisecondsText, resultText, secondsText, shortDuration, timeText } from "../ui/words.js";
+import {
+    exactTimeText, millisecondsOf, millisecondsText, resultText, secondsText, shortDuration, timeText,
+} from "../ui/words.js";
 
 /** @param {Row} vote */
 function voteCells(vote) {
@@ -29,6 +31,25 @@ function votes({ votes: rows, majority, voters, rounds_needed: rounds }) {
     return [
         table("Votes", titles, rows.map(voteCells)),
         el("p", { class: "small dim" }, `The state changes when ${who} the other one, ${rounds} times in a row.`),
+    ];
+}
+
+/** @param {Row} vote */
+function lastFailure({ name, failure }) {
+    const phases = [["lookup", failure.resolve], ["connect", failure.connect], ["TLS", failure.tls],
+        ["first byte", failure.first_byte], ["total", failure.total]]
+        .filter(([, duration]) => millisecondsOf(duration) > 0)
+        .map(([phase, duration]) => `${phase} ${millisecondsText(millisecondsOf(duration))}`);
+    const facts = [
+        ["Error", failure.detail],
+        ["Redirected to", failure.origin],
+        ["Address", failure.address],
+        ["Phases", phases.join(", ")],
+        ...failure.headers.map((/** @type {Row} */ header) => [header.name, header.value]),
+    ].filter(([, text]) => text);
+    return [
+        el("h3", {}, `${name}, ${exactTimeText(failure.at)}`),
+        el("dl", {}, facts.map(([label, text]) => [el("dt", {}, label), el("dd", {}, text)])),
     ];
 }
 
@@ -74,7 +95,9 @@ async function settings(check) {
 
 /** @param {CheckPage} page */
 export async function detailCards({ check, explanation }) {
+    const failed = explanation.votes.filter((/** @type {Row} */ vote) => vote.failure);
     return [
+        failed.length > 0 && fold("Last failed probes", failed.map(lastFailure)),
         fold("Votes and timings", votes(explanation)),
         fold("Notifications", notifications(explanation.deliveries)),
         fold("Settings", await cached(`settings ${check.id}`, () => settings(check))),

@@ -105,6 +105,7 @@ export function incidentRow(incident, now, { when, namesCheck }) {
             text,
             !incident.end && badge("ongoing", tone)),
         el("p", { class: "small" }, [incident.cause, ...incident.later_causes].filter(Boolean).join("; then ")),
+        incident.changed && el("p", { class: "small" }, `Changed: ${incident.changed}`),
         el("p", { class: "small dim" }, remarks(incident)),
     ];
     return item(`${incident.kind} ${incident.check_id} ${incident.start}`, icon(tone), content, buttonsOf(incident));

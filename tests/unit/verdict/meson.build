@@ -3,6 +3,7 @@ unit_tests += [
         ['verdict-knowledge', files('test-knowledge.c'), cluster_dep],
         ['verdict-certificates', files('test-certificates.c'), pure_dep],
         ['verdict-coordinator', files('test-coordinator.c'), pure_dep],
+        ['verdict-evidence', files('test-evidence.c'), pure_dep],
         ['verdict-lookup', files('test-lookup.c'), pure_dep],
         ['verdict-recent', files('test-recent.c'), pure_dep],
         ['verdict-verdict', files('sim.c', 'test-verdict.c'), pure_dep],
