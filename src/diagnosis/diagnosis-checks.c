@@ -17,7 +17,7 @@
 #include "verdict/ballot.h"
 
 #define GROUPS_MAX 10
-#define PHRASE_MAX_BYTES (DETAIL_MAX_BYTES - NAME_MAX_BYTES - 64) /* the rest of a finding fits beside it */
+#define CAUSE_MAX_BYTES (DETAIL_MAX_BYTES - NAME_MAX_BYTES - 64) /* the rest of a finding fits beside it */
 
 typedef struct Group {
         char *phrase;
@@ -53,7 +53,7 @@ static void count_check(Groups *all, const Check *check, Reason *reason) {
 
         g_clear_pointer(&reason->hint, g_free); /* the remedy takes its place */
         whole = reason_to_phrase(reason);
-        phrase = text_clean(whole, PHRASE_MAX_BYTES);
+        phrase = text_clean(whole, CAUSE_MAX_BYTES);
         for (Group *group = all->groups; group < all->groups + all->n; group++)
                 if (g_str_equal(group->phrase, phrase)) {
                         group->n++;
