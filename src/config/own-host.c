@@ -37,30 +37,96 @@ static bool names_own_host(const char *text) {
         return is_own_host(host ?: text);
 }
 
-/* A plug-in such as check_disk gets no host at all. */
-static bool command_tests_own_host(const char *command) {
-        g_auto(GStrv) words = g_strsplit_set(command, " ='\"", -1);
-        bool names_host = false;
+/* ---- commands ---- */
 
-        for (char **word = *words ? words + 1 : words; *word; word++) {
-                if (names_own_host(*word))
-                        return true;
-                names_host = names_host || g_str_has_prefix(*word, "-H") ||
-                             g_str_has_prefix(*word, "--host") || strstr(*word, "://") ||
-                             g_hostname_is_ip_address(*word) ||
-                             (g_ascii_isalpha(**word) && strchr(*word, '.'));
-        }
-        return !names_host;
+typedef enum Subject { SUBJECT_OWN_HOST, SUBJECT_UNCLEAR, SUBJECT_OTHER_HOST } Subject;
+
+/* What one argument suggests. The stronger sign comes later. */
+typedef enum Sign {
+        SIGN_NONE,
+        SIGN_POSSIBLE_HOST, /* "gateway", or a file such as /etc/shop.hurl that may name a host */
+        SIGN_LIKELY_HOST,   /* "db.example.com" or "db:5432" */
+        SIGN_HOST,          /* after -H, an IP address, or a URL */
+} Sign;
+
+/* These cannot test another host, whatever their arguments look like, as in "check_procs -a app.py". */
+static bool is_local_plugin(const char *program) {
+        static const char *const names[] = { "check_apt", "check_disk", "check_file_age", "check_ide_smart",
+                "check_load", "check_log", "check_mailq", "check_procs", "check_raid", "check_sensors",
+                "check_swap", "check_systemd", "check_uptime", "check_users", NULL };
+        g_autofree char *name = g_path_get_basename(program);
+
+        return g_strv_contains(names, name);
 }
 
-static bool tests_own_host(const Check *check) {
+static bool is_host_option(const char *word) {
+        static const char *const options[] = { "-H", "-h", "-I", "-addr", "--server", "host", NULL };
+
+        return g_strv_contains(options, word) || g_str_has_prefix(word, "--host");
+}
+
+static bool is_option(const char *word) {
+        return word[0] == '-' && !g_ascii_isdigit(word[1]); /* -4 and -6 take no value */
+}
+
+static Sign sign_of(const char *previous, const char *word) {
+        const char *file = strrchr(word, '/');
+        g_autofree char *host = NULL;
+
+        (void) address_split(word, &host, NULL);
+        if (strstr(word, "://") || g_hostname_is_ip_address(host ?: word) ||
+                        (is_host_option(previous) && g_ascii_isalnum(*word)))
+                return SIGN_HOST;
+        if (g_ascii_isalpha(*word) && strpbrk(word, ".:"))
+                return SIGN_LIKELY_HOST;
+        if (file ? strchr(file, '.') != NULL : g_ascii_isalpha(*word) && !is_option(previous))
+                return SIGN_POSSIBLE_HOST;
+        return SIGN_NONE;
+}
+
+static Subject subject_of_command(const char *command) {
+        g_auto(GStrv) words = g_strsplit_set(command + strspn(command, " \t'\""), " \t='\"", -1);
+        const char *previous = "";
+        bool is_own_host_named = false;
+        Sign strongest = SIGN_NONE;
+
+        if (!*words || is_local_plugin(*words))
+                return SUBJECT_OWN_HOST;
+        for (char **p = words + 1; *p; p++) {
+                const bool is_attached = g_ascii_strncasecmp(*p, "-H", 2) == 0 && (*p)[2];
+                const char *word = is_attached ? *p + 2 : *p;
+
+                if (!*word)
+                        continue;
+                if (names_own_host(word))
+                        is_own_host_named = true;
+                else
+                        strongest = MAX(strongest, sign_of(is_attached ? "-H" : previous, word));
+                previous = word;
+        }
+        /* In check_by_ssh -H db -C "check_http -H localhost", localhost is db. */
+        if (is_own_host_named)
+                return strongest == SIGN_HOST ? SUBJECT_UNCLEAR : SUBJECT_OWN_HOST;
+        if (strongest >= SIGN_LIKELY_HOST)
+                return SUBJECT_OTHER_HOST;
+        return strongest == SIGN_POSSIBLE_HOST ? SUBJECT_UNCLEAR : SUBJECT_OWN_HOST;
+}
+
+/* ---- checks ---- */
+
+bool check_runs_on_its_node(const Check *check) {
+        return check->type == CHECK_UNIT ||
+               (check->type == CHECK_EXEC && subject_of_command(check->target ?: "") == SUBJECT_OWN_HOST);
+}
+
+static bool may_test_own_host(const Check *check) {
         switch (check->type) {
         case CHECK_NODE:
         case CHECK_BEAT:
         case CHECK_UNIT: /* it has one node */
                 return false;
-        case CHECK_EXEC: /* that is a guess, so a list of nodes settles it */
-                return !(check->nodes && *check->nodes) && command_tests_own_host(check->target ?: "");
+        case CHECK_EXEC:
+                return subject_of_command(check->target ?: "") != SUBJECT_OTHER_HOST;
         case CHECK_DNS:
                 return check->resolvers && *check->resolvers && names_own_host(*check->resolvers);
         default:
@@ -72,7 +138,7 @@ bool check_means_several_hosts(const Check *check, const GPtrArray *peers) {
         bool share_host = true; /* as in the quick start */
         unsigned n_voters = 0;
 
-        if (check->disabled || list_length(peers) < 2 || !tests_own_host(check))
+        if (check->disabled || list_length(peers) < 2 || !may_test_own_host(check))
                 return false;
         FOREACH (const Peer, peer, peers) {
                 n_voters += peer_is_among(peer, check->nodes);

@@ -1,10 +1,15 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* A target such as localhost is another service on each node, so a majority says nothing about any of
- * them. */
+/* Which checks are about the host that probes them. Such a target is another service on each node, so a
+ * majority says nothing about any of them. And it stops when its node stops.
+ *
+ * For a command this is a guess. In doubt, the guess causes a warning, but holds no notification back. */
 
 #include "model/check.h"
 
 /* The target is the probing host itself, and several hosts vote. peers: of Peer. */
 bool check_means_several_hosts(const Check *check, const GPtrArray *peers);
+/* A unit, or a command that shows no sign of testing another host. A port on loopback may be a tunnel, so
+ * the other types never do. */
+bool check_runs_on_its_node(const Check *check);

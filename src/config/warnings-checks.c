@@ -47,19 +47,32 @@ static void survey_probes(
 }
 
 /* The oldest node is the one that the check meant before the cluster grew. */
+static const char *oldest_node(const GPtrArray *peers, const Check *check) {
+        FOREACH (const Peer, peer, peers)
+                if (peer_is_among(peer, check->nodes))
+                        return peer_name(peer);
+        return NULL;
+}
+
+/* Another list of nodes is a new attempt to mend the check, so it gets the warning again. */
 static void survey_hosts(Survey *survey, const Check *check) {
         const GPtrArray *peers = survey->document->peers;
+        g_autofree char *nodes = check->nodes ? g_strjoinv(",", check->nodes) : NULL;
         ConfigWarning *warning;
 
         if (!check_means_several_hosts(check, peers) ||
-                        !survey_is_new(survey, WARNING_SEVERAL_HOSTS, check->id, NULL))
+                        !survey_is_new(survey, WARNING_SEVERAL_HOSTS, check->id, nodes))
                 return;
         warning = survey_report(survey, WARNING_SEVERAL_HOSTS, "check", check->name,
                         "each node probes its own host for check %s, so the votes are about different "
                         "services",
                         check->name);
-        warning_advise_command(warning, "choose the node, as in",
-                        remedy_of_edit(REMEDY_EDIT_CHECK, check->name, "nodes", peer_name(peers->pdata[0])));
+        warning_advise_command(warning,
+                        check->type == CHECK_EXEC ? "watch the disks and units of each host with "
+                                                    "\"quptime-beat host\", "
+                                                    "name the host in the command, or choose one node, as in"
+                                                  : "choose the node, as in",
+                        remedy_of_edit(REMEDY_EDIT_CHECK, check->name, "nodes", oldest_node(peers, check)));
 }
 
 static void report_near_miss(Survey *survey, WarningKind kind, const Check *check, char *text_consumed) {

@@ -273,6 +273,7 @@ void warnings_show_of_growth(Context *context) {
                         example = check->name;
         if (n > 0)
                 warn("Each node now probes its own host for %u %s %s. Choose the node with \"quctl check "
-                     "edit CHECK --nodes NODE\". \"quctl doctor\" prints the commands.",
+                     "edit CHECK --nodes NODE\". \"quctl doctor\" prints the commands. For the disks of "
+                     "several hosts, use \"quptime-beat host\".",
                                 n, n == 1 ? "check:" : "checks, such as", example);
 }

@@ -2,6 +2,7 @@
 #include "base/list.h"
 #include "config/ended-services.h"
 #include "config/near-miss.h"
+#include "config/own-host.h"
 #include "config/validate.h"
 #include "config/warnings.h"
 #include "config/yaml.h"
@@ -359,6 +360,68 @@ static void test_tags_of_pages(void) {
                         WITH(", disabled: true", "") "pages: [{id: p1, name: p, tags: [shop]}]", NOW, "");
 }
 
+#define DISKS(nodes)                                                                                        \
+        "peers: [{node_id: n1, name: a, advertise: 'a:1'}, {node_id: n2, name: b, advertise: 'b:1'},"       \
+        " {node_id: n3, name: c, advertise: 'c:1'}]\n"                                                      \
+        "checks: [{id: c1, name: disks, type: exec, target: check_disk, nodes: [" nodes "]}]"
+#define OUTVOTED "each node probes its own host for check disks, so the votes are about different services"
+
+static void test_separate_disks(void) {
+        _cleanup_(document_freep) Document *document = parse(DISKS("c, b"));
+        g_autoptr(GPtrArray) warnings = warnings_find(document, /* before= */ NULL, NOW);
+
+        assert_warnings(DISKS(""), OUTVOTED);
+        assert_warnings(DISKS("c, b"), OUTVOTED);
+        assert_warnings(DISKS("b, n2"), "");
+        assert_warnings_at(DISKS(""), DISKS("a, b, c"), NOW, OUTVOTED);
+        g_assert_true(g_regex_match_simple("quptime-beat host.*--nodes b",
+                        ((const ConfigWarning *) warnings->pdata[0])->advice, 0, 0));
+}
+
+static void test_own_host_of_commands(void) {
+        enum { OWN, UNCLEAR, OTHER };
+        static const struct {
+                const char *command;
+                int subject;
+        } cases[] = {
+                { "check_disk -w 10% -c 5% -p /", OWN },
+                { "/usr/lib/nagios/plugins/check_procs -c 1: -a app.py", OWN },
+                { "check_systemd -u nginx.service", OWN },
+                { "check_backups -w 1.5 -d /srv/backups -h", OWN },
+                { "check_pgsql -H localhost -d app.prod --extra-opts=@/etc/db.ini", OWN },
+                { "check_http -H127.0.0.1", OWN },
+                { "pg_isready -h /run/postgresql", OWN },
+                { "grpc_health_probe -addr=[::1]:50051", OWN },
+                { "check_ssh gateway", UNCLEAR },
+                { "check_ssh -p 22 -4 gateway", UNCLEAR },
+                { "hurl --test /etc/shop.hurl", UNCLEAR },
+                { "check_mysql --extra-opts=@/etc/db.ini", UNCLEAR },
+                { "check_by_ssh -H db -C 'check_http -H localhost'", UNCLEAR },
+                { "check_by_ssh -H db -C 'check_disk -p /'", OTHER },
+                { "check_ping -Hdb", OTHER },
+                { "mariadb-admin -hdb ping", OTHER },
+                { "check_api -t 5 192.0.2.1:50051", OTHER },
+                { "check_api [2001:db8::1]:50051", OTHER },
+                { "check_http --hostname=db", OTHER },
+                { "check_ssh 192.0.2.1", OTHER },
+                { "check_redis cache.example.com 6379", OTHER },
+                { "pg_isready -h db", OTHER },
+                { "psql 'host=db user=monitor'", OTHER },
+                { "grpcurl -plaintext api:50051 list", OTHER },
+                { "curl -f http://shop/", OTHER },
+        };
+        _cleanup_(document_freep) Document *document = parse(DISKS(""));
+
+        for (size_t i = 0; i < G_N_ELEMENTS(cases); i++) {
+                const Check check = { .type = CHECK_EXEC, .target = (char *) cases[i].command };
+
+                g_test_message("%s", check.target);
+                g_assert_cmpint(check_runs_on_its_node(&check), ==, cases[i].subject == OWN);
+                g_assert_cmpint(check_means_several_hosts(&check, document->peers), ==,
+                                cases[i].subject != OTHER);
+        }
+}
+
 int main(int argc, char **argv) {
         g_test_init(&argc, &argv, NULL);
         g_test_add_func("/warnings/alerts", test_alerts);
@@ -380,5 +443,7 @@ int main(int argc, char **argv) {
         g_test_add_func("/warnings/topic-in-server", test_topic_in_server);
         g_test_add_func("/warnings/remedies", test_remedies);
         g_test_add_func("/warnings/tags-of-pages", test_tags_of_pages);
+        g_test_add_func("/warnings/separate-disks", test_separate_disks);
+        g_test_add_func("/warnings/own-host-of-commands", test_own_host_of_commands);
         return g_test_run();
 }
