@@ -136,8 +136,10 @@ static bool touches_maintenance(const GArray *segments, unsigned first, const In
 
 GPtrArray *incident_rows_of_check(
                 const HistoryReader *reader, const Subject *subject, const CheckPast *past) {
-        GPtrArray *rows = rows_of_intervals(reader, INCIDENT_ROW_BLIND, subject, past->blind);
         g_autoptr(GArray) segments = timeline_segments(past->timeline, 0, TIME_OPEN);
+        g_autoptr(GArray) blind =
+                        figures_unplanned_blind(past, segments, history_reader_cluster(reader)->until);
+        GPtrArray *rows = rows_of_intervals(reader, INCIDENT_ROW_BLIND, subject, blind);
         g_autoptr(GArray) down = figures_down_seconds(segments),
                           withdrawn = figures_withdrawn_seconds(segments);
         unsigned next = 0;

@@ -46,6 +46,41 @@ Figures figures_of(const GArray *segments) {
         return figures;
 }
 
+/* Adds the parts of the time that lie between the segments of maintenance. first: the first segment that may
+ * touch the time. */
+static void add_unplanned(
+                GArray *parts, Interval rest, const GArray *segments, unsigned first, int64_t until) {
+        for (unsigned i = first; i < segments->len; i++) {
+                const Segment *segment = &g_array_index(segments, Segment, i);
+                const Interval before = { rest.start, segment->start };
+
+                if (segment->start >= rest.end)
+                        break;
+                if (segment->kind != TIME_MAINTENANCE)
+                        continue;
+                if (before.start < before.end)
+                        g_array_append_val(parts, before);
+                if (segment->end >= MIN(rest.end, until))
+                        return;
+                rest.start = segment->end;
+        }
+        g_array_append_val(parts, rest);
+}
+
+GArray *figures_unplanned_blind(const CheckPast *past, const GArray *segments, int64_t until) {
+        GArray *parts = g_array_new(FALSE, FALSE, sizeof(Interval));
+        unsigned first = 0;
+
+        for (unsigned i = 0; i < past->blind->len; i++) {
+                const Interval time = g_array_index(past->blind, Interval, i);
+
+                while (first < segments->len && g_array_index(segments, Segment, first).end <= time.start)
+                        first++;
+                add_unplanned(parts, time, segments, first, until);
+        }
+        return parts;
+}
+
 bool segment_is_unobserved(const Segment *segment) {
         return segment->kind == TIME_BLIND && !segment->is_withdrawn;
 }

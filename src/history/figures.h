@@ -17,6 +17,10 @@ Figures figures_of(const GArray *segments);
 GArray *figures_down_seconds(const GArray *segments);
 GArray *figures_withdrawn_seconds(const GArray *segments); /* likewise */
 
+/* Of Interval: CheckPast.blind without maintenance, which outranks it. until: the end of the history. The
+ * caller frees the array. */
+GArray *figures_unplanned_blind(const CheckPast *past, const GArray *segments, int64_t until);
+
 bool segment_is_unobserved(const Segment *segment); /* and not withdrawn */
 /* Whether the incident may have begun before its first second, or has lasted beyond the timeline. */
 bool figures_lack_an_end(const CheckPast *past, const PastIncident *incident);
