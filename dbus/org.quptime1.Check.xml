@@ -265,7 +265,7 @@
       Holds: Why notifications of this check are held back. See quptime-notifications(7). Each row has:
       - kind (s): "maintenance", "after-maintenance", "acknowledged", "behind", "no-alert", "recovering",
         "waiting" if every alert waits for a delay or for its hours, or "escalating" if only some do
-      - name (s): the window, the user, the dependency or the next alert, or empty
+      - name (s): the window, the user, the dependency or only node, or the next alert, or empty
       - until (s): when the hold ends, or empty. For "recovering", RECOVERED is sent then if the check stays up.
       - reason (s): the text that a user gave, or empty
       - only_hours (b): the delay of an alert is over, and its DOWN waits only for its hours

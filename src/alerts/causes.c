@@ -6,11 +6,11 @@
 
 #define LOOK_AGAIN_USEC USEC_PER_MINUTE /* a voter that votes again causes no pass by itself */
 
-/* Whether only a delay, the hours or an acknowledgement can keep the node's DOWN from the alert. */
-static bool is_on_ladder(Holds *holds, const Alert *alert, const char *node_id) {
+/* Whether the node's DOWN is the alert's news, or is no news because the work is planned. */
+static bool is_accounted_for(Holds *holds, const Alert *alert, const char *node_id) {
         const Check *node = value_object(holds->value, RECORD_CHECK, node_id);
 
-        return node && alert_applies(alert, node) && !holds_period(holds, node, holds->timing->grace);
+        return node && (alert_applies(alert, node) || holds_period(holds, node, holds->timing->grace));
 }
 
 /* A node that has just returned needs a moment for its first probes, so its outage still explains. */
@@ -18,7 +18,7 @@ static bool knows_outage(Holds *holds, const Alert *alert, const char *node_id, 
         const Incident *incident = value_incident(holds->value, node_id);
         const IncidentAlert *sent = incident ? incident_find_alert(incident, alert->id) : NULL;
         const Notice *down = sent ? value_object(holds->value, RECORD_NOTICE, sent->notice_id) : NULL;
-        const bool knows = (sent && sent->knows) || is_on_ladder(holds, alert, node_id);
+        const bool knows = (sent && sent->knows) || is_accounted_for(holds, alert, node_id);
 
         if (!incident || (down && !notice_may_be_known(down)))
                 return false;

@@ -6,5 +6,5 @@
 #include "alerts/holds.h"
 
 /* Whether so many of the check's voters are down that the others are no majority, and this alert has their
- * DOWN or is on their ladder. */
+ * DOWN or is on their ladder, or they are in maintenance. */
 bool alert_knows_cause(Holds *holds, const Alert *alert, const Check *check);

@@ -2,6 +2,7 @@
 #include "alerts/excuse.h"
 
 #include "alerts/holds.h"
+#include "cluster/hosts.h"
 
 /* An excuse begins without a commit, but the history can record it only in one. The master commits at least
  * once a minute, so a search that looks this far ahead finds each excuse before it begins. */
@@ -74,7 +75,7 @@ Excuse excuse_find(const Value *value, const Check *check, int64_t at) {
                         Excuse excuse;
 
                         if (!is_near(time_of(period), at) || (one == check && !ends_soon) ||
-                                        !period_covers(period, one->id, one->tags))
+                                        !period_reaches(value, period, one))
                                 continue;
                         excuse = excuse_by(value, check, one, period);
                         if (is_near(excuse.time, at) && is_better(&excuse, &best, at))

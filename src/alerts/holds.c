@@ -2,6 +2,8 @@
 #include "alerts/holds.h"
 
 #include "base/text.h"
+#include "cluster/hosts.h"
+#include "config/own-host.h"
 #include "problems/reading.h"
 
 /* How far the clock of an earlier master may have been ahead. */
@@ -136,12 +138,23 @@ bool holds_lacks_verdict(Holds *holds, const Check *check) {
                !holds_before(holds, usec_add(holds->now, usec_sub(wait, led_for)));
 }
 
-const Period *holds_period(Holds *holds, const Check *check, usec_t longer) {
+static const Period *last_selecting(const Holds *holds, const Check *check) {
         const Period *last = later_of(
                         g_hash_table_lookup(holds->period_by_check, check->id), holds->period_of_all);
 
         for (char **p = check->tags; p && *p; p++)
                 last = later_of(last, g_hash_table_lookup(holds->period_by_tag, *p));
+        return last;
+}
+
+/* period_reaches(), by the index. */
+const Period *holds_period(Holds *holds, const Check *check, usec_t longer) {
+        const Check *node = holds->periods->len > 0 ? check_sole_node(holds->value, check) : NULL;
+        const Period *of_node = node ? last_selecting(holds, node) : NULL;
+        const Period *last = last_selecting(holds, check);
+
+        if (of_node && check_runs_on_its_node(check))
+                last = later_of(last, of_node);
         return last && holds_surely_before(holds, usec_add(last->end, longer)) ? last : NULL;
 }
 
@@ -287,12 +300,33 @@ Hold holds_find(Holds *holds, const Check *check, const Alert *alert, usec_t sin
         return hold;
 }
 
+/* The check's only node, if planned work on it holds CANNOT PROBE back. Otherwise NULL. */
+static const Check *find_node_at_work(Holds *holds, const Check *check) {
+        const Check *node = check_sole_node(holds->value, check);
+
+        return node && holds_period(holds, node, holds->timing->grace) ? node : NULL;
+}
+
+Hold holds_find_unprobed(Holds *holds, const Check *check, const Alert *alert, usec_t since) {
+        const Check *node = find_node_at_work(holds, check);
+        Hold hold = holds_find(holds, check, alert, since);
+
+        if (node)
+                add_maintenance(holds, &hold, holds_period(holds, node, holds->timing->grace),
+                                /* status= */ NULL);
+        return hold;
+}
+
 HoldDescription holds_describe(Holds *holds, const Check *check) {
         const Incident *incident = value_incident(holds->value, check->id);
         HoldDescription shown = { .hold.maintenance = holds_period(holds, check, /* longer= */ 0) };
 
-        if (!incident || incident->phase != INCIDENT_OPEN)
+        if (!incident || incident->phase != INCIDENT_OPEN) {
+                /* Its target is not in maintenance, so the history and pages call this time not observed. */
+                if (!shown.hold.maintenance && value_find(holds->value, RECORD_BLIND, check->id))
+                        shown.hold.behind = find_node_at_work(holds, check);
                 return shown;
+        }
         if (holds_before(holds, incident->ack_until))
                 shown.acknowledged = incident;
         shown.no_alert = true;

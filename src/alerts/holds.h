@@ -119,6 +119,9 @@ typedef struct Hold {
 /* What holds back a DOWN to this alert. since: when the incident began. */
 Hold holds_find(Holds *holds, const Check *check, const Alert *alert, usec_t since);
 
+/* The same for CANNOT PROBE, which also waits for planned work on the check's only node. */
+Hold holds_find_unprobed(Holds *holds, const Check *check, const Alert *alert, usec_t since);
+
 /* What is shown beside a check's state. Maintenance of the check itself is reported in every state. */
 typedef struct HoldDescription {
         Hold hold;

@@ -99,7 +99,9 @@ RuleResult rules_plan_first(Holds *holds, const Incident *incident, const Check 
                 const IncidentAlert *sent) {
         RuleResult result = {
                 .event = events[incident->kind].begins,
-                .hold = holds_find(holds, check, alert, incident->since),
+                .hold = incident->kind == INCIDENT_UNPROBED
+                                        ? holds_find_unprobed(holds, check, alert, incident->since)
+                                        : holds_find(holds, check, alert, incident->since),
                 .wait = wait_find(holds, incident, check, alert, sent),
         };
         usec_t due;

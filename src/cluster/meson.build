@@ -8,6 +8,7 @@ room_sources = files(
         'dependencies.c',
         'draft.c',
         'events.c',
+        'hosts.c',
         'id-prefix.c',
         'page-checks.c',
         'periods.c',

@@ -4,6 +4,7 @@
 #include "base/limits.h"
 #include "base/text.h"
 #include "cluster/changed-checks.h"
+#include "cluster/hosts.h"
 
 GPtrArray *periods_of(const Value *value, const char *window_id) {
         GPtrArray *periods = g_ptr_array_new();
@@ -44,7 +45,7 @@ GPtrArray *periods_changed_checks(const Value *before, const Value *after) {
         g_autoptr(GPtrArray) ids = g_ptr_array_new();
 
         FOREACH (const Period, period, periods) {
-                if (period->all || (period->tags && *period->tags))
+                if (period->all || (period->tags && *period->tags) || period_selects_node(after, period))
                         return NULL;
                 for (char **p = period->checks; p && *p; p++)
                         g_ptr_array_add(ids, *p);

@@ -18,8 +18,8 @@ GPtrArray *periods_of(const Value *value, const char *window_id);
  * gone. */
 const char *period_label(const Value *value, const Period *period);
 /* The IDs of the checks that are covered by a period that differs, or whose window differs. NULL: it can be
- * any check, because such a period has tags or covers all. The caller frees the array; the IDs are borrowed
- * from both values. */
+ * any check, because such a period has tags, or covers a node or all. The caller frees the array; the IDs
+ * are borrowed from both values. */
 GPtrArray *periods_changed_checks(const Value *before, const Value *after);
 
 /* These add to the delta. The value has the checks and the existing periods. */

@@ -11,8 +11,10 @@
 #include "base/url-login.h"
 #include "cluster/beat-url.h"
 #include "cluster/dependencies.h"
+#include "cluster/hosts.h"
 #include "cluster/page-checks.h"
 #include "config/diagnostic.h"
+#include "config/own-host.h"
 #include "model/page-css.h"
 #include "model/remedy.h"
 
@@ -322,9 +324,16 @@ static void compare_pages(Comparison *c) {
 
 /* ---- windows ---- */
 
-static bool window_covers(const Maintenance *window, const Check *check) {
+static bool window_selects(const Maintenance *window, const Check *check) {
         return window && check &&
                (window->all || names(window->checks, check) || strv_overlap(window->tags, check->tags));
+}
+
+/* Like period_reaches(). */
+static bool window_covers(const Value *value, const Maintenance *window, const Check *check) {
+        return window_selects(window, check) ||
+               (check && window_selects(window, check_sole_node(value, check)) &&
+                               check_runs_on_its_node(check));
 }
 
 /* Otherwise a window that is gone was removed on purpose, or is over. */
@@ -351,20 +360,53 @@ static void compare_window(Comparison *c, const Maintenance *old, const Maintena
                 const Check *then = changed->old, *now = changed->successor;
 
                 if (!then || (!now && !names(old->checks, then)) ||
-                                window_covers(old, then) == window_covers(window, now))
+                                window_covers(c->before, old, then) == window_covers(c->after, window, now))
                         continue;
-                g_ptr_array_add(window_covers(window, now) ? added : removed,
+                g_ptr_array_add(window_covers(c->after, window, now) ? added : removed,
                                 now ? g_strdup(name_of(now)) : name_of_lost(c, then));
         }
         say_list(c, subject, "now covers", added);
         say_list(c, subject, window ? "no longer covers" : "is removed with", removed);
 }
 
+/* node may be NULL. */
+static bool gains_node(const Comparison *c, const Maintenance *window, const Check *node) {
+        return window_selects(window, node) &&
+               !window_selects(value_object(c->before, RECORD_WINDOW, window->id),
+                               value_object(c->before, RECORD_CHECK, node->id));
+}
+
+static bool gains_any_node(const Comparison *c, const Maintenance *window) {
+        for (size_t i = 0; i < value_n_voters(c->after); i++)
+                if (gains_node(c, window, value_object(c->after, RECORD_CHECK, value_voter(c->after, i))))
+                        return true;
+        return false;
+}
+
+/* What follows for the checks of the nodes that the window did not have before. */
+static void say_reach(Comparison *c, const Maintenance *window) {
+        g_autoptr(GPtrArray) checks = value_in_order(c->after, RECORD_CHECK);
+        g_autoptr(GPtrArray) hosted = entries_new(), probed = entries_new();
+        g_autofree char *subject = g_strconcat("window ", window->name, NULL);
+
+        FOREACH (const Check, check, checks)
+                if (!check->disabled && !window_selects(window, check) &&
+                                gains_node(c, window, check_sole_node(c->after, check)))
+                        g_ptr_array_add(check_runs_on_its_node(check) ? hosted : probed,
+                                        g_strdup(name_of(check)));
+        say_list(c, subject, "also covers what runs on its nodes:", hosted);
+        say_list(c, subject, "holds back CANNOT PROBE, but not DOWN, for", probed);
+}
+
 static void compare_windows(Comparison *c) {
         g_autoptr(GPtrArray) windows = value_in_order(c->before, RECORD_WINDOW);
+        g_autoptr(GPtrArray) present = value_in_order(c->after, RECORD_WINDOW);
 
         FOREACH (const Maintenance, old, windows)
                 compare_window(c, old, value_object(c->after, RECORD_WINDOW, old->id));
+        FOREACH (const Maintenance, window, present)
+                if (gains_any_node(c, window))
+                        say_reach(c, window);
 }
 
 /* ---- alerts ---- */
@@ -491,9 +533,12 @@ bool side_effects_are_possible(const Value *before) {
         size_t n, n_pages, n_windows;
         Record *const *records = value_slice(before, RECORD_CHECK, &n);
 
-        for (size_t i = 0; i < n; i++)
-                if (((const Check *) records[i]->object)->type == CHECK_BEAT)
+        for (size_t i = 0; i < n; i++) {
+                const Check *check = records[i]->object;
+
+                if (check->type == CHECK_BEAT || check->nodes)
                         return true;
+        }
         records = value_slice(before, RECORD_ALERT, &n);
         for (size_t i = 0; i < n; i++)
                 if (((const Alert *) records[i]->object)->tags)
@@ -504,7 +549,8 @@ bool side_effects_are_possible(const Value *before) {
 }
 
 static bool matters(const Changed *changed) {
-        static const char *const fields[] = { "name", "tags", "token", "depends_on", "order" };
+        static const char *const fields[] = { "name", "tags", "token", "depends_on", "order", "nodes",
+                "target" };
 
         if (!changed->old || !changed->new)
                 return true;

@@ -114,9 +114,20 @@ static void enqueue_all(HoldWatch *watch) {
                 enqueue(watch, checks[i]->id);
 }
 
+/* The tags of a node can take the checks that run on it into a window, or out of one. */
+static bool have_nodes_changed(const Value *before, const Value *after) {
+        for (size_t i = 0; i < value_n_voters(after); i++) {
+                const char *node_id = value_voter(after, i);
+
+                if (value_find(before, RECORD_CHECK, node_id) != value_find(after, RECORD_CHECK, node_id))
+                        return true;
+        }
+        return false;
+}
+
 static void enqueue_changed(HoldWatch *watch, const Value *before, const Value *after) {
-        g_autoptr(GPtrArray) ids =
-                        changed_checks(before, after, RECORD_BIT(RECORD_CHECK) | RECORD_BIT(RECORD_STATUS));
+        g_autoptr(GPtrArray) ids = changed_checks(before, after,
+                        RECORD_BIT(RECORD_CHECK) | RECORD_BIT(RECORD_STATUS) | RECORD_BIT(RECORD_BLIND));
         g_autoptr(GPtrArray) covered = periods_changed_checks(before, after);
         size_t n;
         Record *const *dependents = value_index(after, RECORD_CHECK, VALUE_DEPENDENTS, &n);
@@ -131,7 +142,8 @@ static void enqueue_changed(HoldWatch *watch, const Value *before, const Value *
         record_walk_init(&walk, before, after, RECORD_INCIDENT);
         while (record_walk_next(&walk))
                 enqueue(watch, ((const Incident *) (walk.new ?: walk.old)->object)->transition->check->id);
-        if (!covered || value_differs(before, after, RECORD_BIT(RECORD_ALERT)))
+        if (!covered || have_nodes_changed(before, after) ||
+                        value_differs(before, after, RECORD_BIT(RECORD_ALERT)))
                 enqueue_all(watch);
 }
 

@@ -5,10 +5,13 @@
 
 #include "alerts/excuse.h"
 #include "cluster/events.h"
+#include "cluster/hosts.h"
 #include "cluster/periods.h"
 #include "model/evidence.h"
 
 #define EVENT_OVERHEAD_BYTES 64 /* names of members, numbers and signs */
+#define HOSTED_CHECKS_MAX 1900  /* of one period, whose event must fit an entry */
+G_STATIC_ASSERT(HOSTED_CHECKS_MAX *(NAME_MAX_BYTES + 3) < HISTORY_ENTRY_BYTES);
 G_STATIC_ASSERT(HISTORY_ENTRY_BYTES / EVENT_OVERHEAD_BYTES <= HISTORY_EVENTS_MAX);
 
 /* ---- packing ---- */
@@ -192,12 +195,25 @@ static bool differs_in_state(const CheckStatus *old, const CheckStatus *new) {
         return state == CHECK_DOWN && g_strcmp0(old->incident, new->incident) != 0;
 }
 
+/* The history does not know where a check runs, so a period lists what it covers through a node. */
+static char **covered_checks(const Value *value, const Period *period) {
+        g_autoptr(GPtrArray) hosted = period_hosted_checks(value, period);
+        g_autoptr(GStrvBuilder) ids = g_strv_builder_new();
+
+        for (char **p = period->checks; p && *p; p++)
+                g_strv_builder_add(ids, *p);
+        for (unsigned i = 0; i < MIN(hosted->len, HOSTED_CHECKS_MAX); i++)
+                g_strv_builder_add(ids, hosted->pdata[i]);
+        return g_strv_builder_end(ids);
+}
+
 static void add_period(Entries *entries, const Value *value, const char *id, const Period *period) {
         HistoryEvent event = { .kind = HISTORY_PERIOD, .period = (char *) id, .removed = !period };
+        g_auto(GStrv) checks = period ? covered_checks(value, period) : NULL;
 
         if (period) {
                 event.name = (char *) period_label(value, period);
-                event.checks = period->checks;
+                event.checks = checks;
                 event.tags = period->tags;
                 event.all = period->all;
                 event.since = period->start / USEC_PER_SEC;
@@ -328,12 +344,42 @@ static void add_excuses(Entries *entries, const Value *before, const Value *afte
                 add_excuse(entries, before, after, statuses[i]->object);
 }
 
+/* Repeats each period that is the same, but reaches other checks than before. */
+static void add_hosted(Entries *entries, const Value *before, const Value *after) {
+        size_t n;
+        Record *const *periods = value_slice(after, RECORD_PERIOD, &n);
+
+        if (!value_differs(before, after, RECORD_BIT(RECORD_CHECK) | RECORD_BIT(RECORD_PEER)))
+                return;
+        for (size_t i = 0; i < n; i++) {
+                const Period *period = periods[i]->object;
+                g_auto(GStrv) was = covered_checks(before, period), is = covered_checks(after, period);
+
+                if (period_equal(period, value_object(before, RECORD_PERIOD, period->id)) &&
+                                !g_strv_equal((const char *const *) was, (const char *const *) is))
+                        add_period(entries, after, period->id, period);
+        }
+}
+
 void entries_add_changes(Entries *entries, const Value *before, const Value *after) {
         g_autoptr(GArray) events = cluster_events(before, after, /* delta= */ NULL);
 
         for (unsigned i = 0; i < events->len; i++)
                 add_change(entries, before, after, &g_array_index(events, ClusterEvent, i));
+        add_hosted(entries, before, after);
         add_excuses(entries, before, after);
+}
+
+void entries_add_node_periods(Entries *entries, const Value *value) {
+        size_t n;
+        Record *const *periods = value_slice(value, RECORD_PERIOD, &n);
+
+        for (size_t i = 0; i < n; i++) {
+                g_autoptr(GPtrArray) hosted = period_hosted_checks(value, periods[i]->object);
+
+                if (hosted->len > 0)
+                        add_period(entries, value, periods[i]->id, periods[i]->object);
+        }
 }
 
 void entries_add_marks(Entries *entries, const Value *value) {

@@ -30,7 +30,7 @@ typedef enum HoldPlace {
         X(HOLD_AWAITS_VOTES, "awaits votes", HOLD_IN_WITHHELD,                                              \
                         "waits for new votes, which may give the check a verdict again")                    \
         X(HOLD_NODES_DOWN, "nodes down", HOLD_IN_WITHHELD,                                                  \
-                        "is not sent, because the outage of the check's nodes is reported instead")         \
+                        "is not sent, because the outage of the check's nodes is reported or planned")      \
         X(HOLD_OTHER_CHECKS, "other checks", HOLD_IN_WITHHELD,                                              \
                         "waits for other checks, so that one message names them all")                       \
         X(HOLD_UP_UNCONFIRMED, "up unconfirmed", HOLD_IN_WITHHELD,                                          \

@@ -5,6 +5,7 @@
 #include "alerts/holds.h"
 #include "base/text.h"
 #include "base/zone.h"
+#include "cluster/hosts.h"
 #include "cluster/page-checks.h"
 #include "cluster/periods.h"
 #include "history/figures.h"
@@ -134,9 +135,9 @@ static bool may_affect(const Value *value, const Period *period, const Check *ch
         g_autoptr(GPtrArray) dependencies = dependencies_of(value, check);
 
         FOREACH (const Check, other, dependencies)
-                if (period_covers(period, other->id, other->tags))
+                if (period_reaches(value, period, other))
                         return true;
-        return period_covers(period, check->id, check->tags);
+        return period_reaches(value, period, check);
 }
 
 static void name_announcement(

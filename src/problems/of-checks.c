@@ -142,6 +142,8 @@ static void add_stale(const Subject *subject) {
         Remedy *edit = check_setting_remedy(check);
 
         problem_add_reason(problem, *reason ? reason : check_info_stale_words(check));
+        if (check_find_hold(check, HOLD_BEHIND)) /* so CANNOT PROBE is held back */
+                problem->severity = SEVERITY_INFO;
         if (edit) {
                 (void) remedy_free(problem->remedy);
                 problem->remedy = edit;

@@ -6,6 +6,7 @@
 #include <errno.h>
 
 #include "base/hash.h"
+#include "cluster/hosts.h"
 #include "verdict/check-votes.h"
 
 static bool is_in_window(const Value *value, const Check *check, usec_t realtime_usec) {
@@ -16,7 +17,7 @@ static bool is_in_window(const Value *value, const Check *check, usec_t realtime
                 const Period *period = records[i]->object;
 
                 if (period->start <= realtime_usec && realtime_usec < period->end &&
-                                period_covers(period, check->id, check->tags))
+                                period_reaches(value, period, check))
                         return true;
         }
         return false;

@@ -90,13 +90,27 @@ static Chances count_chances(Sim *sim, const SimNode *master, const Check *check
 
 /* ---- what must be sent ---- */
 
-static bool knows_cause(Sim *sim, const Check *check, const Alert *alert) {
-        const Value *value = sim->oracle->newest;
+static bool is_at_work(const Moment *at, const char *node_id) {
+        const Check *node = value_object(at->value, RECORD_CHECK, node_id);
+
+        return node && moment_in_window(at, node, at->rules->grace);
+}
+
+static bool knows_cause(Sim *sim, const Moment *at, const Check *check, const Alert *alert) {
+        const Value *value = at->value;
         size_t n = oracle_n_voters(value, check), n_known = 0;
 
-        for (size_t i = 0; i < value_n_voters(value); i++)
+        for (size_t i = 0; i < value_n_voters(value); i++) {
+                const char *node_id = value_voter(value, i);
+                const CheckStatus *node = value_object(value, RECORD_STATUS, node_id);
+                const bool was_down =
+                                node && (node->state == CHECK_DOWN || moment_is_within(at, node->down_end,
+                                                                                      at->rules->grace));
+                const bool is_planned = (n == 1 || was_down) && is_at_work(at, node_id);
+
                 n_known += oracle_votes_on(value, check, i) &&
-                           outages_is_known(sim, value_voter(value, i), alert->id);
+                           (is_planned || outages_is_known(sim, node_id, alert->id));
+        }
         return n_known > 0 && (n - n_known) * 2 <= n;
 }
 
@@ -125,8 +139,8 @@ static void expect_messages(
                 usec_t *overdue = g_hash_table_lookup(silence->overdue, alert->id);
 
                 if (is_told(sim, silence, alert) || waits_as_later_level(&at, silence, check, alert) ||
-                                knows_cause(sim, check, alert) || moment_hold(&at, check, alert, at.now) ||
-                                moment_is_off_duty(&at, alert)) {
+                                knows_cause(sim, &at, check, alert) ||
+                                moment_hold(&at, check, alert, at.now) || moment_is_off_duty(&at, alert)) {
                         g_hash_table_remove(silence->overdue, alert->id);
                         continue;
                 }

@@ -138,6 +138,38 @@ static void test_windows(void) {
         g_assert_cmpstr(said(&p, CHANGE_REMOVE, "window", "tagged", NULL), ==, "");
 }
 
+static void add_node(Planner *p, const char *name) {
+        g_autofree char *id = g_strconcat("id-", name, NULL);
+
+        fixture_put(&p->value, RECORD_PEER, peer_copy(&(Peer){ .node_id = id, .name = (char *) name }));
+        fixture_put(&p->value, RECORD_CHECK,
+                        check_copy(&(Check){ .id = id, .name = (char *) name, .type = CHECK_NODE }));
+}
+
+#define REACH(window)                                                                                       \
+        "window " window " also covers what runs on its nodes: disk\n"                                      \
+        "window " window " holds back CANNOT PROBE, but not DOWN, for name-0"
+
+static void test_windows_on_nodes(void) {
+        PLANNER(p, 2);
+
+        add_node(&p, "a");
+        add_node(&p, "b");
+        assert_edit(&p, "name-0", "{'nodes':['b']}", "");
+        assert_done(planner_ask(&p, CHANGE_ADD, "check", NULL,
+                        "{'name':'disk','type':'exec','target':'check_disk','nodes':['b']}"));
+        g_assert_cmpstr(said(&p, CHANGE_ADD, "window", NULL, "{'checks':['a']}"), ==, "");
+        g_assert_cmpstr(said(&p, CHANGE_ADD, "window", NULL, "{'checks':['b']}"), ==, REACH("b"));
+        g_assert_cmpstr(said(&p, CHANGE_EDIT, "window", "b", "{'reason':'kernel'}"), ==, "");
+        g_assert_cmpstr(said(&p, CHANGE_ADD, "window", NULL, "{'all':true}"), ==, "");
+        g_assert_cmpstr(said(&p, CHANGE_ADD, "window", NULL, "{'tags':['t']}"), ==, "");
+        assert_edit(&p, "b", "{'tags':['t']}", "window t now covers b\n" REACH("t"));
+        assert_edit(&p, "b", "{'tags':[]}", "window t no longer covers b");
+        assert_edit(&p, "disk", "{'nodes':['a']}",
+                        "window a now covers disk\nwindow b no longer covers disk");
+        assert_edit(&p, "disk", "{'target':'check_ping -H db'}", "window a no longer covers disk");
+}
+
 static void test_dependencies(void) {
         PLANNER(p, REFERENCES_MAX + 3);
         g_autoptr(GString) body = g_string_new("{'depends_on':['name-1'");
@@ -193,5 +225,6 @@ int main(int argc, char **argv) {
         g_test_add_func("/side-effects/url-with-a-lost-id", test_url_with_a_lost_id);
         g_test_add_func("/side-effects/alerts", test_alerts);
         g_test_add_func("/side-effects/names-that-are-targets", test_names_that_are_targets);
+        g_test_add_func("/side-effects/windows-on-nodes", test_windows_on_nodes);
         return g_test_run();
 }

@@ -4,6 +4,7 @@
 
 #include <string.h>
 
+#include "alerts/holds.h"
 #include "archives.h"
 #include "core/history.h"
 
@@ -12,6 +13,7 @@ typedef struct Reading {
         Seconds seconds;
         bool is_bound;
         uint64_t until;
+        unsigned n_blind_rows; /* in the list of incidents */
 } Reading;
 
 static Reading read_on(unsigned i, const char *check) {
@@ -23,12 +25,13 @@ static Reading read_on(unsigned i, const char *check) {
         _cleanup_(present_freep) Present *present = core_history_present(host->core, &now);
         const History history = present_history(present, host_history(i));
         _cleanup_(check_past_freep) CheckPast *past = history_file_past(archives[i].file, &history, id);
-        g_autoptr(GArray) segments = NULL;
+        g_autoptr(GArray) segments = NULL, blind = NULL;
 
         present_complete(present, id, past);
         segments = timeline_segments(past->timeline, (int64_t) history.since, (int64_t) history.until);
+        blind = figures_unplanned_blind(past, segments, (int64_t) history.until);
         return (Reading){ figures_of(segments).seconds, figures_have_lower_bound(past, segments),
-                history.until };
+                history.until, blind->len };
 }
 
 static uint64_t age_of_state(const char *check) {
@@ -225,6 +228,138 @@ static void test_node_that_the_master_has_long_missed(void) {
         end();
 }
 
+/* ---- planned work on a node ---- */
+
+static void add_on_c(const char *name, const char *type, const char *target) {
+        g_autofree char *body = g_strdup_printf(
+                        "{'name':'%s','type':'%s','target':'%s','nodes':['c']}", name, type, target);
+
+        assert_done(cluster_change(CHANGE_ADD, "check", NULL, body));
+}
+
+static void begin_with_checks_on_c(void) {
+        begin(3);
+        add_on_c("cron", "unit", "cron.service");
+        add_on_c("disk", "exec", "check_disk -p /");
+        add_on_c("printer", "exec", "check_ping -H printer");
+        cluster_play(MINUTE);
+        g_ptr_array_set_size(cluster.mails, 0);
+}
+
+static void start_window(const char *selection) {
+        g_autofree char *body = g_strdup_printf("{%s,'duration':'30m'}", selection);
+
+        assert_done(cluster_change(CHANGE_ADD, "window", NULL, body));
+}
+
+static uint64_t minutes_of(const char *check, TimeClass class) {
+        return (read_on(0, check).seconds.of[class] + 30) / 60;
+}
+
+/* As beside its state. */
+static const char *hold_of(const char *check) {
+        const Host *host = &cluster.hosts[0];
+        _cleanup_(holds_freep) Holds *holds = holds_new(cluster_value(), &rule_timing_default, NULL,
+                        core_now(host->core, host_now(host)).realtime);
+        const Hold hold = holds_describe(holds, value_check(cluster_value(), check)).hold;
+
+        return hold.maintenance ? "maintenance" : hold.behind ? hold.behind->name : "";
+}
+
+static void test_work_on_a_node(void) {
+        begin_with_checks_on_c();
+        assert_done(cluster_change(CHANGE_EDIT, "check", "c", "{'tags':['rack']}"));
+        start_window("'tags':['rack']");
+        cluster.hosts[2].probes_fail = true;
+        assert_mails(20 * MINUTE, "DOWN printer");
+        g_assert_cmpstr(hold_of("cron"), ==, "maintenance");
+        g_assert_cmpstr(hold_of("printer"), ==, "");
+        assert_mails(11 * MINUTE, "");
+        assert_mails(2 * MINUTE, "DOWN cron, disk");
+        g_assert_cmpuint(minutes_of("cron", TIME_MAINTENANCE), ==, 30);
+        g_assert_cmpuint(minutes_of("disk", TIME_DOWN), ==, 3);
+        g_assert_cmpuint(minutes_of("printer", TIME_MAINTENANCE), ==, 0);
+        g_assert_cmpuint(minutes_of("web", TIME_MAINTENANCE), ==, 0);
+        end();
+}
+
+static void test_edits_during_work_on_a_node(void) {
+        begin_with_checks_on_c();
+        start_window("'checks':['c']");
+        cluster_play(10 * MINUTE);
+        add_on_c("late", "unit", "late.service");
+        assert_done(cluster_change(CHANGE_EDIT, "check", "cron", "{'nodes':['b']}"));
+        cluster_play(5 * MINUTE);
+        host_stop_cleanly(0);
+        host_start(0);
+        cluster_play(20 * MINUTE);
+        g_assert_cmpuint(minutes_of("cron", TIME_MAINTENANCE), ==, 10);
+        g_assert_cmpuint(minutes_of("late", TIME_MAINTENANCE), ==, 20);
+        g_assert_cmpuint(minutes_of("disk", TIME_MAINTENANCE), ==, 30);
+        end();
+}
+
+/* The alert "ops" may not get the DOWN of the node. It then learns from the checks that the work lasts. */
+static void test_node_is_off_for_work(const void *is_suppressed) {
+        begin_with_checks_on_c();
+        assert_done(cluster_change(CHANGE_ADD, "check", NULL,
+                        "{'name':'pair','type':'tcp','target':'db:1','nodes':['b','c']}"));
+        if (is_suppressed)
+                assert_done(cluster_change(CHANGE_EDIT, "check", "c", "{'suppress_alert_ids':['ops']}"));
+        cluster_play(MINUTE);
+        start_window("'checks':['c']");
+        cluster_play(40 * SEC);
+        host_stop(2);
+        assert_mails(20 * MINUTE, "");
+        g_assert_cmpstr(hold_of("disk"), ==, "maintenance");
+        g_assert_cmpstr(hold_of("printer"), ==, "c");
+        g_assert_cmpuint(read_on(0, "disk").n_blind_rows, ==, 0);
+        g_assert_cmpuint(read_on(0, "printer").n_blind_rows, ==, 1);
+        assert_mails(11 * MINUTE, "");
+        g_assert_cmpuint(minutes_of("disk", TIME_MAINTENANCE), ==, 30);
+        g_assert_cmpuint(minutes_of("printer", TIME_MAINTENANCE), ==, 0);
+        g_assert_cmpuint(minutes_of("printer", TIME_BLIND), >=, 29);
+        g_assert_cmpuint(read_on(0, "disk").n_blind_rows, ==, 1);
+        assert_mails(20 * MINUTE, is_suppressed ? "CANNOT PROBE cron and 3 more" : "DOWN c");
+        g_assert_cmpstr(hold_of("printer"), ==, "");
+        end();
+}
+
+static void test_node_returns_from_work(void) {
+        begin_with_checks_on_c();
+        start_window("'checks':['c']");
+        host_stop(2);
+        assert_mails(29 * MINUTE, "");
+        host_start(2);
+        assert_mails(20 * MINUTE, "");
+        end();
+}
+
+static void test_node_abstains_for_work(void) {
+        begin_with_checks_on_c();
+        start_window("'checks':['c']");
+        cluster.hosts[2].cannot_probe = true;
+        assert_mails(31 * MINUTE, "");
+        assert_mails(3 * MINUTE, "CANNOT PROBE cron, disk, printer");
+        end();
+}
+
+/* The node's services stop before its daemon does. */
+static void test_node_reboots(void) {
+        begin_with_checks_on_c();
+        core_prepare_shutdown(cluster.hosts[2].core, cluster_now(), /* active= */ true);
+        cluster.hosts[2].failing = "cron";
+        assert_mails(MINUTE, "");
+        g_assert_cmpint(cluster_state("cron"), ==, CHECK_DOWN);
+        host_stop(2);
+        assert_mails(3 * MINUTE, "");
+        cluster.hosts[2].failing = NULL;
+        host_start(2);
+        assert_mails(20 * MINUTE, "");
+        g_assert_cmpuint(read_on(0, "cron").seconds.of[TIME_DOWN], ==, 0);
+        end();
+}
+
 int main(int argc, char **argv) {
         g_test_init(&argc, &argv, NULL);
         g_test_add_data_func("/present/reaches-to-now/alone", GUINT_TO_POINTER(1), test_reaches_to_now);
@@ -240,5 +375,12 @@ int main(int argc, char **argv) {
         g_test_add_data_func("/present/node/follower", GUINT_TO_POINTER(2), test_node_from_its_last_contact);
         g_test_add_data_func("/present/node/master", GUINT_TO_POINTER(0), test_node_from_its_last_contact);
         g_test_add_func("/present/node/long-missed", test_node_that_the_master_has_long_missed);
+        g_test_add_func("/present/node-work/covers", test_work_on_a_node);
+        g_test_add_func("/present/node-work/edits", test_edits_during_work_on_a_node);
+        g_test_add_data_func("/present/node-work/off", NULL, test_node_is_off_for_work);
+        g_test_add_data_func("/present/node-work/off-and-suppressed", "", test_node_is_off_for_work);
+        g_test_add_func("/present/node-work/returns", test_node_returns_from_work);
+        g_test_add_func("/present/node-work/abstains", test_node_abstains_for_work);
+        g_test_add_func("/present/node-work/reboot", test_node_reboots);
         return g_test_run();
 }

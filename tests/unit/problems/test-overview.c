@@ -223,6 +223,8 @@ static void test_without_verdict(void) {
                                         .abstains = true, .votes = 1 });
         assert_list(&w, "warning check-stale shop!");
         assert_advice(&w, "run \"quctl check edit shop --oauth-url URL\"");
+        (void) add_hold(shop, HOLD_BEHIND);
+        assert_list(&w, "info check-stale shop");
 
         g_free(shop->stale_reason);
         shop->stale_reason = g_strdup("no-master");
