@@ -3,6 +3,6 @@
 
 #include "ctl/verbs.h"
 
-/* In a terminal, asks before the node in the first argument is removed, if that node is live. The verb must
- * have the option --yes. */
+/* Before the node in the first argument is removed, if it is live: warns if an offline node may need it, and
+ * asks in a terminal. The verb must have the option --yes. */
 ExitStatus live_node_confirm(Context *context, const Arguments *arguments);

@@ -560,6 +560,7 @@ class Node(Case):
         self.daemon()
         self.assertRegex(self.out("node", "remove", OTHER), rf"^removed {OTHER} \(cluster version now 8\)\n.*rotate-secret")
         self.assertEqual(self.last("RemoveNode"), [OTHER])
+        self.assertIn("Node bravo is offline, and may know no live node but alpha", self.error("node", "remove", "alpha"))
 
 
     def test_edit(self):
