@@ -94,7 +94,7 @@ typedef struct ChangeAnswer {
         char *id;        /* of the change */
         uint64_t number; /* position among the remembered answers */
         ChangeOutcome outcome;
-        char *text;       /* a sentence when refused */
+        char *text;       /* why it was refused; if it is done, a warning or NULL */
         uint64_t version; /* of the configuration after the change */
         char *object_id;  /* of the added, edited or removed object */
         char *object_name;

@@ -6,13 +6,14 @@
 
 #include <string.h>
 
-#include "consensus/state.h"
+#include "consensus/guard.h"
 
 /* A whole configuration is planned in steps if it is large, or replaces a large one. Each tick takes one
  * step, because the leader must ping in between. */
 #define LARGE_BYTES ((size_t) 256 * 1024)
 #define LARGE_RECORDS 2000
 #define STEP_PAUSE_USEC USEC_PER_MSEC
+#define GUARDED_MAX 8 /* each dials all nodes */
 
 static void drop_planning(Queued *queued) {
         queued->planning = planning_free(queued->planning);
@@ -26,6 +27,7 @@ void queued_free(void *data) {
         if (!queued)
                 return;
         drop_planning(queued);
+        (void) guard_free(queued->guard);
         (void) change_free(queued->change);
         (void) change_answer_free(queued->answer);
         g_free(queued->reply_to);
@@ -52,17 +54,23 @@ static void reply(Consensus *c, const char *to, const char *id, const ChangeAnsw
                         /* immediate= */ true);
 }
 
+static GList *find_in(const GQueue *queue, const char *id) {
+        for (GList *l = queue->head; l; l = l->next)
+                if (g_strcmp0(((Queued *) l->data)->change->id, id) == 0)
+                        return l;
+        return NULL;
+}
+
 static Queued *find_queued(Consensus *c, const char *id) {
+        const GList *waiting = find_in(&c->queue, id) ?: find_in(&c->guarded, id);
+
         for (unsigned i = 0; i < c->proposed->len; i++) {
                 Queued *queued = g_ptr_array_index(c->proposed, i);
 
                 if (g_strcmp0(queued->change->id, id) == 0)
                         return queued;
         }
-        for (GList *l = c->queue.head; l; l = l->next)
-                if (g_strcmp0(((Queued *) l->data)->change->id, id) == 0)
-                        return l->data;
-        return NULL;
+        return waiting ? waiting->data : NULL;
 }
 
 /* The leader remembers its refusals, so that it does not apply a late copy of a refused change. Later
@@ -130,16 +138,18 @@ void batch_enqueue(Consensus *c, const Change *change, const char *reply_to) {
         g_queue_push_tail(&c->queue, queued);
 }
 
-void batch_withdraw(Consensus *c, const char *id) {
-        for (GList *l = c->queue.head; l; l = l->next) {
-                Queued *queued = l->data;
+static void withdraw_from(GQueue *queue, const char *id) {
+        GList *l = find_in(queue, id);
 
-                if (queued->reply_to || strcmp(queued->change->id, id) != 0)
-                        continue;
-                g_queue_delete_link(&c->queue, l);
-                queued_free(queued);
+        if (!l || ((Queued *) l->data)->reply_to)
                 return;
-        }
+        queued_free(l->data);
+        g_queue_delete_link(queue, l);
+}
+
+void batch_withdraw(Consensus *c, const char *id) {
+        withdraw_from(&c->queue, id);
+        withdraw_from(&c->guarded, id);
 }
 
 static char *next_id(void *userdata) {
@@ -169,9 +179,10 @@ static bool same_voters(const Value *a, const Value *b) {
 }
 
 typedef enum Planned {
-        PLANNED,        /* answered in this batch */
-        PLANNED_LATER,  /* must wait for this batch's commit */
-        PLANNED_LEAVING /* would remove this node */
+        PLANNED,         /* answered in this batch */
+        PLANNED_LATER,   /* must wait for this batch's commit */
+        PLANNED_GUARDED, /* must wait for its guard */
+        PLANNED_AGAIN    /* must be asked again: for example, it would remove this node */
 } Planned;
 
 static Value *apply_with_what_follows(
@@ -238,7 +249,59 @@ void batch_tick(Consensus *c) {
 }
 
 usec_t batch_deadline(const Consensus *c) {
-        return find_stepping(c) ? c->now + STEP_PAUSE_USEC : USEC_INFINITY;
+        usec_t deadline = find_stepping(c) ? c->now + STEP_PAUSE_USEC : USEC_INFINITY;
+
+        for (const GList *l = c->guarded.head; l; l = l->next)
+                deadline = MIN(deadline, ((const Queued *) l->data)->guard->deadline);
+        return deadline;
+}
+
+void batch_note_dial(Consensus *c, uint64_t id, const char *node_id, bool is_back, const char *problem) {
+        for (const GList *l = c->guarded.head; l; l = l->next) {
+                Guard *guard = ((Queued *) l->data)->guard;
+
+                if (guard->id == id)
+                        guard_note_dial(guard, node_id, is_back, problem);
+        }
+}
+
+/* A change whose guard has a verdict is planned again, because the value may have changed meanwhile. */
+static void follow_guards(Consensus *c) {
+        for (GList *l = c->guarded.tail, *previous; l; l = previous) {
+                Queued *queued = l->data;
+
+                previous = l->prev;
+                if (guard_judge(c, queued->guard) == GUARD_WAITS) {
+                        guard_gather(c, queued->guard);
+                        continue;
+                }
+                g_queue_delete_link(&c->guarded, l);
+                g_queue_push_head(&c->queue, queued);
+        }
+}
+
+/* The leader's own removal is left to its successor, which knows its own connections. */
+static GuardVerdict judge(Consensus *c, Queued *queued, Value *value, Value *next) {
+        const bool leaves = value_voter_rank(next, c->node_id) < 0;
+
+        if (leaves && !(c->has_unguarded && c->has_unguarded(c->userdata)))
+                return GUARD_ACCEPTS;
+        queued->guard = guard_new(c, value, next, queued->guard);
+        return queued->guard ? guard_judge(c, queued->guard) : GUARD_ACCEPTS;
+}
+
+/* The asking node takes the answer from the value, so the warning must be there too. */
+static void warn(const Consensus *c, const Guard *guard, ChangeAnswer *answer, Value **value) {
+        _cleanup_(delta_freep) Delta *delta = delta_new();
+        Value *next;
+
+        answer->text = guard_warning(c, guard);
+        if (!answer->text)
+                return;
+        delta_put_object(delta, RECORD_CHANGE, change_answer_copy(answer));
+        next = value_apply(*value, delta);
+        (void) value_unref(*value);
+        *value = next;
 }
 
 /* Replaces *value if the change modifies it. */
@@ -253,8 +316,19 @@ static Planned plan(Consensus *c, Queued *queued, Value **value) {
         drop_planning(queued);
         if (delta && !delta_is_empty(delta)) {
                 next = apply_with_what_follows(c, *value, queued->change, delta);
+                switch (judge(c, queued, *value, next)) {
+                case GUARD_ACCEPTS:
+                        break;
+                case GUARD_WAITS:
+                        return c->guarded.length < GUARDED_MAX ? PLANNED_GUARDED : PLANNED_AGAIN;
+                case GUARD_REFUSES:
+                        guard_refuse(c, queued->guard, answer);
+                        answer->version = value_meta(*value)->version;
+                        queued->answer = TAKE_PTR(answer);
+                        return PLANNED;
+                }
                 if (value_voter_rank(next, c->node_id) < 0 && membership_leave(c))
-                        return PLANNED_LEAVING;
+                        return PLANNED_AGAIN;
                 if (value_voter_rank(next, c->node_id) < 0) {
                         answer->outcome = CHANGE_REFUSED;
                         answer->version = value_meta(*value)->version;
@@ -266,6 +340,8 @@ static Planned plan(Consensus *c, Queued *queued, Value **value) {
                 /* Majorities of consecutive values must overlap, so only one voter may change per commit. */
                 if (!same_voters(*value, next) && !same_voters(c->memory.accepted.value, *value))
                         return PLANNED_LATER;
+                if (queued->guard)
+                        warn(c, queued->guard, answer, &next);
                 (void) value_unref(*value);
                 *value = TAKE_PTR(next);
         }
@@ -288,8 +364,11 @@ static void plan_queue(Consensus *c, Value **value) {
                 case PLANNED_LATER:
                         g_queue_push_head(&c->queue, queued);
                         return;
-                case PLANNED_LEAVING:
-
+                case PLANNED_GUARDED:
+                        guard_gather(c, queued->guard);
+                        g_queue_push_tail(&c->guarded, queued);
+                        break;
+                case PLANNED_AGAIN:
                         reply(c, queued->reply_to, queued->change->id, NULL, (Stamp){});
                         queued_free(queued);
                         break;
@@ -328,7 +407,10 @@ bool consensus_can_propose(const Consensus *c, usec_t now) {
 void batch_step(Consensus *c) {
         _cleanup_(value_unrefp) Value *value = NULL;
 
-        if ((g_queue_is_empty(&c->queue) && !c->must_propose) || !consensus_can_propose(c, c->now))
+        follow_guards(c);
+        if (g_queue_is_empty(&c->queue) && !c->must_propose && !c->wants_trial)
+                return;
+        if (!consensus_can_propose(c, c->now))
                 return;
 
         value = value_ref(c->memory.accepted.value);
@@ -336,7 +418,7 @@ void batch_step(Consensus *c) {
         if (c->hooks && (value != c->memory.accepted.value || c->must_propose))
                 add_history(c, &value);
         c->must_propose = false;
-        if (value == c->memory.accepted.value)
+        if (value == c->memory.accepted.value && !c->wants_trial)
                 answer_proposed(c); /* nothing to propose, and the base is committed */
         else
                 replication_propose(c, value);
@@ -357,7 +439,7 @@ void batch_abandon(Consensus *c) {
                 queued = g_ptr_array_index(proposed, i);
                 reply(c, queued->reply_to, queued->change->id, NULL, (Stamp){});
         }
-        while ((queued = g_queue_pop_head(&c->queue))) {
+        while ((queued = g_queue_pop_head(&c->guarded) ?: g_queue_pop_head(&c->queue))) {
                 reply(c, queued->reply_to, queued->change->id, NULL, (Stamp){});
                 queued_free(queued);
         }

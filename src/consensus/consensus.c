@@ -5,7 +5,7 @@
 #include <errno.h>
 #include <string.h>
 
-#include "consensus/state.h"
+#include "consensus/guard.h"
 #include "wire/codec.h"
 
 /* peers */
@@ -139,6 +139,7 @@ Consensus *consensus_new(const ConsensusSetup *setup, usec_t now) {
         c->random = setup->seed;
         c->follow = setup->follow;
         c->hooks = setup->history;
+        c->has_unguarded = setup->has_unguarded;
         c->userdata = setup->userdata;
         c->incarnation = setup->incarnation;
         c->started = c->now = now;
@@ -161,6 +162,7 @@ Consensus *consensus_new(const ConsensusSetup *setup, usec_t now) {
         c->view_via = g_strdup("");
         c->view_term = durable->term;
         g_queue_init(&c->queue);
+        g_queue_init(&c->guarded);
         g_queue_init(&c->relays);
         g_queue_init(&c->refused);
         c->proposed = g_ptr_array_new_with_free_func(queued_free);
@@ -190,6 +192,7 @@ Consensus *consensus_free(Consensus *c) {
         (void) ping_free(c->unanswered);
         batch_forget_refusals(c);
         g_queue_clear_full(&c->queue, queued_free);
+        g_queue_clear_full(&c->guarded, queued_free);
         g_queue_clear_full(&c->relays, relay_free);
         g_ptr_array_unref(c->proposed);
         g_ptr_array_unref(c->requests);
@@ -283,6 +286,20 @@ void consensus_connected(Consensus *c, usec_t now, const char *node, ConsensusEf
         end(c);
 }
 
+void consensus_dialled(Consensus *c, usec_t now, const DialEffect *dial, const char *problem,
+                ConsensusEffects *effects) {
+        const DialAnswer answer = { .id = dial->id, .problem = (char *) problem };
+
+        begin(c, now, effects);
+        if (c->role == ROLE_LEADER)
+                batch_note_dial(c, dial->id, dial->node, /* is_back= */ false, problem);
+        else if (g_str_equal(dial->node, c->leader))
+                consensus_send(c, dial->node, CONSENSUS_METHOD_DIALLED, &dial_answer_type, &answer,
+                                /* urgent= */ true,
+                                /* immediate= */ true);
+        end(c);
+}
+
 void consensus_propose(Consensus *c, usec_t now, ConsensusEffects *effects) {
         begin(c, now, effects);
         c->must_propose = true;
@@ -304,6 +321,13 @@ HANDLER(forwarding_answered, ForwardAnswer)
 HANDLER(view_fetched, Fetch)
 HANDLER(view_value, Offer)
 HANDLER(membership_receive_removed, Removed)
+HANDLER(guard_dial_requested, DialRequest)
+
+static void handle_dialled(Consensus *c, const char *from, void *message) {
+        const DialAnswer *answer = message;
+
+        batch_note_dial(c, answer->id, from, /* is_back= */ true, answer->problem);
+}
 
 static void handle_offer(Consensus *c, const char *from, void *message) {
         replication_received(c, from, message);
@@ -331,6 +355,8 @@ static const struct {
         { CONSENSUS_METHOD_FETCH, &fetch_type, handle_view_fetched },
         { CONSENSUS_METHOD_VALUE, &offer_type, handle_view_value, .binds = true },
         { CONSENSUS_METHOD_REMOVED, &removed_type, handle_membership_receive_removed },
+        { CONSENSUS_METHOD_DIAL, &dial_request_type, handle_guard_dial_requested },
+        { CONSENSUS_METHOD_DIALLED, &dial_answer_type, handle_dialled },
 };
 
 static void dispatch(Consensus *c, const char *from, size_t handler, void *message) {
@@ -453,6 +479,12 @@ uint64_t consensus_term(const Consensus *c) {
 
 const char *consensus_leader(const Consensus *c) {
         return c->view_leader;
+}
+
+const char *consensus_master(const Consensus *c, usec_t now) {
+        const bool leads = g_str_equal(c->view_leader, c->node_id);
+
+        return (leads ? consensus_acts(c, now) : !c->view_lapsed) ? c->view_leader : "";
 }
 
 const char *consensus_via(const Consensus *c) {

@@ -51,6 +51,8 @@ typedef struct ConsensusSetup {
 
         consensus_follow_t follow;       /* may be NULL */
         const ConsensusHistory *history; /* may be NULL; borrowed */
+        /* Whether a member's version has no guard (guard.c). May be NULL. */
+        bool (*has_unguarded)(void *userdata);
         void *userdata;
         const Durable *durable; /* the state on disk; its values are reffed */
 } ConsensusSetup;
@@ -69,6 +71,9 @@ int consensus_receive(Consensus *c, usec_t now, const char *from, const char *me
                 size_t size, ConsensusEffects *effects, char **reterr_text);
 void consensus_persisted(Consensus *c, usec_t now, uint64_t number, int error, ConsensusEffects *effects);
 void consensus_connected(Consensus *c, usec_t now, const char *node, ConsensusEffects *effects);
+/* The result of a CONSENSUS_DIAL. problem: a phrase, or NULL if the node has answered. */
+void consensus_dialled(Consensus *c, usec_t now, const DialEffect *dial, const char *problem,
+                ConsensusEffects *effects);
 /* Proposes what ConsensusHistory.complete returns, even without a change. Needs consensus_can_propose(). */
 void consensus_propose(Consensus *c, usec_t now, ConsensusEffects *effects);
 /* The leader does not hand over before `until`, unless it is being removed. */
@@ -103,6 +108,8 @@ uint64_t consensus_term(const Consensus *c);
 const Value *consensus_accepted(const Consensus *c); /* the newest value, which may never be committed */
 /* The leader's node ID; "": unknown. */
 const char *consensus_leader(const Consensus *c);
+/* The same, but "" while that leader has no lease, as far as this node knows. */
+const char *consensus_master(const Consensus *c, usec_t now);
 const char *consensus_via(const Consensus *c);  /* the peer that reported the leader; "": direct contact */
 Value *consensus_committed(const Consensus *c); /* never NULL */
 uint64_t consensus_committed_term(const Consensus *c);

@@ -37,6 +37,11 @@ void two_hosts_effect_done(TwoHostsEffect *two_hosts) {
         g_free(two_hosts->hosts);
 }
 
+void dial_effect_done(DialEffect *dial) {
+        g_free(dial->node);
+        g_free(dial->address);
+}
+
 ConsensusEffect *consensus_effect_free(ConsensusEffect *effect) {
         if (!effect)
                 return NULL;
@@ -68,6 +73,9 @@ ConsensusEffect *consensus_effect_free(ConsensusEffect *effect) {
                 break;
         case CONSENSUS_IMPLAUSIBLE:
                 g_free(effect->impossible.node);
+                break;
+        case CONSENSUS_DIAL:
+                dial_effect_done(&effect->dial);
                 break;
         case CONSENSUS_LEASE:
         case CONSENSUS_DISK:

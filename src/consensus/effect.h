@@ -67,6 +67,16 @@ typedef struct ImpossibleEffect {
         uint64_t term, seq;
 } ImpossibleEffect;
 
+/* Open a new connection to the address, see whether it has the key of the node, and close it. Then call
+ * consensus_dialled(). The node may be this one. */
+typedef struct DialEffect {
+        char *node;
+        char *address;
+        usec_t within;
+        uint64_t id;
+} DialEffect;
+void dial_effect_done(DialEffect *dial);
+
 /* Moves one of these structs out of its effect, as TAKE_PTR() moves a pointer. */
 #define TAKE_STRUCT(s)                                                                                      \
         __extension__({                                                                                     \
@@ -86,7 +96,8 @@ typedef enum ConsensusEffectKind {
         CONSENSUS_LOST_STATE,
         CONSENSUS_TWO_HOSTS,
         CONSENSUS_DISK,
-        CONSENSUS_IMPLAUSIBLE
+        CONSENSUS_IMPLAUSIBLE,
+        CONSENSUS_DIAL
 } ConsensusEffectKind;
 
 typedef struct ConsensusEffect {
@@ -103,6 +114,7 @@ typedef struct ConsensusEffect {
                 TwoHostsEffect two_hosts;
                 DiskEffect disk;
                 ImpossibleEffect impossible;
+                DialEffect dial;
         };
 } ConsensusEffect;
 

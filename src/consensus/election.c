@@ -97,7 +97,7 @@ static void become_leader(Consensus *c) {
         set_leader(c, c->node_id);
         trouble_note_leader(c, c->node_id);
         c->lead_term = c->memory.term;
-        c->lead_since = c->now;
+        c->lead_since = c->granted_at = c->now;
         c->short_at = (Stamp){};
         c->short_election = USEC_INFINITY;
         c->ping_next = c->now;
@@ -108,7 +108,7 @@ static void become_leader(Consensus *c) {
                 if (peering->uncounted != PEER_PROBLEM_TWO_HOSTS)
                         peering->uncounted = PEER_PROBLEM_NONE;
                 peering->durable = peering->held = peering->offered = (Stamp){};
-                peering->echo = peering->asked_at = 0;
+                peering->echo = peering->asked_at = peering->round_trip = peering->commit_time = 0;
         }
         replication_contact(c, c->memory.accepted.at, c->now);
         /* First commit the accepted value in the new term. This also commits everything acknowledged in

@@ -29,6 +29,7 @@ static void ping_peer(Consensus *c, const Peer *peer) {
                 .told_term = peering->durable.term,
                 .told_seq = peering->durable.seq,
                 .stalled = view_is_stalled(c),
+                .lapsed = !consensus_acts(c, c->now),
         };
 
         consensus_send(c, peer->node_id, CONSENSUS_METHOD_PING, &ping_type, &ping,
@@ -123,6 +124,7 @@ void lease_pinged(Consensus *c, const char *from, const Ping *ping) {
         c->silent_until = MAX(c->silent_until, until);
         c->silent_term = ping->term;
         c->leader_stalled = ping->stalled;
+        c->leader_lapsed = ping->lapsed;
         election_follow(c, from);
         /* A commit in a future term is impossible. Accepting it would hide all real commits. */
         if (committed.term <= ping->term && stamp_compare(committed, c->known_committed) > 0)
@@ -193,6 +195,8 @@ void lease_ponged(Consensus *c, const char *from, const Pong *pong) {
         peering = peering_get(c, from);
         if (pong->sent > 0)
                 take_echo(c, peering, pong);
+        if (stamp_equal(durable, c->memory.accepted.at) && !stamp_equal(durable, peering->durable))
+                peering->commit_time = c->now - c->proposed_at;
         if (stamp_compare(durable, peering->durable) > 0)
                 peering->durable = durable;
         peering->known = true;
@@ -284,10 +288,20 @@ usec_t lease_steps_down_at(const Consensus *c) {
         return c->acted_at + c->timing.dead_after;
 }
 
+/* A far node can win an election, although all answers to its pings come too late for a lease. */
+static bool is_too_far(const Consensus *c) {
+        const Value *value = c->memory.accepted.value;
+
+        return value_n_voters(value) > 2 &&
+               c->now - c->granted_at > 2 * c->timing.dead_after + value_election_timeout(c, value);
+}
+
 void lease_step(Consensus *c) {
         if (c->role != ROLE_LEADER)
                 return;
-        if (c->now >= lease_steps_down_at(c)) {
+        if (c->now < majority_of(c, lease_end))
+                c->granted_at = c->now;
+        if (c->now >= lease_steps_down_at(c) || is_too_far(c)) {
                 election_step_down(c);
                 return;
         }

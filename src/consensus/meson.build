@@ -8,6 +8,8 @@ room_sources = files(
         'effect.c',
         'election.c',
         'forwarding.c',
+        'guard-words.c',
+        'guard.c',
         'lease.c',
         'liveness.c',
         'membership.c',

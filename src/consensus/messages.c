@@ -15,6 +15,7 @@ static const Field ping_fields[] = {
         FIELD(Ping, told_term, FIELD_UINT, .flags = FIELD_TERM),
         FIELD(Ping, told_seq, FIELD_UINT, .flags = FIELD_SEQ),
         FIELD(Ping, stalled, FIELD_BOOL),
+        FIELD(Ping, lapsed, FIELD_BOOL),
 };
 const ObjectType ping_type = OBJECT_TYPE(Ping, "ping", ping_fields);
 
@@ -105,6 +106,7 @@ static const Field heartbeat_fields[] = {
         FIELD(Heartbeat, uncounted, FIELD_LIST, .object = &uncounted_type, .max = PEERS_MAX),
         FIELD(Heartbeat, history, FIELD_OBJECT, .object = &history_standing_type),
         FIELD(Heartbeat, received, FIELD_UINT),
+        FIELD(Heartbeat, lapsed, FIELD_BOOL),
 };
 const ObjectType heartbeat_type = OBJECT_TYPE(Heartbeat, "heartbeat", heartbeat_fields);
 
@@ -118,6 +120,19 @@ static const Field removed_fields[] = {
         FIELD(Removed, version, FIELD_UINT),
 };
 const ObjectType removed_type = OBJECT_TYPE(Removed, "removed", removed_fields);
+
+static const Field dial_request_fields[] = {
+        FIELD(DialRequest, id, FIELD_UINT, .flags = FIELD_REQUIRED),
+        FIELD(DialRequest, address, FIELD_STRING, .max = ADVERTISE_MAX_BYTES, .flags = FIELD_REQUIRED),
+        FIELD(DialRequest, within, FIELD_USEC, .flags = FIELD_REQUIRED),
+};
+const ObjectType dial_request_type = OBJECT_TYPE(DialRequest, "dial", dial_request_fields);
+
+static const Field dial_answer_fields[] = {
+        FIELD(DialAnswer, id, FIELD_UINT, .flags = FIELD_REQUIRED),
+        FIELD(DialAnswer, problem, FIELD_STRING, .max = DIAL_PROBLEM_MAX_BYTES),
+};
+const ObjectType dial_answer_type = OBJECT_TYPE(DialAnswer, "dialled", dial_answer_fields);
 
 GPtrArray *delta_to_wire(const Delta *delta) {
         GPtrArray *records;

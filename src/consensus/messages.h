@@ -19,6 +19,8 @@
 #define CONSENSUS_METHOD_FETCH "register.fetch"
 #define CONSENSUS_METHOD_VALUE "register.value"
 #define CONSENSUS_METHOD_REMOVED "register.removed"
+#define CONSENSUS_METHOD_DIAL "register.dial"
+#define CONSENSUS_METHOD_DIALLED "register.dialled"
 
 /* From the leader to every peer. It refers only to data on the leader's disk. */
 typedef struct Ping {
@@ -30,6 +32,7 @@ typedef struct Ping {
         uint64_t told_term; /* the newest value that the receiver has acknowledged as durable */
         uint64_t told_seq;
         bool stalled; /* as in Heartbeat, for a follower that has not had one yet */
+        bool lapsed;  /* the leader has no lease; an older version never says so */
 } Ping;
 DECLARE_OBJECT(Ping, ping);
 
@@ -119,6 +122,7 @@ typedef struct Heartbeat {
         uint64_t committed_term;
         uint64_t committed_seq;
         bool hears_majority;
+        bool lapsed;              /* that leader has no lease */
         bool stalled;             /* its own copy is no longer current */
         GPtrArray *uncounted;     /* of Uncounted, see list_uncounted(); NULL: none */
         HistoryStanding *history; /* NULL: an older version */
@@ -138,6 +142,22 @@ typedef struct Removed {
         uint64_t version; /* of the configuration that removed the node */
 } Removed;
 DECLARE_OBJECT(Removed, removed);
+
+/* The leader asks whether a new connection to it at this address works. */
+typedef struct DialRequest {
+        uint64_t id;
+        char *address;
+        usec_t within;
+} DialRequest;
+DECLARE_OBJECT(DialRequest, dial_request);
+
+#define DIAL_PROBLEM_MAX_BYTES 128
+
+typedef struct DialAnswer {
+        uint64_t id;
+        char *problem; /* only shown; empty: it works */
+} DialAnswer;
+DECLARE_OBJECT(DialAnswer, dial_answer);
 
 /* records <-> deltas; decoding: -EBADMSG and a sentence */
 GPtrArray *delta_to_wire(const Delta *delta);

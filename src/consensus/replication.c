@@ -82,6 +82,8 @@ void replication_propose(Consensus *c, Value *value) {
         }
         replication_remember(c, &c->memory.accepted);
         c->proposed_on = c->memory.accepted.at;
+        c->proposed_at = c->now;
+        c->wants_trial = false;
         stamped_set(&c->memory.accepted, at, value);
         replication_remember(c, &c->memory.accepted);
 }

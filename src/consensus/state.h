@@ -66,6 +66,8 @@ typedef struct Peering {
         usec_t echo_election; /* how long it then promised not to vote */
         Stamp echo_durable;   /* its durable value at that time */
         usec_t asked_at;      /* leader: it gets no offer before it has answered a ping of this time */
+        usec_t round_trip;    /* leader: of pings; rises at once, and falls by halves */
+        usec_t commit_time;   /* leader: from a proposal until it was durable there */
         usec_t handover_next; /* earliest next handover to it */
         unsigned handover_failures;
         usec_t serve_next;      /* earliest next answer to its fetch */
@@ -102,6 +104,8 @@ typedef struct IdSource {
         unsigned n;
 } IdSource;
 
+typedef struct Guard Guard; /* guard.h */
+
 typedef struct Queued {
         Change *change;
         char *reply_to;       /* node ID; NULL: this node */
@@ -110,6 +114,7 @@ typedef struct Queued {
         Value *base;          /* of the planning */
         IdSource ids;         /* likewise */
         bool is_planned;      /* no step remains */
+        Guard *guard;         /* or NULL */
 } Queued;
 
 /* A change requested on this node, until it is answered. */
@@ -151,6 +156,7 @@ typedef struct Decoding {
 struct Consensus {
         consensus_follow_t follow;
         const ConsensusHistory *hooks;
+        bool (*has_unguarded)(void *userdata);
         void *userdata;
         char *node_id;
         ClusterTiming timing;
@@ -190,6 +196,7 @@ struct Consensus {
         usec_t silent_until;  /* this node promised not to vote until then */
         uint64_t silent_term; /* the term of that promise */
         bool leader_stalled;  /* by its last ping */
+        bool leader_lapsed;   /* likewise */
         Ping *unanswered;     /* a ping that waits until our term is on the disk */
 
         /* trouble */
@@ -211,6 +218,7 @@ struct Consensus {
         uint64_t lead_term; /* also after it has stepped down */
         usec_t lead_since;
         usec_t acted_at;       /* when it last had the lease */
+        usec_t granted_at;     /* when the pongs last sufficed for a lease */
         Stamp short_at;        /* the newest value in this term whose successor raised E */
         usec_t short_election; /* the smallest E up to that value */
         usec_t ping_next;
@@ -218,12 +226,15 @@ struct Consensus {
         bool commit_announced; /* the last ping had the newest commit */
         bool resigns;
         bool must_propose;    /* in this step, even without a change */
+        bool wants_trial;     /* for a guard: propose a value, even an unchanged one */
         usec_t leaving_until; /* a pending change removes this node: hand over first */
         GQueue queue;         /* of Queued */
+        GQueue guarded;       /* of Queued, while their guards wait */
         GPtrArray *proposed;  /* of Queued, in the current proposal */
         GQueue refused;       /* of ForwardAnswer: refusals in this term, oldest first */
         Stamp proposed_on;    /* the base of the newest proposal */
-        char *offer_text;     /* of this step, against offer_base (seq 0: whole); NULL: none yet */
+        usec_t proposed_at;
+        char *offer_text; /* of this step, against offer_base (seq 0: whole); NULL: none yet */
         Stamp offer_base;
 
         /* requests */
@@ -240,6 +251,7 @@ struct Consensus {
         char *view_via;
         uint64_t view_term;
         bool view_acts;
+        bool view_lapsed;    /* another node leads, but has no lease */
         usec_t told_at;      /* when the message with Currency.told_seq arrived */
         usec_t backlog_at;   /* messages that arrived until then may have waited during a pause */
         usec_t backlog_left; /* for how much longer this holds */
@@ -338,6 +350,7 @@ void batch_enqueue(Consensus *c, const Change *change, const char *reply_to);
 void batch_withdraw(Consensus *c, const char *id);
 void batch_step(Consensus *c);
 void batch_tick(Consensus *c);
+void batch_note_dial(Consensus *c, uint64_t id, const char *node_id, bool is_back, const char *problem);
 usec_t batch_deadline(const Consensus *c);
 void batch_committed(Consensus *c);
 void batch_abandon(Consensus *c);

@@ -79,6 +79,7 @@ void trouble_note_stall(Consensus *c, Peering *peering, usec_t lasted) {
 void trouble_note_answer(Consensus *c, Peering *peering, usec_t round_trip) {
         const usec_t election = value_election_timeout(c, c->memory.accepted.value);
 
+        peering->round_trip = MAX(round_trip, (peering->round_trip + round_trip) / 2);
         if (round_trip > election / 6) {
                 c->lateness = MAX(consensus_lateness(c), MIN(round_trip, election));
                 c->late_at = c->now;

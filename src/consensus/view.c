@@ -161,6 +161,7 @@ static void send_heartbeat(Consensus *c, const Peer *peer) {
                 .committed_term = c->shown.at.term,
                 .committed_seq = c->shown.at.seq,
                 .hears_majority = view_hears_majority(c) && !c->resigns,
+                .lapsed = *c->leader && !*consensus_master(c, c->now),
                 .stalled = view_is_stalled(c),
                 .uncounted = uncounted,
                 .history = c->hooks ? &standing : NULL,
@@ -382,8 +383,10 @@ void view_step(Consensus *c) {
                 c->contact_at = c->now;
         if (*c->leader && !c->disk_failed && storage_has_term(c)) {
                 set_view(c, c->disk.term, c->leader, "");
+                c->view_lapsed = c->leader_lapsed;
         } else if ((witness = find_witness(c, &said)) && !c->removed) {
                 set_view(c, said->term, said->leader, strcmp(said->leader, witness) == 0 ? "" : witness);
+                c->view_lapsed = said->lapsed;
                 replication_contact(c, (Stamp){ said->committed_term, said->committed_seq },
                                 liveness_find(&c->liveness, witness)->said_at);
                 fetch(c, witness, said);

@@ -34,6 +34,9 @@ CoreEffect *core_effect_free(CoreEffect *effect) {
         case CORE_IMPOSSIBLE:
                 g_free(effect->impossible.node);
                 break;
+        case CORE_DIAL:
+                dial_effect_done(&effect->dial);
+                break;
         case CORE_PROBE:
                 (void) record_unref(effect->probe.check);
                 break;

@@ -24,6 +24,7 @@ typedef enum CoreEffectKind {
         CORE_LEVELS,        /* kept: likewise, for CoreSetup.levels */
         CORE_HISTORY_STORE, /* history_store: see core/history.h */
         CORE_HISTORY_READ,  /* history_read: likewise */
+        CORE_DIAL,          /* dial: see DialEffect, then core_dialled() */
 
         /* to report */
         CORE_ANSWER,    /* answer: the result of core_submit() */
@@ -115,6 +116,7 @@ typedef struct CoreEffect {
                 const char *clock_problem; /* NULL: none, or no new one */
                 HistoryStore history_store;
                 HistoryRead history_read;
+                DialEffect dial;
                 ChangeAnswer *answer;
                 char *differences; /* one in each line */
                 EditResult *result;

@@ -280,10 +280,10 @@ static void report(Core *core, Instant now, Report kind) {
 /* ---- when to say it ---- */
 
 bool quorum_exists(const Core *core, Instant now) {
-        const char *leader = consensus_leader(core->consensus);
+        const char *leader = consensus_master(core->consensus, now.boottime);
         size_t n = value_n_voters(core->value), n_counting = 0, n_problems = 0;
 
-        if (strcmp(leader, core->node_id) == 0 ? !core_is_master(core, now) : *leader == '\0')
+        if (!*leader)
                 return false;
         if (!consensus_has_problem(core->consensus))
                 return true;

@@ -109,7 +109,7 @@ ExitStatus daemon_try(
         if (call_with_progress(context, method, json, ret, &error) >= 0) {
                 if (!context->verb->method || !g_str_has_prefix(method, context->verb->method))
                         return STATUS_DONE;
-                if (!g_str_equal(method, "ApplyDocument")) /* its preview had the warnings */
+                if (!g_str_equal(method, "ApplyDocument")) /* see draft_apply() */
                         context->changed_version = (*ret)->version;
                 if (context->json != JSON_OFF && !context->new_token) /* see beat_token_print() */
                         print_results(context, method, *ret);

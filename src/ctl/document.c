@@ -92,9 +92,14 @@ ExitStatus draft_apply(Context *context, const Draft *draft, uint64_t *ret_versi
         assert(ret_version);
 
         status = call_with(context, "ApplyDocument", draft, &answer, reterr);
-        if (status == STATUS_DONE)
-                *ret_version = answer->version;
-        return status;
+        if (status != STATUS_DONE)
+                return status;
+
+        /* The preview had all warnings but the master's. */
+        context->changed_version = *ret_version = answer->version;
+        warnings_show_of_change(context);
+        context->changed_version = 0;
+        return STATUS_DONE;
 }
 
 ExitStatus draft_fail(ExitStatus status, const Draft *draft, const ClientError *error) {

@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 room_sources = files(
+        'address-test.c',
         'announcements-delivery.c',
         'announcements.c',
         'document-file.c',

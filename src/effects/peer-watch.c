@@ -22,17 +22,19 @@ static bool look_at_outsiders(PeerWatch *watch, const LocalNode *local, usec_t n
 bool peer_watch_look(PeerWatch *watch, const LocalNode *local, usec_t now) {
         const RecordDigest digest = value_hash_of(local->value, RECORD_BIT(RECORD_PEER));
         const bool has_other_peers = memcmp(&digest, &watch->peers, sizeof digest) != 0;
+        const bool has_master = *consensus_master(core_consensus(local->core), now);
         bool changed, has_other_quorum;
         size_t n;
         Record *const *peers = value_slice(local->value, RECORD_PEER, &n);
 
-        if (now < watch->look_at && !has_other_peers)
+        if (now < watch->look_at && !has_other_peers && has_master == watch->had_master)
                 return false;
         watch->look_at = now + LOOK_USEC;
         watch->peers = digest;
+        watch->had_master = has_master;
         has_other_quorum = local_has_quorum(local) != watch->had_quorum;
         watch->had_quorum ^= has_other_quorum;
-        changed = look_at_outsiders(watch, local, now);
+        changed = look_at_outsiders(watch, local, now) || has_other_quorum;
 
         for (size_t i = 0; i < MIN(n, PEERS_MAX); i++) {
                 bool has_other_remedy;

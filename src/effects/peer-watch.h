@@ -9,6 +9,7 @@
 
 typedef struct PeerWatch {
         usec_t look_at;
+        bool had_master;
         RecordDigest peers;
         bool had_quorum;
         bool had_removed_host, had_unknown_host; /* node/outsiders.h */

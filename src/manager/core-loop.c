@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "base/names.h"
+#include "effects/address-test.h"
 #include "effects/hold-watch.h"
 #include "effects/levels-file.h"
 #include "effects/node-journal.h"
@@ -124,6 +125,9 @@ static void run_effect(Manager *m, CoreEffect *effect) {
         case CORE_CANCEL:
                 prober_cancel(m->prober, effect->number);
                 message_sender_cancel(m->sender, effect->number);
+                return;
+        case CORE_DIAL:
+                address_test_start(&m->local, TAKE_STRUCT(effect->dial));
                 return;
         case CORE_CREDENTIALS:
                 report_credentials(m, effect->names);

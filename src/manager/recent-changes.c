@@ -60,18 +60,32 @@ static bool may_warn(const Change *change) {
         }
 }
 
-void recent_changes_submitted(RecentChanges *recent, const Change *change, Value *value) {
-        Entry *entry;
+static Entry *add_entry(RecentChanges *recent, const char *id) {
+        Entry *entry = g_new0(Entry, 1);
 
-        if (!may_warn(change))
-                return;
-        entry = g_new0(Entry, 1);
-        entry->id = g_strdup(change->id);
-        entry->before = value_ref(value);
+        entry->id = g_strdup(id);
         entry->warnings = diagnostic_list_new();
         g_ptr_array_insert(recent->entries, 0, entry);
         if (recent->entries->len > CHANGES_KEPT)
                 g_ptr_array_set_size(recent->entries, CHANGES_KEPT);
+        return entry;
+}
+
+void recent_changes_submitted(RecentChanges *recent, const Change *change, Value *value) {
+        if (may_warn(change))
+                add_entry(recent, change->id)->before = value_ref(value);
+}
+
+static void take_answer(Entry *entry, const ChangeAnswer *answer) {
+        entry->version = answer->version;
+        if (answer->text)
+                g_ptr_array_add(entry->warnings,
+                                diagnostic_new(0, 0, /* field= */ NULL, g_strdup(answer->text)));
+}
+
+void recent_changes_applied(RecentChanges *recent, const ChangeAnswer *answer) {
+        if (answer && answer->text)
+                take_answer(add_entry(recent, answer->id), answer);
 }
 
 static void warn_of_older_sender(Entry *entry, const Value *value, const char *node) {
@@ -110,7 +124,7 @@ void recent_changes_answered(RecentChanges *recent, const ChangeAnswer *answer, 
                 if (!entry->before || !g_str_equal(entry->id, answer->id))
                         continue;
                 if (answer->outcome == CHANGE_DONE) {
-                        entry->version = answer->version;
+                        take_answer(entry, answer);
                         side_effects_warn(entry->before, value, entry->warnings);
                         change_warn_committed(entry->before, value, now, entry->warnings);
                         if (older_sender)

@@ -18,5 +18,8 @@ void recent_changes_submitted(RecentChanges *recent, const Change *change, Value
 void recent_changes_answered(RecentChanges *recent, const ChangeAnswer *answer, Value *value,
                 const Core *core, usec_t now);
 
+/* For a whole configuration, only the master's warning is kept: the preview has the others. */
+void recent_changes_applied(RecentChanges *recent, const ChangeAnswer *answer);
+
 /* Of Diagnostic, borrowed. NULL: no such change is kept. */
 GPtrArray *recent_changes_warnings(const RecentChanges *recent, uint64_t version);

@@ -209,10 +209,8 @@ static void add_cluster(Manager *m, ManagerStatus *status) {
 
                 uncounted |= life.live && life.problem;
         }
-        status->master = consensus_leader(consensus);
-        status->master_via = consensus_via(consensus);
-        if (strcmp(status->master, status->node_id) == 0 && !local_is_master(&m->local))
-                status->master = ""; /* it leads, but has no lease now */
+        status->master = consensus_master(consensus, now_boottime());
+        status->master_via = *status->master ? consensus_via(consensus) : "";
         status->quorum = local_has_quorum(&m->local);
         add_problems(m, status, uncounted);
 }

@@ -163,6 +163,8 @@ void verbs_edited(Manager *m, const CoreEffect *effect) {
         if (!call)               /* an edit of cluster.yaml */
                 return;
         m->n_edits--;
+        if (meta && is_version_of_edit(m, meta->version))
+                recent_changes_applied(m->recent_changes, maker_of(m, meta->version));
         call_answer(call, &(ManagerAnswer){ .outcome = result->outcome,
                                           .text = result->text,
                                           .version = meta ? meta->version : 0,

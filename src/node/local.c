@@ -45,9 +45,7 @@ unsigned local_n_counting(const LocalNode *local) {
 }
 
 bool local_has_quorum(const LocalNode *local) {
-        const char *master = local_master(local);
-
-        if (!*master || (strcmp(master, local_node_id(local)) == 0 && !local_is_master(local)))
+        if (!local->core || !*consensus_master(core_consensus(local->core), now_boottime()))
                 return false;
         return local_n_counting(local) > value_n_voters(local->value) / 2;
 }

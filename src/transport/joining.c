@@ -18,7 +18,8 @@ struct JoinSession {
         char *address;
         usec_t deadline;
         bool is_probe;
-        bool over; /* the callback has run, or was cancelled */
+        bool wants_only_key; /* of a probe */
+        bool over;           /* the callback has run, or was cancelled */
 
         join_probe_t probed;
         join_done_t done;
@@ -234,6 +235,12 @@ static void prove(JoinSession *session) {
                 fail(session, -ECONNRESET, "The connection was lost. Run \"quctl node add\" again.");
 }
 
+static void finish_probe(JoinSession *session) {
+        session->over = true;
+        session->probed(session->userdata, 0, session->fingerprint, session->state, NULL);
+        (void) join_session_free(session);
+}
+
 static void on_state(void *userdata, int error, const char *result, const char *text) {
         JoinSession *session = userdata;
 
@@ -247,11 +254,8 @@ static void on_state(void *userdata, int error, const char *result, const char *
                                 session->address);
         else if (!session->is_probe)
                 prove(session);
-        else {
-                session->over = true;
-                session->probed(session->userdata, 0, session->fingerprint, session->state, NULL);
-                (void) join_session_free(session);
-        }
+        else
+                finish_probe(session);
 }
 
 static void probe(JoinSession *session) {
@@ -266,6 +270,10 @@ static void on_open(Connection *connection) {
         const Fingerprint *fingerprint = connection_fingerprint(connection);
 
         (void) fingerprint_to_string(fingerprint, session->fingerprint);
+        if (session->wants_only_key) {
+                finish_probe(session);
+                return;
+        }
         if (session->invitation && !fingerprint_equal(fingerprint, &session->expected)) {
                 fail(session, -EKEYREJECTED,
                                 "The host at %s does not have the key in the token. Check the addresses in "
@@ -458,6 +466,19 @@ void transport_join_probe(Transport *transport, const char *address, usec_t dead
         session->probed = probed;
         session->cluster_id = g_strdup(transport->cluster_id);
         start(session);
+}
+
+int transport_fetch_key(Transport *transport, const char *address, usec_t deadline_usec, join_probe_t probed,
+                void *userdata) {
+        JoinSession *session;
+
+        if (transport->sessions.length >= 2 * PEERS_MAX)
+                return -EBUSY;
+        session = join_session_new(transport, address, deadline_usec, userdata);
+        session->is_probe = session->wants_only_key = true;
+        session->probed = probed;
+        start(session);
+        return 0;
 }
 
 JoinSession *join_session_start(Transport *transport, const char *address, const Fingerprint *expected,

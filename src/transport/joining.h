@@ -35,6 +35,11 @@ typedef void (*join_probe_t)(void *userdata, int error, const char *fingerprint,
 void transport_join_probe(Transport *transport, const char *address, usec_t deadline_usec,
                 join_probe_t probed, void *userdata);
 
+/* The same, but it ends after the TLS handshake and has no state. So it also suits a member, whose
+ * connection it leaves alone. -EBUSY: too many are under way, and `probed` is not called. */
+int transport_fetch_key(Transport *transport, const char *address, usec_t deadline_usec, join_probe_t probed,
+                void *userdata);
+
 typedef struct JoinSession JoinSession;
 typedef void (*join_done_t)(void *userdata, int error, JoinSession *session, const char *text);
 /* Calls `done` asynchronously after both proofs, or on an error. An error frees the session. Otherwise the

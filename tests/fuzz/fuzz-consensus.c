@@ -53,6 +53,8 @@ static const struct {
         { CONSENSUS_METHOD_FETCH, &fetch_type },
         { CONSENSUS_METHOD_VALUE, &offer_type },
         { CONSENSUS_METHOD_REMOVED, &removed_type },
+        { CONSENSUS_METHOD_DIAL, &dial_request_type },
+        { CONSENSUS_METHOD_DIALLED, &dial_answer_type },
 };
 
 static Value *cluster_of(unsigned n) {

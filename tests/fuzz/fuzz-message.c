@@ -33,6 +33,8 @@ static const struct {
         { CONSENSUS_METHOD_FETCH, &fetch_type },
         { CONSENSUS_METHOD_VALUE, &offer_type },
         { CONSENSUS_METHOD_REMOVED, &removed_type },
+        { CONSENSUS_METHOD_DIAL, &dial_request_type },
+        { CONSENSUS_METHOD_DIALLED, &dial_answer_type },
         { METHOD_OBSERVE, &observe_params_type },
         { METHOD_ROUND, &round_params_type },
         { METHOD_VIEWS, &views_params_type },

@@ -87,6 +87,7 @@ METHODS = {
                            "uncounted"),
     "register.fetch": ("value_term", "value_seq"),
     "register.removed": ("version",),
+    "register.dialled": ("id", "problem"),
     "register.value": ("term", "value_term", "value_seq", "base_term", "base_seq", "records", "hash"),
     "observe": ("observations",),
     "round": ("term", "check_id", "revision", "round"),

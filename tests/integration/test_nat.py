@@ -182,6 +182,12 @@ def test_alone_and_outbound_only():
         refuses(home, "quctl node add", "node", "invite")
         done(home, "node", "add", "--yes", other.advertise)
         refuses(home, "Nothing was changed", "node", "replace", other.name)
+        refuses(home, "Connection refused", "node", "edit", other.name, "--advertise", "127.0.0.1:7")
+        done(home, "node", "edit", home.name, "--advertise", home.advertise)
+        assert "another node answers there" in done(
+            home, "node", "edit", other.name, "--advertise", home.advertise).stderr
+        refuses(other, "would have no quorum", "node", "edit", home.name, "--advertise", "127.0.0.1:7")
+        assert not done(other, "node", "edit", other.name, "--advertise", other.advertise).stderr
         agree(home, other)
 
 

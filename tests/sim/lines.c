@@ -39,6 +39,6 @@ bool lines_carry(Sim *sim, int from, int to, size_t size, usec_t *ret_delay) {
         }
         if (*free_at > sim->now + USEC_PER_SEC)
                 net->late_until = MAX(net->late_until, *free_at);
-        *ret_delay = *free_at - sim->now;
+        *ret_delay = *free_at - sim->now + net->lines[from].delay + net->lines[to].delay;
         return true;
 }

@@ -57,8 +57,28 @@ MUTANTS = {
         "consensus/membership.c", "handover_failures++; election_step_down(c);", "handover_failures++;"),
     "no step down without a majority": (
         "consensus/lease.c",
-        "if (c->now >= lease_steps_down_at(c))",
+        "if (c->now >= lease_steps_down_at(c) || is_too_far(c))",
         "if (false)"),
+    "no guard": (
+        "consensus/guard.c", "if (!guard.removed && !guard.moves && !guard.shortens)", "if (true)"),
+    "a live node needs no trial": (
+        "consensus/guard.c", "if (!has_passed_trial(c, guard, peering))", "if (!peering)"),
+    "an open connection proves an address": (
+        "consensus/guard.c", "self && (guard->removed || guard->moves)", "false"),
+    "a removal needs no addresses": (
+        "consensus/guard.c", "self && (guard->removed || guard->moves)", "self && guard->moves"),
+    "any round trip fits": (
+        "consensus/guard.c", "peering->round_trip > value_election_timeout(c, guard->after) / 2", "false"),
+    "the guard needs all voters": (
+        "consensus/guard.c", "value_n_voters(guard->after) / 2 + 1", "value_n_voters(guard->after)"),
+    "a wrong address blocks the correction of another": (
+        "consensus/guard.c", "&& may_break_routes(c, guard)", ""),
+    "an older successor is trusted to guard": (
+        "consensus/batch.c", "!(c->has_unguarded && c->has_unguarded(c->userdata))", "true"),
+    "a leader without a lease is master": (
+        "consensus/lease.c", ".lapsed = !consensus_acts(c, c->now),", ""),
+    "a far leader stays": (
+        "consensus/lease.c", "|| is_too_far(c)", ""),
     "any master ends a loss": (
         "core/loss.c", "!has_lasted(loss, core, now)", "false"),
     "a follower's breaks count against the master": (

@@ -15,6 +15,7 @@ typedef enum ScriptFlags {
         SCRIPT_WAITS = 1 << 5,         /* Sim.has_waits */
         SCRIPT_NAMES = 1 << 6,         /* Sim.has_names */
         SCRIPT_SHORT_QUEUE = 1 << 7,   /* one waiting notification counts as a long queue */
+        SCRIPT_SPARE_HOSTS = 1 << 8,   /* as many hosts as there can be */
 } ScriptFlags;
 
 struct Script {
@@ -29,7 +30,7 @@ struct Script {
 };
 
 /* Each list ends with an empty row. */
-extern const Script blind_spot_scripts[], job_scripts[], long_scripts[], recurring_scripts[],
+extern const Script blind_spot_scripts[], hurt_scripts[], job_scripts[], long_scripts[], recurring_scripts[],
                 removal_scripts[], resolver_scripts[], self_watch_scripts[], takeover_scripts[],
                 unstable_scripts[], wait_scripts[];
 

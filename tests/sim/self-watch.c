@@ -114,8 +114,7 @@ static void note_master(Sim *sim, SimNode *node, bool has_master) {
 }
 
 void self_watch_turn_ended(Sim *sim, SimNode *node) {
-        const char *leader = consensus_leader(node_consensus(node));
-        bool has_master = strcmp(leader, node->id) == 0 ? node_acts(sim, node) : *leader != '\0';
+        const bool has_master = *consensus_master(node_consensus(node), sim_clock(sim, node));
 
         if (consensus_disk_failed(node_consensus(node)))
                 node->disk_failed_at = sim->now;

@@ -122,6 +122,7 @@ void sim_event_free(SimEvent *event) {
         g_free(event->from_id);
         g_free(event->to_id);
         g_free(event->params);
+        dial_effect_done(&event->dial);
         (void) edit_job_free(event->job);
         g_free(event);
 }

@@ -47,6 +47,8 @@ static const struct {
         { CONSENSUS_METHOD_FETCH, &fetch_type },
         { CONSENSUS_METHOD_VALUE, &offer_type },
         { CONSENSUS_METHOD_REMOVED, &removed_type },
+        { CONSENSUS_METHOD_DIAL, &dial_request_type },
+        { CONSENSUS_METHOD_DIALLED, &dial_answer_type },
         { METHOD_CREDENTIALS, &credentials_held_type },
         { METHOD_DELIVER, &deliver_params_type },
         { METHOD_DELIVERED, &delivered_params_type },

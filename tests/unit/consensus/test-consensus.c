@@ -662,8 +662,12 @@ static void test_a_lease_outlives_no_smaller_time_out(void) {
         g_assert_true(consensus_acts(play.consensus, heard + 7 * E));
 
         set_election(&play, "short", E);
+        pong.durable_seq = pong.held_seq = 3; /* the guard's trial */
+        pong.sent = ++play.now;
+        hear(&play, "n3", CONSENSUS_METHOD_PONG, &pong_type, &pong);
+        finish_write(&play, 0);
         g_assert_false(consensus_acts(play.consensus, heard + E));
-        pong.durable_seq = pong.held_seq = 3;
+        pong.durable_seq = pong.held_seq = 4;
         pong.election_timeout = E;
         pong.sent = ++play.now;
         hear(&play, "n3", CONSENSUS_METHOD_PONG, &pong_type, &pong);
@@ -675,7 +679,7 @@ static void test_a_lease_outlives_no_smaller_time_out(void) {
         g_assert_false(consensus_acts(play.consensus, heard + E));
 
         /* past the short one */
-        pong.durable_seq = pong.held_seq = 4;
+        pong.durable_seq = pong.held_seq = 5;
         pong.election_timeout = 10 * E;
         pong.sent = ++play.now;
         hear(&play, "n2", CONSENSUS_METHOD_PONG, &pong_type, &pong);
@@ -812,6 +816,13 @@ static void test_one_voter_leaves_with_each_commit(void) {
         Play play;
 
         lead(&play);
+        for (unsigned i = 0; i < 6; i++) { /* until n3 is dead, so that no guard waits */
+                advance(&play, E / 2);
+                pong.sent = play.now;
+                hear(&play, "n2", CONSENSUS_METHOD_PONG, &pong_type, &pong);
+        }
+        while (play.write)
+                finish_write(&play, 0);
         advance(&play, E * 4 / 5); /* both wait for the lease */
         for (size_t i = 0; i < G_N_ELEMENTS(changes); i++)
                 consensus_submit(play.consensus, play.now, &changes[i], play.now + 60 * E, &effects);
@@ -1146,6 +1157,8 @@ static void test_liars(void) {
                 { CONSENSUS_METHOD_FETCH, &fetch_type },
                 { CONSENSUS_METHOD_VALUE, &offer_type },
                 { CONSENSUS_METHOD_REMOVED, &removed_type },
+                { CONSENSUS_METHOD_DIAL, &dial_request_type },
+                { CONSENSUS_METHOD_DIALLED, &dial_answer_type },
         };
         g_autoptr(GRand) rand = g_rand_new_with_seed(11);
 

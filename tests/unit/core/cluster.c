@@ -128,6 +128,14 @@ static Observation *observe(const Host *host, const Check *check) {
         return observation;
 }
 
+/* Host i listens at 192.0.2.(i+1), on the ports that begin with 9. */
+static const char *dial(const DialEffect *effect) {
+        const unsigned i = (unsigned) (effect->node[strlen("id-")] - '0');
+        g_autofree char *start = g_strdup_printf("192.0.2.%u:9", i + 1);
+
+        return cluster.hosts[i].core && g_str_has_prefix(effect->address, start) ? NULL : "refused";
+}
+
 static void carry_out(Host *host, CoreEffect *effect) {
         if (cluster_options.intercept && cluster_options.intercept(host, effect)) {
                 (void) core_effect_free(effect);
@@ -149,6 +157,9 @@ static void carry_out(Host *host, CoreEffect *effect) {
                 break;
         case CORE_DELIVER:
                 deliver(host, effect);
+                break;
+        case CORE_DIAL:
+                core_dialled(host->core, host_now(host), &effect->dial, dial(&effect->dial));
                 break;
         case CORE_KEEP:
                 g_free(host->kept);

@@ -9,6 +9,7 @@ unit_tests += [
         ['core-cost', files('test-cost.c'), cluster_dep],
         ['core-forwarding', files('test-forwarding.c'), cluster_dep],
         ['core-further', files('test-further.c'), cluster_dep],
+        ['core-guard', files('test-guard.c'), cluster_dep],
         ['core-history', files('test-history.c', 'archives.c', '../../sim/history-file.c', '../../sim/history-replay.c'), cluster_dep],
         ['core-history-marks', files('test-history-marks.c', 'archives.c', '../../sim/history-file.c', '../../sim/history-replay.c'), cluster_dep],
         ['core-mails', files('test-mails.c'), cluster_dep],

@@ -69,7 +69,8 @@ static EditsWant begin(const Document *document, EditSource source, bool has_lea
 }
 
 static EditsWant answered(EditsWant *proposed, ChangeOutcome outcome) {
-        ChangeAnswer answer = { .outcome = outcome, .text = (char *) "a sentence" };
+        ChangeAnswer answer = { .outcome = outcome,
+                .text = outcome == CHANGE_DONE ? NULL : (char *) "a sentence" };
 
         (void) change_free(proposed->change);
         g_free(proposed->differences);
