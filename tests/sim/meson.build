@@ -11,6 +11,7 @@ quptime_sim = executable(
                 'findings.c',
                 'history-file.c',
                 'history-replay.c',
+                'hurt.c',
                 'jobs.c',
                 'liars.c',
                 'lines.c',
