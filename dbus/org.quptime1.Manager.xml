@@ -510,6 +510,12 @@
     </method>
 
     <!--
+      ServeBeats: Says that the caller takes beats over HTTP for this node, until it disconnects or the daemon restarts.
+      quptime-http calls it. While no live node takes such beats, a job that uses them does not go down for a missing beat.
+    -->
+    <method name="ServeBeats"/>
+
+    <!--
       AddAlert: Adds an alert, like AddCheck(). The fields name and type are required. If a template has a syntax
       error, the call fails with Invalid and reports the line and column. Requires the polkit action
       org.quptime1.configure.

@@ -37,6 +37,13 @@ typedef struct Absence {
         usec_t from, to;
 } Absence;
 
+/* Whether a live node takes beats over HTTP. */
+typedef enum Receivers {
+        RECEIVERS_UNKNOWN, /* a node has only just started */
+        RECEIVERS_NONE,
+        RECEIVERS_SOME /* also if that is only possible */
+} Receivers;
+
 typedef struct Holds {
         const Value *value;
         const RuleTiming *timing;

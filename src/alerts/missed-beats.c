@@ -73,14 +73,16 @@ static usec_t deadline_of(const Check *check, const Beat *beat, usec_t expected)
         return MIN(overdue, usec_add(beat->started_at, check->max_runtime));
 }
 
-bool absence_excuses(Absence absence, const Check *check, const Beat *beat, usec_t expected) {
-        /* A job that has reported its start may end at any moment. */
-        const usec_t earliest =
-                        MIN(usec_sub(expected, early_margin(check)), beat->started_at ?: USEC_INFINITY);
+/* A job that has reported its start may end at any moment. */
+static usec_t earliest_of(const Check *check, const Beat *beat, usec_t expected) {
+        return MIN(usec_sub(expected, early_margin(check)), beat->started_at ?: USEC_INFINITY);
+}
 
+bool absence_excuses(Absence absence, const Check *check, const Beat *beat, usec_t expected) {
         if (beat_is_failed_run(beat) || is_excused(beat))
                 return false;
-        return earliest < absence.to && absence.from <= deadline_of(check, beat, expected);
+        return earliest_of(check, beat, expected) < absence.to &&
+               absence.from <= deadline_of(check, beat, expected);
 }
 
 static usec_t expected_by_record(const Check *check, const Calendar *calendar, const Beat *beat) {
@@ -102,6 +104,14 @@ static bool has_put(const Delta *delta, const Beat *beat) {
         return false;
 }
 
+static void excuse(Beat *beat, Absence absence) {
+        if (beat->rescheduled_at == 0 || beat->rescheduled_at == beat->absent_until)
+                beat->rescheduled_at = absence.to; /* older voters know only this */
+        beat->absent_from = absence.from;
+        beat->absent_until = absence.to;
+        beat->excused_number = beat->number + 1;
+}
+
 void missed_beats_excuse_absence(Holds *holds, Absence absence, Delta *delta) {
         size_t n;
         Record *const *records = value_slice(holds->value, RECORD_BEAT, &n);
@@ -121,10 +131,7 @@ void missed_beats_excuse_absence(Holds *holds, Absence absence, Delta *delta) {
                 if (!absence_excuses(absence, check, &beat, expected_by_record(check, calendar, &beat)) ||
                                 has_put(delta, &beat))
                         continue;
-                beat.absent_from = absence.from;
-                beat.absent_until = absence.to;
-                beat.excused_number = beat.number + 1;
-                beat.rescheduled_at = beat.rescheduled_at ?: absence.to; /* older voters know only this */
+                excuse(&beat, absence);
                 delta_put_object(delta, RECORD_BEAT, beat_copy(&beat));
         }
 }
@@ -163,6 +170,55 @@ usec_t missed_beat_deadline(const Check *check, const Beat *beat, usec_t now) {
         return usec_add(expected_at_last(check, beat, now), beat_grace(check));
 }
 
+/* ---- no node takes beats over HTTP ---- */
+
+/* Whether the job may be trying to report now. One that was overdue before has a real outage. */
+static bool may_be_reporting(Holds *holds, const Check *check, const Beat *beat) {
+        usec_t expected;
+
+        if (!beat_has_details(beat) || beat_is_failed_run(beat) || is_down_as_late(holds->value, beat))
+                return false;
+        expected = expected_at_last(check, beat, holds->now);
+        /* An earlier absence may have cost the end of a run. */
+        if (is_excused(beat) && beat->started_at < beat->absent_until)
+                return holds->now <= usec_add(expected, beat_grace(check));
+        return !holds_before(holds, earliest_of(check, beat, expected)) &&
+               holds->now <= deadline_of(check, beat, expected);
+}
+
+/* A second absence since the last beat counts only if it has lasted beyond the deadline. */
+static void end_unheard(const Holds *holds, const Check *check, Beat *beat) {
+        if (!is_excused(beat) || holds->now > missed_beat_deadline(check, beat, holds->now))
+                excuse(beat, (Absence){ MIN(beat->unheard_from, holds->now), holds->now });
+        beat->unheard_from = 0;
+}
+
+void missed_beats_follow_receivers(Holds *holds, Receivers receivers, Delta *delta) {
+        size_t n;
+        Record *const *records = value_slice(holds->value, RECORD_BEAT, &n);
+
+        if (receivers == RECEIVERS_UNKNOWN)
+                return;
+        for (size_t i = 0; i < n && delta->ops->len < TRANSITION_OPS_MAX; i++) {
+                const Beat *last = records[i]->object;
+                const Check *check;
+                Beat beat;
+
+                if (!last->over_http || beat_is_unheard(last) == (receivers == RECEIVERS_NONE) ||
+                                has_put(delta, last))
+                        continue;
+                check = value_object(holds->value, RECORD_CHECK, last->check_id);
+                if (!check || (receivers == RECEIVERS_NONE && !may_be_reporting(holds, check, last)))
+                        continue;
+                beat = *last;
+                if (receivers == RECEIVERS_NONE)
+                        beat.unheard_from = holds->now;
+                else
+                        end_unheard(holds, check, &beat);
+                delta_put_object(delta, RECORD_BEAT, beat_copy(&beat));
+        }
+}
+
 /* ---- messages ---- */
 
 bool missed_beat_is_unknown(Holds *holds, const Check *check) {
@@ -170,7 +226,7 @@ bool missed_beat_is_unknown(Holds *holds, const Check *check) {
         _cleanup_(calendar_freep) Calendar *calendar = NULL;
         usec_t next;
 
-        if (!beat || beat->excused_number == 0)
+        if (!beat || beat->excused_number == 0 || beat_is_unheard(beat))
                 return false;
         if (beat->excused_number == beat->number) /* the next run has reported */
                 return holds_within(holds, beat->at, VOTES_FOLLOW_USEC);
@@ -181,10 +237,20 @@ bool missed_beat_is_unknown(Holds *holds, const Check *check) {
                                                                                VOTES_FOLLOW_USEC));
 }
 
+static bool node_is_in_maintenance(Holds *holds, const char *node_id) {
+        const Check *node = value_object(holds->value, RECORD_CHECK, node_id ?: "");
+
+        return node && holds_period(holds, node, holds->timing->grace);
+}
+
 bool missed_beat_is_harmless(Holds *holds, const Check *check) {
         const Beat *beat = value_object(holds->value, RECORD_BEAT, check->id);
         _cleanup_(calendar_freep) Calendar *calendar = NULL;
 
+        if (!beat)
+                return false;
+        if (beat_is_unheard(beat))
+                return node_is_in_maintenance(holds, beat->node_id);
         if (!missed_beat_is_unknown(holds, check))
                 return false;
         if (!is_excused(beat))

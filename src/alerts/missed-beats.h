@@ -15,7 +15,11 @@
  *   02:12      The master stores the absence in the Beat. The check is up, because the beat may still come.
  *   03:00      The nodes abstain, so the time is not observed.
  *   03:10      The first level gets CANNOT PROBE. It would not if the next run were due within an hour.
- *   next day   The next beat ends that. Without it, the check fails at 03:00. */
+ *   next day   The next beat ends that. Without it, the check fails at 03:00.
+ *
+ * A job that reports over HTTP also needs a live node that takes such beats. That absence has no end in
+ * sight, so the master stores its start too, in Beat.unheard_from. The nodes then abstain, and CANNOT PROBE
+ * follows as for any check. Its end makes it an absence like the one above. */
 
 #include "alerts/holds.h"
 
@@ -24,6 +28,8 @@ void missed_beats_excuse(Holds *holds, Delta *delta); /* by windows */
 void missed_beats_excuse_absence(Holds *holds, Absence absence, Delta *delta);
 /* By the last time without a master. resumed: as in notifier_set_resumed(). */
 void missed_beats_excuse_gap(Holds *holds, usec_t resumed, Delta *delta);
+/* Begins and ends the absences of the jobs that report over HTTP. */
+void missed_beats_follow_receivers(Holds *holds, Receivers receivers, Delta *delta);
 
 /* Whether the absence can excuse the next beat, which is expected at that instant. */
 bool absence_excuses(Absence absence, const Check *check, const Beat *beat, usec_t expected);
@@ -34,5 +40,5 @@ usec_t missed_beat_deadline(const Check *check, const Beat *beat, usec_t now);
 
 /* For any check without a verdict: whether an excused beat is the cause. */
 bool missed_beat_is_unknown(Holds *holds, const Check *check);
-/* Whether the next run also follows so soon that no alert needs to know. */
+/* Whether no alert needs to know, because the next run follows soon, or the job's node is in maintenance. */
 bool missed_beat_is_harmless(Holds *holds, const Check *check);

@@ -636,6 +636,7 @@ static void run_pass(Pass *pass) {
         missed_beats_excuse(pass->holds, pass->delta);
         missed_beats_excuse_gap(pass->holds, pass->notifier->resumed, pass->delta);
         missed_beats_excuse_absence(pass->holds, pass->notifier->offline, pass->delta);
+        missed_beats_follow_receivers(pass->holds, pass->notifier->inputs.receivers, pass->delta);
         incidents_update(pass->holds, pass->awake, &by, pass->delta);
         inherited_update(pass->holds, pass->awake, &by, pass->delta);
         if (!delta_is_empty(pass->delta))
@@ -750,7 +751,7 @@ void notifier_set_offline(Notifier *notifier, usec_t from, usec_t to) {
 }
 
 void notifier_set_inputs(Notifier *notifier, const NotifierInputs *inputs) {
-        if (notifier->inputs.may_mark != inputs->may_mark)
+        if (notifier->inputs.may_mark != inputs->may_mark || notifier->inputs.receivers != inputs->receivers)
                 notifier->hash = (RecordDigest){}; /* the last pass is outdated */
         notifier->inputs = *inputs;
 }

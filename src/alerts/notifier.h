@@ -23,6 +23,7 @@ DEFINE_CLEANUP(Notifier, notifier_free);
 typedef struct NotifierInputs {
         Skipped skipped;   /* until now */
         bool lacks_uplink; /* this is the only node, and it has none now */
+        Receivers receivers;
         /* A node lacks the corrected presets. That counts for the incidents that alerts learn of from now
          * on. */
         bool has_older_nodes;

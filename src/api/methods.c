@@ -48,6 +48,7 @@ const Method methods[] = {
         { "ProbeCheck", "s id_or_name", "as names", BUS_ACTION_TEST, 0 },
         { "Beat", "s id_or_name, a{sv} options", "", BUS_ACTION_BEAT, 0 },
         { "BeatWithToken", "s id_or_name, s token, a{sv} options", "", NULL, METHOD_SENSITIVE },
+        { "ServeBeats", "", "", NULL, METHOD_BEFORE_INIT },
         { "AddAlert", "a{sv} alert", "s id, t version", BUS_ACTION_CONFIGURE, METHOD_SENSITIVE },
         { "EditAlert", "s id_or_name, a{sv} fields", "t version", BUS_ACTION_CONFIGURE, METHOD_SENSITIVE },
         { "RemoveAlert", "s id_or_name", "t version, as detached_from", BUS_ACTION_CONFIGURE, 0 },

@@ -52,6 +52,7 @@
 #define POLKIT_INTERFACE "org.freedesktop.PolicyKit1.Authority"
 
 /* systemd, and the targets of quptime-targets(7) */
+#define PUBLIC_SOCKET_UNIT "quptime-http-public.socket"
 #define SYSTEMD_NAME "org.freedesktop.systemd1"
 #define SYSTEMD_PATH "/org/freedesktop/systemd1"
 #define SYSTEMD_PATH_UNIT SYSTEMD_PATH "/unit"

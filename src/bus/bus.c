@@ -7,6 +7,7 @@
 
 #include "base/limits.h"
 #include "base/text.h"
+#include "bus/beat-servers.h"
 #include "bus/internal.h"
 #include "bus/long-reply.h"
 #include "bus/private-socket.h"
@@ -30,6 +31,7 @@ static void free_dead(Bus *bus) {
                 g_ptr_array_remove_index_fast(bus->connections, i);
                 if (bus->shared && !c->private)
                         shared_bus_lost(bus->shared, c);
+                beat_servers_forget(bus->beat_servers, c);
                 (void) connection_free(c);
         }
 }
@@ -145,6 +147,7 @@ int bus_new(sd_event *event, Manager *manager, const BusOptions *options, Bus **
         bus->manager = manager;
         bus->snapshot = snapshot_new(manager);
         bus->health = health_new();
+        bus->beat_servers = beat_servers_new(bus);
         bus->connections = g_ptr_array_new();
         bus->ready = options->ready;
         bus->userdata = options->userdata;
@@ -184,6 +187,7 @@ Bus *bus_free(Bus *bus) {
         bus->socket = private_socket_free(bus->socket);
         bus->unprivileged_socket = private_socket_free(bus->unprivileged_socket);
         bus->system = NULL;
+        bus->beat_servers = beat_servers_free(bus->beat_servers);
         while (bus->connections->len > 0)
                 (void) connection_free(g_ptr_array_steal_index_fast(bus->connections, 0));
         g_ptr_array_unref(bus->connections);

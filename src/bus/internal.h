@@ -40,6 +40,7 @@ struct Bus {
         uint32_t read_ahead;    /* a bit for each of them that a client has read with another value */
         GHashTable *alerts;     /* ID -> alert_summary() */
         GTree *backlog;         /* IDs of checks whose changed alerts or holds are not queued yet */
+        struct BeatServers *beat_servers;
         Health *health;
         sd_event_source *health_timer;
         usec_t health_alerts_due;                  /* CLOCK_MONOTONIC */

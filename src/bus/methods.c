@@ -12,6 +12,7 @@
 #include "base/secret.h"
 #include "base/text.h"
 #include "bus/access.h"
+#include "bus/beat-servers.h"
 #include "bus/call.h"
 #include "bus/changes.h"
 #include "bus/deprecated.h"
@@ -404,6 +405,7 @@ static const Verb verbs[] = {
         { "ProbeCheck", call_manager, .question = ASK_PROBE_CHECK },
         { "Beat", change_object, .read_change = read_beat, .type = &check_type },
         { "BeatWithToken", change_object, .read_change = read_beat, .type = &check_type },
+        { "ServeBeats", serve_beats },
         { "AddAlert", change_object, .read_change = read_add, .type = &alert_type },
         { "EditAlert", change_object, .read_change = read_edit, .type = &alert_type },
         { "RemoveAlert", change_object, .read_change = read_remove, .type = &alert_type },

@@ -7,6 +7,7 @@
 #include <time.h>
 
 #include "base/names.h"
+#include "bus/beat-servers.h"
 #include "bus/logind.h"
 #include "loop/journal.h"
 
@@ -90,6 +91,7 @@ static int on_name(sd_bus_message *m, void *userdata, sd_bus_error *reterr) {
                 if (s->kind == BUS_SYSTEM) {
                         s->bus->system = sd_bus_message_get_bus(m);
                         s->logind = logind_new(s->bus->system, s->bus->manager);
+                        beat_servers_follow_system(s->bus->beat_servers);
                 }
                 s->pause_usec = s->first_usec;
                 if (s->logged)
@@ -198,6 +200,7 @@ void shared_bus_lost(SharedBus *shared, const Connection *connection) {
         shared->connection = NULL;
         shared->request = sd_bus_slot_unref(shared->request);
         shared->bus->system = NULL;
+        beat_servers_follow_system(shared->bus->beat_servers);
         shared->logind = logind_free(shared->logind);
         missing(shared, "the connection was lost");
 }

@@ -3,9 +3,8 @@
 
 /* What systemd says about the sockets and timers of quptime. bus: the system bus of the daemon's machine. */
 
+#include "base/names.h"
 #include "client/client.h"
-
-#define PUBLIC_SOCKET_UNIT "quptime-http-public.socket"
 
 /* Appends a Finding for each enabled one that does not do its work. Without systemd, there is none.
  * is_here: it is this machine, so the addresses of the sockets can be compared with the kernel's. */

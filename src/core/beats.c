@@ -331,17 +331,47 @@ static void vote(Observation *observation, ObservationResult result, const Reaso
         observation_set_reason(observation, reason);
 }
 
+/* The job may run on the node that took its last beat, or may know no other. NULL: that node is there. */
+static char *node_absence_text(const Core *core, Instant now, const Beat *beat, usec_t expected) {
+        const CheckStatus *status;
+        const Peer *peer;
+        PeerLife life;
+
+        if (!beat_has_details(beat) || !text_is_set(beat->node_id))
+                return NULL;
+        peer = value_peer(core->value, beat->node_id);
+        if (!peer)
+                return g_strdup("; the node that took the last beat was removed");
+        status = value_object(core->value, RECORD_STATUS, beat->node_id);
+        consensus_peer_life(core->consensus, now.boottime, beat->node_id, &life);
+        if (life.live && !(status && (status->state == CHECK_DOWN || status->down_end > expected)))
+                return NULL;
+        return g_strdup_printf("; node %s took the last beat, and %s", peer_name(peer),
+                        life.live ? "was away since" : "is away");
+}
+
+static void vote_missing(const Core *core, const Beat *beat, Instant now, usec_t expected, Reason reason,
+                Observation *observation) {
+        g_autofree char *absence = node_absence_text(core, now, beat, expected);
+
+        reason.addition = absence;
+        reason.down = absence ? 1 : 0;
+        vote(observation, OBSERVATION_FAILED, &reason);
+}
+
 /* The same reason on all nodes, and until the job reports something. */
-static void vote_overdue(const BeatWatch *watch, usec_t expected, Observation *observation) {
+static void vote_overdue(const Core *core, const BeatWatch *watch, Instant now, usec_t expected,
+                Observation *observation) {
         const Check *check = watch->check->object;
         g_autofree char *run = watch->calendar ? calendar_format(watch->calendar, expected) : NULL;
         /* The end of a run from before an absence may have been lost. */
         const bool is_running = watch->last->started_at > watch->last->absent_until;
 
-        vote(observation, OBSERVATION_FAILED,
-                        &(Reason){ .kind = is_running ? REASON_JOB_UNFINISHED : REASON_JOB_LATE,
+        vote_missing(core, watch->last, now, expected,
+                        (Reason){ .kind = is_running ? REASON_JOB_UNFINISHED : REASON_JOB_LATE,
                                         .subject = run,
-                                        .limit = run ? 0 : check->every + beat_grace(check) });
+                                        .limit = run ? 0 : check->every + beat_grace(check) },
+                        observation);
 }
 
 /* The beat is missing, but the job may have sent it. */
@@ -354,6 +384,24 @@ static void vote_unknown(const Beat *beat, Observation *observation) {
         vote(observation, OBSERVATION_ABSTAINED, &(Reason){ .kind = REASON_RUN_UNKNOWN, .addition = why });
 }
 
+/* An older master would never end that absence. */
+static bool is_unheard(const Core *core, const Beat *beat) {
+        return beat_is_unheard(beat) &&
+               !feature_is_lacked_by(core, FEATURE_RECEIVERS, consensus_leader(core->consensus));
+}
+
+static void vote_unheard(const Core *core, const Beat *beat, Observation *observation) {
+        const Peer *peer = value_peer(core->value, beat->node_id ?: "");
+        g_autofree char *last =
+                        peer ? g_strdup_printf("; node %s took the last one", peer_name(peer)) : NULL;
+
+        vote(observation, OBSERVATION_ABSTAINED,
+                        &(Reason){ .fault = FAULT_NODE,
+                                        .text = (char *) "the job cannot report, because no live node takes "
+                                                         "beats over HTTP",
+                                        .addition = last });
+}
+
 static void vote_failed(const Beat *beat, Observation *observation) {
         const Beat replaced = { .message = beat->replaced_message };
         _cleanup_(reason_freep) Reason *failure = beat_failure(beat->failed ? beat : &replaced);
@@ -362,8 +410,8 @@ static void vote_failed(const Beat *beat, Observation *observation) {
 }
 
 /* For a beat that is overdue, or a run that is too long. offline_since: as in judge(). */
-static void judge_missing(
-                const BeatWatch *watch, Instant now, usec_t offline_since, Observation *observation) {
+static void judge_missing(const Core *core, const BeatWatch *watch, Instant now, usec_t offline_since,
+                Observation *observation) {
         const Check *check = watch->check->object;
         const Beat *beat = watch->last;
         const usec_t expected = next_beat_at(watch, now);
@@ -371,6 +419,8 @@ static void judge_missing(
         const usec_t last_chance = MAX(expected, chance);
         const bool end_may_be_lost = chance > 0 && beat->started_at < beat->absent_until;
 
+        if (is_unheard(core, beat))
+                return vote_unheard(core, beat, observation);
         if (offline_since > 0 &&
                         absence_excuses((Absence){ offline_since, now.realtime }, check, beat, expected))
                 return vote(observation, OBSERVATION_ABSTAINED,
@@ -378,11 +428,12 @@ static void judge_missing(
                                                 .addition = (char *) ", so the job may be unable to "
                                                                      "report" });
         if (runs_too_long(watch, now) && !end_may_be_lost)
-                return vote(observation, OBSERVATION_FAILED,
-                                &(Reason){ .kind = REASON_JOB_TOO_LONG, .limit = check->max_runtime });
+                return vote_missing(core, beat, now, beat->started_at,
+                                (Reason){ .kind = REASON_JOB_TOO_LONG, .limit = check->max_runtime },
+                                observation);
         if (chance > 0 && now.realtime <= usec_add(last_chance, beat_grace(check)))
                 return vote_unknown(beat, observation);
-        vote_overdue(watch, last_chance, observation);
+        vote_overdue(core, watch, now, last_chance, observation);
 }
 
 static void abstain(Observation *observation, Fault fault, const char *text) {
@@ -390,7 +441,8 @@ static void abstain(Observation *observation, Fault fault, const char *text) {
 }
 
 /* offline_since: by the cluster's clock, if this is the only node and it has no uplink. Otherwise 0. */
-static void judge(const BeatWatch *watch, Instant now, usec_t offline_since, Observation *observation) {
+static void judge(const Core *core, const BeatWatch *watch, Instant now, usec_t offline_since,
+                Observation *observation) {
         const Check *check = watch->check->object;
         const Beat *beat = watch->last;
         usec_t expected = next_beat_at(watch, now);
@@ -402,7 +454,7 @@ static void judge(const BeatWatch *watch, Instant now, usec_t offline_since, Obs
         if (beat_is_failed_run(beat) || shows_replaced)
                 return vote_failed(beat, observation);
         if (is_missing)
-                return judge_missing(watch, now, offline_since, observation);
+                return judge_missing(core, watch, now, offline_since, observation);
         if (beat_has_findings(beat))
                 return vote_failed(beat, observation);
         if (expected == USEC_INFINITY && watch->calendar)
@@ -423,13 +475,15 @@ static void judge_by_all_clocks(
         const usec_t lost_since = uplink_lost_since(core->uplink, core->value);
         const usec_t offline_since = lost_since > 0 ? usec_sub(now.realtime, now.boottime - lost_since) : 0;
 
-        judge(watch, now, offline_since, observation);
+        judge(core, watch, now, offline_since, observation);
         for (size_t i = 0; clock->state == CLOCK_DISPUTED && i < G_N_ELEMENTS(others); i++) {
                 _cleanup_(observation_freep) Observation *other = observation_new();
 
-                judge(watch, (Instant){ now.boottime, others[i] }, offline_since, other);
+                judge(core, watch, (Instant){ now.boottime, others[i] }, offline_since, other);
                 if (observation->result == OBSERVATION_FAILED || other->result != OBSERVATION_FAILED)
                         continue;
+                g_free(other->reason->addition);
+                other->reason->down = 0;
                 other->reason->addition = g_strdup(", by the clock of one node; the clocks disagree");
                 vote(observation, OBSERVATION_FAILED, other->reason);
         }
@@ -449,12 +503,12 @@ void beats_judge_waiting(const Core *core, Instant now, Observation *observation
         beat = *report->beat;
         beat.exit_number = beat.details_number = ++beat.number;
         beat.delay = 0;
-        beat.started_at = beat.rescheduled_at = 0;
+        beat.started_at = beat.rescheduled_at = beat.unheard_from = 0;
         local = *watch;
         local.last = &beat;
         local.seen_at = report->taken_at;
         local.witnessed = true;
-        judge(&local, now, /* offline_since= */ 0, observation);
+        judge(core, &local, now, /* offline_since= */ 0, observation);
 }
 
 /* How long the first beat may still take. 0: it has come, it is overdue, or it can never be due. */

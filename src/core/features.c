@@ -23,6 +23,7 @@ static const uint64_t feature_levels[_FEATURE_MAX] = {
         [FEATURE_PATIENT_ROUNDS] = LEVEL_SEVENTH_RELEASE,
         [FEATURE_REPORTS] = LEVEL_SEVENTH_RELEASE,
         [FEATURE_GUARD] = LEVEL_SEVENTH_RELEASE,
+        [FEATURE_RECEIVERS] = LEVEL_SEVENTH_RELEASE,
 };
 
 static bool is_below(const Core *core, const char *node_id, uint64_t needed, bool with_unknown) {

@@ -20,6 +20,7 @@ room_sources = files(
         'quorum-outbox.c',
         'quorum-turns.c',
         'quorum.c',
+        'receivers.c',
         'requests.c',
         'sent-messages.c',
         'shutdown.c',

@@ -11,6 +11,7 @@
 
 #define METHOD_SHUTDOWN "node.shutdown" /* to the master: ShutdownParams */
 #define METHOD_CONTACT "node.contact"   /* to each new leader: ContactParams */
+#define METHOD_TAKES_BEATS "node.beats" /* to all: TakesBeats */
 
 #define METHOD_HEARTBEAT_CALL "heartbeat.call"     /* from the master: {} */
 #define METHOD_HEARTBEAT_CALLED "heartbeat.called" /* the answer: HeartbeatResult */
@@ -27,6 +28,11 @@ typedef struct ShutdownParams {
         usec_t announced_at; /* CLOCK_REALTIME of the sender; the same in each repeat */
 } ShutdownParams;
 DECLARE_OBJECT(ShutdownParams, shutdown_params);
+
+typedef struct TakesBeats {
+        bool takes; /* over HTTP */
+} TakesBeats;
+DECLARE_OBJECT(TakesBeats, takes_beats);
 
 /* When the sender last had a master. */
 typedef struct ContactParams {

@@ -366,6 +366,7 @@ static void conclude(Diagnosis *diagnosis) {
         diagnosis_check_alert_settings(local, diagnosis->findings);
         if (local->core) {
                 diagnosis_check_abstentions(local, diagnosis->findings);
+                diagnosis_check_beats(local, diagnosis->findings);
                 diagnosis_check_pages(local, diagnosis->findings);
         }
         findings_postpone_changes(local, diagnosis->findings);

@@ -2,6 +2,7 @@
 room_sources = files(
         'alert-trial.c',
         'diagnosis-alerts.c',
+        'diagnosis-beats.c',
         'diagnosis-checks.c',
         'diagnosis-files.c',
         'diagnosis-history.c',

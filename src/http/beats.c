@@ -22,8 +22,9 @@
 
 struct HttpBeats {
         ClientLoop *loop;
-        GQueue waiting;   /* of Request: the daemon has not been asked yet */
-        GPtrArray *calls; /* of BeatCall */
+        GQueue waiting;    /* of Request: the daemon has not been asked yet */
+        GPtrArray *calls;  /* of BeatCall */
+        bool is_announced; /* to the daemon that runs now */
         usec_t minute_end_usec;
         unsigned n_refusals; /* in that minute */
 };
@@ -173,6 +174,18 @@ void http_beats_serve(HttpBeats *beats, Request *request) {
                 request_wait(request, &beats->waiting);
                 start_calls(beats);
         }
+}
+
+/* An older daemon rejects the call, and needs none. */
+static void on_announced(void *userdata, const ClientError *error, const Answer *answer) {
+}
+
+void http_beats_announce(HttpBeats *beats, int error) {
+        if (error == 0 && !beats->is_announced) {
+                client_ask(client_loop_client(beats->loop), "ServeBeats", "{}", on_announced, NULL);
+                client_loop_wake(beats->loop);
+        }
+        beats->is_announced = error == 0;
 }
 
 /* ---- lifecycle ---- */

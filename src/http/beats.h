@@ -11,7 +11,10 @@
 
 typedef struct HttpBeats HttpBeats;
 
-HttpBeats *http_beats_new(ClientLoop *loop);  /* loop: borrowed */
+HttpBeats *http_beats_new(ClientLoop *loop); /* loop: borrowed */
+/* After each reading of the daemon, as ClientObserver.refreshed: tells a new daemon that this process takes
+ * beats. */
+void http_beats_announce(HttpBeats *beats, int error);
 HttpBeats *http_beats_free(HttpBeats *beats); /* after the requests, and before the loop */
 
 void http_beats_serve(HttpBeats *beats, Request *request); /* its path begins with BEAT_PATH_PREFIX */

@@ -29,6 +29,7 @@ struct Server {
         HttpBeats *beats;
         HttpPages *pages;
         PrivateView *private;
+        bool takes_beats;
 };
 
 /* Together they stay below the usual limit of 1024 descriptors. */
@@ -130,18 +131,28 @@ static void on_changed(void *userdata) {
         http_pages_changed(server->pages);
 }
 
+static void on_node_refreshed(void *userdata, int error) {
+        const Server *server = userdata;
+
+        if (server->takes_beats)
+                http_beats_announce(server->beats, error);
+}
+
 static void on_refreshed(void *userdata, int error) {
         const Server *server = userdata;
 
         scrapes_refreshed(server->scrapes, error);
         private_view_refreshed(server->private);
+        on_node_refreshed(userdata, error);
 }
 
 static ClientLoop *follow_daemon(Server *server, const bool serves[static _SOCKET_TYPE_MAX]) {
         static const ClientObserver of_lists = {
                 .on_demand = true, .changed = on_changed, .refreshed = on_refreshed
         };
-        static const ClientObserver of_node = { .node_only = true, .changed = on_changed };
+        static const ClientObserver of_node = {
+                .node_only = true, .changed = on_changed, .refreshed = on_node_refreshed
+        };
         const bool with_lists = serves[SOCKET_METRICS] || serves[SOCKET_PRIVATE];
         const ClientOptions options = {
                 .way = text_is_set(getenv(ENV_SOCKET)) ? CLIENT_CHOOSE : CLIENT_SYSTEM,
@@ -157,6 +168,7 @@ Server *server_new(const bool serves[static _SOCKET_TYPE_MAX]) {
         static const RequestHandler handler = { .begin = on_begin, .serve = on_serve };
         Server *server = g_new0(Server, 1);
 
+        server->takes_beats = serves[SOCKET_PUBLIC];
         server->loop = follow_daemon(server, serves);
         /* A request must see the changes that the daemon announced before it. */
         client_loop_set_priority(server->loop, G_PRIORITY_HIGH);

@@ -279,6 +279,8 @@ void core_loop_start(Manager *m, Store *store, const Durable *durable) {
                                                  .watched = watched,
                                                  .durable = durable },
                         instant_now());
+        if (m->local.receivers != RECEIVERS_UNKNOWN)
+                core_set_takes_beats(m->local.core, instant_now(), m->local.receivers == RECEIVERS_SOME);
 }
 
 void core_loop_stop(Manager *m) {

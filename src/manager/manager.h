@@ -88,6 +88,8 @@ void manager_change(Manager *manager, Change *change, usec_t deadline_usec, mana
  * Also possible before init. */
 void manager_prepare_shutdown(Manager *manager, int inhibitor_fd);
 void manager_cancel_shutdown(Manager *manager);
+/* Whether this node takes beats over HTTP. Also possible before init. */
+void manager_set_takes_beats(Manager *manager, bool takes);
 
 /* Answers with ManagerAnswer.results, unless it has committed a change. */
 void manager_history(Manager *manager, const HistoryRequest *request, manager_answer_t done, void *userdata);

@@ -192,6 +192,18 @@ void manager_cancel_shutdown(Manager *m) {
         set_shutdown(m, /* active= */ false, /* inhibitor_fd= */ -1);
 }
 
+void manager_set_takes_beats(Manager *m, bool takes) {
+        const Receivers receivers = takes ? RECEIVERS_SOME : RECEIVERS_NONE;
+
+        if (m->local.receivers == receivers)
+                return;
+        m->local.receivers = receivers;
+        if (!m->local.core)
+                return;
+        core_set_takes_beats(m->local.core, instant_now(), takes);
+        core_loop_defer(m);
+}
+
 void manager_join(Manager *m, const InitOptions *options, manager_answer_t done, void *userdata) {
         Call *call = call_new(m->local.calls, done, userdata);
 

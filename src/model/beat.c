@@ -49,6 +49,10 @@ bool beat_has_findings(const Beat *beat) {
         return beat->failed && beat->lists_findings && beat_has_details(beat);
 }
 
+bool beat_is_unheard(const Beat *beat) {
+        return beat->unheard_from > 0 && beat_has_details(beat);
+}
+
 /* A host reports on time whatever it has found, so its silence is another failure. */
 bool beat_is_failed_run(const Beat *beat) {
         return beat->failed && !beat_has_findings(beat);

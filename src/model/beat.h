@@ -52,6 +52,7 @@ DECLARE_OBJECT(Beat, beat);
 /* False if an older master has committed the beat, and has copied the details of an earlier one. */
 bool beat_has_details(const Beat *beat);
 bool beat_has_findings(const Beat *beat);
+bool beat_is_unheard(const Beat *beat); /* see unheard_from */
 /* Whether the check is down for as long as this is its last beat, whenever the next one is due. */
 bool beat_is_failed_run(const Beat *beat);
 

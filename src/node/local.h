@@ -37,6 +37,7 @@ typedef struct LocalNode {
         Outsiders *outsiders;
         Value *value;         /* the committed cluster state; never NULL */
         bool removal_claimed; /* a minority reports that this node was removed */
+        Receivers receivers;  /* on this node */
 
         /* all NULL before init */
         Transport *transport;

@@ -81,12 +81,25 @@ static const char *advice_for_node(const NoticeItem *item) {
         return OTHERS_GO_ON "check this node's host and its network";
 }
 
+static bool blames_absent_node(const NoticeItem *item) {
+        g_autoptr(GPtrArray) reasons = transition_reasons(item->transition);
+
+        FOREACH (const Reason, reason, reasons)
+                if (reason->down > 0)
+                        return true;
+        return false;
+}
+
 static const char *advice_for_outage(const NoticeItem *item) {
         const CheckKind kind = item->transition->check->type;
 
         if (kind == CHECK_NODE)
                 return advice_for_node(item);
-        return kind == CHECK_BEAT ? "check the job and its log" : NULL;
+        if (kind != CHECK_BEAT)
+                return NULL;
+        return blames_absent_node(item)
+                               ? "the job may have run; check its log, and let it report to each node"
+                               : "check the job and its log";
 }
 
 /* The unit of a timer has the log, and not the timer. NULL: no unit has failed. */

@@ -59,6 +59,7 @@ static const struct {
         { METHOD_JOIN_REQUEST, &join_request_type },
         { METHOD_JOIN_OFFER, &join_offer_type },
         { METHOD_JOIN_ADOPT, &join_offer_type },
+        { METHOD_TAKES_BEATS, &takes_beats_type },
 };
 
 /* of results, which name no method */

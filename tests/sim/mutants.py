@@ -522,7 +522,7 @@ MUTANTS = {
     "a beat is dropped without a quorum": (
         "core/beats.c", "answer->outcome == CHANGE_NO_QUORUM || answer->outcome == CHANGE_UNKNOWN_OUTCOME ||", ""),
     "an absence excuses no beat": (
-        "alerts/missed-beats.c", "return earliest < absence.to &&", "return false && earliest < absence.to &&"),
+        "alerts/missed-beats.c", "return earliest_of(check, beat, expected) <", "return false && 0 <"),
     "every absence excuses a beat": (
         "alerts/missed-beats.c", "beat_is_failed_run(beat) || is_excused(beat)", "beat_is_failed_run(beat)",
         "alerts/missed-beats.c", "!check || is_excused(&beat) ||", "!check || beat.absent_until == absence.to ||"),

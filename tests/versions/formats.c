@@ -70,6 +70,7 @@ static const struct {
         { METHOD_JOIN_REQUEST, &join_request_type },
         { METHOD_SHUTDOWN, &shutdown_params_type },
         { METHOD_CONTACT, &contact_params_type },
+        { METHOD_TAKES_BEATS, &takes_beats_type },
         { METHOD_QUORUM_TURN, &turn_params_type },
         { METHOD_HEARTBEAT_CALL, &empty_type },
         { METHOD_HEARTBEAT_CALLED, &heartbeat_result_type },

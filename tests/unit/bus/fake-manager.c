@@ -565,6 +565,9 @@ void manager_prepare_shutdown(Manager *manager, int inhibitor_fd) {
         g_assert_not_reached(); /* these tests have no logind */
 }
 
+void manager_set_takes_beats(Manager *manager, bool takes) {
+}
+
 void manager_cancel_shutdown(Manager *manager) {
         g_assert_not_reached();
 }

@@ -25,6 +25,7 @@ unit_tests += [
         ['core-probers', files('test-probers.c'), cluster_dep],
         ['core-probing', files('test-probing.c'), cluster_dep],
         ['core-rate-limit', files('test-rate-limit.c'), cluster_dep],
+        ['core-receivers', files('test-receivers.c'), cluster_dep],
         ['core-self-watch', files('test-self-watch.c'), cluster_dep],
         ['core-unstable', files('test-unstable.c'), cluster_dep],
         ['core-verdicts', files('test-verdicts.c', 'cluster.c'), pure_dep],

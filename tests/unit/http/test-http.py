@@ -361,6 +361,12 @@ class Beats(Case):
             for text in wanted:
                 self.assertIn(text, self.calls("BeatWithToken")[-1])
 
+    def test_says_that_it_takes_beats(self):
+        self.daemon()
+        for _ in range(2):
+            self.assertEqual(self.beat(f"job/{TOKEN}")[0], 200)
+        self.assertEqual(len(self.calls("ServeBeats")), 1)
+
     def test_reports_of_failure(self):
         self.daemon()
         failures = [(query, "--data", "") for query in ("?status=down&status=up", "?msg=x&amp;status=down",

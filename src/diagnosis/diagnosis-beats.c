@@ -1,0 +1,46 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+/* What "quctl doctor" finds about the jobs that may report over HTTP. */
+
+#include <glib.h>
+
+#include "base/names.h"
+#include "base/text.h"
+#include "diagnosis/diagnosis.h"
+#include "model/beat.h"
+
+/* A job on a node may use its token with "quctl beat". */
+static bool reports_locally(const Value *value, const Check *check) {
+        const Beat *beat = value_object(value, RECORD_BEAT, check->id);
+
+        return beat && beat_has_details(beat) && text_is_set(beat->node_id) && !beat->over_http;
+}
+
+void diagnosis_check_beats(const LocalNode *local, GPtrArray *findings) {
+        g_autoptr(GPtrArray) checks = value_in_order(local->value, RECORD_CHECK);
+        const Check *remote = NULL;
+        bool has_token = false;
+
+        if (local->receivers == RECEIVERS_SOME)
+                return;
+        FOREACH (const Check, check, checks) {
+                if (check->type != CHECK_BEAT || check->disabled || !text_is_set(check->token))
+                        continue;
+                has_token = true;
+                if (!remote && !reports_locally(local->value, check))
+                        remote = check;
+        }
+        if (remote)
+                finding_add(findings, "beats", GRADE_WARN,
+                                "run \"systemctl enable --now " PUBLIC_SOCKET_UNIT
+                                "\", which is in the package quptime-http",
+                                "this node takes no beats over HTTP, although job %s has a token%s",
+                                remote->name,
+                                core_receivers(local->core, instant_now()) == RECEIVERS_NONE
+                                                ? "; no live node takes them"
+                                                : "");
+        else if (has_token)
+                finding_add(findings, "beats", GRADE_OK, /* remedy= */ NULL,
+                                "this node takes no beats over HTTP, and the jobs with tokens have reported "
+                                "without HTTP");
+}
