@@ -52,6 +52,9 @@ bool form_has_subject(const ObjectType *type) {
 bool form_has_field(const ObjectType *type, const char *kind, const Field *field) {
         if (type == &check_type && check_kind_from_string(kind) == CHECK_NODE && !node_check_may_edit(field))
                 return false;
+        if (type == &check_type && check_kind_from_string(kind) == CHECK_BEAT &&
+                        g_str_equal(field->name, "interval"))
+                return false; /* it has no effect */
         if (!form_has_subject(type) && g_str_equal(field->name, "subject_template"))
                 return false;
         return field->help && field_is_of_kind(field, kind);
@@ -153,9 +156,6 @@ static void fit_to_kind_of_check(FormField *row, CheckKind kind) {
                 replace_text(&row->help, "The one node that runs the unit");
                 replace_text(&row->section, NULL);
                 row->required = true;
-        } else if (kind == CHECK_BEAT && g_str_equal(row->name, "interval")) {
-                replace_text(&row->label, "Look for a beat every");
-                replace_text(&row->section, FORM_SECTION_NETWORK);
         }
 }
 

@@ -168,7 +168,7 @@ void *show_check(Bus *bus, const void *object) {
         copy_configuration(&check_type, info, check);
         g_free(info->check.target);
         info->check.target = check_target_masked(check);
-        info->check.interval = check_interval(check);
+        info->check.interval = check->interval ?: check_interval(check);
         info->check.timeout = check_timeout(check);
         g_free(info->check.expect_status);
         info->check.expect_status = check->type == CHECK_HTTP ? g_strdup(check_statuses(check)) : NULL;

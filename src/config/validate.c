@@ -236,12 +236,12 @@ static int validate_target(const Check *check, Diagnostic **reterr) {
 }
 
 static int validate_times(const Check *check, Diagnostic **reterr) {
-        g_autofree char *interval = usec_to_duration(check_interval(check));
+        g_autofree char *interval = usec_to_duration(check->interval ?: check_interval(check));
         g_autofree char *timeout = usec_to_duration(check_timeout(check));
 
         if (check_interval(check) < INTERVAL_MIN_USEC)
                 return refuse(reterr, "interval", "%s is too short; use at least 1s", interval);
-        if (check_interval(check) > INTERVAL_MAX_USEC)
+        if (check->interval > INTERVAL_MAX_USEC)
                 return refuse(reterr, "interval", "%s is too long; use at most 24h", interval);
         if (check_timeout(check) < TIMEOUT_MIN_USEC)
                 return refuse(reterr, "timeout", "%s is too short; use at least 100ms", timeout);

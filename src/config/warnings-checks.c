@@ -33,6 +33,16 @@ static void survey_beat(Survey *survey, const Check *check) {
         }
 }
 
+static void survey_beat_interval(Survey *survey, const Check *check) {
+        g_autofree char *interval = usec_to_duration(check->interval);
+
+        if (check->interval > 0 && survey_is_new(survey, WARNING_BEAT_INTERVAL, check->id, interval))
+                survey_report(survey, WARNING_BEAT_INTERVAL, "check", check->name,
+                                "the interval of check %s has no effect, because a job is late when its "
+                                "deadline passes",
+                                check->name);
+}
+
 /* id: of the check; NULL: the cluster */
 static void survey_probes(
                 Survey *survey, const char *id, const char *noun, const char *name, const char *probes) {
@@ -172,8 +182,10 @@ static void survey_settings(Survey *survey, const Check *check) {
         survey_hosts(survey, check);
         survey_near_misses(survey, check);
         survey_target(survey, check);
-        if (check->type == CHECK_BEAT)
+        if (check->type == CHECK_BEAT) {
                 survey_beat(survey, check);
+                survey_beat_interval(survey, check);
+        }
 }
 
 void survey_checks(Survey *survey) {

@@ -20,7 +20,8 @@
 #define LOOK_EVERY_USEC USEC_PER_MINUTE       /* the wall clock may be set meanwhile */
 #define REPLACED_USEC                                                                                       \
         (5 * USEC_PER_MINUTE) /* older nodes do not vote for a replaced failure, so it must end */
-#define CALLERS_MAX 64        /* that wait, for one check */
+#define PAST_DEADLINE_USEC (10 * USEC_PER_MSEC) /* then the other nodes find the beat overdue too */
+#define CALLERS_MAX 64                          /* that wait, for one check */
 
 typedef struct Report {
         Beat *beat;      /* NULL: none */
@@ -36,6 +37,7 @@ typedef struct BeatWatch {
         bool witnessed;       /* that was the moment of its commit */
         usec_t start_seen_at; /* the same two for last->started_at */
         bool start_witnessed;
+        usec_t vote_at;    /* CLOCK_BOOTTIME of its next deadline, or USEC_INFINITY */
         bool owes_failure; /* the check has not been down for last->replaced_at */
 
         Report sending; /* repeated until it is committed */
@@ -314,15 +316,17 @@ static usec_t next_beat_at(const BeatWatch *watch, Instant now) {
         return beat_expected(check, watch->calendar, edited);
 }
 
+static usec_t running_for(const BeatWatch *watch, Instant now) {
+        const usec_t seen = now.boottime - watch->start_seen_at;
+
+        return watch->start_witnessed ? seen : MAX(seen, usec_sub(now.realtime, watch->last->started_at));
+}
+
 static bool runs_too_long(const BeatWatch *watch, Instant now) {
         const Check *check = watch->check->object;
-        usec_t running = now.boottime - watch->start_seen_at;
 
-        if (check->max_runtime == 0 || watch->last->started_at == 0)
-                return false;
-        if (!watch->start_witnessed)
-                running = MAX(running, usec_sub(now.realtime, watch->last->started_at));
-        return running > check->max_runtime;
+        return check->max_runtime > 0 && watch->last->started_at > 0 &&
+               running_for(watch, now) > check->max_runtime;
 }
 
 /* reason: copied; NULL if the result is ok */
@@ -531,6 +535,25 @@ static void await_first_beat(Core *core, Instant now, const BeatWatch *watch) {
                 core->beats->look_at = MIN(core->beats->look_at, now.boottime + MIN(rest, LOOK_EVERY_USEC));
 }
 
+/* Finds when a missing beat next changes the vote. The regular votes cover a clock that is set. */
+static void await_deadline(Beats *beats, Instant now, BeatWatch *watch) {
+        const Check *check = watch->check->object;
+        const usec_t chance = missed_beat_next_chance(check, watch->calendar, watch->last, now.realtime);
+        const bool limits_run = check->max_runtime > 0 && watch->last->started_at > 0;
+        const usec_t rests[] = {
+                usec_sub(usec_add(next_beat_at(watch, now), beat_grace(check)), now.realtime),
+                usec_sub(usec_add(chance, beat_grace(check)), now.realtime),
+                limits_run ? usec_sub(check->max_runtime, running_for(watch, now)) : 0,
+        };
+
+        watch->vote_at = USEC_INFINITY;
+        for (size_t i = 0; i < G_N_ELEMENTS(rests); i++)
+                if (rests[i] > 0)
+                        watch->vote_at = MIN(watch->vote_at,
+                                        usec_add(now.boottime + PAST_DEADLINE_USEC, rests[i]));
+        beats->look_at = MIN(beats->look_at, watch->vote_at);
+}
+
 void beats_configure(Core *core, Instant now, uint64_t term, bool missed) {
         /* The first commit of a master may contain what its predecessor accepted long ago. */
         bool witnessed = !missed && term == core->beats->term;
@@ -552,6 +575,7 @@ void beats_configure(Core *core, Instant now, uint64_t term, bool missed) {
                 follow_beat(core, now, watch, witnessed);
                 follow_failure(core, now, watch);
                 await_first_beat(core, now, watch);
+                await_deadline(core->beats, now, watch);
         }
 }
 
@@ -561,8 +585,16 @@ bool beats_look(Core *core, Instant now) {
         if (now.boottime < beats->look_at)
                 return false;
         beats->look_at = USEC_INFINITY;
-        for (GTreeNode *node = g_tree_node_first(beats->watches); node; node = g_tree_node_next(node))
-                await_first_beat(core, now, g_tree_node_value(node));
+        for (GTreeNode *node = g_tree_node_first(beats->watches); node; node = g_tree_node_next(node)) {
+                BeatWatch *watch = g_tree_node_value(node);
+
+                await_first_beat(core, now, watch);
+                if (watch->vote_at <= now.boottime) {
+                        probing_request_round(core, watch->check->id, /* round= */ 0, now.boottime);
+                        await_deadline(beats, now, watch);
+                }
+                beats->look_at = MIN(beats->look_at, watch->vote_at);
+        }
         return true;
 }
 

@@ -110,6 +110,20 @@ static bool is_twin(const ObjectType *type, const Field *field) {
         return false;
 }
 
+static bool is_interval_of_job(const Field *field, const char *kind) {
+        return field == object_field(&check_type, "interval") &&
+               g_strcmp0(kind, check_kind_to_string(CHECK_BEAT)) == 0;
+}
+
+/* It comes last, because other monitors call the period of a job its interval. */
+static void add_interval_of_job(GArray *flags) {
+        Flag *flag;
+
+        add_field(flags, object_field(&check_type, "interval"), /* is_new= */ false);
+        flag = &g_array_index(flags, Flag, flags->len - 1);
+        flag->help = "Has no effect; use --every";
+}
+
 const Flag *flags_from_fields(const ObjectType *type, const char *kind) {
         GArray *flags = g_array_new(/* zero_terminated= */ TRUE, /* clear= */ FALSE, sizeof(Flag));
 
@@ -118,6 +132,8 @@ const Flag *flags_from_fields(const ObjectType *type, const char *kind) {
         for (size_t i = 0; i < type->n_fields; i++) {
                 const Field *field = &type->fields[i];
 
+                if (is_interval_of_job(field, kind))
+                        continue;
                 if (field->help && (kind ? field_is_of_kind(field, kind) && !(field->flags & FIELD_WORD)
                                          : !is_twin(type, field)))
                         add_field(flags, field, /* is_new= */ kind);
@@ -126,6 +142,8 @@ const Flag *flags_from_fields(const ObjectType *type, const char *kind) {
                 g_array_append_vals(flags, beat_token_flags, G_N_ELEMENTS(beat_token_flags));
         if (type == &check_type && g_strcmp0(kind, check_kind_to_string(CHECK_BEAT)) != 0)
                 g_array_append_vals(flags, &dry_run_flag, 1);
+        else if (type == &check_type)
+                add_interval_of_job(flags);
         if (!kind && object_field(type, "preset"))
                 g_array_append_vals(flags,
                                 &(Flag){ .name = FLAG_RELOAD_PRESET,

@@ -263,7 +263,8 @@ static void add_rule(Page *page) {
                                 "A node fails this built-in check if it has been silent for a minute.");
         if (e->grace > 0)
                 line_printf(lines_add(page->lines), COLOR_NONE,
-                                "Each node votes after a beat, and every %s. A vote counts for %s.",
+                                "Each node votes after a beat, at its deadline, and every %s. A vote counts "
+                                "for %s.",
                                 interval, fresh);
         else
                 line_printf(lines_add(page->lines), COLOR_NONE,

@@ -27,8 +27,8 @@ def refused(node, text, *words, **more):
 def test_a_beat_counts_for_all():
     with Cluster(3, timing="confirm-delay=200ms") as cluster:
         first, second, third = cluster.up().nodes
-        # at this interval, only the beats themselves can cause votes
-        third.quctl("check", "add", "beat", "backup", "--every", "1d", "--grace", "1h", "--interval", "24h")
+        added = third.quctl("check", "add", "beat", "backup", "--every", "1d", "--grace", "1h", "--interval", "24h")
+        assert "has no effect" in added.stderr and "--every" in added.stderr, added.stderr
         version = third.status()["version"]
         third.quctl("beat", "backup", "--start")
         assert shown(third)["running_since"] and shown(third)["state"] == "unknown"

@@ -215,6 +215,8 @@ static void test_checks(void) {
         assert_warnings(BEAT("schedule: '2026-06-01 02:00'"), never);
         assert_warnings(BEAT("schedule: '2127-06-01 02:00'"), never);
         assert_warnings(BEAT("every: 1d, grace: 9999d"), never);
+        assert_warnings(BEAT("every: 1d, interval: 24h"), "the interval of check job has no effect, because "
+                                                          "a job is late when its deadline passes");
         assert_warnings(WITH(", depends_on: [db]}, {id: c2, name: db, type: tcp, disabled: true", ""),
                         "check web depends on check db, which is disabled");
 }

@@ -169,6 +169,19 @@ static void test_every(void) {
         finish();
 }
 
+static void test_late_at_the_deadline(void) {
+        begin(EVERY ",\"max_runtime\":\"40s\",\"interval\":\"24h\"");
+        report(1, SUCCESS);
+        assert_after(119, CHECK_UP);
+        assert_after(7, CHECK_DOWN);
+        report(1, SUCCESS);
+        assert_after(10, CHECK_UP);
+        report(1, START);
+        assert_after(39, CHECK_UP);
+        assert_after(7, CHECK_DOWN);
+        finish();
+}
+
 /* pause: 0 merges the reports on their node */
 static void fail_briefly(usec_t pause) {
         const uint64_t transitions = status()->transitions;
@@ -565,6 +578,7 @@ static void test_lies(void) {
 int main(int argc, char **argv) {
         g_test_init(&argc, &argv, NULL);
         g_test_add_func("/core/beats/every", test_every);
+        g_test_add_func("/core/beats/late-at-the-deadline", test_late_at_the_deadline);
         g_test_add_func("/core/beats/exit-status-and-output", test_exit_status_and_output);
         g_test_add_func("/core/beats/long-output-keeps-the-exit-status",
                         test_long_output_keeps_the_exit_status);
