@@ -10,6 +10,7 @@
 #include "base/text.h"
 #include "config/document-size.h"
 #include "config/json-entries.h"
+#include "config/kept-tokens.h"
 #include "config/newer.h"
 #include "config/node-entries.h"
 #include "config/normalize.h"
@@ -585,6 +586,8 @@ HandEdit *hand_edit_judge(const HandEditInput *input) {
                 fill_peer_names(&judge);
                 keep_unlisted_pages(&judge);
                 document_fill_ids(judge.edited, judge.base, input->next_id, input->userdata);
+                if (input->asked) /* cluster.yaml lists every token, so there a user has deleted it */
+                        tokens_keep_omitted(judge.edited, judge.base, input->current, input->warnings);
                 if (!input->adopt) /* a backup is stored data */
                         json_entries_sort_all(judge.edited, judge.base);
                 (void) (resolve_secrets(&judge) && check_rules(&judge) && check_removals(&judge) &&

@@ -11,6 +11,7 @@ room_sources = files(
         'hand-edit.c',
         'host.c',
         'json-entries.c',
+        'kept-tokens.c',
         'merge.c',
         'missing.c',
         'near-miss.c',

@@ -97,7 +97,8 @@ char *yaml_emit(const ObjectType *type, const void *object, const char *comment,
 
         if (masked)
                 secret_mask(type, masked);
-        codec_encode_as(type, masked ?: object, CODEC_PEOPLE, json);
+        codec_encode_as(type, masked ?: object,
+                        CODEC_PEOPLE | (flags & YAML_BLANK_SECRETS ? CODEC_BLANK_SECRETS : 0), json);
         (void) object_free(type, masked);
 
         if (comment)

@@ -12,7 +12,8 @@ typedef enum YamlFlags {
         YAML_KEEP_UNKNOWN = 1 << 0, /* unknown fields go to FIELD_EXTRA (the committed document has them) */
         YAML_END_MARK = 1 << 1,     /* writing: the last line is "..." */
         /* writing: secrets as `{kept: true}`, a target's user and password as *** */
-        YAML_MASK_SECRETS = 1 << 2
+        YAML_MASK_SECRETS = 1 << 2,
+        YAML_BLANK_SECRETS = 1 << 3 /* writing: as CODEC_BLANK_SECRETS */
 } YamlFlags;
 
 /* Checks syntax and types only; see config/validate.h. Returns -EBADMSG and the first error. An empty text

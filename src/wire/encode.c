@@ -240,6 +240,13 @@ static void append_wide(const Field *field, const void *object, unsigned flags, 
 }
 
 /* An older master would take these fields for settings. */
+static bool keeps_empty(const Field *field, const void *object, unsigned flags) {
+        if (flags & CODEC_BLANK_SECRETS && field->flags & FIELD_SECRET && field->type == FIELD_STRING &&
+                        *FIELD_AT(char *const, field, object))
+                return true;
+        return field->flags & FIELD_KEEP_EMPTY;
+}
+
 static bool is_nested(const ObjectType *type, const Field *field, const void *object, unsigned flags) {
         return field->flags & FIELD_YIELDS && flags & CODEC_FOR_MASTER && type == &alert_type &&
                alert_kind(object) == ALERT_PRESET;
@@ -300,7 +307,7 @@ void codec_encode_as(const ObjectType *type, const void *object, unsigned flags,
                 if (flags & CODEC_PEOPLE && field->flags & FIELD_INTERNAL &&
                                 !(is_shown && field->flags & FIELD_SHOWN))
                         continue;
-                if (!is_shown && !(field->flags & FIELD_KEEP_EMPTY) && object_field_is_empty(field, object))
+                if (!is_shown && !keeps_empty(field, object, flags) && object_field_is_empty(field, object))
                         continue;
 
                 if (!first)

@@ -87,6 +87,34 @@ def test_tokens_and_mistakes():
         assert TOKEN[:-1] not in node.text() + str(shown(node)) + node.quctl("config", "show").stdout
 
 
+def test_an_omitted_token_stays():
+    with Cluster(1) as cluster:
+        node = cluster.up().nodes[0]
+
+        def apply(fields, *options):
+            text = "checks:\n  - {name: backup, type: beat, every: 1d%s}\n" % fields
+            return node.quctl("config", "apply", *options, "-", input=text, check=False).stderr
+
+        def works():
+            return node.quctl("beat", "backup", "--token", TOKEN, check=False).returncode == 0
+
+        assert "token" not in apply("", "--replace")
+        for way in "--replace", "--adopt":
+            node.quctl("check", "edit", "backup", "--token", TOKEN)
+            for said in apply("", way, "--dry-run"), apply("", way), apply(", grace: 1h", way):
+                assert "check backup: the omitted token stays valid" in said and "--token ''" in said, said
+                assert works()
+            apply(', token: ""', way)
+            assert not works()
+
+        node.quctl("check", "edit", "backup", "--token", TOKEN)
+        assert "token" not in apply(", token: {kept: true}", "--replace") and works()
+        text = "".join(line for line in node.quctl("config", "show").stdout.splitlines(True) if "token:" not in line)
+        assert "stays valid" in node.quctl("config", "apply", "-", input=text).stderr and works()
+        node.quctl("check", "edit", "backup", "--token", "")
+        assert not works()
+
+
 def test_a_brief_failure_keeps_its_reason():
     with Cluster(1) as cluster:
         node, receiver = cluster.up().nodes[0], harness.Webhook().start()

@@ -146,7 +146,7 @@ static ExitStatus proposal_read(Proposal *proposal, Context *context, const Argu
         }
         proposal->draft.replace = &proposal->files;
         proposal->text = yaml_emit(
-                        &document_type, proposal->files.document, /* comment= */ NULL, /* flags= */ 0);
+                        &document_type, proposal->files.document, /* comment= */ NULL, YAML_BLANK_SECRETS);
         /* An empty list is not written, and a missing one would keep the pages. */
         if (proposal->files.lists_pages && list_length(proposal->files.document->pages) == 0) {
                 _cleanup_(secret_freep) char *text = proposal->text;
