@@ -135,6 +135,37 @@ def test_jobs_and_servers_try_each_node():
     return None
 
 
+def test_a_job_needs_a_node_that_takes_its_beats():
+    if not os.path.exists(HTTP):
+        return "needs the package libsoup-3.0-dev"
+    with Cluster(1, timing="confirm-delay=200ms") as cluster:
+        node, receiver = cluster.up().nodes[0], harness.Webhook().start()
+        cluster.cleanup.callback(receiver.stop)
+        node.quctl("alert", "add", "webhook", "ops", "--default", "--url", receiver.url)
+        token = node.quctl("--quiet", "check", "add", "beat", "job", "--every", "1d", "--new-token").stdout.strip()
+
+        def shown():
+            return json.loads(node.quctl("--json=short", "check", "list", "job").stdout)[0]
+
+        def doctor():
+            return node.quctl("doctor", check=False).stdout
+
+        assert "this node takes no beats over HTTP, although job job has a token" in doctor()
+        with served(node, public=True) as root:
+            url = f"{root}/beat/job/{token}"
+            wait_for("the doctor", lambda: "takes no beats" not in doctor())
+            for n, findings in enumerate(("a.service: timeout", "/var is full; a.service: timeout")):
+                assert get(url + "/fail?findings=1", findings.encode())[0] == 200
+                assert findings in wait_for("a message", lambda n=n: receiver.requests[n:])[0][2]["detail"]
+            assert get(url)[0] == 200
+            wait_for("the recovery", lambda: shown()["state"] == "up")
+        wait_for("the doctor", lambda: "no live node takes them" in doctor())
+        node.quctl("check", "edit", "job", "--every", "1s", "--grace", "1s")
+        wait_for("the reason", lambda: "no live node takes beats over HTTP" in shown()["detail"])
+        assert shown()["state"] == "up"
+    return None
+
+
 def test_beats():
     if not os.path.exists(HTTP):
         return "needs the package libsoup-3.0-dev"
