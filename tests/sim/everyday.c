@@ -231,7 +231,8 @@ static Host *users_host(void) {
         return &cluster.hosts[world.day->n_nodes / 2];
 }
 
-static void command(ChangeKind kind, const char *object_kind, const char *target, const char *body) {
+static void command_on(
+                Host *host, ChangeKind kind, const char *object_kind, const char *target, const char *body) {
         Change *change = change_new();
 
         change->id = g_strdup_printf("%s-%" G_GUINT64_FORMAT, kind == CHANGE_ACKNOWLEDGE ? "ack" : "change",
@@ -240,18 +241,24 @@ static void command(ChangeKind kind, const char *object_kind, const char *target
         change->object_kind = g_strdup(object_kind);
         change->target = g_strdup(target);
         change->body = g_strdelimit(g_strdup(body), "'", '"');
-        core_submit(users_host()->core, host_now(users_host()), change, cluster.now + 10 * SEC);
+        core_submit(host->core, host_now(host), change, cluster.now + 10 * SEC);
+}
+
+static void command(ChangeKind kind, const char *object_kind, const char *target, const char *body) {
+        command_on(users_host(), kind, object_kind, target, body);
 }
 
 static void report_beat(Watched job) {
+        Host *host = job == CRON ? &cluster.hosts[day_cron_node(world.day)] : users_host();
         const Beat beat = {
                 .check_id = (char *) watched_names[job],
-                .at = host_now(users_host()).realtime,
+                .at = host_now(host).realtime,
+                .over_http = job == CRON && world.day->has_one_receiver,
                 .failed = day_is_down(world.day, job, world.t),
         };
         g_autofree char *body = codec_encode_text(&beat_type, &beat);
 
-        command(CHANGE_BEAT, "", NULL, body);
+        command_on(host, CHANGE_BEAT, "", NULL, body);
 }
 
 static void run_commands(void) {
@@ -369,7 +376,7 @@ static void follow_host(unsigned i) {
         /* As net/dns-memory.h does it, which tests/integration/test_uplink.py shows. */
         if (!host->core && !world.paused && world.reach[i] == LOOKUP_REACH_INTERNET)
                 world.reach[i] = LOOKUP_REACH_REMEMBERED;
-        if (host->core && !runs && holds(POWER_FAILS))
+        if (host->core && !runs && holds(POWER_FAILS | FIRST_NODE_DEAD))
                 host_stop(i);
         else if (host->core && !runs)
                 host_stop_cleanly(i);
@@ -377,6 +384,8 @@ static void follow_host(unsigned i) {
                 host_start(i);
         else if (was_cut_off && !host->is_cut_off)
                 host_pose_as(i, 0); /* connects */
+        if (host->core && world.day->has_one_receiver)
+                core_set_takes_beats(host->core, host_now(host), (int) i == day_cron_node(world.day));
 }
 
 /* Reads the mails again only if one has arrived. */

@@ -22,7 +22,7 @@ typedef struct Event {
         const char *name;
         Stretch stretches[3]; /* the first one ends last */
         const char *partners[3];
-        bool has_cron;
+        bool has_cron, has_one_receiver;
 } Event;
 
 static const Event events[] = {
@@ -62,6 +62,12 @@ static const Event special_events[] = {
                                           { CERTIFICATE_AGES, 30, 31 } } },
         { "long-outage", { { SITE_REFUSES, 0, MINUTES(18) } }, { "ack", "window", "reboot" } },
         { "dead-alert", { { FIRST_ALERT_FAILS, 0, MINUTES(13) }, { SITE_REFUSES, 0, MINUTES(8) } } },
+        { "receiver-dies", { { FIRST_NODE_DEAD, 0, MINUTES(22) } }, { "refusal", "ack" }, .has_cron = true,
+                        .has_one_receiver = true },
+        { "receiver-is-off", { { FIRST_NODE_OFF, 0, MINUTES(9) } }, { "window" }, .has_cron = true,
+                        .has_one_receiver = true },
+        { "job-and-receiver-die", { { CRON_SKIPS, 0, MINUTES(24) }, { FIRST_NODE_DEAD, 0, MINUTES(10) } },
+                        { "ack" }, .has_cron = true, .has_one_receiver = true },
 };
 
 /* When the second event begins: before the first has had an effect, in its middle, or just after it. */
@@ -137,7 +143,7 @@ static void add_event(Day *day, const Event *event, int start) {
 
 static void postpone_commands(Day *day) {
         const unsigned disturbances = UPLINK_FAILS | FIRST_NODE_OFF | FIRST_NODE_BOOTS | LAST_NODE_OFF |
-                                      POWER_FAILS | FIRST_NODE_PAUSED | TUNNEL_FAILS;
+                                      POWER_FAILS | FIRST_NODE_PAUSED | FIRST_NODE_DEAD | TUNNEL_FAILS;
         int disturbed_at = -ELECTION;
 
         for (int t = 1; t + 1 < PLAY_MAX; t++) {
@@ -172,6 +178,7 @@ void day_name(Day *day, unsigned number) {
         plot = plot_of(number);
         day->percent = MANY_PERCENT;
         day->has_cron = plot.first->has_cron;
+        day->has_one_receiver = plot.first->has_one_receiver;
         day->has_dependency = take_digit(&plot.setup, 2);
         day->n_levels = take_digit(&plot.setup, 2) ? N_LEVELS : 1;
         day->n_nodes = take_digit(&plot.setup, 2) ? 3 : 1;
@@ -226,7 +233,7 @@ int day_first(const Day *day, Fact fact) {
 }
 
 bool day_node_runs(const Day *day, int node, int t) {
-        if (node == 0 && (day->facts[t] & (FIRST_NODE_OFF | FIRST_NODE_PAUSED)))
+        if (node == 0 && (day->facts[t] & (FIRST_NODE_OFF | FIRST_NODE_PAUSED | FIRST_NODE_DEAD)))
                 return false;
         if (node == day->n_nodes - 1 && (day->facts[t] & LAST_NODE_OFF))
                 return false;
@@ -255,10 +262,14 @@ bool day_has_quorum(const Day *day, int t) {
         return 2 * n_linked > day->n_nodes && !(day->facts[t] & LINES_CHOKE);
 }
 
-/* The job reports to the second of three nodes, which is there whenever the cluster has a quorum. */
+/* The second of three nodes is there whenever the cluster has a quorum. */
+int day_cron_node(const Day *day) {
+        return day->has_one_receiver ? 0 : day->n_nodes / 2;
+}
+
 bool day_cron_reports(const Day *day, int t) {
         return day->has_cron && t % CRON_EVERY == 0 && !(day->facts[t] & CRON_SKIPS) &&
-               day_node_is_online(day, day->n_nodes / 2, t);
+               day_node_is_online(day, day_cron_node(day), t);
 }
 
 bool day_mail_fails(const Day *day, int level, int t) {

@@ -3,7 +3,7 @@
 
 #define NODE_FAULTS                                                                                         \
         (UPLINK_FAILS | FIRST_NODE_OFF | FIRST_NODE_BOOTS | FIRST_NODE_PAUSED | LAST_NODE_OFF |             \
-                        POWER_FAILS | LINES_CHOKE | TUNNEL_FAILS)
+                        FIRST_NODE_DEAD | POWER_FAILS | LINES_CHOKE | TUNNEL_FAILS)
 #define ONE_ROUND 16 /* a timeout, and the pauses around it */
 
 int count(const Trial *trial, unsigned traits, int from, int to) {
@@ -63,6 +63,8 @@ static bool is_out_of_sight(const Trial *trial, int t) {
 
         if (!day_has_quorum(day, t))
                 return false;
+        if (day->n_nodes > 1 && trial->what == CRON) /* until its deadline, nothing is missing */
+                return (day->facts[t] & CRON_OVERDUE) && !day_node_is_linked(day, day_cron_node(day), t);
         if (day->n_nodes > 1)
                 return trial->what == PRINTER && !day_node_is_linked(day, 2, t);
         return needs_uplink ? !day_node_is_online(day, 0, t)

@@ -80,6 +80,7 @@ typedef enum Fact {
         CERTIFICATE_RENEWS = 1 << 25,
         RACK_IS_FLAKY = 1 << 26,
         RACK_HANGS = 1 << 27,
+        FIRST_NODE_DEAD = 1 << 28, /* it has lost its power */
 } Fact;
 
 /* The hourly check and the website have public names. Only the last node probes the printer. */
@@ -109,6 +110,8 @@ typedef struct Day {
         int n_nodes, n_levels;
         bool has_dependency; /* of the website on the gateway */
         bool has_cron;
+        /* the job reports over HTTP to the first node, and no other takes such beats */
+        bool has_one_receiver;
         bool is_night;  /* each request fails by chance; by day, each ten have the same number of failures */
         int percent;    /* of the requests that a flaky target fails */
         bool times_out; /* these requests */
@@ -136,6 +139,7 @@ bool day_node_runs(const Day *day, int node, int t);
 bool day_node_is_online(const Day *day, int node, int t);
 bool day_node_is_linked(const Day *day, int node, int t); /* to the other nodes */
 bool day_has_quorum(const Day *day, int t);
+int day_cron_node(const Day *day);            /* to which the job reports */
 bool day_cron_reports(const Day *day, int t); /* and a node takes the beat */
 bool day_mail_fails(const Day *day, int level, int t);
 bool day_is_down(const Day *day, Watched what, int t);
