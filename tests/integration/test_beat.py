@@ -58,7 +58,7 @@ def test_a_beat_counts_for_all():
         assert second.status()["version"] == version + 1
 
         second.quctl("check", "edit", "backup", "--every", "1s", "--grace", "1s")
-        expect(first, state="down", detail="no beat within 2s")
+        expect(first, state="down", detail=f"no beat within 2s; node {third.name} took the last beat, and is away")
 
 
 def test_tokens_and_mistakes():
