@@ -28,7 +28,7 @@ TIMEOUT = 60 * harness.PATIENCE
 SYSTEMCTL = """#!/bin/sh
 case $1 in
 list-units) cat "$HOME/units" ;;
-show) printf 'Result=exit-code\\nExecMainStatus=2\\n' ;;
+show) printf 'Result=exit-code\\nExecMainStatus=2\\n'; cat "$HOME/$4" 2>/dev/null ;;
 is-system-running) cat "$HOME/system" ;;
 esac
 """
@@ -87,6 +87,7 @@ class Server(contextlib.ExitStack):
             (self.bin / "sh").symlink_to(shutil.which(shell))
             self.env["PATH"] += ":/usr/bin:/bin"
         (self.bin / "curl").symlink_to(shutil.which("curl"))
+        self.replace("journalctl", '#!/bin/sh\ncat "$HOME/journal"\n')
         self.script = [self.bin / "sh", SCRIPT]
 
     def replace(self, program, text):
@@ -116,7 +117,7 @@ class Server(contextlib.ExitStack):
     def look(self, *options, mounts=None, status=0):
         """Returns the bodies that the node gets. mounts: commands that make the only mounts that count."""
         ignored = "/*" if mounts is None else "/\n/[!m]*\n/m[!n]*\n/mnt/ignored/"
-        (self.dir / "ignore").write_text(f"# a comment\r\n  old-*.service \r\n{ignored}")
+        (self.dir / "ignore").write_text(f"# a comment\r\n  old-*.service \r\nnoisy\n{ignored}")
         command = [*self.script, "host", "--url-file", self.urls, f"--state-dir={self.dir}/state",
                    "--ignore-file", self.dir / "ignore", *options]
         if mounts is not None:
@@ -250,6 +251,8 @@ def url_files_as_people_save_them(server):
                            (f"{url}?status=up&msg=OK\n", "ascii")):
         server.urls.write_text(text, encoding)
         assert server.look("--test") == [""], text
+    server.urls.write_text(url.replace("127.", "12ü7."), "utf-8")  # without that letter, it is another host
+    assert server.look(status=1) == [] and "has no URL" in server.said
 
 
 def only_changes_are_sent_and_the_newest_come_first(server):
@@ -273,6 +276,21 @@ def only_changes_are_sent_and_the_newest_come_first(server):
     sent_at, rest = state.read_text().split("\n", 1)
     state.write_text(f"{max(int(sent_at) - 600, 0) or 'never'}\n{rest}")
     assert server.look() == [body]
+
+
+def a_service_that_keeps_crashing(server):
+    def crash(*seconds, unit="app.service", state="activating", restarts=9):
+        entries = (f"__MONOTONIC_TIMESTAMP={second}000000\nUNIT={unit}\n\n" for second in seconds)
+        (server.dir / "journal").write_text("".join(entries))
+        (server.dir / unit).write_text(f"ActiveState={state}\nNRestarts={restarts}\n")
+        return server.look()
+
+    server.fail_units()
+    assert crash(50, 55, 60, 65, 70) == [""]
+    assert crash(50, 110, 170, unit="noisy.service") == crash(50, 110, 170, restarts=0) == []
+    assert crash(50, 110, 170) == ["app.service keeps failing and restarting"]
+    assert crash(170, state="active") == []
+    assert crash(50, 110, 170, state="inactive") == [""]
 
 
 def a_failed_report_is_repeated(server):
@@ -331,6 +349,18 @@ def a_hanging_file_system(server):
     return None
 
 
+def test_a_full_tmp_with_an_old_bash():
+    """That writes each here-document to a file."""
+    if not can_mount():
+        return "needs a mount namespace"
+    with Server("bash") as server:
+        server.fail_units("old-one.service")
+        server.env |= {"BASH_COMPAT": "50", "TMPDIR": "/mnt"}
+        fill = "mount -o remount,size=4k /mnt; head -c 4k /dev/zero >f"
+        assert server.look(mounts=fill) == ["/mnt is over 90 % full"]
+    return None
+
+
 def with_server(case, shell):
     with Server(shell) as server:
         return case(server)
@@ -340,11 +370,11 @@ CASES = (a_job_is_reported, a_job_keeps_its_environment, a_job_does_not_wait_for
          the_result_is_repeated_in_the_background, signals_reach_the_job_while_all_nodes_are_dead,
          a_signal_to_the_group_is_reported, output_may_be_huge_and_binary, output_keeps_its_order_and_its_errors,
          children_of_the_job_live_on, a_job_runs_without_a_url_or_tmpdir, url_files_as_people_save_them,
-         only_changes_are_sent_and_the_newest_come_first, a_failed_report_is_repeated, full_file_systems,
-         a_hanging_file_system)
+         only_changes_are_sent_and_the_newest_come_first, a_service_that_keeps_crashing, a_failed_report_is_repeated,
+         full_file_systems, a_hanging_file_system)
 
 if __name__ == "__main__":
     for ignored_in_the_background in signal.SIGHUP, signal.SIGINT, signal.SIGQUIT:
         signal.signal(ignored_in_the_background, signal.SIG_DFL)
-    harness.main({f"test_{case.__name__}_{shell}": functools.partial(with_server, case, shell)
-                  for case in CASES for shell in ("dash", "busybox")})
+    harness.main(globals() | {f"test_{case.__name__}_{shell}": functools.partial(with_server, case, shell)
+                              for case in CASES for shell in ("dash", "busybox")})
