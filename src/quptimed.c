@@ -368,7 +368,7 @@ static int reset(bool force) {
                         where, paths->database);
         hint = leaving_hint(departure, node_id);
         if (hint)
-                (void) printf("Hint: %s\n", hint);
+                (void) printf("%c%s.\n", g_ascii_toupper(*hint), hint + 1);
         else
                 (void) printf("If this was the only node, \"quctl config apply --adopt %s/" FILE_CLUSTER
                               "\" then restores its checks.\n",

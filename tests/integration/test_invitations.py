@@ -411,7 +411,7 @@ def test_a_reset_is_a_removal():
         shutil.copytree(b.dir, copy.dir, ignore=shutil.ignore_patterns("*.sock"))
         healthy(a, b.start())
         done = quptimed(copy, "--reset")
-        assert done.returncode == 0 and "another host uses the identity" in done.stdout, done
+        assert done.returncode == 0 and "Another host uses the identity" in done.stdout, done
         healthy(a, b)
 
         b.stop()

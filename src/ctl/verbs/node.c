@@ -270,7 +270,7 @@ static void show_former_cluster(const Context *context) {
         _cleanup_(node_info_freep) NodeInfo *node = NULL;
 
         if (client_read_node(context->client, &node, &ignored) >= 0 && text_is_set(node->hint))
-                inform(context, "Hint: %s", node->hint);
+                inform(context, "%c%s.", g_ascii_toupper(*node->hint), node->hint + 1);
 }
 
 static ExitStatus run_reset(Context *context, const Arguments *arguments) {
