@@ -8,9 +8,13 @@
 #include "base/text.h"
 #include "cluster/changed-checks.h"
 #include "schedule/destination.h"
+#include "schedule/schedule.h"
 
 /* After a late wake-up, shorter distances are given up. An overloaded node could not keep them. */
 #define STRICT_DISTANCE_USEC (100 * USEC_PER_MSEC)
+/* Shorter ones hold only on average. The probes of a tick begin together, because a wake-up costs more than
+ * a probe. */
+#define EXACT_DISTANCE_USEC (50 * USEC_PER_MSEC)
 
 /* The checks of a port, of a host as they spell it, or of a server. It exists while it has checks. */
 typedef struct Group {
@@ -229,11 +233,12 @@ void throttle_configure(Throttle *throttle, const Value *value) {
 /* The host has a reservation of its own, because a name may alternate between several addresses. */
 static usec_t reserve(Group *host, usec_t now_usec) {
         Group *server = server_of(host);
+        const usec_t distance = group_distance(server);
         const usec_t free_at = MAX(host->port->free_at, MAX(host->free_at, server->free_at));
         const usec_t at = CLAMP(free_at, now_usec, now_usec + THROTTLE_WAIT_MAX_USEC);
 
-        host->free_at = server->free_at = at + group_distance(server);
-        return at;
+        host->free_at = server->free_at = at + distance;
+        return distance >= EXACT_DISTANCE_USEC ? at : MAX(at - at % SCHEDULE_TICK_USEC, now_usec);
 }
 
 bool throttle_add(

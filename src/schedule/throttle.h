@@ -9,7 +9,7 @@
  * checks, and the distance shrinks until these fit into THROTTLE_WAIT_MAX_USEC:
  *
  *   checks of the server   up to 25   50       1,000
- *   distance               200 ms     100 ms   5 ms
+ *   distance               200 ms     100 ms   5 ms on average
  *
  * It also shrinks if the checks could otherwise not keep their intervals.
  *
@@ -22,7 +22,7 @@
 
 #define THROTTLE_DISTANCE_USEC (200 * USEC_PER_MSEC)
 #define THROTTLE_WAIT_MAX_USEC (5 * USEC_PER_SEC)
-/* A probe may begin this much earlier, so that short distances share a wake-up. */
+/* A probe may begin this much earlier, so that it can share a wake-up. */
 #define THROTTLE_GRAIN_USEC (20 * USEC_PER_MSEC)
 
 typedef struct Throttle Throttle;

@@ -125,7 +125,7 @@ static void test_distance_shrinks(void) {
                 { 25, 30 * SEC, 200 * MSEC, 4800 * MSEC },
                 { 50, 30 * SEC, 100 * MSEC, 4900 * MSEC },
                 { 10, 1 * SEC, 75 * MSEC, 675 * MSEC },
-                { 10000, 30 * SEC, 0, 5 * SEC },
+                { 10000, 30 * SEC, 0, 4900 * MSEC },
         };
 
         for (size_t i = 0; i < G_N_ELEMENTS(cases); i++) {
@@ -137,9 +137,9 @@ static void test_distance_shrinks(void) {
                 pass = run(NULL);
                 g_assert_cmpuint(pass.n_probes, ==, cases[i].n);
                 g_assert_cmpuint(pass.least_distance, ==, cases[i].distance);
-                g_assert_cmpuint(pass.length, <=, cases[i].length);
+                g_assert_cmpuint(pass.length, ==, cases[i].length);
                 g_assert_cmpuint(pass.length, <=, throttle_longest_wait(node.throttle));
-                g_assert_cmpuint(pass.n_wakeups, <=, THROTTLE_WAIT_MAX_USEC / THROTTLE_GRAIN_USEC);
+                g_assert_cmpuint(pass.n_wakeups, <=, THROTTLE_WAIT_MAX_USEC / (100 * MSEC));
                 end();
         }
 }
