@@ -29,22 +29,31 @@ static usec_t blind_from(const Verdict *verdict, const CheckVotes *votes, usec_t
         return CLAMP(last + fresh_for, votes->unprobed_since, votes->unprobed_since + patience);
 }
 
+/* After a start or an edit, its first probes may wait for those of other checks. That is no fault. */
+static bool awaits_first_votes(const CheckVotes *votes) {
+        const Tally tally = ballot_tally(&votes->ballot, /* fresh_after= */ 0);
+
+        return votes->majority_at == 0 && tally.abstained == 0 &&
+               tally.ok + tally.not_ok < majority_of(tally.n);
+}
+
 GArray *verdict_blind(const Verdict *verdict, usec_t now_usec, usec_t least, usec_t *ret_deadline) {
         GArray *list = g_array_new(FALSE, FALSE, sizeof(Unprobed));
         usec_t now = vote_instant(now_usec, 0);
 
         *ret_deadline = USEC_INFINITY;
         FOREACH (const CheckVotes, votes, verdict->checks) {
-                usec_t from;
+                usec_t from, due;
 
                 if (votes->unprobed_since == 0 || check_votes_state(votes) == CHECK_UNKNOWN)
                         continue;
                 from = blind_from(verdict, votes, now_usec);
-                if (from + least <= now)
+                due = from + least + (awaits_first_votes(votes) ? verdict->probe_wait : 0);
+                if (due <= now)
                         g_array_append_val(
                                         list, ((Unprobed){ .check = votes->check, .duration = now - from }));
                 else
-                        *ret_deadline = MIN(*ret_deadline, now_usec + (from + least - now));
+                        *ret_deadline = MIN(*ret_deadline, now_usec + (due - now));
         }
         return list;
 }

@@ -119,8 +119,9 @@ typedef struct Unprobed {
         bool is_down;
 } Unprobed;
 GArray *verdict_unprobed(const Verdict *verdict, usec_t now_usec); /* the caller frees the array */
-/* Of Unprobed: those with a known state that have been blind for `least` or longer, and for how long. The
- * caller frees the array. *ret_deadline: when the next one is added, unless its votes change. */
+/* Of Unprobed: those with a known state that have been blind for `least` or longer, and for how long. First
+ * probes also get their wait. The caller frees the array. *ret_deadline: when the next one is added, unless
+ * its votes change. */
 GArray *verdict_blind(const Verdict *verdict, usec_t now_usec, usec_t least, usec_t *ret_deadline);
 bool verdict_is_unprobed(const Verdict *verdict, const char *check_id);
 /* The earliest start among those that were added since the last call. USEC_INFINITY: there are none. */

@@ -310,6 +310,16 @@ MUTANTS = {
         "alerts/holds.c", "holds->until_probed = true;", ";"),
     "a check that is down keeps its interval": (
         "core/core.c", "probing_follow_states(core, before, now);", ""),
+    "probes keep no distance": (
+        "core/probing.c", "if (throttle_add(core->throttle, check->id, round, due, now_usec))", "if (false)"),
+    "a round does not wait for its probes": (
+        "verdict/rounds.c", "verdict->probe_wait +", ""),
+    "the wait for a server is not observed": (
+        "verdict/blind.c", "awaits_first_votes(votes) ?", "false ?"),
+    "a reminder needs no probe": (
+        "alerts/withhold.c", "return confirm_reminder(withholder, holds, candidate);", "break;"),
+    "a dependency is not watched": (
+        "alerts/notifier.c", "if (result.hold.behind)", "if (false)"),
     "early probes make a check unstable": (
         "verdict/own-probes.c", "is_in_slow_outage(votes) ||", ""),
     "EXPIRING needs no probe": (

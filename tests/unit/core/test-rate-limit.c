@@ -11,11 +11,12 @@
 typedef struct Hanging {
         Host *host;
         uint64_t number;
-        usec_t timeout, ends;
+        usec_t lasts, ends;
 } Hanging;
 
 static struct Server {
         bool is_down, hangs;
+        usec_t slowness;       /* of its good answers */
         usec_t accepted_at[3]; /* by node */
         unsigned n_refused;    /* by the limit */
         GQueue hanging;
@@ -35,9 +36,9 @@ static bool probe(Host *host, const CoreEffect *effect) {
 
         if (effect->kind != CORE_PROBE)
                 return false;
-        if (server.hangs) {
-                const usec_t timeout = check_timeout(effect->probe.check->object);
-                const Hanging hanging = { host, effect->number, timeout, cluster.now + timeout };
+        if (server.hangs || server.slowness > 0) {
+                const usec_t lasts = server.slowness ?: check_timeout(effect->probe.check->object);
+                const Hanging hanging = { host, effect->number, lasts, cluster.now + lasts };
 
                 g_queue_push_tail(&server.hanging, g_memdup2(&hanging, sizeof hanging));
         } else if (cluster.now < *accepted_at + STEP) {
@@ -55,7 +56,8 @@ static void play(usec_t span) {
                 while (server.hanging.head && ((Hanging *) server.hanging.head->data)->ends <= cluster.now) {
                         g_autofree Hanging *hanging = g_queue_pop_head(&server.hanging);
 
-                        answer(hanging->host, hanging->number, "timeout", hanging->timeout);
+                        answer(hanging->host, hanging->number, server.hangs ? "timeout" : NULL,
+                                        hanging->lasts);
                 }
 }
 
@@ -160,6 +162,21 @@ static void test_rounds_wait(void) {
         end();
 }
 
+/* The last vote of a pass arrives after 7 seconds. */
+static void test_wait_is_observed(void) {
+        begin(1, "10s");
+        server.slowness = 3 * SEC;
+        apply("new", "10s");
+        for (usec_t played = 0; played < 20 * SEC; played += STEP) {
+                size_t n_blind;
+
+                play(STEP);
+                (void) value_slice(cluster_value(), RECORD_BLIND, &n_blind);
+                g_assert_cmpuint(n_blind, ==, 0);
+        }
+        end();
+}
+
 /* An older master does not wait for the probes, so they keep their distance only if the timeout has room. */
 static void test_older_master(void) {
         for (unsigned i = 0; i < 2; i++) {
@@ -192,6 +209,7 @@ int main(int argc, char **argv) {
         g_test_add_func("/core/rate-limit/no-request-is-refused", test_no_request_is_refused);
         g_test_add_func("/core/rate-limit/outage-is-found", test_outage_is_found);
         g_test_add_func("/core/rate-limit/rounds-wait", test_rounds_wait);
+        g_test_add_func("/core/rate-limit/wait-is-observed", test_wait_is_observed);
         g_test_add_func("/core/rate-limit/older-master", test_older_master);
         g_test_add_func("/core/rate-limit/delayed-downs-share-a-message",
                         test_delayed_downs_share_a_message);
