@@ -32,11 +32,27 @@ static void pack_text(char **text, char **end) {
         *end += size;
 }
 
+/* The packed vote outlives the original. So it starts without any of its pointers, and a member that
+ * pack_vote() does not name is left out. */
+static Observation numbers_of(const Observation *observation) {
+        Observation numbers = {};
+
+        for (size_t i = 0; i < observation_type.n_fields; i++) {
+                const Field *field = &observation_type.fields[i];
+
+                if (field->type == FIELD_BOOL || field->type == FIELD_UINT || field->type == FIELD_USEC)
+                        object_copy_field(field, &numbers, observation);
+        }
+        numbers.result = observation->result;
+        return numbers;
+}
+
 static void pack_vote(PackedVote *packed, const Vote *vote, char **end) {
-        *packed = (PackedVote){ .node_id = vote->node_id, .observation = *vote->observation };
-        packed->observation.check_id = NULL;
-        packed->observation.track = NULL; /* the view has their summary */
+        *packed = (PackedVote){ .node_id = vote->node_id, .observation = numbers_of(vote->observation) };
         packed->observation.reason = reason_copy(vote->observation->reason);
+        packed->observation.detail = vote->observation->detail;
+        packed->observation.address = vote->observation->address;
+        packed->observation.certificate_name = vote->observation->certificate_name;
         pack_text(&packed->node_id, end);
         pack_text(&packed->observation.detail, end);
         pack_text(&packed->observation.address, end);

@@ -2,6 +2,7 @@
 #include "sim.h"
 
 #include "base/limits.h"
+#include "verdict/packed-view.h"
 #include "wire/codec.h"
 
 #define CHECK "check-0000"
@@ -362,6 +363,38 @@ static void test_a_vote_older_than_the_clock(void) {
         }
 }
 
+static void test_a_packed_view_keeps_no_pointer(void) {
+        Observation *sent = observation_copy(&(Observation){ .result = OBSERVATION_FAILED,
+                        .detail = (char *) "status 502",
+                        .excerpt = (char *) "Bad Gateway",
+                        .http_status = 502,
+                        .total = SEC,
+                        .facts = &(ServerFacts){},
+                        .track = &(TrackRecord){} });
+        CheckView *view = check_view_new();
+        const Observation *kept;
+        PackedView *packed;
+
+        sent->changes = object_list_new(&target_change_type);
+        g_ptr_array_add(sent->changes,
+                        target_change_copy(&(TargetChange){ ASPECT_ADDRESS, (char *) "a", (char *) "b" }));
+        view->votes = object_list_new(&vote_type);
+        g_ptr_array_add(view->votes, vote_copy(&(Vote){ .node_id = (char *) "n", .observation = sent }));
+        packed = packed_view_new(view);
+        (void) observation_free(sent);
+        (void) check_view_free(view);
+
+        view = packed_view_unpack(packed, CHECK, /* with_votes= */ true);
+        kept = ((const Vote *) view->votes->pdata[0])->observation;
+        g_assert_cmpint(kept->result, ==, OBSERVATION_FAILED);
+        g_assert_cmpstr(kept->detail, ==, "status 502");
+        g_assert_cmpuint(kept->http_status, ==, 502);
+        g_assert_cmpuint(kept->total, ==, SEC);
+        g_assert_true(!kept->changes && !kept->facts && !kept->excerpt && !kept->track);
+        (void) check_view_free(view);
+        (void) packed_view_free(packed);
+}
+
 int main(int argc, char **argv) {
         g_test_init(&argc, &argv, NULL);
 
@@ -379,5 +412,6 @@ int main(int argc, char **argv) {
         g_test_add_func("/verdict/view/own-observations", test_own_observations);
         g_test_add_func("/verdict/view/older-than-the-clock", test_a_vote_older_than_the_clock);
         g_test_add_func("/verdict/view/unprobed-and-the-lease", test_unprobed_and_the_lease);
+        g_test_add_func("/verdict/view/packed-keeps-no-pointer", test_a_packed_view_keeps_no_pointer);
         return g_test_run();
 }
