@@ -11,6 +11,7 @@ static const Field server_facts_fields[] = {
         FIELD(ServerFacts, addresses, FIELD_STRING, .max = EVIDENCE_VALUE_MAX_BYTES),
         FIELD(ServerFacts, certificate, FIELD_STRING, .max = EVIDENCE_VALUE_MAX_BYTES),
         FIELD(ServerFacts, headers, FIELD_STRV, .max = EVIDENCE_HEADERS_MAX),
+        FIELD(ServerFacts, was_connected, FIELD_BOOL),
 };
 const ObjectType server_facts_type = OBJECT_TYPE(ServerFacts, "facts", server_facts_fields);
 

@@ -13,10 +13,11 @@
 
 /* What one probe has seen of the server that it reached last. Each member may be NULL. */
 typedef struct ServerFacts {
-        char *route;       /* the origins that it has asked, in their order and with spaces between them */
-        char *addresses;   /* all that the server's name has, sorted and joined by ", " */
-        char *certificate; /* the start of its SHA-256 fingerprint: "3F:2A:91:C4" */
-        char **headers;    /* "server: nginx" */
+        char *route;        /* the origins that it has asked, in their order and with spaces between them */
+        char *addresses;    /* all that the server's name has, sorted and joined by ", " */
+        char *certificate;  /* the start of its SHA-256 fingerprint: "3F:2A:91:C4" */
+        char **headers;     /* "server: nginx" */
+        bool was_connected; /* so the result is that of this server, and not of each of the addresses */
 } ServerFacts;
 DECLARE_OBJECT(ServerFacts, server_facts);
 

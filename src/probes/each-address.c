@@ -70,6 +70,7 @@ static void merge_certificates(const EachAddress *each, Observation *merged) {
 static void merge_facts(Observation *merged, const Observation *lookup) {
         merged->facts = merged->facts ?: server_facts_new();
         g_clear_pointer(&merged->facts->certificate, g_free);
+        merged->facts->was_connected = false;
         g_free(merged->facts->addresses);
         merged->facts->addresses = lookup->facts ? g_strdup(lookup->facts->addresses) : NULL;
 }

@@ -72,7 +72,7 @@ void probe_note_dial(Probe *probe, const DialOutcome *outcome) {
                 probe->reply->was_reached = true;
         g_free(observation->address);
         observation->address = g_strdup(outcome->address);
-        server_facts_note_certificate(observation, /* peer= */ NULL);
+        server_facts_note_dial(observation, outcome->result == DIAL_CONNECTED);
 }
 
 ObservationResult probe_result_of_dial(DialResult result) {

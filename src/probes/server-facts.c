@@ -47,6 +47,13 @@ void server_facts_note_addresses(Observation *observation, const ResolveAnswer *
                 server_facts_of(observation)->addresses = address_list(answer);
 }
 
+void server_facts_note_dial(Observation *observation, bool is_connected) {
+        if (!observation->facts)
+                return;
+        g_clear_pointer(&observation->facts->certificate, g_free);
+        observation->facts->was_connected = is_connected;
+}
+
 void server_facts_note_certificate(Observation *observation, const TlsPeer *peer) {
         uint8_t hash[SHA256_BYTES];
 

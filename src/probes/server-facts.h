@@ -9,6 +9,7 @@
 #include "net/tls-session.h"
 
 void server_facts_note_addresses(Observation *observation, const ResolveAnswer *answer);
+void server_facts_note_dial(Observation *observation, bool is_connected);
 void server_facts_note_certificate(
                 Observation *observation, const TlsPeer *peer); /* NULL: it has shown none */
 /* Appends to the route, unless that ends with this origin. */

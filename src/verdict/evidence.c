@@ -15,7 +15,7 @@ typedef struct KeptFailure {
         uint64_t good_elsewhere; /* a bit for each probe of UNSTABLE_WINDOW that passed at another address */
         uint32_t total, resolve, connect, tls, first_byte;
         uint16_t status;
-        uint8_t n_at_address; /* the last failed probes that had this address */
+        uint8_t n_at_address; /* the last failed probes that have failed only at this address */
         char lines[];
 } KeptFailure;
 
@@ -148,6 +148,13 @@ static uint32_t short_usec(usec_t usec) {
         return (uint32_t) MIN(usec, UINT32_MAX);
 }
 
+/* A probe that reaches no server has failed at each address of the name, although it keeps only the last
+ * one. Say that a server with ::1 and 127.0.0.1 restarts often. All good probes have ::1, and all failed
+ * ones 127.0.0.1, but that address is no worse than the other. */
+static bool blames_its_address(const Observation *failed, const ServerFacts *seen) {
+        return seen->was_connected || g_strcmp0(seen->addresses, failed->address) == 0;
+}
+
 static void keep_failure(Evidence *evidence, const Observation *failed, const ServerFacts *seen, usec_t at) {
         const char *address = failed->address ?: "";
         g_autofree KeptFailure *old = evidence->failure;
@@ -156,6 +163,7 @@ static void keep_failure(Evidence *evidence, const Observation *failed, const Se
         g_autofree char *lines = g_strjoin(
                         "\n", address, failed->detail ?: "", route_redirect(seen->route), headers, NULL);
         const size_t size = strlen(lines) + 1;
+        const unsigned n_before = is_same_server ? old->n_at_address : 0;
 
         evidence->failure = g_malloc(sizeof(KeptFailure) + size);
         *evidence->failure = (KeptFailure){
@@ -168,7 +176,7 @@ static void keep_failure(Evidence *evidence, const Observation *failed, const Se
                 .tls = short_usec(failed->tls),
                 .first_byte = short_usec(failed->first_byte),
                 .status = (uint16_t) failed->http_status,
-                .n_at_address = is_same_server ? MIN(old->n_at_address + 1, UNSTABLE_WINDOW) : 1,
+                .n_at_address = blames_its_address(failed, seen) ? MIN(n_before + 1, UNSTABLE_WINDOW) : 0,
         };
         (void) g_strlcpy(evidence->failure->lines, lines, size);
 }

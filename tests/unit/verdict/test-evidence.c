@@ -6,6 +6,7 @@
 
 typedef struct Seen {
         const char *route, *addresses, *address, *certificate;
+        bool is_refused;
 } Seen;
 
 static const Seen usual = { SITE, "192.0.2.1, 192.0.2.2", "192.0.2.1", "AA" };
@@ -16,7 +17,7 @@ static Observation *probe(Evidence *evidence, ObservationResult result, const Se
                         .detail = (char *) "status 502",
                         .address = (char *) seen->address,
                         .facts = &(ServerFacts){ (char *) seen->route, (char *) seen->addresses,
-                                        (char *) seen->certificate, headers } });
+                                        (char *) seen->certificate, headers, !seen->is_refused } });
 
         evidence_add(evidence, observation, USEC_PER_HOUR);
         g_assert_null(observation->facts);
@@ -100,19 +101,23 @@ static void test_a_majority_must_see_the_same(void) {
         g_assert_null(each);
 }
 
-/* A small letter is a good probe at that address, and a capital a failed one. */
+/* A small letter is a good probe at that address, and a capital a failed one. After "!", no address accepts
+ * the connection. After "?", likewise, but the name has only that address. */
 static void expect_bad_server(const char *probes, const char *expected) {
         _cleanup_(evidence_clear) Evidence evidence = {};
         g_autofree char *server = NULL;
         unsigned n_failed = 0;
 
         for (const char *p = probes; *p; p++) {
+                const char mark = g_ascii_isalpha(*p) ? '\0' : *p++;
                 const char address[] = { g_ascii_tolower(*p), '\0' };
+                const Seen seen = { .addresses = mark == '?' ? address : "a, b",
+                        .address = address,
+                        .is_refused = mark != '\0' };
 
                 n_failed += g_ascii_isupper(*p);
-                (void) observation_free(
-                                probe(&evidence, g_ascii_isupper(*p) ? OBSERVATION_FAILED : OBSERVATION_OK,
-                                                &(Seen){ .address = address }));
+                (void) observation_free(probe(&evidence,
+                                g_ascii_isupper(*p) ? OBSERVATION_FAILED : OBSERVATION_OK, &seen));
         }
         server = evidence_bad_server(&evidence, n_failed);
         g_assert_cmpstr(server, ==, expected);
@@ -123,6 +128,9 @@ static void test_bad_server(void) {
         expect_bad_server("aAaAaAaAaAa", NULL); /* it has one address */
         expect_bad_server("aAaAaAbAaAa", NULL); /* the other one is hardly used */
         expect_bad_server("aAaBaBaBaBaBa", NULL);
+        expect_bad_server("a!Ba!Ba!Ba!Ba!Ba", NULL); /* b was only tried last */
+        expect_bad_server("aBaBa!BaBaBa", NULL);
+        expect_bad_server("a?Ba?Ba?Ba?Ba?Ba", "b");
 }
 
 static void test_failure_outlasts_the_recovery(void) {
