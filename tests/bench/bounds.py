@@ -94,12 +94,22 @@ BOUNDS: dict[str, dict[str, float]] = {
         "slowest refusal against the promise": 1,
         "slowest black hole against the promise": 1,
     },
+    "failover": {  # as in "commit" and "commands"
+        "median failover against `election_timeout`": 1.25,
+        "slowest failover against `election_timeout`": 3,
+        "slowest loser against the winner": 1.2,
+        "unconfirmed changes": 0,
+    },
     "history": {
         "megabytes of `history.db`": 600,
         "report against two months": 1.3,
         "report of one check": 1.2,
         "longest stall": 1.5,
         "writes a minute when idle": 1,
+    },
+    "hosts": {
+        "disk": 500,
+        "new terms": 0,
     },
     "large": {},
     "nodes": {
