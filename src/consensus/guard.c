@@ -254,9 +254,10 @@ static bool may_break_routes(const Consensus *c, const Guard *guard) {
         return guard->removed;
 }
 
+/* An answer that comes after the next proposal is not timed, so it cannot prove that a shorter E fits. */
 static bool has_passed_trial(const Consensus *c, const Guard *guard, const Peering *peering) {
         return peering && peering->echo >= guard->since && peering->durable.term == c->memory.term &&
-               peering->durable.seq > guard->seq;
+               (guard->shortens ? peering->timed_seq : peering->durable.seq) > guard->seq;
 }
 
 Standing guard_standing(const Consensus *c, const Guard *guard, const Route *route) {

@@ -195,8 +195,10 @@ void lease_ponged(Consensus *c, const char *from, const Pong *pong) {
         peering = peering_get(c, from);
         if (pong->sent > 0)
                 take_echo(c, peering, pong);
-        if (stamp_equal(durable, c->memory.accepted.at) && !stamp_equal(durable, peering->durable))
+        if (stamp_equal(durable, c->memory.accepted.at) && !stamp_equal(durable, peering->durable)) {
                 peering->commit_time = c->now - c->proposed_at;
+                peering->timed_seq = durable.seq;
+        }
         if (stamp_compare(durable, peering->durable) > 0)
                 peering->durable = durable;
         peering->known = true;

@@ -68,6 +68,7 @@ typedef struct Peering {
         usec_t asked_at;      /* leader: it gets no offer before it has answered a ping of this time */
         usec_t round_trip;    /* leader: of pings; rises at once, and falls by halves */
         usec_t commit_time;   /* leader: from a proposal until it was durable there */
+        uint64_t timed_seq;   /* of that proposal */
         usec_t handover_next; /* earliest next handover to it */
         unsigned handover_failures;
         usec_t serve_next;      /* earliest next answer to its fetch */

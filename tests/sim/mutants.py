@@ -69,6 +69,10 @@ MUTANTS = {
         "consensus/guard.c", "self && (guard->removed || guard->moves)", "self && guard->moves"),
     "any round trip fits": (
         "consensus/guard.c", "peering->round_trip > value_election_timeout(c, guard->after) / 2", "false"),
+    "any disk fits": (
+        "consensus/guard.c", "peering->commit_time > value_election_timeout(c, guard->after)", "false"),
+    "an old commit time proves a disk": (
+        "consensus/guard.c", "guard->shortens ? peering->timed_seq : peering->durable.seq", "peering->durable.seq"),
     "the guard needs all voters": (
         "consensus/guard.c", "value_n_voters(guard->after) / 2 + 1", "value_n_voters(guard->after)"),
     "a wrong address blocks the correction of another": (

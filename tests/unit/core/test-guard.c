@@ -16,8 +16,17 @@ static ClusterTiming timing;
 static const Host *deaf; /* it ignores requests to dial, like an older version */
 static char *advice;     /* the remedy of the last answer */
 static unsigned n_dials;
+static bool has_slow_disks;
+static struct {
+        uint64_t number; /* 0: none is under way */
+        usec_t since;
+} writes[3];
 
 static bool intercept(Host *host, const CoreEffect *effect) {
+        if (effect->kind == CORE_WRITE && has_slow_disks) {
+                writes[host - cluster.hosts] = (typeof(*writes)){ effect->number, cluster.now };
+                return true;
+        }
         n_dials += effect->kind == CORE_DIAL;
         if (effect->kind == CORE_ANSWER) {
                 g_free(advice);
@@ -257,6 +266,48 @@ static void test_one_far_node(void) {
         cluster_end();
 }
 
+static void edit_alert(unsigned n) {
+        Change *change = change_new();
+
+        change->id = g_strdup_printf("edit %u", n);
+        change->kind = CHANGE_EDIT;
+        change->object_kind = g_strdup("alert");
+        change->target = g_strdup("ops");
+        change->body = g_strdup_printf("{\"smtp_from\":\"q%u@example.com\"}", n);
+        core_submit(cluster.hosts[0].core, cluster_now(), change, cluster.now + 10 * SEC);
+}
+
+/* An alert is edited all the time, so c answers each proposal after the next one was made. */
+static void test_slow_disks(void) {
+        static const usec_t takes[] = { 200 * MSEC, 200 * MSEC, 220 * MSEC };
+        Change *change = change_new();
+
+        begin(3);
+        has_slow_disks = true;
+        change->id = g_strdup("shorter");
+        change->kind = CHANGE_EDIT;
+        change->object_kind = g_strdup(document_type.name);
+        change->body = g_strdup("{\"election_timeout\":\"300ms\"}");
+        core_submit(cluster.hosts[0].core, cluster_now(), change, cluster.now + 10 * SEC);
+        for (unsigned step = 0; step < 600; step++) {
+                if (step % 10 == 0 && step < 300)
+                        edit_alert(step);
+                cluster_play(10 * MSEC);
+                for (unsigned i = 0; i < G_N_ELEMENTS(writes); i++) {
+                        if (writes[i].number == 0 || cluster.now < writes[i].since + takes[i])
+                                continue;
+                        core_written(cluster.hosts[i].core, cluster_now(), writes[i].number, 0);
+                        writes[i].number = 0;
+                }
+        }
+        has_slow_disks = false;
+        g_assert_cmpuint(value_meta(consensus_accepted(core_consensus(cluster.hosts[0].core)))
+                                         ->election_timeout,
+                        ==, 0);
+        assert_refused(cluster.outcome, "ms to store a change");
+        cluster_end();
+}
+
 /* ---- a leader without a lease ---- */
 
 static void test_no_lease_no_master(void) {
@@ -303,6 +354,7 @@ int main(int argc, char **argv) {
         g_test_add_func("/core/guard/single-node", test_single_node);
         g_test_add_func("/core/guard/one-correction-at-a-time", test_one_correction_at_a_time);
         g_test_add_func("/core/guard/slow-lines", test_slow_lines);
+        g_test_add_func("/core/guard/slow-disks", test_slow_disks);
         g_test_add_func("/core/guard/one-far-node", test_one_far_node);
         g_test_add_func("/core/guard/no-lease-no-master", test_no_lease_no_master);
         g_test_add_func("/core/guard/far-leader-makes-way", test_far_leader_makes_way);
