@@ -220,7 +220,9 @@ def test_the_page_has_the_members_of_the_webhook():
     assert [body["event"] for body in bodies] == ["down", "acknowledged", "reminder", "recovered", "test", "recovered"]
     assert all(f"| `{body['event']}` | " in section for body in bodies)
     real = [members(body) for body in bodies]
-    assert {name: kind for one in real for name, kind in one.items()} == documented
+    # A change needs 60 good probes before it, so test_evidence.py receives one.
+    without_changes = {name: kind for name, kind in documented.items() if not name.startswith("changed.")}
+    assert {name: kind for one in real for name, kind in one.items()} == without_changes
     assert all(name in one for one in real for name, _, optional in rows if not optional)
     assert members(json.loads(re.search(r"(?s)```json(.*?)```", section)[1])) == real[0]
 
