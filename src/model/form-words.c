@@ -86,7 +86,7 @@ static const FormWords check_words[] = {
         {},
 };
 
-#define TIMES "Tags, reminders and hours"
+#define TIMES "Tags, reminders, report and hours"
 #define TEXTS "Texts"
 
 static const FormWords alert_words[] = {

@@ -64,11 +64,11 @@ MAIL = {"smtp_host": "localhost", "smtp_port": 2, "smtp_user": "ann", "smtp_from
         "smtp_to": ["b@example.com", "c@example.com"], "smtp_from_name": "Ops, Inc."}
 ALERTS = {
     "smtp": [
-        {**MAIL, "smtp_password": SECRET, "smtp_starttls": True},
+        {**MAIL, "smtp_password": SECRET, "smtp_starttls": True, "report": "weekly"},
         {**MAIL, "smtp_implicit_tls": True, "oauth_url": "https://localhost:1/", "oauth_client": "id",
-         "oauth_scope": "mail", "oauth_secret": SECRET},
+         "oauth_scope": "mail", "oauth_secret": SECRET, "report": "monthly"},
     ],
-    "command": [{"command": "notify 'a b'"}],
+    "command": [{"command": "notify 'a b'", "report": "weekly"}],
 }
 
 

@@ -371,6 +371,8 @@ def stored(noun):
     document = yaml.load(world.node.sh("cat /etc/quptime/cluster.yaml"), yaml.CBaseLoader)
     for row in document["checks"]:  # the file keeps these entries apart
         row["json"] = row.get("json", []) + row.get("json_comparisons", [])
+    for row in document["alerts"]:  # it omits this default
+        row.setdefault("report", "off")
     return {row["name"]: row for row in document[f"{noun}s"]}
 
 
@@ -436,6 +438,8 @@ def test_every_field_of_every_alert_survives_its_form():
         page.click("Edit", row=values["name"])
         wanted.append(edit_and_rename(fields, values))
     await_stored("alert", wanted)
+    page.sees("monthly report")
+    assert "off report" not in page.text()
 
 
 def test_a_copy_asks_for_its_secrets():

@@ -16,6 +16,7 @@ function description(alert) {
         alert.smtp_to.join(", ") || alert.command || alert.endpoint,
         alert.after !== "0s" && `after ${shortDuration(alert.after)}`,
         alert.hours && `${alert.hours} for ${shortDuration(alert.hours_for)}`,
+        alert.report !== "off" && `${alert.report} report`,
     ].filter(Boolean).join(" · ");
 }
 
