@@ -34,21 +34,27 @@ static const Problem *find_worst(const Overview *overview, ProblemKind kind) {
         return NULL;
 }
 
+/* A node that is not live may run, and reject this one. "Not counted" is also true of those that are off. */
+static ProblemKind find_wording(const Overview *overview, ProblemKind kind) {
+        FOREACH (const Problem, problem, overview->problems)
+                if (kind == PROBLEM_NODE_OFFLINE && problem->kind == kind && problem_reason(problem))
+                        return PROBLEM_NODE_UNCOUNTED;
+        return kind;
+}
+
 /* NULL: no problem of this kind has that severity or a higher one. */
 static char *state_kind(const Overview *overview, ProblemKind kind, Severity least) {
         const unsigned n = (unsigned) overview_count(overview, kind, least);
         const Problem *worst = find_worst(overview, kind);
+        const ProblemKind as = find_wording(overview, kind);
 
         if (n == 0 || !worst)
                 return NULL;
         if (!statements[kind].many || !text_is_set(worst->subject))
                 return g_strdup(worst->fact);
-        if (n == 1 && kind == PROBLEM_NODE_OFFLINE &&
-                        problem_reason(worst)) /* it may run, and reject this node */
-                return g_strndup(worst->fact, worst->claim_size);
         if (n == 1)
-                return g_strconcat(statements[kind].before, worst->subject, " ", statements[kind].one, NULL);
-        return g_strdup_printf("%u %s", n, statements[kind].many);
+                return g_strconcat(statements[as].before, worst->subject, " ", statements[as].one, NULL);
+        return g_strdup_printf("%u %s", n, statements[as].many);
 }
 
 static void append_sentence(GString *text, const char *statement) {

@@ -257,6 +257,13 @@ static void test_node_that_rejects_this_one(void) {
         g_assert_nonnull(strstr(w.overview->text, "Node bravo is not counted."));
         g_assert_cmpstr(worst(&w)->fact, ==,
                         "Node bravo is not counted: it runs, but belongs to another cluster");
+
+        add_peer(&w, "charlie")->live = false;
+        read_world(&w);
+        g_assert_nonnull(strstr(w.overview->text, "2 nodes are not counted."));
+        g_clear_pointer(&bravo->problem, g_free);
+        read_world(&w);
+        g_assert_nonnull(strstr(w.overview->text, "2 nodes are offline."));
 }
 
 static void test_lost_node(void) {
