@@ -4,6 +4,7 @@
 import contextlib
 import json
 import pathlib
+import re
 import socket
 import ssl
 import subprocess
@@ -127,6 +128,34 @@ def test_questions_without_reading_the_answers():
         grown = rss_kib(node.process.pid) - before
         print(f"# resident before {before} KiB: +{grown} KiB")
         assert grown < (1024 if not SANITIZED else 16 * 1024), f"{grown} KiB"
+
+
+def test_a_stranger_that_names_the_cluster():
+    """Its claim may explain a lost quorum, but is no problem of its own."""
+    with Cluster(2, timing="heartbeat=250ms,dead-after=2s") as cluster, tempfile.TemporaryDirectory() as directory:
+        node, other = cluster.up().nodes
+        client = context(certificate(directory, "small"))
+        cluster_id = re.search(r"Joining cluster (\S+)", other.text())[1]
+        hello = frame({"method": "hello", "params": {"protocol": 1, "node_id": other.node_id, "cluster_id": cluster_id}})
+
+        def look():
+            done = node.quctl("status", "--check=quorum,nodes", check=False)
+            return done.returncode, " ".join(re.findall(r"(?m)^hint +(.*)", done.stdout))
+
+        def knock_and_look():
+            with client.wrap_socket(socket.create_connection(("127.0.0.1", node.port), 5)) as s:
+                s.sendall(hello)
+                assert s.recv(1)
+            return look()
+
+        healthy = (0, "two nodes tolerate no failure; add a third")
+        wait_for("both nodes", lambda: look() == healthy)
+        end = time.monotonic() + 3
+        while time.monotonic() < end:
+            assert knock_and_look() == healthy
+            time.sleep(0.4)
+        other.kill()
+        wait_for("the claim was heard", lambda: "rejects an unknown node" in knock_and_look()[1], every=0.4)
 
 
 if __name__ == "__main__":
