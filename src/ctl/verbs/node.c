@@ -273,8 +273,30 @@ static void show_former_cluster(const Context *context) {
                 inform(context, "%c%s.", g_ascii_toupper(*node->hint), node->hint + 1);
 }
 
+/* Without a quorum too, because the reset waits for an election. */
+static bool may_leave(const NodeInfo *node) {
+        FOREACH (const Problem, problem, node->problems)
+                if (problem->kind == PROBLEM_NODE_REMOVED)
+                        return false;
+        return node->quorum_need > 1;
+}
+
+/* While the original is off, the cluster cannot tell a copy from it. Only the user can. */
+static bool confirm_reset(const NodeInfo *node) {
+        g_autofree char *question = g_strdup_printf(
+                        "Reset node %s, including its key and its copy of the cluster state?", node->name);
+
+        if (may_leave(node))
+                (void) printf("This removes node %s (%s) from its cluster, unless that node also runs on "
+                              "another host.\nIf this host is a copy and the original is off, answer no. "
+                              "Then stop the daemon, and run \"quptimed --reset --force\".\n",
+                                node->name,
+                                text_is_set(node->advertise) ? node->advertise : "outbound-only");
+        return ask_yes(question);
+}
+
 static ExitStatus run_reset(Context *context, const Arguments *arguments) {
-        g_autofree char *question = NULL, *json = NULL;
+        g_autofree char *json = NULL;
         _cleanup_(node_info_freep) NodeInfo *node = NULL;
         _cleanup_(answer_freep) Answer *answer = NULL;
         ExitStatus status;
@@ -283,9 +305,7 @@ static ExitStatus run_reset(Context *context, const Arguments *arguments) {
         if (status != STATUS_DONE)
                 return status;
 
-        question = g_strdup_printf("Reset node %s, including its key and its copy of the cluster state%s?",
-                        node->name, node->quorum && node->quorum_need > 1 ? ", and leave the cluster" : "");
-        if (!arguments_bool(arguments, "yes") && !ask_yes(question))
+        if (!arguments_bool(arguments, "yes") && !confirm_reset(node))
                 return aborted("--yes");
 
         json = client_arguments("node_id", node->node_id, NULL);
@@ -306,8 +326,8 @@ static ExitStatus run_reset(Context *context, const Arguments *arguments) {
 const Verb verb_node_reset = {
         .name = "node reset",
         .help = "Reset this node to the state before init",
-        .more = "A member first leaves its cluster, as with \"quctl node remove\". A copy of a node does "
-                "not.\n"
+        .more = "A member first leaves its cluster, as with \"quctl node remove\". A copy of a running "
+                "node does not.\n"
                 "The old files are moved to a backup directory.\n"
                 "If the daemon does not start, run \"quptimed --reset\" instead.\n",
         .flags = node_reset_flags,
