@@ -4,6 +4,9 @@
 #include <assert.h>
 
 #define LOOK_USEC (100 * USEC_PER_MSEC)
+/* A master hands over in order to leave. If its successor is being reset too, it would hand back, again and
+ * again. So the master lets the others leave first. */
+#define MASTER_WAITS_USEC USEC_PER_SEC
 
 struct Leaving {
         LocalNode *local;
@@ -14,15 +17,30 @@ struct Leaving {
         void *userdata;
 };
 
+static Departure decide(const Leaving *leaving) {
+        return departure_decide(core_consensus(leaving->local->core), now_boottime(), leaving->asked_at,
+                        leaving->is_original);
+}
+
+static bool needs_removal(Departure departure) {
+        return departure == DEPARTURE_WAIT || departure == DEPARTURE_LEAVE ||
+               departure == DEPARTURE_UNSTEADY;
+}
+
+/* If all nodes are reset at once, the last one cannot be removed, and another may never hear of its removal.
+ * So a failure counts only while there is still a cluster to leave. */
 static void on_removed(void *userdata, const ManagerAnswer *answer) {
         const Leaving *leaving = userdata;
         g_autofree char *text =
                         g_strconcat("This node was not reset, because it must leave its cluster first. ",
                                         answer->text, NULL);
-        const bool has_left = answer->outcome == CHANGE_DONE || core_is_removed(leaving->local->core);
+        const ManagerAnswer refusal = { .outcome = answer->outcome, .text = text };
+        const Departure departure = decide(leaving);
 
-        leaving->done(leaving->userdata, DEPARTURE_LEAVE,
-                        has_left ? NULL : &(ManagerAnswer){ .outcome = answer->outcome, .text = text });
+        if (answer->outcome == CHANGE_DONE || core_is_removed(leaving->local->core))
+                leaving->done(leaving->userdata, DEPARTURE_LEAVE, /* refusal= */ NULL);
+        else
+                leaving->done(leaving->userdata, departure, needs_removal(departure) ? &refusal : NULL);
 }
 
 static void remove_self(Leaving *leaving) {
@@ -32,6 +50,7 @@ static void remove_self(Leaving *leaving) {
         change->object_kind = g_strdup(peer_type.name);
         change->target = g_strdup(local_node_id(leaving->local));
         change->cause = g_strdup("node reset");
+        leaving->asked_at = now_boottime(); /* an election during the removal gets its full time */
         local_change(leaving->local, change, /* deadline_usec= */ 0, on_removed, leaving);
 }
 
@@ -43,13 +62,11 @@ static int on_look(sd_event_source *source, uint64_t usec, void *userdata) {
                         "\"quctl node remove\" first.",
         };
         Leaving *leaving = userdata;
-        const usec_t now = now_boottime();
-        const Departure departure = departure_decide(
-                        core_consensus(leaving->local->core), now, leaving->asked_at, leaving->is_original);
+        const Departure departure = decide(leaving);
 
         if (departure == DEPARTURE_WAIT)
-                return timer_arm(leaving->local->event, &leaving->timer, now + LOOK_USEC, TIMER_RELAXED,
-                                on_look, leaving);
+                return timer_arm(leaving->local->event, &leaving->timer, now_boottime() + LOOK_USEC,
+                                TIMER_RELAXED, on_look, leaving);
         if (departure == DEPARTURE_LEAVE)
                 remove_self(leaving);
         else
@@ -60,6 +77,8 @@ static int on_look(sd_event_source *source, uint64_t usec, void *userdata) {
 
 Leaving *leaving_start(LocalNode *local, bool is_original, leaving_done_t done, void *userdata) {
         Leaving *leaving = g_new0(Leaving, 1);
+        const usec_t pause =
+                        local_is_master(local) && value_n_voters(local->value) > 1 ? MASTER_WAITS_USEC : 0;
 
         assert(local->core);
 
@@ -70,7 +89,8 @@ Leaving *leaving_start(LocalNode *local, bool is_original, leaving_done_t done, 
                 .done = done,
                 .userdata = userdata,
         };
-        (void) timer_arm(local->event, &leaving->timer, leaving->asked_at, TIMER_EXACT, on_look, leaving);
+        (void) timer_arm(local->event, &leaving->timer, leaving->asked_at + pause, TIMER_EXACT, on_look,
+                        leaving);
         return leaving;
 }
 

@@ -402,7 +402,8 @@ def recover(node, typed):
 
 def test_a_reset_is_a_removal():
     with hosts(3, 1, timing=QUICK) as (a, b, c, copy):
-        assert "has left its cluster" in c.quctl("node", "reset", "--yes").stdout
+        said = c.quctl("node", "reset", input="y\n").stdout
+        assert f"removes node node3 ({c.advertise})" in said and "has left its cluster" in said, said
         healthy(a, b)
 
         b.stop()
@@ -418,6 +419,12 @@ def test_a_reset_is_a_removal():
         done = quptimed(b, "--reset")
         assert done.returncode == 0 and "has left its cluster" in done.stdout, done
         healthy(a)
+
+
+def test_all_nodes_are_reset_at_once():
+    with hosts(2) as nodes:
+        for done in [end(reset) for reset in [begin(node, "node", "reset", "--yes") for node in nodes]]:
+            assert done.returncode == 0, done
 
 
 def test_two_clusters():
