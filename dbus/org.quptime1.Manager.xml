@@ -492,7 +492,7 @@
       - log (b): only write the message to this node's journal, with priority debug; excludes start and fail
       - message (s): at most 400 bytes, which all local users can read
       - exit_status (t): that of the job, which the reason then names; needs fail
-      - findings (b): the message lists findings, the newest first, joined by "; "; a new one causes STILL DOWN; needs fail
+      - findings (b): the beat is from a server; with fail, the message lists findings, the newest first, joined by "; ", and a new one causes STILL DOWN
       - http (b): the beat came over HTTP, so the next one needs a node that takes such beats
       - run (s): an ID of at most 64 bytes; the success of another run does not end the latest one
       - at (s), duration (s): the time and length of a past run, from a backup; it replaces no later beat

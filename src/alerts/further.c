@@ -27,7 +27,7 @@ static Reason *find_silence(Holds *holds, const Check *check, const Beat *beat) 
         if (holds_before(holds, missed_beat_deadline(check, beat, holds->now)) || !holds->verdict)
                 return NULL;
         view = verdict_view(holds->verdict, check->id, /* with_votes= */ false, holds->boottime);
-        late = view ? reasons_find(view->reasons, REASON_JOB_LATE) : NULL;
+        late = view ? reasons_find(view->reasons, REASON_SERVER_LATE) : NULL;
         if (late && late->votes > view->total / 2)
                 return reason_copy(late);
         (void) holds_before(holds, holds->now + VOTES_POLL_USEC);

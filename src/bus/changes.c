@@ -258,8 +258,6 @@ int read_beat(const ChangeArguments *a, Change **ret, sd_bus_error *reterr) {
                                 reterr, BUS_ERROR_INVALID, "log cannot be combined with start or fail.");
         if (options->exit_status != 0 && !options->fail)
                 return sd_bus_error_set(reterr, BUS_ERROR_INVALID, "exit_status needs fail.");
-        if (options->findings && !options->fail)
-                return sd_bus_error_set(reterr, BUS_ERROR_INVALID, "findings needs fail.");
         if (options->log) {
                 /* At a higher priority, a job could use up the journal's rate limit for the daemon. */
                 journal_debug("The job of check %s logged: %s", check->name, options->message ?: "");

@@ -112,8 +112,8 @@ static void take_details(Beat *beat, const Beat *report) {
         const GPtrArray *known = beat_has_findings(beat) ? beat->findings : NULL;
         GPtrArray *findings = NULL;
 
-        beat->lists_findings = report->failed && report->lists_findings;
-        if (beat->lists_findings)
+        beat->lists_findings = report->lists_findings;
+        if (report->failed && report->lists_findings)
                 findings = findings_date(report->message, report->at, beat->message, known);
         g_clear_pointer(&beat->findings, g_ptr_array_unref);
         beat->findings = findings;

@@ -370,9 +370,10 @@ static void vote_overdue(const Core *core, const BeatWatch *watch, Instant now, 
         g_autofree char *run = watch->calendar ? calendar_format(watch->calendar, expected) : NULL;
         /* The end of a run from before an absence may have been lost. */
         const bool is_running = watch->last->started_at > watch->last->absent_until;
+        const ReasonKind late = beat_is_from_server(watch->last) ? REASON_SERVER_LATE : REASON_JOB_LATE;
 
         vote_missing(core, watch->last, now, expected,
-                        (Reason){ .kind = is_running ? REASON_JOB_UNFINISHED : REASON_JOB_LATE,
+                        (Reason){ .kind = is_running ? REASON_JOB_UNFINISHED : late,
                                         .subject = run,
                                         .limit = run ? 0 : check->every + beat_grace(check) },
                         observation);

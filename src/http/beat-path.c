@@ -215,7 +215,7 @@ char *beat_path_arguments(const BeatPath *path, const char *body, size_t body_si
                 g_string_append(json, ",\"log\":true");
         if (path->exit_status != 0 && !is_in_message && !path->is_for_older_daemon)
                 g_string_append_printf(json, ",\"exit_status\":%" PRIu32, (uint32_t) path->exit_status);
-        if (path->findings && path->fail && !path->is_for_older_daemon)
+        if (path->findings && !path->is_for_older_daemon)
                 g_string_append(json, ",\"findings\":true");
         if (!path->is_for_older_daemon)
                 g_string_append(json, ",\"http\":true");

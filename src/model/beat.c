@@ -45,8 +45,12 @@ bool beat_has_details(const Beat *beat) {
         return beat->details_number == beat->number;
 }
 
+bool beat_is_from_server(const Beat *beat) {
+        return beat->lists_findings && beat_has_details(beat);
+}
+
 bool beat_has_findings(const Beat *beat) {
-        return beat->failed && beat->lists_findings && beat_has_details(beat);
+        return beat->failed && beat_is_from_server(beat);
 }
 
 bool beat_is_unheard(const Beat *beat) {
@@ -113,7 +117,7 @@ char *beat_message(const char *text, bool failed, size_t max) {
         return g_strconcat("…", end, NULL);
 }
 
-Reason *beat_failure(const Beat *beat) {
+static Reason *job_failure(const Beat *beat) {
         const uint64_t status = beat->exit_number == beat->number ? beat->exit_status : 0;
         g_autofree char *exit = status != 0 ? exit_status_to_phrase((int64_t) status) : NULL;
         Reason *reason = reason_copy(&(Reason){ .kind = REASON_JOB_FAILED, .status = status });
@@ -122,9 +126,18 @@ Reason *beat_failure(const Beat *beat) {
         /* A job without output has its status as its message, which is all that older nodes show. */
         if (exit && g_strcmp0(beat->message, exit) == 0)
                 return reason;
-        reason->quote = beat_has_findings(beat) ? findings_cut(beat->message, room)
-                                                : beat_message(beat->message, /* failed= */ true, room);
+        reason->quote = beat_message(beat->message, /* failed= */ true, room);
         return reason;
+}
+
+static Reason *server_failure(const Beat *beat) {
+        g_autofree char *findings = findings_cut(beat->message, BEAT_REASON_MAX_BYTES);
+
+        return reason_copy(&(Reason){ .kind = REASON_SERVER_FINDINGS, .quote = findings });
+}
+
+Reason *beat_failure(const Beat *beat) {
+        return beat_has_findings(beat) ? server_failure(beat) : job_failure(beat);
 }
 
 char *beat_failure_text(const Beat *beat) {

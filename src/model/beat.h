@@ -40,7 +40,7 @@ typedef struct Beat {
         uint64_t excused_number;
         /* The remaining members hold only while this is the number of the beat: beat_has_details(). */
         uint64_t details_number;
-        bool lists_findings; /* its message does: model/findings.h */
+        bool lists_findings; /* it is from a server, whose message does if it has failed: model/findings.h */
         GPtrArray *findings; /* of BeatFinding; only in a record */
         char *node_id;       /* of the node that took the beat; NULL: not known */
         bool over_http;
@@ -51,6 +51,7 @@ DECLARE_OBJECT(Beat, beat);
 
 /* False if an older master has committed the beat, and has copied the details of an earlier one. */
 bool beat_has_details(const Beat *beat);
+bool beat_is_from_server(const Beat *beat);
 bool beat_has_findings(const Beat *beat);
 bool beat_is_unheard(const Beat *beat); /* see unheard_from */
 /* Whether the check is down for as long as this is its last beat, whenever the next one is due. */

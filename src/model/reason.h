@@ -53,6 +53,8 @@ DECLARE_STRTAB(fault, Fault);
         X(REASON_JOB_LATE, "job-late", FAULT_TARGET)                                                        \
         X(REASON_JOB_UNFINISHED, "job-unfinished", FAULT_TARGET)                                            \
         X(REASON_JOB_TOO_LONG, "job-too-long", FAULT_TARGET)                                                \
+        X(REASON_SERVER_FINDINGS, "server-findings", FAULT_TARGET)                                          \
+        X(REASON_SERVER_LATE, "server-late", FAULT_TARGET)                                                  \
         X(REASON_RUN_UNKNOWN, "run-unknown", FAULT_NODE)                                                    \
         /* the trouble of the node that has tried */                                                        \
         X(REASON_NO_INTERNET, "no-internet", FAULT_NODE)                                                    \

@@ -12,6 +12,7 @@
 
 const char *reason_kind_to_phrase(ReasonKind kind) {
         static const char *const phrases[_REASON_KIND_MAX] = {
+                [REASON_SERVER_FINDINGS] = "the server reports",
                 [REASON_RUN_UNKNOWN] = PHRASE_RUN_UNKNOWN,
                 [REASON_NO_INTERNET] = PHRASE_NO_INTERNET,
                 [REASON_NO_ROUTE] = PHRASE_NO_ROUTE,
@@ -72,6 +73,7 @@ static char *sentence_from_values(const Reason *reason) {
         case REASON_JOB_FAILED:
                 return failed_job(reason);
         case REASON_JOB_LATE:
+        case REASON_SERVER_LATE:
                 return missing_beat(reason, "");
         case REASON_JOB_UNFINISHED:
                 return missing_beat(reason, PHRASE_JOB_RUNS);

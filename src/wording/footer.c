@@ -95,8 +95,10 @@ static const char *advice_for_outage(const NoticeItem *item) {
 
         if (kind == CHECK_NODE)
                 return advice_for_node(item);
-        if (kind != CHECK_BEAT)
+        if (kind != CHECK_BEAT || item_has_reason(item, REASON_SERVER_FINDINGS))
                 return NULL;
+        if (item_has_reason(item, REASON_SERVER_LATE))
+                return "check the server and its network";
         return blames_absent_node(item)
                                ? "the job may have run; check its log, and let it report to each node"
                                : "check the job and its log";

@@ -44,6 +44,8 @@ static char *plain_text(const Reason *reason) {
         switch (reason->kind) {
         case REASON_JOB_LATE:
                 return missing_beat_text("the job has not reported ", reason);
+        case REASON_SERVER_LATE:
+                return missing_beat_text("the server has not reported ", reason);
         case REASON_JOB_UNFINISHED:
                 return missing_beat_text(
                                 "the job has started, but has not finished; its result was due ", reason);

@@ -127,7 +127,7 @@ class Server(contextlib.ExitStack):
         done = subprocess.run(command, env=self.env, capture_output=True, text=True, timeout=TIMEOUT)
         self.said = done.stdout + done.stderr
         assert done.returncode == status and TOKEN not in self.said, done
-        assert all(suffix == ("fail?findings=1" if body else "0") for suffix, body in self.node.beats), self.node.beats
+        assert all(suffix == ("fail" if body else "0") + "?findings=1" for suffix, body in self.node.beats)
         return [body.decode() for _, body in self.node.beats]
 
 

@@ -65,6 +65,7 @@ static void begin(unsigned n_nodes) {
 
 static void test_once_an_hour(void) {
         begin(1);
+        g_assert_null(strstr(((const Message *) cluster.mails->pdata[cluster.mails->len - 1])->body, "job"));
         assert_run(UNIT, 2 * HOUR, "");
         assert_run(SECOND_UNIT "; " UNIT, MINUTE, "STILL DOWN host");
         assert_last_says(SECOND_UNIT "; " UNIT);
@@ -100,7 +101,7 @@ static void test_silence(void) {
         begin(3);
         assert_run(NULL, 12 * MINUTE, "");
         assert_run(NULL, 2 * MINUTE, "STILL DOWN host");
-        assert_last_says("has not reported within 15 min");
+        assert_last_says("the server has not reported within 15 min");
         assert_run(NULL, 70 * MINUTE, "");
         assert_run(UNIT, MINUTE, "");
         assert_run(DISK "; " UNIT, MINUTE, "STILL DOWN host");
@@ -111,8 +112,10 @@ static void test_findings_after_silence(void) {
         begin(1);
         assert_run("", 20 * MINUTE, "RECOVERED host");
         assert_run(NULL, 20 * MINUTE, "DOWN host");
+        assert_last_says("the server has not reported within 15 min");
+        assert_last_says("check the server and its network");
         assert_run(DISK, MINUTE, "STILL DOWN host");
-        assert_last_says(DISK);
+        assert_last_says("the server reports: " DISK);
         cluster_end();
 }
 

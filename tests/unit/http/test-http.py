@@ -355,6 +355,7 @@ class Beats(Case):
                                      ("/start?rid=a-1", "", ('"start":{"b":true}', '"run":{"s":"a-1"}')),
                                      ("/fail?findings=1", "new; " + "old; " * 99,
                                       ('"findings":{"b":true}', '"new; old')),
+                                     ("/0?findings=1", "", ('"findings":{"b":true}', '"fail":{"b":false}')),
                                      ("", "", ('"http":{"b":true}',)),
                                      ("/0", log, ('"first xx',)), ("/1", log, ('xx last"',))):
             self.assertEqual(self.beat(f"job/{TOKEN}{suffix}", "--data", body)[0], 200)
