@@ -54,6 +54,7 @@ typedef struct Http {
         TokenWait *token_wait;
         usec_t token_issued; /* of the present request */
         bool has_waited_for_token, has_renewed_token;
+        bool can_keep_token;  /* the target's wrong answer counts even if no new token comes */
         Reason *token_outage; /* why the request goes without its token; NULL: it does not */
 
         Route *route;
@@ -279,6 +280,8 @@ static void on_token(void *userdata, const TokenAnswer *answer) {
         http->has_waited_for_token = true;
         if (answer->token)
                 return use_token(http, answer->token, &answer->times);
+        if (http->can_keep_token && login_of(http->probe)->token)
+                return ask_with_login(http, login_of(http->probe));
         http->probe->spares_target = token_answer_is_refusal(answer);
         end_without_token(http, answer->problem);
 }
@@ -365,6 +368,8 @@ static HttpReason weigh_token(Http *http, HttpReason reason, const HttpFacts *fa
                 return reason;
         standing = &login_of(http->probe)->standing;
         token.issuer_fails = tokens_failure(http->probe->context->tokens, &client);
+        token.replaced = tokens_replaced(http->probe->context->tokens, &client);
+        http->can_keep_token = token.response == TOKEN_MEETS_FAILURE;
         decision = token_decide(standing, &token);
         token_standing_follow(standing, &token, decision);
         if (decision == TOKEN_RENEW)

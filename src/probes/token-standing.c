@@ -47,9 +47,19 @@ static TokenDecision decide_on_refusal(const TokenStanding *standing, const Toke
         return standing->is_convicted && is_paused(standing, facts) ? TOKEN_CONVICTS : TOKEN_RENEW;
 }
 
+/* The token is seldom the cause, and a second request hides a failure of an unstable target. So all checks
+ * of a client together get one new token an hour. A check that has not tried that token yet does so. */
+static TokenDecision decide_on_failure(const TokenStanding *standing, const TokenFacts *facts) {
+        const bool has_untried_token = facts->issued < facts->replaced;
+        const bool may_replace = facts->replaced == 0 || facts->now_usec >= facts->replaced + PAUSE_MAX_USEC;
+
+        if (facts->issuer_fails || is_new(standing, facts))
+                return TOKEN_IS_NO_CAUSE;
+        return has_untried_token || may_replace ? TOKEN_RENEW : TOKEN_IS_NO_CAUSE;
+}
+
 TokenDecision token_decide(const TokenStanding *standing, const TokenFacts *facts) {
         const bool is_replaced = facts->issued != standing->token.issued; /* by another probe of the check */
-        const bool is_an_hour_old = facts->now_usec >= facts->issued + PAUSE_MAX_USEC;
 
         if (facts->response == TOKEN_IS_REDIRECTED && has_place(&standing->usual, facts->place))
                 return TOKEN_IS_NO_CAUSE;
@@ -63,9 +73,7 @@ TokenDecision token_decide(const TokenStanding *standing, const TokenFacts *fact
                 return is_new(standing, facts) || is_paused(standing, facts) ? TOKEN_IS_NO_CAUSE
                                                                              : TOKEN_RENEW;
         default:
-                /* The token is seldom the cause, and a second request would hide a target that is
-                 * unstable. */
-                return is_an_hour_old && !facts->issuer_fails ? TOKEN_RENEW : TOKEN_IS_NO_CAUSE;
+                return decide_on_failure(standing, facts);
         }
 }
 

@@ -55,6 +55,7 @@ typedef struct TokenFacts {
         usec_t issued;     /* of the token that was sent */
         bool is_fetched;   /* this probe has waited for it */
         bool issuer_fails; /* the last request for a token has failed */
+        usec_t replaced;   /* see Token */
 } TokenFacts;
 
 typedef enum TokenDecision {

@@ -135,11 +135,14 @@ static int on_expired(sd_event_source *source, uint64_t usec, void *userdata) {
 }
 
 static void entry_keep(Entry *entry, const TokenAnswer *answer, bool was_awaited) {
+        const usec_t replaced =
+                        was_awaited && entry->token.text ? answer->times.issued : entry->token.replaced;
+
         entry_forget_failure(entry);
         entry_forget_token(entry);
         if (sd_event_add_time(entry->tokens->network->event, &entry->expiry, CLOCK_BOOTTIME,
                             answer->times.end, 10 * USEC_PER_MSEC, on_expired, entry) >= 0)
-                entry->token = (Token){ g_strdup(answer->token), answer->times, was_awaited };
+                entry->token = (Token){ g_strdup(answer->token), answer->times, was_awaited, replaced };
 }
 
 static int on_failure_end(sd_event_source *source, uint64_t usec, void *userdata) {
@@ -333,6 +336,12 @@ const TokenFailure *tokens_failure(const Tokens *tokens, const TokenClient *clie
         const Entry *entry = entry_find(tokens, client);
 
         return entry && entry->failure.problem ? &entry->failure : NULL;
+}
+
+usec_t tokens_replaced(const Tokens *tokens, const TokenClient *client) {
+        const Entry *entry = entry_find(tokens, client);
+
+        return entry ? entry->token.replaced : 0;
 }
 
 void tokens_end_pause(Tokens *tokens, const char *client_key) {

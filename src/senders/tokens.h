@@ -24,6 +24,7 @@ typedef struct Token {
         char *text;
         TokenTimes times;
         bool was_awaited; /* it was no renewal in the background */
+        usec_t replaced;  /* when this token or an earlier one replaced a token in doubt; 0: never */
 } Token;
 
 /* The last request for the token of checks. A pause follows it, because otherwise each of a hundred checks
@@ -44,6 +45,7 @@ const char *tokens_find(const Tokens *tokens, const TokenClient *client);
  * failed request after its pause, if the caller has a token or an outage to go on with. */
 const Token *tokens_find_and_renew(Tokens *tokens, const TokenClient *client);
 const TokenFailure *tokens_failure(const Tokens *tokens, const TokenClient *client); /* NULL: none */
+usec_t tokens_replaced(const Tokens *tokens, const TokenClient *client);             /* Token.replaced */
 void tokens_end_pause(Tokens *tokens, const char *client_key); /* of checks; forgets the failure */
 /* A server has rejected the token. A newer one stays. */
 void tokens_drop(Tokens *tokens, const TokenClient *client, const char *token);

@@ -745,6 +745,27 @@ static void test_refused_token(void) {
         fixture_close(&f);
 }
 
+/* The first wrong answer is worth a new token. It also counts if the token server has failed too. */
+static void test_wrong_answer_to_a_token(void) {
+        static const char *const issuers[] = { "token/3600/0", "last-token/3600" };
+        const Check check = make_check(CHECK_HTTP, NULL);
+
+        for (size_t i = 0; i < G_N_ELEMENTS(issuers); i++) {
+                Fixture f;
+
+                fixture_open(&f, &options);
+                expect_path(&f, "no-tokens", OBSERVATION_OK, "");
+                expect_with_oauth(&f, check, issuers[i], "ok", OBSERVATION_OK, "");
+                for (unsigned j = 0; j < 2; j++) {
+                        expect_with_oauth(&f, check, issuers[i], "status/404", OBSERVATION_FAILED,
+                                        "status 404 Not Found");
+                        expect_with_oauth(&f, check, issuers[i], "ok", OBSERVATION_OK, "");
+                }
+                expect_path(&f, "n-tokens/2", OBSERVATION_OK, "");
+                fixture_close(&f);
+        }
+}
+
 static void test_pause_of_token_server(void) {
         Check check = make_check(CHECK_HTTP, NULL);
         Fixture f;
@@ -1486,6 +1507,7 @@ int main(int argc, char **argv) {
         g_test_add_func("/probes/http/user", test_user);
         g_test_add_func("/probes/http/oauth", test_oauth);
         g_test_add_func("/probes/http/refused-token", test_refused_token);
+        g_test_add_func("/probes/http/wrong-answer-to-a-token", test_wrong_answer_to_a_token);
         g_test_add_func("/probes/http/pause-of-token-server", test_pause_of_token_server);
         g_test_add_func("/probes/http/token-form", test_token_form);
         g_test_add_func("/probes/http/oauth-failures", test_oauth_failures);

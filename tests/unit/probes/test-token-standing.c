@@ -34,6 +34,7 @@ typedef struct World {
         usec_t forgotten_until; /* the token server has restarted then */
         TokenTimes newest;
         bool was_awaited;
+        usec_t replaced;
         unsigned tokens;
         Target targets[CHECKS_MAX];
         size_t n;
@@ -48,6 +49,8 @@ static World world_of(usec_t lifetime, size_t n, usec_t interval) {
 }
 
 static void issue(World *w, bool is_awaited) {
+        if (is_awaited && w->now < w->newest.end)
+                w->replaced = w->now + 1;
         w->newest = token_times(++w->now, w->lifetime);
         w->was_awaited = is_awaited;
         w->tokens++;
@@ -85,7 +88,8 @@ static bool takes_token(const World *w, const Target *t) {
 static SimVote ask(World *w, Target *t) {
         for (bool is_fetched = choose_token(w, t);; is_fetched = renew_token(w, t)) {
                 const bool is_taken = takes_token(w, t);
-                TokenFacts facts = { w->now, t->refusal, LOGIN_PAGE, t->standing.token.issued, is_fetched };
+                TokenFacts facts = { w->now, t->refusal, LOGIN_PAGE, t->standing.token.issued, is_fetched,
+                        .replaced = w->replaced };
                 TokenDecision decision;
 
                 t->requests++;
@@ -268,14 +272,38 @@ static void test_other_answers_cost_few_tokens(void) {
         }
 }
 
-static void test_stale_token_with_another_status(void) {
-        World w = world_of(7 * DAY, 1, 30 * SEC);
+static void play_stale_token_with_another_status(usec_t lifetime, usec_t interval) {
+        World w = world_of(lifetime, 3, interval);
 
-        w.targets[0].refusal = TOKEN_MEETS_FAILURE;
-        play(&w, MINUTE);
-        w.forgotten_until = w.now;
-        play(&w, HOUR);
-        g_assert_cmpint(w.targets[0].vote, ==, VOTE_UP);
+        for (size_t i = 0; i < w.n; i++)
+                w.targets[i].refusal = TOKEN_MEETS_FAILURE;
+        play(&w, interval);
+        for (unsigned i = 0; i < 10; i++) {
+                while (w.now < w.newest.issued + MIN(TOKEN_TRIAL_USEC, lifetime / 2))
+                        play(&w, SEC);
+                w.forgotten_until = w.now;
+                play(&w, HOUR + 2 * interval);
+        }
+        for (const Target *t = w.targets; t < w.targets + w.n; t++)
+                g_assert_cmpuint(t->votes[VOTE_DOWN], ==, 0);
+}
+
+static void test_stale_token_with_another_status(void) {
+        for_all_times(play_stale_token_with_another_status);
+}
+
+static void play_all_are_broken(usec_t lifetime, usec_t interval) {
+        World w = world_of(lifetime, 5, interval), healthy = w;
+
+        for (size_t i = 0; i < w.n; i++)
+                w.targets[i].is_broken = true;
+        play(&w, DAY);
+        play(&healthy, DAY);
+        g_assert_cmpuint(w.tokens, <=, healthy.tokens + 25);
+}
+
+static void test_wrong_answers_share_their_tokens(void) {
+        for_all_times(play_all_are_broken);
 }
 
 static void test_rounds(void) {
@@ -364,6 +392,8 @@ int main(int argc, char **argv) {
                         test_other_answers_cost_few_tokens);
         g_test_add_func("/probes/token-standing/stale-token-with-another-status",
                         test_stale_token_with_another_status);
+        g_test_add_func("/probes/token-standing/wrong-answers-share-their-tokens",
+                        test_wrong_answers_share_their_tokens);
         g_test_add_func("/probes/token-standing/rounds", test_rounds);
         g_test_add_func("/probes/token-standing/end-of-the-pause", test_end_of_the_pause);
         g_test_add_func("/probes/token-standing/token-ends-during-its-trial",
