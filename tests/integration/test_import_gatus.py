@@ -291,7 +291,9 @@ def test_providers():
 def test_notices_about_the_file():
     alerting = {"slack": {"webhook-url": URL}}
     plain = about_the_file(convert("gatus", {"endpoints": [{**HTTP, "name": "a", "conditions": ["[STATUS] == 200"]}]}))
-    assert len(plain.splitlines()) == 1 and "User-Agent" in plain, plain
+    assert len(plain.splitlines()) == 2 and "User-Agent" in plain and "--unstable off" in plain, plain
+    hourly = {**TCP, "name": "a", "interval": "1h", "conditions": ["[CONNECTED] == true"]}
+    assert "further probes" in about_the_file(convert("gatus", {"endpoints": [hourly]}))
     for settings, condition, notices in (
         (HTTP, "[STATUS] < 400", ["without a Location", "failed connection"]),
         (TCP, "[RESPONSE_TIME] < 100", ["failed connection"]),
@@ -311,8 +313,8 @@ def test_order_of_notices():
         {**TCP, "name": "a", "color": "red"}, {**TCP, "name": "a", "interval": "1s"},
         {"name": "b", "url": "tcp://db:1", "ui": {"dont-resolve-failed-conditions": True}},
         {"name": "c", "url": "wss://a.test:0"}]})
-    wanted = ['"c": SKIPPED', '"b": the host may', '"a (2)": timeout', "the file: probes", '"a": color',
-              '"a": renamed', "the file: ui, storage, metrics and web are not carried over", "Converted"]
+    wanted = ['"c": SKIPPED', '"b": the host may', '"a (2)": timeout', "the file: failures", "the file: probes",
+              '"a": color', '"a": renamed', "the file: ui, storage, metrics and web are not carried over", "Converted"]
     lines = done.stderr.splitlines()
     assert len(lines) == len(wanted) and all(map(str.startswith, lines, wanted)), done.stderr
 

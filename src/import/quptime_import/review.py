@@ -7,6 +7,7 @@ from . import exposure, hosts
 from .fields import Entry
 from .notices import Rank, listed
 from .result import SECRETS, Result
+from .source import parse_duration
 
 # What differs from the other monitors whatever the settings, and for which types of checks.
 HABITS = {"try all addresses of a name": "http tls tcp udp icmp", "send up to three pings": "icmp",
@@ -49,6 +50,18 @@ def review_alert(result: Result, alert: Entry) -> None:
         result.note("the mail server must now offer STARTTLS; if it does not, set smtp_starttls to false", Rank.LOST)
 
 
+def review_rules(result: Result) -> None:
+    """The rules of quptime that none of the other monitors has."""
+    probed = [check for check in result.lists["checks"] if check["type"] != "beat"]
+    if probed:
+        result.note_for_all("failures that are too short for DOWN, such as single slow answers, can add up to the "
+                            'message UNSTABLE, and to "Degraded" on a status page; to prevent that, set '
+                            '"unstable: off" for a check, or run "quctl check edit NAME --unstable off"')
+    if any(check["type"] != "domain" and (parse_duration(check.get("interval", "")) or 0) > 60 for check in probed):
+        result.note_for_all("a check that is down can get further probes, with a pause that doubles "
+                            "from a minute up to its interval")
+
+
 def review(result: Result, is_from_cluster: bool) -> None:
     """is_from_cluster: qu also probed from several hosts, and in the same way."""
     exposure.review(result)
@@ -56,6 +69,7 @@ def review(result: Result, is_from_cluster: bool) -> None:
         if has_password_of_google(alert):
             with result.about_entry(alert):
                 result.note("Google no longer accepts the password of an account; enter an app password", Rank.LOST)
+    review_rules(result)
     if is_from_cluster:
         return
     for kind, review_entry in ("checks", review_check), ("alerts", review_alert):
