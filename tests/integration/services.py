@@ -260,7 +260,8 @@ SERVICES = [
     ("127.0.0.1:8080", "POST", "/v2/send", None, "json", members(
         {"number": text(form=PHONE), "recipients": several(text(form=PHONE + r"|group\..+")), "message": text()},
         {"text_mode": one_of("normal", "styled"), "edit_timestamp": whole(0, 1 << 50)}), None, (201, '{"timestamp":"1"}')),
-    ("api.twilio.com", "POST", r"/2010-04-01/Accounts/(AC[0-9a-f]{32})/Messages\.json", basic("AC[0-9a-f]{32}:[0-9a-f]{32}"),
+    ("api.twilio.com", "POST", r"/2010-04-01/Accounts/(AC[0-9a-f]{32})/Messages\.json",
+     basic("AC[0-9a-f]{32}:[0-9a-f]{32}|SK[0-9a-f]{32}:[0-9A-Za-z]{32}"),
      "form", members({"To": text(form=PHONE), "From": text(), "Body": text(1600)}), None, (201, '{"status":"queued"}')),
     ("rest.nexmo.com", "POST", "/sms/json", basic("[0-9a-f]{8}:.+"), "form", members(
         {"from": text(15), "to": text(form="[1-9][0-9]{6,14}"), "text": text()},

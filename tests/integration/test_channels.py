@@ -21,6 +21,7 @@ PAGE = (ROOT / "docs/channels.md").read_text()
 PRESETS = {path.stem for path in (ROOT / "src/presets").glob("*.yaml")}
 REFERENCE = (ROOT / "docs/presets.md").read_text()
 PAGER = re.search(r"(?s)title: Office pager.*?(?=```)", REFERENCE)[0]
+TWILIO_KEY = re.search(r"(?s)title: Twilio with an API key.*?(?=```)", REFERENCE)[0]
 
 
 def examples():
@@ -98,6 +99,13 @@ def test_every_preset_delivers():
             for field in preset["fields"]:
                 if field["name"] in settings:
                     assert (str(settings[field["name"]]) in public) != field["secret"], (preset["name"], field)
+
+        (node.dir / "channels").mkdir()
+        (node.dir / "channels/twilio-key.yaml").write_text(TWILIO_KEY)
+        node.quctl("alert", "add", "twilio-key", "sms", "--account", "AC" + 32 * "0", "--key", "SK" + 32 * "1",
+                   "--secret", 32 * "Z", "--from", "+4930123456", "--to", "+4930654321")
+        node.quctl("alert", "test", "sms")
+        assert "+4930654321" in accepted["api.twilio.com"][-1]
     target.stop()
     return None
 

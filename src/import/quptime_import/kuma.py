@@ -102,7 +102,7 @@ def derived_fields(result: Result, alert: Entry, source: Source) -> Entry:
         case "telegram":
             alerts.require_telegram(source.text("telegramServerUrl"))
         case "twilio" if "twilioApiKey" in source:
-            raise Skip("an API key of Twilio is not supported; use the token of the account")
+            raise Skip("an API key of Twilio needs a preset of your own; see quptime-presets(7)")
     return {}
 
 
