@@ -599,7 +599,7 @@ MUTANTS = {
         "recorder->watch.seen = MAX(recorder->watch.seen, now->realtime); "
         "if (consensus_can_propose(now->consensus, now->boottime))"),
     "a check without votes is not blind": (
-        "verdict/blind.c", "if (from + least <= now)", "if (from + least <= now) continue; if (false)"),
+        "verdict/blind.c", "if (due <= now)", "if (due <= now) continue; if (false)"),
     "the history follows a clock back": (
         "history/watch.c", "watch->seen = MAX(watch->seen, clock);", "watch->seen = clock;"),
     "a recovery of a check is not recorded": (
