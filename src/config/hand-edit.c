@@ -279,21 +279,29 @@ static bool resolve_secrets(Judge *judge) {
                reject_diagnostic(judge, diagnostic);
 }
 
+/* Such a file is meant for --replace or --adopt, and check_removals() says so. */
+static bool is_portable(const Judge *judge) {
+        return !judge->base_is_known && judge->input->asked && judge->version == 0 &&
+               !judge->edited->peers && list_length(judge->base->peers) > 0;
+}
+
 static bool check_rules(Judge *judge) {
         Diagnostic *diagnostic = NULL;
+        Document whole;
 
-        if (document_bind(judge->edited, judge->input->current, judge->input->presets, &diagnostic) < 0 ||
-                        document_validate(judge->edited, &diagnostic) < 0)
+        if (document_bind(judge->edited, judge->input->current, judge->input->presets, &diagnostic) < 0)
                 return reject_diagnostic(judge, diagnostic);
-        return true;
+        whole = *judge->edited;
+        if (is_portable(judge)) /* a window or a dependency may name a node */
+                whole.peers = judge->base->peers;
+        return document_validate(&whole, &diagnostic) >= 0 || reject_diagnostic(judge, diagnostic);
 }
 
 /* Without the edit's own base, a missing object may be one that the user never saw. */
 static bool check_removals(Judge *judge) {
         if (judge->base_is_known)
                 return true;
-        if (judge->input->asked && judge->version == 0 && !judge->edited->peers &&
-                        list_length(judge->base->peers) > 0)
+        if (is_portable(judge))
                 return reject(judge, HAND_EDIT_OLD,
                                 "The file has no \"version:\" and no \"peers:\". If it lists all checks and "
                                 "alerts, use --replace, which removes the others. To only add its entries, "

@@ -535,6 +535,24 @@ static void test_adopted(void) {
         node_done(&node);
 }
 
+/* The fault is the missing option, and not the name of the node. */
+static void test_portable_file_names_a_node(void) {
+        static const char text[] =
+                        "checks: [{name: db, type: tcp, target: 'db:5432', depends_on: [charlie]}]\n"
+                        "maintenance: [{name: m, checks: [charlie], schedule: 'Sun 03:00 UTC', "
+                        "duration: 1h}]\n";
+        _cleanup_(hand_edit_freep) HandEdit *edit = NULL, *adopted = NULL;
+        Node node = {};
+
+        node_init(&node);
+        ((Peer *) node.current->peers->pdata[2])->name = g_strdup("charlie");
+        edit = judge_asked(&node, text, /* base_version= */ 0, /* adopt= */ false, /* warnings= */ NULL);
+        g_assert_nonnull(strstr(edit->reason, "use --replace"));
+        adopted = judge_asked(&node, text, /* base_version= */ 0, /* adopt= */ true, /* warnings= */ NULL);
+        g_assert_cmpstr(adopted->reason, ==, NULL);
+        node_done(&node);
+}
+
 int main(int argc, char *argv[]) {
         g_test_init(&argc, &argv, NULL);
         g_test_add_func("/hand-edit/nothing", test_nothing);
@@ -553,5 +571,6 @@ int main(int argc, char *argv[]) {
         g_test_add_func("/hand-edit/unknown-kept", test_unknown_fields_are_kept);
         g_test_add_func("/hand-edit/adopted", test_adopted);
         g_test_add_func("/hand-edit/half-written", test_half_written);
+        g_test_add_func("/hand-edit/portable-names-a-node", test_portable_file_names_a_node);
         return g_test_run();
 }
