@@ -65,8 +65,13 @@ static bool is_host_option(const char *word) {
         return g_strv_contains(options, word) || g_str_has_prefix(word, "--host");
 }
 
-static bool is_option(const char *word) {
-        return word[0] == '-' && !g_ascii_isdigit(word[1]); /* -4 and -6 take no value */
+/* Whether a bare word may be a host if it follows this one. Most options take other values. */
+static bool may_precede_host(const char *word) {
+        static const char *const options[] = { "--addr", "--address", "--endpoint", "--node", "--peer",
+                "--remote", "--target", "--uri", "--url", NULL };
+
+        /* -4 and -6 take no value */
+        return word[0] != '-' || g_ascii_isdigit(word[1]) || g_strv_contains(options, word);
 }
 
 static Sign sign_of(const char *previous, const char *word) {
@@ -79,7 +84,7 @@ static Sign sign_of(const char *previous, const char *word) {
                 return SIGN_HOST;
         if (g_ascii_isalpha(*word) && strpbrk(word, ".:"))
                 return SIGN_LIKELY_HOST;
-        if (file ? strchr(file, '.') != NULL : g_ascii_isalpha(*word) && !is_option(previous))
+        if (file ? strchr(file, '.') != NULL : g_ascii_isalpha(*word) && may_precede_host(previous))
                 return SIGN_POSSIBLE_HOST;
         return SIGN_NONE;
 }

@@ -396,6 +396,8 @@ static void test_own_host_of_commands(void) {
                 { "grpc_health_probe -addr=[::1]:50051", OWN },
                 { "check_ssh gateway", UNCLEAR },
                 { "check_ssh -p 22 -4 gateway", UNCLEAR },
+                { "check_api --target gateway", UNCLEAR },
+                { "check_api --address=gateway", UNCLEAR },
                 { "hurl --test /etc/shop.hurl", UNCLEAR },
                 { "check_mysql --extra-opts=@/etc/db.ini", UNCLEAR },
                 { "check_by_ssh -H db -C 'check_http -H localhost'", UNCLEAR },
