@@ -22,8 +22,9 @@ static bool knows_outage(Holds *holds, const Alert *alert, const char *node_id, 
 
         if (!incident || (down && !notice_may_be_known(down)))
                 return false;
+        /* The first votes of a node arrive before the others have confirmed its return. */
         if (incident->phase == INCIDENT_OPEN)
-                return is_silent && knows;
+                return knows && (is_silent || verdict_is_contradicted(holds->verdict, node_id));
         return incident->phase == INCIDENT_UP && (knows || (sent && sent->again)) &&
                holds->now < usec_add(incident->transition->when, holds->timing->grace);
 }

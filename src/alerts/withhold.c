@@ -5,6 +5,7 @@
 
 #include "alerts/causes.h"
 #include "base/text.h"
+#include "config/own-host.h"
 #include "verdict/certificates.h"
 #include "verdict/pace.h"
 
@@ -128,6 +129,13 @@ static bool is_confirmed(Withholder *withholder, Holds *holds, const Incident *i
         return !awaits_round(withholder, check, key);
 }
 
+/* A service stopped during planned work, and its node is still off. No probe has failed since that work, so
+ * the DOWN of the node is the only news. The check is probed again when the node returns. */
+static bool is_off_with_node(Holds *holds, const Candidate *candidate) {
+        return candidate->sent && candidate->sent->maintenance && check_runs_on_its_node(candidate->check) &&
+               alert_knows_cause(holds, candidate->alert, candidate->check);
+}
+
 static HoldKind confirm_reminder(Withholder *withholder, Holds *holds, const Candidate *candidate) {
         g_autofree char *key = NULL;
 
@@ -222,8 +230,11 @@ HoldKind withhold_find(Withholder *withholder, Holds *holds, const Candidate *ca
         switch (due->event) {
         case NOTICE_DOWN:
                 /* The DOWN of an outage that has ended only waited behind a queue. */
-                if (incident->phase == INCIDENT_OPEN && !is_confirmed(withholder, holds, incident, check,
-                                                                        candidate->sent, due->waited_until))
+                if (incident->phase != INCIDENT_OPEN)
+                        break;
+                if (is_off_with_node(holds, candidate))
+                        return HOLD_NODES_DOWN;
+                if (!is_confirmed(withholder, holds, incident, check, candidate->sent, due->waited_until))
                         return HOLD_DOWN_UNCONFIRMED;
                 break;
         case NOTICE_REMINDER:

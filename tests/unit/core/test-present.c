@@ -360,6 +360,37 @@ static void test_node_reboots(void) {
         end();
 }
 
+/* The last probe of the service failed in the window, so only the node is known to be down. */
+static void test_node_stays_off(const void *stays_broken) {
+        begin_with_checks_on_c();
+        start_window("'checks':['c']");
+        cluster.hosts[2].failing = "cron";
+        assert_mails(5 * MINUTE, "");
+        g_assert_cmpint(cluster_state("cron"), ==, CHECK_DOWN);
+        host_stop(2);
+        assert_mails(120 * MINUTE, "DOWN c");
+        g_assert_cmpuint(read_on(0, "cron").seconds.of[TIME_DOWN], ==, 0);
+        if (!stays_broken)
+                cluster.hosts[2].failing = NULL;
+        host_start(2);
+        assert_mails(4 * MINUTE, stays_broken ? "RECOVERED c; DOWN cron" : "RECOVERED c");
+        assert_mails(20 * MINUTE, "");
+        end();
+}
+
+/* Its runner is not ready for the first probes. */
+static void test_node_returns_unready(void) {
+        begin_with_checks_on_c();
+        host_stop(2);
+        assert_mails(30 * MINUTE, "DOWN c");
+        cluster.hosts[2].cannot_probe = true;
+        host_start(2);
+        assert_mails(MINUTE, "RECOVERED c");
+        cluster.hosts[2].cannot_probe = false;
+        assert_mails(20 * MINUTE, "");
+        end();
+}
+
 int main(int argc, char **argv) {
         g_test_init(&argc, &argv, NULL);
         g_test_add_data_func("/present/reaches-to-now/alone", GUINT_TO_POINTER(1), test_reaches_to_now);
@@ -382,5 +413,8 @@ int main(int argc, char **argv) {
         g_test_add_func("/present/node-work/returns", test_node_returns_from_work);
         g_test_add_func("/present/node-work/abstains", test_node_abstains_for_work);
         g_test_add_func("/present/node-work/reboot", test_node_reboots);
+        g_test_add_data_func("/present/node-work/stays-off", NULL, test_node_stays_off);
+        g_test_add_data_func("/present/node-work/stays-off-and-broken", "", test_node_stays_off);
+        g_test_add_func("/present/node-work/returns-unready", test_node_returns_unready);
         return g_test_run();
 }
