@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
-"""quptime-beat before fake nodes. Each case runs with dash and GNU's tools, and with nothing but BusyBox and curl."""
+"""quptime-beat before fake nodes. Each case runs with dash, with bash, and with nothing but BusyBox and curl."""
 
 import contextlib
 import functools
@@ -227,7 +227,8 @@ def output_keeps_its_order_and_its_errors(server):
 def children_of_the_job_live_on(server):
     process = server.start("exec 3<&0; (read -r line <&3; seq 50000) & echo parent; exit 6")
     assert process.wait(TIMEOUT) == 6 and server.node.beats[-1][1] == b"parent\n"
-    assert process.communicate(timeout=TIMEOUT)[0].endswith(b"\n49999\n50000\n")
+    out, err = process.communicate(timeout=TIMEOUT)
+    assert out.endswith(b"\n49999\n50000\n") and err == b""
 
 
 def a_job_runs_without_a_url_or_tmpdir(server):
@@ -377,4 +378,4 @@ if __name__ == "__main__":
     for ignored_in_the_background in signal.SIGHUP, signal.SIGINT, signal.SIGQUIT:
         signal.signal(ignored_in_the_background, signal.SIG_DFL)
     harness.main(globals() | {f"test_{case.__name__}_{shell}": functools.partial(with_server, case, shell)
-                              for case in CASES for shell in ("dash", "busybox")})
+                              for case in CASES for shell in ("dash", "bash", "busybox")})
