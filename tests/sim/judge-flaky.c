@@ -160,7 +160,8 @@ char *outage_hidden(const Trial *trial) {
                 if (!last || last->verb != DOWN)
                         return g_strdup_printf(
                                         "no answer since %d, and DOWN is not the last word at %d", t, due);
-                if (longest_time_up(trial, last->at, t) > CALM)
+                /* RECOVERED is due after CALM, and an outage may still cancel it while it is gathered. */
+                if (longest_time_up(trial, last->at, t) > CALM + TO_NOTIFY)
                         return g_strdup_printf(
                                         "no answer since %d, and the last DOWN came at %d, before %d s up",
                                         t, last->at, longest_time_up(trial, last->at, t));
