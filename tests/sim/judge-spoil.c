@@ -164,6 +164,9 @@ static bool no_first_delay(const Day *day, const GArray *lines, Evidence *eviden
                         continue;
                 if (line->what == JOB || day_mail_fails(day, /* level= */ 0, t))
                         continue;
+                /* This job is overdue long before a node can know, so the earlier mail would be lawful. */
+                if (line->what == CRON && day->has_one_receiver)
+                        continue;
                 move_mail(evidence, line, t);
                 return true;
         }
