@@ -15,7 +15,9 @@ static bool is_unseen_outage(const Verdict *verdict, const CheckVotes *votes, us
  * tie or contradicts the state, it is trusted as long as a missing one, or for the time that the rounds may
  * take. A master that has never had a majority for the state grants no such time. */
 static usec_t blind_from(const Verdict *verdict, const CheckVotes *votes, usec_t now_usec) {
-        usec_t fresh_for = vote_instant(now_usec, 0) - check_votes_fresh_after(verdict, votes, now_usec);
+        /* The votes on a job may count for longer, but only for the sake of older voters. */
+        usec_t fresh_for = MAX(verdict->timing.stale_intervals * check_interval(votes->check),
+                        verdict->timing.stale_min);
         usec_t majority_at = ballot_majority_at(&votes->ballot);
         usec_t last = MAX(majority_at, votes->majority_at);
         usec_t rounds = unprobed_time_to_decide(verdict, votes, now_usec);

@@ -79,6 +79,17 @@ static void test_only_node_dies_and_returns(void) {
         }
 }
 
+static void test_long_interval_has_no_effect(void) {
+        begin(3, ONLY_A);
+        assert_done(cluster_change(CHANGE_EDIT, "check", "job", "{'interval':'24h'}"));
+        report();
+        cluster_play(MINUTE);
+        lose_a();
+        assert_mails(25 * MINUTE, "CANNOT PROBE job");
+        g_assert_nonnull(value_find(cluster_value(), RECORD_BLIND, "job"));
+        cluster_end();
+}
+
 static void test_other_node(void) {
         begin(3, 0x3);
         lose_a();
@@ -215,6 +226,7 @@ static void test_planned_work(void) {
 int main(int argc, char **argv) {
         g_test_init(&argc, &argv, NULL);
         g_test_add_func("/receivers/only-node-dies-and-returns", test_only_node_dies_and_returns);
+        g_test_add_func("/receivers/long-interval", test_long_interval_has_no_effect);
         g_test_add_func("/receivers/other-node", test_other_node);
         g_test_add_func("/receivers/job-on-the-node", test_job_on_the_node);
         g_test_add_func("/receivers/older-node-may-take-beats", test_older_node_may_take_beats);
