@@ -117,6 +117,7 @@ def expectations(node, other):
         "maintenance remove": lambda a: not names(node, "maintenance"),
         "check add beat": lambda a: row_of(node, "check", "backup")["id"] == a[0],
         "beat": lambda a: row_of(node, "check", "backup")["beat_message"] == "done",
+        "report --send": lambda a: a[0][0]["delivered"] and wait_for("the report", was_told(node, "REPORT")),
         "report": lambda a: [row["name"] for row in a[0]] == ["mail"] and a[1] == "",
         "check show": lambda a: all(row["minimum"] * row["count"] <= row["sum"] for row in a[0]),
         "history export": lambda a: a[0].endswith('{"end":true}\n') and a[1] == "",

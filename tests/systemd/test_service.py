@@ -195,7 +195,7 @@ def test_quctl_says_at_once_why_the_daemon_does_not_start():
                 begin = time.monotonic()
                 done = node.run(*way, "quctl", "status", check=False)
                 took = time.monotonic() - begin
-                assert done.returncode == 3 and "does not start" in done.stderr and "node.yaml" in done.stderr, done
+                assert done.returncode == 3 and "refused to start: " in done.stderr and "node.yaml" in done.stderr, done
                 assert "systemctl restart quptime" in done.stderr, done
                 assert took < 1.5 * bed.PATIENCE, f"{way}: {took:.1f} s"
             assert node.show("Result") == "exit-code", node.show("Result")

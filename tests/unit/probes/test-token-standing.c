@@ -9,7 +9,7 @@
 #define MINUTE USEC_PER_MINUTE
 #define HOUR USEC_PER_HOUR
 #define DAY USEC_PER_DAY
-#define CHECKS_MAX 30
+#define PLAYED_CHECKS_MAX 30
 #define LOGIN_PAGE 1
 #define USUAL_PAGE 2
 
@@ -36,7 +36,7 @@ typedef struct World {
         bool was_awaited;
         usec_t replaced;
         unsigned tokens;
-        Target targets[CHECKS_MAX];
+        Target targets[PLAYED_CHECKS_MAX];
         size_t n;
 } World;
 
@@ -222,7 +222,7 @@ static void test_restart_just_after_a_renewal(void) {
 }
 
 static void test_token_is_used_for_its_lifetime(void) {
-        World w = world_of(DAY, CHECKS_MAX, MINUTE);
+        World w = world_of(DAY, PLAYED_CHECKS_MAX, MINUTE);
 
         w.targets[0].place = USUAL_PAGE;
         play(&w, 23 * HOUR);
@@ -243,7 +243,7 @@ static void test_renewal_is_unnoticed_by_a_late_clock(void) {
 }
 
 static void test_all_targets_refuse(void) {
-        World w = world_of(7 * DAY, CHECKS_MAX, 30 * SEC);
+        World w = world_of(7 * DAY, PLAYED_CHECKS_MAX, 30 * SEC);
 
         play(&w, HOUR);
         for (size_t i = 0; i < w.n; i++)
