@@ -5,7 +5,7 @@ import json
 import shlex
 
 from hosts import harness
-from page import Page
+from page import ROOT, Page
 
 
 def test_maintenance():
@@ -19,7 +19,9 @@ def test_maintenance():
             return next((row["start"] for row in rows if row["kind"] == "outage" and row["end"]), None)
 
         node, start = cluster.up().nodes[0], ""
-        node.quctl("alert", "add", "smtp", "ops", "--host=127.0.0.1", "--from=q@example.com", "--to=o@example.com")
+        smtp = harness.SmtpReceiver().start()
+        node.quctl("alert", "add", "smtp", "ops", "--host=127.0.0.1", f"--port={smtp.port}", "--starttls=false",
+                   "--from=q@example.com", "--to=o@example.com", "--default")
         for name in ("website", "database", "gateway"):
             node.quctl("check", "add", "tcp", name, f"127.0.0.1:{harness.free_port()}", "--interval=1s")
         cluster.all_see("website", "down")
@@ -39,6 +41,10 @@ def test_maintenance():
             assert "reinstated the outage of website" in run("Withdraw a false alarm")
             assert "TOTAL" in run("Report the availability")
             assert "website" in run("Response times")
+            run("Send a report each week or month")
+            assert smtp.subjects("REPORT")
+            (query,) = page.take("Which server answered, and with what?")  # systemd/test_journal.py runs this one
+            assert query.text.replace("website", "homepage") in (ROOT / "man/quptime-journal.7").read_text()
 
         with Page("docs/status-page.md") as page:
             assert "/public/feed.atom" in run("Add a page")

@@ -120,6 +120,8 @@ def answers(shared):
             [f"{first.name} was elected master"], ["Check homepage"]),
         "Which nodes were unreachable since yesterday?": (
             [f"to node {second.name}"], ["Connected to"]),
+        "Which server answered when the check homepage failed, and with which request ID?": (
+            [f"Check homepage: a probe has failed at {bed.WORLD}: status 500", "server: BaseHTTP"], ["router"]),
         "Which checks can this node not probe, and why?": (
             ["Check router", "cannot probe", "again"], ["homepage: up"]),
         "Which attempts to join failed?": (
