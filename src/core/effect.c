@@ -38,6 +38,7 @@ CoreEffect *core_effect_free(CoreEffect *effect) {
                 dial_effect_done(&effect->dial);
                 break;
         case CORE_PROBE:
+        case CORE_ROUND:
                 (void) record_unref(effect->probe.check);
                 break;
         case CORE_DELIVER:

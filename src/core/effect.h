@@ -32,7 +32,8 @@ typedef enum CoreEffectKind {
         CORE_EDITED,    /* result, number: the result of core_edit() */
         CORE_TESTED,    /* test, number: the result of core_test() */
         CORE_COMMITTED, /* commit: journal, D-Bus and cluster.yaml report the difference */
-        CORE_DECIDED,   /* change: the transitions that this node proposes as master */
+        CORE_ROUND,   /* probe: this node has opened that round as master. Its own probe may follow later. */
+        CORE_DECIDED, /* change: the transitions that this node proposes as master */
         CORE_ATTEMPTED, /* attempt: one that this node started as master has ended */
         /* bad_template: a template failed, so the default text is sent. Reported once per notification. */
         CORE_TEMPLATE,
@@ -53,7 +54,7 @@ typedef enum CoreEffectKind {
 
 typedef struct ProbeEffect {
         Record *check;      /* RECORD_CHECK */
-        uint64_t round;     /* 0: none. If this node is master, it has opened that round. */
+        uint64_t round;     /* 0: none */
         usec_t due;         /* CLOCK_BOOTTIME */
         bool is_lone_voter; /* no other node votes on the check */
 } ProbeEffect;

@@ -81,13 +81,9 @@ static void log_two_hosts(const CoreEffect *effect, const char *name) {
 
 /* ---- probes ---- */
 
-/* The master's own probe is part of every round that it opens. */
-static void log_round(const LocalNode *local, const CoreEffect *effect) {
-        g_autofree char *round = NULL;
+static void log_round(const CoreEffect *effect) {
+        g_autofree char *round = g_strdup_printf("%" G_GUINT64_FORMAT, effect->probe.round);
 
-        if (effect->probe.round == 0 || !local_is_master(local))
-                return;
-        round = g_strdup_printf("%" G_GUINT64_FORMAT, effect->probe.round);
         journal_event(EVENT_ROUND,
                         JOURNAL_FIELDS({ JOURNAL_CHECK, effect->probe.check->id }, { JOURNAL_ROUND, round }),
                         "Check %s: round %s started", effect->probe.check->id, round);
@@ -150,8 +146,8 @@ void node_journal_effect(const LocalNode *local, const CoreEffect *effect) {
         const char *name;
 
         switch (effect->kind) {
-        case CORE_PROBE:
-                log_round(local, effect);
+        case CORE_ROUND:
+                log_round(effect);
                 break;
         case CORE_TEMPLATE:
                 log_faults(effect);
