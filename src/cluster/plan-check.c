@@ -115,7 +115,7 @@ static void take_details(Beat *beat, const Beat *report) {
         beat->lists_findings = report->lists_findings;
         if (report->failed && report->lists_findings)
                 findings = findings_date(report->message, report->at, beat->message, known);
-        g_clear_pointer(&beat->findings, g_ptr_array_unref);
+        object_clear_field(object_field(&beat_type, "findings"), beat);
         beat->findings = findings;
         g_free(beat->node_id);
         beat->node_id = g_strdup(report->node_id);
