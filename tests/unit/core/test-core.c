@@ -178,6 +178,12 @@ static void start_owing(unsigned n, const char *credential, bool is_down) {
         alert = fixture_smtp("other", "b@example.com", false);
         alert->smtp_from = g_strdup("quptime@example.com");
         fixture_put(&value, RECORD_ALERT, alert);
+        for (unsigned i = 0; i < n; i++) { /* without addresses, no node could be removed */
+                Peer *peer = fixture_peer(i);
+
+                peer->advertise = g_strdup_printf("192.0.2.%u:9901", i + 1);
+                fixture_put(&value, RECORD_PEER, peer);
+        }
         if (is_down) {
                 fixture_flip(&value, CHECK_UP, WALL);
                 fixture_flip(&value, CHECK_DOWN, WALL);
