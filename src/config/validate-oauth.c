@@ -45,7 +45,7 @@ static Diagnostic *param_problem(const char *param) {
                 return REFUSE("oauth_params", "not a parameter; use the form NAME=VALUE");
         if (g_str_equal(name, "grant_type"))
                 return REFUSE("oauth_params",
-                                "only the grant client_credentials is supported; remove grant_type");
+                                "only the client credentials grant is supported; remove %s", name);
         if (g_str_equal(name, "client_id") || g_str_equal(name, "client_secret") ||
                         g_str_equal(name, "scope"))
                 return REFUSE("oauth_params",
