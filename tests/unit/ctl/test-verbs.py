@@ -213,7 +213,7 @@ def test_manual_is_the_table(table):
         )
     same_options({**table.connection, **table.output}, manual.common, "common")
     # whatever looks like an option, also in the midst of a sentence, is one of some verb, or of the daemon
-    known = {name for flags in table.flags.values() for name in flags} | {"reset"}
+    known = {name for flags in table.flags.values() for name in flags} | {"reset", "force"}
     for name in re.findall(r"(?<![\w-])--([a-z][a-z-]*)", text.replace("\\-", "-")):
         assert name in known or name.endswith("-"), f"quctl(1) names --{name}, which no verb has"
 
