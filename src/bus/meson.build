@@ -19,6 +19,7 @@ bus_sources = files(
         'long-reply.c',
         'message-size.c',
         'methods.c',
+        'name-watch.c',
         'note-references.c',
         'objects.c',
         'polkit.c',

@@ -19,49 +19,6 @@ static void peering_free(void *data) {
         g_free(peering);
 }
 
-static unsigned peering_place(const Consensus *c, const char *node_id) {
-        unsigned i = 0;
-
-        while (i < c->peerings->len &&
-                        strcmp(((Peering *) g_ptr_array_index(c->peerings, i))->node_id, node_id) < 0)
-                i++;
-        return i;
-}
-
-Peering *peering_find(const Consensus *c, const char *node_id) {
-        unsigned low = 0, high = c->peerings->len;
-
-        /* Not peering_place(): each look at the lease asks this for every voter. */
-        while (low < high) {
-                unsigned middle = low + (high - low) / 2;
-                Peering *peering = g_ptr_array_index(c->peerings, middle);
-                int order = strcmp(peering->node_id, node_id);
-
-                if (order == 0)
-                        return peering;
-                if (order < 0)
-                        low = middle + 1;
-                else
-                        high = middle;
-        }
-        return NULL;
-}
-
-Peering *peering_get(Consensus *c, const char *node_id) {
-        Peering *peering = peering_find(c, node_id);
-
-        if (peering)
-                return peering;
-        peering = g_new0(Peering, 1);
-        peering->node_id = g_strdup(node_id);
-        g_ptr_array_insert(c->peerings, (int) peering_place(c, node_id), peering);
-        return peering;
-}
-
-bool consensus_is_member(const Consensus *c, const char *node_id) {
-        return value_peer(c->memory.accepted.value, node_id) || value_peer(c->shown.value, node_id);
-}
-
 bool consensus_is_voter(const Consensus *c) {
         return value_voter_rank(c->memory.accepted.value, c->node_id) >= 0;
 }
@@ -85,25 +42,6 @@ usec_t consensus_random(Consensus *c, usec_t below) {
         z = (z ^ z >> 30) * UINT64_C(0xbf58476d1ce4e5b9);
         z = (z ^ z >> 27) * UINT64_C(0x94d049bb133111eb);
         return (z ^ z >> 31) % below;
-}
-
-usec_t value_election_timeout(const Consensus *c, const Value *value) {
-        const ClusterMeta *meta = value_meta(value);
-        usec_t election = meta && meta->election_timeout > 0 ? meta->election_timeout
-                                                             : c->timing.election_default;
-
-        return CLAMP(election, c->timing.election_min, c->timing.election_max);
-}
-
-ConsensusEffect *consensus_effect_new(ConsensusEffectKind kind) {
-        ConsensusEffect *effect = g_new0(ConsensusEffect, 1);
-
-        effect->kind = kind;
-        return effect;
-}
-
-void consensus_emit(Consensus *c, ConsensusEffect *effect, bool immediate) {
-        g_queue_push_tail(immediate ? &c->effects->queue : &c->step_effects, effect);
 }
 
 void consensus_send_text(Consensus *c, const char *node, const char *method, char *params, bool urgent,

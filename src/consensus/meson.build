@@ -19,6 +19,7 @@ room_sources = files(
         'rejection.c',
         'replication.c',
         'sightings.c',
+        'state.c',
         'storage.c',
         'trouble.c',
         'view.c',
