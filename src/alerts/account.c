@@ -209,8 +209,8 @@ void account_close(Incident *incident, const Transition *end) {
                 .onset = account->onset };
 }
 
-/* The excuse that applies now. Its period is NULL if there is none. An excuse begins and ends without a
- * commit, so both calls of holds_before() also wake the notifier at those instants. */
+/* The excuse that applies now. Its period is NULL if there is none. An excuse begins, ends and is replaced
+ * without a commit, so the calls of holds_before() also wake the notifier at those instants. */
 static Excuse present_excuse(Holds *holds, const Check *check) {
         const bool has_dependencies = check->depends_on && *check->depends_on;
         Excuse excuse;
@@ -219,6 +219,7 @@ static Excuse present_excuse(Holds *holds, const Check *check) {
                         (!has_dependencies && !holds_period(holds, check, EXCUSE_AFTER_USEC)))
                 return (Excuse){};
         excuse = excuse_find(holds->value, check, (int64_t) (holds->now / USEC_PER_SEC));
+        (void) holds_before(holds, (usec_t) excuse.next_start * USEC_PER_SEC);
         if (!excuse.period || holds_before(holds, (usec_t) excuse.time.start * USEC_PER_SEC))
                 return (Excuse){};
         (void) holds_before(holds, (usec_t) excuse.time.end * USEC_PER_SEC);

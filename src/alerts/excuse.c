@@ -36,7 +36,7 @@ static Excuse excuse_by(const Value *value, const Check *check, const Check *cov
         const Incident *incident = value_incident(value, check->id);
         const Account *account = incident ? incident_account(incident) : NULL;
         const int64_t end = (int64_t) (period->end / USEC_PER_SEC);
-        Excuse excuse = { period, time_of(period) };
+        Excuse excuse = { .period = period, .time = time_of(period) };
 
         /* The check's own window is maintenance already, so only the time after it needs an excuse. */
         if (covered == check)
@@ -64,6 +64,7 @@ static bool is_better(const Excuse *excuse, const Excuse *than, int64_t at) {
 Excuse excuse_find(const Value *value, const Check *check, int64_t at) {
         g_autoptr(GPtrArray) covered = dependencies_of(value, check);
         Excuse best = {};
+        int64_t next_start = 0;
         size_t n;
         Record *const *periods = value_slice(value, RECORD_PERIOD, &n);
 
@@ -78,8 +79,13 @@ Excuse excuse_find(const Value *value, const Check *check, int64_t at) {
                                         !period_reaches(value, period, one))
                                 continue;
                         excuse = excuse_by(value, check, one, period);
-                        if (is_near(excuse.time, at) && is_better(&excuse, &best, at))
+                        if (!is_near(excuse.time, at))
+                                continue;
+                        if (is_better(&excuse, &best, at))
                                 best = excuse;
+                        if (excuse.time.start > at && (next_start == 0 || excuse.time.start < next_start))
+                                next_start = excuse.time.start;
                 }
+        best.next_start = next_start;
         return best;
 }

@@ -25,6 +25,7 @@
 typedef struct Excuse {
         const Period *period; /* NULL: there is none */
         Interval time;
+        int64_t next_start; /* when the next excuse begins, which may replace this one; 0: none is near */
 } Excuse;
 
 /* For a check that is down: the excuse that applies at that instant, or else begins before the next
