@@ -27,8 +27,8 @@ static bool needs_removal(Departure departure) {
                departure == DEPARTURE_UNSTEADY;
 }
 
-/* If all nodes are reset at once, the last one cannot be removed, and another may never hear of its removal.
- * So a failure counts only while there is still a cluster to leave. */
+/* If all nodes are reset at once, the last one cannot be removed, and a removed node may get no reply. So a
+ * failed removal is an error only if the cluster still exists. */
 static void on_removed(void *userdata, const ManagerAnswer *answer) {
         const Leaving *leaving = userdata;
         g_autofree char *text =

@@ -147,7 +147,7 @@ void token_standing_end_probe(TokenStanding *standing, bool has_passed) {
         standing->followed.n = 0;
 }
 
-/* The first trial goes on, or a user who keeps asking would never get a verdict. */
+/* Does not restart the first trial. Otherwise repeated manual probes would never reach a verdict. */
 void token_standing_end_pause(TokenStanding *standing) {
         standing->is_pause_ended = standing->is_convicted || standing->trial_end == 0;
 }

@@ -5,8 +5,8 @@
  * a change would trip the server's rate limit, and both rounds would repeat that burst and confirm it.
  *
  * A server is an address with a port. Each probe reserves the server's next free instant. A check has at
- * most one reservation, and a further request shares that probe. So no more probes wait than the server has
- * checks, and the distance shrinks until these fit into THROTTLE_WAIT_MAX_USEC:
+ * most one reservation, and later requests reuse it. So at most one probe for each check of the server is
+ * waiting, and the distance shrinks until these fit into THROTTLE_WAIT_MAX_USEC:
  *
  *   checks of the server   up to 25   50       1,000
  *   distance               200 ms     100 ms   5 ms on average

@@ -377,7 +377,7 @@ static MessageContext *write_one(Writer *writer, const NoticeItem *item) {
         return context;
 }
 
-/* The text of a report stands in the place of the body template, and is never run. */
+/* A report replaces the body template. Its text is not expanded as a template. */
 static MessageContext *write_report(Writer *writer, const NoticeItem *item) {
         MessageContext *context = describe(writer, item, /* quotes= */ false);
         TemplateContext *v = message_context_get(context);
