@@ -117,11 +117,6 @@ static int on_changed(sd_bus_message *m, void *userdata, sd_bus_error *reterr) {
         return 0;
 }
 
-/* Without this callback, sd-bus disconnects if the match is rejected. */
-static int on_matched(sd_bus_message *m, void *userdata, sd_bus_error *reterr) {
-        return 1;
-}
-
 void beat_servers_follow_system(BeatServers *servers) {
         g_autofree char *path = NULL;
 
@@ -129,7 +124,7 @@ void beat_servers_follow_system(BeatServers *servers) {
         if (servers->bus->system && sd_bus_path_encode(SYSTEMD_PATH_UNIT, PUBLIC_SOCKET_UNIT, &path) >= 0)
                 (void) sd_bus_match_signal_async(servers->bus->system, &servers->changed, SYSTEMD_NAME, path,
                                 "org.freedesktop.DBus.Properties", "PropertiesChanged", on_changed,
-                                on_matched, servers);
+                                connection_ignore_match_result, servers);
         ask_systemd(servers);
 }
 

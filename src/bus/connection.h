@@ -36,6 +36,9 @@ typedef struct Connection {
 
 /* Registers all objects on it and keeps a reference of sd; the connection belongs to the bus. */
 int connection_new(Bus *bus, sd_bus *sd, bool private, uid_t uid, pid_t pid, Connection **ret);
+/* The install callback of a match. The bus limits the number of matches, and without a callback sd-bus
+ * disconnects if one is rejected. */
+int connection_ignore_match_result(sd_bus_message *m, void *userdata, sd_bus_error *reterr);
 /* Calls gone when the name leaves the bus. This is best effort: if the match is late or rejected, a reply is
  * merely wasted. Does nothing on a private connection. */
 int connection_watch_name(Connection *connection, const char *name, sd_bus_message_handler_t gone,

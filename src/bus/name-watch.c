@@ -3,8 +3,7 @@
 
 #include "bus/connection.h"
 
-/* The bus limits the number of matches. Without this callback, sd-bus disconnects if one is rejected. */
-static int on_match_installed(sd_bus_message *m, void *userdata, sd_bus_error *reterr) {
+int connection_ignore_match_result(sd_bus_message *m, void *userdata, sd_bus_error *reterr) {
         return 1;
 }
 
@@ -22,5 +21,6 @@ int connection_watch_name(Connection *connection, const char *name, sd_bus_messa
                         "type='signal',sender='org.freedesktop.DBus',path='/org/freedesktop/DBus',"
                         "interface='org.freedesktop.DBus',member='NameOwnerChanged',arg0='%s',arg2=''",
                         name);
-        return sd_bus_add_match_async(connection->sd, ret, match, gone, on_match_installed, userdata);
+        return sd_bus_add_match_async(
+                        connection->sd, ret, match, gone, connection_ignore_match_result, userdata);
 }
