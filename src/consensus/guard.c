@@ -17,6 +17,7 @@
 
 #include "consensus/guard.h"
 
+#include <assert.h>
 #include <string.h>
 
 #include "base/text.h"
@@ -103,6 +104,9 @@ static void add_routes(const Consensus *c, Guard *guard) {
 
 Guard *guard_new(const Consensus *c, Value *before, Value *after, Guard *earlier) {
         Guard guard = { .deadline = USEC_INFINITY };
+
+        assert(before);
+        assert(after);
 
         if (earlier && has_same_settings(c, earlier->before, before) &&
                         has_same_settings(c, earlier->after, after))

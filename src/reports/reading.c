@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "reports/reading.h"
 
+#include <assert.h>
+
 #include "alerts/reports.h"
 #include "api/answer.h"
 #include "archive/queries.h"
@@ -146,6 +148,10 @@ static void ask(ReportReading *reading, const char *cursor) {
 ReportReading *report_reading_new(Archive *archive, const Alert *alert, const HistoryFilter *filter,
                 report_read_t done, void *userdata) {
         ReportReading *reading = g_new(ReportReading, 1);
+
+        assert(alert);
+        assert(filter);
+        assert(done);
 
         *reading = (ReportReading){
                 .archive = archive,

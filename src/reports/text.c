@@ -2,6 +2,7 @@
 
 /* The words of a report. It has short lines and no table, so that it can be read on a phone. */
 
+#include <assert.h>
 #include <inttypes.h>
 
 #include "base/limits.h"
@@ -136,6 +137,8 @@ ReportText *digest_to_text(const Digest *digest, const DigestStyle *style) {
         ReportText *text = report_text_new();
         g_autofree char *sentence = NULL;
         GString *body;
+
+        assert(style->zone);
 
         text->period = period_text(&digest->range, style->zone);
         sentence = first_sentence(digest, text->period, style->zone);
