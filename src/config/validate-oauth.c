@@ -44,8 +44,8 @@ static Diagnostic *param_problem(const char *param) {
         if (!*name || param[strlen(name)] != '=')
                 return REFUSE("oauth_params", "not a parameter; use the form NAME=VALUE");
         if (g_str_equal(name, "grant_type"))
-                return REFUSE("oauth_params",
-                                "only the client credentials grant is supported; remove %s", name);
+                return REFUSE("oauth_params", "only the client credentials grant is supported; remove %s",
+                                name);
         if (g_str_equal(name, "client_id") || g_str_equal(name, "client_secret") ||
                         g_str_equal(name, "scope"))
                 return REFUSE("oauth_params",
