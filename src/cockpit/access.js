@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
 // What the user may do. This only selects the buttons: the daemon asks polkit about each call.
 
-import { announceEdit, call, callAsRoot, run } from "./host.js";
+import { announceEdit, call, callAsRoot, events, list, run } from "./host.js";
 import { redraw } from "./live.js";
+import { showError } from "./ui/messages.js";
 
 const ACTIONS = ["configure", "pause", "test", "on-call", "announce", "manage-trust"];
 const PRINT_GRANTED = 'for a; do if pkcheck -a "org.quptime1.$a" -p $$ >&2; then echo "$a"; fi & done; wait';
@@ -48,12 +49,23 @@ async function throwWithParts(error) {
 }
 
 /**
- * Calls a method that needs the action.
+ * The change is made, so an error here must not pass for its failure.
+ * @param {number} version of the configuration
+ * @returns {Promise<Row[]>} the daemon's warnings about the change that led to it
+ */
+export const readWarnings = async version => await list("ListWarnings", version).catch(showError) ?? [];
+
+/**
+ * Calls a method that needs the action. If its last result is a version, the user sees the warnings about that.
  * @param {Action} action
  * @param {string} method
  * @param {unknown[]} args
  */
-export function change(action, method, ...args) {
+export async function change(action, method, ...args) {
     const send = needsRoot(action) ? callAsRoot : call;
-    return send(method, ...args).catch(throwWithParts).finally(announceEdit).finally(redraw);
+    const results = await send(method, ...args).catch(throwWithParts).finally(announceEdit).finally(redraw);
+    const version = results[results.length - 1];
+    if (typeof version === "number")
+        events.dispatchEvent(new CustomEvent("warned", { detail: await readWarnings(version) }));
+    return results;
 }

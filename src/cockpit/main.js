@@ -1,12 +1,14 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
 // Draws the view that the address names, whenever there is a new reading.
 
+import { remedyButton } from "./forms/remedy.js";
 import { events } from "./host.js";
 import { currentReading } from "./live.js";
 import { accessIsKnown } from "./start.js";
 import { byId, el, update } from "./ui/dom.js";
-import { showError } from "./ui/messages.js";
+import { showError, showWarning } from "./ui/messages.js";
 import { emptyState } from "./ui/parts.js";
+import { sentenceOf } from "./ui/words.js";
 import { alertsView } from "./views/alerts.js";
 import { checkView } from "./views/check.js";
 import { checksView } from "./views/checks.js";
@@ -81,6 +83,11 @@ function navigate() {
     }
     draw();
 }
+
+events.addEventListener("warned", event => {
+    for (const { fact, remedy } of /** @type {CustomEvent<Row[]>} */ (event).detail)
+        showWarning(sentenceOf(fact), remedyButton(remedy));
+});
 
 accessIsKnown.catch(showError).then(() => {
     events.addEventListener("redraw", draw);

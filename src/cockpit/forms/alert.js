@@ -8,7 +8,7 @@ import { clearMessages, showMessage } from "../ui/messages.js";
 import { callout, link } from "../ui/parts.js";
 import { isSame } from "./control.js";
 import { openForm } from "./form.js";
-import { addTryButton, editObject, fieldsOfNew, followKind, report, reportSaved, rowWithId } from "./object.js";
+import { addTryButton, editObject, fieldsOfNew, followKind, reportSaved, rowWithId } from "./object.js";
 
 /** @typedef {import("./form.js").Form} Form */
 
@@ -92,8 +92,8 @@ export function linkMessages(address) {
         values: { cockpit_url: address || thisPage },
         verb: "Save",
         async submit({ cockpit_url: url = "" }) {
-            const [version] = await change("configure", "EditCluster", { cockpit_url: url });
-            report(url ? "Messages now link to this page." : "Messages no longer link to this page.", version);
+            await change("configure", "EditCluster", { cockpit_url: url });
+            showMessage(url ? "Messages now link to this page." : "Messages no longer link to this page.");
         },
     });
 }

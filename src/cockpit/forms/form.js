@@ -159,8 +159,10 @@ export class Form {
 /** @param {FormSpec} spec */
 export function openForm(spec) {
     const form = new Form(spec);
-    clearMessages();
-    document.querySelector("dialog")?.remove();
+    const previous = document.querySelector("dialog");
+    if (!previous?.open) // or the messages are about the change that this form continues
+        clearMessages();
+    previous?.remove();
     document.body.append(form.dialog);
     form.dialog.showModal();
     if (spec.isDangerous)

@@ -4,9 +4,10 @@
 import { change, may, needsRoot } from "../access.js";
 import { list, timeZoneName } from "../host.js";
 import { el } from "../ui/dom.js";
+import { showMessage } from "../ui/messages.js";
 import { isSame } from "./control.js";
 import { openForm } from "./form.js";
-import { report, rowWithId } from "./object.js";
+import { rowWithId } from "./object.js";
 import { DURATION, REASON } from "./on-call.js";
 
 const OTHER = "other";
@@ -97,8 +98,8 @@ export async function startMaintenance(checks) {
         values: { checks, ...await usualTimes() },
         verb: "Save",
         async submit(values) {
-            const [, version] = await change(actionFor(values), "AddWindow", windowOf(values));
-            report(values.when === "now" ? "Started the maintenance." : "Planned the maintenance.", version);
+            await change(actionFor(values), "AddWindow", windowOf(values));
+            showMessage(values.when === "now" ? "Started the maintenance." : "Planned the maintenance.");
         },
     });
 }
@@ -120,8 +121,8 @@ export async function editMaintenance(id) {
                 Object.fromEntries(Object.entries(wanted).filter(([key, value]) => !isSame(value, row[key])));
             if (isSame(changes, {}))
                 return;
-            const [version] = await change(actionFor({ ...row, ...changes }), "EditWindow", row.id, changes);
-            report("Saved the maintenance.", version);
+            await change(actionFor({ ...row, ...changes }), "EditWindow", row.id, changes);
+            showMessage("Saved the maintenance.");
         },
     });
 }
@@ -133,8 +134,8 @@ export function extendMaintenance(name) {
         fields: [{ ...DURATION, label: "By" }],
         verb: "Extend",
         async submit({ duration = DURATION.default }) {
-            const [version] = await change("on-call", "ExtendWindow", name, duration);
-            report("Extended the maintenance.", version);
+            await change("on-call", "ExtendWindow", name, duration);
+            showMessage("Extended the maintenance.");
         },
     });
 }
@@ -146,8 +147,8 @@ export function endMaintenance(name) {
         intro: "It ends for all its checks. Those that are still down send notifications.",
         verb: "End",
         async submit() {
-            const [version] = await change("on-call", "EndWindow", name);
-            report("Ended the maintenance.", version);
+            await change("on-call", "EndWindow", name);
+            showMessage("Ended the maintenance.");
         },
     });
 }

@@ -1,14 +1,12 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
 // What checks and alerts share. Their fields come from ListFields().
 
-import { change } from "../access.js";
+import { change, readWarnings } from "../access.js";
 import { list } from "../host.js";
-import { showError, showMessage } from "../ui/messages.js";
+import { clearMessages, showError, showMessage } from "../ui/messages.js";
 import { button, callout } from "../ui/parts.js";
-import { sentenceOf } from "../ui/words.js";
 import { openForm } from "./form.js";
 import { withOneListOfAlerts } from "./notified.js";
-import { remedyButton } from "./remedy.js";
 
 /** @typedef {import("./form.js").Form} Form */
 /** @typedef {"Check" | "Alert"} Noun as in the names of the methods */
@@ -66,19 +64,6 @@ export async function followKind(form, noun) {
 }
 
 /**
- * Confirms a change, with the daemon's warnings about it.
- * @param {string} text
- * @param {number} version
- * @returns {Promise<Row[]>} the warnings
- */
-export async function report(text, version) {
-    showMessage(text);
-    const warnings = await list("ListWarnings", version).catch(showError) ?? [];
-    warnings.forEach(({ fact, remedy }) => showMessage(sentenceOf(fact), "notice", remedyButton(remedy)));
-    return warnings;
-}
-
-/**
  * If a warning concerns a field, the saved object opens again, with the warning beside that field.
  * @param {Form} form
  * @param {string} text
@@ -86,11 +71,13 @@ export async function report(text, version) {
  * @param {() => Promise<Form>} edit
  */
 export async function reportSaved(form, text, version, edit) {
-    const warnings = await report(text, version);
+    showMessage(text);
+    const warnings = await readWarnings(version);
     const hasMovedOn = [...document.querySelectorAll("dialog")].some(dialog => dialog !== form.dialog);
     if (hasMovedOn || !warnings.some(warning => form.control(warning.field)))
         return;
     await edit().then(reopened => {
+        clearMessages();
         reopened.cancelButton.replaceChildren("Close");
         const count = warnings.length === 1 ? "is 1 warning" : `are ${warnings.length} warnings`;
         reopened.showOutcome(callout("notice", `${text} There ${count}.`), warnings);
@@ -158,8 +145,8 @@ export function addTryButton(form, label, title, action) {
 /** @param {Noun} noun @param {Row} object @param {boolean} isEnabled */
 export async function setEnabled(noun, object, isEnabled) {
     const verb = isEnabled ? "Enable" : "Disable";
-    const [version] = await change("pause", verb + noun, object.id);
-    report(`${verb}d ${object.name}.`, version);
+    await change("pause", verb + noun, object.id);
+    showMessage(`${verb}d ${object.name}.`);
 }
 
 /** @param {Noun | "Window" | "Page"} noun @param {Row} object */
@@ -170,8 +157,8 @@ export function removeObject(noun, object) {
         verb: "Remove",
         isDangerous: true,
         async submit() {
-            const [version] = await change(noun === "Window" ? "on-call" : "configure", `Remove${noun}`, object.id);
-            report(`Removed ${object.name}.`, version);
+            await change(noun === "Window" ? "on-call" : "configure", `Remove${noun}`, object.id);
+            showMessage(`Removed ${object.name}.`);
             cockpit.location.go(cockpit.location.path.slice(0, 1));
         },
     });

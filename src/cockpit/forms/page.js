@@ -4,11 +4,12 @@
 import { change } from "../access.js";
 import { list, timeZoneName } from "../host.js";
 import { el, update } from "../ui/dom.js";
+import { showMessage } from "../ui/messages.js";
 import { countText } from "../ui/words.js";
 import { isSame } from "./control.js";
 import { openForm } from "./form.js";
 import { nameBox, readNames } from "./names.js";
-import { report, rowWithId } from "./object.js";
+import { rowWithId } from "./object.js";
 
 const LOOKS = "Looks and links";
 const SERVING = "Address and times";
@@ -170,8 +171,8 @@ export async function addPage() {
         values: { ...valuesOf(EMPTY_PAGE), name: isFirst ? "status" : "", time_zone: await timeZoneName() },
         verb: "Publish",
         async submit(values) {
-            const [, version] = await change("configure", "AddPage", storedFields(values, values, EMPTY_PAGE));
-            await report(`Added the page ${values.name}.`, version);
+            await change("configure", "AddPage", storedFields(values, values, EMPTY_PAGE));
+            showMessage(`Added the page ${values.name}.`);
         },
     });
 }
@@ -189,8 +190,8 @@ export async function editPage(id) {
             if (isSame(form.changes(), {}))
                 return;
             const fields = { ...storedFields(form.changes(), values, page), revision: page.revision };
-            const [version] = await change("configure", "EditPage", page.id, fields);
-            await report(`Saved the page ${values.name}.`, version);
+            await change("configure", "EditPage", page.id, fields);
+            showMessage(`Saved the page ${values.name}.`);
         },
     });
 }

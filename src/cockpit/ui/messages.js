@@ -7,23 +7,42 @@ const SUCCESS_MS = 5000;
 const UNDO_MS = 15000;
 const MESSAGES_MAX = 5;
 
-/** @param {string} text @param {Tone} tone @param {Content} action a button */
-export function showMessage(text, tone = "good", action = null) {
+/** @param {Tone} tone @param {Content[]} content */
+function addMessage(tone, ...content) {
     const messages = byId("messages");
-    const dismiss = () => message.remove();
     /** @type {HTMLElement} */
-    const message = el("div", { class: `callout ${tone}` },
-        el("p", {}, text),
-        el("div", { onclick: dismiss }, action),
-        el("button", { class: "quiet dismiss", "aria-label": "Dismiss", onclick: dismiss }, "×"));
+    const message = el("div", { class: `callout ${tone}` }, content,
+        el("button", { class: "quiet dismiss", "aria-label": "Dismiss", onclick: () => message.remove() }, "×"));
 
-    if (tone === "good")
-        messages.querySelector(".good")?.remove();
     if (messages.children.length >= MESSAGES_MAX)
         messages.children[0].remove();
     messages.append(message);
+    return message;
+}
+
+/** @param {string} text @param {Tone} tone @param {Content} action a button */
+export function showMessage(text, tone = "good", action = null) {
+    if (tone === "good")
+        byId("messages").querySelector(".good")?.remove();
+    const dismiss = () => message.remove();
+    /** @type {HTMLElement} */
+    const message = addMessage(tone, el("p", {}, text), el("div", { onclick: dismiss }, action));
     if (tone === "good")
         setTimeout(dismiss, action ? UNDO_MS : SUCCESS_MS);
+}
+
+/**
+ * All warnings share one message, so that a change of many checks loses none of them.
+ * @param {string} text
+ * @param {Content} action a button
+ */
+export function showWarning(text, action) {
+    const list = byId("warnings") ?? el("div", { id: "warnings", class: "stack", tabindex: 0 });
+    if (!list.isConnected)
+        addMessage("notice", list);
+    const isShown = [...list.querySelectorAll("p")].some(shown => shown.textContent === text);
+    if (!isShown)
+        list.append(el("div", { class: "spread" }, el("p", {}, text), action));
 }
 
 /** @param {any} error */
