@@ -49,6 +49,16 @@ async function throwWithParts(error) {
 }
 
 /**
+ * Calls a method that needs the action, but changes nothing.
+ * @param {Action} action
+ * @param {string} method
+ * @param {unknown[]} args
+ */
+export function ask(action, method, ...args) {
+    return (needsRoot(action) ? callAsRoot : call)(method, ...args).catch(throwWithParts);
+}
+
+/**
  * The change is made, so an error here must not pass for its failure.
  * @param {number} version of the configuration
  * @returns {Promise<Row[]>} the daemon's warnings about the change that led to it

@@ -1,0 +1,137 @@
+// SPDX-License-Identifier: LGPL-2.1-or-later
+// Shows a status page as it will be, beside the form that changes it. The daemon renders it, and stores nothing.
+//
+//     const form = openForm({ ... });
+//     previewPage(form, page.id, () => fields);   // the arguments of EditPage(), or "" and those of AddPage()
+//     previewNote(form, () => note);              // the argument of AddNote()
+//
+// The function is called a few times a second until the form closes, so a widget need not announce its changes.
+
+import { ask } from "../access.js";
+import { el, update } from "../ui/dom.js";
+import { button, chip, icon } from "../ui/parts.js";
+import { sentenceOf } from "../ui/words.js";
+
+const LOOK_MS = 300;
+const FRESH_MS = 15000; // the states change, too
+
+/** @type {Record<string, Tone>} */
+const TONES = { up: "good", down: "bad", disrupted: "bad", degraded: "notice" };
+
+/** @typedef {import("./form.js").Form} Form */
+/** @typedef {{name: string, state: string, headline: string, html: string}} Preview */
+
+/** @param {string} state of a page @param {Content[]} content */
+export const headlineOf = (state, ...content) =>
+    el("p", { class: "page-headline" }, icon(TONES[state] ?? "dim"), el("span", {}, content));
+
+/**
+ * The sandbox runs no script, sends no form and opens no link. It has Cockpit's policy against inline styles. So the
+ * styles go in as an object, and that needs the same origin.
+ */
+function makeFrame() {
+    const frame = el("iframe", { title: "Preview", sandbox: "allow-same-origin", srcdoc: "<!DOCTYPE html>" });
+    const loaded = new Promise(resolve => frame.addEventListener("load", resolve));
+
+    /** @param {string} html */
+    async function show(html) {
+        await loaded;
+        const inner = /** @type {any} */ (frame.contentWindow);
+        if (!inner)
+            return; // the form has closed
+        const page = new DOMParser().parseFromString(html, "text/html");
+        const sheet = new inner.CSSStyleSheet();
+        const { scrollY } = inner;
+        sheet.replaceSync(page.querySelector("style")?.textContent);
+        page.querySelectorAll("style, link").forEach(element => element.remove());
+        page.head.append(el("base", { target: "_blank" }));
+        for (const { id } of inner.document.querySelectorAll("details[open][id]"))
+            page.getElementById(id)?.setAttribute("open", "");
+        inner.document.adoptedStyleSheets = [sheet];
+        inner.document.documentElement.replaceWith(page.documentElement);
+        inner.scrollTo(0, scrollY);
+    }
+
+    return { frame, show };
+}
+
+/** @param {Form} form @returns {(previews: Preview[], problem: string) => void} */
+function addPane(form) {
+    const { frame, show } = makeFrame();
+    const bar = el("div", { class: "actions" });
+    const pane = el("section", { class: "preview", "aria-label": "Preview" }, bar, frame);
+    const headlines = el("div", { class: "headlines", role: "status" });
+    let chosen = "";
+
+    /** @param {Preview[]} previews @param {string} problem */
+    function draw(previews, problem) {
+        const shown = previews.find(({ name }) => name === chosen) ?? previews[0];
+        const isLarge = pane.classList.contains("large");
+        /** @param {() => unknown} action */
+        const andDraw = action => () => {
+            action();
+            draw(previews, problem);
+        };
+        update(bar, [
+            el("h3", {}, "Preview"),
+            previews.length > 1 && previews.map(({ name }) =>
+                chip(name, name, name === shown.name, andDraw(() => { chosen = name; }))),
+            Object.assign(button("Enlarge", andDraw(() => pane.classList.toggle("large")), "quiet"),
+                { textContent: isLarge ? "Back to the form" : "Enlarge" }),
+        ]);
+        update(headlines, [
+            previews.map(({ name, state, headline }) =>
+                headlineOf(state, `Visitors of ${name} will read: `, el("b", {}, headline))),
+            problem && el("p", { class: "dim" }, `No preview. ${problem}`),
+        ]);
+        frame.tabIndex = isLarge ? 0 : -1; // or each service would be a stop on the way to the main button
+        frame.classList.toggle("vacant", !shown);
+        if (shown)
+            show(shown.html);
+    }
+
+    form.fields.after(pane);
+    form.outcome.before(headlines);
+    draw([], "");
+    return draw;
+}
+
+/**
+ * @template T
+ * @param {Form} form
+ * @param {() => T} read
+ * @param {(draft: T) => Promise<Preview[]>} render
+ */
+async function keepPreview(form, read, render) {
+    const draw = addPane(form);
+    let drawn = "";
+    let drawnAt = 0;
+    while (form.dialog.isConnected) {
+        const draft = read();
+        const text = JSON.stringify(draft);
+        if (text !== drawn || (Date.now() - drawnAt > FRESH_MS && !cockpit.hidden)) {
+            await render(draft).then(
+                previews => draw(previews, previews.length > 0 ? "" : "No status page shows these checks."),
+                error => draw([], sentenceOf(error.fact || error.message)));
+            drawn = text;
+            drawnAt = Date.now();
+        }
+        await new Promise(resolve => setTimeout(resolve, LOOK_MS));
+    }
+}
+
+/** @param {Form} form @param {string} id "" for a new page @param {() => Row} readFields */
+export function previewPage(form, id, readFields) {
+    keepPreview(form, readFields, fields => ask("configure", "PreviewPage", id, fields));
+}
+
+/** @param {Form} form @param {() => Row} readNote */
+export function previewNote(form, readNote) {
+    keepPreview(form, readNote, async note => {
+        const [first, names] = await ask("announce", "PreviewNote", "", note);
+        const previews = names.length > 0 ? [first] : [];
+        for (const name of names.slice(1))
+            previews.push((await ask("announce", "PreviewNote", name, note))[0]);
+        return previews;
+    });
+}
