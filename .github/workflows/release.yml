@@ -51,10 +51,7 @@ jobs:
         timeout-minutes: 5
         run: |
           sudo build-releases/new/install ./build-releases/new --archive
-          sudo quctl init --advertise 127.0.0.1:9901
-          sudo systemctl start quptime-http.socket
-          sudo quctl check add http metrics http://127.0.0.1:9900/metrics --body-match quptime_initialized
-          until quctl --json=short check list | grep '"state":"up"'; do sleep 1; done
+          sudo .github/try-node
           sudo build-releases/new/install --remove
       - name: Publish
         env:
