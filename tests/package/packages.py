@@ -85,10 +85,10 @@ def booted(suite, n, *folders, **environment):
         (root / "etc/apt/preferences.d/no-desktop").write_text(  # each recommendation of the applet needs one
             "Package: gnome-shell-extension-appindicator plasma-workspace xfce4-panel cinnamon mate-panel lxqt-panel "
             "lxpanel budgie-core waybar\nPin: version *\nPin-Priority: -1\n")
-        run("cp", "-r", *folders, root / "srv")
+        run("cp", "-rH", *folders, root / "srv")
         for folder in folders:
-            run(DEBIAN_ROOT, root, folder, "sh", "-ec",
-                "apt-get -qq update; apt-get -qq install --download-only ./*_$(dpkg --print-architecture).deb")
+            run(DEBIAN_ROOT, root, folder, "sh", "-ec",  # quptime-beat needs curl
+                "apt-get -qq update; apt-get -qq install --download-only curl ./*_$(dpkg --print-architecture).deb")
         (root / "etc/apt/apt.conf.d/offline").write_text('Acquire::Retries "0";\n')
         with bed.Bed(n, TESTBED_LAYER="", TESTBED_BASE=str(root), TESTBED_DISK="2G", **environment) as nodes:
             yield nodes

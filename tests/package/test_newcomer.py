@@ -1,13 +1,20 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
-"""The README's way from a clone to the installed packages, as an ordinary user of a bare Debian."""
+"""The README's way from a clone to three nodes and a watched server, on bare Debian systems."""
 
+import collections.abc
+import contextlib
 import pathlib
 import re
 import shlex
 import subprocess
 
-from packages import DEBIAN_ROOT, bare_system, checkout, harness, run
-from page import Page
+from packages import DEBIAN_ROOT, NEW, bare_system, booted, build, checkout, harness, run, wait_for
+from hosts import Hosts
+from page import ROOT, Page
+
+CLONE, BUILD, INSTALL = Page("README.md", "package test").take("Install")[0].text.splitlines()
+BUILD_TOOLS = re.compile(r"(gcc|g\+\+|cpp|clang|binutils|make|meson)|.*-dev")
+SUDO = "apt-get -qq install sudo; echo 'ann ALL=(ALL) NOPASSWD: ALL' >/etc/sudoers.d/ann"
 
 
 def compile_nothing(debian: pathlib.Path) -> None:
@@ -17,40 +24,120 @@ def compile_nothing(debian: pathlib.Path) -> None:
     (debian / "control").write_text(re.sub(r"(?m)(^ debhelper-compat.*\n)( .*\n)*", r"\1", control))
 
 
-def on_a_terminal(root: pathlib.Path, source: pathlib.Path, user: str, command: str, typed: str = "") -> str:
-    """Returns the output, with the exit status in its last line."""
-    login = f"export TERM=dumb; cd /build && {command}; echo status $?"
-    done = subprocess.run([DEBIAN_ROOT, root, source, "script", "-qc", f"su - {user} -c {shlex.quote(login)}",
-                           "/dev/null"], input=typed, stdout=subprocess.PIPE, text=True, check=True)
-    return done.stdout.strip()
+class Host:
+    """A bare Debian in which the user ann has a clone."""
+
+    def __init__(self, root: pathlib.Path, source: pathlib.Path) -> None:
+        self.root, self.source = root, source
+
+    def sh(self, script: str) -> None:
+        run(DEBIAN_ROOT, self.root, self.source, "sh", "-ec", script)
+
+    def open_terminal(self, user: str, command: str) -> "subprocess.Popen[str]":
+        """The last line of its output has the exit status."""
+        login = f"export TERM=dumb; trap : INT; cd /build && {command}; echo status $?"
+        return subprocess.Popen(
+            [DEBIAN_ROOT, self.root, self.source, "script", "-qc", f"runuser -u {user} -- sh -c {shlex.quote(login)}",
+             "/dev/null"], stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True)
+
+    def type(self, user: str, command: str, answers: str = "") -> str:
+        return self.open_terminal(user, command).communicate(answers)[0].strip()
+
+    def packages(self) -> set[str]:
+        return set(re.findall(r"(?m)^Package: (.+)", (self.root / "var/lib/dpkg/status").read_text()))
+
+    def leftovers(self) -> list[pathlib.Path]:
+        return [*self.root.glob("var/*/quptime-*")]
 
 
-def test_an_ordinary_user_builds_and_installs() -> None:
-    clone, build, install = Page("README.md", "package test").take("Install")[0].text.splitlines()
-    assert clone.startswith("git clone ")
+@contextlib.contextmanager
+def host_with_a_clone() -> collections.abc.Iterator[Host]:
+    assert CLONE.startswith("git clone ")
     with bare_system("bookworm") as root, checkout() as source:
         compile_nothing(source / "packaging/debian")
         run("sh", "-ec", "git repack -adq; rm .git/objects/info/alternates", cwd=source)  # the system sees only /build
-        run(DEBIAN_ROOT, root, source, "sh", "-ec",  # later, tzdata would ask for a time zone
-            "apt-get -qq update; apt-get -qq install git tzdata; useradd -m ann; chown -R ann: /build")
-        said = on_a_terminal(root, source, "ann", build)
-        assert "there is no sudo" in said and said.endswith("status 1"), said
+        host = Host(root, source)
+        # Later, tzdata would ask for a time zone.
+        host.sh("apt-get -qq update; apt-get -qq install git tzdata; useradd -m ann; chown -R ann: /build")
+        yield host
 
-        run(DEBIAN_ROOT, root, source, "sh", "-ec",
-            "apt-get -qq install sudo; echo 'ann ALL=(ALL) NOPASSWD: ALL' >/etc/sudoers.d/ann")
-        said = on_a_terminal(root, source, "ann", build, "n\n")
-        assert "Continue?" in said and said.endswith("status 1"), said
-        assert not (root / "usr/bin/gcc").exists()
 
-        said = on_a_terminal(root, source, "ann", build, "y\n")
-        assert said.endswith(f"\n  {install}\nstatus 0"), said
-        assert said.count("done in") == 3 and len(said.splitlines()) < 15, said
-        assert {path.stat().st_uid for path in (source / "build-packages").iterdir()} == {source.stat().st_uid}
-        said = on_a_terminal(root, source, "ann", install + " --yes")
+def test_the_build_leaves_no_tools() -> None:
+    with host_with_a_clone() as host:
+        said = host.type("ann", BUILD.removeprefix("sudo "))
+        assert "again with sudo" in said and said.endswith("status 1"), said
+        host.sh(SUDO)
+        before = host.packages()
+
+        said = host.type("ann", BUILD.replace("sudo", "sudo QUPTIME_MIRROR=file:/missing"), "y\n")
+        assert "Continue?" in said and "failed after" in said and said.endswith("status 1"), said
+        assert not host.leftovers()
+
+        terminal = host.open_terminal("ann", BUILD)
+        wait_for("the first files", lambda: [*host.root.glob("var/tmp/*/*/usr/bin/dpkg")], 600, every=1)
+        said = terminal.communicate("\x03")[0].strip()
+        assert "Interrupted." in said and said.endswith("status 1"), said
+        assert not host.leftovers()
+
+        said = host.type("ann", BUILD)
+        assert said.endswith(f"\n  {INSTALL}\nstatus 0") and len(said.splitlines()) < 15, said
+        assert not host.leftovers()
+        added = host.packages() - before
+        print(f"# added: {sorted(added)}")
+        assert "mmdebstrap" in added and len(added) < 20 and not any(map(BUILD_TOOLS.fullmatch, added)), added
+        said = host.type("ann", f"{INSTALL} --yes && rm -rf build-packages")
         assert "Setting up quptime-http" in said and said.endswith("status 0"), said
 
-        said = on_a_terminal(root, source, "root", build)  # the clone belongs to ann
+
+def test_a_build_on_the_host_asks_first() -> None:
+    command = "tools/package --no-applet"
+    with host_with_a_clone() as host:
+        said = host.type("ann", command)
+        assert "there is no sudo" in said and said.endswith("status 1"), said
+
+        host.sh(SUDO)
+        said = host.type("ann", command, "n\n")
+        assert "Continue?" in said and said.endswith("status 1"), said
+        assert "gcc" not in host.packages()
+
+        said = host.type("ann", command, "y\n")
+        assert said.endswith(f"\n  {INSTALL}\nstatus 0"), said
+        assert said.count("done in") == 3 and len(said.splitlines()) < 15, said
+        assert {path.stat().st_uid for path in (host.source / "build-packages").iterdir()} == {host.source.stat().st_uid}
+
+        said = host.type("root", command)  # the clone belongs to ann
         assert "Continue?" not in said and said.endswith("status 0"), said
+
+
+def test_three_nodes_watch_a_fourth_server() -> None:
+    section = "Watch a server and a job"
+    with booted("bookworm", 4, build("bookworm", NEW)) as bed, Page("README.md") as page:
+        *nodes, server = bed.nodes
+        for host in bed.nodes:
+            command = INSTALL if host in nodes else Page("README.md", "package test").take(section)[0].text
+            host.sh(f"cd /root; ln -s /srv/{NEW} build-packages; export DEBIAN_FRONTEND=noninteractive\n"
+                    + command.removeprefix("sudo "), input="y\n", timeout=600)
+            assert not any(map(BUILD_TOOLS.fullmatch, host.sh("dpkg-query -W -f '${Package} '").split()))
+        assert not server.sh("find /usr -name quptimed")
+
+        hosts = Hosts(bed)
+        hosts.run(page.take("Create a cluster"))
+        hosts.run(page.take("Add a check and an alert"), on="alpha")
+        hosts.run(page.take("Grow to three hosts"))
+        hosts.wait_until_healthy()
+        printed = hosts.run(page.take(section) + page.take("In a browser"))
+        pasted = re.search(r"(?ms)^mkdir .*?\.timer$", printed)
+        urls = re.search(r"http://\S+/beat/backup/\w+", printed)
+        job = re.search(r"(?m)^0 2 \* \* \* root (.+)", (ROOT / "README.md").read_text())
+        assert pasted and urls and job, printed
+        assert server.run("sh", "-s", input=pasted[0]).stdout.count(": OK\n") == 3
+        assert "example.com status" in server.sh("curl -fsS http://alpha.example.com:9902/public/")
+
+        server.sh(f"echo {urls[0]} >/etc/backup.url; ln -s /bin/false /usr/local/bin/backup; ! {job[1]}")
+        server.sh("mount -t tmpfs -o size=64k none /mnt; head -c 64k /dev/zero >/mnt/file")
+        for text in "exit status 1", "/mnt is over 90 % full":
+            wait_for(text, lambda: any(text in mail.text for mail in hosts.smtp.mails), 240, every=1)
+        print(f"# {hosts.smtp.subjects()}")
 
 
 if __name__ == "__main__":

@@ -14,10 +14,11 @@ def test_the_readme_is_short():
     assert len((ROOT / "README.md").read_text().splitlines()) <= 150
 
 
-def test_the_readme_lists_every_page():
-    index = (ROOT / "README.md").read_text().partition("\n## Documentation\n")[2]
-    for path in (ROOT / "docs").rglob("*.md"):
-        assert f"]({path.relative_to(ROOT)})" in index, path
+def test_every_page_is_listed_for_its_readers():
+    for folder, index in (("docs", (ROOT / "README.md").read_text().partition("\n## Documentation\n")[2]),
+                          ("docs/development", (ROOT / "CONTRIBUTING.md").read_text())):
+        for path in (ROOT / folder).glob("*.md"):
+            assert f"]({path.relative_to(ROOT)})" in index, path
 
 
 def test_no_block_removes_checks_or_packages():
@@ -51,7 +52,7 @@ def test_links_have_a_target():
                 for part in PART.finditer(path.read_text()) if part["heading"]]
 
     broken = []
-    for path in [ROOT / "README.md", *(ROOT / "docs").rglob("*.md"), *(ROOT / "src").rglob("README.md")]:
+    for path in [*ROOT.glob("*.md"), *(ROOT / "docs").rglob("*.md"), *(ROOT / "src").rglob("README.md")]:
         for name, anchor in re.findall(r"\]\((?!https?:)([^)#]*)#?([^)]*)\)", path.read_text()):
             target = path.parent / (name or path.name)
             if not target.exists() or (anchor and anchor not in anchors(target)):
