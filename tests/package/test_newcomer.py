@@ -103,7 +103,8 @@ def test_a_build_on_the_host_asks_first() -> None:
         said = host.type("ann", command, "y\n")
         assert said.endswith(f"\n  {INSTALL}\nstatus 0"), said
         assert said.count("done in") == 3 and len(said.splitlines()) < 15, said
-        assert {path.stat().st_uid for path in (host.source / "build-packages").iterdir()} == {host.source.stat().st_uid}
+        owners = {path.stat().st_uid for path in (host.source / "build-packages").iterdir()}
+        assert owners == {host.source.stat().st_uid}
 
         said = host.type("root", command)  # the clone belongs to ann
         assert "Continue?" not in said and said.endswith("status 0"), said
@@ -127,13 +128,13 @@ def test_three_nodes_watch_a_fourth_server() -> None:
         hosts.wait_until_healthy()
         printed = hosts.run(page.take(section) + page.take("In a browser"))
         pasted = re.search(r"(?ms)^mkdir .*?\.timer$", printed)
-        urls = re.search(r"http://\S+/beat/backup/\w+", printed)
+        url = re.search(r"curl .* (http://\S+)", printed)
         job = re.search(r"(?m)^0 2 \* \* \* root (.+)", (ROOT / "README.md").read_text())
-        assert pasted and urls and job, printed
+        assert pasted and url and job, printed
         assert server.run("sh", "-s", input=pasted[0]).stdout.count(": OK\n") == 3
         assert "example.com status" in server.sh("curl -fsS http://alpha.example.com:9902/public/")
 
-        server.sh(f"echo {urls[0]} >/etc/backup.url; ln -s /bin/false /usr/local/bin/backup; ! {job[1]}")
+        server.sh(f"echo {url[1]} >/etc/backup.url; ln -s /bin/false /usr/local/bin/backup; ! {job[1]}")
         server.sh("mount -t tmpfs -o size=64k none /mnt; head -c 64k /dev/zero >/mnt/file")
         for text in "exit status 1", "/mnt is over 90 % full":
             wait_for(text, lambda: any(text in mail.text for mail in hosts.smtp.mails), 240, every=1)

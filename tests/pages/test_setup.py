@@ -33,7 +33,7 @@ def test_readme():
         hosts.bed.all_see("website", "up", [hosts.alpha])
         assert "ops after 1m" in hosts.alpha.quctl("why", "website").stdout
         printed = hosts.run(page.take("Watch a server and a job"))
-        assert "quptime-beat.timer" in printed and "/beat/backup/" in printed, printed
+        assert "quptime-beat.timer" in printed and "curl " in printed, printed
         hosts.run(page.take("In a browser"))
         wait_for("the page", lambda: "website is operational" in hosts.bravo.sh(
             "curl -sS http://alpha.example.com:9902/public/"), 60, every=0.5)
