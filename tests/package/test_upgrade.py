@@ -70,7 +70,8 @@ def report(node, since, until):
 
 def events(smtp):
     """The start of each subject. A relay that is busy for minutes also causes messages about its alert."""
-    return [" ".join(subject.split()[:2]) for subject in smtp.subjects() if not subject.startswith("ALERT ")]
+    return [" ".join(subject.split()[:2]) for subject in smtp.subjects()
+            if not subject.startswith(("ALERT ", "REPORT "))]
 
 
 def is_marked(check):
@@ -194,6 +195,7 @@ def test_upgrade_during_an_outage():
                     assert row | old_report[name] == row, (row, old_report[name])
             shop.all_pages_have(old_ids)
             wait_for("nothing is pending", lambda: not any(alert["pending"] for alert in master.status()["alerts"]), 60)
+            first.quctl("report", "--send", "ops", "--days", "1")
 
         print(f"# {shop.smtp.subjects()}\n# {shop.busy_smtp.subjects()}\n# {master.quctl('history').stdout!r}")
         print("#", {name: (row["up"], row["down"], row["blind"], row["unstable"]) for name, row in rows.items()})
@@ -205,6 +207,9 @@ def test_upgrade_during_an_outage():
         for name, row in rows.items():
             assert (row["incidents"], row["down"] > 0, row["blind"]) == (name in failed, name in failed, 0), row
             assert (row["unstable"] > 0) == (name == "flaky"), row
+        mailed, = (mail.text for mail in shop.smtp.mails if mail.subject.startswith("REPORT "))
+        print(f"# {mailed!r}")
+        assert all(f"{name}: down" in mailed for name in failed) and "flaky: " in mailed, mailed
 
 
 if __name__ == "__main__":
