@@ -29,6 +29,15 @@ static void note_present(NoticeItem *item, const Value *value, const Check *chec
                 item_note_add(item, NOTED_UP_SINCE_CLOSED);
 }
 
+static void note_closed(NoticeItem *item, const Value *value, const Incident *incident, const Check *check) {
+        if (incident->kind == INCIDENT_OUTAGE)
+                note_present(item, value, check);
+        else
+                item_note_add(item, why_closed(value, incident));
+        if (incident->kind != INCIDENT_ALERT && (!check || check->disabled))
+                item_note_add(item, check ? NOTED_CHECK_DISABLED : NOTED_CHECK_REMOVED);
+}
+
 /* CANNOT PROBE itself says that the state is unknown. */
 static void note_state(NoticeItem *item, const Value *value, const Incident *incident) {
         const CheckStatus *status = value_object(value, RECORD_STATUS, incident->transition->check->id);
@@ -84,10 +93,8 @@ static void make_note(NoticeItem *item, Holds *holds, const Incident *incident, 
                 note_down(item, holds, incident, check, alert, sent);
         else if (item->event == NOTICE_REMINDER && sent->ack_ended)
                 item_note_add(item, NOTED_ACK_ENDED);
-        else if (item->event == NOTICE_CLOSED && incident->kind == INCIDENT_OUTAGE)
-                note_present(item, holds->value, check);
         else if (item->event == NOTICE_CLOSED)
-                item_note_add(item, why_closed(holds->value, incident));
+                note_closed(item, holds->value, incident, check);
         else if (notice_event_is_about_probing(item->event))
                 note_state(item, holds->value, incident);
         else if (item->event == NOTICE_EXPIRING)

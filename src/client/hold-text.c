@@ -77,10 +77,10 @@ char *hold_phrase(const HoldInfo *hold, usec_t now_realtime) {
         case HOLD_RECOVERING:
                 return g_strconcat("RECOVERED due in ", span, NULL);
         case HOLD_WAITING:
-                return text_is_set(hold->name) ? g_strconcat("alert due in ", span, NULL)
+                return text_is_set(hold->name) ? g_strconcat("DOWN due in ", span, NULL)
                                                : hold_text(hold, now_realtime);
         case HOLD_ESCALATING:
-                return g_strdup_printf("alert %s due in %s", hold->name ?: "", span);
+                return g_strdup_printf("DOWN to %s due in %s", hold->name ?: "", span);
         default:
                 return hold_text(hold, now_realtime);
         }

@@ -109,7 +109,7 @@ static char *unstable_text(const IncidentRow *row, uint64_t seconds) {
         g_string_printf(text, "unstable for %s: %s", length,
                         text_is_set(row->cause) ? row->cause : "probes failed repeatedly");
         if (row->unstable < seconds)
-                g_string_append_printf(text, " (reports count %s)", counted);
+                g_string_append_printf(text, " (%s of that time counts as up)", counted);
         if (row->unobserved)
                 g_string_append(text, " (still unstable when the monitoring stopped)");
         return g_string_free(text, /* free_segment= */ FALSE);

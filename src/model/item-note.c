@@ -26,6 +26,8 @@ void item_note_add_with(NoticeItem *item, NoteFlag flag, const ItemNote *values)
         }
         g_free(item->note);
         item->note = item_note_join(item, note_flag_to_phrase);
+        if (!*item->note) /* some flags have no phrase */
+                g_clear_pointer(&item->note, g_free);
 }
 
 void item_note_add(NoticeItem *item, NoteFlag flag) {

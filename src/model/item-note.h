@@ -53,6 +53,9 @@ typedef enum NoteFlag {
         NOTED_UNSEEN,       /* subject: a list of those */
         /* STILL DOWN */
         NOTED_FURTHER_FAILURE, /* alerts/further.h */
+        /* UNWATCHED: what has become of the check. These have no phrase. */
+        NOTED_CHECK_REMOVED,
+        NOTED_CHECK_DISABLED,
         _NOTE_FLAG_MAX
 } NoteFlag;
 

@@ -6,8 +6,8 @@
 #include "model/to-phrase.h"
 
 #define NO_RENEWAL(what)                                                                                    \
-        "the check was disabled, removed or changed, so nothing watches the expiring " what " any more\n"   \
-        "no renewal was seen; check the " what " yourself"
+        ", so nothing watches the expiring " what " any more\nno renewal was seen; check the " what         \
+        " yourself"
 /* A list of checks follows these two, and leaves room for only 5 more bytes in its line. */
 #define FAILING_HERE "may be down, seen by this node: "
 #define UNKNOWN_HERE "state unknown to this node: "
@@ -17,6 +17,17 @@ static char *failing_here_text(const char *checks, uint64_t n_unseen) {
                 return g_strconcat(FAILING_HERE, checks, NULL);
         return g_strdup_printf(FAILING_HERE "%s\n" UNKNOWN_HERE "%" G_GUINT64_FORMAT " more check%s", checks,
                         n_unseen, n_unseen == 1 ? "" : "s");
+}
+
+/* Says why the check is no longer watched, between two texts. */
+static char *closing_text(const char *before, const NoticeItem *item, const char *after) {
+        const char *cause = NOTE_ANY_CLOSING;
+
+        if (item_note_has(item, NOTED_CHECK_REMOVED))
+                cause = "removed";
+        else if (item_note_has(item, NOTED_CHECK_DISABLED))
+                cause = "disabled";
+        return g_strconcat(before, "the check was ", cause, after, NULL);
 }
 
 /* NULL: another part of the text says it. */
@@ -38,15 +49,19 @@ static char *flag_text(const NoticeItem *item, NoteFlag flag) {
                 return g_strconcat(
                                 "not sent earlier because of a problem with its dependency ", subject, NULL);
         case NOTED_THEN_CLOSED:
-                return g_strdup("then the check was disabled, removed or changed");
+                return closing_text("then ", item, "");
         case NOTED_UNCONFIRMED:
                 return g_strdup(NOTE_UNCONFIRMED);
         case NOTED_STILL_UNSTABLE:
                 return g_strdup("it is up but unstable: some recent probes failed; STABLE will follow");
         case NOTED_CERTIFICATE_CLOSED:
-                return g_strdup(NO_RENEWAL("certificate"));
+                return closing_text("", item, NO_RENEWAL("certificate"));
         case NOTED_REGISTRATION_CLOSED:
-                return g_strdup(NO_RENEWAL("registration"));
+                return closing_text("", item, NO_RENEWAL("registration"));
+        case NOTED_UNPROBED_CLOSED:
+                return closing_text("its state was unknown when ", item, "");
+        case NOTED_UNSTABLE_CLOSED:
+                return closing_text("was unstable when ", item, "");
         case NOTED_FAILING_HERE:
                 return failing_here_text(subject, item->noted->count);
         case NOTED_UNSEEN:

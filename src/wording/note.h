@@ -6,6 +6,7 @@
 
 #include "model/item-note.h"
 
+#define NOTE_ANY_CLOSING "disabled, removed or changed" /* if an item does not say which */
 #define NOTE_UNCONFIRMED "there is no clear result now, so it may be up again"
 
 /* The result is not escaped, and may be empty or have several lines. The caller frees it. */

@@ -186,7 +186,7 @@ static char *calm_text(const NoticeItem *item) {
         if (item->event != NOTICE_DOWN || item->down == 0 || !item_note_has(item, NOTED_AGAIN))
                 return NULL;
         calm = span_text(INCIDENT_CALM_USEC);
-        return g_strconcat("the all-clear follows once it has been up for ", calm, NULL);
+        return g_strconcat("a recovery message follows once it has been up for ", calm, NULL);
 }
 
 /* NULL: the item is no UNSTABLE. */

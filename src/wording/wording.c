@@ -6,6 +6,7 @@
 
 #include "base/text.h"
 #include "model/item-note.h"
+#include "wording/note.h"
 #include "wording/reason.h"
 
 DEFINE_STRTAB(event_class, EventClass, "down", "reminder", "expiring", "acknowledged", "recovered", "up",
@@ -16,9 +17,10 @@ DEFINE_STRTAB(event_class, EventClass, "down", "reminder", "expiring", "acknowle
 #define EXPIRING(when)                                                                                      \
         "{{if eq .Check.Type \"domain\"}}registration of {{.Check.Target}} " when                           \
         "{{else}}{{or .Note \"certificate\"}} " when "\n" TARGET "{{end}}"
-#define CLOSED(state)                                                                                       \
-        state "was down for {{.Downtime}} before the check was disabled, removed or changed\n" TARGET       \
-              "\nno all-clear will follow"
+#define CLOSED(state, cause)                                                                                \
+        state "was down for {{.Downtime}} before the check was " cause "\n" TARGET                          \
+              "\nno recovery message will follow"
+#define MAY_BE_DOWN "may still be down; "
 #define NO_QUORUM "monitoring is impaired, so outages may be missed\n{{.Snapshot.Detail}}\n{{.Note}}"
 #define CANNOT_PROBE(effect) "{{.Snapshot.Detail}}\n" TARGET "\n" effect " would not be noticed"
 
@@ -37,7 +39,8 @@ const Wording wordings[_NOTICE_EVENT_MAX] = {
                         "was down for {{.Downtime}}\n" TARGET "\n"
                         "{{.Note}}",
                         .is_of_qu = true },
-        [NOTICE_CLOSED] = { CLASS_RECOVERED, "UNWATCHED", "⚪ ", CLOSED(""), .is_of_qu = true },
+        [NOTICE_CLOSED] = { CLASS_RECOVERED, "UNWATCHED", "⚪ ", CLOSED("", NOTE_ANY_CLOSING),
+                        .is_of_qu = true },
         [NOTICE_UP] = { CLASS_UP, "UP", "🟢 ", "it is up; monitoring of this check has begun\n" TARGET,
                         .is_of_qu = true },
         [NOTICE_EXPIRING] = { CLASS_EXPIRING, "EXPIRING", "🟡 ",
@@ -97,11 +100,16 @@ const char *wording_sign(const NoticeItem *item) {
 
 static const char *closed_text(const NoticeItem *item) {
         const Transition *transition = item->transition;
-        const bool is_up_now = item_note_has(item, NOTED_UP_SINCE_CLOSED);
+        const bool may_be_down =
+                        transition->not_ok > transition->ok && !item_note_has(item, NOTED_UP_SINCE_CLOSED);
 
         if (text_is_set(item->note) && transition->from == CHECK_UNKNOWN && item->down == 0) /* no outage */
                 return "{{.Note}}\n" TARGET;
-        return transition->not_ok > transition->ok && !is_up_now ? CLOSED("may still be down; ") : NULL;
+        if (item_note_has(item, NOTED_CHECK_REMOVED))
+                return may_be_down ? CLOSED(MAY_BE_DOWN, "removed") : CLOSED("", "removed");
+        if (item_note_has(item, NOTED_CHECK_DISABLED))
+                return may_be_down ? CLOSED(MAY_BE_DOWN, "disabled") : CLOSED("", "disabled");
+        return may_be_down ? CLOSED(MAY_BE_DOWN, NOTE_ANY_CLOSING) : NULL;
 }
 
 /* NULL: the usual text of the event fits. */

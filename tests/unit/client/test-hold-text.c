@@ -34,6 +34,15 @@ static void test_waiting(void) {
         }
 }
 
+static void test_phrases_name_the_message(void) {
+        const HoldInfo first = { HOLD_WAITING, "ops", NOON + 44 * USEC_PER_SEC };
+        const HoldInfo later = { HOLD_ESCALATING, "sms", NOON + 9 * USEC_PER_MINUTE };
+        g_autofree char *first_text = hold_phrase(&first, NOON), *later_text = hold_phrase(&later, NOON);
+
+        g_assert_cmpstr(first_text, ==, "DOWN due in 44s");
+        g_assert_cmpstr(later_text, ==, "DOWN to sms due in 9m");
+}
+
 static void test_durations(void) {
         static const struct {
                 usec_t usec;
@@ -54,6 +63,7 @@ int main(int argc, char **argv) {
         g_test_init(&argc, &argv, NULL);
         g_test_add_func("/hold-text/recovery", test_recovery_is_not_promised_for_the_past);
         g_test_add_func("/hold-text/waiting", test_waiting);
+        g_test_add_func("/hold-text/phrases", test_phrases_name_the_message);
         g_test_add_func("/hold-text/durations", test_durations);
         return g_test_run();
 }

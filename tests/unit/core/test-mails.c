@@ -77,7 +77,7 @@ static void test_time_up_is_not_counted(void) {
 
         play_targets(/* fail= */ true, MINUTE);
         assert_matches(mail_with("DOWN web")->body, "that monitor it\nsecond outage since " CLOCK
-                                                    " UTC\nthe all-clear .* up for 10 min\n");
+                                                    " UTC\na recovery message .* up for 10 min\n");
         assert_replies(mail_with("DOWN web"), first);
         g_assert_cmpuint(held_recovery(), ==, 0);
 
@@ -104,7 +104,7 @@ static void test_every_duration_counts_the_time_down(void) {
         assert_done(cluster_change(CHANGE_REMOVE, "check", "web", NULL));
         cluster_play(15 * SEC);
         assert_matches(mail_with("UNWATCHED web")->body, "^may still be down; was down for 4 min \\d+ s or "
-                                                         "more in 2 outages before the check");
+                                                         "more in 2 outages before the check was removed\n");
         cluster_end();
 }
 
@@ -319,7 +319,7 @@ static void test_each_line_says_if_it_is_down_again(void) {
         play_targets(/* fail= */ true, MINUTE);
         assert_matches(mail_with("DOWN")->body,
                         "^(DOWN \\w+: .* \\(down since " MOMENT ", second outage since " CLOCK
-                        " UTC, the all-clear .*\\)\n){2,3}\n");
+                        " UTC, a recovery message .*\\)\n){2,3}\n");
         cluster_end();
 }
 
@@ -406,6 +406,19 @@ static void test_recovered_points_out_an_open_note(void) {
         cluster_end();
 }
 
+static void test_unwatched_names_its_cause(void) {
+        const NoticeItem *item;
+
+        begin(1);
+        play_targets(/* fail= */ true, MINUTE);
+        assert_done(cluster_change(CHANGE_EDIT, "check", "web", "{'disabled':true}"));
+        cluster_play(15 * SEC);
+        assert_matches(mail_with("UNWATCHED web")->body, " before the check was disabled\n");
+        item = mail_with("UNWATCHED web")->notice->items->pdata[0];
+        g_assert_null(item->note); /* templates and programs get what they got before */
+        cluster_end();
+}
+
 static void test_unwatched_points_out_an_open_note(void) {
         for (int is_removed = 0; is_removed <= 1; is_removed++) {
                 GPtrArray *notes = g_ptr_array_new_with_free_func(status_note_free_item);
@@ -443,6 +456,7 @@ int main(int argc, char **argv) {
         g_test_add_func("/mails/open-note", test_recovered_points_out_an_open_note);
         g_test_add_func("/mails/host", test_the_host_of_a_unit);
         g_test_add_func("/mails/skipped/released-words", test_a_released_node_skips_in_words);
+        g_test_add_func("/mails/unwatched-names-its-cause", test_unwatched_names_its_cause);
         g_test_add_func("/mails/unwatched-with-an-open-note", test_unwatched_points_out_an_open_note);
         g_test_add_func("/mails/only-witness", test_the_only_witness);
         g_test_add_func("/mails/note-flags", test_note_has_flags_unless_a_node_is_older);

@@ -515,7 +515,7 @@ static void test_off(void) {
         edit("check", "web", "{'unstable':'off'}");
         cluster_play(HOUR);
         assert_mails_so_far("UNSTABLE web; UNWATCHED web");
-        assert_mail_says(1, "was unstable when the check was changed");
+        assert_mail_says(1, "was unstable when the check was disabled, removed or changed");
         g_assert_cmpint(mark_of("web"), ==, INSTABILITY_NONE);
         cluster_end();
 }

@@ -219,7 +219,7 @@ static void test_down_again(void) {
         item->down = 3 * USEC_PER_HOUR + 59 * USEC_PER_SEC;
         assert_says(notice, "\ndown for 3 min; 4 outages since 2026-05-11 15:01 UTC (not sent during "
                             "maintenance, which has ended)\n"
-                            "the all-clear follows once it has been up for 10 min\n");
+                            "a recovery message follows once it has been up for 10 min\n");
         item->event = NOTICE_RECOVERED;
         assert_says(notice, "was down for 3 h 59 s in 4 outages\n");
 }
@@ -269,7 +269,7 @@ static void test_unwatched_and_collapsed(void) {
         assert_mail(notice, "UNWATCHED database",
                         "may still be down; was down for 12 min before the check was disabled, removed or "
                         "changed\n"
-                        "db.example.com:5432\nno all-clear will follow\n"
+                        "db.example.com:5432\nno recovery message will follow\n"
                         "4 more outages while this alert was failing\n\nat " AT_WALL "\n");
 }
 
