@@ -53,6 +53,8 @@ WORDS = {
     "ladders?": '"escalation"',
     "(first|later) levels?": '"the alerts with the shortest delay" or "with a longer delay"',
     "(on|off) duty": '"within its hours" or "outside its hours"',
+    "keeps? incidents": '"opens and resolves incidents"',
+    "all-clear": '"RECOVERED" or "recovery message"',
     "the hands|court|desk|news|errands?|trials?": "what the thing does",
 }
 PATTERNS = {

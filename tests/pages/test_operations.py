@@ -110,6 +110,10 @@ def back_up_and_restore(hosts, page):
 
     hosts.run(page.take("Back up"))
     hosts.alpha.sh("systemctl start quptime-backup.service && quctl restore --dry-run /var/backups/quptime/*.backup")
+    version = alpha.status()["version"]
+    assert 'check "gateway"' in hosts.run(page.take("Rehearse a restore"))
+    assert alpha.status()["version"] == version
+    alpha.sh("test ! -e /run/rehearsal && test $(pgrep -cx quptimed) = 1")
     preview, restore = page.take("Restore a backup")
     hosts.alpha.sh("quctl check remove gateway && quctl alert remove oncall")
     hosts.run([preview], status=5)

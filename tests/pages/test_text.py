@@ -69,7 +69,7 @@ def test_the_pages_use_each_of_the_terms():
 
 def title_of(preset):
     link = f"[{preset['title']}]({preset['docs']})." if preset["docs"].startswith("https:") else f"{preset['title']}."
-    return (link + (" Keeps incidents." if preset.get("per_incident") else "")
+    return (link + (" Opens and resolves incidents." if preset.get("per_incident") else "")
             + (" Shows a repeated message once." if preset.get("repeat") == "merged" else ""))
 
 
