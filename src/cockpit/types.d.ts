@@ -126,11 +126,11 @@ interface Cluster {
 type Reading = { phase: "ready", cluster: Cluster } | { phase: "stopped" | "new" | "silent", problem?: string };
 type View = (cluster: Cluster, id: string) => Content | Promise<Content>;
 
-/** A row of ListFields(). Only the page's own forms have the last three inputs, or refer to tags. */
+/** A row of ListFields(). Only the page's own forms have the last two inputs, or refer to tags. */
 interface Field {
     name: string;
     label: string;
-    input: "line" | "duration" | "text" | "file" | "commas" | "lines" | "bool" | "choice" | "time" | "clock" | "image";
+    input: "line" | "duration" | "text" | "file" | "commas" | "lines" | "bool" | "choice" | "time" | "clock";
     section?: string;
     help?: string;
     default?: string;

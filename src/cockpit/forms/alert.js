@@ -86,7 +86,7 @@ export function linkMessages(address) {
     openForm({
         title: "Link messages to this page",
         fields: [{
-            name: "cockpit_url", label: "Address of Cockpit", input: "line",
+            name: "cockpit_url", label: "Address of Cockpit", input: "line", example: "https://alpha.example.com:9090",
             help: "As the readers of the messages reach it. Empty it to end the links",
         }],
         values: { cockpit_url: address || thisPage },

@@ -108,7 +108,8 @@ export class Form {
         for (const control of this.controls) {
             const theirs = valueIn(row, control.field);
             if (!isSame(theirs, control.initial)) {
-                const value = control.field.secret ? "this field" : JSON.stringify(theirs ?? "");
+                const isQuoted = !control.field.secret && !control.field.make;
+                const value = isQuoted ? JSON.stringify(theirs ?? "") : "this field";
                 control.showWarnings([`Another user set ${value}. Saving overwrites that.`]);
             }
         }

@@ -8,6 +8,8 @@ import { el, update } from "../ui/dom.js";
 import { showError } from "../ui/messages.js";
 
 const OFFERED_MAX = 12;
+const MORE_MAX = 200;
+const ALPHABET = new Intl.Collator(undefined, { numeric: true });
 const NAMES_PER_CALL = 1000;
 
 /** @returns {Promise<CheckName[]>} of all checks that the list has */
@@ -31,8 +33,45 @@ async function existing(what) {
     return (what === "nodes" ? summary?.nodes ?? [] : await readNames()).map(row => row.name);
 }
 
+/** A search, and the first of the names that it finds. A button shows more. */
+export class Finder {
+    /** @param {string} label @param {() => void} redraw */
+    constructor(label, redraw) {
+        this.redraw = redraw;
+        this.limit = OFFERED_MAX;
+        this.search = el("input", { type: "search", placeholder: "Search", "aria-label": `${label}: search` });
+        this.search.oninput = redraw;
+        this.search.onkeydown = event => event.key !== "Enter"; // which would submit the form
+    }
+
+    /** @param {string[]} names */
+    find(names) {
+        const text = this.search.value.trim().toLowerCase();
+        return names.filter(name => name.toLowerCase().includes(text)).sort(ALPHABET.compare);
+    }
+
+    /** @param {string[]} found @param {(name: string) => HTMLElement} draw */
+    offer(found, draw) {
+        const hidden = Math.min(found.length - this.limit, MORE_MAX);
+        return [
+            found.slice(0, this.limit).map(draw),
+            hidden > 0 && el("button", { type: "button", class: "quiet", onclick: this.showMore.bind(this) },
+                `Show ${hidden} more`),
+            found.length === 0 && this.search.value && el("p", { class: "dim" }, "No further name matches."),
+        ];
+    }
+
+    /** @param {{target: HTMLElement}} event the focus goes to the first new name */
+    showMore({ target }) {
+        const last = /** @type {Element} */ (target.previousElementSibling);
+        this.limit += MORE_MAX;
+        this.redraw();
+        /** @type {HTMLElement?} */ (last.nextElementSibling)?.focus();
+    }
+}
+
 /** @param {string} name @param {Set<string>} chosen it follows the box */
-export function nameBox(name, chosen) {
+function nameBox(name, chosen) {
     const oninput = () => chosen.has(name) ? chosen.delete(name) : chosen.add(name);
     return el("label", { class: "chip", "data-key": name },
         el("input", { type: "checkbox", checked: chosen.has(name), oninput }),
@@ -49,31 +88,28 @@ export function namesWidget(field, value) {
     let names = value;
     const chosen = new Set(value);
     const boxes = el("div", { class: "actions" }, value.map(name => nameBox(name, chosen)));
-    const search = el("input", { type: "search", placeholder: "Search", "aria-label": `${field.label}: search` });
+    const finder = new Finder(field.label, offer);
     const content = el("div", { class: "names", role: "group", "aria-label": field.label, "aria-busy": true }, boxes);
 
     function offer() {
-        const text = search.value.toLowerCase();
-        const found = names.filter(name => !chosen.has(name) && name.toLowerCase().includes(text));
+        const found = finder.find(names.filter(name => !chosen.has(name)));
         update(boxes, [
-            [...chosen, ...found.slice(0, OFFERED_MAX)].map(name => nameBox(name, chosen)),
-            found.length > OFFERED_MAX && el("p", { class: "small dim" }, `and ${found.length - OFFERED_MAX} more`),
+            [...chosen].map(name => nameBox(name, chosen)),
+            finder.offer(found, name => nameBox(name, chosen)),
             names.length === 0 && el("p", { class: "dim" }, `There are no ${field.refers_to} yet.`),
         ]);
     }
 
     /** @param {string[]} others */
     function complete(others) {
-        names = [...new Set([...value, ...[...others].sort()])];
+        names = [...new Set([...value, ...others])];
         if (field.required && names.length === 1)
             chosen.add(names[0]);
         if (names.length > OFFERED_MAX)
-            content.prepend(search);
+            content.prepend(finder.search);
         offer();
     }
 
-    search.oninput = offer;
-    search.onkeydown = event => event.key !== "Enter"; // which would submit the form
     existing(field.refers_to).then(complete, showError).finally(() => content.removeAttribute("aria-busy"));
     return { content, read: () => [...chosen] };
 }

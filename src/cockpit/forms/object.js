@@ -59,8 +59,10 @@ export async function fieldsOfNew(noun, kind) {
 export async function followKind(form, noun) {
     const kind = form.values().type;
     const fields = await fieldsOfNew(noun, kind);
-    if (form.values().type === kind)
-        form.setFields(fields, form.values(control => !control.isEmpty && !control.field.secret));
+    const values = form.values(control => !control.isEmpty && !control.field.secret);
+    const target = form.control("target")?.input?.value; // as typed, because only a URL gets a scheme
+    if (values.type === kind)
+        form.setFields(fields, { ...values, target });
 }
 
 /**
@@ -86,17 +88,18 @@ export async function reportSaved(form, text, version, edit) {
 
 /**
  * Sends only the changed fields, and fails after another user's edit.
- * @param {Noun} noun
+ * @param {Noun | "Page"} noun
  * @param {() => Promise<Row>} read
  * @param {() => Promise<Form>} editAgain
  * @param {(form: Form, row: Row) => Promise<boolean>} maySave false keeps the form open
+ * @param {Field[]} [pageFields] ListFields() does not describe a page
  */
-export async function editObject(noun, read, editAgain, maySave = async () => true) {
+export async function editObject(noun, read, editAgain, maySave = async () => true, pageFields = []) {
     const row = await read();
     let revision = row.revision;
     const form = openForm({
         title: `Edit ${row.name}`,
-        fields: await formFieldsOf(noun, row),
+        fields: noun === "Page" ? pageFields : await formFieldsOf(noun, row),
         values: row,
         verb: "Save",
         submit: () => save().catch(rebaseOnConflict),

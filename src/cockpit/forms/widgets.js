@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
 // One widget for each input of ListFields(). The daemon parses and validates what they read.
 
-import { el } from "../ui/dom.js";
+import { el, update } from "../ui/dom.js";
 import { shortDuration } from "../ui/words.js";
 import { namesWidget } from "./names.js";
+import { completed } from "./shorthand.js";
 
 const FILE_MAX_BYTES = 1024 * 1024; // more than any field takes, so the daemon rejects a file that is cut
 const LONE_URL = /^\s*https?:\/\/\S+\s*$/;
@@ -29,8 +30,11 @@ function textWidget(field, value, attributes) {
     const box = textBox(field, String(value || ""), attributes);
     // Pasting and phones add spaces. They have a meaning only in optional texts, such as a pattern.
     const isTrimmed = () => field.required || field.input === "duration" || LONE_URL.test(box.value);
-    const read = () => isTrimmed() ? box.value.trim() : box.value;
-    return { content: [box, field.input === "file" && filePicker(box, field)], read };
+    const completion = () => completed(field, box.value.trim());
+    const read = () => completion() || (isTrimmed() ? box.value.trim() : box.value);
+    const reading = el("p", { class: "small", role: "status" });
+    const follow = () => update(reading, completion() && `This means ${completion()}`);
+    return { content: [box, reading, field.input === "file" && filePicker(box, field)], read, follow };
 }
 
 /** @type {Maker} */
@@ -72,26 +76,6 @@ function timeWidget(field, value, attributes) {
 function clockWidget(field, value, attributes) {
     const box = el("input", { ...attributes, type: "time", value });
     return { content: box, read: () => box.value };
-}
-
-/**
- * The value is a data URL.
- * @type {Maker}
- */
-function imageWidget(field, value, attributes) {
-    let url = value ?? "";
-    const picker = el("input", { ...attributes, type: "file", accept: "image/*" });
-    const remove = el("button", { type: "button", class: "quiet", hidden: !url }, "Remove the picture");
-    const reader = new FileReader();
-    /** @param {unknown} next */
-    function set(next) {
-        url = next;
-        remove.hidden = !url;
-    }
-    reader.onload = () => set(reader.result);
-    picker.onchange = () => picker.files?.[0] && reader.readAsDataURL(picker.files[0]);
-    remove.onclick = () => set(picker.value = "");
-    return { content: [picker, remove], read: () => url };
 }
 
 /**
@@ -152,7 +136,6 @@ const MAKERS = {
     clock: clockWidget,
     commas: listWidget,
     duration: durationWidget,
-    image: imageWidget,
     lines: listWidget,
     time: timeWidget,
 };

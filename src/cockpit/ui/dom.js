@@ -87,7 +87,8 @@ export function update(parent, content) {
         if (index < 0)
             return model;
         const [kept] = unused.splice(index, 1);
-        imitate(kept, model);
+        if (kept !== model)
+            imitate(kept, model);
         return kept;
     });
     unused.forEach(node => node.remove());

@@ -99,7 +99,7 @@ export function firstSteps({ overview, alerts }) {
         return null;
 
     const steps = [
-        { label: "Add a check", text: "Paste the URL of a website.", isDone: hasCheck, action: addCheck },
+        { label: "Add a check", text: "Enter a website, such as www.example.com.", isDone: hasCheck, action: addCheck },
         { label: "Add an alert", text: "Get notified by mail, chat or phone.", isDone: hasAlert, action: addAlert },
         { label: "Send a test", text: "Make sure that a message arrives.", action: () => testAlert(alerts[0]) },
     ];
