@@ -14,6 +14,7 @@ import samples
 import yaml
 from harness import wait_for
 from cockpit import CockpitPage, start_cockpit
+from editing import Editing
 from journey import Journey
 
 MARKUP = "<img src=x><u>&amp;"
@@ -354,16 +355,20 @@ def test_a_page_keeps_what_its_form_does_not_touch():
         assert after[key] == before[key], key
 
     page.click("Edit", row="grouped")
-    page.activate("<u>A&amp;B")
+    page.activate("Fold the group <u>A&amp;B")
     page.type_into("language", "Deutsch")
     page.submit("Save")
     assert (stored_page()["folded"], stored_page()["language"]) == (["<u>A&amp;B"], "de")
     page.click("Edit", row="grouped")
-    page.activate("Group of two")
-    page.press("Backspace")  # Tab has selected the text
+    page.activate("Remove the group <u>A&amp;B")
     page.type_into("language", "English")
     page.submit("Save")
     assert (stored_page()["groups"], stored_page()["folded"], stored_page()["language"]) == ([], [], "")
+
+
+def test_editing_a_page_and_several_checks():
+    visit("checks")
+    Editing(world).walk()
 
 
 def stored(noun):

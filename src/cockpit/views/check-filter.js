@@ -5,15 +5,26 @@ import { may } from "../access.js";
 import { option, setOptions } from "../address.js";
 import { ORDERS, SEARCH_MAX } from "../checks.js";
 import { addCheck, addServer } from "../forms/check.js";
+import { redraw } from "../live.js";
 import { el } from "../ui/dom.js";
 import { button, chip, choice } from "../ui/parts.js";
 
 /** @param {Record<string, string>} changes */
 const setFilter = changes => setOptions({ ...changes, page: "" });
 
+let isUnfolded = false;
+/** A phone shows the rarer controls only on request, or while a tag hides some checks. */
+export const areControlsFolded = () => !isUnfolded && !option("tag");
+
+function toggleControls() {
+    isUnfolded = !isUnfolded;
+    redraw();
+}
+
 /** @param {Summary} summary */
 export function toolbar(summary) {
     const tags = [...new Set([...summary.counts.tags, option("tag")])].filter(Boolean);
+    const tagOptions = [["", "All tags"], ...tags.map(tag => [tag, tag])];
     /** @param {{target: HTMLInputElement}} event */
     const oninput = event => setFilter({ search: event.target.value });
     const value = option("search");
@@ -22,10 +33,11 @@ export function toolbar(summary) {
 
     return el("div", { class: "toolbar" },
         el("input", search),
-        tags.length > 0 &&
-            choice("Tag", [["", "All tags"], ...tags.map(tag => [tag, tag])], option("tag"), tag => setFilter({ tag })),
-        choice("Order", ORDERS, option("sort"), sort => setFilter({ sort })),
-        may("configure") && button("Watch a server", addServer),
+        chip("more", "More", !areControlsFolded(), toggleControls),
+        el("div", { class: "actions rare" },
+            tags.length > 0 && choice("Tag", tagOptions, option("tag"), tag => setFilter({ tag })),
+            choice("Order", ORDERS, option("sort"), sort => setFilter({ sort })),
+            may("configure") && button("Watch a server", addServer)),
         may("configure") && button("Add check", addCheck, "primary"));
 }
 

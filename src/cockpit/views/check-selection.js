@@ -5,12 +5,18 @@ import { change, may } from "../access.js";
 import { PAGE_SIZE, filterOptions, readSummary } from "../checks.js";
 import { openForm } from "../forms/form.js";
 import { startMaintenance } from "../forms/maintenance.js";
+import { readNames } from "../forms/names.js";
+import { fieldsOf } from "../forms/object.js";
 import { acknowledge, needsAcknowledgement } from "../forms/on-call.js";
+import { servicesOf } from "../forms/page-layout.js";
+import { list } from "../host.js";
 import { redraw } from "../live.js";
-import { el } from "../ui/dom.js";
+import { el, update } from "../ui/dom.js";
 import { showError, showMessage } from "../ui/messages.js";
-import { actions, button } from "../ui/parts.js";
+import { actions, button, callout } from "../ui/parts.js";
 import { countText } from "../ui/words.js";
+
+const NAMED_MAX = 10;
 
 /** @type {Set<string>} */
 const selected = new Set();
@@ -78,28 +84,101 @@ function clear() {
 }
 
 /**
- * One after the other. After an error, the checks that were not changed are still selected.
+ * One after the other. After an error, the checks that were not changed are still selected, and a second
+ * attempt takes only those.
  * @param {Check[]} checks
  * @param {string} verb
  * @param {(check: Check) => Promise<unknown>} action
  */
 async function changeEach(checks, verb, action) {
-    for (const check of checks) {
-        await action(check).catch(error => { throw new Error(`${check.name}: ${error.message}`); });
+    for (const check of checks.filter(({ id }) => selected.has(id))) {
+        await action(check).catch(({ fact, message, field }) => {
+            throw Object.assign(new Error(`Stopped at ${check.name}: ${fact || message}`), { field });
+        });
         select([check], false);
     }
     showMessage(`${verb} ${countText(checks.length, "check")}.`);
 }
 
+/** @param {CheckName[]} checks */
+function namesText(checks) {
+    const rest = checks.length > NAMED_MAX ? ` and ${checks.length - NAMED_MAX} more` : "";
+    return checks.slice(0, NAMED_MAX).map(check => check.name).join(", ") + rest;
+}
+
+/** @param {CheckName[]} checks @param {CheckName[]} others */
+const without = (checks, others) => checks.filter(check => !others.some(other => other.id === check.id));
+
+/** @param {string} field @param {string} text */
+const refusal = (field, text) => Object.assign(new Error(text), { field });
+
 /** @param {Check[]} checks */
-function addTag(checks) {
-    openForm({
+async function addTag(checks) {
+    const [pages, before] = await Promise.all([list("ListPages"), readNames()]);
+    const ids = new Set(checks.map(check => check.id));
+    const form = openForm({
         title: `Add a tag to ${countText(checks.length, "check")}`,
-        intro: "Alerts, maintenance and status pages that select this tag then apply to them.",
+        intro: el("p", {}, "Alerts, maintenance and status pages that select this tag then apply to them."),
         fields: [{ name: "tag", label: "Tag", input: "line", required: true }],
         verb: "Add",
-        submit: ({ tag }) => tag && changeEach(checks, "Tagged", check =>
-            change("configure", "EditCheck", check.id, { tags: [...new Set([...check.tags, tag])] })),
+        async submit({ tag }) {
+            if (!tag)
+                throw refusal("tag", "enter a tag");
+            await changeEach(checks, "Tagged", check =>
+                change("configure", "EditCheck", check.id, { tags: [...new Set([...check.tags, tag])] }));
+        },
+    });
+
+    form.dialog.addEventListener("input", () => {
+        const { tag } = form.values();
+        const after = before.map(check => ids.has(check.id) ? { ...check, tags: [...check.tags, tag] } : check);
+        update(form.outcome, pages.map(page => {
+            const added = without(servicesOf(page, after), servicesOf(page, before));
+            return added.length > 0 &&
+                callout("notice", `The status page ${page.name} will publish ${namesText(added)}.`);
+        }));
+    });
+}
+
+/** @param {Check[]} checks */
+async function changeInterval(checks) {
+    /** @type {Map<string, Field | undefined>} */
+    const fieldOfKind = new Map();
+    for (const kind of new Set(checks.map(check => check.type)))
+        fieldOfKind.set(kind, (await fieldsOf("Check", kind)).find(field => field.name === "interval"));
+    const probed = checks.filter(check => fieldOfKind.get(check.type));
+    const others = without(checks, probed);
+    const field = fieldOfKind.get(probed[0]?.type);
+    if (!field)
+        throw new Error("These checks are not probed, so they have no interval.");
+
+    openForm({
+        title: `Change the interval of ${countText(probed.length, "check")}`,
+        intro: others.length > 0 && el("p", {}, `Not probed, and so left alone: ${namesText(others)}.`),
+        fields: [{ ...field, section: "", required: true }],
+        verb: "Save",
+        async submit({ interval }) {
+            if (!interval)
+                throw refusal("interval", "enter an interval");
+            await changeEach(probed, "Changed the interval of", check =>
+                change("configure", "EditCheck", check.id, { interval }));
+        },
+    });
+}
+
+/** @param {Check[]} checks */
+async function remove(checks) {
+    const [pages, all] = await Promise.all([list("ListPages"), readNames()]);
+    const effects = pages.map(page => {
+        const lost = servicesOf(page, all).filter(service => checks.some(check => check.id === service.id));
+        return lost.length > 0 && el("p", {}, `The status page ${page.name} will lose ${namesText(lost)}.`);
+    });
+    openForm({
+        title: `Remove ${countText(checks.length, "check")}?`,
+        intro: [el("p", {}, `This ends the monitoring of ${namesText(checks)}. The settings are lost.`), effects],
+        verb: "Remove",
+        isDangerous: true,
+        submit: () => changeEach(checks, "Removed", check => change("configure", "RemoveCheck", check.id)),
     });
 }
 
@@ -120,6 +199,10 @@ export function selectionBar(checks) {
             may("on-call") && button("Start maintenance", () => startMaintenance(checks.map(check => check.name))),
             switchButton(checks, "Disable"),
             switchButton(checks, "Enable"),
-            may("configure") && button("Add a tag", () => addTag(checks)),
+            may("configure") && [
+                button("Add a tag", () => addTag(checks)),
+                button("Change the interval", () => changeInterval(checks)),
+                button("Remove", () => remove(checks), "quiet danger"),
+            ],
             button("Clear", clear, "quiet")));
 }

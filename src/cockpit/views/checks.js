@@ -12,7 +12,7 @@ import { historyBars, probeBars } from "../ui/charts.js";
 import { el } from "../ui/dom.js";
 import { actions, badge, button, chip, emptyState, icon, toneOfCheck } from "../ui/parts.js";
 import { percentText, secondsText } from "../ui/words.js";
-import { groupButtons, toolbar } from "./check-filter.js";
+import { areControlsFolded, groupButtons, toolbar } from "./check-filter.js";
 import { maySelect, readSelected, selectAllBox, selectionBar, selectionBox } from "./check-selection.js";
 import { otherProblems, problemsOf } from "./problems.js";
 import { firstSteps } from "./welcome.js";
@@ -103,7 +103,7 @@ function row(check, cluster) {
         el("div", { class: "name" },
             el("a", { href: addressOfCheck(check.id) }, check.name),
             check.tags.map(tag => badge(tag)),
-            el("p", { class: "small dim clipped" }, check.target || check.type)),
+            el("p", { class: "small dim clipped" }, el("span", { class: "kind" }, check.type), check.target)),
         el("div", { class: "state" },
             el("p", { class: "clipped", title: check.held || undefined },
                 el("span", { class: tone }, check.text),
@@ -134,12 +134,12 @@ function checkList(cluster, summary, shown, selected) {
 
     if (shown.length > 0)
         requestPast([...shown].sort((a, b) => a.id.localeCompare(b.id)), summary.time);
-    return el("section", { class: "card", "aria-label": "Checks" },
+    return el("section", { class: areControlsFolded() ? "card folded" : "card", "aria-label": "Checks" },
         toolbar(summary),
         el("div", { class: "spread" },
-            el("div", { class: "actions" },
+            el("div", { class: "actions groups" },
                 maySelect() && selectAllBox(cluster, summary, selected), groupButtons(summary)),
-            el("div", { class: "actions", role: "group", "aria-label": "The time that the bars show" }, spans)),
+            el("div", { class: "actions rare", role: "group", "aria-label": "The time that the bars show" }, spans)),
         shown.length > 0
             ? el("ul", { class: "checks" }, shown.map(check => row(check, cluster)))
             : emptyState("No check matches", "Change the search or the filters."),

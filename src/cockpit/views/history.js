@@ -35,24 +35,38 @@ function showMore(total) {
         button("Show more", () => setOptions({ rows: String(rowsShown() + ROWS_STEP) })));
 }
 
+/** @param {string} name of a check; a time in which nothing was observed has none, and concerns each check */
+const isWanted = name => !option("check") || !name || name === option("check");
+
+/** @param {string[]} names of the checks that the month has, also of removed ones */
+function checkChoice(names) {
+    const offered = [...new Set([...names, option("check")])].filter(Boolean).sort((a, b) => a.localeCompare(b));
+    return choice("Check", [["", "All checks"], ...offered.map(name => [name, name])], option("check"),
+        check => setOptions({ check, rows: "" }));
+}
+
 /** @param {{from: string, to: string}} month @param {string} now */
 async function incidentsByDay({ from, to }, now) {
-    const { incidents, isComplete } = await readIncidents({ from, to });
+    const { incidents: all, isComplete } = await readIncidents({ from, to });
+    const incidents = all.filter(incident => isWanted(incident.check));
     const rows = incidents.slice(0, rowsShown()).map((incident, index) => [
         dayText(incident.start) !== dayText(incidents[index - 1]?.start ?? 0) &&
             el("h3", { "data-key": dayText(incident.start) }, dayText(incident.start)),
         incidentRow(incident, now, { when: clockText, namesCheck: true }),
     ]);
-    return [
+    const outage = option("check") ? `outage of ${option("check")}` : "outage";
+    const content = [
         !isComplete && incompleteHistory(),
-        rows.length > 0 ? rows : emptyState("No incidents", "No outage is recorded in this month."),
+        rows.length > 0 ? rows : emptyState("No incidents", `No ${outage} is recorded in this month.`),
         showMore(incidents.length),
     ];
+    return { names: all.map(incident => incident.check), content };
 }
 
-/** @param {string} month */
-async function downloadCsv(month) {
-    const file = new Blob([await quctlText("report", `--month=${month}`, "--csv")], { type: "text/csv" });
+/** @param {string} month @param {Report[]} rows */
+async function downloadCsv(month, rows) {
+    const ids = option("check") ? rows.map(row => row.id) : [];
+    const file = new Blob([await quctlText("report", `--month=${month}`, "--csv", "--", ...ids)], { type: "text/csv" });
     const link = el("a", { href: URL.createObjectURL(file), download: `quptime-${month}.csv` });
     link.click();
     URL.revokeObjectURL(link.href);
@@ -73,10 +87,8 @@ function reportCells(row) {
     ];
 }
 
-/** @param {string} month */
-async function monthlyReport(month) {
-    /** @type {Report[]} */
-    const rows = await cached(month, () => quctl("report", `--month=${month}`));
+/** @param {string} month @param {Report[]} rows */
+function reportTable(month, rows) {
     const worstFirst = [...rows].sort((a, b) => Number(a.node) - Number(b.node) || b.down - a.down);
     const titles = ["Check", "Availability", "Observed", "Incidents", "Down", "Longest", "Maintenance", "Unstable"];
     if (rows.length === 0)
@@ -85,10 +97,17 @@ async function monthlyReport(month) {
         el("div", { class: "spread" },
             el("p", { class: "small dim" }, `${countText(rows.length, "check")}. Availability is the share of the ` +
                 "observed time in which a check was up, without maintenance."),
-            button("Download CSV", () => downloadCsv(month))),
+            button("Download CSV", () => downloadCsv(month, rows))),
         table("Report", titles, worstFirst.slice(0, rowsShown()).map(reportCells)),
         showMore(rows.length),
     ];
+}
+
+/** @param {string} month */
+async function monthlyReport(month) {
+    /** @type {Report[]} */
+    const rows = await cached(month, () => quctl("report", `--month=${month}`));
+    return { names: rows.map(row => row.name), content: reportTable(month, rows.filter(row => isWanted(row.name))) };
 }
 
 /** @param {Cluster} cluster */
@@ -96,11 +115,12 @@ export async function historyView({ summary }) {
     const months = recentMonths(summary.time);
     const month = months.find(({ name }) => name === option("month")) ?? months[0];
     const isReport = option("show") === "report";
+    const { names, content } = await (isReport ? monthlyReport(month.name) : incidentsByDay(month, summary.time));
     const controls = actions(
         chip("incidents", "Incidents", !isReport, () => setOptions({ show: "", rows: "" })),
         chip("report", "Report", isReport, () => setOptions({ show: "report", rows: "" })),
+        checkChoice(names),
         choice("Month", months.map(({ name, title }) => [name, title]), month.name,
             name => setOptions({ month: name, rows: "" })));
-    return card("History", controls,
-        await (isReport ? monthlyReport(month.name) : incidentsByDay(month, summary.time)));
+    return card("History", controls, content);
 }
