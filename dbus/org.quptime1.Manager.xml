@@ -745,6 +745,32 @@
     </method>
 
     <!--
+      GetPageHeadline: Returns the result of PreviewPage() for the page as it is, with an empty html.
+    -->
+    <method name="GetPageHeadline">
+      <arg type="s" name="name" direction="in"/>
+      <arg type="a{sv}" name="preview" direction="out"/>
+    </method>
+
+    <!--
+      PreviewPage: Renders a status page that is not saved, with the present states, the history and the notes. If
+      id_or_name is empty, the fields are those of AddPage(), and otherwise those of EditPage(). The call fails as
+      these would for invalid fields. It stores nothing, needs no quorum, and is not logged. The preview has:
+      - name (s)
+      - state (s): of the whole page; up, degraded, down, maintenance, paused or unknown
+      - headline (s): in the language of the page
+      - html (s): the file still.html
+      - anchor (s): from PreviewNote(), the ID of the element that has the note; or empty
+
+      Requires the polkit action org.quptime1.configure.
+    -->
+    <method name="PreviewPage">
+      <arg type="s" name="id_or_name" direction="in"/>
+      <arg type="a{sv}" name="fields" direction="in"/>
+      <arg type="a{sv}" name="preview" direction="out"/>
+    </method>
+
+    <!--
       AddPage: Adds a status page with the fields of quptime-cluster.yaml(5).
 
       Requires the polkit action org.quptime1.configure.
@@ -782,6 +808,20 @@
     -->
     <method name="ListNotes">
       <arg type="aa{sv}" name="notes" direction="out"/>
+    </method>
+
+    <!--
+      PreviewNote: Like PreviewPage(), for a stored page as it would be after AddNote(). It also returns the names of
+      the pages that would show the note. An empty name selects the first of them, and fails with NotFound if there is
+      none.
+
+      Requires the polkit action org.quptime1.announce.
+    -->
+    <method name="PreviewNote">
+      <arg type="s" name="name" direction="in"/>
+      <arg type="a{sv}" name="note" direction="in"/>
+      <arg type="a{sv}" name="preview" direction="out"/>
+      <arg type="as" name="names" direction="out"/>
     </method>
 
     <!--

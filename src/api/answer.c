@@ -5,6 +5,7 @@
 
 #include "model/error-parts.h"
 #include "model/remedy.h"
+#include "page/preview.h"
 #include "problems/overview.h"
 #include "problems/query.h"
 
@@ -90,6 +91,7 @@ static const Field answer_fields[] = {
         FIELD(Answer, pages, FIELD_LIST, .object = &page_type),
         FIELD(Answer, notes, FIELD_LIST, .object = &note_info_type),
         FIELD(Answer, page, FIELD_OBJECT, .object = &page_data_type, .flags = FIELD_KEEP_EMPTY),
+        FIELD(Answer, preview, FIELD_OBJECT, .object = &page_preview_type, .flags = FIELD_KEEP_EMPTY),
 };
 const ObjectType answer_type = OBJECT_TYPE(Answer, "answer", answer_fields);
 

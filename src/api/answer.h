@@ -94,6 +94,7 @@ typedef struct Answer {
         GPtrArray *pages; /* of Page */
         GPtrArray *notes; /* of NoteInfo */
         PageData *page;
+        struct PagePreview *preview;
 } Answer;
 DECLARE_OBJECT(Answer, answer);
 

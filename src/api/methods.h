@@ -15,7 +15,9 @@ typedef enum MethodFlags {
         METHOD_DEPRECATED = 1 << 4, /* see bus/deprecated.h */
         METHOD_JOINS = 1 << 5,      /* waits while the cluster state arrives at a new node */
         /* Can be called through ReadJson(). It needs no action, and answers by bus/results.h. */
-        METHOD_JSON = 1 << 6
+        METHOD_JSON = 1 << 6,
+        /* It has no effect at all, and a form calls it while the user types. Only refusals are logged. */
+        METHOD_UNLOGGED = 1 << 7
 } MethodFlags;
 
 #define BUS_METHOD_READ_JSON "ReadJson"

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* The audit log: one journal entry for each privileged call, with the caller's UID and PID from the bus. */
+/* The audit log: one journal entry for each privileged call but a preview, with the caller's UID and PID
+ * from the bus. */
 
 #include "bus/connection.h"
 #include "manager/manager.h"

@@ -25,7 +25,7 @@ struct BusCall {
         sd_bus_message *message;
         const Method *method;
         sd_bus_slot *watch; /* on a shared bus: the caller's name */
-        Audit *audit;       /* NULL for an unprivileged method */
+        Audit *audit;       /* NULL if the call is not logged */
         Change *change;     /* until it is passed to the manager */
         bool answered;
 };
@@ -82,7 +82,7 @@ int bus_call_new(Connection *connection, sd_bus_message *message, const Method *
                 (void) bus_call_free(call);
                 return r;
         }
-        if (method->action)
+        if (method->action && !(method->flags & METHOD_UNLOGGED))
                 call->audit = audit_new(connection, message, method->name);
         *ret = call;
         return 0;

@@ -143,13 +143,21 @@ static char *next_id(void *userdata) {
         return g_uuid_string_random();
 }
 
+static ChangeKind kind_of(const ObjectType *type, bool is_new) {
+        if (type == &status_note_type)
+                return CHANGE_NOTE;
+        if (type == &page_type)
+                return is_new ? CHANGE_ADD_PAGE : CHANGE_EDIT_PAGE;
+        return is_new ? CHANGE_ADD : CHANGE_EDIT;
+}
+
 Value *trial_plan(const LocalNode *local, const ObjectType *type, const char *id_or_name, const char *fields,
                 ChangeAnswer **ret_answer) {
         _cleanup_(delta_freep) Delta *delta = NULL;
         g_autofree char *id = g_uuid_string_random();
         const Change change = {
                 .id = id,
-                .kind = *id_or_name ? CHANGE_EDIT : CHANGE_ADD,
+                .kind = kind_of(type, /* is_new= */ !*id_or_name),
                 .object_kind = (char *) type->name,
                 .target = (char *) id_or_name,
                 .body = (char *) fields,

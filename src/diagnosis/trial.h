@@ -15,6 +15,7 @@ Trials *trials_free(Trials *trials);
 /* id_or_name: "" for a new check. fields: JSON, as for AddCheck() or EditCheck(). */
 void trials_try(Trials *trials, const char *id_or_name, const char *fields, Call *call);
 
-/* Returns the cluster state after such a change, or NULL if it is refused. Always sets the answer. */
+/* Returns the cluster state after such a change, or NULL if it is refused. Always sets the answer. The type
+ * may also be that of an alert, a page or a note. */
 Value *trial_plan(const LocalNode *local, const ObjectType *type, const char *id_or_name, const char *fields,
                 ChangeAnswer **ret_answer);

@@ -123,6 +123,9 @@ typedef enum QuestionKind {
         ASK_TRY_ALERT,     /* id ("": a new alert), fields: one TestResult of a message from this node */
         ASK_PROBE_CHECK,   /* id: the names of the nodes that probe it now */
         ASK_GET_PAGE,      /* id: the public data of a status page, even without a master */
+        ASK_GET_HEADLINE,  /* id of a page: a PagePreview without its HTML */
+        ASK_PREVIEW_PAGE,  /* id ("": a new page), fields: a PagePreview */
+        ASK_PREVIEW_NOTE,  /* id of a page or "", fields (a StatusNote): the same, and the note's pages */
         ASK_LIST_NOTES,
         ASK_PROBE_NODE,  /* address: the ID, fingerprint and description of that node, without trusting it */
         ASK_ADD_NODE,    /* address, fingerprint: answers when the node votes */

@@ -1,14 +1,17 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "manager/pages.h"
 
+#include <assert.h>
 #include <errno.h>
 
 #include "api/answer.h"
 #include "archive/reader.h"
 #include "archive/response-table.h"
 #include "core/history.h"
+#include "diagnosis/trial.h"
 #include "page/builder.h"
 #include "page/notes.h"
+#include "page/preview.h"
 
 struct Pages {
         LocalNode *local;
@@ -34,12 +37,18 @@ static Knowledge know(const char *check_id, const void *userdata) {
 
 /* ---- queries ---- */
 
+typedef enum Wanted { WANTED_NOTES, WANTED_DATA, WANTED_HEADLINE, WANTED_PREVIEW } Wanted;
+
+/* It owns its members, except for the call. */
 typedef struct Query {
         Call *call;
-        PageBuilder *builder; /* NULL: only the notes are wanted */
+        Wanted wanted;
+        StatusNote *draft;    /* a note that the page shows as if it had just been added, or NULL */
+        char **names;         /* of the pages that would show the draft */
+        PageBuilder *builder; /* NULL for WANTED_NOTES */
         Present *present;     /* of the builder */
         GPtrArray *notes;
-        PageData *page; /* once the builder has finished */
+        Answer *results; /* once they are made */
 } Query;
 
 static int read_hours(HistoryDb *db, PageBuilder *builder, unsigned index) {
@@ -80,6 +89,15 @@ static int read_services(HistoryDb *db, HistoryReader *reader, const History *hi
         return 0;
 }
 
+static void add_draft(GArray *events, const Query *query) {
+        const DatedEvent dated = {
+                .at = page_builder_range(query->builder).end - 1, /* this second */
+                .event = history_event_copy(&(HistoryEvent){ .kind = HISTORY_NOTE, .note = query->draft }),
+        };
+
+        g_array_append_val(events, dated);
+}
+
 static int read_notes(HistoryDb *db, const History *history, Query *query) {
         const int64_t until = (int64_t) history->until;
         _cleanup_(history_reader_freep) HistoryReader *reader = NULL;
@@ -91,6 +109,8 @@ static int read_notes(HistoryDb *db, const History *history, Query *query) {
                 r = history_reader_notes(reader, &events);
         if (r < 0)
                 return r;
+        if (query->draft)
+                add_draft(events, query);
         g_clear_pointer(&query->notes, g_ptr_array_unref);
         query->notes = notes_current(events);
         return 0;
@@ -121,28 +141,39 @@ static int read_past(HistoryDb *db, const History *recorded, Query *query) {
         return r;
 }
 
-/* On the thread of the history, because many notes take long to assemble. */
+static Answer *results_of(Query *query) {
+        _cleanup_(page_data_freep) PageData *page =
+                        query->builder ? page_builder_finish(query->builder) : NULL;
+        Answer *results = answer_new();
+
+        switch (query->wanted) {
+        case WANTED_NOTES:
+                results->notes = TAKE_PTR(query->notes);
+                if (results->notes)
+                        g_ptr_array_set_free_func(results->notes, NULL); /* the answer frees them */
+                break;
+        case WANTED_DATA:
+                results->page = TAKE_PTR(page);
+                break;
+        case WANTED_HEADLINE:
+                results->preview = page_preview_headline(page);
+                break;
+        case WANTED_PREVIEW:
+                results->preview = page_preview_render(page, query->draft ? query->draft->id : NULL);
+                results->names = TAKE_PTR(query->names);
+                break;
+        }
+        return results;
+}
+
+/* On the thread of the history, because many notes take long to assemble and to render. */
 static int run_query(HistoryDb *db, const History *history, void *userdata) {
         Query *query = userdata;
         const int r = read_past(db, history, query);
 
-        if (r >= 0 && query->builder)
-                query->page = page_builder_finish(query->builder);
+        if (r >= 0)
+                query->results = results_of(query);
         return r;
-}
-
-static Answer *results_of(Query *query) {
-        Answer *results = answer_new();
-
-        if (query->builder) {
-                if (!query->page)
-                        query->page = page_builder_finish(query->builder);
-                results->page = TAKE_PTR(query->page);
-        } else if (query->notes) {
-                results->notes = TAKE_PTR(query->notes);
-                g_ptr_array_set_free_func(results->notes, NULL); /* the answer frees them */
-        }
-        return results;
 }
 
 /* If the file cannot be read, a page still shows the present. */
@@ -150,47 +181,121 @@ static void on_query_done(void *userdata, int r) {
         Query *query = userdata;
 
         if (r >= 0 || (query->builder && r != -EBUSY && r != -ECANCELED))
-                call_answer_results(query->call, results_of(query));
+                call_answer_results(
+                                query->call, query->results ? TAKE_PTR(query->results) : results_of(query));
         else
                 archive_fail_call(query->call, r);
-        (void) page_data_free(query->page);
+        (void) answer_free(query->results);
+        (void) status_note_free(query->draft);
+        g_strfreev(query->names);
         (void) page_builder_free(query->builder);
         (void) present_free(query->present);
         g_clear_pointer(&query->notes, g_ptr_array_unref);
         g_free(query);
 }
 
-static void ask(Pages *pages, PageBuilder *builder_consumed, Present *present_consumed, Call *call) {
+static Query *query_new(Wanted wanted, Call *call) {
         Query *query = g_new(Query, 1);
-        int r;
 
-        *query = (Query){ .call = call, .builder = builder_consumed, .present = present_consumed };
-        r = archive_query(pages->archive, builder_consumed ? WORKER_PAGES : WORKER_NOTES, run_query,
-                        on_query_done, query);
-        if (r < 0)
-                on_query_done(query, r);
+        *query = (Query){ .wanted = wanted, .call = call };
+        return query;
 }
 
-void pages_get(Pages *pages, const char *id_or_name, Call *call) {
-        const Page *page = value_listed(pages->local->value, &document_lists[DOCUMENT_PAGES], id_or_name);
+static void ask(Pages *pages, Query *query_consumed) {
+        const int r = archive_query(pages->archive, query_consumed->builder ? WORKER_PAGES : WORKER_NOTES,
+                        run_query, on_query_done, query_consumed);
+
+        if (r < 0)
+                on_query_done(query_consumed, r);
+}
+
+/* value: the cluster state that has the page */
+static void ask_for_page(Pages *pages, const Value *value, const Page *page, Query *query_consumed) {
         const KnowledgeNow now = local_knowledge(pages->local);
         const PagePresent present = {
-                .value = pages->local->value,
+                .value = value,
                 .now = now.realtime,
                 .unknown_since = knowledge_of_cluster(&now).stale_since,
                 .know = know,
                 .userdata = &now,
         };
 
-        if (page)
-                ask(pages, page_builder_new(page, &present), core_history_present(pages->local->core, &now),
-                                call);
-        else
+        assert(page);
+
+        query_consumed->builder = page_builder_new(page, &present);
+        query_consumed->present = core_history_present(pages->local->core, &now);
+        ask(pages, query_consumed);
+}
+
+/* ---- what is stored ---- */
+
+/* Fails the call if there is no such page. */
+static const Page *find_page(Pages *pages, const char *id_or_name, Call *call) {
+        const Page *page = value_listed(pages->local->value, &document_lists[DOCUMENT_PAGES], id_or_name);
+
+        if (!page)
                 call_fail(call, CHANGE_NOT_FOUND,
                                 "There is no page \"%s\". Run \"quctl page list\" to list the pages.",
                                 id_or_name);
+        return page;
+}
+
+void pages_get(Pages *pages, const char *id_or_name, Call *call) {
+        const Page *page = find_page(pages, id_or_name, call);
+
+        if (page)
+                ask_for_page(pages, pages->local->value, page, query_new(WANTED_DATA, call));
+}
+
+void pages_get_headline(Pages *pages, const char *id_or_name, Call *call) {
+        const Page *page = find_page(pages, id_or_name, call);
+
+        if (page)
+                ask_for_page(pages, pages->local->value, page, query_new(WANTED_HEADLINE, call));
 }
 
 void pages_list_notes(Pages *pages, Call *call) {
-        ask(pages, /* builder_consumed= */ NULL, /* present_consumed= */ NULL, call);
+        ask(pages, query_new(WANTED_NOTES, call));
+}
+
+/* ---- what is not stored ---- */
+
+static void refuse(Call *call, const ChangeAnswer *outcome) {
+        call_answer(call, &(ManagerAnswer){ .outcome = outcome->outcome,
+                                          .text = outcome->text,
+                                          .error = outcome->error });
+}
+
+void pages_preview_page(Pages *pages, const char *id_or_name, const char *fields, Call *call) {
+        _cleanup_(change_answer_freep) ChangeAnswer *outcome = NULL;
+        _cleanup_(value_unrefp) Value *planned = NULL;
+
+        planned = trial_plan(pages->local, &page_type, id_or_name, fields, &outcome);
+        if (!planned)
+                return refuse(call, outcome);
+        ask_for_page(pages, planned, value_object(planned, RECORD_PAGE, outcome->object_id),
+                        query_new(WANTED_PREVIEW, call));
+}
+
+void pages_preview_note(Pages *pages, const char *id_or_name, const char *note, Call *call) {
+        _cleanup_(change_answer_freep) ChangeAnswer *outcome = NULL;
+        _cleanup_(value_unrefp) Value *planned = NULL;
+        const char *first;
+        const Page *page;
+        Query *query;
+
+        planned = trial_plan(pages->local, &status_note_type, /* id_or_name= */ "", note, &outcome);
+        if (!planned)
+                return refuse(call, outcome);
+        first = outcome->affected ? *outcome->affected : NULL;
+        if (!*id_or_name && !first)
+                return call_fail(call, CHANGE_NOT_FOUND, "No status page would show this note.");
+        page = find_page(pages, *id_or_name ? id_or_name : first, call);
+        if (!page)
+                return;
+
+        query = query_new(WANTED_PREVIEW, call);
+        query->draft = status_note_copy(value_object(planned, RECORD_NOTE, outcome->object_id));
+        query->names = TAKE_PTR(outcome->affected);
+        ask_for_page(pages, pages->local->value, page, query);
 }

@@ -265,6 +265,12 @@ void manager_ask(Manager *m, const Question *q, manager_answer_t done, void *use
                 return hastener_ask(m->hastener, q->id, call);
         case ASK_GET_PAGE:
                 return pages_get(m->pages, q->id, call);
+        case ASK_GET_HEADLINE:
+                return pages_get_headline(m->pages, q->id, call);
+        case ASK_PREVIEW_PAGE:
+                return pages_preview_page(m->pages, q->id, q->fields, call);
+        case ASK_PREVIEW_NOTE:
+                return pages_preview_note(m->pages, q->id, q->fields, call);
         case ASK_LIST_NOTES:
                 return pages_list_notes(m->pages, call);
         case ASK_PROBE_NODE:

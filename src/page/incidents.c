@@ -420,6 +420,10 @@ static bool title_fits(const Story *story, const StatusNote *note, bool is_past)
         return true;
 }
 
+char *public_note_id(const PageData *data, const char *note_id) {
+        return public_id("%s %s", data->id, note_id);
+}
+
 static void publish_notes(const PageBuilder *builder, const Story *story, PageIncident *incident) {
         const Field *status = object_field(&status_note_type, "status");
 
@@ -437,7 +441,7 @@ static void publish_notes(const PageBuilder *builder, const Story *story, PageIn
                                 .keeps_state = info->note.keeps_state,
                 });
 
-                update->id = public_id("%s %s", builder->data->id, info->note.id);
+                update->id = public_note_id(builder->data, info->note.id);
                 g_ptr_array_add(incident->updates, update);
                 incident->all |= info->note.all;
                 if (incident->title || !text_is_set(info->note.title))

@@ -23,6 +23,7 @@ room_sources = files(
         'links.c',
         'notes.c',
         'page.c',
+        'preview.c',
         'summary.c',
         'view-time.c',
         'view-words.c',

@@ -55,6 +55,7 @@ struct PageBuilder {
 
 /* A digest that reveals nothing about the text. The caller frees it. */
 char *public_id(const char *format, ...) G_GNUC_PRINTF(1, 2);
+char *public_note_id(const PageData *data, const char *note_id); /* for PageUpdate.id */
 
 /* From when on the open threads need their outages, to keep their IDs. TIME_OPEN: there is none. */
 int64_t incidents_open_since(const PageBuilder *builder);
