@@ -5,6 +5,7 @@ import json
 import os
 import pathlib
 import re
+import subprocess
 import tempfile
 
 import harness
@@ -115,6 +116,40 @@ def check_notices(node, www):
     assert impacts(note("Open again.", "web", "--status=resolved")) == ("none", [])
 
 
+def preview(node, method, *arguments):
+    done = subprocess.run(["busctl", "--json=short", f"--address=unix:path={node.socket}", "call", "org.quptime1",
+                           "/org/quptime1", "org.quptime1.Manager", method, *map(str, arguments)],
+                          capture_output=True, text=True, check=False)
+    return done.stderr or {key: value["data"] for key, value in json.loads(done.stdout)["data"][0].items()}
+
+
+def check_previews(node):
+    """The page shows the check web, which is up, and has no open note."""
+    def stored():
+        return [node.quctl(noun, "list", "--json").stdout for noun in ("page", "note")]
+
+    def of_note(*fields):
+        return preview(node, "PreviewNote", "sa{sv}", "", len(fields) // 3, *fields)
+
+    before = stored()
+    shown = of_note("text", "s", "It is <slow>.", "checks", "as", 1, "web", "impact", "s", "minor")
+    assert shown["state"] == "degraded" and "It is &lt;slow&gt;." in shown["html"], shown
+    assert f'<section class="card open degraded" id="{shown["anchor"]}">' in shown["html"]
+    assert 'no check "nope"' in of_note("text", "s", "Slow.", "checks", "as", 1, "nope")
+    shown = preview(node, "PreviewPage", "sa{sv}", "", 3, "name", "s", "neu",
+                    "checks", "as", 1, "web", "language", "s", "de")
+    assert shown["state"] == "up" and f"<h1>{shown['headline']}</h1>" in shown["html"] and 'lang="de"' in shown["html"]
+    assert "time_zone" in preview(node, "PreviewPage", "sa{sv}", "public", 1, "time_zone", "s", "Nowhere")
+    assert preview(node, "GetPageHeadline", "s", "public")["headline"] == "web is operational"
+    assert stored() == before
+
+    said = node.quctl("note", "add", "Support is closed.", "--all")
+    assert said.stdout.count("\n") == 1 and 'headline of page public is now "Service disruption"' in said.stderr, said
+    node.quctl(*re.search(r'run "quctl (.*)"', said.stderr)[1].split())
+    assert preview(node, "GetPageHeadline", "s", "public")["state"] == "up"
+    assert node.quctl("note", "add", "It is open.", "--all", "--status=resolved", "--impact=none").stderr == ""
+
+
 def check_failed_write(node, www):
     """One file that cannot be written leaves no other one out of date."""
     index, badge = pathlib.Path(www, "index.html"), pathlib.Path(www, "badge/web.svg")
@@ -135,6 +170,7 @@ def test_static_files_do_not_stay_green_without_the_daemon():
         shows(node, www, "web is operational")
         check_failed_write(node, www)
         check_notices(node, www)
+        check_previews(node)
         assert node.quctl("page", "write", "typo", www, check=False).returncode == 1
         assert "web is operational" in pathlib.Path(www, "index.html").read_text()
 

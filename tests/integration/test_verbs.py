@@ -321,7 +321,8 @@ PAGES = [
     no(REFUSED, "page show nope", 'no page "nope"'),
     ok("page write public {site}", r"wrote page public to {site} \(11 files\)\n"),
     no(REFUSED, "page write nope {site}", 'no page "nope"'),
-    ok("note add Hello database", r"added note \w+ \(investigating\) on page public\n"),
+    ok("note add Hello database", r"added note \w+ \(investigating\) on page public\n",
+       err=r"(warning: The headline of page public is now .*\nwarning: A note without --impact .*\n)?"),
     no(REFUSED, "note add Hello nope", 'no check "nope"'),
 ]
 
@@ -821,6 +822,7 @@ CONFIRMED = [
     ("alpha", "page write public site", "Wrote page public to site .*"),
     ("alpha", "note add Hello web", "Added note .* on page public."),
     ("alpha", "note edit {note} --text Hi", "Edited note .* on page public."),
+    ("alpha", "note edit {note} --title Delays", 'The headline of page public is now ".+".'),
     ("alpha", "note withdraw {note}", "Withdrew note .* on page public."),
     ("alpha", "check disable db", "Disabled check db."),
     ("alpha", "history withdraw db --outage {outage} --reason typo", "Withdrew the outage of db at .*"),

@@ -16,6 +16,7 @@
 #include "ctl/pager.h"
 #include "ctl/verbs.h"
 #include "display/text.h"
+#include "page/view.h"
 #include "wire/codec.h"
 
 #define QUOTE_COLUMNS 48
@@ -46,6 +47,54 @@ static char *kind_of(NoteStatus status, const char *impact) {
                         NULL);
 }
 
+/* The note is published, so a page that cannot be read is no error. */
+static PageData *read_page(Context *context, const char *name) {
+        g_autofree char *json = client_arguments("name", name, NULL);
+        _cleanup_(answer_freep) Answer *answer = NULL;
+        ClientError error;
+
+        if (client_call(context->client, "GetPage", json, &answer, &error) < 0) {
+                client_error_done(&error);
+                return NULL;
+        }
+        return TAKE_PTR(answer->page);
+}
+
+/* A pipe keeps its layout. It gets a warning if a note is added and notes make the headline, although no
+ * service is down. Returns whether that is so. */
+static bool report_headline(Context *context, const char *name, bool is_added) {
+        _cleanup_(page_data_freep) PageData *page = read_page(context, name);
+        const char *sentence;
+        bool is_by_note;
+        View view;
+
+        if (!page)
+                return false;
+        view_init(&view, page);
+        view_translate(&view);
+        sentence = view_text(&view, "The headline of page %s is now \"%s\".", name, view_headline(&view));
+        is_by_note = is_added && view.open && view.counts[SERVICE_DOWN] == 0 && page->unknown_since == 0;
+        if (is_for_people(context))
+                inform(context, "%s", sentence);
+        else if (is_by_note)
+                warn("%s", sentence);
+        view_done(&view);
+        return is_by_note;
+}
+
+static void report_headlines(Context *context, const StatusNote *note, const Answer *answer) {
+        const bool opens_incident =
+                        !note->thread && !text_is_set(note->impact) && note->status != NOTE_RESOLVED;
+        bool is_by_note = false;
+
+        for (char **name = answer->names; name && *name; name++)
+                is_by_note |= report_headline(context, *name, /* is_added= */ !note->id);
+        if (is_by_note && opens_incident)
+                warn("A note without --impact reports an incident. If it is only a notice, run "
+                     "\"quctl note edit %.8s --impact none\".",
+                                answer->id);
+}
+
 /* impact: that of its thread, or NULL */
 static ExitStatus send_note(Context *context, const StatusNote *note, const char *impact) {
         g_autofree char *kind = kind_of(note->status, text_is_set(note->impact) ? note->impact : impact);
@@ -74,6 +123,7 @@ static ExitStatus send_note(Context *context, const StatusNote *note, const char
                                 "--impact");
         if (!pages && text_is_set(note->text))
                 warn("No page shows this note. Run \"quctl page list\" to see which checks are public.");
+        report_headlines(context, note, answer);
         return STATUS_DONE;
 }
 
