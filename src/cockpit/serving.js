@@ -11,7 +11,7 @@ import { button, callout } from "./ui/parts.js";
 
 const UNIT = "quptime-http-public.socket";
 
-/** @typedef {{state: "missing" | "off" | "local" | "on", origin: string}} Serving */
+/** @typedef {{state: "missing" | "off" | "local" | "on", origin: string, socket?: string}} Serving */
 
 /** @param {string} host */
 const isLoopback = host => /^(localhost|127\..*|\[::1\]|)$/.test(host);
@@ -25,13 +25,14 @@ async function nameOfHost() {
 /** @returns {Promise<Serving>} */
 export async function readServing() {
     const unit = await run(["systemctl", "show", "--property=LoadState,ActiveState,Listen", UNIT]);
-    const [, address = "", port = ""] = unit.match(/^Listen=(.*):(\d+) /m) ?? [];
+    const [, socket = ""] = unit.match(/^Listen=(.*) \(/m) ?? [];
+    const [, address = "", port = ""] = socket.match(/^(.*):(\d+)$/) ?? [];
     if (!unit.includes("LoadState=loaded"))
         return { state: "missing", origin: "" };
     if (!unit.includes("ActiveState=active"))
         return { state: "off", origin: "" };
     if (isLoopback(address))
-        return { state: "local", origin: "" };
+        return { state: "local", origin: "", socket };
     const host = ["[::]", "0.0.0.0"].includes(address) ? await nameOfHost() : address;
     return { state: "on", origin: `http://${host}:${port}` };
 }

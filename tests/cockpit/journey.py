@@ -6,6 +6,7 @@ import json
 import re
 
 import bed
+import preview
 from harness import wait_for
 
 SHELL_WORDS = re.compile(r"quctl|(?<![\w-])--\w")
@@ -146,6 +147,7 @@ class Journey:
     def write_and_resolve_a_note(self):
         self.use("shop")
         self.use("Write a note")
+        self.page.until("return input('impact').value == 'major'")  # because shop is down
         self.submit("Publish", title="Orders fail", text="We are on ti.")
         self.use("Status pages")
         self.use("Correct")
@@ -192,6 +194,7 @@ class Journey:
         self.add_a_check()
         self.add_a_tested_alert()
         self.publish_a_page()
+        preview.write_a_notice(self)
         self.live_through_an_outage()
         self.write_and_resolve_a_note()
         self.plan_weekly_maintenance()

@@ -10,6 +10,7 @@ import types
 
 import bed
 import harness
+import preview
 import samples
 import yaml
 from harness import wait_for
@@ -73,6 +74,11 @@ def test_a_reader_changes_nothing():
     page.sees("Check every", "[data-key=Settings]")
     refusal = page.call("DisableCheck", "shop")
     assert re.search("AccessDenied|AuthorizationRequired", refusal) and not check("shop")["disabled"]
+
+
+def test_a_preview_needs_the_right_to_make_its_change():
+    visit("pages", "reader1")
+    preview.check_rights(world.node)
 
 
 def test_an_operator_acts_under_their_own_name():
@@ -205,7 +211,7 @@ def test_a_note_reaches_only_the_pages_of_its_check():
         quctl note add 'The network fails' one two""")
     page.go("checks/one")
     page.click("Write a note")
-    page.submit("Publish", text="Only for one")
+    page.submit("Publish", text="Only for one", impact="minor")
     assert quctl("note", "list")[-1]["checks"] == [check("one")["id"]]
     page.click("Write a note")
     page.sees("The last note says: Only for one")

@@ -16,10 +16,10 @@ const LOOK_MS = 300;
 const FRESH_MS = 15000; // the states change, too
 
 /** @type {Record<string, Tone>} */
-const TONES = { up: "good", down: "bad", disrupted: "bad", degraded: "notice" };
+const TONES = { up: "good", down: "bad", degraded: "notice" };
 
 /** @typedef {import("./form.js").Form} Form */
-/** @typedef {{name: string, state: string, headline: string, html: string}} Preview */
+/** @typedef {{name: string, state: string, headline: string, html: string, anchor: string}} Preview */
 
 /** @param {string} state of a page @param {Content[]} content */
 export const headlineOf = (state, ...content) =>
@@ -33,8 +33,8 @@ function makeFrame() {
     const frame = el("iframe", { title: "Preview", sandbox: "allow-same-origin", srcdoc: "<!DOCTYPE html>" });
     const loaded = new Promise(resolve => frame.addEventListener("load", resolve));
 
-    /** @param {string} html */
-    async function show(html) {
+    /** @param {Preview} preview */
+    async function show({ html, anchor }) {
         await loaded;
         const inner = /** @type {any} */ (frame.contentWindow);
         if (!inner)
@@ -50,6 +50,12 @@ function makeFrame() {
         inner.document.adoptedStyleSheets = [sheet];
         inner.document.documentElement.replaceWith(page.documentElement);
         inner.scrollTo(0, scrollY);
+
+        const pastIncident = anchor && inner.document.querySelector(`details[id="${anchor}"]`);
+        if (pastIncident) { // it is closed, and far below the headline
+            pastIncident.open = true;
+            inner.scrollBy(0, pastIncident.getBoundingClientRect().top);
+        }
     }
 
     return { frame, show };
@@ -58,41 +64,47 @@ function makeFrame() {
 /** @param {Form} form @returns {(previews: Preview[], problem: string) => void} */
 function addPane(form) {
     const { frame, show } = makeFrame();
-    const bar = el("div", { class: "actions" });
-    const pane = el("section", { class: "preview", "aria-label": "Preview" }, bar, frame);
+    const sizeButton = button("Enlarge", () => setLarge(!isLarge()), "quiet");
+    const chips = el("div", { class: "actions" });
+    const pane = el("section", { class: "preview", "aria-label": "Preview" },
+        el("div", { class: "spread" }, el("h3", {}, "Preview"), sizeButton), chips, frame);
     const headlines = el("div", { class: "headlines", role: "status" });
+    const isLarge = () => pane.classList.contains("large");
     let chosen = "";
+
+    /** @param {boolean} large */
+    function setLarge(large) {
+        pane.classList.toggle("large", large);
+        sizeButton.textContent = large ? "Back to the form" : "Enlarge";
+        frame.tabIndex = large ? 0 : -1; // or each service would be a stop on the way to the main button
+    }
 
     /** @param {Preview[]} previews @param {string} problem */
     function draw(previews, problem) {
         const shown = previews.find(({ name }) => name === chosen) ?? previews[0];
-        const isLarge = pane.classList.contains("large");
-        /** @param {() => unknown} action */
-        const andDraw = action => () => {
-            action();
+        update(chips, previews.length > 1 && previews.map(({ name }) => chip(name, name, name === shown.name, () => {
+            chosen = name;
             draw(previews, problem);
-        };
-        update(bar, [
-            el("h3", {}, "Preview"),
-            previews.length > 1 && previews.map(({ name }) =>
-                chip(name, name, name === shown.name, andDraw(() => { chosen = name; }))),
-            Object.assign(button("Enlarge", andDraw(() => pane.classList.toggle("large")), "quiet"),
-                { textContent: isLarge ? "Back to the form" : "Enlarge" }),
-        ]);
+        })));
         update(headlines, [
             previews.map(({ name, state, headline }) =>
-                headlineOf(state, `Visitors of ${name} will read: `, el("b", {}, headline))),
+                headlineOf(state, `Visitors of page ${name} will read: `, el("b", {}, headline))),
             problem && el("p", { class: "dim" }, `No preview. ${problem}`),
         ]);
-        frame.tabIndex = isLarge ? 0 : -1; // or each service would be a stop on the way to the main button
         frame.classList.toggle("vacant", !shown);
         if (shown)
-            show(shown.html);
+            show(shown);
     }
 
+    pane.addEventListener("keydown", event => {
+        if (event.key === "Escape" && isLarge()) {
+            event.preventDefault(); // which would close the form, with all that was typed
+            setLarge(false);
+        }
+    });
+    setLarge(false);
     form.fields.after(pane);
     form.outcome.before(headlines);
-    draw([], "");
     return draw;
 }
 
@@ -110,9 +122,8 @@ async function keepPreview(form, read, render) {
         const draft = read();
         const text = JSON.stringify(draft);
         if (text !== drawn || (Date.now() - drawnAt > FRESH_MS && !cockpit.hidden)) {
-            await render(draft).then(
-                previews => draw(previews, previews.length > 0 ? "" : "No status page shows these checks."),
-                error => draw([], sentenceOf(error.fact || error.message)));
+            await render(draft)
+                .then(previews => draw(previews, ""), error => draw([], sentenceOf(error.fact || error.message)));
             drawn = text;
             drawnAt = Date.now();
         }
@@ -129,7 +140,7 @@ export function previewPage(form, id, readFields) {
 export function previewNote(form, readNote) {
     keepPreview(form, readNote, async note => {
         const [first, names] = await ask("announce", "PreviewNote", "", note);
-        const previews = names.length > 0 ? [first] : [];
+        const previews = [first];
         for (const name of names.slice(1))
             previews.push((await ask("announce", "PreviewNote", name, note))[0]);
         return previews;

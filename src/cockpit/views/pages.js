@@ -7,8 +7,9 @@ import { continueThread, correctNote, readThreads, withdrawNote, writeNote } fro
 import { removeObject } from "../forms/object.js";
 import { servicesOf } from "../forms/page-layout.js";
 import { addPage, editPage } from "../forms/page.js";
+import { headlineOf } from "../forms/preview.js";
 import { option, setOptions } from "../address.js";
-import { list } from "../host.js";
+import { call, list } from "../host.js";
 import { cached } from "../past.js";
 import { offerServing, readServing } from "../serving.js";
 import { el } from "../ui/dom.js";
@@ -16,8 +17,23 @@ import { badge, button, card, emptyState, item, link } from "../ui/parts.js";
 import { countText, timeText } from "../ui/words.js";
 
 const THREADS_STEP = 20;
+/** @type {Record<string, string>} by impact */
+const KINDS = { none: "notice", minor: "degraded", major: "disrupted" };
 
-/** @param {Row} page @param {import("../serving.js").Serving} serving */
+/** @typedef {import("../serving.js").Serving} Serving */
+
+/**
+ * A public address does not say whether a web server can get the pages from this host.
+ * @param {Serving} serving
+ */
+function servingLine(serving) {
+    const { state, origin, socket } = serving;
+    const where = state === "on" ? `${origin}, without TLS` : `${socket}, only to its own web server`;
+    return offerServing(serving, "This host does not serve the pages.") ||
+        el("p", { class: "small dim" }, `This host serves the pages at ${where}.`);
+}
+
+/** @param {Row} page @param {Serving} serving */
 function addressOf(page, serving) {
     const url = page.url || (serving.origin && `${serving.origin}/${encodeURIComponent(page.name)}/`);
     if (url)
@@ -25,11 +41,26 @@ function addressOf(page, serving) {
     return serving.state === "local" && "Only a web server on this host can reach it. Enter its public address.";
 }
 
-/** @param {Row} page @param {CheckName[]} checks @param {import("../serving.js").Serving} serving */
-function pageRow(page, checks, serving) {
+/**
+ * The daemon reads the history for it, so it is read again only after a while, or if the cluster has changed.
+ * @param {Row} page
+ * @param {Cluster} cluster
+ * @param {Row[][]} threads
+ * @returns {Promise<Row>}
+ */
+function readHeadline(page, { overview, node }, threads) {
+    const ids = [...overview.problems, ...threads.flat()].map(({ id }) => id);
+    const key = JSON.stringify([page.id, node.ConfigVersion, overview.headline, ids]);
+    return cached(key, () => call("GetPageHeadline", page.id).then(([preview]) => preview,
+        error => ({ state: "unknown", headline: `The headline is not known. ${error.message}` })));
+}
+
+/** @param {Row} page @param {Row} now of readHeadline() @param {CheckName[]} checks @param {Serving} serving */
+function pageRow(page, now, checks, serving) {
     const content = [
         el("b", {}, page.title || page.name),
         badge(countText(servicesOf(page, checks).length, "service")),
+        headlineOf(now.state, now.headline),
         el("p", { class: "small" }, addressOf(page, serving)),
     ];
     return item(page.id, null, content, may("configure") && [
@@ -57,6 +88,7 @@ function threadRow(thread, checks) {
     const names = checks.filter(check => last.checks.includes(check.id)).map(check => check.name);
     const content = [
         el("b", {}, thread.find(note => note.title)?.title ?? "Note"),
+        badge(KINDS[last.impact] ?? "incident"),
         isOpen(thread) ? badge("open", "notice") : badge("resolved"),
         el("p", { class: "small dim" }, last.all ? "All pages" : names.join(", ")),
         thread.map(noteRow),
@@ -78,13 +110,15 @@ function notesCard(threads, checks) {
         threads.length === 0 && el("p", { class: "dim" }, "Outages appear by themselves. A note explains one."));
 }
 
-export async function pagesView() {
+/** @param {Cluster} cluster */
+export async function pagesView(cluster) {
     const [pages, threads, serving, checks] =
         await Promise.all([list("ListPages"), readThreads(), cached("serving", readServing), readNames()]);
+    const headlines = await Promise.all(pages.map(page => readHeadline(page, cluster, threads)));
     return [
         card("Status pages", may("configure") && button("Add page", addPage, "primary"),
-            pages.some(page => !page.url) && offerServing(serving, "This host does not serve the pages yet."),
-            pages.map(page => pageRow(page, checks, serving)),
+            pages.length > 0 && servingLine(serving),
+            pages.map((page, index) => pageRow(page, headlines[index], checks, serving)),
             pages.length === 0 &&
                 emptyState("No status page", "It shows your customers what works, and what did not.")),
         pages.length + threads.length > 0 && notesCard(threads, checks),
