@@ -134,6 +134,54 @@ static bool touches_maintenance(const GArray *segments, unsigned first, const In
         return false;
 }
 
+/* The first reopening after which the incident is only planned work, or NULL. index: of the incident */
+static const PastReopening *find_planned_rest(
+                const GArray *segments, unsigned first, const PastIncident *incident, unsigned index) {
+        int64_t down_until = TIME_OPEN;
+
+        for (unsigned i = first; incident->reopenings && i < segments->len; i++) {
+                const Segment *segment = &g_array_index(segments, Segment, i);
+
+                if (segment->start >= incident->time.end)
+                        break;
+                if ((segment->kind == TIME_DOWN || segment->is_withdrawn) && segment->incident == index)
+                        down_until = segment->end;
+        }
+        FOREACH (const PastReopening, reopening, incident->reopenings) {
+                const Interval rest = { reopening->up.end, incident->time.end };
+
+                if (rest.start >= down_until && reopening->outages < incident->outages)
+                        return touches_maintenance(segments, first, &rest) ? reopening : NULL;
+        }
+        return NULL;
+}
+
+/* An outage ended at 08:42, and at 08:46 its cause is repaired in a window. The rules for notifications
+ * reopen the incident. But planned work is no incident, so it gets a row of its own, and the first row ends
+ * at 08:42 as on a status page. If the check is still down after the window, the two are one row again. */
+static void split_off_planned(GPtrArray *rows, IncidentRow *row, const PastReopening *reopening) {
+        IncidentRow *planned = incident_row_copy(&(IncidentRow){
+                        .kind = row->kind,
+                        .check = row->check,
+                        .check_id = row->check_id,
+                        .id = row->id,
+                        .start = usec_of(reopening->up.end),
+                        .end = row->end,
+                        .unobserved = row->unobserved,
+                        .outages = row->outages - reopening->outages,
+                        .cause = reopening->cause,
+                        .planned = true,
+        });
+
+        row->end = usec_of(reopening->up.start);
+        row->unobserved = false;
+        row->outages = reopening->outages;
+        for (char **cause = row->later_causes ? row->later_causes + reopening->n_causes : NULL;
+                        cause && *cause; cause++)
+                g_clear_pointer(cause, g_free);
+        g_ptr_array_add(rows, planned);
+}
+
 GPtrArray *incident_rows_of_check(
                 const HistoryReader *reader, const Subject *subject, const CheckPast *past) {
         g_autoptr(GArray) segments = timeline_segments(past->timeline, 0, TIME_OPEN);
@@ -146,6 +194,7 @@ GPtrArray *incident_rows_of_check(
 
         for (unsigned i = 0; i < past->incidents->len; i++) {
                 const PastIncident *incident = past->incidents->pdata[i];
+                const PastReopening *rest;
                 IncidentRow *row;
 
                 /* Without an outage, the check was only disabled in the state down. */
@@ -170,6 +219,10 @@ GPtrArray *incident_rows_of_check(
                                touches_maintenance(segments, next, &incident->time);
                 row->withdrawn_by = g_strdup(incident->withdrawn_by);
                 row->withdrawn_reason = g_strdup(incident->withdrawn_reason);
+
+                rest = find_planned_rest(segments, next, incident, i);
+                if (rest)
+                        split_off_planned(rows, row, rest);
         }
         return rows;
 }

@@ -39,6 +39,13 @@ typedef struct Reader {
 
 /* ---- incidents ---- */
 
+static void reopening_free(void *p) {
+        PastReopening *reopening = p;
+
+        g_free(reopening->cause);
+        g_free(reopening);
+}
+
 static void past_incident_free(void *p) {
         PastIncident *incident = p;
 
@@ -46,6 +53,7 @@ static void past_incident_free(void *p) {
         g_free(incident->cause);
         g_free(incident->target_changes);
         g_strfreev(incident->later_causes);
+        g_clear_pointer(&incident->reopenings, g_ptr_array_unref);
         g_strfreev(incident->notified);
         g_free(incident->acknowledged_by);
         g_free(incident->acknowledged_reason);
@@ -104,7 +112,22 @@ static void add_once(char ***list, const char *text, unsigned max) {
         (*list)[n + 1] = NULL;
 }
 
-static void add_cause(PastIncident *incident, const char *cause) {
+static void add_reopening(PastIncident *incident, int64_t start, const char *cause) {
+        PastReopening *reopening = g_new(PastReopening, 1);
+
+        *reopening = (PastReopening){
+                .up = { incident->time.end, start },
+                .outages = incident->outages,
+                .n_causes = incident->later_causes ? g_strv_length(incident->later_causes) : 0,
+                .cause = g_strdup(cause),
+        };
+        incident->reopenings = incident->reopenings ?: g_ptr_array_new_with_free_func(reopening_free);
+        g_ptr_array_add(incident->reopenings, reopening);
+}
+
+static void continue_incident(const Reader *reader, PastIncident *incident, const char *cause) {
+        if (incident->time.end != TIME_OPEN && incident->has_recovered)
+                add_reopening(incident, state_start(reader), cause);
         if (g_strcmp0(cause, incident->cause) != 0)
                 add_once(&incident->later_causes, cause, PAST_LATER_CAUSES_MAX);
 }
@@ -124,7 +147,7 @@ static void read_state(Reader *reader, const HistoryEvent *event) {
         if (reader->now.incident == NO_INCIDENT)
                 reader->now.incident = add_incident(reader, event);
         else
-                add_cause(incident_at(reader, reader->now.incident), event->detail);
+                continue_incident(reader, incident_at(reader, reader->now.incident), event->detail);
         incident_at(reader, reader->now.incident)->found_late =
                         onset_is_late(event->onset, reader->past->is_node);
 }

@@ -8,6 +8,14 @@
 
 #define PAST_LATER_CAUSES_MAX 8
 
+/* An incident went on after its check had recovered. */
+typedef struct PastReopening {
+        Interval up;       /* from the recovery to the next outage */
+        uint64_t outages;  /* of the incident before it */
+        unsigned n_causes; /* likewise, of its later causes */
+        char *cause;       /* of the next outage */
+} PastReopening;
+
 typedef struct PastIncident {
         HistoryIncident *key; /* NULL: the events name none */
         Interval time;        /* from its first outage to the end of its last one */
@@ -17,9 +25,10 @@ typedef struct PastIncident {
         bool keeps_ids;       /* as in HistoryEvent */
         bool found_late;      /* onset_is_late() */
         uint64_t outages;
-        char *cause;          /* of its first outage */
-        char *target_changes; /* of its first outage, or NULL */
-        char **later_causes;  /* the other causes of its later outages: the first PAST_LATER_CAUSES_MAX */
+        char *cause;           /* of its first outage */
+        char *target_changes;  /* of its first outage, or NULL */
+        char **later_causes;   /* the other causes of its later outages: the first PAST_LATER_CAUSES_MAX */
+        GPtrArray *reopenings; /* of PastReopening, oldest first; NULL: none */
         char **notified;
         char *acknowledged_by; /* the latest acknowledgement */
         char *acknowledged_reason;

@@ -318,6 +318,51 @@ static void test_lower_bounds(Fixture *f, const void *data) {
         assert_outage(f, UP("web"), /* at_least= */ false, /* unobserved= */ false);
 }
 
+#define DOWN_BY(cause)                                                                                      \
+        "{'kind':'state','check':'web','state':'down','detail':'" cause "','incident':{'id':'x','since':1}" \
+        "}"
+#define WINDOW_UNTIL(end) "{'kind':'period','period':'p','all':true,'since':1728000300,'until':" #end "}"
+
+/* Each row is "START-END OUTAGES CAUSES", in seconds since START. The history has six entries. */
+static void assert_rows(Fixture *f, const char *expected) {
+        const History history = { .first = 1, .next = 7, .since = START, .until = START + 1000 };
+        _cleanup_(history_reader_freep) HistoryReader *reader = NULL;
+        _cleanup_(check_past_freep) CheckPast *past = NULL;
+        g_autoptr(GString) text = g_string_new(NULL);
+        g_autoptr(GPtrArray) rows = NULL;
+
+        g_assert_cmpint(history_reader_new(f->db, &history, START, START + 1000, &reader), ==, 0);
+        g_assert_cmpint(history_reader_check(reader, "web", &past), ==, 0);
+        rows = incident_rows_of_check(reader, &(Subject){ (char *) "web", (char *) "web" }, past);
+        FOREACH (const IncidentRow, row, rows) {
+                g_autofree char *later = g_strjoinv("+", row->later_causes ?: (char *[]){ NULL });
+
+                g_string_append_printf(text, "%d-%d %d %s+%s%s; ",
+                                (int) ((row->start - START_USEC) / USEC_PER_SEC),
+                                (int) (usec_sub(row->end, START_USEC) / USEC_PER_SEC), (int) row->outages,
+                                row->cause, later, row->planned ? " planned" : "");
+        }
+        g_assert_cmpstr(text->str, ==, expected);
+}
+
+static void test_planned_work_after_an_outage(Fixture *f, const void *data) {
+        store(f, 1, START, SNAPSHOT "," CHECK("web") "," UP("web"));
+        store(f, 2, START + 100, DOWN_BY("crash"));
+        store(f, 3, START + 200, UP("web"));
+        store(f, 4, START + 300, WINDOW_UNTIL(1728002000));
+        store(f, 5, START + 400, DOWN_BY("repair"));
+        store(f, 6, START + 500, DOWN_BY("repair"));
+        assert_rows(f, "100-200 1 crash+; 400-0 1 repair+ planned; ");
+        store(f, 6, START + 500, UP("web"));
+        assert_rows(f, "100-200 1 crash+; 400-500 1 repair+ planned; ");
+
+        /* The work outlasts its window, so the incident goes on. */
+        store(f, 4, START + 300, WINDOW_UNTIL(1728000450));
+        store(f, 5, START + 400, DOWN_BY("repair"));
+        store(f, 6, START + 500, UP("web"));
+        assert_rows(f, "100-500 2 crash+repair; ");
+}
+
 /* After --recover, the cluster uses numbers again. */
 static void test_contradiction(Fixture *f, const void *data) {
         Seconds seconds = {};
@@ -659,6 +704,7 @@ int main(int argc, char **argv) {
         } tests[] = {
                 { "/archive/entries/expiry", test_expiry },
                 { "/archive/entries/lower-bounds", test_lower_bounds },
+                { "/archive/entries/planned-work-after-an-outage", test_planned_work_after_an_outage },
                 { "/archive/entries/contradiction", test_contradiction },
                 { "/archive/entries/pages-are-full", test_pages_are_full },
                 { "/archive/import/after-unfinished-one", test_import_after_unfinished_one },
