@@ -68,8 +68,8 @@ static void put_maintenance(Writer *out, View *view, const PageMaintenance *work
         emit(&content, "<p><b>%s</b>", view_range(view, work->from, work->until));
         put_lines(&content, work->text, /* is_by_user= */ true);
         put_entry(out, view, view_text(view, "#m-%s", work->id ?: ""),
-                        SAY(view, "maintenance-of", "names", view_names(view, work->services)),
-                        work->announced, MAX(work->announced, work->changed), &content);
+                        SAY(view, "maintenance-of", "names", view_maintained(view, work)), work->announced,
+                        MAX(work->announced, work->changed), &content);
 }
 
 void feed_write(Writer *out, View *view) {

@@ -22,7 +22,8 @@ void availability_badge_write(Writer *out, View *view, const PageService *servic
 void page_badge_write(Writer *out, View *view);
 
 /* Parts of html_write(). The private view of quptime-http has the same look. */
-extern const char html_style[]; /* style.css */
+extern const char html_style[];  /* style.css */
+extern const char html_script[]; /* keep-place.js */
 const char *html_class(ServiceState state);
 void html_icon(Writer *out, ServiceState state);
 void html_symbols(Writer *out);             /* once in each document that has icons */

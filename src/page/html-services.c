@@ -241,8 +241,10 @@ static void put_service(Writer *out, View *view, const PageService *service) {
         const char *availability = view_availability(view, service),
                    *coverage = view_coverage(view, service);
 
-        emit(out, "<details%s><summary><span class=\"name\"><bdi>%s</bdi></span><span class=\"state %s\">",
-                        state == SERVICE_DOWN && view->counts[SERVICE_DOWN] <= 3 ? " open" : "",
+        emit(out,
+                        "<details id=\"s-%s\"%s><summary><span class=\"name\"><bdi>%s</bdi></span>"
+                        "<span class=\"state %s\">",
+                        service->id, state == SERVICE_DOWN && view->counts[SERVICE_DOWN] <= 3 ? " open" : "",
                         service->label, html_class(state));
         html_icon(out, state);
         emit(out, "%s</span><b class=\"fig\">%s</b><small class=\"cov\">%s</small>",
@@ -270,11 +272,18 @@ void html_fold_style(Writer *out, const View *view) {
                                 " grid-template: \"n v\" \"s v\"/1fr .75rem; } }");
 }
 
-/* The worst state, and how many services have it. As in the headline, a paused service counts least. */
-static void put_folded_row(Writer *out, View *view, const char *group) {
+static bool is_trouble(ServiceState state) {
+        return state == SERVICE_DOWN || state == SERVICE_DISRUPTED || state == SERVICE_DEGRADED;
+}
+
+/* Its row has the worst state, and how many services have it. As in the headline, a paused service counts
+ * least. */
+static void begin_folded_group(Writer *out, View *view, const char *group) {
         static const ServiceState worst_first[] = { SERVICE_DOWN, SERVICE_DISRUPTED, SERVICE_DEGRADED,
                 SERVICE_UNKNOWN, SERVICE_MAINTENANCE, SERVICE_WAITING, SERVICE_UP, SERVICE_PAUSED };
         unsigned counts[_SERVICE_STATE_MAX] = {}, total = 0;
+        /* A name may have spaces, which an ID must not have. */
+        g_autofree char *id = g_compute_checksum_for_string(G_CHECKSUM_SHA256, group ?: "", -1);
         ServiceState worst = SERVICE_UNKNOWN;
         const char *words;
 
@@ -291,6 +300,8 @@ static void put_folded_row(Writer *out, View *view, const char *group) {
                 words = SAY_COUNTED(view, "state-of-some", counts[worst], "state", words, "total",
                                 view_number(view, total));
 
+        emit(out, "<details class=\"card group fold\" id=\"g-%s\"%s>", view_text(view, "%.12s", id),
+                        is_trouble(worst) ? " open" : "");
         emit(out, "<summary><h3 class=\"name\"><bdi>%s</bdi></h3><span class=\"state %s\">", group,
                         html_class(worst));
         html_icon(out, worst);
@@ -299,8 +310,7 @@ static void put_folded_row(Writer *out, View *view, const char *group) {
 
 static void begin_group(Writer *out, View *view, const PageService *first) {
         if (first->folded) {
-                emit(out, "<details class=\"card group fold\">");
-                put_folded_row(out, view, first->group);
+                begin_folded_group(out, view, first->group);
                 emit(out, "<div class=\"axis\"><span></span>");
         } else
                 emit(out, "<section class=\"card group\"><div class=\"axis\"><h3><bdi>%s</bdi></h3>",

@@ -61,9 +61,9 @@ static void put_head(Writer *out, View *view, bool reloads) {
         emit(out,
                         "<!DOCTYPE html>\n<html lang=\"%s\">\n<head>\n<meta charset=\"utf-8\">\n"
                         "<meta name=\"viewport\" content=\"width=device-width,initial-scale=1\">\n"
-                        "<meta http-equiv=\"Content-Security-Policy\" content=\"" PAGE_SECURITY_POLICY
-                        "\">\n",
-                        text_is_set(view->data->language) ? view->data->language : "en");
+                        "<meta http-equiv=\"Content-Security-Policy\" content=\"%s\">\n",
+                        text_is_set(view->data->language) ? view->data->language : "en",
+                        reloads ? page_index_policy : PAGE_SECURITY_POLICY);
         /* Without a URL, a tab that was opened at an incident only scrolls there. */
         if (reloads)
                 emit(out, "<meta http-equiv=\"refresh\" content=\"%u; url=" PAGE_INDEX "\">\n", RELOAD_SEC);
@@ -176,7 +176,7 @@ static void put_since(Writer *out, View *view, const PageIncident *incident) {
         emit(out, "<p class=\"dim\"><span>%s</span>",
                         SAY(view, is_down ? "down-since" : "since", "time",
                                         view_time(view, since, day | FORM_CLOCK | FORM_ZONE)));
-        if (is_down && incident->confirmed > 0)
+        if (is_down && incident->confirmed > 0 && incident->locations > 1)
                 emit(out, " <span>%s</span>",
                                 SAY_COUNTED(view, "confirmed", incident->locations, "some",
                                                 view_number(view, incident->confirmed)));
@@ -213,7 +213,7 @@ static void put_maintenance(Writer *out, View *view, const PageMaintenance *work
         emit(out, "<div id=\"m-%s\">", work->id);
         put_tag(out, html_class(SERVICE_MAINTENANCE),
                         SAY(view, work->from <= view->data->at ? "maintenance-now" : "maintenance-planned"));
-        emit(out, "<h2>%s</h2>\n<p class=\"dim\">%s</p><p dir=\"auto\">", view_names(view, work->services),
+        emit(out, "<h2>%s</h2>\n<p class=\"dim\">%s</p><p dir=\"auto\">", view_maintained(view, work),
                         view_range(view, work->from, work->until));
         emit_with_links(out, work->text);
         emit(out, "</p></div>\n");
@@ -304,6 +304,11 @@ static void put_document(Writer *out, View *view, const Writer *content, bool re
         html_symbols(out);
         put_header(out, view, reloads);
         emit_written(out, content);
+        if (reloads) {
+                emit(out, "<script>");
+                emit_constant(out, html_script);
+                emit(out, "</script>\n");
+        }
         emit(out, "</body>\n</html>\n");
 }
 

@@ -13,6 +13,13 @@ languages = custom_target(
         capture: true,
 )
 
+script = custom_target(
+        output: 'script.c',
+        input: 'keep-place.js',
+        command: [find_program('/usr/bin/python3'), files('embed-script.py'), '@INPUT@'],
+        capture: true,
+)
+
 room_sources = files(
         'badge.c',
         'builder.c',
@@ -29,4 +36,4 @@ room_sources = files(
         'view-words.c',
         'view.c',
         'writer.c',
-) + [configure_file(input: 'style.c.in', output: 'style.c', configuration: style), languages]
+) + [configure_file(input: 'style.c.in', output: 'style.c', configuration: style), languages, script]

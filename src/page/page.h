@@ -21,8 +21,10 @@
 /* Every badge begins with this. */
 #define PAGE_BADGE_START "<svg xmlns=\"http://www.w3.org/2000/svg\" class=\"quptime-badge\""
 
-/* The files need no script and no other asset. index.html states this policy itself, too. */
+/* The files need no script and no other asset. Each HTML file states its policy itself, too. */
 #define PAGE_SECURITY_POLICY "default-src 'none'; style-src 'unsafe-inline'; img-src data:"
+/* That of index.html, which also allows keep-place.js by its hash. */
+extern const char page_index_policy[];
 
 typedef struct PageFile {
         /* Relative, and safe as a file name. The name of a badge may have letters of any script in UTF-8, so

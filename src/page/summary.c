@@ -220,8 +220,8 @@ static void put_maintenance(Writer *out, View *view, const PageMaintenance *work
                         ",\"name\":%s,\"status\":%s,\"impact\":\"maintenance\",\"created_at\":%s,"
                         "\"updated_at\":%s,\"started_at\":%s,\"scheduled_for\":%s,\"scheduled_until\":%s,"
                         "\"incident_updates\":[",
-                        SAY(view, "maintenance-of", "names", view_names(view, work->services)), status,
-                        announced, view_rfc3339(view, MAX(work->announced, work->changed)), from, from,
+                        SAY(view, "maintenance-of", "names", view_maintained(view, work)), status, announced,
+                        view_rfc3339(view, MAX(work->announced, work->changed)), from, from,
                         view_rfc3339(view, work->until));
         put_update(out, view, work->id,
                         &(Step){ .id = work->id,

@@ -153,6 +153,13 @@ const char *view_names(View *view, char *const *ids) {
         return view_join(view, "list-end", text, SAY_COUNTED(view, "more-services", n - n_named));
 }
 
+const char *view_maintained(View *view, const PageMaintenance *work) {
+        const unsigned n = count(work->services);
+        const bool covers_all = n == list_length(view->data->services);
+
+        return covers_all && n > NAMES_MAX ? SAY(view, "all-services") : view_names(view, work->services);
+}
+
 /* ---- incidents ---- */
 
 bool incident_is_down(const PageIncident *incident) {

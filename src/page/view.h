@@ -65,7 +65,8 @@ const char *view_state_words(View *view, ServiceState state); /* "Operational" *
 /* "99.98%", rounded down. NULL: there is no data. */
 const char *view_availability(View *view, const PageService *service);
 const char *view_coverage(View *view, const PageService *service);
-const char *view_names(View *view, char *const *ids); /* "Website, Checkout and API" */
+const char *view_names(View *view, char *const *ids);                 /* "Website, Checkout and API" */
+const char *view_maintained(View *view, const PageMaintenance *work); /* likewise, or "All services" */
 
 /* ---- incidents ---- */
 

@@ -111,6 +111,10 @@ void emit_written(Writer *writer, const Writer *part) {
         g_string_append_len(writer->bytes, part->bytes->str, (gssize) part->bytes->len);
 }
 
+void emit_constant(Writer *writer, const char *constant) {
+        g_string_append(writer->bytes, constant);
+}
+
 void emit_style(Writer *writer, const char *css) {
         append_escaped(writer->bytes, css, escape_style);
 }

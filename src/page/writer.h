@@ -24,5 +24,7 @@ GBytes *writer_end(Writer *writer);
 void emit(Writer *writer, const char *format, ...) G_GNUC_PRINTF(2, 3);
 /* Appends what another writer of the same syntax has written. */
 void emit_written(Writer *writer, const Writer *part);
+/* Appends a constant of the program as it is. Never pass a text of a user. */
+void emit_constant(Writer *writer, const char *constant);
 /* The content of a <style> element, in which character references do not work. */
 void emit_style(Writer *writer, const char *css);

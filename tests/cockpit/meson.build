@@ -14,3 +14,15 @@ test(
                 'PYTHONPATH': '@0@/systemd:@0@/pages'.format(meson.project_source_root() / 'tests'),
         },
 )
+
+# The public status page in Chromium, with a real daemon.
+test(
+        'public-page',
+        python,
+        args: ['-B', files('test_public_page.py')],
+        suite: ['integration', 'plain'],
+        protocol: 'tap',
+        timeout: 600,
+        depends: programs,
+        env: {'QUPTIME_BUILD': meson.project_build_root(), 'QUPTIME_PATIENCE': patience},
+)

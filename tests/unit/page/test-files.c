@@ -45,7 +45,7 @@ static void test_states(void) {
         EXPECT(NOW, PAGE_INDEX, "<h1>No services are listed</h1>", "Shop &amp; Co",
                         "17 Nov 2026, 14:32 CET");
         EXPECT(NOW ",'services':[" WEB "]", PAGE_INDEX, "<h1>Website is operational</h1>", ">99.99%<",
-                        ">100% observed<", "!<script");
+                        ">100% observed<");
         EXPECT(NOW ",'services':[" WEB "]", PAGE_SUMMARY, "'indicator':'none'");
         EXPECT(NOW ",'services':[" WEB ",{'id':'b','label':'Blog'}]", PAGE_INDEX,
                         "<h1>Blog is not observed</h1>",
@@ -211,12 +211,31 @@ static void test_badge_names(void) {
         EXPECT(json, PAGE_BADGES "/service.svg", "***");
 }
 
+static void test_one_location_confirms_nothing(void) {
+        EXPECT(NOW ",'services':[" PAY
+                   "],'incidents':[{'id':'i','confirmed':1,'locations':1,'outages':[{'service':'c'}]}]",
+                        PAGE_INDEX, "Down since", "!Confirmed by");
+}
+
+#define FIVE_SERVICES                                                                                       \
+        "{'id':'1','label':'A'},{'id':'2','label':'B'},{'id':'3','label':'C'},{'id':'4'},{'id':'5'}"
+#define WORK_ON_FIVE "'maintenance':[{'id':'m','services':['1','2','3','4','5']}]"
+
+static void test_maintenance_of_everything(void) {
+        const char *json = NOW ",'services':[" FIVE_SERVICES "]," WORK_ON_FIVE;
+
+        EXPECT(json, PAGE_INDEX, "<h2>All services</h2>");
+        EXPECT(json, PAGE_FEED, "Maintenance: All services");
+        EXPECT(NOW ",'services':[" FIVE_SERVICES "," WEB "]," WORK_ON_FIVE, PAGE_INDEX,
+                        "<h2>A, B, C and 2 more</h2>");
+}
+
 static void test_reload(void) {
         const char *json = NOW ",'services':[" WEB "]";
 
         EXPECT(json, PAGE_INDEX, "<meta http-equiv='refresh' content='60; url=index.html'>",
-                        "<nav><a href='still.html'>");
-        EXPECT(json, PAGE_STILL, "!refresh", "<nav><a href='index.html'>",
+                        "<nav><a href='still.html'>", "!<noscript", "; script-src 'sha256-", "<script>");
+        EXPECT(json, PAGE_STILL, "!refresh", "!script", "<nav><a href='index.html'>",
                         "<h1>Website is operational</h1>");
 }
 
@@ -431,6 +450,8 @@ int main(int argc, char **argv) {
         g_test_add_func("/page/files/maintenance", test_maintenance);
         g_test_add_func("/page/files/badge-names", test_badge_names);
         g_test_add_func("/page/files/reload", test_reload);
+        g_test_add_func("/page/files/one-location", test_one_location_confirms_nothing);
+        g_test_add_func("/page/files/maintenance-of-everything", test_maintenance_of_everything);
         g_test_add_func("/page/files/links-in-text", test_links_in_text);
         g_test_add_func("/page/files/where-links-are", test_where_links_are);
         g_test_add_func("/page/files/notice", test_notice);

@@ -30,6 +30,7 @@ static const char *const scenes[] = {
         "'services':[" UP("1") "," SERVICE("2", "'state':'paused'") "]",
         "'services':[" SERVICE("1", "'waiting':true") "]",
         "'services':[" UP("1") ",{},{},{}]",
+        "'services':[" UP("1") "],'maintenance':[{'services':['1','2','3','4','5']}]",
         "'unknown_since':" T("13:30") ",'incomplete':true,'services':[" UP("1") "],"
                 "'incidents':[{'outages':[" OUTAGE("1", "") "]}]",
         "'services':[" SERVICE("1", "'state':'up'," FIGURES) "],'after':'1h30s','incidents':["
@@ -114,7 +115,9 @@ static char *visible_text(const char *file) {
         g_autofree char *labels = replaced(file, " (?:title|aria-label)=\"([^\"]*)\"", ">\\1<x");
 
         return replaced(labels,
-                        "<(style|id|published|updated)>.*?</\\1>|<[^>]*>|&lt;.*?&gt;|\\b(JSON|UTC)\\b", "");
+                        "<(style|script|id|published|updated)>.*?</"
+                        "\\1>|<[^>]*>|&lt;.*?&gt;|\\b(JSON|UTC)\\b",
+                        "");
 }
 
 static void test_made_up_language(void) {
@@ -218,13 +221,14 @@ static void test_mistakes(void) {
 }
 
 static void test_folded(void) {
-        static const char *const cases[][3] = {
+        /* two services, the text of their row, and whether it is open */
+        static const char *const cases[][4] = {
                 { "'state':'up'", "'state':'up'", "Operational" },
                 { "'state':'up'", "'state':'paused'", "Operational (1 of 2)" },
                 { "'state':'up'", "'state':'unknown'", "Not observed (1 of 2)" },
                 { "'state':'up'", "'waiting':true", "No result yet (1 of 2)" },
-                { "'state':'maintenance'", "'state':'up','degraded':true", "Degraded (1 of 2)" },
-                { "'state':'unknown'", "'state':'down'", "Down (1 of 2)" },
+                { "'state':'maintenance'", "'state':'up','degraded':true", "Degraded (1 of 2)", "open" },
+                { "'state':'unknown'", "'state':'down'", "Down (1 of 2)", "open" },
         };
 
         for (size_t i = 0; i < G_N_ELEMENTS(cases); i++) {
@@ -235,6 +239,7 @@ static void test_folded(void) {
                 g_autoptr(GPtrArray) files = render(scene, NULL, NULL);
 
                 expect(files, PAGE_INDEX, row);
+                expect(files, PAGE_STILL, cases[i][3] ? "\" open><summary><h3" : "\"><summary><h3");
                 expect(files, PAGE_INDEX, "</details>\n</details>\n<section");
         }
 }
