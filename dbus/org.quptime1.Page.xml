@@ -51,5 +51,8 @@
 
     <!-- Folded: The names of the groups that are shown as one row. -->
     <property name="Folded" type="as" access="read"/>
+
+    <!-- OnlyByName: The page is not served at the root of its URL's host. -->
+    <property name="OnlyByName" type="b" access="read"/>
   </interface>
 </node>

@@ -54,7 +54,7 @@ static int oddness(const char *run) {
         return sum;
 }
 
-static bool is_token(const char *segment) {
+bool suggestion_is_token(const char *segment) {
         g_auto(GStrv) parts = g_regex_split_simple("%[0-9A-Fa-f]{2}", segment, G_REGEX_RAW, 0);
         g_autofree char *text = g_strjoinv("-", parts);
         g_auto(GStrv) runs = g_regex_split_simple("[^0-9A-Za-z]+", text, G_REGEX_RAW, 0);
@@ -88,7 +88,7 @@ char *suggestion_name(const char *target) {
         for (char *slash = strchr(name, '/'); slash; slash = strchr(slash + 1, '/')) {
                 g_autofree char *segment = g_strndup(slash + 1, strcspn(slash + 1, "/"));
 
-                if (is_token(segment)) {
+                if (suggestion_is_token(segment)) {
                         *slash = '\0';
                         return with_hash(name, without_arguments);
                 }

@@ -258,6 +258,7 @@ static const Field page_info_fields[] = {
         FIELD_AS("after", Page, after_usec, FIELD_DURATION),
         FIELD(Page, language, FIELD_STRING),
         FIELD(Page, folded, FIELD_STRV),
+        FIELD(Page, only_by_name, FIELD_BOOL),
 };
 const ObjectType page_info_type = OBJECT_TYPE(Page, "page", page_info_fields);
 

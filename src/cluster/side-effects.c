@@ -16,6 +16,7 @@
 #include "config/diagnostic.h"
 #include "config/own-host.h"
 #include "model/page-css.h"
+#include "model/page-words.h"
 #include "model/remedy.h"
 
 #define NAMED_MAX 12 /* in one sentence */
@@ -162,6 +163,11 @@ static void compare_shown(Comparison *c, const char *subject, const Page *old, c
                         g_ptr_array_add(added, entry_of(now));
         }
         say_list(c, subject, "now publishes the state, history and notes of", added);
+        /* Only its tags can put an unnamed check on a new page. "quctl page add" knows the warning by
+         * this. */
+        if (!old->name && added->len > 0)
+                ((Diagnostic *) c->warnings->pdata[c->warnings->len - 1])->remedy =
+                                remedy_of_edit(REMEDY_EDIT_PAGE, page->name, "tags", /* value= */ NULL);
         say_list(c, subject, "now shows", renamed);
         say_list(c, subject, "no longer shows", removed);
 }
@@ -257,6 +263,47 @@ static void compare_css(Comparison *c, const Page *old, const Page *page) {
                                 remedy_of_edit(REMEDY_EDIT_PAGE, page->name, "css", /* value= */ NULL));
 }
 
+/* An older node can remove a group and leave its name there, so this is no reason to refuse a page. */
+static void compare_folded(Comparison *c, const Page *old, const Page *page) {
+        for (char **name = page->folded; name && *name; name++) {
+                const bool was_stale = strv_has(old->folded, *name) && !page_has_group(old, *name);
+                g_autofree char *fact = NULL;
+
+                if (page_has_group(page, *name) || was_stale)
+                        continue;
+                fact = g_strdup_printf("page %s has no group \"%s\" to fold", page->name, *name);
+                advise(c, fact, "correct or remove that name",
+                                remedy_of_edit(REMEDY_EDIT_PAGE, page->name, "folded", /* value= */ NULL));
+        }
+}
+
+/* "de" and "de-CH" are one language. */
+static bool is_same_language(const Page *a, const Page *b) {
+        const char *x = text_is_set(a->language) ? a->language : "en",
+                   *y = text_is_set(b->language) ? b->language : "en";
+        const size_t n = strcspn(x, "-");
+
+        return n == strcspn(y, "-") && g_ascii_strncasecmp(x, y, n) == 0;
+}
+
+static void compare_words(Comparison *c, const Page *old, const Page *page) {
+        g_autofree char *fact = NULL, *command = NULL, *advice = NULL;
+        Remedy *remedy;
+
+        if (!text_is_set(page->words) || g_strcmp0(old->words, page->words) != 0 ||
+                        is_same_language(old, page))
+                return;
+        fact = g_strdup_printf("page %s keeps its own phrases from the previous language, so it may mix "
+                               "two languages",
+                        page->name);
+        /* A language that is not built in needs phrases. */
+        remedy = remedy_of_edit(REMEDY_EDIT_PAGE, page->name, "words",
+                        !text_is_set(page->language) || page_language_find(page->language) ? "" : NULL);
+        command = remedy_to_command(remedy);
+        advice = g_strdup_printf("run \"%s\"", command);
+        advise(c, fact, advice, remedy);
+}
+
 char *page_limit_text(const Page *page, size_t n_omitted) {
         return g_strdup_printf("page %s shows at most %d checks, and leaves out %zu", page->name,
                         PAGE_CHECKS_MAX, n_omitted);
@@ -275,38 +322,30 @@ static void compare_page(Comparison *c, const Page *old, const Page *page) {
         compare_labels(c, subject, old, page);
         compare_badges(c, subject, old, was, page, is);
         compare_css(c, old, page);
+        compare_folded(c, old, page);
+        compare_words(c, old, page);
         if (n_omitted <= n_omitted_before)
                 return;
         limit = page_limit_text(page, n_omitted);
         advise(c, limit, PAGE_LIMIT_REMEDY, remedy_of(REMEDY_EDIT_PAGE, page->name));
 }
 
-static bool have_same_root(const Page *a, const Page *b) {
-        const char *x = url_split(a->url ?: "", LOGIN_LIKELY).host,
-                   *y = url_split(b->url ?: "", LOGIN_LIKELY).host;
-        const size_t n = strcspn(x, "/");
-
-        return page_is_at_root(a) && page_is_at_root(b) && n == strcspn(y, "/") &&
-               g_ascii_strncasecmp(x, y, n) == 0;
-}
-
-static bool has_new_url(const Comparison *c, const Page *page) {
+static bool has_new_root(const Comparison *c, const Page *page) {
         const Page *old = value_object(c->before, RECORD_PAGE, page->id);
 
-        return !old || g_strcmp0(old->url, page->url) != 0;
+        return !old || !page_is_at_root(old) || g_strcmp0(old->url, page->url) != 0;
 }
 
-/* Of the pages with one host, the first gets its root. */
 static void compare_root(Comparison *c, const GPtrArray *pages, const Page *page) {
-        FOREACH (const Page, first, pages) {
-                if (!have_same_root(first, page))
-                        continue;
-                if (first != page && (has_new_url(c, first) || has_new_url(c, page)))
-                        say(c, g_strdup_printf("the URL of page %s shows page %s, which has the same host; "
-                                               "give one of them another URL",
-                                               page->name, first->name));
+        const Page *owner = page_root_owner(pages, page);
+        g_autofree char *fact = NULL;
+
+        if (!owner || owner == page || (!has_new_root(c, owner) && !has_new_root(c, page)))
                 return;
-        }
+        fact = g_strdup_printf("the URL of page %s shows page %s, which has the same host", page->name,
+                        owner->name);
+        advise(c, fact, "give one of them another URL",
+                        remedy_of_edit(REMEDY_EDIT_PAGE, page->name, "url", /* value= */ NULL));
 }
 
 static void compare_pages(Comparison *c) {

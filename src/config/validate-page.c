@@ -110,19 +110,6 @@ static int validate_language(const Page *page, Diagnostic **reterr) {
         return 0;
 }
 
-static int validate_folded(const Page *page, Diagnostic **reterr) {
-        for (char **name = page->folded; name && *name; name++) {
-                bool is_group = false;
-
-                FOREACH (const PageGroup, group, page->groups)
-                        is_group |= g_str_equal(group->name, *name);
-                if (!is_group)
-                        return refuse(reterr, "folded",
-                                        g_strdup_printf("the page has no group \"%s\"", *name));
-        }
-        return 0;
-}
-
 static int validate_group(const Page *page, unsigned index, Diagnostic **reterr) {
         const PageGroup *group = page->groups->pdata[index];
         char *text;
@@ -203,7 +190,7 @@ int page_validate(const Page *page, Diagnostic **reterr) {
                 r = in_list(validate_group(page, i, reterr), reterr, "groups", i);
         for (unsigned i = 0; r >= 0 && i < list_length(page->labels); i++)
                 r = in_list(validate_label(page, i, reterr), reterr, "labels", i);
-        return r < 0 ? r : validate_folded(page, reterr);
+        return r;
 }
 
 /* ---- references ---- */

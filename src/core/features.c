@@ -19,6 +19,7 @@ static const uint64_t feature_levels[_FEATURE_MAX] = {
         [FEATURE_UNSTABLE] = LEVEL_SIXTH_RELEASE,
         [FEATURE_FAILED_TESTS] = LEVEL_SIXTH_RELEASE,
         [FEATURE_PAGE_AT_ROOT] = LEVEL_SIXTH_RELEASE,
+        [FEATURE_ONLY_BY_NAME] = LEVEL_SEVENTH_RELEASE,
         [FEATURE_REASONS] = LEVEL_SEVENTH_RELEASE,
         [FEATURE_PATIENT_ROUNDS] = LEVEL_SEVENTH_RELEASE,
         [FEATURE_REPORTS] = LEVEL_SEVENTH_RELEASE,
@@ -68,6 +69,10 @@ const char *core_older_reporter(const Core *core) {
 
 const char *core_older_page_server(const Core *core) {
         return name_of_member_without(core, FEATURE_PAGE_AT_ROOT);
+}
+
+const char *core_older_root_server(const Core *core) {
+        return name_of_member_without(core, FEATURE_ONLY_BY_NAME);
 }
 
 const FailedTest *core_failed_test(const Core *core, const char *alert_id) {

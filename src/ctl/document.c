@@ -257,11 +257,11 @@ void warnings_show_of_change(Context *context) {
         warnings_show(warnings, /* label= */ NULL);
 }
 
-void warnings_show_remediable(Context *context) {
+void warnings_show_except(Context *context, const char *field) {
         g_autoptr(GPtrArray) warnings = list_warnings(context);
 
         FOREACH (const DocumentWarning, warning, warnings)
-                if (warning->remedy && warning->remedy->action != REMEDY_NONE)
+                if (!warning->remedy || g_strcmp0(warning->remedy->field, field) != 0)
                         warn("%s", warning->text);
         context->changed_version = 0;
 }

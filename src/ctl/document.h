@@ -39,8 +39,8 @@ void differences_show(const Context *context, const GPtrArray *differences);
 void warnings_show(const GPtrArray *warnings, const char *label);
 /* Shows the warnings about the change that the verb has made, if any. */
 void warnings_show_of_change(Context *context);
-/* Instead of that, only those that have a remedy. */
-void warnings_show_remediable(Context *context);
+/* Instead of that, all but those whose remedy edits this field. */
+void warnings_show_except(Context *context, const char *field);
 
 /* After a node has joined: names the checks whose meaning that has changed. */
 void warnings_show_of_growth(Context *context);

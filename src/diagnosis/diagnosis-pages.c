@@ -5,12 +5,14 @@
 #include <glib.h>
 
 #include "alerts/open-notes.h"
+#include "api/suggestion.h"
 #include "base/list.h"
 #include "cluster/page-checks.h"
 #include "cluster/side-effects.h"
 #include "diagnosis/diagnosis.h"
 #include "diagnosis/finding.h"
 #include "model/page-css.h"
+#include "model/remedy.h"
 
 #define NOTES_SHOWN_MAX 10
 
@@ -35,6 +37,29 @@ static void check_notes(const LocalNode *local, GPtrArray *findings) {
                                 "%u older notes are open too", notes->len - NOTES_SHOWN_MAX);
 }
 
+/* A name that nobody can guess hides a page only if the root of its host does not serve it. */
+static void check_root(const LocalNode *local, const GPtrArray *pages, const Page *page, const char *topic,
+                GPtrArray *findings) {
+        _cleanup_(remedy_freep) Remedy *remedy =
+                        remedy_of_edit(REMEDY_EDIT_PAGE, page->name, "only_by_name", "true");
+        g_autofree char *command = remedy_to_command(remedy);
+        g_autofree char *advice = g_strdup_printf("run \"%s\"", command);
+        const char *older = core_older_root_server(local->core);
+
+        if (page_root_owner(pages, page) == page && suggestion_is_token(page->name)) {
+                finding_add(findings, topic, GRADE_WARN, advice,
+                                "its name looks like a secret, but the page is reachable without it at %s",
+                                page->url);
+                finding_offer(findings, remedy);
+        }
+        /* The gate does not stop a node that joins later, or that is downgraded. */
+        if (older && page->only_by_name && page_has_root_url(page))
+                finding_add(findings, topic, GRADE_WARN, "upgrade that node",
+                                "node %s runs an older version, and may serve the page without its name "
+                                "at %s",
+                                older, page->url);
+}
+
 void diagnosis_check_pages(const LocalNode *local, GPtrArray *findings) {
         g_autoptr(GPtrArray) pages = value_in_order(local->value, RECORD_PAGE);
 
@@ -44,6 +69,7 @@ void diagnosis_check_pages(const LocalNode *local, GPtrArray *findings) {
                 g_autofree char *blocked = page_css_warning(page->name, page->css);
                 size_t n_omitted;
 
+                check_root(local, pages, page, topic, findings);
                 if (blocked)
                         finding_add(findings, topic, GRADE_WARN, finding_change(local, PAGE_CSS_REMEDY),
                                         "%s", blocked);

@@ -9,6 +9,7 @@
 
 #define REFRESH_USEC (5 * USEC_PER_SEC)
 #define RECENT_USEC (15 * USEC_PER_SEC) /* up to this age, a copy is served while the daemon is busy */
+#define NOT_FOUND_TEXT "Not found. A status page is at /NAME/.\n"
 
 /* A call that is repeated on demand. */
 typedef struct Refresh {
@@ -33,7 +34,7 @@ struct HttpPages {
         ClientLoop *loop;
         Refresh refresh;  /* of the names */
         char **names;     /* NULL: the daemon has never answered */
-        GPtrArray *roots; /* of Page: those whose URL is the root of a host */
+        GPtrArray *roots; /* of Page: those that ask for the root of a host */
         uint64_t config_version, notes_version;
         uint64_t asked_version,
                         listed_version; /* config_version when the names were asked for, and of `roots` */
@@ -221,7 +222,8 @@ static char *host_of(const char *url, int *ret_port) {
 }
 
 /* The name of the page at the root of the request's host, or NULL. Proxies may drop or add the port, so
- * a missing one matches any. But a page with the same port comes first. */
+ * a missing one matches any. But a page with the same port comes first. X-Forwarded-Host and Forwarded
+ * do not count: many proxies pass on what a visitor has put there. */
 static const char *find_root(const HttpPages *pages, const Request *request) {
         g_autofree char *url = g_strconcat("http://", request_header(request, "Host"), NULL);
         int port, own_port;
@@ -253,7 +255,16 @@ static bool is_in_directory_of_root(const char *path) {
 /* ---- responses ---- */
 
 static void respond_not_found(Request *request) {
-        request_respond_text(request, SOUP_STATUS_NOT_FOUND, "Not found. A status page is at /NAME/.\n");
+        request_respond_text(request, SOUP_STATUS_NOT_FOUND, NOT_FOUND_TEXT);
+}
+
+/* The text is the same for every host, so it does not reveal which hosts have a page. */
+static void respond_unknown_host(Request *request) {
+        request_respond_text(request, SOUP_STATUS_NOT_FOUND,
+                        NOT_FOUND_TEXT "For a page at the root of a host, a proxy must pass on the header "
+                                       "Host:\n"
+                                       "  nginx:  proxy_set_header Host $host;\n"
+                                       "  Apache: ProxyPreserveHost On\n");
 }
 
 static void respond_unavailable(Request *request) {
@@ -281,7 +292,8 @@ static void respond_file(PageCopy *copy, Request *request, const char *encoded_p
         request_set_header(request, "ETag", etag);
         request_set_header(request, "Cache-Control", "max-age=5");
         request_set_header(request, "Access-Control-Allow-Origin", "*");
-        request_set_header(request, "Content-Security-Policy", PAGE_SECURITY_POLICY);
+        request_set_header(request, "Content-Security-Policy",
+                        g_str_equal(file->path, PAGE_INDEX) ? page_index_policy : PAGE_SECURITY_POLICY);
         /* The header is a list, and a proxy that compresses puts W/ before a tag. */
         if (known && (strstr(known, etag) || g_str_equal(known, "*")))
                 request_respond(request, SOUP_STATUS_NOT_MODIFIED, /* content_type= */ NULL,
@@ -320,7 +332,7 @@ static void serve_unnamed(HttpPages *pages, Request *request, const char *path) 
         else if (root)
                 serve_copy(copy_get(pages, root), request, path);
         else if (pages->names)
-                respond_not_found(request);
+                respond_unknown_host(request);
         else
                 respond_unavailable(request);
 }

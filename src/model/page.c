@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "base/limits.h"
+#include "base/url-login.h"
 
 #define SLUG_MAX_BYTES 96
 
@@ -72,6 +73,9 @@ static const Field page_fields[] = {
         FIELD(Page, links, FIELD_LIST, .object = &page_link_type, .max = PAGE_LINKS_MAX,
                         .gate = { LEVEL_FOURTH_RELEASE, "A page can have links" }),
         FIELD(Page, url, FIELD_STRING, .max = TARGET_MAX_BYTES),
+        FIELD(Page, only_by_name, FIELD_BOOL,
+                        .gate = { LEVEL_SEVENTH_RELEASE, "A page can be kept from the root of its host",
+                                        "Until then, give the page a URL with a path, or none." }),
         FIELD(Page, time_zone, FIELD_STRING, .max = NAME_MAX_BYTES, .standard = "UTC"),
         FIELD(Page, language, FIELD_STRING, .max = NAME_MAX_BYTES,
                         .gate = { LEVEL_SIXTH_RELEASE, "A page can have a language" }),
@@ -95,11 +99,41 @@ static const Field page_fields[] = {
 };
 const ObjectType page_type = OBJECT_TYPE(Page, "page", page_fields);
 
-bool page_is_at_root(const Page *page) {
+bool page_has_root_url(const Page *page) {
         const char *host = strstr(page->url ?: "", "://");
         const char *path = host ? strchr(host + strlen("://"), '/') : NULL;
 
         return host && (!path || g_str_equal(path, "/"));
+}
+
+bool page_is_at_root(const Page *page) {
+        return page_has_root_url(page) && !page->only_by_name;
+}
+
+static bool have_same_host(const Page *a, const Page *b) {
+        const char *x = url_split(a->url, LOGIN_LIKELY).host, *y = url_split(b->url, LOGIN_LIKELY).host;
+        const size_t n = strcspn(x, "/");
+
+        return n == strcspn(y, "/") && g_ascii_strncasecmp(x, y, n) == 0;
+}
+
+const Page *page_root_owner(const GPtrArray *pages, const Page *page) {
+        if (!page_is_at_root(page))
+                return NULL;
+        FOREACH (const Page, earlier, pages) {
+                if (g_strcmp0(earlier->id, page->id) == 0)
+                        break;
+                if (page_is_at_root(earlier) && have_same_host(earlier, page))
+                        return earlier;
+        }
+        return page;
+}
+
+bool page_has_group(const Page *page, const char *name) {
+        FOREACH (const PageGroup, group, page->groups)
+                if (g_strcmp0(group->name, name) == 0)
+                        return true;
+        return false;
 }
 
 bool page_names_check(const Page *page, const char *id_or_name) {

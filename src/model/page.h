@@ -48,6 +48,7 @@ typedef struct Page {
         char *description;
         GPtrArray *links;  /* of PageLink */
         char *url;         /* where visitors reach the page */
+        bool only_by_name; /* it is not served at the root of the URL's host */
         char *time_zone;   /* of tzdata; empty: UTC */
         char *language;    /* a tag such as "de" or "pt-BR"; empty: English */
         char *words;       /* phrases that replace those of the language: model/page-words.h */
@@ -55,7 +56,7 @@ typedef struct Page {
         char **checks;     /* with `tags`: the checks above the first group */
         char **tags;
         GPtrArray *groups; /* of PageGroup */
-        char **folded;     /* names of the groups that are shown as one row */
+        char **folded;     /* names of the groups that are shown as one row; others are ignored */
         GPtrArray *labels; /* of PageLabel */
         /* of PageBadge: addresses that the labels no longer give; cluster/plan-badges.c */
         GPtrArray *badges;
@@ -69,7 +70,14 @@ typedef struct Page {
 DECLARE_OBJECT(Page, page);
 
 /* Whether the page's URL is the root of a host, as "https://status.example.org" is. */
+bool page_has_root_url(const Page *page);
+/* Whether the page asks to be served at that root, where visitors need not know its name. */
 bool page_is_at_root(const Page *page);
+/* The page that is served at the root for which `page` asks: the first one with that host. NULL: it asks for
+ * none. pages: in their order; `page` stands for the entry with its ID, or else comes last. */
+const Page *page_root_owner(const GPtrArray *pages, const Page *page);
+
+bool page_has_group(const Page *page, const char *name);
 
 /* Whether a list of checks or a label has exactly this text. */
 bool page_names_check(const Page *page, const char *id_or_name);

@@ -51,6 +51,7 @@ static const struct {
         { &page_type, "labels", "label", "CHECK=TEXT" },
         { &page_type, "groups", "group", "NAME=LIST" },
         { &page_type, "links", "link", "TEXT=URL" },
+        { &page_type, "words", "words", "FILE" },
         { &maintenance_type, "start", "at", "TIME" },
         { &maintenance_type, "duration", "for", "DURATION" },
 };

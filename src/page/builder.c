@@ -205,6 +205,7 @@ static void add_announcements(PageBuilder *builder, const PagePresent *present, 
 }
 
 static PageData *data_of(const Page *page, const PagePresent *present) {
+        g_autoptr(GPtrArray) pages = value_in_order(present->value, RECORD_PAGE);
         PageData *data = page_data_copy(&(PageData){
                         .name = page->name,
                         .title = text_is_set(page->title) ? page->title : page->name,
@@ -217,6 +218,7 @@ static PageData *data_of(const Page *page, const PagePresent *present) {
                         .words = page->words,
                         .logo = page->logo,
                         .css = page->css,
+                        .at_root = page_root_owner(pages, page) == page,
                         .at = present->now,
                         .unknown_since = present->unknown_since,
                         .incomplete = true,

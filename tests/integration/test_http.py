@@ -320,6 +320,8 @@ def check_page_at_root(node, root):
     assert '"name":"shop"' in visit("/api/v2/status.json")[1] and '"name":"api"' in visit("/api/api/v2/status.json")[1]
     assert {visit(path)[0] for path in ("/feed.atom", "/badge/job.svg", "/shop/", "/public/")} == {200}
     assert visit("/x")[0] == visit("/", "example.org")[0] == visit("/feed.atom", "example.org")[0] == 404
+    forwarded = {"X-Forwarded-Host": "status.example.org", "Forwarded": "host=status.example.org"}
+    assert get(root + "/", headers=forwarded)[0] == 404
 
     warning = "the URL of page shop shows page api"
     assert warning in node.quctl("page", "edit", "api", "--url=http://STATUS.example.org/").stderr
@@ -334,6 +336,33 @@ def check_page_at_root(node, root):
     wait_for("no page at the root", lambda: visit("/")[0] == 404)
 
 
+def check_secret_page_at_root(node, root):
+    def visit(path):
+        return get(root + path, headers={"Host": "intern.example.org"})[0]
+
+    def says_so():
+        """What "page show" and the doctor say."""
+        return ("reachable without its name" in node.quctl("page", "show", name).stdout,
+                "looks like a secret" in node.quctl("doctor", check=False).stdout)
+
+    name = "x7Kq2mVb9TzR4wLp"
+    node.quctl("page", "add", name, "--url=https://intern.example.org/")
+    wait_for("the root", lambda: visit("/") == 200)
+    assert says_so() == (True, True)
+    added = node.quctl("page", "add", "staff", "--url=https://intern.example.org/", "--tags=t")
+    assert f"the URL of page staff shows page {name}" in added.stderr, added
+    assert "reachable without" not in node.quctl("page", "show", "staff").stdout
+    node.quctl("page", "remove", "staff")
+
+    node.quctl("page", "edit", name, "--only-by-name")
+    wait_for("no root", lambda: visit("/") == 404)
+    assert (visit("/feed.atom"), visit("/api/v2/summary.json"), visit(f"/{name}/")) == (404, 404, 200)
+    assert says_so() == (False, False)
+    node.quctl("page", "edit", name, "--only-by-name=false", "--name=staff")
+    name = "staff"
+    assert says_so() == (True, False)
+
+
 def test_page_while_the_master_dies():
     if not os.path.exists(HTTP):
         return "needs the package libsoup-3.0-dev"
@@ -344,6 +373,7 @@ def test_page_while_the_master_dies():
         assert get(root + "/public")[0] == get(root + "/public/api/v2/summary.json")[0] == 200
         assert {get(root + path)[0] for path in ("/", "/other/", "/public/x", "/public/%ff", "/metrics")} == {404}
         check_page_at_root(master, root)
+        check_secret_page_at_root(master, root)
 
         def visit_until(word):
             """Ten times a second."""

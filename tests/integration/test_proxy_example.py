@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
-"""The nginx example before a real quptime-http. tests/pages/test_web.py follows its manual."""
+"""The manual's lines for nginx and Apache before a real quptime-http. tests/pages/test_web.py follows the rest."""
 
 import json
 import pathlib
@@ -9,10 +9,17 @@ import subprocess
 import harness
 import tls_servers
 from harness import Cluster, wait_for
-from test_http import HTTP, served
+from test_http import HTTP, get, served
 
 DOCS = pathlib.Path(__file__).resolve().parents[2] / "docs"
 HOST = "status.example.org"
+
+
+def run_nginx(servers, name, sites):
+    paths = "".join(f"{kind}_temp_path {servers.dir};" for kind in ("client_body", "proxy", "fastcgi", "uwsgi", "scgi"))
+    servers.run(name, "/usr/sbin/nginx", "-e", "stderr", "-c", servers.write(f"{name}.conf", f"""
+        daemon off; master_process off; pid {servers.dir}/{name}.pid; error_log stderr; events {{}}
+        http {{ access_log {servers.dir}/access.log; {paths} {sites} }}"""))
 
 
 def start_nginx(servers, upstream):
@@ -25,10 +32,7 @@ def start_nginx(servers, upstream):
                      (f"/etc/letsencrypt/live/{HOST}/privkey.pem", "site.key"), ("http://127.0.0.1:9902", upstream)):
         assert old in example, old
         example = example.replace(old, new)
-    paths = "".join(f"{kind}_temp_path {servers.dir};" for kind in ("client_body", "proxy", "fastcgi", "uwsgi", "scgi"))
-    servers.run("nginx", "/usr/sbin/nginx", "-e", "stderr", "-c", servers.write("nginx.conf", f"""
-        daemon off; master_process off; pid {servers.dir}/nginx.pid; error_log stderr; events {{}}
-        http {{ access_log {servers.dir}/access.log; {paths} {example} }}"""))
+    run_nginx(servers, "nginx", example)
 
 
 def test_nginx():
@@ -69,6 +73,44 @@ def test_nginx():
             assert "A mistake." not in curl("/")
         assert curl(f"/beat/job/{token}").startswith("HTTP/1.1 502 ")
         assert token not in (servers.dir / "access.log").read_text() + (servers.dir / "nginx.log").read_text()
+    return None
+
+
+def proxy_by_nginx(servers, name, lines):
+    run_nginx(servers, name, f"server {{ listen 127.0.0.1:{servers.port(name)}; location / {{ {' '.join(lines)} }} }}")
+
+
+def proxy_by_apache(servers, name, lines):
+    modules = [f"LoadModule {module}_module /usr/lib/apache2/modules/mod_{module}.so"
+               for module in ("mpm_event", "authz_core", "proxy", "proxy_http")]
+    settings = ["ServerName localhost", f"PidFile {name}.pid", "DefaultRuntimeDir .", f"ErrorLog {name}-error.log",
+                f"Listen 127.0.0.1:{servers.port(name)}"]
+    servers.run(name, "/usr/sbin/apache2", "-X", "-d", servers.dir, "-f",
+                servers.write(f"{name}.conf", "\n".join(modules + settings + lines) + "\n"))
+
+
+def test_root_behind_each_proxy():
+    """With the two lines of docs/web.md, the page is at the root. With only the first, the 404 names the second."""
+    if not HTTP.exists():
+        return "needs the package libsoup-3.0-dev"
+    manual = (DOCS / "web.md").read_text()
+    with Cluster(1) as cluster, tls_servers.Servers() as servers, served(cluster.up().nodes[0], public=True) as root:
+        cluster.nodes[0].quctl("page", "add", "public", "--title", "Our shop", "--url", f"https://{HOST}/")
+
+        def visit(name, path, headers):
+            return get(f"http://127.0.0.1:{servers.port(name)}{path}", headers=headers)
+
+        for name, start in ("nginx", proxy_by_nginx), ("Apache", proxy_by_apache):
+            row = re.search(rf"^\| {name} \| `(.*)` \| `(.*)` \|$", manual, re.M)
+            forward, keep_host = row[1].replace("http://127.0.0.1:9902", root), row[2]
+            start(servers, name, [forward, keep_host])
+            wait_for("the page", lambda: "Our shop" in visit(name, "/", {"Host": HOST})[1])
+            assert {visit(name, path, {"Host": HOST})[0] for path in ("/feed.atom", "/api/v2/status.json")} == {200}
+            assert visit(name, "/", {"Host": "example.org", "X-Forwarded-Host": HOST})[0] == 404
+
+            start(servers, f"plain-{name}", [forward])
+            status, text = visit(f"plain-{name}", "/", {"Host": HOST})
+            assert status == 404 and keep_host in text, (status, text)
     return None
 
 

@@ -58,6 +58,8 @@ static void add_head(GPtrArray *lines, View *view) {
 static void add_addresses(GPtrArray *lines, View *view) {
         add_section(lines, view_url(view, "") ? "ADDRESSES" : "ADDRESSES ON quptime-http-public.socket");
         add_text(lines, "page", address_of(view, ""));
+        if (view->data->at_root)
+                add_text(lines, "", "reachable without its name; --only-by-name turns that off");
         add_text(lines, "feed", address_of(view, PAGE_FEED));
         add_text(lines, "JSON", address_of(view, PAGE_SUMMARY));
         add_text(lines, "badge", address_of(view, PAGE_BADGE));
@@ -112,8 +114,7 @@ static void print_text(const PageData *data) {
                 add_section(lines, "MAINTENANCE");
         FOREACH (const PageMaintenance, work, data->maintenance) {
                 line_printf(lines_add(lines), COLOR_NONE, "%s  %s",
-                                view_range(&view, work->from, work->until),
-                                view_names(&view, work->services));
+                                view_range(&view, work->from, work->until), view_maintained(&view, work));
                 add_text(lines, "", work->text);
         }
         if (list_length(data->incidents) > 0)

@@ -16,7 +16,6 @@
 #include "ctl/json.h"
 #include "ctl/output.h"
 #include "ctl/pager.h"
-#include "model/page-css.h"
 #include "wire/codec.h"
 
 #define TAG_PREFIX "tag:"
@@ -125,13 +124,6 @@ static ExitStatus set_entry(Page *page, const ListOption *option, const char *te
         return STATUS_DONE;
 }
 
-static bool has_group(const Page *page, const char *name) {
-        FOREACH (const PageGroup, group, page->groups)
-                if (g_strcmp0(group->name, name) == 0)
-                        return true;
-        return false;
-}
-
 /* The name of a group may contain commas. Without the option, only a removed group leaves the list. */
 static void append_folded(GString *json, const Page *page, const Arguments *arguments) {
         const bool is_given = arguments_given(arguments, "folded");
@@ -144,7 +136,7 @@ static void append_folded(GString *json, const Page *page, const Arguments *argu
                         text && *text; text++) {
                 g_auto(GStrv) names = g_strsplit(*text, ",", -1);
 
-                if (has_group(page, *text))
+                if (page_has_group(page, *text))
                         g_strv_builder_add(builder, *text);
                 else if (is_given)
                         for (char **name = names; *name; name++)
@@ -184,7 +176,6 @@ static void print_services(Context *context, const char *id) {
         _cleanup_(client_error_done) ClientError ignored = {};
         _cleanup_(answer_freep) Answer *answer = NULL;
         g_autoptr(GString) labels = g_string_new(NULL);
-        g_autofree char *blocked = NULL;
         g_autoptr(GPtrArray) names = g_ptr_array_new();
 
         if (client_call(context->client, "GetPage", json, &answer, &ignored) < 0 || !answer->page)
@@ -198,10 +189,6 @@ static void print_services(Context *context, const char *id) {
                 warn("The page shows no check. Select some with \"quctl page edit %s --checks CHECK\" or "
                      "--tags.",
                                 answer->page->name);
-        /* The daemon's warnings about a new page would mostly repeat this list. */
-        blocked = page_css_warning(answer->page->name, answer->page->css);
-        if (g_str_equal(context->verb->method, "AddPage") && answer->page->omitted == 0 && !blocked)
-                warnings_show_remediable(context);
 }
 
 static void print_address(Context *context, const char *name) {
@@ -237,6 +224,8 @@ static ExitStatus run_add(Context *context, const Arguments *arguments) {
                 return status;
         confirm_change(context, answer->version, "added page %s", name);
         print_services(context, answer->id);
+        /* The warning about what the tags select would repeat that list. */
+        warnings_show_except(context, "tags");
         print_address(context, name);
         return STATUS_DONE;
 }
@@ -305,6 +294,8 @@ static const Flag edit_flags[] = {
           .help = "List an outage as an incident only after this time, such as 2m" },
         { .name = "url", .type = FLAG_TEXT, .value = "URL", .field = "url", .max = TARGET_MAX_BYTES,
           .help = "Link to this address; the root of a host is served at /" },
+        { .name = "only-by-name", .type = FLAG_BOOL, .field = "only_by_name",
+          .help = "Serve the page only at /NAME/, and not at / of its host" },
         { .name = "time-zone", .type = FLAG_TEXT, .value = "ZONE", .field = "time_zone", .standard = "UTC",
           .help = "Show days and times in this zone" },
         { .name = "language", .type = FLAG_TEXT, .value = "LANGUAGE", .field = "language", .standard = "en",

@@ -43,7 +43,6 @@ static void test_rules(void) {
                 { "{'name':'a','language':'it'}",
                                 "language: it is not built in; use one of de, en, es, fr" },
                 { "{'name':'a','words':'since = {x}'}", "words: line 1: " },
-                { "{'name':'a','folded':['G']}", "folded: the page has no group" },
                 { "{'name':'a','checks':['none']}", "checks: there is no check" },
                 { "{'name':'a','groups':[{'name':'G'},{'name':'G'}]}", "groups[1].name: " },
                 { "{'name':'a','groups':[{'name':'G','checks':['none']}]}", "groups[0].checks: " },

@@ -54,6 +54,48 @@ static void test_pages(void) {
         g_assert_cmpstr(said(&p, CHANGE_EDIT_PAGE, "page", "store", "{'title':'Store'}"), ==, "");
 }
 
+#define assert_page_edit(p, name, body, expected)                                                           \
+        g_assert_cmpstr(said(p, CHANGE_EDIT_PAGE, "page", name, body), ==, expected)
+#define TAKEN_HOST "the URL of page b shows page a, which has the same host; give one of them another URL"
+#define KEPT_WORDS                                                                                          \
+        "page a keeps its own phrases from the previous language, so it may mix two languages; "            \
+        "run \"quctl page edit a --words "
+
+static void test_root_of_a_host(void) {
+        PLANNER(p, 0);
+
+        assert_done(planner_ask(
+                        &p, CHANGE_ADD_PAGE, "page", NULL, "{'name':'a','url':'https://example.org'}"));
+        g_assert_cmpstr(said(&p, CHANGE_ADD_PAGE, "page", NULL, "{'name':'b','url':'http://EXAMPLE.org/'}"),
+                        ==, TAKEN_HOST);
+        assert_page_edit(&p, "b", "{'title':'B'}", "");
+        assert_page_edit(&p, "a", "{'only_by_name':true}", "");
+        assert_page_edit(&p, "a", "{'only_by_name':false}", TAKEN_HOST);
+}
+
+static void test_folded_without_a_group(void) {
+        PLANNER(p, 1);
+
+        g_assert_cmpstr(said(&p, CHANGE_ADD_PAGE, "page", NULL,
+                                        "{'name':'a','groups':[{'name':'G'}],'folded':['G','H']}"),
+                        ==, "page a has no group \"H\" to fold; correct or remove that name");
+        assert_page_edit(&p, "a", "{'title':'A'}", "");
+        assert_page_edit(&p, "a", "{'groups':[]}",
+                        "page a has no group \"G\" to fold; correct or remove that name");
+}
+
+static void test_words_of_another_language(void) {
+        PLANNER(p, 0);
+
+        g_assert_cmpstr(said(&p, CHANGE_ADD_PAGE, "page", NULL,
+                                        "{'name':'a','language':'de','words':'feed = a'}"),
+                        ==, "");
+        assert_page_edit(&p, "a", "{'language':'de-CH'}", "");
+        assert_page_edit(&p, "a", "{'language':'fr'}", KEPT_WORDS "''\"");
+        assert_page_edit(&p, "a", "{'language':'it'}", KEPT_WORDS "FILE\"");
+        assert_page_edit(&p, "a", "{'language':'es','words':'feed = b'}", "");
+}
+
 #define TARGET_WARNING(name)                                                                                \
         "page a publishes the target in the name of " name                                                  \
         "; to show another name, run \"quctl page edit a --label '" name "=TEXT'\""
@@ -217,6 +259,9 @@ static void test_url_with_a_lost_id(void) {
 int main(int argc, char **argv) {
         g_test_init(&argc, &argv, NULL);
         g_test_add_func("/side-effects/pages", test_pages);
+        g_test_add_func("/side-effects/root-of-a-host", test_root_of_a_host);
+        g_test_add_func("/side-effects/folded-without-a-group", test_folded_without_a_group);
+        g_test_add_func("/side-effects/words-of-another-language", test_words_of_another_language);
         g_test_add_func("/side-effects/limit", test_limit);
         g_test_add_func("/side-effects/most-badges", test_most_badges);
         g_test_add_func("/side-effects/windows", test_windows);

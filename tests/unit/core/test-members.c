@@ -293,6 +293,22 @@ static void test_pages_need_a_level(void) {
         cluster_end();
 }
 
+/* A node of the sixth release would go on serving the page at the root of its host. */
+static void test_only_by_name_needs_a_level(void) {
+        cluster_begin(3);
+        assert_done(cluster_change(CHANGE_ADD_PAGE, "page", NULL, "{'name':'p','only_by_name':true}"));
+        g_assert_null(core_older_root_server(cluster.hosts[0].core));
+        host_stop(2);
+        cluster.hosts[2].poses_as = LEVEL_SIXTH_RELEASE;
+        host_start(2);
+        cluster_play(20 * SEC);
+        g_assert_cmpstr(core_older_root_server(cluster.hosts[0].core), ==, "c");
+        assert_done(cluster_change(CHANGE_EDIT_PAGE, "page", "p", "{'only_by_name':false}"));
+        assert_refused(cluster_change(CHANGE_EDIT_PAGE, "page", "p", "{'only_by_name':true}"),
+                        "Node c runs an older");
+        cluster_end();
+}
+
 static void test_accepted_loss_needs_a_level(void) {
         const char *body = "{'accepted_loss':{'first':1,'last':1,'entries':1}}";
 
@@ -458,6 +474,7 @@ int main(int argc, char **argv) {
         g_test_add_func("/core/members/withdrawal-needs-a-level", test_withdrawal_needs_a_level);
         g_test_add_func("/core/members/unknown-level", test_unknown_level);
         g_test_add_func("/core/members/pages-need-a-level", test_pages_need_a_level);
+        g_test_add_func("/core/members/only-by-name-needs-a-level", test_only_by_name_needs_a_level);
         g_test_add_func("/core/members/fields-need-a-level", test_fields_need_a_level);
         g_test_add_func("/core/members/master-judges-other-changes", test_master_judges_other_changes);
         g_test_add_func("/core/members/gates-of-oauth", test_gates_of_oauth);
