@@ -321,8 +321,7 @@ PAGES = [
     no(REFUSED, "page show nope", 'no page "nope"'),
     ok("page write public {site}", r"wrote page public to {site} \(11 files\)\n"),
     no(REFUSED, "page write nope {site}", 'no page "nope"'),
-    ok("note add Hello database", r"added note \w+ \(investigating\) on page public\n",
-       err=r"(warning: The headline of page public is now .*\nwarning: A note without --impact .*\n)?"),
+    ok("note add Hello database", r"added note \w+ \(investigating\) on page public\n"),
     no(REFUSED, "note add Hello nope", 'no check "nope"'),
 ]
 
