@@ -245,7 +245,7 @@
       - name, title, docs (s): the type for AddAlert(), the name of the service, and a link
       - source (s): "built-in", the path of a file, or "cluster" if only an existing alert has the preset
       - problem (s): why the file cannot be used, or empty
-      - per_incident, merges_repeats, has_subject (b): how the service treats messages
+      - per_incident, merges_repeats, has_subject, sms (b): how the service treats messages
       - fields (aa{sv}): name, help, pattern, default (s), and required, secret, is_number, is_url (b)
 
       Pass these fields to AddAlert() and EditAlert() like all others. If you pass the unchanged type to
@@ -263,10 +263,12 @@
       - section (s): the title of the field's part of the form, or empty for the short form. The rows of a part are together.
       - input (s): "line", "duration", "text", "file", "choice", "bool", or for a list "commas" or "lines"
       - choices, titles (as): the values of a choice, and optionally a text for each
+      - cautions (as): for each kind of alert, why a form should ask before it sends a test, or an empty text
       - refers_to (s): "checks", "alerts" or "nodes" if the list contains their names
       - required, everyday (b): whether it must be set, and whether it belongs in a short form
       - secret, credential (b): whether it is write-only, and whether it can name a credential
       - changes_probe (b): whether an edit is worth a TryCheck()
+      - changes_destination (b): whether the field belongs to the destination of an alert; see TryAlert()
     -->
     <method name="ListFields">
       <arg type="s" name="object" direction="in"/>
@@ -586,6 +588,10 @@
       those of AddAlert(), otherwise those of EditAlert(). The errors and the rules for secrets are the same. Only this
       node sends, and it needs no quorum. The result is that of TestAlert(). Fails with Refused if this node may not
       send for the alert or lacks its credential, or if 8 alerts are being tried.
+
+      The node keeps its last 16 results for an hour. If the next AddAlert() or EditAlert() on this node saves the alert
+      with the same destination, the result sets or ends its FailedTest. An older master ignores the result.
+
       Requires the polkit action org.quptime1.configure.
     -->
     <method name="TryAlert">

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "base/text.h"
+#include "model/destination.h"
 #include "model/form-words.h"
 #include "model/kinds.h"
 #include "model/node-check.h"
@@ -19,12 +20,14 @@ static const Field form_field_fields[] = {
         FIELD(FormField, example, FIELD_STRING),
         FIELD(FormField, choices, FIELD_STRV),
         FIELD(FormField, titles, FIELD_STRV),
+        FIELD(FormField, cautions, FIELD_STRV),
         FIELD(FormField, refers_to, FIELD_STRING),
         FIELD(FormField, required, FIELD_BOOL),
         FIELD(FormField, everyday, FIELD_BOOL),
         FIELD(FormField, secret, FIELD_BOOL),
         FIELD(FormField, credential, FIELD_BOOL),
         FIELD(FormField, changes_probe, FIELD_BOOL),
+        FIELD(FormField, changes_destination, FIELD_BOOL),
 };
 const ObjectType form_field_type = OBJECT_TYPE(FormField, "field", form_field_fields);
 
@@ -57,6 +60,8 @@ bool form_has_field(const ObjectType *type, const char *kind, const Field *field
                 return false; /* it has no effect */
         if (!form_has_subject(type) && g_str_equal(field->name, "subject_template"))
                 return false;
+        if (form_preset(type) && field->offset == offsetof(Alert, report))
+                return preset_takes_reports(form_preset(type));
         return field->help && field_is_of_kind(field, kind);
 }
 
@@ -188,6 +193,7 @@ GPtrArray *form_fields_of(const ObjectType *type, const char *kind) {
                         if (type == &check_type)
                                 fit_to_kind_of_check(row, check_kind_from_string(kind));
                         row->changes_probe = type == &check_type && !(field->flags & FIELD_NO_PROBE);
+                        row->changes_destination = type != &check_type && alert_field_is_destination(field);
                         row->everyday = !row->section;
                         add_to_section(rows, row);
                 }
@@ -225,19 +231,31 @@ static GPtrArray *list_check_kinds(void) {
         return list_choice_of_kind(choices, titles);
 }
 
+static const char *caution_of(const Preset *preset) {
+        if (preset_is_on_call(preset))
+                return "A test opens and resolves an incident, which may wake the person on call";
+        return preset->is_sms ? "A test sends an SMS to each number, which may cost money" : "";
+}
+
 static GPtrArray *list_alert_kinds(const GPtrArray *presets) {
         g_autoptr(GStrvBuilder) choices = g_strv_builder_new(), titles = g_strv_builder_new();
+        g_autoptr(GStrvBuilder) cautions = g_strv_builder_new();
+        GPtrArray *rows;
 
         for (AlertKind kind = 0; kind < ALERT_PRESET; kind++) {
                 g_strv_builder_add(choices, alert_kinds[kind].name);
                 g_strv_builder_add(titles, alert_kinds[kind].title);
+                g_strv_builder_add(cautions, kind == ALERT_COMMAND ? "A test really runs the command" : "");
         }
         FOREACH (const Preset, preset, presets)
                 if (!text_is_set(preset->problem)) {
                         g_strv_builder_add(choices, preset->name);
                         g_strv_builder_add(titles, preset->title ?: preset->name);
+                        g_strv_builder_add(cautions, caution_of(preset));
                 }
-        return list_choice_of_kind(choices, titles);
+        rows = list_choice_of_kind(choices, titles);
+        ((FormField *) rows->pdata[0])->cautions = g_strv_builder_end(cautions);
+        return rows;
 }
 
 static GPtrArray *list_alert_fields(const char *kind, const GPtrArray *presets) {

@@ -32,13 +32,15 @@ typedef struct FormField {
         char *standard;
         char *example;
         char **choices;
-        char **titles; /* of the choices; may be NULL */
+        char **titles;   /* of the choices; may be NULL */
+        char **cautions; /* likewise; for each kind of alert, why a form must ask before it sends a test */
         char *refers_to;
         bool required;
         bool everyday;
         bool secret;
         bool credential;
         bool changes_probe;
+        bool changes_destination; /* model/destination.h */
 } FormField;
 DECLARE_OBJECT(FormField, form_field);
 

@@ -6,6 +6,7 @@
 
 #include "base/limits.h"
 #include "cluster/plan.h"
+#include "model/failed-test.h"
 #include "model/preset.h"
 #include "wire/codec.h"
 
@@ -39,6 +40,7 @@ static const Field change_fields[] = {
         FIELD(Change, asked_at, FIELD_USEC),
         FIELD(Change, restores, FIELD_BOOL),
         FIELD(Change, planned, FIELD_STRING, .max = RECORD_BODY_MAX_BYTES),
+        FIELD(Change, trial, FIELD_OBJECT, .object = &failed_test_type),
 };
 const ObjectType change_type = OBJECT_TYPE(Change, "change", change_fields);
 
@@ -77,6 +79,7 @@ static bool complete(Plan *plan, usec_t now_realtime_usec, const char *leader) {
         plan_keep_badges(plan);
         plan_collect_templates(plan);
         plan_follow_checks(plan);
+        plan_keep_trial(plan);
         if (!plan_stays_readable(plan))
                 return false;
         if (plan->change->kind == CHANGE_RECORDS || plan->change->kind == CHANGE_BEAT ||

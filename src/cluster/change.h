@@ -74,6 +74,9 @@ typedef struct Change {
         char *invitation; /* the ID of the invitation that a new peer uses up */
         char *secret;
         bool restores; /* DOCUMENT: it is from a backup */
+        /* ADD, EDIT of an alert: the requesting node has tried the resulting destination at this time. An
+         * empty answer means that the message has arrived. May be NULL. An older master ignores it. */
+        struct FailedTest *trial;
 } Change;
 DECLARE_OBJECT(Change, change);
 

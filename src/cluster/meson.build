@@ -26,6 +26,7 @@ room_sources = files(
         'plan-references.c',
         'plan-replacement.c',
         'plan-size.c',
+        'plan-trial.c',
         'plan-window.c',
         'plan.c',
         'record.c',

@@ -84,6 +84,7 @@ void plan_update_references(Plan *plan);
 /* After that: makes the periods follow the windows. */
 void plan_update_periods(Plan *plan);
 void plan_keep_badges(Plan *plan);
+void plan_keep_trial(Plan *plan);                           /* see Change.trial */
 void plan_complete_window(Plan *plan, Maintenance *window); /* a new one: fills in name and start */
 bool plan_accepts_window(Plan *plan, const Maintenance *window);
 bool plan_nodes_reach_each_other(Plan *plan); /* after all planners */

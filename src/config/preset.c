@@ -302,7 +302,6 @@ static bool read_results(Reader *reader, const Tree *rules) {
 
 static bool read_root(Reader *reader, const Tree *root) {
         Preset *preset = reader->preset;
-        bool is_sms;
 
         reader->root = root;
         return has_keys(reader, root, NULL, PRESET_KEYS) && require(reader, root, "title") &&
@@ -318,7 +317,7 @@ static bool read_root(Reader *reader, const Tree *root) {
                read_pairs(reader, root, "defuse", PRESET_ESCAPES_MAX, read_defuse) &&
                read_markdown(reader, tree_get(root, "markdown")) &&
                read_pairs(reader, root, "no_previews", SIZE_MAX, read_no_preview) &&
-               read_flag(reader, root, "sms", "true", "false", &is_sms) &&
+               read_flag(reader, root, "sms", "true", "false", &preset->is_sms) &&
                read_results(reader, tree_get(root, "results"));
 }
 

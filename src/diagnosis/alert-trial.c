@@ -3,20 +3,36 @@
 #include "diagnosis/alert-trial.h"
 
 #include "api/trial.h"
+#include "base/limits.h"
+#include "base/text.h"
 #include "config/diagnostic.h"
 #include "core/core.h"
 #include "diagnosis/trial.h"
 #include "model/answer-reason.h"
+#include "model/destination.h"
+#include "model/failed-test.h"
 #include "model/form-words.h"
 #include "node/credentials.h"
 #include "node/messages.h"
 #include "wording/message.h"
 
+#define RESULTS_KEPT 16
+#define RESULT_USEC USEC_PER_HOUR /* an older result says too little about the server */
+
 struct AlertTrials {
         LocalNode *local;
         SenderContext *senders;
-        GPtrArray *list; /* of AlertTrial */
+        GPtrArray *list;    /* of AlertTrial */
+        GPtrArray *results; /* of Result, newest first */
 };
+
+/* It serves one save. Later edits find another revision, so a failure that a test of the saved alert has
+ * ended does not return. */
+typedef struct Result {
+        uint64_t revision; /* of the saved alert when the trial ended; 0: the alert was new */
+        Alert *alert;      /* as it would be saved */
+        FailedTest *test;  /* as in Change.trial */
+} Result;
 
 typedef struct AlertTrial {
         AlertTrials *trials;
@@ -27,7 +43,8 @@ typedef struct AlertTrial {
         GPtrArray *attempts; /* of Attempt: those in flight */
         GString *answer;
         GString *fact;  /* the same for a form */
-        Reason *reason; /* of the last failure, or NULL */
+        char *failure;  /* the answer to the last attempt that has failed, or NULL */
+        Reason *reason; /* of that attempt, or NULL */
         bool all_delivered;
 } AlertTrial;
 
@@ -52,10 +69,74 @@ static void alert_trial_free(void *p) {
         g_ptr_array_unref(trial->attempts);
         (void) g_string_free(trial->answer, /* free_segment= */ TRUE);
         (void) g_string_free(trial->fact, /* free_segment= */ TRUE);
+        g_free(trial->failure);
         (void) reason_free(trial->reason);
         (void) alert_free(trial->alert);
         (void) value_unref(trial->planned);
         g_free(trial);
+}
+
+/* ---- results ---- */
+
+static void result_free(void *p) {
+        Result *result = p;
+
+        (void) alert_free(result->alert);
+        (void) failed_test_free(result->test);
+        g_free(result);
+}
+
+static uint64_t saved_revision(const AlertTrials *trials, const Alert *alert) {
+        const Alert *saved = value_object(trials->local->value, RECORD_ALERT, alert->id);
+
+        return saved ? saved->revision : 0;
+}
+
+/* A faulty template fails the trial, but its message arrives with the default text. */
+static void remember(const AlertTrial *trial) {
+        const FailedTest test = {
+                .at = local_time(trial->trials->local), .answer = trial->failure, .reason = trial->reason
+        };
+        GPtrArray *results = trial->trials->results;
+        Result *result = g_new(Result, 1);
+
+        result->revision = saved_revision(trial->trials, trial->alert);
+        result->alert = alert_copy(value_object(trial->planned, RECORD_ALERT, trial->alert->id));
+        result->test = failed_test_copy(&test);
+        g_ptr_array_insert(results, 0, result);
+        if (results->len > RESULTS_KEPT)
+                g_ptr_array_set_size(results, RESULTS_KEPT);
+}
+
+static void forget_old_results(AlertTrials *trials) {
+        const usec_t now = local_time(trials->local);
+
+        for (unsigned i = trials->results->len; i-- > 0;)
+                if (usec_distance(now, ((const Result *) trials->results->pdata[i])->test->at) > RESULT_USEC)
+                        g_ptr_array_remove_index(trials->results, i);
+}
+
+void alert_trials_attach(AlertTrials *trials, Change *change) {
+        const bool saves_alert = (change->kind == CHANGE_ADD || change->kind == CHANGE_EDIT) &&
+                                 g_strcmp0(change->object_kind, alert_type.name) == 0;
+        _cleanup_(change_answer_freep) ChangeAnswer *outcome = NULL;
+        _cleanup_(value_unrefp) Value *planned = NULL;
+        const Alert *alert;
+
+        forget_old_results(trials);
+        if (!saves_alert || trials->results->len == 0)
+                return;
+        planned = trial_plan(trials->local, &alert_type, change->target ?: "", change->body, &outcome);
+        if (!planned)
+                return;
+
+        alert = value_object(planned, RECORD_ALERT, outcome->object_id);
+        FOREACH (const Result, result, trials->results)
+                if (result->revision == saved_revision(trials, alert) &&
+                                alert_same_destination(result->alert, alert)) {
+                        change->trial = failed_test_copy(result->test);
+                        return;
+                }
 }
 
 /* ---- the answer ---- */
@@ -74,6 +155,9 @@ static void say(AlertTrial *trial, const char *recipient, const AttemptOutcome *
         if (is_good)
                 return;
         trial->all_delivered = false;
+        g_free(trial->failure);
+        trial->failure = text_clean(
+                        text_is_set(outcome->answer) ? outcome->answer : "no answer", DETAIL_MAX_BYTES);
         (void) reason_free(trial->reason);
         trial->reason = reason_copy(outcome->reason);
 }
@@ -98,6 +182,7 @@ static void reply_if_complete(AlertTrial *trial) {
 
         if (trial->attempts->len > 0)
                 return;
+        remember(trial);
         g_ptr_array_add(results, test_result_copy(&result));
         call_answer(trial->call, &(ManagerAnswer){ .outcome = CHANGE_DONE, .tests = results });
         (void) g_ptr_array_remove_fast(trial->trials->list, trial);
@@ -214,7 +299,10 @@ AlertTrials *alert_trials_new(LocalNode *local, SenderContext *senders) {
         AlertTrials *trials = g_new(AlertTrials, 1);
 
         *trials = (AlertTrials){
-                .local = local, .senders = senders, .list = g_ptr_array_new_with_free_func(alert_trial_free)
+                .local = local,
+                .senders = senders,
+                .list = g_ptr_array_new_with_free_func(alert_trial_free),
+                .results = g_ptr_array_new_with_free_func(result_free),
         };
         return trials;
 }
@@ -227,6 +315,7 @@ AlertTrials *alert_trials_free(AlertTrials *trials) {
                 call_fail(trial->call, CHANGE_UNKNOWN_OUTCOME,
                                 "The node stopped during the test. The message may have been sent.");
         g_ptr_array_unref(trials->list);
+        g_ptr_array_unref(trials->results);
         g_free(trials);
         return NULL;
 }

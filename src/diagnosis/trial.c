@@ -155,12 +155,14 @@ Value *trial_plan(const LocalNode *local, const ObjectType *type, const char *id
                 ChangeAnswer **ret_answer) {
         _cleanup_(delta_freep) Delta *delta = NULL;
         g_autofree char *id = g_uuid_string_random();
+        g_autoptr(GPtrArray) presets = type == &alert_type ? local_presets(local) : NULL;
         const Change change = {
                 .id = id,
                 .kind = kind_of(type, /* is_new= */ !*id_or_name),
                 .object_kind = (char *) type->name,
                 .target = (char *) id_or_name,
                 .body = (char *) fields,
+                .presets = presets,
                 .origin = (char *) local_node_id(local),
                 .asked_at = local_time(local),
         };

@@ -36,6 +36,8 @@ void verbs_submit(Manager *m, Change *change, usec_t deadline_usec, Call *call) 
                 change->id = random_id();
         if (g_strcmp0(change->object_kind, alert_type.name) == 0)
                 change->presets = manager_presets(m);
+        if (m->alert_trials)
+                alert_trials_attach(m->alert_trials, change);
         call_wait_for(call, change->id);
         recent_changes_submitted(m->recent_changes, change, m->local.value);
         core_submit(m->local.core, instant_now(), change,

@@ -7,6 +7,7 @@ room_sources = files(
         'check.c',
         'command-login.c',
         'credential.c',
+        'destination.c',
         'diagnostic.c',
         'dns-answer.c',
         'dns.c',

@@ -28,11 +28,21 @@ static const Field preset_fields[] = {
         FIELD(Preset, per_incident, FIELD_BOOL),
         FIELD(Preset, merges_repeats, FIELD_BOOL),
         FIELD(Preset, has_subject, FIELD_BOOL),
+        FIELD_AS("sms", Preset, is_sms, FIELD_BOOL),
         FIELD(Preset, fields, FIELD_LIST, .object = &preset_field_type, .max = PRESET_FIELDS_MAX),
         FIELD(Preset, url, FIELD_STRING, .max = PRESET_MAX_BYTES, .flags = FIELD_INTERNAL),
         FIELD(Preset, text, FIELD_STRING, .max = PRESET_MAX_BYTES, .flags = FIELD_INTERNAL),
 };
 const ObjectType preset_type = OBJECT_TYPE(Preset, "preset", preset_fields);
+
+/* The generic webhook keeps incidents too, but its receiver is told the event. */
+bool preset_is_on_call(const Preset *preset) {
+        return preset->per_incident && g_strcmp0(preset->name, "webhook") != 0;
+}
+
+bool preset_takes_reports(const Preset *preset) {
+        return !preset_is_on_call(preset) && !preset->is_sms;
+}
 
 const PresetField *preset_field(const Preset *preset, const char *name) {
         FOREACH (const PresetField, field, preset->fields)

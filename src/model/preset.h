@@ -30,11 +30,16 @@ typedef struct Preset {
         bool per_incident;
         bool merges_repeats;
         bool has_subject;
+        bool is_sms;
         GPtrArray *fields; /* of PresetField */
         char *url;
         char *text; /* like url, hidden from clients: an administrator may have written a secret into it */
 } Preset;
 DECLARE_OBJECT(Preset, preset);
+
+/* Whether each message opens an incident that may wake a person. */
+bool preset_is_on_call(const Preset *preset);
+bool preset_takes_reports(const Preset *preset);
 
 const PresetField *preset_field(const Preset *preset, const char *name); /* NULL: unknown */
 /* The alert's value or the default; never NULL. */

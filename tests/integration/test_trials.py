@@ -150,6 +150,37 @@ def test_an_alert_is_tried_without_being_saved():
             assert isinstance(answer.result(), str)
 
 
+def test_a_saved_alert_keeps_the_result_of_its_trial():
+    with Cluster(2) as cluster:
+        node = next(each for each in cluster.up().nodes if each.status()["master"] != each.status()["node_id"])
+        hook = start(cluster, Webhook())
+
+        def failure(name="chat"):
+            rows = json.loads(node.quctl("--json=short", "alert", "list").stdout)
+            test = next(row for row in rows if row["name"] == name)["failed_test"]
+            return test and test["answer"]
+
+        hook.script = [(404, {})]
+        assert not try_alert(node, "", name="draft", type="slack", url=hook.url)[0]["delivered"]
+        node.quctl("alert", "add", "slack", "other", "--url", hook.url + "other")
+        node.quctl("alert", "add", "slack", "chat", "--url", hook.url)
+        assert "404" in failure() and not failure("other")
+
+        assert try_alert(node, "chat", url=hook.url + "new")[0]["delivered"]
+        assert "404" in failure()
+        node.quctl("alert", "edit", "chat", "--url", hook.url + "new")
+        assert not failure()
+
+        # A result serves one save, so it does not return after a later test.
+        hook.script = [(404, {})]
+        try_alert(node, "chat", url=hook.url)
+        node.quctl("alert", "edit", "chat", "--url", hook.url)
+        assert "404" in failure()
+        node.quctl("alert", "test", "chat")
+        node.quctl("alert", "edit", "chat", "--after", "5m")
+        assert not failure()
+
+
 def test_recent_probes_and_bars():
     with Cluster(1, timing="confirm-delay=100ms") as cluster:
         node, web = cluster.up().nodes[0], start(cluster, HttpTarget())

@@ -439,7 +439,7 @@ ALERTS = [
     no(REFUSED, "alert enable nobody", 'no alert "nobody"'),
     ok("alert types", r"(?s)TYPE .*\nslack +Slack +--url +built-in\n.*"),
     ok("--json=short alert types", keys=["name", "title", "docs", "source", "problem", "per_incident", "merges_repeats",
-                                         "has_subject", "fields"]),
+                                         "has_subject", "sms", "fields"]),
     no(USAGE, "alert types all", "Unexpected argument"),
     ok("alert add command pager --command 'page ops' --default", r"added alert pager \(command\) id=.*\n"),
     no(USAGE, "alert add command x", "--command"),

@@ -110,6 +110,45 @@ static void test_only_usable_fields(void) {
         g_assert_null(find(slack, "smtp_host"));
 }
 
+static void assert_destination(const char *kind, const char *expected) {
+        g_autoptr(GPtrArray) rows = list("alert", kind);
+        g_autoptr(GString) names = g_string_new(NULL);
+
+        FOREACH (const FormField, row, rows)
+                if (row->changes_destination)
+                        g_string_append_printf(names, "%s ", row->name);
+        g_assert_cmpstr(g_strchomp(names->str), ==, expected);
+}
+
+static void test_destination(void) {
+        assert_destination("smtp",
+                        "smtp_to smtp_from smtp_host smtp_port smtp_starttls smtp_user smtp_password "
+                        "oauth_url oauth_client oauth_scope oauth_secret smtp_implicit_tls proxy ca");
+        assert_destination("command", "command");
+        assert_destination("twilio", "account token from to proxy ca");
+}
+
+static void test_alarming_kinds(void) {
+        static const struct {
+                const char *kind;
+                bool asks, takes_reports;
+        } cases[] = { { "smtp", false, true }, { "slack", false, true }, { "webhook", false, true },
+                { "command", true, true }, { "pagerduty", true, false }, { "twilio", true, false } };
+        g_autoptr(GPtrArray) choice = list("alert", "");
+        const FormField *type = choice->pdata[0];
+
+        g_assert_cmpuint(g_strv_length(type->cautions), ==, g_strv_length(type->choices));
+        for (size_t i = 0; i < G_N_ELEMENTS(cases); i++) {
+                g_autoptr(GPtrArray) rows = list("alert", cases[i].kind);
+                size_t place = 0;
+
+                while (!g_str_equal(type->choices[place], cases[i].kind))
+                        place++;
+                g_assert_cmpint(*type->cautions[place] != '\0', ==, cases[i].asks);
+                g_assert_cmpint(find(rows, "report") != NULL, ==, cases[i].takes_reports);
+        }
+}
+
 static void test_unknown(void) {
         g_assert_null(list("page", ""));
         g_assert_null(list("check", "smtp"));
@@ -125,6 +164,8 @@ int main(int argc, char *argv[]) {
         g_test_add_func("/api/form-fields/every-field-has-words", test_every_field_has_words);
         g_test_add_func("/api/form-fields/words-follow-the-kind", test_words_follow_the_kind);
         g_test_add_func("/api/form-fields/only-usable", test_only_usable_fields);
+        g_test_add_func("/api/form-fields/destination", test_destination);
+        g_test_add_func("/api/form-fields/alarming-kinds", test_alarming_kinds);
         g_test_add_func("/api/form-fields/unknown", test_unknown);
         return g_test_run();
 }

@@ -5,6 +5,7 @@
 #include "base/limits.h"
 #include "config/secrets.h"
 #include "consensus/consensus.h"
+#include "model/failed-test.h"
 #include "wire/codec.h"
 
 #define CERTIFICATE "-----BEGIN CERTIFICATE-----\nMAA=\n-----END CERTIFICATE-----\n"
@@ -780,6 +781,43 @@ static void test_keys(Fixture *f, gconstpointer data) {
         g_assert_null(value_peer(f->value, "p1")->next_fingerprint);
 }
 
+/* Returns the failed test that the alert "mail" has afterwards. answer: NULL if the trial has passed. */
+static const FailedTest *save_tried(Fixture *f, const char *body, usec_t at, const char *answer) {
+        g_autofree char *id = g_uuid_string_random();
+        const Change change = {
+                .id = id,
+                .kind = value_alert(f->value, "mail") ? CHANGE_EDIT : CHANGE_ADD,
+                .object_kind = (char *) "alert",
+                .target = (char *) "mail",
+                .body = (char *) body,
+                .trial = &(FailedTest){ .at = at, .answer = (char *) answer },
+        };
+
+        g_assert_cmpint(plan(f, &change), ==, CHANGE_DONE);
+        return value_object(f->value, RECORD_FAILED_TEST, f->answer->object_id);
+}
+
+static void test_trial(Fixture *f, gconstpointer data) {
+        const usec_t early = USEC_PER_HOUR, late = 2 * USEC_PER_HOUR;
+        const FailedTest *failure = save_tried(f, MAIL, late, "refused");
+        uint64_t before;
+
+        g_assert_cmpstr(failure->answer, ==, "refused");
+        g_assert_cmpuint(failure->revision, ==, value_alert(f->value, "mail")->revision);
+
+        /* An edit that changes nothing is no change. */
+        before = version(f);
+        g_assert_nonnull(save_tried(f, "{}", late + 1, /* answer= */ NULL));
+        g_assert_cmpuint(version(f), ==, before);
+
+        /* An earlier success ends the failure only at another destination. */
+        g_assert_nonnull(save_tried(f, "{\"after\":\"1m\"}", early, /* answer= */ NULL));
+        g_assert_null(save_tried(f, "{\"smtp_to\":[\"g@h.i\"]}", early, /* answer= */ NULL));
+
+        g_assert_nonnull(save_tried(f, "{\"after\":\"2m\"}", early, "busy"));
+        g_assert_null(save_tried(f, "{\"after\":\"3m\"}", late, /* answer= */ NULL));
+}
+
 int main(int argc, char **argv) {
         static const struct {
                 const char *path;
@@ -794,6 +832,7 @@ int main(int argc, char **argv) {
                 { "/change/passwords-stay-in-place", test_passwords_stay_in_place },
                 { "/change/remove-alert", test_remove_alert },
                 { "/change/rename-alert", test_rename_alert },
+                { "/change/trial", test_trial },
                 { "/change/records", test_records },
                 { "/change/outcomes-of-others", test_outcomes_of_others },
                 { "/change/peers", test_peers },
