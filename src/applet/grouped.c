@@ -5,6 +5,7 @@
 
 #include "base/text.h"
 #include "display/words.h"
+#include "model/remedy.h"
 
 #define NAMES_MAX 10
 
@@ -29,13 +30,18 @@ void grouped_append_name(GString *names, unsigned n, const char *name) {
                 g_string_append_printf(names, "%s%s", n > 0 ? ", " : "", n < NAMES_MAX ? name : "…");
 }
 
-static void word_one(Grouped *grouped, const Problem *problem) {
+/* row: the check that the problem is about, or NULL. */
+static void word_one(Grouped *grouped, const Problem *problem, const Row *row) {
         if (problem_reason(problem)) {
                 grouped->title = g_strndup(problem->fact, problem->claim_size);
                 grouped->body = g_strdup(problem_reason(problem));
                 return;
         }
         grouped->title = g_strdup(problem->fact);
+        if (row && problem->remedy && problem->remedy->action == REMEDY_EXPLAIN_CHECK) {
+                grouped->body = g_strdup(row->target); /* a click on the notification explains the check */
+                return;
+        }
         grouped->body = problem_advice_text(problem) ?: g_strdup("");
         *grouped->body = g_ascii_toupper(*grouped->body);
 }
@@ -64,9 +70,10 @@ void grouped_init(Grouped *grouped, const Board *board, ProblemKind kind) {
                 word_many(grouped, kind, board->n_due[kind]);
         else if (grouped->problems->len == 1) {
                 const Problem *problem = grouped->problems->pdata[0];
+                const Row *row = board_find(board, problem->subject_id ?: "");
 
-                word_one(grouped, problem);
-                if (board_find(board, problem->subject_id ?: ""))
+                word_one(grouped, problem, row);
+                if (row)
                         grouped->check_id = problem->subject_id;
         }
 }

@@ -7,8 +7,11 @@
 #include "base/text.h"
 #include "display/words.h"
 #include "model/answer-reason.h"
+#include "problems/headline.h"
 #include "problems/hints.h"
 #include "problems/of-alerts.h"
+
+#define SHOWN_PER_KIND 2
 
 char *checks_are(unsigned n, const char *what) {
         return g_strdup_printf("%u %s %s", n, n == 1 ? "check is" : "checks are", what);
@@ -84,6 +87,28 @@ static void find_cluster_troubles(Summary *summary, const DaemonView *view, cons
                                 (Trouble){ g_strdup("Alerts cannot be sent"), shown_text(failing) };
 }
 
+/* The trouble of a lost quorum includes the node's own problems, which have no subject. */
+static bool is_in_trouble(const Problem *problem, const DaemonView *view) {
+        return problem->kind == PROBLEM_ALERT_FAILING ||
+               (!view->node->quorum && !text_is_set(problem->subject));
+}
+
+static char *other_problems_text(const DaemonView *view, const Overview *overview) {
+        unsigned n_more;
+        g_autoptr(GPtrArray) problems = overview_beside_rows(overview, SHOWN_PER_KIND, &n_more);
+        GString *text = g_string_new(NULL);
+
+        FOREACH (const Problem, problem, problems) {
+                g_autofree char *fact = shown_text(problem->fact);
+
+                if (!is_in_trouble(problem, view))
+                        g_string_append_printf(text, "%s%s.", text->len > 0 ? "\n" : "", fact);
+        }
+        if (n_more > 0 && text->len > 0)
+                g_string_append_printf(text, "\nAnd %u more like these.", n_more);
+        return g_string_free(text, /* free_segment= */ FALSE);
+}
+
 static char *headline_of(const Summary *summary, const DaemonView *view, const Overview *overview) {
         if (view->problem)
                 return g_strdup(summary->troubles[TROUBLE_CONNECTION].title);
@@ -108,16 +133,16 @@ static char *figures_of(const DaemonView *view, const Counts *counts) {
 
 void summary_init(Summary *summary, const DaemonView *view, const Overview *overview, const Counts *counts) {
         const bool is_current = !view->problem && !view->is_connecting;
-        g_autofree char *hint = is_current && view->node->quorum ? node_plain_hint(view->node) : NULL;
+        g_autofree char *rest = is_current ? g_strchug(overview_after_headline(overview)) : NULL;
 
         *summary = (Summary){
                 .state = is_current ? row_state_of(overview->state) : ROW_UNKNOWN,
                 .is_unstable = overview->is_unstable,
                 .figures = is_current ? figures_of(view, counts) : g_strdup(""),
-                .attention = shown_text(is_current ? overview->attention : NULL),
+                .attention = shown_text(rest),
                 .absence = view->problem ? view->absence : ABSENCE_NO_ANSWER,
                 .host = view->host ? shown_text(view->host) : NULL,
-                .hint = shown_text(hint),
+                .problems = is_current ? other_problems_text(view, overview) : g_strdup(""),
                 .is_alone = list_length(view->peers) == 1 && !view->host,
         };
         if (view->problem)
@@ -132,7 +157,7 @@ void summary_done(Summary *summary) {
         g_free(summary->figures);
         g_free(summary->attention);
         g_free(summary->host);
-        g_free(summary->hint);
+        g_free(summary->problems);
         for (TroubleKind kind = 0; kind < _TROUBLE_KIND_MAX; kind++) {
                 g_free(summary->troubles[kind].title);
                 g_free(summary->troubles[kind].text);

@@ -46,14 +46,14 @@ typedef struct Trouble {
         char *text;
 } Trouble;
 
-/* Each text is safe to display. Only that of TROUBLE_CONNECTION may have several lines. */
+/* Each text is safe to display. Only the problems and that of TROUBLE_CONNECTION may have several lines. */
 typedef struct Summary {
         RowState state;   /* down, unknown or up */
         char *headline;   /* "4 of 15 checks are down" */
         char *figures;    /* "12 up · 1 disabled · 2 of 3 nodes live" */
-        char *attention;  /* as in Overview */
+        char *attention;  /* the sentences after the headline, as in the other clients */
         char *host;       /* as in DaemonView */
-        char *hint;       /* of the daemon; empty if there is none, or a trouble contains it */
+        char *problems;   /* those that neither a row nor a trouble shows, a line for each */
         bool is_unstable; /* as in Overview */
         bool is_alone;    /* this machine was the only node at the last reading */
         Absence absence;

@@ -58,7 +58,7 @@ static void show_troubles(const Window *window) {
                         add_line(text, kind == TROUBLE_ALERTS || kind == TROUBLE_CONNECTION ? trouble->text
                                                                                             : line);
         }
-        add_line(text, summary->hint);
+        add_line(text, summary->problems);
         label_show(part(window, "troubles"), text->str);
         gtk_widget_set_visible(part(window, "banner"), text->len > 0);
         gtk_widget_set_visible(part(window, "retry"),

@@ -363,12 +363,19 @@ static unsigned draw_problems(const Layout *layout, Canvas *canvas, unsigned end
         unsigned n_more;
         g_autoptr(GPtrArray) problems =
                         overview_beside_rows(layout->overview, /* max_per_kind= */ 2, &n_more);
+        const unsigned room = canvas_height(canvas) / HEIGHT_PER_PROBLEM, n_shown = MIN(problems->len, room);
 
         if (layout->problem) /* they are out of date */
                 return end;
         if (layout->tab == TAB_CHECKS && layout->history_problem)
                 (void) canvas_text(canvas, (int) --end, 2, width, STYLE_NOTICE, layout->history_problem);
-        for (unsigned i = MIN(problems->len, canvas_height(canvas) / HEIGHT_PER_PROBLEM); i-- > 0;) {
+        n_more += problems->len - n_shown;
+        if (n_more > 0 && room > 1) { /* a tiny terminal needs the line for a row */
+                g_autofree char *text = g_strdup_printf("And %u more -> run \"quctl status\"", n_more);
+
+                (void) canvas_text(canvas, (int) --end, 2, width, STYLE_NOTICE, text);
+        }
+        for (unsigned i = n_shown; i-- > 0;) {
                 const Problem *problem = problems->pdata[i];
                 g_autofree char *advice = problem_advice_text(problem);
                 g_autofree char *text = g_strjoin(" -> ", problem->fact, advice, NULL);

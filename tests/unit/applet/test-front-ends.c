@@ -43,6 +43,7 @@ static const Situation situations[] = {
         { "w", "", CHECK_UNKNOWN, "1 check is waiting for the first result", "0" },
         { "wu", "", CHECK_UP, "1 check is up", "10" },
         { "ud", "", CHECK_DOWN, "svc1 is down", "10", "refused" },
+        { "df", "", CHECK_DOWN, "svc0 is down", "01" },
         { "dud", "", CHECK_DOWN, "2 of 3 checks are down", "201" },
         { "da", "", CHECK_DOWN, "2 of 2 checks are down", "01", "acknowledged by ann until 00:09" },
         { "dm", "", CHECK_DOWN, "2 of 2 checks are down", "01", "maintenance until 00:09" },
@@ -230,7 +231,14 @@ static void assert_applet(const Situation *situation, const ClusterReading *read
         g_assert_cmpstr(row_state_to_string(board->summary.state), ==,
                         check_state_to_string(situation->state));
         g_assert_cmpint(board->summary.is_unstable, ==, is_unstable(situation));
-        g_assert_cmpstr(board->summary.hint, ==, reading->node->quorum ? "it is slow; a note is open" : "");
+        g_assert_cmpint(g_str_has_suffix(board->summary.problems, "is open.") ||
+                                        g_str_has_suffix(board->summary.problems, "is slow."),
+                        ==, reading->node->quorum);
+        g_assert_null(strstr(board->summary.problems, "quctl"));
+        if (strchr(situation->checks, 'n'))
+                (void) after(board->summary.problems, "svc1 is up, but fails on some nodes: bravo");
+        if (g_str_equal(situation->checks, "df"))
+                g_assert_cmpstr(board->summary.attention, ==, "svc1 is up, but unstable.");
 }
 
 static void test_situation(const void *data) {

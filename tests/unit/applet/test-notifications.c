@@ -490,6 +490,7 @@ static void test_warnings(void) {
                 check(&w, 0)->certificate_expires = 6 * USEC_PER_DAY;
                 check(&w, 0)->certificate_warning = 1;
                 AFTER(&w, USEC_PER_HOUR, "The certificate of c0 expires in 5 days");
+                g_assert_null(strstr(w.body, "quctl"));
                 g_assert_cmpint(w.urgency, ==, URGENCY_NORMAL);
                 w.now_realtime += USEC_PER_DAY;
                 run(&w, USEC_PER_DAY);

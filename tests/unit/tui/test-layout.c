@@ -479,6 +479,21 @@ static void test_failing_alert(void) {
         assert_line(&world, 9, "│ Alert oncall is failing");
 }
 
+static void test_counts_hidden_problems(void) {
+        _cleanup_(canvas_freep) Canvas *canvas = canvas_new_memory(80, 16);
+        g_autofree char *dump = NULL;
+        World world;
+
+        world_init(&world);
+        ((AlertInfo *) world.alerts->pdata[0])->alert.is_default = false; /* so three checks have no alert */
+        publish(&world);
+        layout_draw(&world.layout, canvas, world.dialogs);
+        dump = canvas_dump(canvas);
+        g_assert_nonnull(strstr(dump, "No enabled alert applies to db"));
+        g_assert_nonnull(strstr(dump, "And 1 more -> run \"quctl status\""));
+        world_done(&world);
+}
+
 int main(int argc, char *argv[]) {
         g_test_init(&argc, &argv, NULL);
         g_test_add_func("/layout/tabs", test_tabs);
@@ -487,6 +502,7 @@ int main(int argc, char *argv[]) {
         g_test_add_func("/layout/small", test_small);
         g_test_add_func("/layout/wide", test_wide);
         g_test_add_func("/layout/troubles", test_troubles);
+        g_test_add_func("/layout/counts-hidden-problems", test_counts_hidden_problems);
         g_test_add_func("/layout/filter", test_filter);
         g_test_add_func("/layout/sorted-by-state", test_sorted_by_state);
         g_test_add_func("/layout/down-first", test_down_first);
