@@ -95,6 +95,9 @@ interface CheckPage {
     explanation: Row;
     hours: Row[];
     problems: Problem[];
+    nodes: Summary["nodes"];
+    /** Of the last 90 days, newest first. */
+    past: { incidents: Row[], isComplete: boolean, error?: Error };
     now: string;
 }
 
@@ -137,12 +140,14 @@ interface Field {
     example?: string;
     choices?: string[];
     titles?: string[];
+    cautions?: string[];
     refers_to?: "" | "alerts" | "checks" | "nodes" | "tags";
     required?: boolean;
     everyday?: boolean;
     secret?: boolean;
     credential?: boolean;
     changes_probe?: boolean;
+    changes_destination?: boolean;
     // The rest is the page's own.
     isUnfolded?: boolean;
     isShown?: (values: Row) => boolean;

@@ -214,7 +214,7 @@ class CockpitPage(Browser):
             self.click(verb)
             verb = self.until("""
                 const labels = [...scope.querySelectorAll("button:not([aria-busy])")].map(button => button.innerText);
-                const next = ["Add anyway", "Save anyway", "Close"].find(label => labels.includes(label));
+                const next = labels.find(label => /^(Add|Save) (anyway|without a test)$|^Close$/.test(label));
                 return scope.open ? next : "closed";""")
 
     def buttons(self):

@@ -8,6 +8,7 @@ import os
 import re
 import types
 
+import alert_form
 import bed
 import harness
 import preview
@@ -230,8 +231,8 @@ def test_the_past_shows_an_unstable_check():
     page.until("return /Told\\s+ops/.test(document.querySelector('.overview').innerText)")
     page.until("return document.querySelector('.probes .d').title.includes('502')")
     page.until("return /unstable \\d/.test(document.querySelector('.card > .bars:has(.a)').ariaLabel)")
-    page.sees("Alerts: ops", ".item")
-    page.sees("502", ".item")
+    page.sees("Alerts: ops", "[data-key=Incidents] .item")
+    page.sees("502", "[data-key=Incidents] .item")
     quctl("check", "remove", "flaky")
 
 
@@ -293,6 +294,17 @@ def test_a_changed_probe_is_tried_before_it_is_saved():
     assert check("one")["target"] == f"{bed.WORLD}:1"
 
 
+def test_a_changed_destination_is_tested_before_it_is_saved():
+    visit("alerts")
+    alert_form.mistype_and_mend(world)
+    alert_form.page_only_with_consent(world)
+
+
+def test_a_forgotten_note_is_shown_with_its_remedy():
+    visit("checks")
+    alert_form.resolve_a_forgotten_note(world)
+
+
 def test_a_box_shows_whether_its_alert_notifies():
     def boxes():
         return page.run("""
@@ -310,6 +322,8 @@ def test_a_box_shows_whether_its_alert_notifies():
     quctl("alert", "disable", "team")
     page.go("checks")
     page.sees("No enabled alert applies to two", ".checks")
+    page.go("checks?search=shop")
+    page.until("return document.querySelector('main').textContent.includes('No enabled alert applies to two')")
     quctl("alert", "remove", "team")
     quctl("check", "edit", "two", "--suppress-alerts", "")
 
@@ -527,6 +541,9 @@ def test_nothing_is_green_without_a_quorum_a_connection_or_a_daemon():
     for path in ("checks/shop", "nodes", "checks"):
         page.go(path)
         assert not page.has_green("no quorum"), path
+    page.go("checks/shop")
+    page.sees("Offline", "[data-key='Recent probes']")
+    page.go("checks")
 
     # As if the quorum were lost only between two calls: the properties have it, and the summary does not.
     page.run("""const parse = window.realParse = window.JSON.parse;

@@ -2,55 +2,37 @@
 // Adding, editing and testing an alert.
 
 import { change } from "../access.js";
-import { events, list } from "../host.js";
+import { events, list, timeZoneName } from "../host.js";
 import { el, update } from "../ui/dom.js";
 import { clearMessages, showMessage } from "../ui/messages.js";
-import { callout, link } from "../ui/parts.js";
-import { isSame } from "./control.js";
+import { link } from "../ui/parts.js";
+import { AlertTrial, outcomeText } from "./alert-trial.js";
 import { openForm } from "./form.js";
-import { addTryButton, editObject, fieldsOfNew, followKind, reportSaved, rowWithId } from "./object.js";
+import { editObject, fieldsOfNew, followKind, reportSaved, rowWithId } from "./object.js";
 
 /** @typedef {import("./form.js").Form} Form */
 
-/** @param {boolean} delivered @param {string} answer */
-const outcomeText = (delivered, answer) => `${delivered ? "was delivered" : "failed"}.\n${answer}`;
 const announceDelivery = () => events.dispatchEvent(new Event("tested"));
 
-/**
- * @param {Form} form
- * @param {string} id empty for a new alert
- * @param {() => Row} read the fields to test
- * @returns {() => boolean} whether a test of what the form now has was delivered
- */
-function offerTest(form, id, read) {
-    /** @type {Row?} */
-    let working = null;
-    addTryButton(form, "Send a test", "This host really sends a message. Nothing is saved.", async () => {
-        const fields = read();
-        const [[{ delivered, answer, fact }]] = await change("configure", "TryAlert", id, fields);
-        working = delivered ? fields : null;
-        const text = `The test ${outcomeText(delivered, fact || answer)}`;
-        form.showOutcome(callout(delivered ? "good" : "bad", text), []);
-    });
-    return () => isSame(working, read());
-}
-
 export async function addAlert() {
-    const [fields, services] = await Promise.all([fieldsOfNew("Alert", "smtp"), list("ListAlertTypes")]);
+    const [fields, services, zone] =
+        await Promise.all([fieldsOfNew("Alert", "smtp"), list("ListAlertTypes"), timeZoneName()]);
     const manual = el("div", { class: "small dim" });
     const form = openForm({
         title: "Add an alert",
         fields,
-        values: { type: "smtp", default: true, after: "1m" },
+        values: { type: "smtp", default: true, after: "1m", time_zone: zone === "UTC" ? "" : zone },
         verb: "Add",
         async submit(values) {
+            if (!await trial.maySave(values.type))
+                return false;
             const [id, version] = await change("configure", "AddAlert", values);
-            if (isTested())
+            if (trial.isDelivered)
                 announceDelivery();
-            await reportSaved(form, `Added ${values.name}.`, version, () => editAlert(id));
+            return reportSaved(form, `Added ${values.name}.${trial.remark}`, version, () => editAlert(id));
         },
     });
-    const isTested = offerTest(form, "", () => form.values());
+    const trial = new AlertTrial(form, "");
 
     async function followService() {
         await followKind(form, "Alert");
@@ -64,19 +46,22 @@ export async function addAlert() {
     });
 }
 
-/** @param {string} id or the name @returns {Promise<Form>} */
-export async function editAlert(id) {
-    const form = await editObject("Alert", async () => rowWithId(await list("ListAlerts"), id), () => editAlert(id));
-    offerTest(form, id, () => form.changes());
+/** @param {string} idOrName @returns {Promise<Form>} */
+export async function editAlert(idOrName) {
+    const { id } = rowWithId(await list("ListAlerts"), idOrName);
+    const read = async () => rowWithId(await list("ListAlerts"), id);
+    /** @type {Form} */
+    const form = await editObject("Alert", read, () => editAlert(id), (_, row) => trial.maySave(row.type));
+    const trial = new AlertTrial(form, id);
     return form;
 }
 
 /** @param {Row} alert */
 export async function testAlert(alert) {
     clearMessages();
-    const [[{ delivered, answer, fact }]] = await change("test", "TestAlert", alert.id);
-    showMessage(`The test of ${alert.name} ${outcomeText(delivered, fact || answer)}`, delivered ? "good" : "bad");
-    if (delivered)
+    const [[result]] = await change("test", "TestAlert", alert.id);
+    showMessage(`The test of ${alert.name} ${outcomeText(result)}`, result.delivered ? "good" : "bad");
+    if (result.delivered)
         announceDelivery();
 }
 

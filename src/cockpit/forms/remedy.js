@@ -7,6 +7,7 @@ import { button } from "../ui/parts.js";
 import { addAlert, editAlert, testAlert } from "./alert.js";
 import { addCheck, editCheck } from "./check.js";
 import { editMaintenance } from "./maintenance.js";
+import { continueThread, readThreads } from "./note.js";
 import { setEnabled } from "./object.js";
 import { editPage } from "./page.js";
 
@@ -18,6 +19,14 @@ const objectNamed = name => ({ id: name, name });
 /** @param {string} unit */
 const showLogOf = unit => cockpit.jump(`/system/logs#/?priority=info&service=${encodeURIComponent(unit)}.service`);
 export const showLog = () => showLogOf("quptime");
+
+/** @param {string} prefix of the ID of a thread */
+async function resolveNote(prefix) {
+    const last = (await readThreads()).map(([note]) => note).find(note => note.thread.startsWith(prefix));
+    if (!last || last.status === "resolved")
+        throw new Error("Another user has resolved or withdrawn this note.");
+    continueThread(last, "resolved");
+}
 
 /**
  * `act` gets the subject. If it returns a form, that shows the remedy's field.
@@ -39,6 +48,7 @@ const BUTTONS = {
     "edit-window": { label: "Edit the maintenance", needs: "on-call", act: name => editMaintenance(name) },
     "remove-window": { label: "Show the maintenance", act: () => go("maintenance") },
     "edit-page": { label: "Edit the page", needs: "configure", tab: "pages", act: name => editPage(name) },
+    "resolve-note": { label: "Resolve", needs: "announce", tab: "pages", act: resolveNote },
     "show-log": { label: "Show the log", act: unit => showLogOf(unit || "quptime") },
 };
 /** The other remedies concern the hosts, and the doctor explains them. */

@@ -8,7 +8,7 @@ import { barsLegend, failuresText, historyBars, probeBars, responseChart } from 
 import { el } from "../ui/dom.js";
 import { actions, callout, card, chip, toneOf } from "../ui/parts.js";
 import {
-    countText, dayText, millisecondsOf, millisecondsText, percentText, resultText, secondsText, timeText,
+    countText, dayText, millisecondsOf, millisecondsText, percentText, resultText, secondsText, sentenceOf, timeText,
 } from "../ui/words.js";
 import { incidentRow, incompleteHistory } from "./incidents.js";
 
@@ -81,12 +81,14 @@ function probeText({ result, total, detail }, index, probes) {
     return [age > 0 ? `${countText(age, "probe")} ago` : "Last probe", outcome, detail].filter(Boolean).join(": ");
 }
 
-/** @param {Row} vote */
-function probesRow({ node_id: id, name, recent }) {
+/** @param {Row} vote @param {CheckPage["nodes"]} nodes */
+function probesRow({ node_id: id, name, recent }, nodes) {
     const results = recent.map((/** @type {Row} */ probe) => probe.result);
+    // Each node keeps its own probes, so those of a lost node are unknown.
+    const lost = results.length === 0 && nodes.find(node => node.node_id === id && node.state !== "up");
     return el("div", { class: "probes", "data-key": id },
-        el("b", {}, name), probeBars(results, PROBES_KEPT, recent.map(probeText)),
-        el("p", { class: "small dim" }, failuresText(results)));
+        el("b", {}, name), lost ? el("div") : probeBars(results, PROBES_KEPT, recent.map(probeText)),
+        el("p", { class: lost ? "small bad" : "small dim" }, lost ? sentenceOf(lost.text) : failuresText(results)));
 }
 
 /** @param {Row} vote @returns {Chart} */
@@ -157,25 +159,29 @@ function incidentsCard(incidents, isComplete, report, now) {
 
 /**
  * A new check has no history for a moment, and a damaged one must not hide the state.
- * @param {CheckPage} page
+ * @param {string} id
+ * @param {string} now
+ * @returns {Promise<CheckPage["past"]>}
  */
-export async function pastCards(page) {
-    const { check, explanation, now } = page;
+export function readPast(id, now) {
     const from = new Date(Date.parse(now) - 90 * DAY_MS).toISOString();
+    return readIncidents({ checks: [id], from }).catch(error => ({ incidents: [], isComplete: true, error }));
+}
+
+/** @param {CheckPage} page */
+export async function pastCards(page) {
+    const { check, explanation, nodes, past, now } = page;
     /** @param {"24h" | "30d" | "90d"} span */
     const readReport = span => readReports([check], span, now).then(([row]) => row, () => undefined);
-    const [day, month, quarter, past] = await Promise.all([
-        readReport("24h"), readReport("30d"), readReport("90d"),
-        readIncidents({ checks: [check.id], from }).catch(error => ({ incidents: [], isComplete: true, error })),
-    ]);
+    const [day, month, quarter] = await Promise.all([readReport("24h"), readReport("30d"), readReport("90d")]);
     const isProbed = !["beat", "node"].includes(check.type);
-    const isDamaged = "error" in past && past.error.name !== "org.quptime1.Error.NotFound";
+    const damage = past.error?.name !== "org.quptime1.Error.NotFound" && past.error;
+    const probes = explanation.votes.map((/** @type {Row} */ vote) => probesRow(vote, nodes));
 
     return [
         figures(page, day, month),
-        isProbed && check.group !== "disabled" && card("Recent probes", null, explanation.votes.map(probesRow)),
+        isProbed && check.group !== "disabled" && card("Recent probes", null, probes),
         isProbed && await responseCard(page, past.incidents),
-        isDamaged ? callout("notice", past.error.message)
-            : incidentsCard(past.incidents, past.isComplete, quarter, now),
+        damage ? callout("notice", damage.message) : incidentsCard(past.incidents, past.isComplete, quarter, now),
     ];
 }

@@ -16,8 +16,8 @@ import { el } from "../ui/dom.js";
 import { showMessage } from "../ui/messages.js";
 import { actions, badge, button, callout, emptyState, toneOfCheck, withLinks } from "../ui/parts.js";
 import { detailCards } from "./check-details.js";
-import { pastCards } from "./check-past.js";
-import { problemRow, problemsOf } from "./problems.js";
+import { pastCards, readPast } from "./check-past.js";
+import { otherProblems, problemRow, problemsOf } from "./problems.js";
 
 /** The cause says the same as these. */
 const TOLD_BY_THE_CAUSE = ["check-down", "check-stale", "check-unstable", "check-disputed"];
@@ -54,14 +54,23 @@ function settingsButtons(check) {
 
 /**
  * The alerts that got DOWN for the present outage, or else UNSTABLE for the mark, and those that have not taken it.
- * @param {Row} explanation
+ * A restart makes the nodes forget the deliveries that have succeeded, but not the others. So an alert that the
+ * history names was told, unless a delivery says otherwise.
+ * @param {CheckPage} page
  */
-function whoWasTold({ state, since, unstable_since: unstableSince, deliveries, alerts }) {
-    const [event, start] = state === "down" ? ["DOWN", since] : ["UNSTABLE", unstableSince];
+function whoWasTold({ explanation, past }) {
+    const { state, since, unstable_since: unstableSince, deliveries, alerts } = explanation;
+    const [event, kind, begun] = state === "down" ? ["DOWN", "outage", since] : ["UNSTABLE", "unstable", unstableSince];
+    const incident = begun && past.incidents.find(row => row.kind === kind && !row.end);
+    const start = Math.min(Date.parse(begun), Date.parse(incident?.start ?? begun)); // an incident can reopen
     /** @type {Row[]} */
-    const sent = deliveries.filter((/** @type {Row} */ row) =>
-        start && row.event === event && Date.parse(row.created) >= Date.parse(start));
-    const told = new Set(sent.filter(row => row.result === "delivered").map(row => row.alert));
+    const sent = deliveries.filter((/** @type {Row} */ row) => row.event === event && Date.parse(row.created) >= start);
+    /** @type {string[]} */
+    const recorded = alerts.filter((/** @type {string} */ name) => incident?.notified?.includes(name));
+    const told = new Set([
+        ...sent.filter(row => row.result === "delivered").map(row => row.alert),
+        ...recorded.filter(name => !sent.some(row => row.alert === name)),
+    ]);
     const failed = sent.filter(row => row.result !== "delivered" && !told.has(row.alert));
     return [
         told.size > 0 ? [el("dt", {}, "Told"), el("dd", {}, [...told].join(", "))]
@@ -72,7 +81,8 @@ function whoWasTold({ state, since, unstable_since: unstableSince, deliveries, a
 }
 
 /** @param {CheckPage} page @param {Why} why */
-function facts({ check, explanation }, why) {
+function facts(page, why) {
+    const { check, explanation } = page;
     // The escalation names the delays.
     const isHeld = check.holds.some(hold => !["waiting", "escalating"].includes(hold.kind));
     const reasons = check.holds.map(hold => hold.reason).filter(Boolean);
@@ -80,7 +90,7 @@ function facts({ check, explanation }, why) {
     const entry = (title, values) =>
         values.length > 0 && [el("dt", {}, title), values.map(value => el("dd", {}, value))];
     return el("dl", {},
-        whoWasTold(explanation),
+        whoWasTold(page),
         entry("Escalation", why.escalation),
         entry("On hold", isHeld ? [[check.held, ...reasons].join(": ")] : []),
         entry("Runbook", explanation.description ? [withLinks(explanation.description)] : []));
@@ -114,19 +124,30 @@ export async function checkView(cluster, id) {
         return emptyState("There is no such check", "It may have been removed.",
             el("a", { href: "#/checks" }, "All checks"));
 
-    /** @type {[Summary, Why]} */
-    const [{ checks: [check] }, why] = await Promise.all(
-        [readSummary(cluster.summaries, ["--", found.id]), quctl("why", "--summary", "--", found.id)]);
+    const now = cluster.summary.time;
+    /** @type {[Summary, Why, CheckPage["past"]]} */
+    const [{ checks: [check] }, why, past] = await Promise.all([
+        readSummary(cluster.summaries, ["--", found.id]),
+        quctl("why", "--summary", "--", found.id),
+        readPast(found.id, now),
+    ]);
     /** @type {CheckPage} */
     const page = {
         check,
         explanation: why.explanation,
         hours: why.response_times,
         problems: problemsOf(cluster, check.id),
-        now: cluster.summary.time,
+        nodes: cluster.summary.nodes,
+        past,
+        now,
     };
     const needsServer = check.type === "beat" && !cluster.node.BeatUrl;
     const [serving, ...cards] =
         await Promise.all([needsServer && cached("serving", readServing), pastCards(page), detailCards(page)]);
-    return [serving && offerServing(serving, "This host takes no beats by URL."), overview(page, why), cards];
+    return [
+        serving && offerServing(serving, "This host takes no beats by URL."),
+        overview(page, why),
+        otherProblems(cluster, [check], "Other problems"),
+        cards,
+    ];
 }

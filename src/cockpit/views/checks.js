@@ -14,7 +14,7 @@ import { actions, badge, button, chip, emptyState, icon, toneOfCheck } from "../
 import { percentText, secondsText } from "../ui/words.js";
 import { areControlsFolded, groupButtons, toolbar } from "./check-filter.js";
 import { maySelect, readSelected, selectAllBox, selectionBar, selectionBox } from "./check-selection.js";
-import { otherProblems, problemsOf } from "./problems.js";
+import { otherProblems, problemsOf, problemsOfHiddenChecks } from "./problems.js";
 import { firstSteps } from "./welcome.js";
 
 const PROBES_SHOWN = 30;
@@ -173,5 +173,6 @@ export async function checksView(cluster) {
         otherProblems(cluster, shown),
         firstSteps(cluster),
         cluster.overview.checks > 0 && checkList(cluster, summary, shown, selected),
+        problemsOfHiddenChecks(cluster, shown),
     ];
 }

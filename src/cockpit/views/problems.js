@@ -6,8 +6,7 @@ import { el } from "../ui/dom.js";
 import { card, icon, item, toneOf } from "../ui/parts.js";
 import { clockText } from "../ui/words.js";
 
-/** @param {Problem} problem */
-const needsAttention = problem => ["critical", "warning"].includes(problem.severity);
+const UNFOLDED_MAX = 4;
 
 /** @param {Cluster} cluster @param {string} id of a check, an alert or a node */
 export const problemsOf = (cluster, id) => cluster.overview.problems.filter(problem => problem.subject_id === id);
@@ -22,15 +21,34 @@ export function problemRow(problem) {
         remedyButton(problem.remedy));
 }
 
+/** @param {string} title @param {Problem[]} problems the worst first */
+function problemsCard(title, problems) {
+    const folded = problems.slice(UNFOLDED_MAX);
+    return problems.length > 0 && card(title, null,
+        problems.slice(0, UNFOLDED_MAX).map(problemRow),
+        folded.length > 0 && el("details", { class: "more-problems" },
+            el("summary", {}, `${folded.length} more`), folded.map(problemRow)));
+}
+
+/** @param {Problem} problem */
+const isOfCheck = ({ kind, subject_id: id }) => kind.startsWith("check-") || (kind === "no-alert" && id !== "");
+
+/** @param {Cluster} cluster @param {Check[]} shown a node may be among them, as its check */
+const withoutRow = (cluster, shown) =>
+    cluster.overview.problems.filter(problem => !shown.some(check => check.id === problem.subject_id));
+
 /**
- * The problems of checks lead the list below. That of a node may be there too, as its check.
+ * Each problem is in a row of `shown`, in this card, or in that of problemsOfHiddenChecks().
  * @param {Cluster} cluster
  * @param {Check[]} shown
  */
-export function otherProblems({ overview, summary, alerts }, shown) {
-    const nodes = summary.nodes.map(node => node.node_id).filter(id => !shown.some(check => check.id === id));
-    const subjects = ["", ...alerts.map(alert => alert.id), ...nodes];
-    const others =
-        overview.problems.filter(problem => needsAttention(problem) && subjects.includes(problem.subject_id));
-    return others.length > 0 && card("Needs attention", null, others.map(problemRow));
-}
+export const otherProblems = (cluster, shown, title = "Needs attention") =>
+    problemsCard(title, withoutRow(cluster, shown).filter(problem => !isOfCheck(problem)));
+
+/**
+ * This card changes with each letter of a search, so it belongs below the list.
+ * @param {Cluster} cluster
+ * @param {Check[]} shown
+ */
+export const problemsOfHiddenChecks = (cluster, shown) =>
+    problemsCard("Problems of other checks", withoutRow(cluster, shown).filter(isOfCheck));
