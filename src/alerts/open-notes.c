@@ -28,6 +28,14 @@ char *open_note_remedy(const StatusNote *note) {
                         g_uuid_string_is_valid(thread) ? thread : "ID");
 }
 
+Remedy *open_note_action(const StatusNote *note) {
+        g_autofree char *thread = g_uuid_string_is_valid(note->thread ?: "")
+                                                  ? g_strdup_printf("%.8s", note->thread)
+                                                  : NULL;
+
+        return remedy_of(REMEDY_RESOLVE_NOTE, thread);
+}
+
 /* A note leaves the pages with the last of its checks. The list of notes follows a moment later. */
 static bool has_subject(const StatusNote *note, const Value *value) {
         for (char **id = note->checks; id && *id; id++)
@@ -82,7 +90,6 @@ char *open_notes_plain_reminder(const GPtrArray *notes, const Value *value) {
 void open_notes_add_problem(const GPtrArray *notes, const Value *value, GPtrArray *problems) {
         const StatusNote *note = NULL;
         char *fact = describe_newest(notes, value, /* check_id= */ NULL, &note);
-        g_autofree char *thread = NULL;
         Problem *problem;
 
         if (!fact)
@@ -90,8 +97,6 @@ void open_notes_add_problem(const GPtrArray *notes, const Value *value, GPtrArra
         *fact = g_ascii_toupper(*fact);
         problem = problem_add(
                         problems, PROBLEM_NOTE_OPEN, SEVERITY_INFO, /* subject= */ NULL, note->thread, fact);
-        if (open_note_is_current(note, value))
-                return;
-        thread = g_uuid_string_is_valid(note->thread ?: "") ? g_strdup_printf("%.8s", note->thread) : NULL;
-        problem->remedy = remedy_of(REMEDY_RESOLVE_NOTE, thread);
+        if (!open_note_is_current(note, value))
+                problem->remedy = open_note_action(note);
 }

@@ -11,6 +11,7 @@
 char *open_note_text(const StatusNote *note);
 /* 'to resolve it, run: quctl note add …' */
 char *open_note_remedy(const StatusNote *note);
+struct Remedy *open_note_action(const StatusNote *note); /* the same as data */
 /* One of its checks is down, so it is too early to advise resolving it. */
 bool open_note_is_current(const StatusNote *note, const Value *value);
 /* Both, for the newest note about the check. check_id: NULL for any. Returns NULL if there is none.

@@ -28,9 +28,13 @@ static void check_notes(const LocalNode *local, GPtrArray *findings) {
                                         remedy);
                 else if (open_note_is_current(notes->pdata[i - 1], local->value))
                         finding_add(findings, "open note", GRADE_OK, /* remedy= */ NULL, "%s", text);
-                else
+                else {
+                        _cleanup_(remedy_freep) Remedy *action = open_note_action(notes->pdata[i - 1]);
+
                         finding_add(findings, "open note", GRADE_WARN, finding_change(local, remedy), "%s",
                                         text);
+                        finding_offer(findings, action);
+                }
         }
         if (list_length(notes) > NOTES_SHOWN_MAX)
                 finding_add(findings, "open note", GRADE_WARN, "run \"quctl note list\"",
