@@ -151,6 +151,7 @@ export class Form {
         } else if (control && !control.element.hidden) {
             control.showProblem(text);
             this.reveal(control.field.name);
+            control.problem.scrollIntoView({ block: "nearest" }); // a table may be higher than the form
         } else {
             update(this.outcome, callout("bad", text));
         }

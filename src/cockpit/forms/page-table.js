@@ -13,6 +13,7 @@ import { Layout, SERVICES_MAX } from "./page-layout.js";
 /** @typedef {{target: HTMLInputElement}} Typing */
 
 const TITLES = ["Check", "Public name", "Group", "Order"];
+const NAME_MAX = 128; // the daemon counts bytes, but its error would not name the row
 const FOLD_HELP = "Visitors see one row with the worst state, until they open the group";
 
 class Table {
@@ -91,6 +92,7 @@ class Table {
 
         const label = el("input", {
             "aria-label": `Public name of ${check.name}`, placeholder: check.name, value: layout.labelOf(check),
+            maxlength: NAME_MAX,
             oninput: (/** @type {Typing} */ event) => layout.setLabel(check, event.target.value.trim()),
         });
         const group =
@@ -109,7 +111,8 @@ class Table {
         const { layout } = this;
         const title = `the group ${group.name}`;
         const name = el("input", {
-            "aria-label": `Name of ${title}`, value: group.name, onchange: () => this.draw(),
+            "aria-label": `Name of ${title}`, value: group.name, required: true, maxlength: NAME_MAX,
+            onchange: () => this.draw(),
             oninput: (/** @type {Typing} */ event) => { group.name = event.target.value.trim(); },
         });
         const fold = el("input", {

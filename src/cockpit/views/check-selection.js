@@ -83,6 +83,9 @@ function clear() {
     redraw();
 }
 
+/** @param {string} field @param {string} text */
+const refusal = (field, text) => Object.assign(new Error(text), { field });
+
 /**
  * One after the other. After an error, the checks that were not changed are still selected, and a second
  * attempt takes only those.
@@ -93,7 +96,8 @@ function clear() {
 async function changeEach(checks, verb, action) {
     for (const check of checks.filter(({ id }) => selected.has(id))) {
         await action(check).catch(({ fact, message, field }) => {
-            throw Object.assign(new Error(`Stopped at ${check.name}: ${fact || message}`), { field });
+            const place = field ? `the ${field} of ${check.name}` : check.name;
+            throw refusal(field, `Stopped at ${place}: ${fact || message}`);
         });
         select([check], false);
     }
@@ -108,9 +112,6 @@ function namesText(checks) {
 
 /** @param {CheckName[]} checks @param {CheckName[]} others */
 const without = (checks, others) => checks.filter(check => !others.some(other => other.id === check.id));
-
-/** @param {string} field @param {string} text */
-const refusal = (field, text) => Object.assign(new Error(text), { field });
 
 /** @param {Check[]} checks */
 async function addTag(checks) {
