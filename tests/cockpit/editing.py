@@ -4,6 +4,7 @@
 import json
 
 import bed
+import preview
 
 SET_UP = f"""
     for name in web cart pay; do quctl check add tcp x-$name {bed.WORLD}:8080 --interval 1h; done
@@ -82,7 +83,9 @@ class Editing:
 
         order = ["x-b", "x-web", "x-a", "x-c", "Jobs", "z-8", "Shop", "x-pay", "x-cart", "x-d"]
         assert self.rows() == order
+        shown = preview.previewed(page, *(name.replace("z-8", "Backup") for name in order))
         page.submit("Save")
+        preview.await_published(page, self.node, "http://127.0.0.1:9902/ordered/", shown)
 
         stored, ids = self.listed("page")["ordered"], {name: row["id"] for name, row in self.listed("check").items()}
         assert (stored["checks"], stored["tags"]) == ([ids["x-b"], ids["x-web"]], ["edge"])

@@ -12,6 +12,7 @@ import { readNames } from "./names.js";
 import { editObject, rowWithId } from "./object.js";
 import { LAYOUT_FIELDS, Layout } from "./page-layout.js";
 import { tableWidget } from "./page-table.js";
+import { previewPage } from "./preview.js";
 
 /** @typedef {import("./form.js").Form} Form */
 
@@ -80,6 +81,7 @@ export async function addPage() {
             return true;
         },
     });
+    previewPage(form, "", () => form.values());
 }
 
 /** @param {string} idOrName @returns {Promise<Form>} */
@@ -89,5 +91,6 @@ export async function editPage(idOrName) {
     const read = async () => rowWithId(await list("ListPages"), id);
     const form = await editObject("Page", read, () => editPage(id), async opened => mayPublish(opened, checks),
         fieldsOf(checks));
+    previewPage(form, id, () => form.changes());
     return form;
 }
