@@ -5,6 +5,7 @@ import json
 
 import bed
 import preview
+from harness import wait_for
 
 SET_UP = f"""
     for name in web cart pay; do quctl check add tcp x-$name {bed.WORLD}:8080 --interval 1h; done
@@ -169,6 +170,8 @@ class Editing:
 
     def walk(self):
         self.node.run("sh", "-ec", SET_UP)
+        wait_for("results, or the preview would change", lambda: all(
+            row["state"] == "up" for name, row in self.listed("check").items() if name.startswith("x-")), 90)
         self.reorder()
         self.add_a_logo_and_links_during_another_edit()
         self.begin_an_empty_page()

@@ -29,9 +29,9 @@ class Table {
         this.rows = el("tbody");
         /** @type {Map<string, string>} what each row was drawn from */
         this.looks = new Map();
-        this.table = el("div", { class: "table" }, el("table", {},
+        this.table = el("table", {},
             el("thead", {}, el("tr", {}, TITLES.map(title => el("th", { scope: "col" }, title)))),
-            this.rows));
+            this.rows);
         this.element = el("div", { class: "services stack", role: "group", "aria-label": "Services" },
             actions(this.finder.search, this.chooser), this.offers, this.table, this.summary);
     }

@@ -136,7 +136,7 @@ async function addTag(checks) {
         update(form.outcome, pages.map(page => {
             const added = without(servicesOf(page, after), servicesOf(page, before));
             return added.length > 0 &&
-                callout("notice", `The status page ${page.name} will publish ${namesText(added)}.`);
+                callout("notice", `Page ${page.name} will publish ${namesText(added)}.`);
         }));
     });
 }
@@ -172,7 +172,7 @@ async function remove(checks) {
     const [pages, all] = await Promise.all([list("ListPages"), readNames()]);
     const effects = pages.map(page => {
         const lost = servicesOf(page, all).filter(service => checks.some(check => check.id === service.id));
-        return lost.length > 0 && el("p", {}, `The status page ${page.name} will lose ${namesText(lost)}.`);
+        return lost.length > 0 && el("p", {}, `Page ${page.name} will lose ${namesText(lost)}.`);
     });
     openForm({
         title: `Remove ${countText(checks.length, "check")}?`,
