@@ -3,14 +3,9 @@
 
 /* What a target suggests for a new check: in "quctl check add TARGET", and through SuggestCheck(). */
 
-#include <stdbool.h>
-
 const char *suggestion_kind(const char *target); /* NULL if it is not clear */
 
 /* The caller frees these. Both omit a login and a query. A name also omits arguments, and has a hash in
  * place of a token. */
 char *suggestion_host_and_path(const char *target);
 char *suggestion_name(const char *target);
-
-/* Whether a segment of a path looks like a generated secret. */
-bool suggestion_is_token(const char *segment);

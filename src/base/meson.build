@@ -14,6 +14,7 @@ room_sources = files(
         'strtab.c',
         'text.c',
         'timestamp.c',
+        'token-guess.c',
         'url-login.c',
         'usec.c',
         'uuid.c',

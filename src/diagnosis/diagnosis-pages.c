@@ -5,8 +5,8 @@
 #include <glib.h>
 
 #include "alerts/open-notes.h"
-#include "api/suggestion.h"
 #include "base/list.h"
+#include "base/token-guess.h"
 #include "cluster/page-checks.h"
 #include "cluster/side-effects.h"
 #include "diagnosis/diagnosis.h"
@@ -50,7 +50,7 @@ static void check_root(const LocalNode *local, const GPtrArray *pages, const Pag
         g_autofree char *advice = g_strdup_printf("run \"%s\"", command);
         const char *older = core_older_root_server(local->core);
 
-        if (page_root_owner(pages, page) == page && suggestion_is_token(page->name)) {
+        if (page_root_owner(pages, page) == page && looks_like_token(page->name)) {
                 finding_add(findings, topic, GRADE_WARN, advice,
                                 "its name looks like a secret, but the page is reachable without it at %s",
                                 page->url);
