@@ -179,6 +179,18 @@ def test_notifications():
         for i, (kind, settings, _, _) in enumerate(NOTIFICATIONS)]}), numbered(NOTIFICATIONS), "alerts")
 
 
+def test_copies_replace_their_original():
+    config = json.dumps({"type": "discord", "discordWebhookUrl": URL})
+    monitors = [{"notificationIDList": {"1": True, "2": True}, "resendInterval": 10},
+                {"notificationIDList": {"2": True}},
+                {"notificationIDList": {"2": True}, "resendInterval": 20, "url": "https://a b/"}]
+    done = convert("uptime-kuma", {
+        "notificationList": [{"id": 1, "name": "copied", "config": config}, {"id": 2, "name": "both", "config": config}],
+        "monitorList": [{**NEW, "id": i + 1, "name": f"e{i}", "interval": 60, **row} for i, row in enumerate(monitors)]})
+    expect(done, {"copied": (None, "replaced by its copies"), "copied (every 10m)": ({}, None), "both": ({}, None),
+                  "both (every 10m)": ({}, None), "both (every 20m)": (None, None)}, "alerts")
+
+
 # the columns that version 2 has added, and some of version 1
 KUMA_2 = """
 ALTER TABLE monitor ADD json_path_operator; ALTER TABLE monitor ADD invert_keyword; ALTER TABLE monitor ADD body;

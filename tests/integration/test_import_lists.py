@@ -2,6 +2,10 @@
 """quptime-import upptime and csv. No daemon runs."""
 
 import json
+import random
+import re
+import runpy
+import string
 
 from harness import main
 from importing import DATA, NOT_REDIRECTS, about_the_file, convert, expect, folder, numbered, pinned_names, run
@@ -160,19 +164,39 @@ def test_names_of_gatus_are_those_of_the_first_stable_release():
     assert {kind: [entry["name"] for entry in entries] for kind, entries in found.items()} == {
         "checks": ["core/Customers", "edge/Customers", "example.com/Default.aspx", "example.com/Default.aspx (domain)",
                    "calendar", "db", "nightly-backup-2024"],
-        "alerts": ["slack", "slack (core)", "slack (calendar)", "slack (calendar) (own text)"],
+        "alerts": ["slack", "slack (core)", "slack (calendar) (own text)"],
         "maintenance": ["example.com/Default.aspx"]}
 
 
-def test_no_name_depends_on_a_position():
+def test_a_new_row_renames_no_other():
     long = "https://a.test/" + "many-words/" * 12
-    rows = ["https://a.test/s?id=1,", "http://a.test/s,", "https://a.test/s,", "https://a.test/s?id=2,", "db.test,22",
+    rows = ["http://a.test/s,", "https://a.test/s?id=1,", "https://a.test/s,", "https://a.test/s?id=2,", "db.test,22",
             "db.test,5432", f"{long}one,", f"{long}two,", "https://a.test/push/aB3dE9xQ7z,"]
     names = names_of("csv", "\n".join(["URL,Port", *rows]))
-    assert names[2] == "a.test/s" and len(set(names)) == len(rows) and "(2)" not in "".join(names), names
-    assert names_of("csv", "\n".join(["URL,Port", *reversed(rows)])) == names[::-1]
-    assert names_of("csv", "\n".join(["URL,Port", "https://a.test/s?id=0,", *rows]))[1:] == names
+    assert names[0] == "a.test/s" and len(set(names)) == len(rows) and "(2)" not in "".join(names), names
+    for n in 1, 5, 7:
+        assert names_of("csv", "\n".join(["URL,Port", *rows[:n]])) == names[:n]
+    assert names_of("csv", "\n".join(["URL,Port", rows[0], *rows[2:]])) == [names[0], *names[2:]]
     assert names_of("csv", "https://ann:hunter@a.test/push/aB3dE9xQ7z") == names[-1:]
+
+
+def test_generated_tokens_are_hidden():
+    """tests/unit/base/test-token-guess.c measures the same for "quctl check add"."""
+    source = DATA.parents[2] / "src"
+    guess = runpy.run_path(source / "import/quptime_import/token_guess.py")
+    table = re.findall('"([0-9 ]{26,})"', (source / "base/token-guess.c").read_text())
+    assert table == [guess["FIRST_LETTER_BITS"], *guess["LETTER_BITS"].values()]
+
+    lower, upper, digits, plain = string.ascii_lowercase, string.ascii_uppercase, string.digits, "{}" * 16
+    for alphabet, form in ((lower + upper + digits, plain), (lower + upper + digits + "-_", plain),
+                           (lower + upper + digits + "-_", "{}" * 22), (lower + upper, plain), (lower + digits, plain),
+                           (lower + "234567", plain), (upper + "234567", plain), (digits + "abcdef", plain),
+                           (lower, plain), (lower, "{}" * 20), (lower, "-".join(["{}" * 4] * 4)),
+                           (lower, f"health-{plain}.json")):
+        generator = random.Random(1)
+        tokens = [form.format(*generator.choices(alphabet, k=form.count("{}"))) for _ in range(3000)]
+        shown = [token for token in tokens if not guess["looks_like_token"](token)]
+        assert len(shown) < len(tokens) / 1000, shown
 
 
 def test_no_name_comes_from_a_login():

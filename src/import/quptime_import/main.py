@@ -45,6 +45,7 @@ def convert(arguments: argparse.Namespace) -> Result:
     except (RecursionError, *MALFORMED) as error:
         raise Unreadable(f"{path} is not in the format {arguments.format}. See quptime-import(1).") from error
     validate(result)
+    result.drop_needless_alerts()
     review(result, is_from_cluster=arguments.format == "qu")
     return result
 

@@ -141,6 +141,18 @@ class Result(Notices):
                 self.variants[key] = self.add("alerts", f"{name} ({suffix})", {**self.alerts[name], **fields})
         return self.variants.get(key, name)
 
+    def drop_needless_alerts(self) -> None:
+        """Leaves out each variant that no check uses, and each alert that its variants have replaced."""
+        used = {name for check in self.lists["checks"] for name in check.get("alert_ids", [])}
+        replaced = {original for (original, _), variant in self.variants.items() if variant in used}
+        needless = (replaced | set(self.variants.values())) - used
+        for alert in self.lists["alerts"]:
+            if alert["name"] in needless & replaced:
+                with self.about_entry(alert):
+                    self.note("replaced by its copies, which have the reminders, delay or text of their checks",
+                              Rank.MINOR)
+        self.lists["alerts"] = [alert for alert in self.lists["alerts"] if alert["name"] not in needless]
+
     def add_window(self, name: str, times: Entry, checks: list[str]) -> None:
         if not checks:
             raise Skip("the window applies to no check that was converted")
