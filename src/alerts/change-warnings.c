@@ -8,6 +8,7 @@
 #include "config/warnings.h"
 #include "delivery/notices.h"
 #include "model/remedy.h"
+#include "wording/template-trial.h"
 
 Document configuration_borrow(const Value *value) {
         const ClusterMeta *meta = value_meta(value);
@@ -96,6 +97,7 @@ void change_warn(const Value *before, const Document *after, usec_t now, GPtrArr
         whole.alerts = whole.alerts ?: none;
         warn_of_losses(before, &old, after, warnings);
         warnings_append(&whole, &old, now, warnings);
+        templates_try(after, &old, /* with_field= */ false, warnings);
 }
 
 void change_warn_committed(Value *before, Value *after, usec_t now, GPtrArray *warnings) {
@@ -110,4 +112,5 @@ void change_warn_committed(Value *before, Value *after, usec_t now, GPtrArray *w
         found = warnings_find(&document, &old, now);
         FOREACH (const ConfigWarning, warning, found)
                 g_ptr_array_add(warnings, warning_to_diagnostic(warning, warning->field));
+        templates_try(&document, &old, /* with_field= */ true, warnings);
 }

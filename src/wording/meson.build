@@ -14,6 +14,7 @@ room_sources = files(
         'sample.c',
         'sms.c',
         'template-rules.c',
+        'template-trial.c',
         'template-variables.c',
         'texts.c',
         'time-text.c',

@@ -30,6 +30,7 @@
 #include "model/node-check.h"
 #include "wire/codec.h"
 #include "wording/template-rules.h"
+#include "wording/template-trial.h"
 
 /* ---- what only the cluster knows ---- */
 
@@ -169,6 +170,7 @@ static ExitStatus report_valid(
 
         document_warn(document, &(Document){}, warnings);
         warnings_append(document, /* before= */ NULL, (usec_t) g_get_real_time(), warnings);
+        templates_try(document, /* before= */ NULL, /* with_field= */ false, warnings);
         FOREACH (const Diagnostic, warning, warnings)
                 warn("%s: %s", label, warning->text);
 
