@@ -84,6 +84,15 @@ static void fill_beat(Explanation *e, const ExplanationSources *from) {
                 e->next_beat = 0;
 }
 
+static char **missing_nodes(const Value *value, const Check *check) {
+        g_autoptr(GStrvBuilder) missing = g_strv_builder_new();
+
+        for (char **node = check->nodes; node && *node; node++)
+                if (!value_peer(value, value_node_id(value, *node)))
+                        g_strv_builder_add(missing, *node);
+        return g_strv_builder_end(missing);
+}
+
 static void fill_rule(Explanation *e, const ExplanationSources *from) {
         size_t n_voters = check_voters(from->value, from->check).n;
 
@@ -93,6 +102,7 @@ static void fill_rule(Explanation *e, const ExplanationSources *from) {
         e->confirm_delay = from->judgement->confirm_delay;
         e->rounds_needed = from->judgement->needed;
         e->voters = n_voters;
+        e->missing_nodes = missing_nodes(from->value, from->check);
         e->majority = majority_of(n_voters);
         e->steady_probes = STEADY_PROBES;
 }

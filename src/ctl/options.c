@@ -30,6 +30,8 @@ struct Arguments {
         GArray *options;
         GPtrArray *words;
         bool skips_unknown, has_skipped;
+        const Flag *last_flag;  /* of the long option that was read last */
+        const Flag *split_flag; /* see arguments_split_option() */
 };
 
 static void option_clear(void *p) {
@@ -409,6 +411,7 @@ static int parse_long(Arguments *arguments, char *const *argv, size_t *i, char *
                                 "--%s must come before the command: \"quctl --%s … COMMAND\".", name, name);
                 return -EINVAL;
         }
+        arguments->last_flag = option->flag;
         return take_value(option, equals ? equals + 1 : NULL, argv, i, reterr_text);
 }
 
@@ -454,6 +457,10 @@ int arguments_parse(Arguments *arguments, char *const *argv, bool stop_at_word, 
                         *reterr_text = g_strdup("An argument is not valid UTF-8.");
                         return -EINVAL;
                 }
+                if (is_option)
+                        arguments->last_flag = NULL;
+                else if (arguments->last_flag && arguments->last_flag->type != FLAG_BOOL)
+                        arguments->split_flag = arguments->last_flag;
                 if (is_option && strcmp(argv[i], "--") == 0)
                         ended = true;
                 else if (is_long)
@@ -471,6 +478,11 @@ int arguments_parse(Arguments *arguments, char *const *argv, bool stop_at_word, 
         if (ret_used)
                 *ret_used = i;
         return 0;
+}
+
+const Flag *arguments_split_option(const Arguments *arguments) {
+        assert(arguments);
+        return arguments->split_flag;
 }
 
 size_t arguments_n_words(const Arguments *arguments) {

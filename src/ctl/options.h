@@ -93,6 +93,8 @@ void arguments_replace_item(Arguments *arguments, const char *name, size_t i, co
 
 /* ---- questions ---- */
 
+/* The last long option whose value is followed by a word, which may be the rest of that value; or NULL. */
+const Flag *arguments_split_option(const Arguments *arguments);
 size_t arguments_n_words(const Arguments *arguments);
 const char *arguments_word(const Arguments *arguments, size_t i); /* NULL past the end */
 bool arguments_given(const Arguments *arguments, const char *name);

@@ -39,9 +39,20 @@ static CheckState current_state(const Explanation *e) {
         return e->disabled || e->stale || state < 0 ? CHECK_UNKNOWN : (CheckState) state;
 }
 
+/* As after a restore in a cluster with other node names. NULL: the check has a node. */
+static char *missing_nodes_text(const Explanation *e) {
+        g_autofree char *names = NULL;
+
+        if (e->voters > 0 || !e->missing_nodes || !*e->missing_nodes)
+                return NULL;
+        names = g_strjoinv(" or ", e->missing_nodes);
+        return g_strdup_printf("no node probes it, because the cluster has no node named %s", names);
+}
+
 static char *doubt_text(const Explanation *e, const char *failures) {
         g_autofree char *abstentions = reasons_text(e, "abstained"), *age = text_age(e->stale_for);
-        const char *reason = *abstentions ? abstentions : failures;
+        g_autofree char *missing = missing_nodes_text(e);
+        const char *reason = missing ?: *abstentions ? abstentions : failures;
 
         if (!e->quorum)
                 reason = "this node has no quorum";

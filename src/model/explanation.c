@@ -115,6 +115,7 @@ static const Field explanation_fields[] = {
         FIELD(Explanation, confirm_delay, FIELD_DURATION),
         FIELD(Explanation, rounds_needed, FIELD_UINT),
         FIELD(Explanation, voters, FIELD_UINT),
+        FIELD(Explanation, missing_nodes, FIELD_STRV, .max = PEERS_MAX),
         FIELD(Explanation, majority, FIELD_UINT),
         FIELD(Explanation, steady_probes, FIELD_UINT),
         FIELD(Explanation, ok, FIELD_UINT),

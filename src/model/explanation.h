@@ -141,6 +141,7 @@ typedef struct Explanation {
         usec_t confirm_delay;
         uint64_t rounds_needed;
         uint64_t voters;
+        char **missing_nodes; /* those that the check names, but the cluster does not have */
         uint64_t majority;
         uint64_t steady_probes; /* the most good ones in a row that the mark "unstable" waits for */
 

@@ -236,6 +236,18 @@ static void show_plan(const Context *context, const Backup *backup, const GPtrAr
                                                 : "the history and the last beats are left out");
 }
 
+/* A copy on a spare host gets no beats, so it would send a false DOWN for each job. */
+static void warn_of_alerts(const Restore *restore) {
+        bool has_alert = false;
+
+        FOREACH (const Alert, alert, restore->saved->alerts)
+                has_alert = has_alert || !alert->disabled;
+        if (has_alert && !restore->is_own)
+                warn("The restored alerts start at once, and notify their real recipients, also of jobs "
+                     "that "
+                     "still report to another cluster. For a trial, see \"man quptime-operations\".");
+}
+
 /* The list with the entry whose name is refused: "alerts[2].name". NULL: the error is about something
  * else. */
 static const DocumentList *list_of_refused_name(const char *field) {
@@ -335,6 +347,8 @@ static ExitStatus propose(const Restore *restore, const Arguments *arguments, co
         FOREACH (DocumentWarning, warning, warnings)
                 warning->line = warning->column = 0;
         warnings_show(warnings, draft.label);
+        if (differences->len > 0)
+                warn_of_alerts(restore);
         show_plan(context, &restore->backup, differences);
         if (arguments_bool(arguments, "dry-run")) {
                 if (context->json != JSON_OFF)

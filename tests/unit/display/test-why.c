@@ -114,6 +114,20 @@ static void test_time_unstable_stops_with_the_failures(void) {
                         "more good probes");
 }
 
+static void test_missing_nodes_are_named(void) {
+        Explanation e = { .name = (char *) "disk",
+                .quorum = true,
+                .stale = true,
+                .stale_for = USEC_PER_HOUR,
+                .missing_nodes = (char *[]){ (char *) "bravo", NULL } };
+        g_autofree char *cause = why_cause(&e, USEC_PER_DAY);
+
+        g_assert_cmpstr(cause, ==,
+                        "disk has had no current state for 1h: no node probes it, because the cluster has "
+                        "no "
+                        "node named bravo");
+}
+
 int main(int argc, char *argv[]) {
         g_setenv("TZ", "UTC", /* overwrite= */ TRUE);
         g_test_init(&argc, &argv, NULL);
@@ -121,5 +135,6 @@ int main(int argc, char *argv[]) {
         g_test_add_func("/why/probes/narrow", test_narrow_terminals_lose_the_oldest);
         g_test_add_func("/why/escalation", test_only_a_pipe_keeps_the_key_ladder);
         g_test_add_func("/why/unstable", test_time_unstable_stops_with_the_failures);
+        g_test_add_func("/display/why/missing-nodes", test_missing_nodes_are_named);
         return g_test_run();
 }
