@@ -340,6 +340,7 @@
       - confirm_delay (s): the delay between two rounds
       - rounds_needed (t): how many consecutive rounds must agree
       - voters, majority (t): the number of voters, and how many must agree
+      - missing_nodes (as): the nodes that the check names, but the cluster does not have
       - steady_probes (t): the most good probes in a row that the mark "unstable" waits for
 
       The votes:
@@ -1062,6 +1063,21 @@
     <method name="ListWarnings">
       <arg type="t" name="version" direction="in"/>
       <arg type="aa{sv}" name="warnings" direction="out"/>
+    </method>
+
+    <!--
+      ListEditedFields: Returns what the edit that resulted in this version has replaced. The node keeps it as long as
+      the warnings. For any other change or version, the list is empty. Each row has:
+      - field, label (s): the field's name, and its label in a form
+      - from, to (s): the old and the new value, as one line for people. If they are equal, the difference is hidden.
+      - lost (as): the recipients or conditions that the field no longer has
+
+      *** replaces secrets, request bodies and the values of most headers. In a URL, it replaces the login, the values
+      of the query, and what looks like a token.
+    -->
+    <method name="ListEditedFields">
+      <arg type="t" name="version" direction="in"/>
+      <arg type="aa{sv}" name="edited_fields" direction="out"/>
     </method>
 
     <!--

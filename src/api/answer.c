@@ -3,6 +3,7 @@
 
 #include <assert.h>
 
+#include "cluster/edited-fields.h"
 #include "model/error-parts.h"
 #include "model/remedy.h"
 #include "page/preview.h"
@@ -80,6 +81,7 @@ static const Field answer_fields[] = {
         FIELD(Answer, results, FIELD_LIST, .object = &test_result_type),
         FIELD(Answer, differences, FIELD_LIST, .object = &document_change_type),
         FIELD(Answer, warnings, FIELD_LIST, .object = &document_warning_type),
+        FIELD(Answer, edited_fields, FIELD_LIST, .object = &edited_field_type),
         FIELD(Answer, error, FIELD_OBJECT, .object = &error_parts_type, .flags = FIELD_KEEP_EMPTY),
         FIELD(Answer, explanation, FIELD_OBJECT, .object = &explanation_type, .flags = FIELD_KEEP_EMPTY),
         FIELD_AS("dry_run", Answer, trial, FIELD_OBJECT, .object = &trial_type, .flags = FIELD_KEEP_EMPTY),

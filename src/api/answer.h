@@ -81,6 +81,7 @@ typedef struct Answer {
         GPtrArray *results;     /* of TestResult */
         GPtrArray *differences; /* of DocumentChange */
         GPtrArray *warnings;
+        GPtrArray *edited_fields; /* of EditedField */
         struct ErrorParts *error;
         Explanation *explanation;
         Trial *trial;

@@ -7,6 +7,7 @@ room_sources = files(
         'delta.c',
         'dependencies.c',
         'draft.c',
+        'edited-fields.c',
         'events.c',
         'hosts.c',
         'id-prefix.c',

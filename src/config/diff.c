@@ -55,15 +55,14 @@ Difference *difference_free(Difference *difference) {
         return NULL;
 }
 
-/* One line, no control characters, and not the whole of a template. */
-static char *shorten(const char *text) {
+char *difference_shorten(const char *text, size_t max_chars) {
         g_autoptr(GString) s = g_string_new(NULL);
         size_t n = 0;
 
         for (const char *p = text; *p; p = g_utf8_next_char(p)) {
                 gunichar c = g_utf8_get_char(p);
 
-                if (++n > TEXT_MAX_CHARS) {
+                if (++n > max_chars) {
                         g_string_append(s, "…");
                         break;
                 }
@@ -76,7 +75,8 @@ static char *shorten(const char *text) {
 }
 
 static char *quote(const char *text) {
-        g_autofree char *valid = g_utf8_make_valid(text, -1), *shortened = shorten(valid);
+        g_autofree char *valid = g_utf8_make_valid(text, -1),
+                        *shortened = difference_shorten(valid, TEXT_MAX_CHARS);
 
         return g_strdup_printf("\"%s\"", shortened);
 }
@@ -112,7 +112,8 @@ static char *value_to_text(const ObjectType *type, const Field *field, const voi
         switch (field->type) {
         case FIELD_EXTRA: { /* any of them may be a secret: their names alone */
                 g_auto(GStrv) names = extra_names(*FIELD_AT(char *const, field, object));
-                g_autofree char *joined = g_strjoinv(", ", names), *shortened = shorten(joined);
+                g_autofree char *joined = g_strjoinv(", ", names),
+                                *shortened = difference_shorten(joined, TEXT_MAX_CHARS);
 
                 return g_strdup_printf("[%s]", shortened);
         }
@@ -129,7 +130,8 @@ static char *value_to_text(const ObjectType *type, const Field *field, const voi
                 return g_strdup(object_enum_name(field, object) ?: "unknown");
         case FIELD_STRV: {
                 g_autofree char *joined = g_strjoinv(", ", *FIELD_AT(char **const, field, object));
-                g_autofree char *valid = g_utf8_make_valid(joined, -1), *shortened = shorten(valid);
+                g_autofree char *valid = g_utf8_make_valid(joined, -1),
+                                *shortened = difference_shorten(valid, TEXT_MAX_CHARS);
 
                 return g_strdup_printf("[%s]", shortened);
         }
@@ -286,6 +288,16 @@ GPtrArray *document_diff(const Document *from, const Document *to) {
         add_fields(differences, NULL, &document_type, from, to);
         for (size_t i = 0; i < DOCUMENT_N_LISTS; i++)
                 diff_list(differences, &document_lists[i], from, to);
+        return differences;
+}
+
+GPtrArray *object_diff(const DocumentList *list, const void *from, const void *to) {
+        GPtrArray *differences = g_ptr_array_new_with_free_func(difference_free_item);
+
+        assert(from);
+        assert(to);
+
+        add_fields(differences, list, list ? list->type : &document_type, from, to);
         return differences;
 }
 

@@ -25,8 +25,13 @@ DEFINE_CLEANUP(Difference, difference_free);
 const char *difference_noun(const Difference *difference);  /* "check", "alert", "peer" or "document" */
 const char *difference_field(const Difference *difference); /* of a changed one, for people */
 
+/* Valid UTF-8 as one line, without control characters. The caller frees it. */
+char *difference_shorten(const char *text, size_t max_chars);
+
 /* Of Difference, in the order of the lists; the array frees its elements. */
 GPtrArray *document_diff(const Document *from, const Document *to);
+/* The same for two versions of one object. list is NULL for the settings of two Documents. */
+GPtrArray *object_diff(const DocumentList *list, const void *from, const void *to);
 /* One line each: `+ check "homepage"`, `- alert "ops"`, `~ check "db": interval: 30s -> 15s`. Caller frees.
  */
 char *document_diff_text(const GPtrArray *differences);

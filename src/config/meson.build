@@ -3,6 +3,7 @@ room_sources = files(
         'diagnostic.c',
         'condition.c',
         'diff.c',
+        'discreet.c',
         'document-size.c',
         'ended-services.c',
         'endless-windows.c',

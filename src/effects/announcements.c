@@ -91,8 +91,8 @@ static void log_member(const char *id, const Peer *old, const Peer *new, const c
 }
 
 /* Returns "interval: 30s -> 15s, …" with secrets masked. */
-static char *differences_text(const Document *from, const Document *to) {
-        g_autoptr(GPtrArray) found = document_diff(from, to);
+static char *differences_text(const DocumentList *list, const void *from, const void *to) {
+        g_autoptr(GPtrArray) found = object_diff(list, from, to);
         GString *text = g_string_new(NULL);
 
         for (unsigned i = 0; i < found->len; i++) {
@@ -102,20 +102,6 @@ static char *differences_text(const Document *from, const Document *to) {
                                 d->from, d->to);
         }
         return g_string_free(text, /* free_segment= */ FALSE);
-}
-
-/* Returns NULL for an added or removed object. */
-static char *differences(const DocumentList *list, const void *before, const void *after) {
-        g_autoptr(GPtrArray) old = g_ptr_array_new(), new = g_ptr_array_new();
-        Document from = {}, to = {};
-
-        if (!before || !after)
-                return NULL;
-        g_ptr_array_add(old, (void *) before);
-        g_ptr_array_add(new, (void *) after);
-        *document_list_at(list, &from) = old;
-        *document_list_at(list, &to) = new;
-        return differences_text(&from, &to);
 }
 
 static void log_settings(const Value *before, const Value *after) {
@@ -128,7 +114,7 @@ static void log_settings(const Value *before, const Value *after) {
                 return;
         from = value_settings(before);
         to = value_settings(after);
-        detail = differences_text(from, to);
+        detail = differences_text(/* list= */ NULL, from, to);
         if (!*detail)
                 return;
 
@@ -169,7 +155,7 @@ static void log_change(const ClusterEvent *event, const Value *value, const char
                 return;
         }
         name = document_list_label(list, object);
-        detail = differences(list, before, after);
+        detail = before && after ? differences_text(list, before, after) : NULL;
         journal_event(EVENT_CHANGE,
                         JOURNAL_FIELDS({ logged[event->record_kind].id_field, event->id },
                                         { logged[event->record_kind].name_field, name },

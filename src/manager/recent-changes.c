@@ -3,6 +3,7 @@
 
 #include "alerts/change-warnings.h"
 #include "base/list.h"
+#include "cluster/edited-fields.h"
 #include "cluster/side-effects.h"
 #include "config/newer.h"
 #include "model/remedy.h"
@@ -11,9 +12,11 @@
 
 typedef struct Entry {
         char *id;
-        Value *before; /* NULL once the change is answered */
+        Value *before;     /* NULL once the change is answered */
+        char *edited_kind; /* Change.object_kind, or NULL if the change is no edit */
         uint64_t version;
         GPtrArray *warnings;
+        GPtrArray *edited; /* of EditedField, or NULL */
 } Entry;
 
 struct RecentChanges {
@@ -26,6 +29,8 @@ static void entry_free(void *p) {
         g_free(entry->id);
         (void) value_unref(entry->before);
         g_ptr_array_unref(entry->warnings);
+        g_free(entry->edited_kind);
+        g_clear_pointer(&entry->edited, g_ptr_array_unref);
         g_free(entry);
 }
 
@@ -72,8 +77,14 @@ static Entry *add_entry(RecentChanges *recent, const char *id) {
 }
 
 void recent_changes_submitted(RecentChanges *recent, const Change *change, Value *value) {
-        if (may_warn(change))
-                add_entry(recent, change->id)->before = value_ref(value);
+        Entry *entry;
+
+        if (!may_warn(change))
+                return;
+        entry = add_entry(recent, change->id);
+        entry->before = value_ref(value);
+        if (change->kind == CHANGE_EDIT || change->kind == CHANGE_EDIT_PAGE)
+                entry->edited_kind = g_strdup(change->object_kind);
 }
 
 static void take_answer(Entry *entry, const ChangeAnswer *answer) {
@@ -125,6 +136,9 @@ void recent_changes_answered(RecentChanges *recent, const ChangeAnswer *answer, 
                         continue;
                 if (answer->outcome == CHANGE_DONE) {
                         take_answer(entry, answer);
+                        if (entry->edited_kind)
+                                entry->edited = edited_fields_find(
+                                                entry->before, value, entry->edited_kind, answer->object_id);
                         side_effects_warn(entry->before, value, entry->warnings);
                         change_warn_committed(entry->before, value, now, entry->warnings);
                         if (older_sender)
@@ -136,9 +150,21 @@ void recent_changes_answered(RecentChanges *recent, const ChangeAnswer *answer, 
         }
 }
 
-GPtrArray *recent_changes_warnings(const RecentChanges *recent, uint64_t version) {
+static const Entry *find_entry(const RecentChanges *recent, uint64_t version) {
         FOREACH (const Entry, entry, recent->entries)
                 if (entry->version == version)
-                        return entry->warnings;
+                        return entry;
         return NULL;
+}
+
+GPtrArray *recent_changes_warnings(const RecentChanges *recent, uint64_t version) {
+        const Entry *entry = find_entry(recent, version);
+
+        return entry ? entry->warnings : NULL;
+}
+
+GPtrArray *recent_changes_edited(const RecentChanges *recent, uint64_t version) {
+        const Entry *entry = find_entry(recent, version);
+
+        return entry ? entry->edited : NULL;
 }

@@ -1,8 +1,9 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* Keeps the warnings about the last changes that clients made through this node. The results of
- * the D-Bus methods cannot grow, so clients fetch the warnings with ListWarnings(). */
+/* Keeps the warnings about the last changes that clients made through this node, and what each edit has
+ * replaced. The results of the D-Bus methods cannot grow, so clients fetch these with ListWarnings() and
+ * ListEditedFields(). */
 
 #include "cluster/change.h"
 #include "core/core.h"
@@ -23,3 +24,5 @@ void recent_changes_applied(RecentChanges *recent, const ChangeAnswer *answer);
 
 /* Of Diagnostic, borrowed. NULL: no such change is kept. */
 GPtrArray *recent_changes_warnings(const RecentChanges *recent, uint64_t version);
+/* Likewise of EditedField. */
+GPtrArray *recent_changes_edited(const RecentChanges *recent, uint64_t version);

@@ -5,6 +5,7 @@
 #include <assert.h>
 #include <string.h>
 
+#include "api/answer.h"
 #include "archive/requests.h"
 #include "base/limits.h"
 #include "base/text.h"
@@ -239,6 +240,12 @@ static void submit_uninvitation(Manager *m, const char *id, Call *call) {
 
 /* ---- questions ---- */
 
+static void list_edited_fields(const Manager *m, uint64_t version, Call *call) {
+        const Answer results = { .edited_fields = recent_changes_edited(m->recent_changes, version) };
+
+        call_answer_results(call, answer_copy(&results));
+}
+
 void manager_ask(Manager *m, const Question *q, manager_answer_t done, void *userdata) {
         Call *call = call_new(m->local.calls, done, userdata);
 
@@ -249,6 +256,8 @@ void manager_ask(Manager *m, const Question *q, manager_answer_t done, void *use
                 return call_answer(call, &(ManagerAnswer){ .outcome = CHANGE_DONE,
                                                          .warnings = recent_changes_warnings(
                                                                          m->recent_changes, q->version) });
+        case ASK_LIST_EDITED:
+                return list_edited_fields(m, q->version, call);
         case ASK_GET_DOCUMENT:
                 return read_document(m, call);
         case ASK_EXPLAIN_CHECK:

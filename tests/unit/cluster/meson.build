@@ -7,6 +7,7 @@ unit_tests += [
         ['cluster-record', files('test-record.c'), pure_dep],
         ['cluster-references', files('test-references.c'), pure_dep],
         ['cluster-size', files('test-size.c'), pure_dep],
+        ['cluster-edited-fields', files('test-edited-fields.c'), pure_dep],
         ['cluster-side-effects', files('test-side-effects.c'), pure_dep],
         ['cluster-small-changes', files('test-small-changes.c'), pure_dep],
         ['cluster-value', files('test-value.c'), pure_dep],
