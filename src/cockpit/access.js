@@ -3,7 +3,7 @@
 
 import { announceEdit, call, callAsRoot, events, list, run } from "./host.js";
 import { redraw } from "./live.js";
-import { showError } from "./ui/messages.js";
+import { noteEdited, showError } from "./ui/messages.js";
 
 const ACTIONS = ["configure", "pause", "test", "on-call", "announce", "manage-trust"];
 const PRINT_GRANTED = 'for a; do if pkcheck -a "org.quptime1.$a" -p $$ >&2; then echo "$a"; fi & done; wait';
@@ -77,5 +77,7 @@ export async function change(action, method, ...args) {
     const version = results[results.length - 1];
     if (typeof version === "number")
         events.dispatchEvent(new CustomEvent("warned", { detail: await readWarnings(version) }));
+    if (method.startsWith("Edit"))
+        noteEdited(await list("ListEditedFields", version).catch(() => [])); // an older daemon lacks the method
     return results;
 }

@@ -87,9 +87,10 @@ void change_clear_companions(GString *json, const Verb *verb, const Arguments *a
         }
 }
 
-ExitStatus change_call(Context *context, GString *json_consumed, const Arguments *arguments, Answer **ret) {
+/* Prints no error of the daemon, but returns it. */
+static ExitStatus try_change(Context *context, GString *json_consumed, const Arguments *arguments,
+                Answer **ret, ClientError *reterr) {
         _cleanup_(secret_freep) char *text = NULL;
-        ClientError error = {};
         ExitStatus status;
 
         status = beat_token_generate(context, arguments, json_consumed);
@@ -98,16 +99,24 @@ ExitStatus change_call(Context *context, GString *json_consumed, const Arguments
         text = g_string_free(json_consumed, /* free_segment= */ FALSE);
         if (status != STATUS_DONE)
                 return status;
-        status = daemon_try(context, context->verb->method, text, ret, &error);
-        if (!error.text && status == STATUS_DONE) {
+        status = daemon_try(context, context->verb->method, text, ret, reterr);
+        if (status == STATUS_DONE) {
                 warn_of_utc(context->verb, arguments);
                 warn_of_reminders(context->verb, arguments);
         }
-        if (!error.text)
-                return status;
+        return status;
+}
 
-        change_name_option(context->verb, arguments, &error);
-        return error_print(&error);
+static ExitStatus fail_change(const Context *context, const Arguments *arguments, ClientError *error) {
+        change_name_option(context->verb, arguments, error);
+        return error_print(error);
+}
+
+ExitStatus change_call(Context *context, GString *json_consumed, const Arguments *arguments, Answer **ret) {
+        ClientError error = {};
+        const ExitStatus status = try_change(context, json_consumed, arguments, ret, &error);
+
+        return error.text ? fail_change(context, arguments, &error) : status;
 }
 
 void change_append_new(GString *json, const Verb *verb, const Arguments *arguments) {
@@ -119,15 +128,46 @@ void change_append_new(GString *json, const Verb *verb, const Arguments *argumen
                         append_field(json, verb->type->fields[i].name, arguments_word(arguments, n_words++));
 }
 
-ExitStatus change_add(Context *context, const Arguments *arguments) {
+/* A person reads the messages of a new alert in the same zone as the output of quctl. A script gets UTC,
+ * whichever host it runs on. Returns NULL if the alert keeps the default. The caller frees the result. */
+static char *zone_for_new_alert(const Context *context, const Arguments *arguments) {
         const Verb *verb = context->verb;
+        const Flag *flag = verb->type == &alert_type ? flag_find(verb->flags, "time-zone", 0) : NULL;
+        g_autoptr(GTimeZone) local = g_time_zone_new_local();
+        const char *name = zone_to_name(local);
+
+        if (!is_for_people(context) || !is_built_in(verb, flag) || arguments_given(arguments, flag->name))
+                return NULL;
+        return name && !g_str_has_suffix(name, "UTC") ? g_strdup(name) : NULL;
+}
+
+/* zone may be NULL. */
+static GString *begin_addition(const Verb *verb, const Arguments *arguments, const char *zone) {
         GString *json = g_string_sized_new(FIELDS_BYTES);
-        _cleanup_(answer_freep) Answer *answer = NULL;
-        ExitStatus status;
 
         g_string_append_printf(json, "{\"%s\":{", verb->type->name);
         change_append_new(json, verb, arguments);
-        status = change_call(context, json, arguments, &answer);
+        if (zone)
+                append_field(json, "time_zone", zone);
+        return json;
+}
+
+ExitStatus change_add(Context *context, const Arguments *arguments) {
+        const Verb *verb = context->verb;
+        g_autofree char *zone = zone_for_new_alert(context, arguments);
+        _cleanup_(answer_freep) Answer *answer = NULL;
+        ClientError error = {};
+        ExitStatus status;
+
+        status = try_change(context, begin_addition(verb, arguments, zone), arguments, &answer, &error);
+        /* The master may lack the zone. The user has not asked for it, so that must not prevent the
+         * alert. */
+        if (zone && g_strcmp0(error.field, "time_zone") == 0) {
+                g_clear_pointer(&zone, g_free);
+                client_error_done(&error);
+                status = change_call(context, begin_addition(verb, arguments, zone), arguments, &answer);
+        } else if (error.text)
+                return fail_change(context, arguments, &error);
         if (status != STATUS_DONE)
                 return status;
         if (is_for_people(context))
@@ -135,6 +175,9 @@ ExitStatus change_add(Context *context, const Arguments *arguments) {
         else
                 confirm_change(context, answer->version, "added %s %s (%s) id=%s", verb->type->name,
                                 arguments_word(arguments, 0), verb->kind, answer->id);
+        if (zone)
+                confirm_phrase(context, "its messages show times in %s; --time-zone sets another zone",
+                                zone);
         if (context->new_token)
                 beat_token_print(context, arguments, answer, answer->id);
         return status;

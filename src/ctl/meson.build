@@ -15,6 +15,7 @@ room_sources = files(
         'confirm.c',
         'deprecated.c',
         'document.c',
+        'edited.c',
         'editor.c',
         'fields.c',
         'history-filter.c',

@@ -9,6 +9,7 @@
 #include "base/secret.h"
 #include "ctl/complete.h"
 #include "ctl/document.h"
+#include "ctl/edited.h"
 #include "ctl/fields.h"
 #include "ctl/id-prefix.h"
 #include "ctl/json.h"
@@ -105,11 +106,20 @@ static ExitStatus print_version(void) {
 }
 
 static ExitStatus check_words(const Verb *verb, const Arguments *arguments) {
+        const Flag *split = arguments_split_option(arguments);
         size_t n = arguments_n_words(arguments), least, most;
 
         verb_count_args(verb, &least, &most);
         if (n < least)
                 return fail(STATUS_USAGE, "Too few arguments. Usage: quctl %s %s", verb->name, verb->args);
+        if (n > most && split)
+                return fail(STATUS_USAGE,
+                                "Unexpected argument after the value of --%s. %s Usage: quctl %s%s%s",
+                                split->name,
+                                split->type == FLAG_LIST && !(split->bits & FLAG_REPEATED)
+                                                ? "Separate a list with commas, and without spaces."
+                                                : "Put a value with spaces or * in quotes.",
+                                verb->name, verb->args ? " " : "", verb->args ?: "");
         if (n > most && g_strcmp0(verb->method, "EditCheck") == 0 && verb->type && n == 2)
                 return fail(STATUS_USAGE, "Unexpected argument: expected 1, but got 2. To change the "
                                           "target, run \"quctl check edit NAME --target TARGET\".");
@@ -205,9 +215,11 @@ static ExitStatus complete_and_run(Context *context, const Verb *verb, Arguments
 
         short_add_name(verb, arguments);
         status = verb->run(context, arguments);
-        if (status == STATUS_DONE)
-                warnings_show_of_change(context);
-        return status;
+        if (status != STATUS_DONE)
+                return status;
+        edited_show(context);
+        warnings_show_of_change(context);
+        return STATUS_DONE;
 }
 
 static ExitStatus run_verb(Context *context, const Verb *verb, char *const *argv) {

@@ -71,7 +71,8 @@ static void on_done(void *userdata, const ClientError *error, const Answer *answ
         if (error)
                 report(request, /* is_good= */ false, error->text);
         else
-                change_report(request->context, answer, text ?: request->done_text);
+                change_report(request->context, answer, text ?: request->done_text,
+                                /* is_from_form= */ false);
         request_unref(request);
 }
 

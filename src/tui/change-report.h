@@ -3,5 +3,6 @@
 
 #include "tui/actions.h"
 
-/* Reports that a change was made. If the daemon has a warning about the change, a second report adds it. */
-void change_report(ActionContext *context, const Answer *answer, const char *done_text);
+/* Reports that a change was made. If the daemon has a warning about the change, a second report adds it.
+ * Otherwise that report adds what a form has replaced. */
+void change_report(ActionContext *context, const Answer *answer, const char *done_text, bool is_from_form);

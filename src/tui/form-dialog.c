@@ -27,7 +27,7 @@ static void answered_plainly(
         else if (dialog)
                 dialog->dialog.done = true;
         if (!error)
-                change_report(request->context, answer, request->done_text);
+                change_report(request->context, answer, request->done_text, /* is_from_form= */ true);
         else if (!dialog)
                 request->context->report(request->context->userdata, /* is_good= */ false, error);
 }

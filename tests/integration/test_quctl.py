@@ -1,7 +1,10 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 """quctl against running daemons: what changes is seen on another node; refusals and exit statuses are the promised."""
 
+import contextlib
 import json
+import os
+import pty
 import signal
 import subprocess
 import threading
@@ -62,6 +65,41 @@ def test_edits_are_seen_elsewhere():
         second.quctl("check", "remove", check_id[:8])
         wait_for("nothing is left", lambda: not rows(third, "check"))
     tcp.stop()
+
+
+def on_terminal(node, *args):
+    master, slave = pty.openpty()
+    env = {**node.env(), "TZ": "Europe/Berlin", "NO_COLOR": "1", "COLUMNS": "200"}
+    subprocess.run([harness.QUCTL, *args], env=env, stdin=subprocess.DEVNULL, stdout=slave, stderr=slave, check=True)
+    os.close(slave)
+    output = b""
+    with contextlib.suppress(OSError):  # the end of a terminal's output is an error
+        while part := os.read(master, 4096):
+            output += part
+    os.close(master)
+    return output.decode().replace("\r", "")
+
+
+def test_a_change_says_what_it_did():
+    mail = ("--smtp-host", "127.0.0.1", "--smtp-from", "q@example.com", "--smtp-to", "ann@example.com", "--default")
+    with Cluster(1) as cluster:
+        node = cluster.up().nodes[0]
+        assert "times in Europe/Berlin" in on_terminal(node, "alert", "add", "smtp", "ops", *mail)
+        assert row(node, "alert", "ops")["time_zone"] == "Europe/Berlin"
+        subprocess.run([harness.QUCTL, "alert", "add", "smtp", "script", *mail], check=True, capture_output=True,
+                       env={**node.env(), "TZ": "Europe/Berlin"})
+        assert not row(node, "alert", "script").get("time_zone")
+
+        assert on_terminal(node, "alert", "edit", "ops", "--smtp-to", "bob@example.com") == \
+            "Updated alert ops.\n  smtp_to: [ann@example.com] -> [bob@example.com]\n"
+        done = node.quctl("alert", "edit", "ops", "--smtp-to", "eve@example.com")
+        assert done.stdout.count("\n") == 1 and '"bob@example.com" from smtp_to' in done.stderr, done
+        assert not node.quctl("alert", "edit", "ops", "--smtp-to", "eve@example.com,ann@example.com").stderr
+        assert "-> \"3\"" in on_terminal(node, "cluster", "edit", "--probes", "3")
+
+        assert "fails in line 1" in node.quctl("alert", "edit", "ops", "--body", "{{.Name}}").stderr
+        text = node.quctl("config", "show").stdout.replace("{{.Name}}", "{{.Nome}}")
+        assert "fails in line 1" in node.quctl("config", "apply", "--yes", "-", input=text).stderr
 
 
 def test_disabled_is_silent():

@@ -3,7 +3,7 @@
 
 import { change, readWarnings } from "../access.js";
 import { list } from "../host.js";
-import { clearMessages, showError, showMessage } from "../ui/messages.js";
+import { clearMessages, showError, showMessage, takeEdited, withEdited } from "../ui/messages.js";
 import { button, callout } from "../ui/parts.js";
 import { openForm } from "./form.js";
 import { withOneListOfAlerts } from "./notified.js";
@@ -73,7 +73,8 @@ export async function followKind(form, noun) {
  * @param {() => Promise<Form>} edit
  */
 export async function reportSaved(form, text, version, edit) {
-    showMessage(text);
+    const edited = takeEdited();
+    showMessage(text, "good", null, edited);
     const warnings = await readWarnings(version);
     const hasMovedOn = [...document.querySelectorAll("dialog")].some(dialog => dialog !== form.dialog);
     if (hasMovedOn || !warnings.some(warning => form.control(warning.field)))
@@ -82,7 +83,7 @@ export async function reportSaved(form, text, version, edit) {
         clearMessages();
         reopened.cancelButton.replaceChildren("Close");
         const count = warnings.length === 1 ? "is 1 warning" : `are ${warnings.length} warnings`;
-        reopened.showOutcome(callout("notice", `${text} There ${count}.`), warnings);
+        reopened.showOutcome(callout("notice", withEdited(`${text} There ${count}.`, edited)), warnings);
     }, showError);
 }
 

@@ -6,6 +6,26 @@ import { byId, el } from "./dom.js";
 const SUCCESS_MS = 5000;
 const UNDO_MS = 15000;
 const MESSAGES_MAX = 5;
+const EDITED_MAX = 8;
+
+/** @type {Set<string>} what has been replaced since the last message; an edit of many checks repeats a line */
+const edited = new Set();
+
+/** The next message lists these fields. @param {Row[]} rows of ListEditedFields() */
+export function noteEdited(rows) {
+    for (const { label, from, to } of rows)
+        edited.add(from === to ? `${label}: changed` : `${label}: ${from} → ${to}`);
+}
+
+/** @returns {string[]} the noted lines, which are then forgotten */
+export function takeEdited() {
+    const lines = [...edited];
+    edited.clear();
+    return lines.length > EDITED_MAX ? [...lines.slice(0, EDITED_MAX), `and ${lines.length - EDITED_MAX} more`] : lines;
+}
+
+/** @param {string} text @param {string[]} lines of takeEdited() */
+export const withEdited = (text, lines) => [text, ...lines.map(line => el("span", { class: "edited" }, line))];
 
 /** @param {Tone} tone @param {Content[]} content */
 function addMessage(tone, ...content) {
@@ -21,14 +41,15 @@ function addMessage(tone, ...content) {
 }
 
 /** @param {string} text @param {Tone} tone @param {Content} action a button */
-export function showMessage(text, tone = "good", action = null) {
+export function showMessage(text, tone = "good", action = null, lines = takeEdited()) {
     if (tone === "good")
         byId("messages").querySelector(".good")?.remove();
     const dismiss = () => message.remove();
     /** @type {HTMLElement} */
-    const message = addMessage(tone, el("p", {}, text), el("div", { onclick: dismiss }, action));
+    const message = addMessage(tone, el("p", {}, withEdited(text, lines)),
+        el("div", { onclick: dismiss }, action));
     if (tone === "good")
-        setTimeout(dismiss, action ? UNDO_MS : SUCCESS_MS);
+        setTimeout(dismiss, action || lines.length > 0 ? UNDO_MS : SUCCESS_MS);
 }
 
 /**

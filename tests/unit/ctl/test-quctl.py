@@ -124,12 +124,12 @@ class Case(unittest.TestCase):
         return self.run_quctl(*args, **kwargs).stderr
 
     def calls(self, with_warnings=False):
-        """ListWarnings follows every change."""
+        """ListWarnings follows every change, and ListEditedFields every edit."""
         if not os.path.exists(self.log):
             return []
         with open(self.log, encoding="utf-8") as file:
             calls = [json.loads(line) for line in file]
-        return [call for call in calls if with_warnings or call["member"] != "ListWarnings"]
+        return [call for call in calls if with_warnings or call["member"] not in ("ListWarnings", "ListEditedFields")]
 
     def last(self, member):
         call = self.calls()[-1]
@@ -928,6 +928,8 @@ class Usage(Case):
             (["status", "--frobnicate=1"], "Unknown option --frobnicate."),
             (["status", "--jsno=short"], "--json"),
             (["doctor", "extra"], "Unexpected argument"),
+            (["check", "edit", "web", "--tags", "a,", "b"], "after the value of --tags. Separate a list with commas"),
+            (["check", "add", "beat", "job", "--schedule", "0", "2"], "--schedule. Put a value with spaces"),
             (["check", "add", "tcp", "name"], "quctl check add tcp NAME HOST:PORT"),
             (["status", "--json=xml"], "short, pretty or off"),
             (["status", "--user"], "before the command"),
