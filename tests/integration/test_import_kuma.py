@@ -185,8 +185,10 @@ def test_copies_replace_their_original():
                 {"notificationIDList": {"2": True}},
                 {"notificationIDList": {"2": True}, "resendInterval": 20, "url": "https://a b/"}]
     done = convert("uptime-kuma", {
-        "notificationList": [{"id": 1, "name": "copied", "config": config}, {"id": 2, "name": "both", "config": config}],
-        "monitorList": [{**NEW, "id": i + 1, "name": f"e{i}", "interval": 60, **row} for i, row in enumerate(monitors)]})
+        "notificationList": [{"id": 1, "name": "copied", "config": config},
+                             {"id": 2, "name": "both", "config": config}],
+        "monitorList": [{**NEW, "id": i + 1, "name": f"e{i}", "interval": 60, **row}
+                        for i, row in enumerate(monitors)]})
     expect(done, {"copied": (None, "replaced by its copies"), "copied (every 10m)": ({}, None), "both": ({}, None),
                   "both (every 10m)": ({}, None), "both (every 20m)": (None, None)}, "alerts")
 

@@ -245,7 +245,8 @@ static void warn_of_alerts(const Restore *restore) {
         if (has_alert && !restore->is_own)
                 warn("The restored alerts start at once, and notify their real recipients, also of jobs "
                      "that "
-                     "still report to another cluster. For a trial, see \"man quptime-operations\".");
+                     "still report to another cluster. To rehearse a restore, see \"man "
+                     "quptime-operations\".");
 }
 
 /* The list with the entry whose name is refused: "alerts[2].name". NULL: the error is about something
