@@ -764,7 +764,7 @@
       PreviewPage: Renders a status page that is not saved, with the present states, the history and the notes. If
       id_or_name is empty, the fields are those of AddPage(), and otherwise those of EditPage(). The call fails as
       these would for invalid fields. It stores nothing, needs no quorum, and is not logged. The preview has:
-      - name (s)
+      - name (s), at_root (b): as in GetPage()
       - state (s): of the whole page; up, degraded, down, maintenance, paused or unknown
       - headline (s): in the language of the page
       - html (s): the file still.html

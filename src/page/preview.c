@@ -10,6 +10,7 @@ static const Field fields[] = {
         FIELD(PagePreview, name, FIELD_STRING),
         FIELD(PagePreview, state, FIELD_STRING),
         FIELD(PagePreview, headline, FIELD_STRING),
+        FIELD(PagePreview, at_root, FIELD_BOOL),
         FIELD(PagePreview, html, FIELD_STRING),
         FIELD(PagePreview, anchor, FIELD_STRING),
 };
@@ -30,6 +31,7 @@ PagePreview *page_preview_headline(const PageData *data) {
                         .state = (char *) (state == SERVICE_DEGRADED ? "degraded"
                                                                      : service_state_to_string(state)),
                         .headline = (char *) view_headline(&view),
+                        .at_root = data->at_root,
         });
         view_done(&view);
         return preview;

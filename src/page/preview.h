@@ -10,6 +10,7 @@ typedef struct PagePreview {
         char *name;
         char *state;    /* of the whole page: a name of ServiceState, or "degraded" */
         char *headline; /* in the page's language */
+        bool at_root;   /* as in PageData */
         char *html;     /* PAGE_STILL */
         char *anchor;   /* the ID of the element in `html` that has the note */
 } PagePreview;

@@ -53,13 +53,11 @@ def write_a_notice(journey):
     page.sees("This host serves the pages at http://", "main")
     journey.use("Write a note")
     page.until("return scope.open")
-    journey.enter(text=NOTICE, all=True, impact="major: disrupted")
-    page.sees("will read: Service disruption", ".headlines")
-    journey.use("Cancel")
-
-    journey.use("Write a note")
-    page.until("return scope.open")
     journey.enter(text=NOTICE, all=True)
+    assert page.value("impact") == "none"
+    journey.enter(impact="major: disrupted")
+    page.sees("will read: Service disruption", ".headlines")
+    journey.enter(impact="none: only a notice")
     preview = previewed(page, "Online shop is operational", NOTICE)
     assert page.run(f"return {FRAME}.defaultView.getComputedStyle({FRAME}.querySelector('.hero')).display") == "flex"
     check_that_no_markup_runs(page)

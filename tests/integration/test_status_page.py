@@ -140,7 +140,8 @@ def check_previews(node):
                     "checks", "as", 1, "web", "language", "s", "de")
     assert shown["state"] == "up" and f"<h1>{shown['headline']}</h1>" in shown["html"] and 'lang="de"' in shown["html"]
     assert "time_zone" in preview(node, "PreviewPage", "sa{sv}", "public", 1, "time_zone", "s", "Nowhere")
-    assert preview(node, "GetPageHeadline", "s", "public")["headline"] == "web is operational"
+    shown = preview(node, "GetPageHeadline", "s", "public")
+    assert (shown["headline"], shown["at_root"], shown["html"]) == ("web is operational", True, ""), shown
     assert stored() == before
 
     said = node.quctl("note", "add", "Support is closed.", "--all")

@@ -62,6 +62,7 @@ function pageRow(page, now, checks, serving) {
         badge(countText(servicesOf(page, checks).length, "service")),
         headlineOf(now.state, now.headline),
         el("p", { class: "small" }, addressOf(page, serving)),
+        now.at_root && el("p", { class: "small dim" }, "It is reachable without its name, at the root of that host."),
     ];
     return item(page.id, null, content, may("configure") && [
         button("Edit", () => editPage(page.id), "quiet"),
