@@ -32,7 +32,7 @@ export function toneOfCheck({ severity, group }) {
 export const icon = tone => el("span", { class: `icon ${tone}`, "aria-hidden": true });
 /** @param {string} text @param {Tone} tone */
 export const badge = (text, tone = "") => el("span", { class: `badge ${tone}` }, text);
-/** @param {Tone} tone @param {string} text @param {Content} action */
+/** @param {Tone} tone @param {Content} text @param {Content} action */
 export const callout = (tone, text, action = null) =>
     el("div", { class: `callout ${tone}` }, el("p", {}, text), action);
 /** @param {Content[]} content */
