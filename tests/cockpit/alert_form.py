@@ -26,24 +26,24 @@ def main_button(page):
 
 
 def mistype_and_mend(world):
-    """Begins on the tab Alerts."""
+    """Begins on the tab Alerts. The alerts here apply to no check, because other cases leave outages behind."""
     page, n_tests = world.page, count_tests(world)
     page.click("Add alert")
     page.fill(name="relay", smtp_to="a@example.com", smtp_from="b@example.com", smtp_host=bed.WORLD, smtp_port="26",
-              smtp_starttls=False)
+              smtp_starttls=False, default=False)
     page.activate("Add")
     page.sees("connection refused", ".outcome")
     assert main_button(page) == "Add anyway" and not saved(world, "relay")
-    page.submit("Add anyway")
+    page.save_despite_warnings("Add anyway")
     page.sees(f"Alert relay {FAILED}", "header")
 
     page.click("Edit", row="relay")
-    page.submit("Save", smtp_port="25")
+    page.save_despite_warnings("Save", smtp_port="25")
     assert count_tests(world) == n_tests + 1 and not saved(world, "relay")["failed_test"]
     page.until("return !document.body.innerText.includes(text)", text=FAILED)
 
     page.click("Edit", row="relay")
-    page.submit("Save", after="5m")
+    page.save_despite_warnings("Save", after="5m")
     assert count_tests(world) == n_tests + 1
     quctl(world, "alert", "remove", "relay")
 
@@ -54,11 +54,11 @@ def page_only_with_consent(world):
     page.follow("http://localhost:9090/quptime#/alerts")
     page.click("Add alert")
     page.choose_kind("pagerduty")
-    page.fill(name="pager", key="k" * 32, server=f"http://{bed.WORLD}:8090")
+    page.fill(name="pager", key="k" * 32, server=f"http://{bed.WORLD}:8090", default=False)
     assert not page.run("return !!input('report')")
     page.click("Add")
     page.sees("may wake the person on call", ".outcome")
-    page.submit("Add without a test")
+    page.save_despite_warnings("Add without a test")
     assert service.begun == 0 and saved(world, "pager")["time_zone"] == "Europe/Berlin"
     quctl(world, "alert", "remove", "pager")
     service.stop()
