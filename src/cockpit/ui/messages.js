@@ -11,7 +11,10 @@ const EDITED_MAX = 8;
 /** @type {Set<string>} what has been replaced since the last message; an edit of many checks repeats a line */
 const edited = new Set();
 
-/** The next message lists these fields. @param {Row[]} rows of ListEditedFields() */
+/**
+ * The next message lists these fields.
+ * @param {Row[]} rows of ListEditedFields()
+ */
 export function noteEdited(rows) {
     for (const { label, from, to } of rows)
         edited.add(from === to ? `${label}: changed` : `${label}: ${from} → ${to}`);
