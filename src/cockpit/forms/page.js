@@ -18,6 +18,7 @@ import { previewPage } from "./preview.js";
 
 const LOOKS = "Looks and links";
 const SERVING = "Address and times";
+const ROOT_URL = /^https?:\/\/[^/]+\/?$/i;
 
 /** @param {CheckName[]} checks @returns {Field[]} */
 const fieldsOf = checks => [
@@ -42,6 +43,11 @@ const fieldsOf = checks => [
     {
         name: "url", label: "Public address", input: "line", section: SERVING, example: "https://status.example.com/",
         help: "If your own web server serves it",
+    },
+    {
+        name: "only_by_name", label: "Only by its name", input: "bool", section: SERVING,
+        help: "Otherwise visitors reach the page at this address, without knowing its name",
+        isShown: values => ROOT_URL.test(values.url ?? ""),
     },
     { name: "time_zone", label: "Time zone", input: "line", section: SERVING, default: "UTC" },
     { name: "after", label: "Shortest incident", input: "duration", section: SERVING, help: "Leave out shorter ones" },
