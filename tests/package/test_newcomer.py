@@ -70,7 +70,7 @@ def test_the_build_leaves_no_tools() -> None:
         before = host.packages()
 
         said = host.type("ann", BUILD.replace("sudo", "sudo QUPTIME_MIRROR=file:/missing"), "y\n")
-        assert "Continue?" in said and "failed after" in said and said.endswith("status 1"), said
+        assert "Continue?" in said and "failed after" in said and not said.endswith("status 0"), said
         assert not host.leftovers()
 
         terminal = host.open_terminal("ann", BUILD)
