@@ -27,6 +27,15 @@
 #define COST_OF_BREAK 40       /* between two pieces */
 #define COST_OF_MIXED_BREAK 75 /* the same in a text with both cases, where a piece can begin in more ways */
 #define COST_OF_ABBREVIATION 30 /* in addition to its letters */
+#define COST_OF_COMMON_WORD 70
+
+/* These are far more frequent than their letters suggest. Without them, "news-from-your-city" would read
+ * like the groups of a token. */
+static const char common_words[] = " about after also back been best could from have here into just know "
+                                   "like make more most much near "
+                                   "next only other over some than that their them then there they this "
+                                   "what when where which will with "
+                                   "work would year your ";
 
 /* How surprising the letters a to z are in a word, in bits from 1 to 9. Each row is for one preceding
  * letter. Its right half applies if a vowel comes before that letter. For example, "u" costs 1 after "q".
@@ -75,10 +84,12 @@ static char **split_at(const char *pattern, const char *text) {
 /* ---- long texts must be words ---- */
 
 static int word_cost(const char *piece) {
-        g_autofree char *word = g_ascii_strdown(piece, -1);
+        g_autofree char *word = g_ascii_strdown(piece, -1), *spaced = g_strconcat(" ", word, " ", NULL);
         const int n = (int) strlen(word);
         int bits = first_letter_bits[word[0] - 'a'] - '0';
 
+        if (strstr(common_words, spaced))
+                return COST_OF_COMMON_WORD;
         for (int i = 1; i < n; i++) {
                 const size_t half = i >= 2 && strchr("aeiouy", word[i - 2]) ? sizeof first_letter_bits : 0;
 

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* Guesses whether a segment of a URL's path is a secret, and errs towards yes. quptime_import/names.py has
- * the same rules. */
+/* Guesses whether a segment of a URL's path is a secret, and errs towards yes. quptime_import/token_guess.py
+ * has the same rules. */
 
 #include <stdbool.h>
 

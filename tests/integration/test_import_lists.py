@@ -184,7 +184,9 @@ def test_generated_tokens_are_hidden():
     """tests/unit/base/test-token-guess.c measures the same for "quctl check add"."""
     source = DATA.parents[2] / "src"
     guess = runpy.run_path(source / "import/quptime_import/token_guess.py")
-    table = re.findall('"([0-9 ]{26,})"', (source / "base/token-guess.c").read_text())
+    twin = (source / "base/token-guess.c").read_text()
+    assert "".join(re.findall('"([a-z ]+ )"', twin)) == guess["COMMON_WORDS"]
+    table = re.findall('"([0-9 ]{26,})"', twin)
     assert table == [guess["FIRST_LETTER_BITS"], *guess["LETTER_BITS"].values()]
 
     lower, upper, digits, plain = string.ascii_lowercase, string.ascii_uppercase, string.digits, "{}" * 16

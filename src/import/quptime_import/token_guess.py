@@ -21,6 +21,11 @@ COST_OF_SIGN = 10
 COST_OF_BREAK = 40
 COST_OF_MIXED_BREAK = 75
 COST_OF_ABBREVIATION = 30
+COST_OF_COMMON_WORD = 70
+
+COMMON_WORDS = (" about after also back been best could from have here into just know like make more most much near "
+                "next only other over some than that their them then there they this what when where which will with "
+                "work would year your ")
 
 FIRST_LETTER_BITS = "45444556475545548434556986"
 LETTER_BITS = {
@@ -54,6 +59,8 @@ LETTER_BITS = {
 
 
 def word_cost(word: str) -> int:
+    if f" {word} " in COMMON_WORDS:
+        return COST_OF_COMMON_WORD
     bits = int(FIRST_LETTER_BITS[ord(word[0]) - ord("a")])
     for before, last, letter in zip(" " + word, word, word[1:]):
         bits += int(LETTER_BITS[last].split()[before in "aeiouy"][ord(letter) - ord("a")])
