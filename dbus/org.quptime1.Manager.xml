@@ -925,7 +925,7 @@
       - down (t): the seconds that count as down, so without maintenance and time that was not observed
       - at_least (b): a part of the outage was not observed, so down is a lower bound
       - unobserved (b): the check was still down, or unstable, when it was disabled or removed
-      - planned (b): the check was down only in maintenance
+      - planned (b): the check was down only in maintenance; right after an outage, the row has the id of that outage
       - outages (t): how often the check went down during the incident
       - cause (s): why the check first went down, or the most frequent reason when it became unstable
       - notified (as): the alerts for which a DOWN or UNSTABLE was created; the journal shows whether it was delivered

@@ -115,6 +115,12 @@ static int describe_outage(
         FOREACH (const IncidentRow, row, rows)
                 if (row->kind == INCIDENT_ROW_OUTAGE && row->start / USEC_PER_SEC <= MAX(event->since, 1))
                         found = row;
+        /* The time is that of planned work after the outage, which has a row of its own. */
+        if (!found)
+                return FAIL(-ENOENT, &correction->error,
+                                "Check \"%s\" had no outage that counts at that time. Run \"quctl history\" "
+                                "to list the outages.",
+                                correction->check);
         correction->row = incident_row_copy(found);
         apply_to_row(event, correction->row);
         return 0;

@@ -158,8 +158,12 @@ static const PastReopening *find_planned_rest(
 
 /* An outage ended at 08:42, and at 08:46 its cause is repaired in a window. The rules for notifications
  * reopen the incident. But planned work is no incident, so it gets a row of its own, and the first row ends
- * at 08:42 as on a status page. If the check is still down after the window, the two are one row again. */
-static void split_off_planned(GPtrArray *rows, IncidentRow *row, const PastReopening *reopening) {
+ * at 08:42 as on a status page. If the check is still down after the window, the two are one row again.
+ * rows: ends with that of the whole incident, which lasts for `time`. */
+static void split_off_planned(const HistoryReader *reader, GPtrArray *rows, const Interval *time,
+                const PastReopening *reopening) {
+        const unsigned last = rows->len - 1;
+        IncidentRow *row = rows->pdata[last];
         IncidentRow *planned = incident_row_copy(&(IncidentRow){
                         .kind = row->kind,
                         .check = row->check,
@@ -180,6 +184,12 @@ static void split_off_planned(GPtrArray *rows, IncidentRow *row, const PastReope
                         cause && *cause; cause++)
                 g_clear_pointer(cause, g_free);
         g_ptr_array_add(rows, planned);
+
+        /* The range may have only one of the two, as when a month ends between them. */
+        if (!history_reader_touches(reader, &(Interval){ reopening->up.end, time->end }))
+                g_ptr_array_remove_index(rows, last + 1);
+        if (!history_reader_touches(reader, &(Interval){ time->start, reopening->up.start }))
+                g_ptr_array_remove_index(rows, last);
 }
 
 GPtrArray *incident_rows_of_check(
@@ -222,7 +232,7 @@ GPtrArray *incident_rows_of_check(
 
                 rest = find_planned_rest(segments, next, incident, i);
                 if (rest)
-                        split_off_planned(rows, row, rest);
+                        split_off_planned(reader, rows, &incident->time, rest);
         }
         return rows;
 }

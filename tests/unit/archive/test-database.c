@@ -324,15 +324,15 @@ static void test_lower_bounds(Fixture *f, const void *data) {
 #define WINDOW_UNTIL(end) "{'kind':'period','period':'p','all':true,'since':1728000300,'until':" #end "}"
 
 /* Each row is "START-END OUTAGES CAUSES", in seconds since START. The history has six entries. */
-static void assert_rows(Fixture *f, const char *expected) {
+static void assert_rows_between(Fixture *f, int from, int to, const char *expected) {
         const History history = { .first = 1, .next = 7, .since = START, .until = START + 1000 };
         _cleanup_(history_reader_freep) HistoryReader *reader = NULL;
         _cleanup_(check_past_freep) CheckPast *past = NULL;
         g_autoptr(GString) text = g_string_new(NULL);
         g_autoptr(GPtrArray) rows = NULL;
 
-        g_assert_cmpint(history_reader_new(f->db, &history, START, START + 1000, &reader), ==, 0);
-        g_assert_cmpint(history_reader_check(reader, "web", &past), ==, 0);
+        g_assert_cmpint(history_reader_new(f->db, &history, START + from, START + to, &reader), ==, 0);
+        g_assert_cmpint(history_reader_check_whole(reader, "web", &past), ==, 0);
         rows = incident_rows_of_check(reader, &(Subject){ (char *) "web", (char *) "web" }, past);
         FOREACH (const IncidentRow, row, rows) {
                 g_autofree char *later = g_strjoinv("+", row->later_causes ?: (char *[]){ NULL });
@@ -345,6 +345,10 @@ static void assert_rows(Fixture *f, const char *expected) {
         g_assert_cmpstr(text->str, ==, expected);
 }
 
+static void assert_rows(Fixture *f, const char *expected) {
+        assert_rows_between(f, 0, 1000, expected);
+}
+
 static void test_planned_work_after_an_outage(Fixture *f, const void *data) {
         store(f, 1, START, SNAPSHOT "," CHECK("web") "," UP("web"));
         store(f, 2, START + 100, DOWN_BY("crash"));
@@ -355,6 +359,8 @@ static void test_planned_work_after_an_outage(Fixture *f, const void *data) {
         assert_rows(f, "100-200 1 crash+; 400-0 1 repair+ planned; ");
         store(f, 6, START + 500, UP("web"));
         assert_rows(f, "100-200 1 crash+; 400-500 1 repair+ planned; ");
+        assert_rows_between(f, 0, 300, "100-200 1 crash+; ");
+        assert_rows_between(f, 300, 1000, "400-500 1 repair+ planned; ");
 
         /* The work outlasts its window, so the incident goes on. */
         store(f, 4, START + 300, WINDOW_UNTIL(1728000450));
