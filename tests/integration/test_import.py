@@ -66,9 +66,8 @@ checks:
   backup: {type: beat, every: 48h0m0s, grace: 1s}
 alerts:
   mail: {smtp_from: k@example.org, smtp_from_name: Kuma, smtp_to: [a@example.org, b@example.org], default: ~}
-  phone: {token: '1:hunter', to: ['-100']}
 """
-KUMA_NOTES = ['"queue": SKIPPED', "maxretries is now a delay", "token was removed", "quctl beat"]
+KUMA_NOTES = ['"queue": SKIPPED', '"phone": SKIPPED', "maxretries is now a delay", "token was removed", "quctl beat"]
 
 
 def test_kuma_backup():
@@ -98,7 +97,7 @@ def test_gatus():
               zone: {dns_answers: [192.0.2.1]}
               closed: {invert: true}
               backup: {every: 24h0m0s}
-            alerts: {slack: {}, email: {smtp_user: q@example.org, smtp_password: hunter$}, twilio: {to: ['+15550101']},
+            alerts: {email: {smtp_user: q@example.org, smtp_password: hunter$}, twilio: {to: ['+15550101']},
                      slack (after 4m): {after: 4m0s},
                      custom: {type: webhook}}
             maintenance: {db: {checks: [db]}, maintenance: {schedule: 'Mon,Thu 23:00 Europe/Berlin', all: true}}

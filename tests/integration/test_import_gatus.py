@@ -141,7 +141,8 @@ def test_gatus_endpoints():
 
 
 def test_secrets_in_public_settings():
-    own = {"send": {**TCP, "body": "AUTH hunter"}, "query": {"url": "https://a.test/?a=1&apiKey=hunter"},
+    own = {"send": {**TCP, "body": "AUTH hunter", "alerts": [{"type": "slack"}, {"type": "mattermost"}]},
+           "query": {"url": "https://a.test/?a=1&apiKey=hunter"},
            "path": {"url": "https://u:p@a.test/${KEY}"}, "whole": {"url": "$SOCKET"},
            "regex": {**HTTP, "conditions": ["[BODY] == any(${KEY:-a}, b)"]},
            "hidden": {**POST, "url": "https://u:${KEY}@a.test/?keyword=${N}", "body": "${KEY}"}}
@@ -179,6 +180,7 @@ def test_gatus_alerts():
     default = {"description": "call {{ops", "minimum-reminder-interval": "90m"}
     own = {"plain": {}, "own": {"description": "disk"},
            "unset": {"description": "${QUPTIME_UNSET}"}, "sms": {"type": "twilio", "description": "a\nb"},
+           "chat": {"type": "signal"},
            **{f"e{i}": {"minimum-reminder-interval": f"{100 + i}m"} for i in range(501)}}
     with folder({"config.yaml": yaml.safe_dump({
         "alerting": {"slack": {"webhook-url": "https://a.test/", "default-alert": default},

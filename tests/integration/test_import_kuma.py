@@ -179,18 +179,20 @@ def test_notifications():
         for i, (kind, settings, _, _) in enumerate(NOTIFICATIONS)]}), numbered(NOTIFICATIONS), "alerts")
 
 
-def test_copies_replace_their_original():
+def test_no_alert_applies_to_nothing():
     config = json.dumps({"type": "discord", "discordWebhookUrl": URL})
     monitors = [{"notificationIDList": {"1": True, "2": True}, "resendInterval": 10},
                 {"notificationIDList": {"2": True}},
                 {"notificationIDList": {"2": True}, "resendInterval": 20, "url": "https://a b/"}]
     done = convert("uptime-kuma", {
         "notificationList": [{"id": 1, "name": "copied", "config": config},
-                             {"id": 2, "name": "both", "config": config}],
+                             {"id": 2, "name": "both", "config": config},
+                             {"id": 3, "name": "unused", "config": config}],
         "monitorList": [{**NEW, "id": i + 1, "name": f"e{i}", "interval": 60, **row}
                         for i, row in enumerate(monitors)]})
     expect(done, {"copied": (None, "replaced by its copies"), "copied (every 10m)": ({}, None), "both": ({}, None),
-                  "both (every 10m)": ({}, None), "both (every 20m)": (None, None)}, "alerts")
+                  "both (every 10m)": ({}, None), "both (every 20m)": (None, None),
+                  "unused": (None, "SKIPPED: no converted check uses")}, "alerts")
 
 
 # the columns that version 2 has added, and some of version 1
@@ -223,6 +225,7 @@ INSERT INTO notification (name, active, config) VALUES
   ('pager', 1, '{"type":"Opsgenie","opsgenieApiKey":"hunter","opsgenieRegion":"eu"}'),
   ('home', 1, '{"type":"HomeAssistant","homeAssistantUrl":"http://a.test/","longLivedAccessToken":"hunter"}'),
   ('topic', 1, '{"type":"ntfy","ntfytopic":"a","ntfyAuthenticationMethod":"usernamePassword"}');
+INSERT INTO monitor_notification SELECT NULL, 51, id FROM notification WHERE name IN ('pager', 'home');
 INSERT INTO maintenance VALUES
   (3, 'steps', 1, 'cron', NULL, NULL, '*/30 2 * * *', 'UTC', 600),
   (4, 'month', 1, 'recurring-day-of-month', NULL, NULL, '5 2 1,L * *', 'UTC', 600),

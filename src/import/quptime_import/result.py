@@ -142,16 +142,23 @@ class Result(Notices):
         return self.variants.get(key, name)
 
     def drop_needless_alerts(self) -> None:
-        """Leaves out each variant that no check uses, and each alert that its variants have replaced."""
-        used = {name for check in self.lists["checks"] for name in check.get("alert_ids", [])}
+        """Leaves out the alerts that apply to no check. But a file without checks is imported for its alerts."""
+        if not self.lists["checks"]:
+            return
+        used = {name for check in self.lists["checks"]
+                for name in check.get("alert_ids", []) + check.get("suppress_alert_ids", [])}
+        used |= {alert["name"] for alert in self.lists["alerts"] if alert.get("default")}
         replaced = {original for (original, _), variant in self.variants.items() if variant in used}
-        needless = (replaced | set(self.variants.values())) - used
         for alert in self.lists["alerts"]:
-            if alert["name"] in needless & replaced:
-                with self.about_entry(alert):
+            with self.about_entry(alert):
+                if alert["name"] in replaced - used:
                     self.note("replaced by its copies, which have the reminders, delay or text of their checks",
                               Rank.MINOR)
-        self.lists["alerts"] = [alert for alert in self.lists["alerts"] if alert["name"] not in needless]
+                elif alert["name"] not in used and alert["name"] not in self.variants.values():
+                    self.note_skipped("no converted check uses the alert; to keep it, attach it to one in the old "
+                                      "monitor, and import again")
+                    self.subject.is_skipped = True
+        self.lists["alerts"] = [alert for alert in self.lists["alerts"] if alert["name"] in used]
 
     def add_window(self, name: str, times: Entry, checks: list[str]) -> None:
         if not checks:

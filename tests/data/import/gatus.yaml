@@ -27,7 +27,8 @@ endpoints:
     conditions: ["[CONNECTED] == true", "[RESPONSE_TIME] < 300"]
     alerts: [{type: slack, failure-threshold: 5}, {type: custom}, {type: email, enabled: false}]
     maintenance-windows: [{start: "07:30", duration: 40m}]
-  - {name: mx, url: 'starttls://127.0.0.1:1', client: {timeout: 5s, insecure: true}, enabled: false}
+  - {name: mx, url: 'starttls://127.0.0.1:1', client: {timeout: 5s, insecure: true}, enabled: false,
+     alerts: [{type: email}, {type: twilio}]}
   - name: zone
     url: 127.0.0.1
     dns: {query-name: example.com, query-type: A}
