@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "base/limits.h"
+#include "base/majority.h"
 #include "model/from-phrase.h"
 #include "model/observation.h"
 
@@ -35,7 +36,7 @@ static char *nodes_text(unsigned n, unsigned total) {
 }
 
 void trial_conclude(Trial *trial) {
-        const unsigned total = list_length(trial->votes), majority = total / 2 + 1;
+        const unsigned total = list_length(trial->votes), majority = majority_of(total);
         const unsigned n_ok = count_votes(trial, OBSERVATION_OK);
         const unsigned n_failed = count_votes(trial, OBSERVATION_FAILED);
         g_autofree char *nodes = nodes_text(MAX(n_ok, n_failed), total);

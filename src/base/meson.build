@@ -6,6 +6,7 @@ room_sources = files(
         'file-text.c',
         'hash.c',
         'loglevel.c',
+        'majority.c',
         'output-text.c',
         'pattern.c',
         'recurrence.c',

@@ -20,6 +20,7 @@
 #include <assert.h>
 #include <string.h>
 
+#include "base/majority.h"
 #include "base/text.h"
 
 #define DIAL_USEC (3 * USEC_PER_SEC) /* a lookup and a handshake, without their round trips */
@@ -303,7 +304,7 @@ static bool awaits_move(const Consensus *c, const Guard *guard) {
  * is evidence: the change itself would not be stored either. */
 GuardVerdict guard_judge(const Consensus *c, const Guard *guard) {
         const bool has_time = c->now < guard->deadline;
-        const size_t needed = value_n_voters(guard->after) / 2 + 1;
+        const size_t needed = majority_of(value_n_voters(guard->after));
         size_t n_proven = 0, n_possible = 0;
 
         for (const Route *route = guard->routes; route < guard->routes + guard->n_routes; route++) {

@@ -11,6 +11,7 @@
 
 #include "alerts/open-notes.h"
 #include "base/limits.h"
+#include "base/majority.h"
 #include "base/names.h"
 #include "base/text.h"
 #include "effects/prober.h"
@@ -200,7 +201,7 @@ static void add_cluster(Manager *m, ManagerStatus *status) {
         status->advertise = (self ? self->advertise : m->local.files->config->advertise) ?: "";
         status->term = consensus_term(consensus);
         status->n_voters = (unsigned) value_n_voters(m->local.value);
-        status->need = status->n_voters / 2 + 1;
+        status->need = majority_of(status->n_voters);
         status->live = local_n_counting(&m->local);
         for (unsigned i = 0; i < status->n_voters; i++) {
                 PeerLife life;

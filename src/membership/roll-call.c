@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "base/limits.h"
+#include "base/majority.h"
 #include "base/names.h"
 #include "base/short-list.h"
 #include "loop/timer.h"
@@ -110,7 +111,7 @@ static char *list_running(const Replies *replies) {
 }
 
 int roll_call(sd_event *event, const IdentityFiles *files, const Value *value, RollCall *ret) {
-        const size_t need = value_n_voters(value) / 2 + 1;
+        const size_t need = majority_of(value_n_voters(value));
         Replies replies = { .value = value };
         size_t n_accepting;
         int r;

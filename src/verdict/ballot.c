@@ -8,10 +8,6 @@
 #include "base/text.h"
 #include "model/reason.h"
 
-size_t majority_of(size_t n_voters) {
-        return n_voters / 2 + 1;
-}
-
 bool observation_contradicts(const Observation *observation, CheckState state) {
         return (observation->result == OBSERVATION_OK && state != CHECK_UP) ||
                (observation->result == OBSERVATION_FAILED && state != CHECK_DOWN);

@@ -4,6 +4,7 @@
 /* Counts the votes on one check. Each voter of the check has a slot, in order of node IDs, with its latest
  * observation and its answer to the open round. */
 
+#include "base/majority.h"
 #include "cluster/voters.h"
 #include "model/observation.h"
 
@@ -69,7 +70,6 @@ GPtrArray *ballot_failing_answer(const Ballot *ballot, bool may_quote);
  * votes. NULL: there are none. The caller frees. */
 GPtrArray *ballot_reasons(const Ballot *ballot, usec_t fresh_after);
 
-size_t majority_of(size_t n_voters);
 bool observation_contradicts(const Observation *observation, CheckState state);
 void tally_count(Tally *tally, const Observation *observation);
 /* Returns CHECK_UNKNOWN if there is no majority. */

@@ -74,7 +74,7 @@ MUTANTS = {
     "an old commit time proves a disk": (
         "consensus/guard.c", "guard->shortens ? peering->timed_seq : peering->durable.seq", "peering->durable.seq"),
     "the guard needs all voters": (
-        "consensus/guard.c", "value_n_voters(guard->after) / 2 + 1", "value_n_voters(guard->after)"),
+        "consensus/guard.c", "majority_of(value_n_voters(guard->after))", "value_n_voters(guard->after)"),
     "a wrong address blocks the correction of another": (
         "consensus/guard.c", "&& may_break_routes(c, guard)", ""),
     "an older successor is trusted to guard": (
@@ -173,7 +173,7 @@ MUTANTS = {
     "majority of whoever spoke": (
         "verdict/ballot.c", "majority_of(tally->n)", "majority_of(MAX(tally->ok + tally->not_ok, 1))"),
     "half of the voters is a majority": (
-        "verdict/ballot.c", "return n_voters / 2 + 1;", "return (n_voters + 1) / 2;"),
+        "base/majority.c", "return n_voters / 2 + 1;", "return (n_voters + 1) / 2;"),
     "abstention counts as failure": (
         "verdict/ballot.c", "case OBSERVATION_ABSTAINED: tally->abstained++;", "case OBSERVATION_ABSTAINED: tally->not_ok++;"),
     "any answer counts for the open round": (
