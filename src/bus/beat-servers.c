@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "bus/beat-servers.h"
 
+#include <assert.h>
+
 #include "base/list.h"
 #include "base/names.h"
 #include "bus/internal.h"
@@ -143,6 +145,8 @@ static int on_timer(sd_event_source *source, uint64_t usec, void *userdata) {
 
 BeatServers *beat_servers_new(Bus *bus) {
         BeatServers *servers = g_new0(BeatServers, 1);
+
+        assert(bus->event);
 
         servers->bus = bus;
         servers->list = g_ptr_array_new_with_free_func(server_free);

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "probes/token-standing.h"
 
+#include <assert.h>
+
 #define PAUSE_MIN_USEC USEC_PER_MINUTE
 #define PAUSE_MAX_USEC USEC_PER_HOUR
 
@@ -89,6 +91,8 @@ void token_standing_take(TokenStanding *standing, const TokenTimes *token, usec_
          * then takes its place, or the target would never be convicted. */
         const bool inherits_trial =
                         now_usec >= standing->token.end && now_usec < standing->trial_end + TOKEN_TRIAL_USEC;
+
+        assert(token->issued <= token->end);
 
         if (token->issued == standing->token.issued)
                 return;

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "reports/reporter.h"
 
+#include <assert.h>
 #include <string.h>
 
 #include "alerts/reports.h"
@@ -185,6 +186,8 @@ void reporter_send(Reporter *reporter, const char *id_or_name, const char *filte
 
 Reporter *reporter_new(Archive *archive, TestMessages *tests) {
         Reporter *reporter = g_new0(Reporter, 1);
+
+        assert(archive && tests);
 
         reporter->local = archive_local(archive);
         reporter->archive = archive;

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "verdict/evidence.h"
 
+#include <assert.h>
 #include <string.h>
 
 #include "base/list.h"
@@ -185,6 +186,8 @@ void evidence_add(Evidence *evidence, Observation *observation, usec_t realtime_
         _cleanup_(server_facts_freep) ServerFacts *taken = TAKE_PTR(observation->facts);
         const ServerFacts *seen = taken ?: &(ServerFacts){};
         KeptFailure *failure = evidence->failure;
+
+        assert(!observation->changes);
 
         if (observation->result == OBSERVATION_FAILED) {
                 if (evidence->usual)
