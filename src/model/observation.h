@@ -50,8 +50,8 @@ typedef struct Observation {
         bool http_over_tls; /* the last response */
         /* The target has asked for a pause or refused a login, or an early probe would abstain alike. */
         bool keeps_pace;
-        usec_t look_again_usec; /* CLOCK_BOOTTIME of a probe that can decide; 0: none. Like keeps_pace. */
         bool is_public;         /* a lone voter has found only public addresses; neither copied nor sent */
+        usec_t look_again_usec; /* CLOCK_BOOTTIME of a probe that can decide; 0: none. Like keeps_pace. */
         char *detail;           /* UTF-8, no control characters; "" when ok */
         struct Reason *reason;  /* that gives the detail; NULL when ok, and from an older node */
         char *address;          /* the numeric address used, "" when none */

@@ -143,7 +143,6 @@ static void open_round(Verdict *verdict, CheckVotes *votes, usec_t now_usec) {
         usec_t lasts = usec_add(verdict->probe_wait + check_timeout(votes->check),
                         verdict->timing.round_slack + verdict->lateness);
 
-        ballot_clear_answers(&votes->ballot);
         votes->round = next_round(verdict);
         verdict->n_opened++;
         votes->round_opened_at = now_usec;
@@ -278,7 +277,7 @@ static bool forgive_round(CheckVotes *votes, CheckState said, usec_t now_usec) {
         return false;
 }
 
-static void close_round(Verdict *verdict, CheckVotes *votes, usec_t now_usec) {
+static void judge_round(Verdict *verdict, CheckVotes *votes, usec_t now_usec) {
         Tally tally = ballot_tally_answers(&votes->ballot);
         CheckState state = check_votes_state(votes), said = tally_majority(&tally);
 
@@ -297,6 +296,12 @@ static void close_round(Verdict *verdict, CheckVotes *votes, usec_t now_usec) {
                                 usec_add(now_usec, verdict->timing.confirm_delay));
         else
                 check_votes_restart(verdict, votes, now_usec);
+}
+
+/* In a mass outage, thousands of checks wait for their next round. Their answers need not wait with them. */
+static void close_round(Verdict *verdict, CheckVotes *votes, usec_t now_usec) {
+        judge_round(verdict, votes, now_usec);
+        ballot_clear_answers(&votes->ballot);
 }
 
 void check_votes_answer(Verdict *verdict, CheckVotes *votes, size_t voter, const Observation *answer,
