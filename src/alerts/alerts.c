@@ -104,26 +104,33 @@ static void keep_earliest(usec_t *since, usec_t instant) {
                 *since = instant;
 }
 
+/* A warning that an outage has overtaken does not wait for the service. */
+static bool waits_for_service(const Value *value, const Notice *notice) {
+        return notice_is_owed(notice) && !notice_is_overtaken(value, notice);
+}
+
+/* Each pass of the notifier calls this for all pending notifications. So their items are read only if the
+ * result depends on them. */
 void alert_failure_add(AlertFailure *failure, const Value *value, const Alert *alert, const Notice *notice) {
-        bool is_about_checks, is_overtaken;
+        bool is_oldest;
 
         assert(failure);
         assert(alert);
         assert(notice);
 
-        is_about_checks = !notice_is_only_about_alerts(notice);
-        is_overtaken = notice_is_overtaken(value, notice); /* it does not wait for the service */
-        if (is_about_checks && notice_is_owed(notice) && !is_overtaken)
-                keep_earliest(&failure->pending_since, notice->created);
+        is_oldest = failure->pending_since == 0 || notice->created < failure->pending_since;
+        if (is_oldest && !notice_is_only_about_alerts(notice) && waits_for_service(value, notice))
+                failure->pending_since = notice->created;
         for (guint i = 0; i < notice_n_recipients(notice); i++) {
                 const Recipient *recipient = g_ptr_array_index(notice->recipients, i);
 
-                if (recipient->state == DELIVERY_OWED && recipient->attempts > 0 && !is_overtaken)
+                if (recipient->state == DELIVERY_OWED && recipient->attempts > 0 &&
+                                waits_for_service(value, notice))
                         failure->is_retrying = true;
                 if (!has_failed(value, alert, notice, recipient))
                         continue;
                 keep_earliest(&failure->since, notice->created);
-                if (is_about_checks)
+                if (!notice_is_only_about_alerts(notice))
                         keep_earliest(&failure->checks_since, notice->created);
                 if (recipient->state == DELIVERY_OWED && recipient->retry_at > 0)
                         keep_earliest(&failure->retry_at, recipient->retry_at);

@@ -162,18 +162,18 @@ static bool still_holds(const Reason *reason, const GPtrArray *of_votes) {
 }
 
 /* The reason may have changed since the incident began, and so may the check. */
-static void update_reason(Holds *holds, const Due *due, NoticeItem *item) {
+static void update_reason(Holds *holds, const Due *due, const CheckView *view, NoticeItem *item) {
         const Incident *incident = due->record->object;
         Transition *transition = item->transition;
         g_autoptr(GPtrArray) then = NULL, now = NULL;
-        _cleanup_(check_view_freep) CheckView *view = NULL;
 
         if (due->event == NOTICE_CANNOT_PROBE)
                 transition_explain_unprobed(holds, due->check, transition);
         if (incident->kind != INCIDENT_OUTAGE || incident->phase != INCIDENT_OPEN || !due->check)
                 return;
-        view = verdict_view(holds->verdict, due->check->id, /* with_votes= */ false, holds->boottime);
         if (view && view->not_ok > 0) {
+                if (text_is_set(view->detail) && g_strcmp0(view->detail, transition->detail) == 0)
+                        return;
                 then = transition_reasons(transition);
                 now = reasons_of_detail(view->reasons, view->detail, due->check->type);
                 if (!then || !still_holds(then->pdata[0], now))
@@ -183,14 +183,10 @@ static void update_reason(Holds *holds, const Due *due, NoticeItem *item) {
 }
 
 /* A round closes at its majority, so its tally lacks the votes that came later. */
-static void update_votes(const Holds *holds, const Due *due, NoticeItem *item) {
+static void update_votes(const Holds *holds, const Due *due, const CheckView *view, NoticeItem *item) {
         Transition *transition = item->transition;
-        _cleanup_(check_view_freep) CheckView *view = NULL;
 
-        if (!due->check || transition->to == CHECK_UNKNOWN)
-                return;
-        view = verdict_view(holds->verdict, due->check->id, /* with_votes= */ false, holds->boottime);
-        if (!view || view->state != transition->to ||
+        if (!view || transition->to == CHECK_UNKNOWN || view->state != transition->to ||
                         (view->state == CHECK_DOWN ? view->not_ok : view->ok) == 0)
                 return;
         transition->total = check_voters(holds->value, due->check).n;
@@ -253,21 +249,21 @@ static void remind_of_note(const Holds *holds, const Notice *notice, NoticeItem 
         item_note_add_with(item, NOTED_OPEN_NOTE, &(ItemNote){ .subject = reminder });
 }
 
-static void describe_instability(const Holds *holds, const Check *check, NoticeItem *item) {
-        _cleanup_(check_view_freep) CheckView *view =
-                        verdict_view(holds->verdict, check->id, /* with_votes= */ false, holds->boottime);
+static void describe_instability(
+                const Holds *holds, const Check *check, const CheckView *view, NoticeItem *item) {
         g_autofree char *nodes = verdict_unstable_nodes(holds->verdict, check->id, holds->boottime);
 
         if (view->unstable_detail) {
                 g_free(item->transition->detail);
-                item->transition->detail = TAKE_PTR(view->unstable_detail);
+                item->transition->detail = g_strdup(view->unstable_detail);
         }
         if (value_n_voters(holds->value) > 1)
                 item_note_add_with(item, NOTED_CONFIRMED_BY, &(ItemNote){ .subject = nodes });
 }
 
-static NoticeItem *take(
-                Holds *holds, const Alert *alert, const Due *due, const Notice *notice, Draft *draft) {
+/* view: of the check, or NULL if there is none */
+static NoticeItem *take(Holds *holds, const Alert *alert, const Due *due, const CheckView *view,
+                const Notice *notice, Draft *draft) {
         IncidentAlert *sent;
         NoticeItem *item;
         bool is_first;
@@ -278,14 +274,14 @@ static NoticeItem *take(
         is_first = !sent->knows;
         item = items_send(
                         holds, draft_edit(draft, due->record), due->check, alert, sent, due->event, notice);
-        update_reason(holds, due, item);
+        update_reason(holds, due, view, item);
         if (due->check && sent->knows && (due->event == NOTICE_DOWN || due->event == NOTICE_REMINDER))
                 further_failure_tell(holds, due->check, sent, item);
         update_quote(holds, due, item);
         note_doubts(holds, due, item);
         remind_of_note(holds, notice, item);
         if (due->event == NOTICE_UNSTABLE)
-                describe_instability(holds, due->check, item);
+                describe_instability(holds, due->check, view, item);
         /* RECOVERED must not sound like the end of all trouble to an alert that still waits for STABLE. */
         if (due->event == NOTICE_RECOVERED && due->check &&
                         instability_is_known(holds->value, due->check->id, alert))
@@ -346,22 +342,26 @@ size_t gather(Holds *holds, const Alert *alert, GArray *due, uint64_t term, Draf
         sort_due(holds, due);
         max = n_to_take(alert, due);
         for (n = 0; n < max && n_bytes < ITEMS_MAX_BYTES; n++) {
+                const Due *next = &g_array_index(due, Due, n);
+                _cleanup_(check_view_freep) CheckView *view =
+                                next->check ? verdict_view(holds->verdict, next->check->id,
+                                                              /* with_votes= */ false, holds->boottime)
+                                            : NULL;
                 NoticeItem *item;
 
                 if (!notice) {
-                        notice = notice_begin(alert, ++sequence, term, holds->now,
-                                        g_array_index(due, Due, n).record->body);
+                        notice = notice_begin(alert, ++sequence, term, holds->now, next->record->body);
                         backlog_skip(notice, failing);
                 }
-                item = take(holds, alert, &g_array_index(due, Due, n), notice, draft);
+                item = take(holds, alert, next, view, notice, draft);
                 if (!item)
                         continue;
-                update_votes(holds, &g_array_index(due, Due, n), item);
+                update_votes(holds, next, view, item);
                 if (!item->transition->node_name)
                         item->transition->node_name =
                                         g_strdup(value_node_name(holds->value, item->transition->node_id));
-                add_check_details(item, holds->value, g_array_index(due, Due, n).check,
-                                is_single ? 0 : n_by_event[item->event]++);
+                add_check_details(
+                                item, holds->value, next->check, is_single ? 0 : n_by_event[item->event]++);
                 n_bytes += is_single ? 0 : encoded_size(item);
                 backlog_make_room(backlog, item);
                 g_ptr_array_add(notice->items, item);

@@ -633,16 +633,15 @@ void transition_explain_unprobed(const Holds *holds, const Check *check, Transit
 
 /* Every check that has had no verdict for long is reported, whatever the reason. A single failed attempt is
  * not, even if the interval is long. */
-static void update_unprobed(Holds *holds, GHashTable *open, const Transition *by, Delta *delta) {
+static void open_unprobed(Holds *holds, GHashTable *open, const Transition *by, Delta *delta) {
         g_autoptr(GArray) list = verdict_unprobed(holds->verdict, holds->boottime);
         const usec_t together = unprobed_due_together(holds, list, open);
-        GHashTableIter iter;
-        Incident *incident;
 
         for (unsigned i = 0; i < list->len && delta->ops->len < TRANSITION_OPS_MAX; i++) {
                 const Unprobed *unprobed = &g_array_index(list, Unprobed, i);
                 const Check *check = unprobed->check;
                 usec_t since = usec_sub(holds->now, unprobed->duration);
+                Incident *incident;
 
                 if (g_hash_table_contains(open, check->id) ||
                                 holds_before(holds, MAX(unprobed_due(holds, unprobed), together)) ||
@@ -653,6 +652,22 @@ static void update_unprobed(Holds *holds, GHashTable *open, const Transition *by
                 transition_explain_unprobed(holds, check, incident->transition);
                 delta_put_object(delta, RECORD_INCIDENT, incident);
         }
+}
+
+/* In a mass outage, thousands of checks lack a verdict during their rounds. They are not worth a list. */
+static bool may_open_unprobed(Holds *holds) {
+        const usec_t longest = verdict_longest_unprobed(holds->verdict, holds->boottime);
+
+        return longest > 0 &&
+               !holds_before(holds, usec_add(usec_sub(holds->now, longest), holds->timing->cannot_probe));
+}
+
+static void update_unprobed(Holds *holds, GHashTable *open, const Transition *by, Delta *delta) {
+        GHashTableIter iter;
+        Incident *incident;
+
+        if (may_open_unprobed(holds))
+                open_unprobed(holds, open, by, delta);
 
         g_hash_table_iter_init(&iter, open);
         while (g_hash_table_iter_next(&iter, NULL, (void **) &incident)) {

@@ -90,6 +90,14 @@ GArray *verdict_unprobed(const Verdict *verdict, usec_t now_usec) {
         return list;
 }
 
+usec_t verdict_longest_unprobed(const Verdict *verdict, usec_t now_usec) {
+        usec_t longest = 0;
+
+        FOREACH (const CheckVotes, votes, verdict->checks)
+                longest = MAX(longest, unprobed_duration(votes, now_usec));
+        return longest;
+}
+
 usec_t verdict_led_since(const Verdict *verdict) {
         return verdict->led_since;
 }

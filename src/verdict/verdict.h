@@ -118,7 +118,8 @@ typedef struct Unprobed {
         usec_t to_decide;
         bool is_down;
 } Unprobed;
-GArray *verdict_unprobed(const Verdict *verdict, usec_t now_usec); /* the caller frees the array */
+GArray *verdict_unprobed(const Verdict *verdict, usec_t now_usec);        /* the caller frees the array */
+usec_t verdict_longest_unprobed(const Verdict *verdict, usec_t now_usec); /* a duration; 0: there is none */
 /* Of Unprobed: those with a known state that have been blind for `least` or longer, and for how long. First
  * probes also get their wait. The caller frees the array. *ret_deadline: when the next one is added, unless
  * its votes change. */
