@@ -22,7 +22,7 @@ struct Arena {
 };
 
 Arena *arena_new(void) {
-        return g_new0(Arena, 1);
+        return g_memdup2(&(Arena){}, sizeof(Arena)); /* calloc() would bypass the thread's cache in glibc */
 }
 
 Arena *arena_free(Arena *arena) {

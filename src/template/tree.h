@@ -109,5 +109,7 @@ static inline bool bytes_equal(Bytes a, Bytes b) {
 }
 
 static inline bool bytes_are(Bytes a, const char *text) {
-        return __builtin_strncmp(a.bytes, text, a.n) == 0 && !text[a.n];
+        const bool begins_alike = a.n == 0 || a.bytes[0] == text[0]; /* saves most calls */
+
+        return begins_alike && __builtin_strncmp(a.bytes, text, a.n) == 0 && !text[a.n];
 }

@@ -7,6 +7,7 @@ static void parsed_preset_clear(void *data) {
         ParsedPreset *parsed = data;
 
         g_hash_table_unref(parsed->templates);
+        g_hash_table_unref(parsed->checked);
         (void) tree_free(parsed->tree);
         (void) preset_free(parsed->preset);
 }
@@ -37,6 +38,7 @@ static int parse(const Alert *alert, bool is_corrected, ParsedPreset **ret, Diag
         if (r < 0)
                 return r;
         parsed.templates = g_hash_table_new_full(NULL, NULL, NULL, template_free_item);
+        parsed.checked = g_hash_table_new(NULL, NULL);
         *ret = g_rc_box_dup(sizeof parsed, &parsed);
         return 0;
 }

@@ -9,7 +9,8 @@
 typedef struct ParsedPreset {
         Preset *preset;
         Tree *tree;
-        GHashTable *templates; /* a text of the tree -> Template */
+        GHashTable *templates; /* a text of the tree, or a default text -> Template */
+        GHashTable *checked;   /* the set of those texts of the tree whose variables all exist */
 } ParsedPreset;
 ParsedPreset *parsed_preset_unref(ParsedPreset *parsed);
 DEFINE_CLEANUP(ParsedPreset, parsed_preset_unref);

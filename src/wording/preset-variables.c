@@ -161,19 +161,28 @@ void preset_variables_percent_encode(PresetVariables *variables) {
         percent_encode(variables->storage, &variables->type, variables);
 }
 
-bool preset_variables_is_number(const PresetVariables *variables, const char *template) {
-        const DatumType *type = &variables->type;
+/* The value, if the template is one variable and nothing else. Otherwise it has no type. */
+static Datum find_variable(const PresetVariables *variables, const char *template) {
+        Datum value = datum_struct(&variables->type, variables);
 
         if (!g_str_has_prefix(template, "{{"))
-                return false;
+                return (Datum){};
         for (template += 2; *template == '.';) {
                 const Bytes name = { template + 1, strcspn(template + 1, ".}") };
-                const DatumField *field = datum_find_field(type->element ?: type, name);
+                const DatumField *field = datum_find_field(value.type->element ?: value.type, name);
 
-                if (!field)
-                        return false;
-                type = field->type;
+                if (!field || field->is_private || !value.object)
+                        return (Datum){};
+                value = datum_field(&value, field);
                 template = name.bytes + name.n;
         }
-        return type == &type_int && g_str_equal(template, "}}");
+        return g_str_equal(template, "}}") ? value : (Datum){};
+}
+
+LeafKind preset_variables_leaf_kind(const PresetVariables *variables, const char *template) {
+        const Datum value = find_variable(variables, template);
+
+        if (value.type == &type_int)
+                return LEAF_NUMBER;
+        return value.type == &type_string && value.text.n == 0 ? LEAF_EMPTY : LEAF_OTHER;
 }

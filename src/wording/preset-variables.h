@@ -32,5 +32,10 @@ PresetVariables *preset_variables_free(PresetVariables *variables);
 DEFINE_CLEANUP(PresetVariables, preset_variables_free);
 
 void preset_variables_percent_encode(PresetVariables *variables);
-/* Whether the template is one variable of type int and nothing else. */
-bool preset_variables_is_number(const PresetVariables *variables, const char *template);
+
+typedef enum LeafKind {
+        LEAF_NUMBER, /* the template is one variable of type int and nothing else */
+        LEAF_EMPTY,  /* likewise an empty text, so the template need not run */
+        LEAF_OTHER,
+} LeafKind;
+LeafKind preset_variables_leaf_kind(const PresetVariables *variables, const char *template);

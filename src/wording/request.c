@@ -19,6 +19,7 @@
 #include "wording/wording.h"
 
 #define SAMPLE_ID "0123456789abcdef012345678"
+#define USUAL_MEMBERS 32     /* of a mapping */
 #define MENTIONS_STEPS 10000 /* it reads two long texts */
 
 /* The same place in the common request and in the event's own. Either may be NULL. */
@@ -72,7 +73,7 @@ static Layers part(const Builder *builder, const char *key) {
 
 /* The members of two mappings, as an array of Layers. */
 static GArray *members_of(Layers layers) {
-        GArray *members = g_array_new(FALSE, FALSE, sizeof(Layers));
+        GArray *members = g_array_sized_new(FALSE, FALSE, sizeof(Layers), USUAL_MEMBERS);
 
         for (size_t i = 0; layers.common && layers.common->kind == TREE_MAPPING &&
                            i < tree_n_pairs(layers.common);
@@ -130,6 +131,18 @@ static const Tree *block_of(const Tree *preset, NoticeEvent event) {
 
 /* ---- texts ---- */
 
+/* The variables depend on the preset alone, so a text needs to pass only once. */
+static char *find_unknown_name(const Builder *builder, const char *source, const Template *template) {
+        char *unknown;
+
+        if (g_hash_table_contains(builder->parsed->checked, source))
+                return NULL;
+        unknown = template_unknown_name(template, &builder->variables->type);
+        if (!unknown)
+                (void) g_hash_table_add(builder->parsed->checked, (char *) source);
+        return unknown;
+}
+
 static char *render(Builder *builder, const Tree *at, const char *source) {
         _cleanup_(template_error_freep) TemplateError *error = NULL;
         const Template *template =
@@ -139,7 +152,7 @@ static char *render(Builder *builder, const Tree *at, const char *source) {
         char *valid;
 
         if (template) {
-                unknown = template_unknown_name(template, &builder->variables->type);
+                unknown = find_unknown_name(builder, source, template);
                 if (unknown)
                         fail(builder, at, "no such variable or field: .", unknown);
                 else
@@ -212,12 +225,14 @@ static bool append_mentions(Builder *builder, GString *json, const Tree *leaf) {
 }
 
 static bool append_leaf(Builder *builder, GString *json, const Tree *leaf, const char *key) {
-        const bool is_bare = preset_is_literal(leaf) ||
-                             preset_variables_is_number(builder->variables, leaf->text);
+        const LeafKind kind = preset_variables_leaf_kind(builder->variables, leaf->text);
+        const bool is_bare = preset_is_literal(leaf) || kind == LEAF_NUMBER;
         _cleanup_(secret_freep) char *text = NULL;
 
         if (g_str_equal(leaf->text, "{{.Mentions}}"))
                 return append_mentions(builder, json, leaf);
+        if (kind == LEAF_EMPTY)
+                return false;
         text = render_leaf(builder, leaf, is_bare ? NULL : key);
         if (text && is_bare)
                 g_string_append(json, text);
@@ -417,7 +432,8 @@ static void list_secrets(Builder *builder) {
 /* Only the body is escaped. */
 static void use_variables(Builder *builder, bool for_body) {
         const TextOptions options = { .markdown = for_body ? markdown_of(builder) : MARKDOWN_NONE,
-                .omits_stable = is_declined(block_of(builder->tree, NOTICE_STABLE)) };
+                .omits_stable = is_declined(block_of(builder->tree, NOTICE_STABLE)),
+                .parsed = builder->parsed->templates };
 
         (void) preset_variables_free(builder->variables);
         builder->variables = preset_variables_new(builder->preset, builder->alert, builder->recipient,

@@ -611,7 +611,8 @@ MessageContext *texts_render(const Message *message, const TextOptions *options)
                 .message = message,
                 .zones = message->notice->zones,
                 .options = options,
-                .defaults = g_hash_table_new_full(NULL, NULL, NULL, template_free_item),
+                .defaults = options->parsed ? g_hash_table_ref(options->parsed)
+                                            : g_hash_table_new_full(NULL, NULL, NULL, template_free_item),
         };
         const GPtrArray *items = message->notice->items;
         g_autoptr(GPtrArray) sorted = g_ptr_array_new();

@@ -13,12 +13,13 @@
 #define GATHERED_LINES 20
 
 typedef struct TextOptions {
-        Escapes escapes;   /* see message_context_new() */
-        Markdown markdown; /* for default texts except descriptions, and free text in templates */
-        bool names_all;    /* a line for every check, as mail has room */
-        bool is_mail;      /* default texts have room for more times, and always a footer */
-        bool omits_stable; /* the service gets no STABLE, so UNSTABLE must not promise it */
-        GPtrArray *faults; /* receives one Diagnostic for each template that fails; may be NULL */
+        Escapes escapes;    /* see message_context_new() */
+        Markdown markdown;  /* for default texts except descriptions, and free text in templates */
+        bool names_all;     /* a line for every check, as mail has room */
+        bool is_mail;       /* default texts have room for more times, and always a footer */
+        bool omits_stable;  /* the service gets no STABLE, so UNSTABLE must not promise it */
+        GPtrArray *faults;  /* receives one Diagnostic for each template that fails; may be NULL */
+        GHashTable *parsed; /* keeps the default texts for later messages: ParsedPreset.templates, or NULL */
 } TextOptions;
 
 /* Returns the variables of the most urgent item, with the texts of the whole message. These five end with
