@@ -28,7 +28,7 @@ char *text_clean(const char *text, size_t max) {
         valid[end - valid] = '\0';
 
         for (char *p = valid; *p; p = g_utf8_next_char(p))
-                if (is_unwanted(g_utf8_get_char(p)))
+                if (!g_ascii_isprint(*p) && is_unwanted(g_utf8_get_char(p)))
                         memset(p, ' ', (size_t) (g_utf8_next_char(p) - p));
         return TAKE_PTR(valid);
 }

@@ -212,8 +212,9 @@ static usec_t majority_of(
                 const Consensus *c, usec_t (*instant)(const Consensus *c, const Peering *peering)) {
         const Value *value = c->memory.accepted.value;
         size_t n = value_n_voters(value);
-        g_autofree usec_t *latest = g_new0(usec_t, n + 1); /* descending */
+        usec_t *latest = g_newa(usec_t, n + 1); /* descending */
 
+        latest[0] = 0;
         for (size_t i = 0; i < n; i++) {
                 const char *voter = value_voter(value, i);
                 usec_t at = strcmp(voter, c->node_id) == 0 ? USEC_INFINITY

@@ -67,11 +67,28 @@ void object_clear_field(const Field *field, void *object) {
         }
 }
 
+static bool is_pointer(const Field *field) {
+        const unsigned pointers = 1U << FIELD_STRING | 1U << FIELD_STRV | 1U << FIELD_OBJECT |
+                                  1U << FIELD_LIST | 1U << FIELD_JSON | 1U << FIELD_EXTRA;
+
+        return pointers & 1U << field->type;
+}
+
+/* Most fields are unset. Skipping them before the switch by type saves a jump that is hard to predict. */
+static bool is_null(const Field *field, const void *object) {
+        return is_pointer(field) && !*FIELD_AT(void *const, field, object);
+}
+
+static bool owns_memory(const Field *field, const void *object) {
+        return is_pointer(field) ? !is_null(field, object) : field->newer > 0;
+}
+
 void *object_free(const ObjectType *type, void *object) {
         assert(type);
 
         for (size_t i = 0; object && i < type->n_fields; i++)
-                object_clear_field(&type->fields[i], object);
+                if (owns_memory(&type->fields[i], object))
+                        object_clear_field(&type->fields[i], object);
         g_free(object);
         return NULL;
 }
@@ -148,7 +165,8 @@ void *object_copy(const ObjectType *type, const void *object) {
                 return NULL;
         copy = object_new(type);
         for (size_t i = 0; i < type->n_fields; i++)
-                copy_to_empty(&type->fields[i], copy, object);
+                if (!is_null(&type->fields[i], object))
+                        copy_to_empty(&type->fields[i], copy, object);
         return copy;
 }
 
@@ -210,6 +228,9 @@ const char *object_kind(const ObjectType *type, const void *object) {
 }
 
 bool object_field_is_empty(const Field *field, const void *object) {
+        if (is_null(field, object))
+                return true;
+
         switch (field->type) {
         case FIELD_STRING:
         case FIELD_JSON:
