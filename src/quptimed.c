@@ -130,6 +130,19 @@ static void limit_heap(void) {
         (void) mallopt(M_TRIM_THRESHOLD, 1024 * 1024);
 }
 
+/* free() returns only the end of the heap to the system. So the memory of a mass outage or of a large change
+ * would stay resident for good. */
+static int on_trim(sd_event_source *source, uint64_t usec, void *userdata) {
+        (void) malloc_trim(0);
+        (void) sd_event_source_set_time_relative(source, USEC_PER_MINUTE);
+        return sd_event_source_set_enabled(source, SD_EVENT_ONESHOT);
+}
+
+static void trim_heap_regularly(Loop *loop) {
+        (void) sd_event_add_time_relative(loop_event(loop), /* ret= */ NULL, CLOCK_MONOTONIC,
+                        USEC_PER_MINUTE, /* accuracy= */ USEC_PER_SEC, on_trim, /* userdata= */ NULL);
+}
+
 /* Each probe needs a descriptor. The usual soft limit of 1024 only protects programs that call select().
  * The daemon and its libraries use poll and epoll, and it starts no other program. */
 static void raise_descriptor_limit(void) {
@@ -319,6 +332,7 @@ static int run(const Arguments *arguments) {
         if (r < 0)
                 return refuse(NULL, r);
 
+        trim_heap_regularly(loop);
         r = loop_run(loop);
         (void) sd_notify(0, "STOPPING=1");
         journal_event(EVENT_STOPPED, NULL, "Stopped.");

@@ -112,6 +112,10 @@ BOUNDS: dict[str, dict[str, float]] = {
         "new terms": 0,
     },
     "large": {},
+    "memory": {
+        "master": 1.02,
+        "follower": 1.02,
+    },
     "nodes": {
         "probes of 9 nodes against 3": 0.36,
         "wrong state changes": 0,
