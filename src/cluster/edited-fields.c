@@ -88,7 +88,7 @@ static const char **entries_of(const Difference *difference, const Side *side) {
         else if (holder && !object_field_is_empty(field, holder))
                 g_ptr_array_add(entries, *FIELD_AT(char *const, field, holder));
         g_ptr_array_add(entries, NULL);
-        return (const char **) g_ptr_array_free(entries, /* free_segment= */ FALSE);
+        return (const char **) g_ptr_array_free(entries, /* free_seg= */ FALSE);
 }
 
 /* ---- texts ---- */
