@@ -44,9 +44,15 @@ static bool holds_recipients_or_conditions(const Difference *difference) {
 
 /* ---- the entries of a field ---- */
 
+static bool is_of_page_items(const Difference *difference) {
+        const ObjectType *item = difference->field->object;
+
+        return item == &page_group_type || item == &page_label_type || item == &page_link_type;
+}
+
 static bool is_list(const Difference *difference) {
         return difference->setting ? g_str_equal(difference->setting, SETTING_TO)
-                                   : difference->field->type == FIELD_STRV;
+                                   : difference->field->type == FIELD_STRV || is_of_page_items(difference);
 }
 
 /* For any other field, the texts of the Difference will do. */
@@ -57,23 +63,58 @@ static bool is_readable_text(const Difference *difference, const Side *side) {
 
         if (difference->setting)
                 return !setting || setting->is_public;
+        if (is_of_page_items(difference))
+                return true;
         return (field->type == FIELD_STRING || field->type == FIELD_STRV) && !(field->flags & FIELD_SECRET);
+}
+
+static const char *check_name_of(const Value *value, const char *reference) {
+        const Check *check = value_check(value, reference);
+
+        return check ? check->name : reference;
 }
 
 /* A list may refer to an object by its ID or by its name. */
 static const char *name_of(const Value *value, const Difference *difference, const char *entry) {
         const Alert *alert = difference->field->flags & FIELD_ALERTS ? value_alert(value, entry) : NULL;
-        const Check *check = is_one_of(difference, (const char *const[]){ "checks", "depends_on", NULL })
-                                             ? value_check(value, entry)
-                                             : NULL;
 
         if (difference->field->flags & FIELD_NODES)
                 return value_node_name(value, entry);
-        return alert ? alert->name : check ? check->name : entry;
+        if (is_one_of(difference, (const char *const[]){ "checks", "depends_on", NULL }))
+                return check_name_of(value, entry);
+        return alert ? alert->name : entry;
 }
 
-/* A text counts as a list with one entry. The caller frees the array, which borrows its entries. */
-static const char **entries_of(const Difference *difference, const Side *side) {
+/* Each member of a group is an entry, such as "Shop=cart", so that a large group shows only what has
+ * changed. */
+static void add_group(GPtrArray *entries, const Value *value, const PageGroup *group) {
+        const unsigned n_before = entries->len;
+
+        for (char **check = group->checks; check && *check; check++)
+                g_ptr_array_add(entries, g_strconcat(group->name, "=", check_name_of(value, *check), NULL));
+        for (char **tag = group->tags; tag && *tag; tag++)
+                g_ptr_array_add(entries, g_strconcat(group->name, "=tag ", *tag, NULL));
+        if (entries->len == n_before)
+                g_ptr_array_add(entries, g_strconcat(group->name, "=", NULL));
+}
+
+static void add_page_items(
+                GPtrArray *entries, const Value *value, const Page *page, const ObjectType *type) {
+        if (type == &page_group_type) {
+                FOREACH (const PageGroup, group, page->groups)
+                        add_group(entries, value, group);
+        } else if (type == &page_label_type) {
+                FOREACH (const PageLabel, label, page->labels)
+                        g_ptr_array_add(entries, g_strconcat(check_name_of(value, label->check), "=",
+                                                                 label->label, NULL));
+        } else {
+                FOREACH (const PageLink, link, page->links)
+                        g_ptr_array_add(entries, g_strconcat(link->text, "=", link->url, NULL));
+        }
+}
+
+/* A text counts as a list with one entry. The caller frees the list. */
+static char **entries_of(const Difference *difference, const Side *side) {
         const Field *field = difference->field;
         const void *holder = side->object;
         GPtrArray *entries = g_ptr_array_new();
@@ -82,13 +123,15 @@ static const char **entries_of(const Difference *difference, const Side *side) {
                 holder = alert_setting(side->object, difference->setting);
                 field = holder ? setting_field(holder) : NULL;
         }
-        if (holder && field->type == FIELD_STRV)
+        if (is_of_page_items(difference))
+                add_page_items(entries, side->value, side->object, difference->field->object);
+        else if (holder && field->type == FIELD_STRV)
                 for (char **entry = *FIELD_AT(char **const, field, holder); entry && *entry; entry++)
-                        g_ptr_array_add(entries, (void *) name_of(side->value, difference, *entry));
+                        g_ptr_array_add(entries, g_strdup(name_of(side->value, difference, *entry)));
         else if (holder && !object_field_is_empty(field, holder))
-                g_ptr_array_add(entries, *FIELD_AT(char *const, field, holder));
+                g_ptr_array_add(entries, g_strdup(*FIELD_AT(char *const, field, holder)));
         g_ptr_array_add(entries, NULL);
-        return (const char **) g_ptr_array_free(entries, /* free_seg= */ FALSE);
+        return (char **) g_ptr_array_free(entries, /* free_seg= */ FALSE);
 }
 
 /* ---- texts ---- */
@@ -100,19 +143,18 @@ static char *shown_entry(const Difference *difference, const Side *side, const c
 }
 
 /* "[…, ann@example.com]" */
-static char *list_text(
-                const Difference *difference, const Side *side, const char **entries, const char **others) {
+static char *list_text(const Difference *difference, const Side *side, char **entries, char **others) {
         g_autoptr(GString) text = g_string_new(NULL);
         size_t n_kept = 0;
 
-        for (const char **entry = entries; *entry; entry++)
-                n_kept += g_strv_contains(others, *entry);
+        for (char **entry = entries; *entry; entry++)
+                n_kept += g_strv_contains((const char *const *) others, *entry);
         if (n_kept > KEPT_ENTRIES_MAX)
                 g_string_append(text, "…");
-        for (const char **entry = entries; *entry; entry++) {
+        for (char **entry = entries; *entry; entry++) {
                 g_autofree char *shown = NULL;
 
-                if (n_kept > KEPT_ENTRIES_MAX && g_strv_contains(others, *entry))
+                if (n_kept > KEPT_ENTRIES_MAX && g_strv_contains((const char *const *) others, *entry))
                         continue;
                 shown = shown_entry(difference, side, *entry);
                 g_string_append_printf(text, "%s%s", text->len > 0 ? ", " : "", shown);
@@ -146,7 +188,7 @@ static char *side_text(
         const Field *field = difference->field;
         const bool may_be_unset =
                         !difference->setting && field->type != FIELD_BOOL && field->type != FIELD_ENUM;
-        g_autofree const char **entries = NULL, **others = NULL;
+        g_auto(GStrv) entries = NULL, others = NULL;
         g_autofree char *text = NULL, *other_text = NULL;
 
         if (may_be_unset && object_field_is_empty(field, side->object))
@@ -157,8 +199,7 @@ static char *side_text(
                 return g_strdup("(a file)");
 
         entries = entries_of(difference, side);
-        others = is_readable_text(difference, other) ? entries_of(difference, other)
-                                                     : g_new0(const char *, 1);
+        others = is_readable_text(difference, other) ? entries_of(difference, other) : g_new0(char *, 1);
         if (!*entries)
                 return g_strdup(plain);
         if (is_list(difference))
@@ -169,13 +210,13 @@ static char *side_text(
 }
 
 static char **lost_entries(const Difference *difference, const Side *old, const Side *new) {
-        g_autofree const char **before = entries_of(difference, old), **after = entries_of(difference, new);
+        g_auto(GStrv) before = entries_of(difference, old), after = entries_of(difference, new);
         g_autoptr(GStrvBuilder) lost = g_strv_builder_new();
 
-        for (const char **entry = before; *entry; entry++) {
+        for (char **entry = before; *entry; entry++) {
                 g_autofree char *shown = NULL;
 
-                if (g_strv_contains(after, *entry))
+                if (g_strv_contains((const char *const *) after, *entry))
                         continue;
                 shown = is_readable_text(difference, old) ? shown_entry(difference, old, *entry)
                                                           : g_strdup("***");

@@ -112,6 +112,21 @@ static void test_other_objects(void) {
                         "heartbeat_url: (none) -> ***");
 }
 
+/* The page stores the IDs of its checks. */
+static void test_page_items(void) {
+        PLANNER(p);
+
+        assert_done(planner_ask(&p, CHANGE_ADD_PAGE, "page", NULL, "{'name':'shop','checks':['name-0']}"));
+        assert_said(&p, "page", "shop", "{'labels':[{'check':'name-0','label':'Cart'}]}",
+                        "labels: (none) -> [name-0=Cart]");
+        assert_said(&p, "page", "shop", "{'groups':[{'name':'A','checks':['name-1'],'tags':['web']}]}",
+                        "groups: (none) -> [A=name-1, A=tag web]");
+        assert_said(&p, "page", "shop", "{'groups':[{'name':'B','checks':['name-2']}]}",
+                        "groups: [A=name-1, A=tag web] -> [B=name-2]");
+        assert_said(&p, "page", "shop", "{'links':[{'text':'Help','url':'https://x/help'}]}",
+                        "links: (none) -> [Help=https://x/help]");
+}
+
 int main(int argc, char **argv) {
         g_test_init(&argc, &argv, NULL);
         g_test_add_func("/cluster/edited-fields/recipients", test_recipients);
@@ -119,5 +134,6 @@ int main(int argc, char **argv) {
         g_test_add_func("/cluster/edited-fields/secrets", test_secrets);
         g_test_add_func("/cluster/edited-fields/long-text", test_long_text);
         g_test_add_func("/cluster/edited-fields/other-objects", test_other_objects);
+        g_test_add_func("/cluster/edited-fields/page-items", test_page_items);
         return g_test_run();
 }
