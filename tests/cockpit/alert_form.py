@@ -39,6 +39,7 @@ def mistype_and_mend(world):
 
     page.click("Edit", row="relay")
     page.save_despite_warnings("Save", smtp_port="25")
+    page.sees("Saved relay. Its test was delivered.", "#messages")
     assert count_tests(world) == n_tests + 1 and not saved(world, "relay")["failed_test"]
     page.until("return !document.body.innerText.includes(text)", text=FAILED)
 

@@ -167,7 +167,7 @@ def test_a_concurrent_edit_is_refused():
     page.sees('"50s"', "#field-interval-problem")
     assert (check("shop")["interval"], page.value("interval")) == ("50s", "45s")
     page.submit("Save")
-    page.sees("Interval: 50s → 45s", "#messages")
+    page.sees("Check every: 50s → 45s", "#messages")
     assert check("shop")["interval"] == "45s" and "theirs" in check("shop")["tags"]
 
 

@@ -51,7 +51,8 @@ export async function editAlert(idOrName) {
     const { id } = rowWithId(await list("ListAlerts"), idOrName);
     const read = async () => rowWithId(await list("ListAlerts"), id);
     /** @type {Form} */
-    const form = await editObject("Alert", read, () => editAlert(id), (_, row) => trial.maySave(row.type));
+    const form = await editObject("Alert", read, () => editAlert(id), (_, row) => trial.maySave(row.type),
+        { remark: () => trial.remark });
     const trial = new AlertTrial(form, id);
     return form;
 }

@@ -93,9 +93,11 @@ export async function reportSaved(form, text, version, edit) {
  * @param {() => Promise<Row>} read
  * @param {() => Promise<Form>} editAgain
  * @param {(form: Form, row: Row) => Promise<boolean>} maySave false keeps the form open
- * @param {Field[]} [pageFields] ListFields() does not describe a page
+ * @param {object} options
+ * @param {Field[]} [options.pageFields] ListFields() does not describe a page
+ * @param {() => string} [options.remark] follows the sentence that confirms the save
  */
-export async function editObject(noun, read, editAgain, maySave = async () => true, pageFields = []) {
+export async function editObject(noun, read, editAgain, maySave, { pageFields = [], remark = () => "" } = {}) {
     const row = await read();
     let revision = row.revision;
     const form = openForm({
@@ -112,7 +114,7 @@ export async function editObject(noun, read, editAgain, maySave = async () => tr
         if (!await maySave(form, row))
             return false;
         const [version] = await change("configure", `Edit${noun}`, row.id, { ...form.changes(), revision });
-        await reportSaved(form, `Saved ${form.values().name ?? row.name}.`, version, editAgain);
+        await reportSaved(form, `Saved ${form.values().name ?? row.name}.${remark()}`, version, editAgain);
         return true;
     }
 

@@ -96,7 +96,7 @@ export async function editPage(idOrName) {
     const { id } = rowWithId(pages, idOrName);
     const read = async () => rowWithId(await list("ListPages"), id);
     const form = await editObject("Page", read, () => editPage(id), async opened => mayPublish(opened, checks),
-        fieldsOf(checks));
+        { pageFields: fieldsOf(checks) });
     previewPage(form, id, () => form.changes());
     return form;
 }
