@@ -156,6 +156,9 @@ class Editing:
         page.submit("Save", interval="60")
         assert {row["interval"] for name, row in self.listed("check").items() if name.startswith("x-")} == {"1m0s"}
 
+        page.go("checks/x-cart")
+        page.click("Remove")
+        page.sees("Page ordered will lose x-cart.", "dialog")
         for search, count in ("x-", 7), ("z-", 8):
             self.select(search, count)
             page.click("Remove")

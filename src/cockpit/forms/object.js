@@ -3,6 +3,7 @@
 
 import { change, readWarnings } from "../access.js";
 import { list } from "../host.js";
+import { el } from "../ui/dom.js";
 import { clearMessages, showError, showMessage, takeEdited, withEdited } from "../ui/messages.js";
 import { button, callout } from "../ui/parts.js";
 import { openForm } from "./form.js";
@@ -155,11 +156,11 @@ export async function setEnabled(noun, object, isEnabled) {
     showMessage(`${verb}d ${object.name}.`);
 }
 
-/** @param {Noun | "Window" | "Page"} noun @param {Row} object */
-export function removeObject(noun, object) {
+/** @param {Noun | "Window" | "Page"} noun @param {Row} object @param {Content} furtherEffects */
+export function removeObject(noun, object, furtherEffects = null) {
     openForm({
         title: `Remove ${object.name}?`,
-        intro: REMOVAL_EFFECTS[noun],
+        intro: [el("p", {}, REMOVAL_EFFECTS[noun]), furtherEffects],
         verb: "Remove",
         isDangerous: true,
         async submit() {

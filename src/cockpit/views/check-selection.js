@@ -167,13 +167,18 @@ async function changeInterval(checks) {
     });
 }
 
-/** @param {Check[]} checks */
-async function remove(checks) {
+/** @param {Check[]} checks @returns {Promise<Content>} what their removal does to the status pages */
+export async function lossesOfPages(checks) {
     const [pages, all] = await Promise.all([list("ListPages"), readNames()]);
-    const effects = pages.map(page => {
+    return pages.map(page => {
         const lost = servicesOf(page, all).filter(service => checks.some(check => check.id === service.id));
         return lost.length > 0 && el("p", {}, `Page ${page.name} will lose ${namesText(lost)}.`);
     });
+}
+
+/** @param {Check[]} checks */
+async function remove(checks) {
+    const effects = await lossesOfPages(checks);
     openForm({
         title: `Remove ${countText(checks.length, "check")}?`,
         intro: [el("p", {}, `This ends the monitoring of ${namesText(checks)}. The settings are lost.`), effects],

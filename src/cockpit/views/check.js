@@ -17,6 +17,7 @@ import { showMessage } from "../ui/messages.js";
 import { actions, badge, button, callout, emptyState, toneOfCheck, withLinks } from "../ui/parts.js";
 import { detailCards } from "./check-details.js";
 import { pastCards, readPast } from "./check-past.js";
+import { lossesOfPages } from "./check-selection.js";
 import { otherProblems, problemRow, problemsOf } from "./problems.js";
 
 /** The cause says the same as these. */
@@ -49,7 +50,8 @@ function settingsButtons(check) {
         may("configure") && button("Edit", () => editCheck(check.id), "quiet"),
         mayAddAndRemove && button("Copy", () => copyCheck(check.id), "quiet"),
         may("pause") && button(isDisabled ? "Enable" : "Disable", toggle, "quiet"),
-        mayAddAndRemove && button("Remove", () => removeObject("Check", check), "quiet danger"));
+        mayAddAndRemove && button("Remove",
+            async () => removeObject("Check", check, await lossesOfPages([check])), "quiet danger"));
 }
 
 /**
