@@ -223,14 +223,16 @@ char *record_digest_to_string(const RecordDigest *digest, char buffer[static REC
 /* object is consumed. body is copied, also because the encoder's buffer is up to twice as large. */
 static Record *record_make(RecordKind kind, const char *body, size_t size, void *object) {
         const DocumentList *list = document_list_of(kinds[kind].type->name);
-        Record *record = g_new(Record, 1);
+        Record *record = g_malloc(sizeof(Record) + size + 1); /* with its body */
+        char *own_body = memcpy(record + 1, body, size);
 
+        own_body[size] = '\0';
         *record = (Record){
                 .n_ref = 1,
                 .kind = kind,
                 .id = (char *) object_id(kind, object),
                 .name = list ? document_list_label(list, object) : NULL,
-                .body = g_strndup(body, size),
+                .body = own_body,
                 .body_size = size,
                 .text_size = list || kind == RECORD_META ? document_size_estimate(body, size) : 0,
                 .object = object,
@@ -308,7 +310,6 @@ Record *record_unref(Record *record) {
 
         (void) object_free(kinds[record->kind].type, record->object);
         g_free(record->newer);
-        g_free(record->body);
         g_free(record);
         return NULL;
 }

@@ -29,21 +29,24 @@ typedef struct Group {
         struct Group *server; /* NULL: the address is not known yet */
 } Group;
 
-typedef struct Member {
-        Record *record;
-        Group *host;
-        /* Its waiting probe: */
-        GSequenceIter *place; /* NULL: there is none */
+typedef struct Wait {
+        GSequenceIter *place;
         usec_t at;
         usec_t due;
         uint64_t round;
+} Wait;
+
+typedef struct Member {
+        Record *record;
+        Group *host;
+        Wait *wait; /* NULL: no probe is waiting */
 } Member;
 
 struct Throttle {
         Value *value;                        /* NULL before the first one */
         GHashTable *members;                 /* check ID -> Member */
         GHashTable *ports, *hosts, *servers; /* Destination -> Group */
-        GSequence *queue;                    /* of Member, by Member.at */
+        GSequence *queue;                    /* of Member, by Wait.at */
         usec_t longest_wait;
 };
 
@@ -133,12 +136,17 @@ static Member *member_new(Throttle *throttle, Record *record) {
         return member;
 }
 
+static void member_end_wait(Member *member) {
+        if (member->wait)
+                g_sequence_remove(member->wait->place);
+        g_clear_pointer(&member->wait, g_free);
+}
+
 static void member_destroy(gpointer data) {
         Member *member = data;
         const uint64_t per_day = probes_per_day(member->record->object);
 
-        if (member->place)
-                g_sequence_remove(member->place);
+        member_end_wait(member);
         group_leave(member->host->server, 1, per_day);
         group_leave(member->host->port, 1, per_day);
         group_leave(member->host, 1, per_day);
@@ -149,21 +157,19 @@ static void member_destroy(gpointer data) {
 /* A dropped reservation would stay a gap in the queue. So after two edits in a row, the probes of the second
  * would not fit. */
 static void member_inherit_wait(Member *member, Member *old) {
-        if (!old || !old->place || old->host != member->host)
+        if (!old || !old->wait || old->host != member->host)
                 return;
-        member->place = TAKE_PTR(old->place);
-        member->at = old->at;
-        member->due = old->due;
-        member->round = check_probes_differently(old->record->object, member->record->object) ? 0
-                                                                                              : old->round;
-        g_sequence_set(member->place, member);
+        member->wait = TAKE_PTR(old->wait);
+        if (check_probes_differently(old->record->object, member->record->object))
+                member->wait->round = 0;
+        g_sequence_set(member->wait->place, member);
 }
 
 static int compare_at(gconstpointer a, gconstpointer b, gpointer userdata) {
         const Member *x = a, *y = b;
 
-        if (x->at != y->at)
-                return x->at < y->at ? -1 : 1;
+        if (x->wait->at != y->wait->at)
+                return x->wait->at < y->wait->at ? -1 : 1;
         return strcmp(x->record->id, y->record->id);
 }
 
@@ -247,14 +253,15 @@ bool throttle_add(
 
         if (!member)
                 return false;
-        if (member->place) {
-                member->round = round ?: member->round;
+        if (member->wait) {
+                member->wait->round = round ?: member->wait->round;
                 return true;
         }
-        member->at = reserve(member->host, now_usec);
-        member->due = due_usec + (member->at - now_usec);
-        member->round = round;
-        member->place = g_sequence_insert_sorted(throttle->queue, member, compare_at, NULL);
+        member->wait = g_new(Wait, 1);
+        member->wait->at = reserve(member->host, now_usec);
+        member->wait->due = due_usec + (member->wait->at - now_usec);
+        member->wait->round = round;
+        member->wait->place = g_sequence_insert_sorted(throttle->queue, member, compare_at, NULL);
         return true;
 }
 
@@ -279,14 +286,15 @@ bool throttle_take(Throttle *throttle, usec_t now_usec, ThrottledProbe *ret) {
                 const usec_t earliest = earliest_start(server);
 
                 if (earliest > until) {
-                        member->due += earliest - member->at;
-                        member->at = earliest;
-                        g_sequence_sort_changed(member->place, compare_at, NULL);
+                        member->wait->due += earliest - member->wait->at;
+                        member->wait->at = earliest;
+                        g_sequence_sort_changed(member->wait->place, compare_at, NULL);
                         continue;
                 }
-                g_clear_pointer(&member->place, g_sequence_remove);
                 server->started_at = now_usec;
-                *ret = (ThrottledProbe){ member->record, member->round, MIN(member->due, now_usec) };
+                *ret = (ThrottledProbe){ member->record, member->wait->round,
+                        MIN(member->wait->due, now_usec) };
+                member_end_wait(member);
                 return true;
         }
         return false;
@@ -303,7 +311,8 @@ void throttle_note_address(Throttle *throttle, const char *check_id, const char 
 usec_t throttle_next_deadline(const Throttle *throttle) {
         GSequenceIter *first = g_sequence_get_begin_iter(throttle->queue);
 
-        return g_sequence_iter_is_end(first) ? USEC_INFINITY : ((const Member *) g_sequence_get(first))->at;
+        return g_sequence_iter_is_end(first) ? USEC_INFINITY
+                                             : ((const Member *) g_sequence_get(first))->wait->at;
 }
 
 usec_t throttle_longest_wait(const Throttle *throttle) {

@@ -114,10 +114,12 @@ bool ballot_vote(Ballot *ballot, size_t i, Observation *observation, usec_t at, 
                 slot->failing_since = usec_sub(at, observation->total);
         differs = !ballot_is_fresh(ballot, i, fresh_after) ||
                   slot->observation->result != observation->result ||
-                  g_strcmp0(slot->observation->detail, observation->detail) != 0;
+                  !g_str_equal(slot->observation->detail ?: "", observation->detail ?: "");
         (void) observation_free(slot->observation);
         g_clear_pointer(&observation->check_id, g_free);
         g_clear_pointer(&observation->excerpt, g_free);
+        if (observation->result == OBSERVATION_OK && !text_is_set(observation->detail))
+                g_clear_pointer(&observation->detail, g_free);
         slot->observation = observation;
         slot->at = at;
         return differs;

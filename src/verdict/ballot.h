@@ -26,10 +26,10 @@ typedef struct Ballot {
 } Ballot;
 
 typedef struct Tally {
-        size_t ok;
-        size_t not_ok;
-        size_t abstained;
-        size_t n; /* of the voters, silent ones included */
+        unsigned ok;
+        unsigned not_ok;
+        unsigned abstained;
+        unsigned n; /* of the voters, silent ones included */
 } Tally;
 
 /* lifecycle; embedded, and all zero at first */

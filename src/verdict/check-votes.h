@@ -54,31 +54,31 @@ typedef struct CheckVotes {
         usec_t majority_at;
         usec_t unprobed_since;   /* a vote_instant(); 0: it has a verdict, or needs none */
         usec_t first_unprobed;   /* the same, but kept when a master restarts the count */
-        bool awaits_beat;        /* the nodes abstain until the first beat is due, which is no fault */
         usec_t incomplete_since; /* a change of the certificate waits for missing votes; 0: none does */
+        bool awaits_beat;        /* the nodes abstain until the first beat is due, which is no fault */
 
+        bool may_repeat;       /* the last probe of this node had no Observation.keeps_pace */
+        Steadiness steadiness; /* at the last vote */
         Recent *recent;        /* the probes of this node; NULL: none yet */
         Evidence evidence;     /* of these */
         usec_t probed_at;      /* CLOCK_REALTIME of the last one's end */
-        bool may_repeat;       /* the last one had no Observation.keeps_pace */
-        Steadiness steadiness; /* at the last vote */
 
-        CheckPhase phase;
         usec_t due;
-        GSequenceIter *place;   /* in a queue of the verdict, NULL: no deadline */
+        GSequenceIter *place; /* in a queue of the verdict, NULL: no deadline */
+        usec_t suspected_at;  /* first vote of this suspicion that no round has refuted */
+        CheckPhase phase;
         bool forced;            /* the check was edited: open rounds even without a suspicion */
         bool urgent;            /* a forced round opens without the delay */
-        usec_t suspected_at;    /* first vote of this suspicion that no round has refuted */
-        bool has_unrefuted;     /* there is such a vote */
+        bool has_unrefuted;     /* there is a vote for suspected_at */
         bool suspected_by_many; /* a majority contradicts */
-        bool limited;           /* a minority has caused a round before */
-        usec_t limited_at;      /* when that round opened */
+        usec_t limited_at;      /* when the last round opened that a minority has caused */
         uint64_t round;
         usec_t round_opened_at;
         RoundPast *past; /* at most ROUNDS_KEPT, the newest first */
-        size_t n_past;
+        unsigned n_past;
         CheckState candidate; /* the state that the last rounds agreed on */
         unsigned n_agreed;    /* rounds in a row */
+        bool limited;         /* limited_at is set */
         bool is_erratic;      /* when the first of the present rounds opened */
         bool may_slip;        /* the last answer of the majority has contradicted the state */
         usec_t rounds_began;
