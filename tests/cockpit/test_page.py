@@ -550,7 +550,8 @@ def test_nothing_is_green_without_a_quorum_a_connection_or_a_daemon():
     page.run("""const parse = window.realParse = window.JSON.parse;
         window.nForged = 0;
         window.JSON.parse = text => parse(text, (key, value) => key == "Quorum" ? { v: !!++window.nForged } : value)""")
-    page.until("return window.nForged > 4")  # a reading asks twice
+    # A reading asks twice. On a slow machine the page would pause for long between readings, unless it is woken.
+    page.until("window.cockpit.dispatchEvent('visibilitychange'); return window.nForged > 4")
     assert not page.has_green("no quorum")
     page.run("window.JSON.parse = window.realParse")
 
