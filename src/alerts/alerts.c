@@ -15,6 +15,17 @@
 
 /* configuration changes */
 
+bool alert_was_edited(const Value *before, const Alert *alert) {
+        const Alert *old = value_object(before, RECORD_ALERT, alert->id);
+        Alert moved;
+
+        if (!old)
+                return true;
+        moved = *old;
+        moved.order = alert->order;
+        return old != alert && !alert_equal(&moved, alert);
+}
+
 static void send_again(const Value *value, const Notice *notice, Draft *draft) {
         FOREACH (const NoticeItem, item, notice->items) {
                 const Record *record = value_find(value, RECORD_INCIDENT, item->incident);
@@ -74,7 +85,7 @@ Delta *alerts_on_change(const Value *before, const Value *after, const char *nod
 
                 if (!alert)
                         delta_delete(delta, RECORD_NOTICE, notice->id);
-                else if (alert != value_object(before, RECORD_ALERT, notice->alert_id))
+                else if (alert_was_edited(before, alert))
                         carry_over(after, alert, notice, draft, delta);
         }
         draft_finish(draft, delta);

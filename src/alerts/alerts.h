@@ -17,6 +17,9 @@
 Delta *alerts_on_change(const Value *before, const Value *after, const char *node_id, uint64_t term,
                 usec_t realtime_usec);
 
+/* Whether it is new, or has other settings than before. Its place in cluster.yaml is no setting. */
+bool alert_was_edited(const Value *before, const Alert *alert);
+
 /* questions */
 
 /* Summarizes an alert's failed deliveries, both pending and final. A final failure counts until the

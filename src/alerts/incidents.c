@@ -767,7 +767,7 @@ void incidents_on_alert_edits(const Value *before, const Value *after, const Tra
                 if (incident->kind != INCIDENT_ALERT || incident->phase != INCIDENT_OPEN)
                         continue;
                 alert = value_object(after, RECORD_ALERT, incident->transition->check->id);
-                if (!alert || alert == value_object(before, RECORD_ALERT, alert->id))
+                if (!alert || !alert_was_edited(before, alert))
                         continue;
                 settled = settled ?: value_apply(after, delta);
                 if (!alert_failure(settled, alert, &failure) && !failure.is_retrying)

@@ -643,6 +643,23 @@ static void test_an_edited_alert_does_not_fail(void) {
         finish();
 }
 
+static void test_a_moved_alert_still_fails(void) {
+        _cleanup_(value_unrefp) Value *before = NULL;
+        AlertFailure failure;
+        Alert *alert;
+
+        start_down();
+        (void) fixture_outcome(&value, fixture_find(value, "oncall", NOTICE_DOWN), "webhook",
+                        ATTEMPT_REFUSED, WALL + SEC);
+        before = value_ref(value);
+        alert = alert_copy(value_object(value, RECORD_ALERT, "oncall"));
+        alert->order++;
+        fixture_put(&value, RECORD_ALERT, alert);
+        fixture_apply(&value, alerts_on_change(before, value, "node-0", TERM, WALL + SEC));
+        g_assert_true(fails(&failure));
+        finish();
+}
+
 /* It began before the edit, and was refused after it. */
 static void test_an_attempt_with_the_old_password(void) {
         AttemptOutcome outcome = { .result = ATTEMPT_NEEDS_EDIT, .term = TERM, .revision = 1 };
@@ -1228,6 +1245,7 @@ int main(int argc, char **argv) {
         g_test_add_func("/alerts/failure-tested", test_a_test_that_arrives_ends_a_final_failure);
         g_test_add_func("/alerts/failure-tested-in-outage", test_a_test_does_not_cover_up_a_lost_down);
         g_test_add_func("/alerts/failure-edited", test_an_edited_alert_does_not_fail);
+        g_test_add_func("/alerts/failure-moved", test_a_moved_alert_still_fails);
         g_test_add_func("/alerts/outcome/doubt/none", test_a_certain_refusal_owes_nothing);
         g_test_add_func("/alerts/outcome/doubt/refused", test_a_refusal_after_a_doubt_owes_the_end);
         g_test_add_func("/alerts/outcome/doubt/given-up", test_giving_up_after_a_doubt_owes_the_end);
