@@ -167,8 +167,12 @@ void headline_write(Overview *overview, const char *blindness, bool sees_outage)
 /* ---- other texts ---- */
 
 char *overview_after_headline(const Overview *overview) {
-        return g_strconcat(overview->text + strlen(overview->headline) + strlen("."),
-                        text_is_set(overview->attention) ? " " : "", overview->attention, NULL);
+        /* A daemon may have sent the overview, so its text need not begin with the headline. */
+        const char *text = overview->text ?: "";
+        const size_t n_skipped = MIN(strlen(text), strlen(overview->headline ?: "") + strlen("."));
+
+        return g_strconcat(text + n_skipped, text_is_set(overview->attention) ? " " : "",
+                        overview->attention, NULL);
 }
 
 static bool is_other_trouble(ProblemKind kind) {
@@ -200,6 +204,6 @@ GPtrArray *overview_beside_rows(const Overview *overview, unsigned max_per_kind,
         FOREACH (const ProblemCount, count, overview->counts)
                 if (!is_left_to_row(count->kind, count->severity))
                         n_all += (unsigned) count->count;
-        *ret_n_more = n_all - problems->len;
+        *ret_n_more = MAX(n_all, problems->len) - problems->len;
         return problems;
 }
