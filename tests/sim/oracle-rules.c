@@ -316,9 +316,9 @@ static const char *against_expiring(const Sim *sim, const Moment *at, const Chec
                 const NoticeItem *item) {
         if (item->until > at->now + at->slack + 14 * USEC_PER_DAY)
                 return "it is too early";
-        /* Only probes show a round. If only some nodes vote, they may all be away. */
+        /* If only some nodes vote, they may all be away. */
         if (check && sim->skew == 0 && oracle_n_voters(at->value, check) == value_n_voters(at->value) &&
-                        item->since > WALL_USEC + oracle_last_round(sim, check->id) + ROUND_USEC)
+                        item->since > WALL_USEC + oracle_last_request(sim, check->id) + ROUND_USEC)
                 return "no round has confirmed the end";
         return moment_hold(at, check, alert, item->since);
 }

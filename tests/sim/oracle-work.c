@@ -40,6 +40,7 @@ void work_decides(Sim *sim, SimNode *node, const Change *change) {
         FOREACH (const ChangeOp, op, change->ops)
                 if (strcmp(op->kind, "status") == 0 && n++ == 0)
                         first = op;
+        node->seen.batch_at = sim->now;
         g_free(node->seen.first_of_batch);
         node->seen.first_of_batch = finding(FOUND_BATCH, n > 1) && !sim->faults && node->disk.stuck_until > 0
                                                     ? g_strdup(first->id)

@@ -93,6 +93,7 @@ struct Oracle {
         bool had_few_voters; /* so that one of them could decide */
         GHashTable *rounds;  /* check id -> GPtrArray of Round, in order */
         GHashTable *decided; /* "check/number/state/node/term" -> Value that it was decided on */
+        GHashTable *asked;   /* check id -> usec_t *, when another node was last asked for a round */
         GHashTable *moved;   /* "node check" -> usec_t *, when that node saw the voters change */
 
         /* oracle-work.c */
@@ -141,6 +142,8 @@ void verdicts_init(Oracle *oracle);
 void verdicts_done(Oracle *oracle);
 void notices_init(Oracle *oracle);
 void notices_done(Oracle *oracle);
+/* Like oracle_last_round(), but it also counts a round that ended before anybody had probed for it. */
+usec_t oracle_last_request(const Sim *sim, const char *check_id);
 usec_t oracle_last_round(const Sim *sim, const char *check_id); /* when it opened, in true time */
 bool oracle_is_refused(const Notice *notice, bool for_certain); /* for all recipients */
 /* Whether the recipient was removed or its alert disabled, if only within this commit. */
