@@ -41,6 +41,7 @@ def test_values() -> None:
                 ("--json", "ok != False", "JSON's false"), ("--json", "error != None", "JSON's null"),
                 ("--json", 'ok != "False"', ""), ("--json", "state != “bad”", "U+201C"),
                 ("--body-match", "a\xa0b", "U+00A0")):
+            node.quctl("check", "edit", "web", option, "")  # a replaced condition would cause a warning of its own
             said = node.quctl("check", "edit", "web", option, typed).stderr
             assert warning in said and bool(said) == bool(warning), (typed, said)
         assert "invisible character in url" in node.quctl("alert", "edit", "pager", "--url", URL + "\u200b").stderr
