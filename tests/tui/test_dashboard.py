@@ -99,6 +99,7 @@ TOP = """
 BOTTOM = """\
 │ No enabled alert applies to cafe\u0301 -> run "quctl alert enable oncall"          │
 │ No enabled alert applies to db -> run "quctl alert enable oncall"            │
+│ And 2 more -> run "quctl status"                                             │
 └───┘
 """
 CHECKS = TOP + """\
