@@ -167,10 +167,9 @@ static char *render(Builder *builder, const Tree *at, const char *source) {
 }
 
 static char *shorten(const Builder *builder, const char *text, size_t max) {
-        const Tree *sms = tree_get(builder->tree, "sms");
         const Notice *notice = builder->message->notice;
 
-        if (!sms || !g_str_equal(sms->text, "true"))
+        if (!builder->preset->is_sms)
                 return text_shorten(text, max);
         return sms_shorten(text,
                         notice ? reason_find_cut_log(notice->items->pdata[notice->items->len - 1], text)
