@@ -72,8 +72,7 @@ export const readWarnings = async version => await list("ListWarnings", version)
  * @param {unknown[]} args
  */
 export async function change(action, method, ...args) {
-    const send = needsRoot(action) ? callAsRoot : call;
-    const results = await send(method, ...args).catch(throwWithParts).finally(announceEdit).finally(redraw);
+    const results = await ask(action, method, ...args).finally(announceEdit).finally(redraw);
     const version = results[results.length - 1];
     if (typeof version === "number")
         events.dispatchEvent(new CustomEvent("warned", { detail: await readWarnings(version) }));
