@@ -115,13 +115,8 @@ static void keep_earliest(usec_t *since, usec_t instant) {
                 *since = instant;
 }
 
-/* A warning that an outage has overtaken does not wait for the service. */
-static bool waits_for_service(const Value *value, const Notice *notice) {
-        return notice_is_owed(notice) && !notice_is_overtaken(value, notice);
-}
-
 /* Each pass of the notifier calls this for all pending notifications. So their items are read only if the
- * result depends on them. */
+ * result depends on them. A warning that an outage has overtaken does not wait for the service. */
 void alert_failure_add(AlertFailure *failure, const Value *value, const Alert *alert, const Notice *notice) {
         bool is_oldest;
 
@@ -130,13 +125,14 @@ void alert_failure_add(AlertFailure *failure, const Value *value, const Alert *a
         assert(notice);
 
         is_oldest = failure->pending_since == 0 || notice->created < failure->pending_since;
-        if (is_oldest && !notice_is_only_about_alerts(notice) && waits_for_service(value, notice))
+        if (is_oldest && !notice_is_only_about_alerts(notice) && notice_is_owed(notice) &&
+                        !notice_is_overtaken(value, notice))
                 failure->pending_since = notice->created;
         for (guint i = 0; i < notice_n_recipients(notice); i++) {
                 const Recipient *recipient = g_ptr_array_index(notice->recipients, i);
 
                 if (recipient->state == DELIVERY_OWED && recipient->attempts > 0 &&
-                                waits_for_service(value, notice))
+                                !notice_is_overtaken(value, notice))
                         failure->is_retrying = true;
                 if (!has_failed(value, alert, notice, recipient))
                         continue;
