@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "base/token-guess.h"
 
+#include <assert.h>
 #include <glib.h>
 #include <string.h>
 
@@ -86,8 +87,11 @@ static char **split_at(const char *pattern, const char *text) {
 static int word_cost(const char *piece) {
         g_autofree char *word = g_ascii_strdown(piece, -1), *spaced = g_strconcat(" ", word, " ", NULL);
         const int n = (int) strlen(word);
-        int bits = first_letter_bits[word[0] - 'a'] - '0';
+        int bits;
 
+        assert(n > 0 && word[strspn(word, G_CSET_a_2_z)] == '\0'); /* each letter is an index */
+
+        bits = first_letter_bits[word[0] - 'a'] - '0';
         if (strstr(common_words, spaced))
                 return COST_OF_COMMON_WORD;
         for (int i = 1; i < n; i++) {

@@ -41,7 +41,7 @@ static void check_notes(const LocalNode *local, GPtrArray *findings) {
                                 "%u older notes are open too", notes->len - NOTES_SHOWN_MAX);
 }
 
-/* A name that nobody can guess hides a page only if the root of its host does not serve it. */
+/* A secret name does not protect a page that is also served at the root of its host. */
 static void check_root(const LocalNode *local, const GPtrArray *pages, const Page *page, const char *topic,
                 GPtrArray *findings) {
         _cleanup_(remedy_freep) Remedy *remedy =

@@ -243,10 +243,9 @@ static void warn_of_alerts(const Restore *restore) {
         FOREACH (const Alert, alert, restore->saved->alerts)
                 has_alert = has_alert || !alert->disabled;
         if (has_alert && !restore->is_own)
-                warn("The restored alerts start at once, and notify their real recipients, also of jobs "
-                     "that "
-                     "still report to another cluster. To rehearse a restore, see \"man "
-                     "quptime-operations\".");
+                warn("The restored alerts start at once, and notify their real recipients, also of "
+                     "jobs that still report to another cluster. To rehearse a restore, see "
+                     "\"man quptime-operations\".");
 }
 
 /* The list with the entry whose name is refused: "alerts[2].name". NULL: the error is about something
