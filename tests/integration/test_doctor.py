@@ -104,6 +104,8 @@ def test_peers():
         # one that was removed is told the way back, and not that the others are gone
         b.start()
         until(a, names[0], "ok")
+        for node in a, b, c:  # doctor dials by itself, and may reach b before the nodes have heard from it
+            wait_for("all nodes are live", lambda node=node: node.quctl("status", "--check=quorum,nodes"))
         a.quctl("node", "remove", c.advertise)
         found = wait_for("it knows", lambda: "removed" in (all_ := diagnose(c))["cluster"]["detail"] and all_)
         assert "quctl node reset" in found["cluster"]["remedy"] and not any(name.startswith("peer") for name in found), found
