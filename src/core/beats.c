@@ -399,12 +399,12 @@ static void vote_unheard(const Core *core, const Beat *beat, Observation *observ
         const Peer *peer = value_peer(core->value, beat->node_id ?: "");
         g_autofree char *last =
                         peer ? g_strdup_printf("; node %s took the last one", peer_name(peer)) : NULL;
+        const char *text = "the job cannot report, because no live node takes beats over HTTP";
 
+        if (receivers_share_one_url(core))
+                text = "the job may be unable to report, because no live node is known to get the beats";
         vote(observation, OBSERVATION_ABSTAINED,
-                        &(Reason){ .fault = FAULT_NODE,
-                                        .text = (char *) "the job cannot report, because no live node takes "
-                                                         "beats over HTTP",
-                                        .addition = last });
+                        &(Reason){ .fault = FAULT_NODE, .text = (char *) text, .addition = last });
 }
 
 static void vote_failed(const Beat *beat, Observation *observation) {

@@ -3,7 +3,9 @@
 /* Whether a live node takes beats over HTTP. Each node announces that of itself. The master needs it for
  * alerts/missed-beats.h. */
 
+#include "base/text.h"
 #include "core/state.h"
+#include "model/beat.h"
 #include "wire/codec.h"
 
 /* Returns whether that is news. */
@@ -51,20 +53,49 @@ int receivers_receive(Core *core, const char *from, const char *params, size_t s
         return r;
 }
 
+/* found: of the nodes so far. Returns that with one more node. */
+static Receivers count_node(const Core *core, Instant now, const char *node_id, Receivers found) {
+        const Receivers there = receivers_on(core, node_id);
+        PeerLife life;
+
+        if (there == RECEIVERS_NONE)
+                return found;
+        consensus_peer_life(core->consensus, now.boottime, node_id, &life);
+        return life.live ? there : found;
+}
+
 Receivers core_receivers(const Core *core, Instant now) {
         Receivers found = RECEIVERS_NONE;
         size_t n;
         Record *const *peers = value_slice(core->value, RECORD_PEER, &n);
 
-        for (size_t i = 0; i < n && found != RECEIVERS_SOME; i++) {
-                const Receivers there = receivers_on(core, peers[i]->id);
-                PeerLife life;
+        for (size_t i = 0; i < n && found != RECEIVERS_SOME; i++)
+                found = count_node(core, now, peers[i]->id, found);
+        return found;
+}
 
-                if (there == RECEIVERS_NONE)
-                        continue;
-                consensus_peer_life(core->consensus, now.boottime, peers[i]->id, &life);
-                if (life.live)
-                        found = there;
+bool receivers_share_one_url(const Core *core) {
+        const ClusterMeta *meta = value_meta(core->value);
+
+        /* An older node does not say that a beat came over HTTP. */
+        return meta && text_is_set(meta->beat_url) && !feature_is_lacked(core, FEATURE_RECEIVERS);
+}
+
+/* With beat_url, the jobs have only that address. For example, it is a proxy on alpha, and then the socket
+ * of bravo is of no use to them. The last beats show which nodes they reach. */
+Receivers receivers_of_jobs(const Core *core, Instant now) {
+        Receivers found = RECEIVERS_NONE;
+        size_t n;
+        Record *const *records = value_slice(core->value, RECORD_BEAT, &n);
+
+        if (!receivers_share_one_url(core))
+                return core_receivers(core, now);
+        for (size_t i = 0; i < n && found != RECEIVERS_SOME; i++) {
+                const Beat *beat = records[i]->object;
+
+                if (beat->over_http && beat_has_details(beat) &&
+                                value_peer(core->value, beat->node_id ?: ""))
+                        found = count_node(core, now, beat->node_id, found);
         }
         return found;
 }

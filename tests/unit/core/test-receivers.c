@@ -23,7 +23,7 @@ static void announce(Host *host) {
 static void submit(Beat beat) {
         g_autofree char *body = NULL;
 
-        beat.check_id = (char *) "job";
+        beat.check_id = beat.check_id ?: (char *) "job";
         beat.at = cluster_now().realtime;
         body = codec_encode_text(&beat_type, &beat);
         assert_done(cluster_change(CHANGE_BEAT, "", NULL, body));
@@ -109,6 +109,36 @@ static void test_other_node(void) {
         begin(3, 0x3);
         assert_mails(15 * MINUTE, "DOWN job");
         assert_last_says("check the job and its log");
+        cluster_end();
+}
+
+static void begin_behind_proxy(void) {
+        begin(3, 0x7);
+        assert_done(cluster_edit("peers:", "beat_url: https://status.example.org/beat/\npeers:"));
+}
+
+static void test_one_url(void) {
+        begin_behind_proxy(); /* the proxy dies with its node */
+        lose_a();
+        assert_mails(HOUR, "CANNOT PROBE job");
+        assert_last_says("no live node is known to get the beats; node a took the last one");
+        host_start(0);
+        assert_mails(14 * MINUTE, "RECOVERED a");
+        cluster_play(2 * MINUTE);
+        g_assert_cmpint(cluster_state("job"), ==, CHECK_DOWN); /* it has had its chance */
+        cluster_end();
+
+        begin_behind_proxy(); /* another node dies */
+        host_stop(2);
+        assert_mails(15 * MINUTE, "DOWN c; DOWN job");
+        cluster_end();
+
+        begin_behind_proxy(); /* the beat of another job shows that the URL also leads to b */
+        lose_a();
+        assert_done(cluster_change(CHANGE_ADD, "check", NULL,
+                        "{'id':'other','name':'other','type':'beat','every':'1h'}"));
+        submit((Beat){ .check_id = (char *) "other", .over_http = true });
+        assert_mails(12 * MINUTE, "UP other; DOWN job");
         cluster_end();
 }
 
@@ -228,6 +258,7 @@ int main(int argc, char **argv) {
         g_test_add_func("/receivers/only-node-dies-and-returns", test_only_node_dies_and_returns);
         g_test_add_func("/receivers/long-interval", test_long_interval_has_no_effect);
         g_test_add_func("/receivers/other-node", test_other_node);
+        g_test_add_func("/receivers/one-url", test_one_url);
         g_test_add_func("/receivers/job-on-the-node", test_job_on_the_node);
         g_test_add_func("/receivers/older-node-may-take-beats", test_older_node_may_take_beats);
         g_test_add_func("/receivers/restarts-meanwhile", test_restarts_meanwhile);
