@@ -129,7 +129,12 @@ class Shop:
         self.wait_for_mail(f"{word} {name}")
 
     def wait_for_mail(self, event, seconds=180):
-        wait_for(event, lambda: event in events(self.smtp), seconds)
+        def has_arrived():
+            if event not in events(self.smtp):
+                raise harness.Failure(self.smtp.subjects())
+            return True
+
+        wait_for(event, has_arrived, seconds)
 
     def all_have_the_mark(self):
         for node in self.bed.nodes:
@@ -160,9 +165,9 @@ def test_upgrade_during_an_outage():
         with job([master, first, last], shop.beats["sync"]):
             shop.add_alerts()
             begin = int(time.time()) + 1
-            shop.flaky.is_flaky = True
             shop.turn("web0", "DOWN")
             shop.turn("backup", "DOWN")
+            shop.flaky.is_flaky = True  # only now, because the last release may put UNSTABLE and DOWN into one mail
             wait_for("the pending DOWN", lambda: shop.busy_smtp.attempts, 60)
             shop.wait_for_mail("UNSTABLE flaky")
             shop.all_have_the_mark()
