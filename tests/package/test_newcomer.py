@@ -36,9 +36,10 @@ class Host:
     def open_terminal(self, user: str, command: str) -> "subprocess.Popen[str]":
         """The last line of its output has the exit status."""
         login = f"export TERM=dumb; trap : INT; cd /build && {command}; echo status $?"
-        return subprocess.Popen(
-            [DEBIAN_ROOT, self.root, self.source, "script", "-qc", f"runuser -u {user} -- sh -c {shlex.quote(login)}",
-             "/dev/null"], stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True)
+        # A test in the background inherits an ignored SIGINT, which no shell can trap.
+        shell = f"env --default-signal=INT runuser -u {user} -- sh -c {shlex.quote(login)}"
+        return subprocess.Popen([DEBIAN_ROOT, self.root, self.source, "script", "-qc", shell, "/dev/null"],
+                                stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True)
 
     def type(self, user: str, command: str, answers: str = "") -> str:
         return self.open_terminal(user, command).communicate(answers)[0].strip()
