@@ -174,6 +174,22 @@ static void test_waiting_does_not_count(void) {
         end();
 }
 
+/* No master sees the mark settle, so only its end can date the last failure. */
+static void test_repaired_without_a_master(void) {
+        const int64_t start = begin_unstable(3);
+        Reading reading;
+
+        cluster.hosts[1].is_cut_off = cluster.hosts[2].is_cut_off = true;
+        targets = TARGETS_WORK;
+        cluster_play(UNTIL_STABLE);
+        cluster.hosts[1].is_cut_off = cluster.hosts[2].is_cut_off = false;
+        cluster_play(5 * MINUTE);
+        g_assert_cmpint(status()->instability, ==, INSTABILITY_NONE);
+        reading = read_on(0);
+        assert_one_period(&reading, start, (int64_t) (status()->unstable_until / SEC));
+        end();
+}
+
 static void test_only_time_up_counts(void) {
         const int64_t start = begin_unstable(3);
         Reading reading;
@@ -265,6 +281,7 @@ int main(int argc, char **argv) {
         g_test_init(&argc, &argv, NULL);
         g_test_add_func("/core/history-marks/episode", test_episode);
         g_test_add_func("/core/history-marks/waiting-does-not-count", test_waiting_does_not_count);
+        g_test_add_func("/core/history-marks/repaired-without-a-master", test_repaired_without_a_master);
         g_test_add_func("/core/history-marks/only-time-up-counts", test_only_time_up_counts);
         g_test_add_func("/core/history-marks/failover-repeats-the-mark", test_failover_repeats_the_mark);
         g_test_add_func("/core/history-marks/edit-keeps-the-period", test_edit_keeps_the_period);
