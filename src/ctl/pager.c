@@ -111,8 +111,10 @@ void pager_open(Context *context) {
         pid = fork();
         if (pid < 0)
                 return;
-        if (pid == 0)
+        if (pid == 0) {
+                (void) close(output); /* or copy_through() would never see the end of its input */
                 run_pager(input, parent);
+        }
 
         context->pager = pid;
         (void) signal(SIGPIPE, SIG_IGN); /* quitting the pager must not kill quctl */

@@ -1434,6 +1434,13 @@ class Pager(Terminal):
             self.assertEqual(process.wait(WAIT), 6)
         self.assertNotIn("PAGER", self.out("status", status=6, env={"SYSTEMD_PAGER": self.pager}))
 
+    def test_not_installed(self):
+        self.env.update(PATH=self.dir, SYSTEMD_PAGERSECURE="1")  # as under sudo without less
+        self.daemon()
+        process, master = self.terminal("status", pager=self.pager)
+        self.assertNotIn("PAGER", self.read_until(master, "Quorum"))
+        self.assertEqual(process.wait(WAIT), 6)
+
     def test_quits_early(self):
         self.daemon("--checks=2000")
         process, master = self.terminal("check", "list", pager="true")
