@@ -11,6 +11,7 @@
 #include "ctl/output.h"
 #include "model/beat.h"
 #include "model/document-list.h"
+#include "model/reason.h"
 
 /* ---- jobs ---- */
 
@@ -26,6 +27,13 @@ static BackupJob job_of(const CheckInfo *info) {
                 info->beat_message };
 }
 
+/* A restored failure stands until the next beat, because a job may not run again for days. But a server
+ * repeats its findings within minutes, and those of a backup may have been repaired long ago. */
+static bool has_findings(const CheckInfo *info) {
+        return info->beat_failed && (reasons_find(info->reasons, REASON_SERVER_FINDINGS) ||
+                                                    reasons_find(info->reasons, REASON_SERVER_LATE));
+}
+
 ExitStatus backup_read_jobs(Context *context, BackupHead *head) {
         g_autoptr(GPtrArray) checks = NULL;
         const ExitStatus status = daemon_list(context, "ListChecks", &checks);
@@ -34,7 +42,7 @@ ExitStatus backup_read_jobs(Context *context, BackupHead *head) {
         FOREACH (const CheckInfo, info, checks) {
                 const BackupJob job = job_of(info);
 
-                if (info->check.type == CHECK_BEAT && job.at > 0)
+                if (info->check.type == CHECK_BEAT && job.at > 0 && !has_findings(info))
                         g_ptr_array_add(head->jobs, backup_job_copy(&job));
         }
         return status;

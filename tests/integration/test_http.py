@@ -157,6 +157,8 @@ def test_a_job_needs_a_node_that_takes_its_beats():
             for n, findings in enumerate(("a.service: timeout", "/var is full; a.service: timeout")):
                 assert get(url + "/fail?findings=1", findings.encode())[0] == 200
                 assert findings in wait_for("a message", lambda n=n: receiver.requests[n:])[0][2]["detail"]
+            # Restored, the findings would be a failed job, and the server's next report a further failure.
+            assert not json.loads(node.quctl("backup", "-").stdout.splitlines()[0]).get("jobs")
             assert get(url)[0] == 200
             wait_for("the recovery", lambda: shown()["state"] == "up")
         wait_for("the doctor", lambda: "no live node takes them" in doctor())
