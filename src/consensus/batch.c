@@ -349,6 +349,14 @@ static Planned plan(Consensus *c, Queued *queued, Value **value) {
         return PLANNED;
 }
 
+/* The answer needs only the ID, and a change during a mass outage takes megabytes. */
+static void drop_content(Queued *queued) {
+        Change *bare = change_copy(&(Change){ .id = queued->change->id });
+
+        (void) change_free(queued->change);
+        queued->change = bare;
+}
+
 static void plan_queue(Consensus *c, Value **value) {
         while (c->proposed->len < CHANGES_BATCHED_MAX) {
                 Queued *queued = g_queue_pop_head(&c->queue);
@@ -359,6 +367,7 @@ static void plan_queue(Consensus *c, Value **value) {
                 case PLANNED:
                         if (!queued->reply_to)
                                 forwarding_proposed(c, queued->change->id);
+                        drop_content(queued);
                         g_ptr_array_add(c->proposed, queued);
                         break;
                 case PLANNED_LATER:
