@@ -46,10 +46,12 @@ DECLARE_STRTAB(marking, Marking);
 #define PROBES_ALL "all"
 #define PROBES_VALUE "N|all" /* Field.value */
 
+/* Each pending notification has a copy. So the small fields stand together, and leave no padding. */
 typedef struct Check {
         char *id; /* UUID */
         char *name;
         CheckKind type;
+        Marking unstable; /* whether it can get the mark "unstable" */
         char *target;
         usec_t interval;     /* 0: INTERVAL_DEFAULT_USEC */
         usec_t timeout;      /* 0: the smaller of TIMEOUT_DEFAULT_USEC and the interval */
@@ -63,9 +65,11 @@ typedef struct Check {
         char **tags;
         usec_t after_usec; /* DOWN waits until the check has been down this long */
         char *description; /* for the recipients of DOWN; never on a public page */
-        Marking unstable;  /* whether it can get the mark "unstable" */
         bool disabled;
 
+        bool quote_body;
+        bool invert;
+        Follow follow;
         char *method;
         char **headers;       /* "Name: value" */
         char *secret_headers; /* the same, one in each line */
@@ -74,9 +78,6 @@ typedef struct Check {
         char *oauth_url; /* the token endpoint; empty: no OAuth */
         char *oauth_client, *oauth_scope, *oauth_secret;
         char **oauth_params; /* "name=value" */
-        Follow follow;
-        bool quote_body;
-        bool invert;
         char *body_regex;
         char **json;             /* wire/json-path.h */
         char **json_comparisons; /* config/json-entries.h */
@@ -88,14 +89,14 @@ typedef struct Check {
         char *expires;                /* of a domain, as YYYY-MM-DD; empty: the registry is asked */
         char *dns_record, *dns_rcode; /* model/dns.h */
         char **dns_answers;
-        bool dns_exact;
         char **resolvers; /* empty: those of the cluster, or else of the node */
+        bool dns_exact;
 
-        uint64_t ip; /* 4 or 6; 0: both */
         bool all_addresses;
         bool insecure;
         bool ignore_expiry;
         Starttls starttls;
+        uint64_t ip;            /* 4 or 6; 0: both */
         char *ca;               /* PEM; replaces the CA certificates of the node */
         char *client_cert;      /* PEM */
         char *client_key;       /* PEM */

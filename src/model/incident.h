@@ -35,13 +35,13 @@ typedef enum IncidentPhase {
 /* What one alert was sent about one incident. */
 typedef struct IncidentAlert {
         char *alert_id;
-        bool knows;      /* it was sent DOWN, and not yet RECOVERED or CLOSED */
-        char *notice_id; /* of that DOWN */
+        char *notice_id; /* of the DOWN that it knows */
         char *thread;    /* the ID of its first notification */
-        bool repeat;     /* an edit of the alert dropped that DOWN */
-        bool again;      /* it was sent RECOVERED */
         usec_t down_at;  /* of its latest DOWN */
         usec_t last_at;  /* of its latest DOWN or REMINDER */
+        bool knows;      /* it was sent DOWN, and not yet RECOVERED or CLOSED */
+        bool repeat;     /* an edit of the alert dropped that DOWN */
+        bool again;      /* it was sent RECOVERED */
         bool ack_begun;  /* ACKNOWLEDGED is due */
         bool ack_ended;  /* a REMINDER is due, because the acknowledgement has ended */
         bool queued;     /* its DOWN was due, but had to wait behind a long queue */

@@ -102,6 +102,7 @@ DECLARE_OBJECT(Opening, opening);
 /* One event of one check in a notification. Instants are CLOCK_REALTIME. */
 typedef struct NoticeItem {
         NoticeEvent event;
+        Onset onset;            /* as in Account */
         Transition *transition; /* the check's latest; `when` is the time of this event */
         char *incident;         /* its ID */
         usec_t since;           /* the start of the incident */
@@ -111,7 +112,6 @@ typedef struct NoticeItem {
         char *note;             /* "again, held back by maintenance" */
         struct ItemNote *noted; /* the same as flags; use model/item-note.h for both */
         uint64_t collapsed;     /* later outages that were dropped while the alert was failing */
-        bool is_test;           /* the event did not happen */
         uint64_t wording;
         char *thread;      /* the ID of the alert's first notification about the incident; NULL: this one */
         char *host;        /* the names of the nodes that run a unit or exec check */
@@ -121,9 +121,9 @@ typedef struct NoticeItem {
         usec_t time_up;    /* between `since` and the event */
         usec_t down;       /* by the incident's account; 0: the other fields give it */
         bool is_uncounted; /* it went down several times, and outages and time_up are unknown */
+        bool is_test;      /* the event did not happen */
+        bool is_corrected; /* it is sent with the corrected text of a built-in preset */
         Unwatched *unwatched; /* may be NULL */
-        Onset onset;          /* as in Account */
-        bool is_corrected;    /* it is sent with the corrected text of a built-in preset */
         Opening *opening;     /* only if the preset needs it */
         char *newer_event;    /* Field.newer */
         char *extra;
