@@ -32,6 +32,7 @@ room_sources = files(
         'plan.c',
         'record.c',
         'recent-versions.c',
+        'shared-checks.c',
         'side-effects.c',
         'slice.c',
         'value.c',

@@ -106,8 +106,9 @@ typedef struct Record {
         size_t body_size;
         size_t text_size; /* config/document-size.h; 0 if it is not configuration */
         RecordDigest digest;
-        char *newer;  /* like newer_part(); NULL for known kinds that are not configuration */
-        void *object; /* of record_object_type(kind); never changed */
+        char *newer;        /* like newer_part(); NULL for known kinds that are not configuration */
+        void *object;       /* of record_object_type(kind); never changed */
+        bool shares_checks; /* cluster/shared-checks.h */
 } Record;
 
 const ObjectType *record_object_type(RecordKind kind);
