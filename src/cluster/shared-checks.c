@@ -3,6 +3,7 @@
 
 #include <assert.h>
 
+/* check_free() would also free the memory, which belongs to the box. */
 static void clear_check(void *check) {
         (void) check_free(g_memdup2(check, sizeof(Check)));
 }
