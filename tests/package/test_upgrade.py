@@ -167,7 +167,7 @@ def test_upgrade_during_an_outage():
             begin = int(time.time()) + 1
             shop.turn("web0", "DOWN")
             shop.turn("backup", "DOWN")
-            shop.flaky.is_flaky = True  # only now, because the last release may put UNSTABLE and DOWN into one mail
+            shop.flaky.is_flaky = True
             wait_for("the pending DOWN", lambda: shop.busy_smtp.attempts, 60)
             shop.wait_for_mail("UNSTABLE flaky")
             shop.all_have_the_mark()

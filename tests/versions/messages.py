@@ -7,7 +7,7 @@ import time
 
 from harness import BUILD, Cluster, SmtpReceiver, Webhook, wait_for
 from offers import members
-from tour import FEATURES, run
+from tour import FEATURES, add_failed_server_and_job, run
 
 TAP = BUILD / "tests" / "versions" / "tap.so"
 
@@ -79,6 +79,7 @@ def play(cluster):
             "cluster edit --heartbeat-url http://127.0.0.1:1/", *FEATURES, "why shop", "alert test chat",
             "check test shop", "check edit shop --probes 1", "check remove typo"):
         run(invited, command)
+    add_failed_server_and_job(invited)
     invited.quctl("doctor", check=False)
 
     invited.stop()

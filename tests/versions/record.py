@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 """record.py SOURCE NAME: records the release that is built in SOURCE/build, as tests/versions/NAME/.
 
-Run it with tests/alone. The release must be 1.0.0 or later. docs/development/compatibility.md lists the files."""
+Run it with tests/alone. The release must be 1.3.0 or later. docs/development/compatibility.md lists the files."""
 
 import contextlib
 import json
@@ -18,7 +18,7 @@ from harness import Cluster, SmtpReceiver, TcpTarget, Webhook, free_port, wait_f
 from messages import messages  # noqa: E402
 from offers import offers  # noqa: E402
 from pipes import transcript  # noqa: E402
-from tour import FEATURES, output, run, younger_offers  # noqa: E402
+from tour import FEATURES, add_failed_server_and_job, output, run, younger_offers  # noqa: E402
 
 FILES = "node.yaml", "cluster.yaml", "trust.yaml", "register.mark", "keys/private.pem", "keys/cert.pem"
 
@@ -71,6 +71,7 @@ def fill(node):
     wait_for("its RECOVERED", lambda: len(deliveries(node, "flapped")) == 2)
     for command in FEATURES:
         run(node, command)
+    add_failed_server_and_job(node)
 
 
 def find_note(node, text):
@@ -87,7 +88,7 @@ def record_history(node, folder):
     until = find_note(node, "Payments fail.")["at"]
     span = "--since", f"@{int(time.time()) - 3600}", "--until", until
     queries = (("note", "list"), ("report", "flapped", "told", "shop", "typo", "job", *span),
-               ("history", "flapped", *span), ("history", "typo", *span))
+               ("history", "flapped", *span), ("history", "typo", *span), ("report", "server", "dump", *span))
     answers = [[query, json.loads(node.quctl("--json=short", *query).stdout)] for query in queries]
     (folder / "answers.txt").write_text("".join(json.dumps(answer) + "\n" for answer in answers))
     (folder / "export.txt").write_text(node.quctl("history", "export").stdout)
@@ -129,6 +130,7 @@ def record(source, folder):
         (folder / "state").mkdir(exist_ok=True)
         for path in [*node.dir.glob("state/*.json"), *node.dir.glob("state/*.withdrawn")]:
             (folder / "state" / path.name).write_text(path.read_text().rstrip())  # quorum.json is padded
+    shutil.copy(programs / "beat" / "quptime-beat", folder)
     (folder / "pipes.txt").write_text(transcript(programs))
     (folder / "messages.txt").write_text(messages(programs))
 

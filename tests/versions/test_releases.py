@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 """The two promises to the users of every release: its files open whole, and what it offered still works.
 
-record.py made the folders format0/ to format5/ with the programs of the releases."""
+record.py made the folders format0/ to format6/ with the programs of the releases."""
 
 import contextlib
 import hashlib
@@ -22,7 +22,7 @@ from offers import MANAGER, busctl, offers  # noqa: E402
 from pipes import differences, transcript  # noqa: E402
 from tour import output, younger_offers  # noqa: E402
 
-FORMAT0, FORMAT1, FORMAT2, FORMAT3, FORMAT4, FORMAT5 = (HERE / f"format{number}" for number in range(6))
+FORMAT0, FORMAT1, FORMAT2, FORMAT3, FORMAT4, FORMAT5, FORMAT6 = (HERE / f"format{number}" for number in range(7))
 
 
 def lines(path):
@@ -46,7 +46,7 @@ def test_what_the_releases_offered():
         node = cluster.up().nodes[0]
         today = offers(node, BUILD / "src", ROOT, SmtpReceiver().start().port) | younger_offers(BUILD / "src")
         promised = lines(FORMAT0 / "offers.txt") - superseded
-        for release in FORMAT1, FORMAT2, FORMAT3, FORMAT4, FORMAT5:
+        for release in FORMAT1, FORMAT2, FORMAT3, FORMAT4, FORMAT5, FORMAT6:
             promised |= lines(release / "offers.txt")
         assert not is_accepted(node, "option quctl alert edit --nothing")
         broken = sorted(line for line in promised - today if not is_accepted(node, line))
@@ -102,7 +102,8 @@ def test_config_check_adopt():
 
 
 def install(release, node):
-    shutil.copytree(release, node.dir, dirs_exist_ok=True, ignore=shutil.ignore_patterns("*.txt", "*.sql"))
+    shutil.copytree(release, node.dir, dirs_exist_ok=True,
+                    ignore=shutil.ignore_patterns("*.txt", "*.sql", "quptime-beat"))
     for path in node.dir.rglob("*"):
         path.chmod(0o700 if path.is_dir() else 0o600)
     (node.dir / "state").mkdir(exist_ok=True)
@@ -207,6 +208,22 @@ def test_the_files_of_format_5():
                 more_pending={"office": 0})
 
 
+def test_the_files_of_format_6():
+    opens_whole(FORMAT6, paused="unknown", status=202, more_states={"shop": "down", "typo": "disabled"},
+                more_pending={"office": 0})
+
+
+def test_the_server_and_the_job_of_format_6():
+    with Cluster(1) as cluster:
+        node = cluster.nodes[0]
+        install(FORMAT6, node)
+        node.start(QUPTIME_BIND_PORT=str(node.port))
+        wait_for("a master", lambda: node.status()["master"])
+        for name, text in ("server", "logrotate.service"), ("server", "/var is over"), ("dump", "No space left"):
+            assert text in node.quctl("--json=short", "why", name).stdout
+            assert text in node.quctl("--json=short", "history", name, "--since", "2026-12-31").stdout
+
+
 def answers_as_recorded(release, node):
     for query, answer in map(json.loads, (release / "answers.txt").read_text().splitlines()):
         rows = output(node, *query)
@@ -249,6 +266,10 @@ def test_the_history_and_the_export_of_format_5():
     history_and_export_open(FORMAT5)
 
 
+def test_the_history_and_the_export_of_format_6():
+    history_and_export_open(FORMAT6)
+
+
 def backup_restores(release):
     def configuration(folder):
         """With its secrets, but without the lines that belong to one cluster."""
@@ -275,6 +296,10 @@ def test_the_backup_of_format_5():
     backup_restores(FORMAT5)
 
 
+def test_the_backup_of_format_6():
+    backup_restores(FORMAT6)
+
+
 def decodes_without_loss(objects):
     """Each object is the name of a method or record, "params" or "result", and JSON."""
     again = subprocess.run([BUILD / "tests" / "versions" / "formats", "-"], check=True, text=True,
@@ -284,17 +309,18 @@ def decodes_without_loss(objects):
         assert json.loads(new) == json.loads(old), f"{name}: {old} became {new}"
 
 
-def test_the_records_of_formats_3_to_5():
+def test_the_records_of_formats_3_to_6():
     """A daemon would not show those that have expired, such as the acknowledgement."""
-    for release in FORMAT3, FORMAT4, FORMAT5:
+    for release in FORMAT3, FORMAT4, FORMAT5, FORMAT6:
         with contextlib.closing(sqlite3.connect(":memory:")) as db:
             db.executescript((release / "register.sql").read_text())
             decodes_without_loss(db.execute("SELECT kind, 'params', CAST(body AS TEXT) FROM accepted").fetchall())
 
 
-def test_the_messages_of_formats_3_to_5():
+def test_the_messages_of_formats_3_to_6():
     objects = []
-    for line in sorted({line for release in (FORMAT3, FORMAT4, FORMAT5) for line in lines(release / "messages.txt")}):
+    releases = FORMAT3, FORMAT4, FORMAT5, FORMAT6
+    for line in sorted({line for release in releases for line in lines(release / "messages.txt")}):
         method, text = line.split(" ", 1)
         message = json.loads(text)
         objects.append(("envelope", "params", text))
@@ -303,9 +329,9 @@ def test_the_messages_of_formats_3_to_5():
     decodes_without_loss(objects)
 
 
-def test_the_pipes_of_formats_3_to_5():
+def test_the_pipes_of_formats_3_to_6():
     today = transcript(BUILD / "src")
-    for release in FORMAT3, FORMAT4, FORMAT5:
+    for release in FORMAT3, FORMAT4, FORMAT5, FORMAT6:
         broken = list(differences((release / "pipes.txt").read_text(), today))
         assert not broken, "see docs/development/compatibility.md:\n" + "\n".join(broken)
     assert "\x1b" not in today

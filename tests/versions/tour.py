@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
-"""Uses the commands of 1.0.0 on one node. It collects their text, their JSON, and the replies on D-Bus.
+"""Uses the commands of the releases on one node. It collects their text, their JSON, and the replies on D-Bus.
 
 offers.py does that for the names that the oldest release has."""
 
@@ -64,6 +64,10 @@ FAILING = (
     "maintenance end nothing", "note withdraw nothing", "node uninvite nothing", "restore nothing", "join nothing",
     "history rewind", "backup",
 )
+# Since 1.3.0. They come last, so that the other commands show what the earlier recordings have.
+READING_BEATS = (
+    "why server", "why dump", "check show server", "check list --tags hosts", "history server", "report server",
+)
 CALLS = (
     "ListPeers", "ListChecks tt 0 0", "FindChecks s shop", "ListProbes tt 0 0", "GetCounters", "ListAlerts",
     "ListAlertTypes", "ExplainCheck s shop", "ExplainCheck s job", "ListWindows", "ListPages", "GetPage s store",
@@ -88,6 +92,17 @@ def run(node, command, *options, check=True, **values):
         values["OUTAGE"] = wait_for("the outage's end", lambda: [
             row["start"] for row in output(node, "history", "typo") if row["check"] and row["end"]])[0]
     return node.quctl(*options, *shlex.split(string.Template(command).substitute(values)), check=check)
+
+
+def add_failed_server_and_job(node):
+    """They report as quptime-http does for quptime-beat."""
+    findings = "logrotate.service: exit status 2; /var is over 90 % full"
+    for name, options, fact, message in (("server", "--for-server", "findings b true", findings),
+                                         ("dump", "--every 1d --new-token", "exit_status t 3", "No space left")):
+        run(node, f"check add beat {name} {options} --tags hosts")
+        busctl(node, "call", *MANAGER, "Beat", "sa{sv}", name, 4, *f"fail b true http b true {fact}".split(),
+               "message", "s", message)
+        await_outage(node, name)
 
 
 def settle(node):
@@ -116,6 +131,9 @@ def tour(programs, *options):
             reply = json.loads(busctl(node, "call", *MANAGER, *call).stdout)["data"]
             replies.update(keys(f"dbus-key {call[0]}", reply))
         play(CHANGING + FAILING, check=False)
+        add_failed_server_and_job(node)
+        wait_for("the history", lambda: output(node, "report", "server")[0]["down"])
+        play(READING_BEATS, check=True)
     return results, replies
 
 
