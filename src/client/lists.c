@@ -63,17 +63,15 @@ static int read_property(sd_bus_message *m, const ObjectType *type, GString *jso
         return r < 0 ? r : sd_bus_message_exit_container(m);
 }
 
-/* codec_update() may clear a field before it finds that the new value is wrong. */
+/* The codec may clear a field before it finds that the new value is wrong. */
 static int update_all_or_nothing(const ObjectType *type, const GString *json, void *object) {
         void *trial = object_new(type);
-        int r = codec_update(
-                        type, json->str, json->len, trial, /* ret_named= */ NULL, /* reterr_text= */ NULL);
+        int r = codec_update_shown(type, json->str, json->len, trial);
 
         (void) object_free(type, trial);
         if (r < 0)
                 return r;
-        return codec_update(
-                        type, json->str, json->len, object, /* ret_named= */ NULL, /* reterr_text= */ NULL);
+        return codec_update_shown(type, json->str, json->len, object);
 }
 
 int properties_read(sd_bus_message *m, const ObjectType *type, void *object) {
