@@ -237,6 +237,7 @@ static Record *record_make(RecordKind kind, const char *body, size_t size, void 
                 .body_size = size,
                 .text_size = list || kind == RECORD_META ? document_size_estimate(body, size) : 0,
                 .object = object,
+                .has_new_fact = object_has_new_fact(kinds[kind].type, object),
         };
         if (kind == RECORD_META || list)
                 record->newer = newer_part(kinds[kind].type, object);

@@ -109,6 +109,7 @@ typedef struct Record {
         char *newer;        /* like newer_part(); NULL for known kinds that are not configuration */
         void *object;       /* of record_object_type(kind); never changed */
         bool shares_checks; /* cluster/shared-checks.h */
+        bool has_new_fact;  /* FIELD_NEW_FACT */
 } Record;
 
 const ObjectType *record_object_type(RecordKind kind);

@@ -327,6 +327,17 @@ const Record *value_first_newer(const Value *value, RecordKind kind, size_t *ret
         return n > 0 ? records[0] : NULL;
 }
 
+bool value_has_new_facts(const Value *value) {
+        for (RecordKind kind = 0; kind < _RECORD_KIND_MAX; kind++)
+                if (value_index_weight(value, kind, VALUE_NEW_FACTS) > 0)
+                        return true;
+        return false;
+}
+
+uint64_t value_level_min(const Value *value) {
+        return value_has_new_facts(value) ? LEVEL_KEEPS_NEW_FACTS : LEVEL_NONE;
+}
+
 const Invitation *value_invitation(const Value *value, const char *id, usec_t now) {
         const Invitation *invitation = value_object(value, RECORD_INVITATION, id);
 

@@ -34,6 +34,7 @@ Reason *rejection_reason(Rejection rejection, bool has_quorum) {
                 [REJECTION_CLUSTER] = { "it has joined another cluster", "; replace it" },
                 [REJECTION_WRONG_KEY] = { "another key answers at its address",
                                 "; replace the node, or correct its address" },
+                [REJECTION_TOO_OLD] = { "its version of quptime is too old for this cluster", "; upgrade it" },
         };
         Reason *reason = reason_new();
 
@@ -58,6 +59,8 @@ static const char *describe(Rejection rejection, bool has_quorum) {
                 return "it is connected to another host that uses this node's identity";
         case REJECTION_CLUSTER:
                 return "it runs, but belongs to another cluster";
+        case REJECTION_TOO_OLD:
+                return "it runs, but its version of quptime is too old for this cluster";
         default:
                 return "another key answers at its address, so the host was reset or the address is wrong";
         }
@@ -90,6 +93,8 @@ static char *advise(Rejection rejection, const Peer *peer, bool has_quorum) {
                 return g_strdup("run \"quctl node reset\" on the copy");
         case REJECTION_CLUSTER:
                 return TAKE_PTR(loss);
+        case REJECTION_TOO_OLD:
+                return g_strdup_printf("upgrade quptime on %s", peer_name(peer));
         default:
                 return g_strdup_printf("if the address is wrong, %s; otherwise %s", address, loss);
         }

@@ -25,6 +25,7 @@ static const uint64_t feature_levels[_FEATURE_MAX] = {
         [FEATURE_REPORTS] = LEVEL_SEVENTH_RELEASE,
         [FEATURE_GUARD] = LEVEL_SEVENTH_RELEASE,
         [FEATURE_RECEIVERS] = LEVEL_SEVENTH_RELEASE,
+        [FEATURE_NEW_FACTS] = LEVEL_EIGHTH_RELEASE,
 };
 
 static bool is_below(const Core *core, const char *node_id, uint64_t needed, bool with_unknown) {
@@ -48,7 +49,10 @@ bool feature_is_lacked_by(const Core *core, Feature feature, const char *node_id
 }
 
 bool feature_is_lacked(const Core *core, Feature feature) {
-        return find_member_below(core, feature_levels[feature], /* with_unknown= */ false);
+        /* The first new fact locks out early releases, and a member that was never connected may run one. */
+        const bool with_unknown = feature == FEATURE_NEW_FACTS && !value_has_new_facts(core->value);
+
+        return find_member_below(core, feature_levels[feature], with_unknown);
 }
 
 static const char *name_of_member_without(const Core *core, Feature feature) {

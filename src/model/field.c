@@ -227,6 +227,28 @@ const char *object_kind(const ObjectType *type, const void *object) {
         return field ? *FIELD_AT(char *const, field, object) : NULL;
 }
 
+static bool field_has_new_fact(const Field *field, const void *object) {
+        if (field->flags & FIELD_NEW_FACT)
+                return !object_field_is_empty(field, object);
+        if (field->type == FIELD_OBJECT)
+                return object_has_new_fact(field->object, *FIELD_AT(void *const, field, object));
+        if (field->type == FIELD_LIST) {
+                const GPtrArray *list = *FIELD_AT(GPtrArray *const, field, object);
+
+                for (size_t i = 0; i < list_length(list); i++)
+                        if (object_has_new_fact(field->object, list->pdata[i]))
+                                return true;
+        }
+        return false;
+}
+
+bool object_has_new_fact(const ObjectType *type, const void *object) {
+        for (size_t i = 0; object && i < type->n_fields; i++)
+                if (field_has_new_fact(&type->fields[i], object))
+                        return true;
+        return false;
+}
+
 bool object_field_is_empty(const Field *field, const void *object) {
         if (is_null(field, object))
                 return true;

@@ -54,6 +54,7 @@ struct Connection {
         Tls *tls;
         Address address;
         char *address_text;
+        uint64_t level;       /* in the hello of a peer or of an unauthenticated client */
         usec_t last_received; /* CLOCK_BOOTTIME */
         uint64_t n_received;  /* bytes */
         FrameReader reader;

@@ -530,6 +530,7 @@ JoinSession *join_session_take_over(const TransportCall *request) {
         session->connection = connection;
         session->state = join_state_new();
         session->state->node_id = node_id;
+        session->level = connection->level;
         (void) fingerprint_to_string(connection_fingerprint(connection), session->fingerprint);
         connection_set_handler(connection, &session_handler, session);
         establish(session);

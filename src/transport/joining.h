@@ -66,7 +66,7 @@ DEFINE_CLEANUP(JoinSession, join_session_free);
 const char *join_session_node_id(const JoinSession *session);
 const char *join_session_fingerprint(const JoinSession *session);
 const char *join_session_certificate(const JoinSession *session); /* PEM, of the connection */
-uint64_t join_session_level(const JoinSession *session);          /* of the node that was dialled */
+uint64_t join_session_level(const JoinSession *session);          /* of the other side */
 /* as transport_call(); -ENOTCONN: the connection is gone */
 int join_session_call(JoinSession *session, const char *method, const char *params, usec_t deadline_usec,
                 transport_answer_t answer, void *userdata);

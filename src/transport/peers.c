@@ -165,6 +165,7 @@ static void make_current(Link *link, Connection *connection, const Hello *hello)
         if (link->removed || connection->state != CONNECTION_OPEN)
                 return;
 
+        connection->level = hello->level;
         link->current = connection;
         link->incarnation = hello->incarnation;
         link->last_address = address_key(&connection->address);
@@ -233,6 +234,25 @@ static void refuse_hello(Link *link, Connection *connection, Rejection rejection
         }
 }
 
+/* Released nodes write the reason of a REFUSAL_OTHER to their journal, and change nothing. They also log each
+ * dial of this node as a new connection. So this node dials rarely: the peer dials after its upgrade. */
+static void refuse_too_old(Link *link, Connection *connection) {
+        static const Refusal refusal = {
+                .kind = REFUSAL_OTHER,
+                .reason = (char *) "this version of quptime is too old for the cluster; upgrade this node",
+        };
+
+        transport_log(link->transport, TRANSPORT_EVENT_REFUSED, connection->address_text, link->node_id,
+                        &link->fingerprint,
+                        "connection rejected: its version of quptime is too old for this cluster; upgrade it");
+        rejected(link, REJECTION_TOO_OLD);
+        handshake_reject(connection, &refusal, /* barred= */ NULL);
+        if (link->dialling == connection) {
+                link->dialling = NULL;
+                link_schedule_dial(link, link->transport->times.event);
+        }
+}
+
 static void protocol_error(Link *link, Connection *connection, const char *text) {
         transport_log(link->transport, TRANSPORT_EVENT_PROTOCOL, connection->address_text, link->node_id,
                         &link->fingerprint, text);
@@ -253,6 +273,8 @@ static void on_awaited_hello(Connection *connection, const Envelope *envelope) {
                 sighted(link->transport, link->node_id, hello->incarnation, connection->address_text);
         if (fault)
                 refuse_hello(link, connection, REJECTION_CLUSTER, fault);
+        else if (hello->level < link->transport->level_min)
+                refuse_too_old(link, connection);
         else if (!should_replace(link, connection))
                 handshake_reject(connection,
                                 &(Refusal){
@@ -308,6 +330,8 @@ static void on_dialled_message(Connection *connection, const Envelope *envelope)
         if (fault)
                 refuse_hello(link, connection, hello->stranger ? REJECTION_UNKNOWN_KEY : REJECTION_CLUSTER,
                                 fault);
+        else if (hello->level < link->transport->level_min)
+                refuse_too_old(link, connection);
         else if (should_replace(link, connection))
                 make_current(link, connection, hello);
         else {

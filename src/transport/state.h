@@ -21,6 +21,7 @@ struct Transport {
         char *cluster_id;
         uint64_t value_format;
         uint64_t level;
+        uint64_t level_min; /* of peers */
         uint64_t incarnation;
         TransportTimes times;
         TransportCallbacks callbacks;

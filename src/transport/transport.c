@@ -295,6 +295,16 @@ void transport_set_cluster(Transport *transport, const char *cluster_id) {
         }
 }
 
+void transport_set_level_min(Transport *transport, uint64_t level) {
+        assert(transport);
+
+        transport->level_min = level;
+        FOREACH (const Link, link, transport->links)
+                if (link->current && link->current->level < level)
+                        connection_set_deadline(link->current, transport_now(transport), -EPROTONOSUPPORT,
+                                        "its version of quptime is too old for this cluster");
+}
+
 void transport_set_join_key(Transport *transport, const JoinKey *key) {
         assert(transport);
 

@@ -131,6 +131,8 @@ void transport_allow_key(Transport *transport, const char *node_id, const char *
 void transport_set_identity(Transport *transport, const TransportIdentity *identity);
 /* Another cluster id closes all connections of peers. */
 void transport_set_cluster(Transport *transport, const char *cluster_id);
+/* Rejects the peers whose hello has a lower level, and closes their connections. */
+void transport_set_level_min(Transport *transport, uint64_t level);
 /* Copied. NULL disables joining. */
 void transport_set_join_key(Transport *transport, const JoinKey *key);
 

@@ -234,6 +234,7 @@ static void on_hello(Connection *connection, const Envelope *envelope) {
         if (transport->callbacks.outsider && g_strcmp0(hello->cluster_id, transport->cluster_id) == 0)
                 transport->callbacks.outsider(
                                 transport->userdata, /* node_id= */ NULL, connection->address_text);
+        connection->level = hello->level;
         client = g_new0(JoinClient, 1);
         client->node_id = g_strdup(hello->node_id);
         (void) fingerprint_to_string(connection_fingerprint(connection), client->fingerprint);
