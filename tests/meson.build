@@ -115,6 +115,7 @@ subdir('unit')
 subdir('applet')
 subdir('model')
 subdir('sim')
+subdir('judge')
 subdir('fuzz')
 subdir('lint')
 subdir('bench') # measures, so each of its tests runs alone

@@ -7,7 +7,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "judge-mails.h"
+#include "mails.h"
 
 #define DAYS_MIN 20     /* that each spoiler must have changed */
 #define RARE_DAYS_MIN 2 /* if few days suit it */

@@ -3,7 +3,7 @@
 /* The breaches that the product is known to commit. The list itself is no part of the judge, so the commit
  * that mends a fault strikes its line. */
 
-#include "judge-mails.h"
+#include "mails.h"
 
 enum { DAYS, LAW, CLAUSE, CHECKS, N_WORDS };
 

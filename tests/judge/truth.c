@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-#include "judge-truth.h"
+#include "truth.h"
 
 #define NODE_FAULTS                                                                                         \
         (UPLINK_FAILS | FIRST_NODE_OFF | FIRST_NODE_BOOTS | FIRST_NODE_PAUSED | LAST_NODE_OFF |             \

@@ -1,16 +1,17 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-/* quptime-judge [--every N] [--tell] [PATTERN…]: plays the days whose names match, and judges them.
- * Without a pattern, it plays all but the nights. */
+/* quptime-judge [--every N] [--part K/N] [--tell] [PATTERN…]: plays the days whose names match, and judges
+ * them. Without a pattern, it plays all but the nights. */
 
 #include <stdio.h>
 #include <stdlib.h>
 
-#include "judge-mails.h"
+#include "mails.h"
 
 typedef struct Run {
         GArray *known; /* of KnownFailure */
         gboolean tell;
+        guint64 part, n_parts; /* the first part is 1 */
         int n_played, n_failed, n_known;
 } Run;
 
@@ -66,10 +67,14 @@ static void play(Run *run, Day *day, unsigned number) {
 
 static void play_matching(Run *run, Day *day, char **patterns, int every) {
         int n_matching = 0;
+        guint64 n_chosen = 0;
 
         for (unsigned number = 0; number < day_count(); number++) {
                 day_name(day, number);
-                if (matches(day, patterns) && n_matching++ % every == 0)
+                if (!matches(day, patterns) || n_matching++ % every != 0)
+                        continue;
+                /* The parts take turns, because neighbouring days cost about the same. */
+                if (n_chosen++ % run->n_parts == run->part - 1)
                         play(run, day, number);
         }
 }
@@ -93,13 +98,27 @@ static bool known_failures_remain(Run *run, Day *day) {
         return all_remain;
 }
 
+static bool parse_part(Run *run, const char *text, GError **error) {
+        g_auto(GStrv) numbers = g_strsplit(text, "/", -1);
+
+        if (g_strv_length(numbers) == 2 &&
+                        g_ascii_string_to_unsigned(numbers[1], 10, 1, G_MAXINT, &run->n_parts, NULL) &&
+                        g_ascii_string_to_unsigned(numbers[0], 10, 1, run->n_parts, &run->part, NULL))
+                return true;
+        g_set_error(error, G_OPTION_ERROR, G_OPTION_ERROR_BAD_VALUE, "--part takes a form like 2/4: %s",
+                        text);
+        return false;
+}
+
 int main(int argc, char **argv) {
         Run run = {};
         gboolean spoil = FALSE;
         int every = 1;
+        g_autofree char *part = NULL;
         const GOptionEntry options[] = {
                 { "every", 0, 0, G_OPTION_ARG_INT, &every,
                                 "Play only every Nth day, unless QUPTIME_LONG is set", "N" },
+                { "part", 0, 0, G_OPTION_ARG_STRING, &part, "Play only the Kth of N parts", "K/N" },
                 { "tell", 0, 0, G_OPTION_ARG_NONE, &run.tell, "Show facts, mails and known failures", NULL },
                 { "spoil", 0, 0, G_OPTION_ARG_NONE, &spoil, "Test the judge with spoiled evidence", NULL },
                 {},
@@ -112,7 +131,7 @@ int main(int argc, char **argv) {
 
         (void) setvbuf(stdout, NULL, _IOLBF, 0);
         g_option_context_add_main_entries(context, options, NULL);
-        if (g_option_context_parse(context, &argc, &argv, &error))
+        if (g_option_context_parse(context, &argc, &argv, &error) && parse_part(&run, part ?: "1/1", &error))
                 run.known = known = known_failures_read(KNOWN_FAILURES, &error);
         if (!known) {
                 (void) fprintf(stderr, "%s\n", error->message);

@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
 /* The five laws, clause by clause. A clause returns a sentence about its first breach, or NULL.
- * judge-flaky.c has those that only a flaky target can break. */
+ * flaky.c has those that only a flaky target can break. */
 
 #include <string.h>
 
-#include "judge-flaky.h"
+#include "flaky.h"
 
 #define MAY_BE_DOWN (IS_OUTAGE | SEEMS_DOWN)
 

@@ -3,7 +3,7 @@
 
 /* What really happened to one check, node or alert, in the terms that the laws use. */
 
-#include "judge-mails.h"
+#include "mails.h"
 
 #define ROUNDING 2 /* the history counts whole seconds, at both ends of an outage */
 #define ANY_LEVEL (-1)

@@ -129,7 +129,7 @@ static inline unsigned take_digit(unsigned *number, unsigned base) {
         return digit;
 }
 
-/* judge-script.c */
+/* script.c */
 unsigned day_count(void);
 void day_name(Day *day, unsigned number); /* much quicker than day_write(), and sets no facts */
 void day_write(Day *day, unsigned number);
@@ -160,7 +160,7 @@ static inline bool day_is_ever_flaky(const Day *day, Watched what) {
         return day->all_facts & flakiness_of(what);
 }
 
-/* judge-nights.c: the last days by number */
+/* nights.c: the last days by number */
 unsigned night_count(void);
 void night_name(Day *day, unsigned number);
 void night_write(Day *day, unsigned number, int start); /* the facts, after night_name() */
@@ -209,7 +209,7 @@ typedef struct Evidence {
         Outputs of[N_WATCHED];
 } Evidence;
 
-/* judge-mails.c */
+/* mails.c */
 Evidence *evidence_new(void);
 Evidence *evidence_copy(const Evidence *evidence);
 void evidence_free(Evidence *evidence);
@@ -224,10 +224,10 @@ typedef struct Breach {
         char *sentence;
 } Breach;
 
-/* judge-laws.c */
+/* laws.c */
 GArray *laws_broken(const Day *day, const Evidence *evidence); /* of Breach: one for each clause and check */
 
-/* judge-known.c: known-failures.txt */
+/* known.c: known-failures.txt */
 typedef struct KnownFailure {
         char **words; /* patterns of days, the law, the clause, and patterns of checks */
         bool was_seen;
@@ -236,7 +236,7 @@ GArray *known_failures_read(const char *path, GError **error); /* of KnownFailur
 bool known_failure_is_about(const KnownFailure *failure, const Day *day);
 bool known_failures_note(GArray *known, const Day *day, const Breach *breach); /* whether it is listed */
 
-/* judge-spoil.c */
+/* spoil.c */
 bool spoiled_days_are_convicted(GArray *known);
 
 /* everyday.c, which is no part of the judge, plays the day with the product. */

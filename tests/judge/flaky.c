@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-#include "judge-flaky.h"
+#include "flaky.h"
 
 #define ONE_SPELL MINUTES(5) /* failures that are so close to the warning have led to it */
 

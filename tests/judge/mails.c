@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-#include "judge-mails.h"
+#include "mails.h"
 
 #include <stdlib.h>
 #include <string.h>

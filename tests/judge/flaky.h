@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* The clauses about a target that fails some of its requests. judge-laws.c lists them under their laws. */
+/* The clauses about a target that fails some of its requests. laws.c lists them under their laws. */
 
-#include "judge-truth.h"
+#include "truth.h"
 
 char *period_too_long(const Trial *trial);
 char *period_not_shown(const Trial *trial);

@@ -1,0 +1,23 @@
+# SPDX-License-Identifier: LGPL-2.1-or-later
+quptime_judge = executable(
+        'quptime-judge',
+        files('main.c', 'flaky.c', 'known.c', 'laws.c', 'mails.c', 'nights.c'),
+        files('script.c', 'spoil.c', 'truth.c'),
+        files('everyday.c', 'everyday-outputs.c', '../sim/history-file.c', '../sim/history-replay.c'),
+        files('../unit/core/archives.c', '../unit/core/cluster.c', '../../src/archive/rows.c'),
+        c_args: '-DKNOWN_FAILURES="@0@"'.format(meson.current_source_dir() / 'known-failures.txt'),
+        link_with: [libquptime_api, inside],
+        dependencies: [pure_dep, libsystemd],
+)
+# A day of three nodes takes thirty times as long as a day of one. With QUPTIME_LONG=1, each test plays all of its days.
+foreach t : [
+        ['judge', ['both', 'basic'], ['--every', sanitized ? '769' : '101']],
+        ['judge-alone', ['plain'], ['three+ladder/*/alone']],
+        ['judge-spoiled', ['plain'], ['--spoil']],
+        ['judge-one-node', ['plain'], ['one*']],
+        ['judge-three-nodes', ['plain', 'background'], ['--every', '13', 'three*']],
+        ['judge-nights', ['plain'], ['--every', '7', 'night/one/*']],
+        ['judge-three-nights', ['plain', 'background'], ['--every', '29', 'night/three/*']],
+]
+        test(t[0], quptime_judge, suite: ['sim'] + t[1], args: t[2], timeout: 900)
+endforeach
