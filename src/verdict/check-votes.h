@@ -28,7 +28,7 @@ enum {
         ERRATIC_ROUNDS_UP = 5,
         ERRATIC_ROUNDS_DOWN = 20,
         ERRATIC_ROUNDS_UNDONE = 5, /* of these, by a good one */
-        ERRATIC_DELAYS_MAX = 60    /* of confirm_delay: its rounds are also enough after two minutes */
+        ERRATIC_DELAYS_MAX = 30    /* of confirm_delay: its rounds are also enough after a minute */
 };
 
 #define ROUNDS_KEPT 8 /* closed ones, per check */

@@ -20,7 +20,8 @@
  *
  * Two rounds prove nothing about an erratic check, which is known to fail at random. If half of its requests
  * fail, so do the probe and both rounds in one interval of eight. So it goes down after 20 failed rounds in
- * a row, which take 40 seconds. If they time out, the 10 rounds of two minutes are enough. A good round
+ * a row, which take 40 seconds. If they time out, the 6 rounds of a minute are enough: chance explains
+ * these only if about half of all requests hang, and a longer wait would hide real outages. A good round
  * undoes only 5 failed ones. Otherwise a service that crashes just after each start would stay up.
  *
  * It comes up after 5 good rounds, so that it does not flap while most requests fail. But these need not be
