@@ -210,7 +210,7 @@ void account_close(Incident *incident, const Transition *end) {
 }
 
 /* The excuse that applies now. Its period is NULL if there is none. An excuse begins, ends and is replaced
- * without a commit, so the calls of holds_before() also wake the notifier at those instants. */
+ * without a commit, so each of those instants needs a wake-up. */
 static Excuse present_excuse(Holds *holds, const Check *check) {
         const bool has_dependencies = check->depends_on && *check->depends_on;
         Excuse excuse;
@@ -219,10 +219,10 @@ static Excuse present_excuse(Holds *holds, const Check *check) {
                         (!has_dependencies && !holds_period(holds, check, EXCUSE_AFTER_USEC)))
                 return (Excuse){};
         excuse = excuse_find(holds->value, check, (int64_t) (holds->now / USEC_PER_SEC));
-        (void) holds_before(holds, (usec_t) excuse.next_start * USEC_PER_SEC);
-        if (!excuse.period || holds_before(holds, (usec_t) excuse.time.start * USEC_PER_SEC))
+        holds_wake_at(holds, (usec_t) excuse.next_start * USEC_PER_SEC);
+        if (!excuse.period || holds_wait_until(holds, (usec_t) excuse.time.start * USEC_PER_SEC))
                 return (Excuse){};
-        (void) holds_before(holds, (usec_t) excuse.time.end * USEC_PER_SEC);
+        holds_wake_at(holds, (usec_t) excuse.time.end * USEC_PER_SEC);
         return excuse;
 }
 
@@ -231,7 +231,7 @@ usec_t account_awaits_probe(Holds *holds, const Incident *incident, const Check 
 
         assert(is_open_outage(incident));
 
-        if (!excuse.period || !incident_account(incident) || holds_before(holds, excuse.period->end))
+        if (!excuse.period || !incident_account(incident) || holds_wait_until(holds, excuse.period->end))
                 return 0;
         return incident->account->failed_at < excuse.period->end ? excuse.period->end : 0;
 }

@@ -24,7 +24,7 @@ static bool knows_outage(Holds *holds, const Alert *alert, const char *node_id, 
                 return false;
         /* The first votes of a node arrive before the others have confirmed its return. */
         if (incident->phase == INCIDENT_OPEN)
-                return knows && (is_silent || verdict_is_contradicted(holds->verdict, node_id));
+                return knows && (is_silent || verdict_is_contradicted(holds->master->verdict, node_id));
         return incident->phase == INCIDENT_UP && (knows || (sent && sent->again)) &&
                holds->now < usec_add(incident->transition->when, holds->timing->grace);
 }
@@ -39,10 +39,11 @@ bool alert_knows_cause(Holds *holds, const Alert *alert, const Check *check) {
                 if (!voters_include(voters, (int) i))
                         continue;
                 n_known += knows_outage(holds, alert, node_id,
-                                verdict_lacks_vote(holds->verdict, check->id, node_id, holds->boottime));
+                                verdict_lacks_vote(holds->master->verdict, check->id, node_id,
+                                                holds->master->boottime));
         }
         if (n_known == 0 || voters.n - n_known >= majority_of(voters.n))
                 return false;
-        (void) holds_before(holds, usec_add(holds->now, MIN(LOOK_AGAIN_USEC, holds->timing->grace)));
+        holds_wake_at(holds, usec_add(holds->now, MIN(LOOK_AGAIN_USEC, holds->timing->grace)));
         return true;
 }

@@ -19,7 +19,7 @@ static void add_alert(
 }
 
 static bool is_acknowledged(Holds *holds, const Incident *incident) {
-        return incident->ack_until != incident->old_ack && holds_before(holds, incident->ack_until);
+        return incident->ack_until != incident->old_ack && holds_wait_until(holds, incident->ack_until);
 }
 
 OutageInfo *due_describe(Holds *holds, const Check *check) {

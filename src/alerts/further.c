@@ -24,13 +24,14 @@ static Reason *find_silence(Holds *holds, const Check *check, const Beat *beat) 
         _cleanup_(check_view_freep) CheckView *view = NULL;
         const Reason *late;
 
-        if (holds_before(holds, missed_beat_deadline(check, beat, holds->now)) || !holds->verdict)
+        if (holds_wait_until(holds, missed_beat_deadline(check, beat, holds->now)) || !holds->master)
                 return NULL;
-        view = verdict_view(holds->verdict, check->id, /* with_votes= */ false, holds->boottime);
+        view = verdict_view(
+                        holds->master->verdict, check->id, /* with_votes= */ false, holds->master->boottime);
         late = view ? reasons_find(view->reasons, REASON_SERVER_LATE) : NULL;
         if (late && late->votes > view->total / 2)
                 return reason_copy(late);
-        (void) holds_before(holds, holds->now + VOTES_POLL_USEC);
+        holds_wake_at(holds, holds->now + VOTES_POLL_USEC);
         return NULL;
 }
 
@@ -59,13 +60,13 @@ bool further_failure_is_due(Holds *holds, const Incident *incident, const Check 
         usec_t since;
         Hold hold;
 
-        if (!beat || holds_within(holds, sent->further_at, FURTHER_EVERY_USEC))
+        if (!beat || holds_wait_out(holds, sent->further_at, FURTHER_EVERY_USEC))
                 return false;
         /* An acknowledgement is about the failures that were known. It still stops the escalation. */
         if (incident->ack_until > 0 && !alert_is_first_level(holds, check, alert))
                 return false;
         since = untold_since(holds, check, beat, sent);
-        if (since == 0 || (check->after_usec > 0 && holds_within(holds, since, check->after_usec)))
+        if (since == 0 || (check->after_usec > 0 && holds_wait_out(holds, since, check->after_usec)))
                 return false;
         hold = holds_find(holds, check, alert, since);
         return !hold.maintenance && !hold.behind;

@@ -224,7 +224,8 @@ static void note_doubts(const Holds *holds, const Due *due, NoticeItem *item) {
 
         if (item->event != NOTICE_DOWN && item->event != NOTICE_REMINDER)
                 return;
-        if (incident->phase == INCIDENT_OPEN && verdict_is_unprobed(holds->verdict, due->check->id) &&
+        if (incident->phase == INCIDENT_OPEN &&
+                        verdict_is_unprobed(holds->master->verdict, due->check->id) &&
                         !job_has_reported_failure(holds->value, due->check))
                 item_note_add(item, NOTED_UNCONFIRMED);
         if (holds->is_disputed)
@@ -235,8 +236,8 @@ static void note_doubts(const Holds *holds, const Due *due, NoticeItem *item) {
 static void remind_of_note(const Holds *holds, const Notice *notice, NoticeItem *item) {
         const bool ends_outage =
                         item->event == NOTICE_RECOVERED || (item->event == NOTICE_CLOSED && !item->note);
-        g_autofree char *reminder = ends_outage ? open_notes_reminder(holds->open_notes, holds->value,
-                                                                  notice_item_check_id(item))
+        g_autofree char *reminder = ends_outage ? open_notes_reminder(holds->master->open_notes,
+                                                                  holds->value, notice_item_check_id(item))
                                                 : NULL;
 
         if (!reminder)
@@ -251,7 +252,8 @@ static void remind_of_note(const Holds *holds, const Notice *notice, NoticeItem 
 
 static void describe_instability(
                 const Holds *holds, const Check *check, const CheckView *view, NoticeItem *item) {
-        g_autofree char *nodes = verdict_unstable_nodes(holds->verdict, check->id, holds->boottime);
+        g_autofree char *nodes =
+                        verdict_unstable_nodes(holds->master->verdict, check->id, holds->master->boottime);
 
         if (view->unstable_detail) {
                 g_free(item->transition->detail);
@@ -286,7 +288,7 @@ static NoticeItem *take(Holds *holds, const Alert *alert, const Due *due, const 
         if (due->event == NOTICE_RECOVERED && due->check &&
                         instability_is_known(holds->value, due->check->id, alert))
                 item_note_add(item, NOTED_STILL_UNSTABLE);
-        opening_apply(alert, sent, item, is_first, holds->has_older_nodes);
+        opening_apply(alert, sent, item, is_first, holds->master->has_older_nodes);
         return item;
 }
 
@@ -307,7 +309,7 @@ static size_t encoded_size(const NoticeItem *item) {
 /* Consumes the notification. */
 static void put_notice(const Holds *holds, const Alert *alert, Notice *notice, Delta *delta) {
         FOREACH (NoticeItem, item, notice->items)
-                if (item->noted && (holds->omits_reasons || !notice_item_fits_older_nodes(item)))
+                if (item->noted && (holds->master->omits_reasons || !notice_item_fits_older_nodes(item)))
                         item_note_drop_flags(item);
         notices_put_new(holds->value, delta, alert, notice);
 }
@@ -344,8 +346,9 @@ size_t gather(Holds *holds, const Alert *alert, GArray *due, uint64_t term, Draf
         for (n = 0; n < max && n_bytes < ITEMS_MAX_BYTES; n++) {
                 const Due *next = &g_array_index(due, Due, n);
                 _cleanup_(check_view_freep) CheckView *view =
-                                next->check ? verdict_view(holds->verdict, next->check->id,
-                                                              /* with_votes= */ false, holds->boottime)
+                                next->check ? verdict_view(holds->master->verdict, next->check->id,
+                                                              /* with_votes= */ false,
+                                                              holds->master->boottime)
                                             : NULL;
                 NoticeItem *item;
 

@@ -37,12 +37,13 @@ static void index_period(GHashTable *table, char **keys, const Period *period) {
                                 table, *p, (void *) later_of(g_hash_table_lookup(table, *p), period));
 }
 
-static void index_periods(Holds *holds, usec_t behind) {
+static void index_periods(Holds *holds) {
         size_t n;
         Record *const *periods = value_slice(holds->value, RECORD_PERIOD, &n);
 
         for (size_t i = 0; i < n; i++)
-                if (!holds_before(holds, usec_add(((const Period *) periods[i]->object)->start, behind)))
+                if (!holds_wait_until(holds,
+                                    usec_add(((const Period *) periods[i]->object)->start, holds->behind)))
                         g_ptr_array_add(holds->periods, periods[i]->object);
         FOREACH (const Period, period, holds->periods) {
                 if (period->all)
@@ -52,17 +53,17 @@ static void index_periods(Holds *holds, usec_t behind) {
         }
 }
 
-Holds *holds_new(
-                const Value *value, const RuleTiming *timing, const Verdict *verdict, usec_t realtime_usec) {
+Holds *holds_new(const Value *value, const RuleTiming *timing, const MasterInputs *master,
+                usec_t realtime_usec) {
         Holds *holds = g_new(Holds, 1);
 
         *holds = (Holds){
                 .value = value,
                 .timing = timing,
-                .verdict = verdict,
+                .master = master,
                 .now = realtime_usec,
                 .skipped = history_skipped(value_history(value)),
-                .until = USEC_INFINITY,
+                .wakeup = WAKEUP_NEVER,
                 .alerts_of_listed = g_ptr_array_new(),
                 .alerts = value_in_order(value, RECORD_ALERT),
                 .periods = g_ptr_array_new(),
@@ -71,7 +72,13 @@ Holds *holds_new(
                 .hours = hours_new(),
                 .unstable_fits = g_hash_table_new(NULL, NULL),
         };
-        index_periods(holds, /* behind= */ 0);
+        if (master) {
+                holds->skipped = master->skipped;
+                holds->behind = master->behind;
+                holds->ahead = master->ahead;
+                holds->is_disputed = master->behind > 0 || master->ahead > 0;
+        }
+        index_periods(holds);
         return holds;
 }
 
@@ -90,52 +97,49 @@ Holds *holds_free(Holds *holds) {
         return NULL;
 }
 
-void holds_doubt_clock(Holds *holds, usec_t behind, usec_t ahead) {
-        holds->behind = behind;
-        holds->ahead = ahead;
-        holds->is_disputed = behind > 0 || ahead > 0;
-        holds->period_of_all = NULL;
-        g_ptr_array_set_size(holds->periods, 0);
-        g_hash_table_remove_all(holds->period_by_check);
-        g_hash_table_remove_all(holds->period_by_tag);
-        index_periods(holds, behind);
+void holds_wake_at(Holds *holds, usec_t instant) {
+        if (holds->now < instant)
+                holds->wakeup.at = MIN(holds->wakeup.at, instant);
 }
 
-bool holds_before(Holds *holds, usec_t instant) {
-        if (holds->now >= instant)
-                return false;
-        holds->until = MIN(holds->until, instant);
-        return true;
+void holds_wake_on_round(Holds *holds) {
+        holds->wakeup.on_round = true;
 }
 
-bool holds_surely_before(Holds *holds, usec_t instant) {
-        return holds_before(holds, usec_sub(instant, holds->ahead));
+bool holds_wait_until(Holds *holds, usec_t instant) {
+        holds_wake_at(holds, instant);
+        return holds->now < instant;
+}
+
+bool holds_wait_by_all_clocks(Holds *holds, usec_t instant) {
+        return holds_wait_until(holds, usec_sub(instant, holds->ahead));
 }
 
 bool holds_has_happened(Holds *holds, usec_t when) {
-        return !holds_before(holds, usec_sub(when, CLOCK_AHEAD_USEC));
+        return !holds_wait_until(holds, usec_sub(when, CLOCK_AHEAD_USEC));
 }
 
-bool holds_within(Holds *holds, usec_t since, usec_t span) {
-        return span > 0 && holds_has_happened(holds, since) && holds_before(holds, usec_add(since, span));
+bool holds_wait_out(Holds *holds, usec_t since, usec_t span) {
+        return span > 0 && holds_has_happened(holds, since) &&
+               holds_wait_until(holds, usec_add(since, span));
 }
 
 bool holds_is_confirmed(Holds *holds, const Check *check, usec_t since) {
-        if (verdict_is_confirmed(holds->verdict, check->id, since))
+        if (verdict_is_confirmed(holds->master->verdict, check->id, since))
                 return true;
-        if (verdict_is_unprobed(holds->verdict, check->id))
-                holds->until_probed = true;
+        if (verdict_is_unprobed(holds->master->verdict, check->id))
+                holds->wakeup.on_verdict = true;
         else
-                (void) holds_before(holds, holds->now + VOTES_POLL_USEC);
+                holds_wake_at(holds, holds->now + VOTES_POLL_USEC);
         return false;
 }
 
 bool holds_lacks_verdict(Holds *holds, const Check *check) {
         usec_t wait = MIN(VOTES_ARRIVE_USEC, MAX(holds->timing->cannot_probe, 2 * check_interval(check)));
-        usec_t led_for = usec_sub(holds->boottime, verdict_led_since(holds->verdict));
+        usec_t led_for = usec_sub(holds->master->boottime, verdict_led_since(holds->master->verdict));
 
-        return verdict_is_unprobed(holds->verdict, check->id) &&
-               !holds_before(holds, usec_add(holds->now, usec_sub(wait, led_for)));
+        return verdict_is_unprobed(holds->master->verdict, check->id) &&
+               !holds_wait_until(holds, usec_add(holds->now, usec_sub(wait, led_for)));
 }
 
 static const Period *last_selecting(const Holds *holds, const Check *check) {
@@ -155,20 +159,20 @@ const Period *holds_period(Holds *holds, const Check *check, usec_t longer) {
 
         if (of_node && check_runs_on_its_node(check))
                 last = later_of(last, of_node);
-        return last && holds_surely_before(holds, usec_add(last->end, longer)) ? last : NULL;
+        return last && holds_wait_by_all_clocks(holds, usec_add(last->end, longer)) ? last : NULL;
 }
 
 /* An alert is on duty from the start by the fastest live clock until the end by the slowest. */
 usec_t holds_hours_start(Holds *holds, const Alert *alert, usec_t instant) {
         const Occurrence present = hours_at(holds->hours, alert, usec_sub(holds->now, holds->behind));
 
-        if (!holds_surely_before(holds, present.start))
-                (void) holds_before(holds, usec_add(present.end, holds->behind));
+        if (!holds_wait_by_all_clocks(holds, present.start))
+                holds_wake_at(holds, usec_add(present.end, holds->behind));
         return instant <= holds->now ? present.start : hours_at(holds->hours, alert, instant).start;
 }
 
 bool holds_is_off_duty(Holds *holds, const Alert *alert) {
-        return holds_surely_before(holds, holds_hours_start(holds, alert, holds->now));
+        return holds_wait_by_all_clocks(holds, holds_hours_start(holds, alert, holds->now));
 }
 
 usec_t down_delay(const Check *check, const Alert *alert) {
@@ -234,14 +238,15 @@ static bool explains(Holds *holds, const CheckStatus *status, bool has_grace, bo
         if (!status || status->state == CHECK_UNKNOWN)
                 return false;
         if (status->state == CHECK_DOWN)
-                return holds_within(holds, status->since, holds->timing->behind);
-        if (has_grace && status->down_end > 0 && holds_within(holds, status->down_end, holds->timing->grace))
+                return holds_wait_out(holds, status->since, holds->timing->behind);
+        if (has_grace && status->down_end > 0 &&
+                        holds_wait_out(holds, status->down_end, holds->timing->grace))
                 return true;
-        holds->until_round = true;
-        if (!holds->verdict || !verdict_is_deciding(holds->verdict, status->check_id))
+        holds_wake_on_round(holds);
+        if (!holds->master || !verdict_is_deciding(holds->master->verdict, status->check_id))
                 return false;
         *is_probing = true;
-        return verdict_is_contradicted(holds->verdict, status->check_id);
+        return verdict_is_contradicted(holds->master->verdict, status->check_id);
 }
 
 /* Whether an outage can be too short to be reported. The delay of a dependency also keeps back the DOWN of
@@ -261,7 +266,7 @@ static void add_maintenance(Holds *holds, Hold *hold, const Period *period, cons
                 return;
         end = status && status->state == CHECK_UP ? MIN(period->end, status->since) : period->end;
         hold->maintenance = hold->maintenance ?: period;
-        hold->pauses_delay |= holds_surely_before(holds, period->end);
+        hold->pauses_delay |= holds_wait_by_all_clocks(holds, period->end);
         hold->until = MAX(hold->until, usec_add(end, holds->timing->grace));
 }
 
@@ -282,7 +287,7 @@ Hold holds_find(Holds *holds, const Check *check, const Alert *alert, usec_t sin
         FOREACH (const Check, other, dependencies) {
                 const CheckStatus *status = value_object(holds->value, RECORD_STATUS, other->id);
                 bool is_steady = status && status->state == CHECK_UP &&
-                                 !holds_within(holds, status->since, grace);
+                                 !holds_wait_out(holds, status->since, grace);
                 /* An outage that was too short for the delay must not hide a longer one. */
                 bool counts = !has_delay || (!is_steady && is_reported(holds, other, check));
 
@@ -290,7 +295,7 @@ Hold holds_find(Holds *holds, const Check *check, const Alert *alert, usec_t sin
                         add_maintenance(holds, &hold, holds_period(holds, other, grace), status);
                 /* The farthest dependency is the most likely cause. */
                 if (can_hold(holds, other, check, alert) &&
-                                holds_within(holds, since, holds->timing->behind) &&
+                                holds_wait_out(holds, since, holds->timing->behind) &&
                                 explains(holds, status, counts, &hold.is_probing)) {
                         hold.behind = other;
                         hold.pauses_delay |= counts && status->state == CHECK_DOWN;
@@ -327,7 +332,7 @@ HoldDescription holds_describe(Holds *holds, const Check *check) {
                         shown.hold.behind = find_node_at_work(holds, check);
                 return shown;
         }
-        if (holds_before(holds, incident->ack_until))
+        if (holds_wait_until(holds, incident->ack_until))
                 shown.acknowledged = incident;
         shown.no_alert = true;
         FOREACH (const Alert, alert, holds->alerts) {

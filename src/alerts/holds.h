@@ -5,6 +5,7 @@
  * (docs/notification-rules.md). */
 
 #include "alerts/hours.h"
+#include "alerts/wakeup.h"
 #include "cluster/dependencies.h"
 #include "verdict/verdict.h"
 
@@ -44,26 +45,37 @@ typedef enum Receivers {
         RECEIVERS_SOME /* also if that is only possible */
 } Receivers;
 
+/* What only the master knows, besides the cluster state. */
+typedef struct MasterInputs {
+        const Verdict *verdict;
+        usec_t boottime; /* the same instant as Holds.now */
+        Skipped skipped; /* until now */
+        /* The live clocks differ from Holds.now by this much. A period or an alert's hours then hold only
+         * while they do by all of them. */
+        usec_t behind, ahead;
+        Absence offline;             /* see notifier_set_offline() */
+        const GPtrArray *open_notes; /* see notifier_set_open_notes(); may be NULL */
+        /* As in NotifierInputs: */
+        bool lacks_uplink;
+        bool omits_reasons;
+        bool has_older_nodes;
+        bool may_mark;
+} MasterInputs;
+
 typedef struct Holds {
+        /* The inputs, which holds_new() sets. */
         const Value *value;
         const RuleTiming *timing;
-        const Verdict *verdict;      /* NULL: rounds hold nothing back */
-        usec_t now;                  /* the cluster's time */
-        usec_t boottime;             /* the same instant; only the notifier sets it */
-        Skipped skipped;             /* until now */
-        Absence offline;             /* see notifier_set_offline() */
-        bool lacks_uplink;           /* see NotifierInputs */
-        usec_t behind, ahead;        /* see holds_doubt_clock() */
-        bool is_disputed;            /* likewise */
-        bool omits_reasons;          /* see NotifierInputs */
-        bool has_older_nodes;        /* see opening_apply() */
-        bool may_mark;               /* see NotifierInputs */
-        const GPtrArray *open_notes; /* see notifier_set_open_notes(); may be NULL */
-        /* When the answers given so far can change without a commit: */
-        usec_t until;      /* at this instant, */
-        bool until_round;  /* whenever a round opens or closes, */
-        bool until_probed; /* and whenever a check gets a verdict again */
+        const MasterInputs *master; /* NULL outside the notifier */
+        usec_t now;                 /* the cluster's time */
+        Skipped skipped;            /* the master's, or else the committed one */
+        usec_t behind, ahead;       /* the master's, or else 0 */
+        bool is_disputed;           /* one of these two is not 0 */
 
+        /* The only output. It covers all answers given so far. */
+        Wakeup wakeup;
+
+        /* The rest are indexes and caches. */
         GPtrArray *alerts;  /* of Alert, in order */
         GPtrArray *periods; /* of Period: those that have begun */
         /* Of these, the one that ends last. An index of period_covers(), for many checks: */
@@ -76,24 +88,28 @@ typedef struct Holds {
         GPtrArray *alerts_of_listed;
 } Holds;
 
-/* The arguments are borrowed. Use one Holds for many checks. */
-Holds *holds_new(const Value *value, const RuleTiming *timing, const Verdict *verdict, usec_t realtime_usec);
+/* The arguments are borrowed. Use one Holds for many checks. If master is NULL, the answers follow from the
+ * cluster state alone: no round holds anything back, and the clock is believed. */
+Holds *holds_new(const Value *value, const RuleTiming *timing, const MasterInputs *master,
+                usec_t realtime_usec);
 Holds *holds_free(Holds *holds);
 DEFINE_CLEANUP(Holds, holds_free);
 
-/* The live clocks differ from Holds.now by this much. A period or an alert's hours then hold only while they
- * do by all of them. */
-void holds_doubt_clock(Holds *holds, usec_t behind, usec_t ahead);
+/* These add to Holds.wakeup. An instant that is not in the future adds nothing. */
+void holds_wake_at(Holds *holds, usec_t instant);
+void holds_wake_on_round(Holds *holds);
 
-/* Whether the instant is in the future. If so, it limits Holds.until. */
-bool holds_before(Holds *holds, usec_t instant);
-/* Likewise by every live clock. What ends a silence uses this, because any of these clocks may be right. */
-bool holds_surely_before(Holds *holds, usec_t instant);
-/* False if an event seems to be far in the future, so that a wrong clock must have stamped it. */
-bool holds_has_happened(Holds *holds, usec_t when);
-/* Whether less than `span` has passed since an event. False if the event seems to be far in the future, so
+/* A rule waits with one of these three. Each returns true while the wait lasts, and sets the wake-up for its
+ * end. A plain comparison with Holds.now would leave the rule asleep. */
+G_GNUC_WARN_UNUSED_RESULT bool holds_wait_until(Holds *holds, usec_t instant);
+/* The fastest live clock ends this wait. What ends a silence uses it, because any clock may be right. */
+G_GNUC_WARN_UNUSED_RESULT bool holds_wait_by_all_clocks(Holds *holds, usec_t instant);
+/* Until `span` has passed since an event. If the event seems to be far in the future, there is no wait, so
  * that a wrong clock holds nothing back. */
-bool holds_within(Holds *holds, usec_t since, usec_t span);
+G_GNUC_WARN_UNUSED_RESULT bool holds_wait_out(Holds *holds, usec_t since, usec_t span);
+/* False if an event seems to be far in the future, so that a wrong clock must have stamped it. Then it sets
+ * a wake-up too. */
+bool holds_has_happened(Holds *holds, usec_t when);
 
 /* verdict_is_confirmed(), which notes when the answer can change. since: CLOCK_BOOTTIME. */
 bool holds_is_confirmed(Holds *holds, const Check *check, usec_t since);

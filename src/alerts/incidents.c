@@ -436,7 +436,7 @@ void incidents_on_change(const Value *before, const Value *after, const Transiti
                         continue;
                 status = value_object(before, RECORD_STATUS, op->id);
                 /* Only whether a RECOVERED waits matters, not for how long. */
-                holds = holds ?: holds_new(before, &rule_timing_default, /* verdict= */ NULL, by->when);
+                holds = holds ?: holds_new(before, &rule_timing_default, /* master= */ NULL, by->when);
                 if (status && status->state != CHECK_UNKNOWN)
                         stop_watching(holds, status, !op->record, by, delta);
                 if (!op->record && value_find(after, RECORD_STATUS, op->id))
@@ -501,7 +501,7 @@ usec_t certificate_warning(Holds *holds, const Certificate *certificate) {
         for (size_t i = 0; certificate && i < G_N_ELEMENTS(days); i++) {
                 const usec_t due = warning_due(certificate, days[i]);
 
-                if (!holds_before(holds, due))
+                if (!holds_wait_until(holds, due))
                         return due;
         }
         return 0;
@@ -543,9 +543,10 @@ static void update_certificates(Holds *holds, GHashTable *open, const Transition
 /* A dead uplink of the only node is not the alert's fault. ALERT FAILING could not leave either, and would
  * arrive seconds before ALERT WORKING. So the alert gets another attempt once the uplink is back. */
 static bool is_fault_of_uplink(const Holds *holds, const AlertFailure *failure) {
-        const bool was_offline = holds->offline.from <= failure->at && failure->at < holds->offline.to;
+        const bool was_offline = holds->master->offline.from <= failure->at &&
+                                 failure->at < holds->master->offline.to;
 
-        return failure->is_retrying && (holds->lacks_uplink || was_offline);
+        return failure->is_retrying && (holds->master->lacks_uplink || was_offline);
 }
 
 /* The detail is the whole answer, as released. */
@@ -580,7 +581,7 @@ static void update_alerts(Holds *holds, GHashTable *open, const Transition *by, 
                         if (!fails && !failure.is_retrying && !is_late)
                                 put_as(old, INCIDENT_RECOVERED, /* expires= */ 0, by, delta);
                 } else if (failure.checks_since > 0 && !is_fault_of_uplink(holds, &failure) &&
-                                !holds_before(holds, usec_add(failure.checks_since, patience))) {
+                                !holds_wait_until(holds, usec_add(failure.checks_since, patience))) {
                         const Check subject = { .id = alert->id, .name = alert->name };
                         Incident *incident = open_incident(holds->value, INCIDENT_ALERT, &subject, by,
                                         failure.checks_since / USEC_PER_SEC);
@@ -621,12 +622,13 @@ static usec_t unprobed_due_together(const Holds *holds, const GArray *list, GHas
 
 void transition_explain(const Holds *holds, const GPtrArray *reasons, Transition *transition) {
         transition_set_reasons(transition, reasons);
-        if (holds->omits_reasons)
+        if (holds->master->omits_reasons)
                 transition_drop_reasons(transition);
 }
 
 void transition_explain_unprobed(const Holds *holds, const Check *check, Transition *transition) {
-        g_autoptr(GPtrArray) reasons = verdict_unprobed_reasons(holds->verdict, check->id, holds->boottime);
+        g_autoptr(GPtrArray) reasons =
+                        verdict_unprobed_reasons(holds->master->verdict, check->id, holds->master->boottime);
 
         transition_explain(holds, reasons, transition);
 }
@@ -634,7 +636,7 @@ void transition_explain_unprobed(const Holds *holds, const Check *check, Transit
 /* Every check that has had no verdict for long is reported, whatever the reason. A single failed attempt is
  * not, even if the interval is long. */
 static void open_unprobed(Holds *holds, GHashTable *open, const Transition *by, Delta *delta) {
-        g_autoptr(GArray) list = verdict_unprobed(holds->verdict, holds->boottime);
+        g_autoptr(GArray) list = verdict_unprobed(holds->master->verdict, holds->master->boottime);
         const usec_t together = unprobed_due_together(holds, list, open);
 
         for (unsigned i = 0; i < list->len && delta->ops->len < TRANSITION_OPS_MAX; i++) {
@@ -644,7 +646,7 @@ static void open_unprobed(Holds *holds, GHashTable *open, const Transition *by, 
                 Incident *incident;
 
                 if (g_hash_table_contains(open, check->id) ||
-                                holds_before(holds, MAX(unprobed_due(holds, unprobed), together)) ||
+                                holds_wait_until(holds, MAX(unprobed_due(holds, unprobed), together)) ||
                                 !holds_lacks_verdict(holds, check) || missed_beat_is_harmless(holds, check))
                         continue;
                 incident = open_incident(holds->value, INCIDENT_UNPROBED, check, by, since / USEC_PER_SEC);
@@ -656,10 +658,10 @@ static void open_unprobed(Holds *holds, GHashTable *open, const Transition *by, 
 
 /* In a mass outage, thousands of checks lack a verdict during their rounds. They are not worth a list. */
 static bool may_open_unprobed(Holds *holds) {
-        const usec_t longest = verdict_longest_unprobed(holds->verdict, holds->boottime);
+        const usec_t longest = verdict_longest_unprobed(holds->master->verdict, holds->master->boottime);
 
-        return longest > 0 &&
-               !holds_before(holds, usec_add(usec_sub(holds->now, longest), holds->timing->cannot_probe));
+        return longest > 0 && !holds_wait_until(holds, usec_add(usec_sub(holds->now, longest),
+                                                                       holds->timing->cannot_probe));
 }
 
 static void update_unprobed(Holds *holds, GHashTable *open, const Transition *by, Delta *delta) {
@@ -693,7 +695,8 @@ static void begin_mark(Holds *holds, const Check *check, const Incident *ended, 
         set_phase(incident, INCIDENT_OPEN, by, check);
         incident->since = status->unstable_since;
         g_free(incident->transition->detail);
-        incident->transition->detail = verdict_unstable_reason(holds->verdict, check->id, holds->boottime);
+        incident->transition->detail =
+                        verdict_unstable_reason(holds->master->verdict, check->id, holds->master->boottime);
         set_text(&status->unstable_incident, incident->id);
         delta_put_object(delta, RECORD_INCIDENT, incident);
 }
@@ -712,7 +715,7 @@ static void update_mark(Holds *holds, const Check *check, const CheckStatus *com
         const Incident *old = g_hash_table_lookup(open, check->id);
         const bool has_incident = old && g_strcmp0(old->id, committed->unstable_incident) == 0;
         /* A transition that is being committed writes the same record, and goes first. */
-        const bool must_wait = verdict_is_proposed(holds->verdict, check->id) ||
+        const bool must_wait = verdict_is_proposed(holds->master->verdict, check->id) ||
                                delta->ops->len >= TRANSITION_OPS_MAX;
         CheckStatus *status;
 
@@ -736,7 +739,7 @@ static void update_mark(Holds *holds, const Check *check, const CheckStatus *com
 
 static void update_unstable(
                 Holds *holds, const GPtrArray *awake, GHashTable *open, const Transition *by, Delta *delta) {
-        g_autoptr(GPtrArray) checks = verdict_unsteady_checks(holds->verdict);
+        g_autoptr(GPtrArray) checks = verdict_unsteady_checks(holds->master->verdict);
         g_autoptr(GHashTable) ended = g_hash_table_new(g_str_hash, g_str_equal);
 
         FOREACH (const Record, record, awake) {

@@ -1,8 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "alerts/instability.h"
 
-#include <assert.h>
-
 #include "config/unstable-fit.h"
 
 #define FAILURES_POLL_USEC (5 * USEC_PER_SEC) /* one more failed probe causes no pass by itself */
@@ -26,13 +24,15 @@ static usec_t find_last_failure(
 
 Mark instability_next(const Holds *holds, const Check *check, const CheckStatus *status) {
         const Mark mark = { status->instability, status->unstable_since, status->unstable_until };
-        const Steadiness steadiness = verdict_steadiness(holds->verdict, check->id, holds->boottime);
-        const FailureAges ages = verdict_failure_ages(holds->verdict, check->id, holds->boottime);
+        const Steadiness steadiness =
+                        verdict_steadiness(holds->master->verdict, check->id, holds->master->boottime);
+        const FailureAges ages =
+                        verdict_failure_ages(holds->master->verdict, check->id, holds->master->boottime);
 
         if (!check_can_be_unstable(check))
                 return (Mark){};
         if (mark.instability == INSTABILITY_NONE) {
-                const bool may_begin = holds->may_mark && status->state != CHECK_UNKNOWN;
+                const bool may_begin = holds->master->may_mark && status->state != CHECK_UNKNOWN;
                 /* Two periods neither overlap nor share their start, which is their key. */
                 const usec_t since = MAX(usec_sub(holds->now, ages.first), mark.until + 1);
 
@@ -115,7 +115,7 @@ static bool comes_before(Holds *holds, const Alert *one, const Alert *other) {
         return one_fits != other_fits ? one_fits : one->after_usec < other->after_usec;
 }
 
-static bool is_first_level(Holds *holds, const Check *check, const Alert *alert) {
+bool instability_is_for(Holds *holds, const Check *check, const Alert *alert) {
         const GPtrArray *others = holds_alerts_of(holds, check);
 
         FOREACH (const Alert, other, others)
@@ -126,23 +126,24 @@ static bool is_first_level(Holds *holds, const Check *check, const Alert *alert)
 
 /* A bad deployment of five minutes keeps its mark for ten more. So the delay is over only if a probe fails
  * after it, as for an outage. Likewise, the failures from before an outage are no news after it. */
-static bool has_failed_late_enough(
+bool instability_has_lasted(
                 Holds *holds, const Check *check, const Alert *alert, const CheckStatus *status) {
         const usec_t from =
                         MAX(usec_add(status->unstable_since, down_delay(check, alert)), status->down_end);
-        const usec_t age = verdict_failure_ages(holds->verdict, check->id, holds->boottime).last;
+        const usec_t age = verdict_failure_ages(holds->master->verdict, check->id, holds->master->boottime)
+                                           .last;
 
         if (age == USEC_INFINITY)
                 return false;
         if (usec_sub(holds->now, age) >= from || !holds_has_happened(holds, status->unstable_since))
                 return true;
-        (void) holds_before(holds, MAX(from, holds->now + FAILURES_POLL_USEC));
+        holds_wake_at(holds, MAX(from, holds->now + FAILURES_POLL_USEC));
         return false;
 }
 
 /* As for DOWN, the hold has a limit, or a gateway that keeps its mark would hide its dependents for good. A
  * dependency that is settling explains only the drops that it has explained before. */
-static const Check *find_known_dependency(Holds *holds, const Check *check, const Alert *alert,
+const Check *instability_known_cause(Holds *holds, const Check *check, const Alert *alert,
                 const IncidentAlert *sent, const CheckStatus *own) {
         g_autoptr(GPtrArray) dependencies = dependencies_of(holds->value, check);
 
@@ -152,27 +153,10 @@ static const Check *find_known_dependency(Holds *holds, const Check *check, cons
                 if (!instability_is_known(holds->value, other->id, alert))
                         continue;
                 if (status->instability != INSTABILITY_SETTLING || (sent && sent->behind))
-                        return holds_within(holds, own->unstable_since, holds->timing->behind) ? other
-                                                                                               : NULL;
+                        return holds_wait_out(holds, own->unstable_since, holds->timing->behind) ? other
+                                                                                                 : NULL;
         }
         return NULL;
-}
-
-UnstableNews instability_news(Holds *holds, const Check *check, const Alert *alert,
-                const IncidentAlert *sent, const Check **ret_cause) {
-        const CheckStatus *status = value_object(holds->value, RECORD_STATUS, check->id);
-
-        assert(holds->verdict);
-
-        *ret_cause = NULL;
-        if (!is_first_level(holds, check, alert))
-                return UNSTABLE_FOR_FIRST_LEVEL;
-        if (instability_yields_to_outage(holds->value, check, alert))
-                return UNSTABLE_IN_OUTAGE;
-        if (!status || !has_failed_late_enough(holds, check, alert, status))
-                return UNSTABLE_NOT_SEEN;
-        *ret_cause = find_known_dependency(holds, check, alert, sent, status);
-        return *ret_cause ? UNSTABLE_HAS_CAUSE : UNSTABLE_IS_NEWS;
 }
 
 /* ---- spacing ---- */
@@ -180,9 +164,9 @@ UnstableNews instability_news(Holds *holds, const Check *check, const Alert *ale
 void spacing_note(Spacing *spacing, Holds *holds, const IncidentAlert *sent) {
         const bool had_stable = sent->again && !sent->knows;
 
-        if (holds_within(holds, sent->down_at, holds->timing->calm))
+        if (holds_wait_out(holds, sent->down_at, holds->timing->calm))
                 spacing->unstable_at = MAX(spacing->unstable_at, sent->down_at);
-        if (had_stable && holds_within(holds, sent->last_at, holds->timing->calm))
+        if (had_stable && holds_wait_out(holds, sent->last_at, holds->timing->calm))
                 spacing->stable_at = MAX(spacing->stable_at, sent->last_at);
 }
 

@@ -22,17 +22,15 @@ bool instability_is_known(const Value *value, const char *check_id, const Alert 
 /* Whether DOWN and RECOVERED speak about the check to this alert. Then UNSTABLE and STABLE wait. */
 bool instability_yields_to_outage(const Value *value, const Check *check, const Alert *alert);
 
-/* Whether an alert that does not know the mark needs UNSTABLE, unless a window or its hours hold it back. */
-typedef enum UnstableNews {
-        UNSTABLE_IS_NEWS,
-        UNSTABLE_FOR_FIRST_LEVEL, /* and this alert comes later */
-        UNSTABLE_IN_OUTAGE,
-        UNSTABLE_NOT_SEEN,  /* no majority has failed since the delay or an outage ended */
-        UNSTABLE_HAS_CAUSE, /* the alert has had UNSTABLE for a dependency */
-} UnstableNews;
-/* sent may be NULL. *ret_cause: with UNSTABLE_HAS_CAUSE, that dependency; otherwise NULL. */
-UnstableNews instability_news(Holds *holds, const Check *check, const Alert *alert,
-                const IncidentAlert *sent, const Check **ret_cause);
+/* What decides whether an alert that does not know the mark needs UNSTABLE. Only for the notifier. */
+bool instability_is_for(
+                Holds *holds, const Check *check, const Alert *alert); /* and not for another level */
+/* Whether a majority has failed since the alert's delay or an outage ended. */
+bool instability_has_lasted(Holds *holds, const Check *check, const Alert *alert, const CheckStatus *status);
+/* The dependency for which the alert has had UNSTABLE, or NULL. sent may be NULL. own: the check's
+ * status. */
+const Check *instability_known_cause(Holds *holds, const Check *check, const Alert *alert,
+                const IncidentAlert *sent, const CheckStatus *own);
 
 /* When an alert was last sent UNSTABLE and STABLE, about any check. It gets each at most once in
  * RuleTiming.calm. The incidents are the memory, so a new master continues the wait. */

@@ -111,7 +111,7 @@ static bool waits_without_alert(Holds *holds, const Incident *incident, const Ch
         const Wait wait = wait_find(holds, incident, check, /* alert= */ NULL, /* sent= */ NULL);
 
         *ret = (HoldInfo){ .kind = HOLD_WAITING, .until = wait.due == USEC_INFINITY ? 0 : wait.due };
-        return holds_before(holds, wait.due);
+        return holds_wait_until(holds, wait.due);
 }
 
 /* Whether the delay is over, and the DOWN is later only because the alert is off duty. The applet then
@@ -121,7 +121,8 @@ static bool waits_only_for_hours(Holds *holds, const Incident *incident, const C
                 const Alert *alert, const LadderStep *step) {
         const Wait wait = wait_find(holds, incident, check, alert, incident_find_alert(incident, alert->id));
 
-        return step->next_at != MAX(wait.due, incident->transition->when) && !holds_before(holds, wait.due);
+        return step->next_at != MAX(wait.due, incident->transition->when) &&
+               !holds_wait_until(holds, wait.due);
 }
 
 /* A DOWN is shown until it is sent, also after its time. So a delay alone needs no timer for each check. */

@@ -50,7 +50,7 @@ void missed_beats_excuse(Holds *holds, Delta *delta) {
                 /* A window excuses neither a reported failure, nor a job that has never reported. */
                 if (!period || !has_succeeded || is_rescheduled)
                         continue;
-                if (holds_before(holds, period->end) || !was_missed_in(holds, period, check, &beat))
+                if (holds_wait_until(holds, period->end) || !was_missed_in(holds, period, check, &beat))
                         continue;
                 beat.rescheduled_at = period->end;
                 delta_put_object(delta, RECORD_BEAT, beat_copy(&beat));
@@ -117,7 +117,7 @@ void missed_beats_excuse_absence(Holds *holds, Absence absence, Delta *delta) {
         Record *const *records = value_slice(holds->value, RECORD_BEAT, &n);
 
         if (n == 0 || absence.to == 0 || holds->is_disputed ||
-                        !holds_within(holds, absence.to, holds->timing->grace))
+                        !holds_wait_out(holds, absence.to, holds->timing->grace))
                 return;
         for (size_t i = 0; i < n && delta->ops->len < TRANSITION_OPS_MAX; i++) {
                 Beat beat = *(const Beat *) records[i]->object;
@@ -182,7 +182,7 @@ static bool may_be_reporting(Holds *holds, const Check *check, const Beat *beat)
         /* An earlier absence may have cost the end of a run. */
         if (is_excused(beat) && beat->started_at < beat->absent_until)
                 return holds->now <= usec_add(expected, beat_grace(check));
-        return !holds_before(holds, earliest_of(check, beat, expected)) &&
+        return !holds_wait_until(holds, earliest_of(check, beat, expected)) &&
                holds->now <= deadline_of(check, beat, expected);
 }
 
@@ -229,12 +229,12 @@ bool missed_beat_is_unknown(Holds *holds, const Check *check) {
         if (!beat || beat->excused_number == 0 || beat_is_unheard(beat))
                 return false;
         if (beat->excused_number == beat->number) /* the next run has reported */
-                return holds_within(holds, beat->at, VOTES_FOLLOW_USEC);
+                return holds_wait_out(holds, beat->at, VOTES_FOLLOW_USEC);
 
         calendar = beat_calendar_new(check);
         next = missed_beat_next_chance(check, calendar, beat, holds->now);
-        return next > 0 && holds_before(holds, usec_add(next, beat_grace(check) + check_interval(check) +
-                                                                               VOTES_FOLLOW_USEC));
+        return next > 0 && holds_wait_until(holds, usec_add(next, beat_grace(check) + check_interval(check) +
+                                                                                   VOTES_FOLLOW_USEC));
 }
 
 static bool node_is_in_maintenance(Holds *holds, const char *node_id) {

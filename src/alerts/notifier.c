@@ -365,7 +365,7 @@ static void follow_account(Pass *pass, const Record *record, const Check *check)
                 return;
         key = g_strdup_printf("%s window %" G_GUINT64_FORMAT, check->id, window_end);
         withholder_ask_round(&pass->notifier->withholder, check, key);
-        holds->until_round = true;
+        holds_wake_on_round(holds);
         if (withholder_round_has_failed(&pass->notifier->withholder, check, key))
                 ((Incident *) draft_edit(pass->draft, record))->account->failed_at = window_end;
 }
@@ -380,7 +380,7 @@ static void collect_incident(Pass *pass, const Record *record, const Check *chec
         if (incident->kind == INCIDENT_UNPROBED && incident->phase == INCIDENT_OPEN && check &&
                         !verdict_is_unprobed(pass->notifier->verdict, check->id))
                 withholder_ask_round(&pass->notifier->withholder, check, incident->id);
-        if (incident->ack_until > 0 && !holds_surely_before(pass->holds, incident->ack_until) &&
+        if (incident->ack_until > 0 && !holds_wait_by_all_clocks(pass->holds, incident->ack_until) &&
                         has_room(pass))
                 incident_end_acknowledgement(draft_edit(pass->draft, record));
         incident = draft_get(pass->draft, record);
@@ -410,7 +410,7 @@ static const Check *check_of(const Value *value, const Incident *incident) {
 /* Whether the visit has found nothing to do, and no vote can change that. */
 static bool may_rest(Pass *pass, const Record *record) {
         const bool is_edited = draft_get(pass->draft, record) != record->object;
-        const bool reads_verdict = pass->holds->until_round || pass->holds->until_probed;
+        const bool reads_verdict = pass->holds->wakeup.on_round || pass->holds->wakeup.on_verdict;
 
         /* Without room, a visit leaves edits out. */
         return !pass->is_due && !is_edited && !reads_verdict && has_room(pass) &&
@@ -421,20 +421,17 @@ static bool may_rest(Pass *pass, const Record *record) {
 static void visit(Pass *pass, const Record *record) {
         Holds *holds = pass->holds;
         const Check *check = check_of(holds->value, record->object);
-        const usec_t until = holds->until;
-        const bool until_round = holds->until_round, until_probed = holds->until_probed;
+        const Wakeup of_others = holds->wakeup;
 
         if (is_newer(record) || may_conflict(pass, check))
                 return;
-        holds->until = USEC_INFINITY;
-        holds->until_round = holds->until_probed = pass->is_due = false;
+        holds->wakeup = WAKEUP_NEVER;
+        pass->is_due = false;
 
         collect_incident(pass, record, check);
-        rests_note(pass->notifier->rests, record, check, may_rest(pass, record) ? holds->until : 0);
+        rests_note(pass->notifier->rests, record, check, may_rest(pass, record) ? holds->wakeup.at : 0);
 
-        holds->until = MIN(holds->until, until);
-        holds->until_round |= until_round;
-        holds->until_probed |= until_probed;
+        wakeup_merge(&holds->wakeup, of_others);
 }
 
 static bool has_deferred(const Pass *pass) {
@@ -546,7 +543,7 @@ static void delete_finished(Pass *pass) {
         if (pass->notifier->doubts_clock)
                 return;
         FOREACH (const Period, period, holds->periods)
-                if (!holds_before(holds, usec_add(period->end, holds->timing->grace)) && has_room(pass))
+                if (!holds_wait_until(holds, usec_add(period->end, holds->timing->grace)) && has_room(pass))
                         delta_delete(pass->delta, RECORD_PERIOD, period->id);
 }
 
@@ -674,12 +671,12 @@ static Delta *plan(Notifier *notifier, Holds *holds, uint64_t term, usec_t now_u
         run_pass(&pass);
 
         (void) is_before(&pass, notifier->withholder.deadline);
-        if (holds->until != USEC_INFINITY)
-                (void) is_before(&pass, now_usec + MIN(holds->until - holds->now, CLOCK_CHECK_USEC));
+        if (holds->wakeup.at != USEC_INFINITY)
+                (void) is_before(&pass, now_usec + MIN(holds->wakeup.at - holds->now, CLOCK_CHECK_USEC));
         notifier->hash = *value_hash(holds->value);
-        notifier->reads_rounds = holds->until_round;
+        notifier->reads_rounds = holds->wakeup.on_round;
         notifier->progress = verdict_progress(notifier->verdict);
-        notifier->reads_probed = holds->until_probed;
+        notifier->reads_probed = holds->wakeup.on_verdict;
         notifier->n_probed_again = verdict_n_probed_again(notifier->verdict);
         notifier->n_steadiness_changes = verdict_n_steadiness_changes(notifier->verdict);
         notifier->is_committing = !delta_is_empty(pass.delta);
@@ -697,9 +694,26 @@ static bool is_pass_outdated(const Notifier *notifier, const Value *value) {
                                notifier->n_probed_again != verdict_n_probed_again(notifier->verdict));
 }
 
+static MasterInputs master_inputs(const Notifier *notifier, usec_t now_usec) {
+        return (MasterInputs){
+                .verdict = notifier->verdict,
+                .boottime = now_usec,
+                .skipped = notifier->inputs.skipped,
+                .behind = notifier->behind,
+                .ahead = notifier->ahead,
+                .offline = notifier->offline,
+                .open_notes = notifier->open_notes,
+                .lacks_uplink = notifier->inputs.lacks_uplink,
+                .omits_reasons = notifier->inputs.omits_reasons,
+                .has_older_nodes = notifier->inputs.has_older_nodes,
+                .may_mark = notifier->inputs.may_mark,
+        };
+}
+
 Delta *notifier_plan(Notifier *notifier, const Value *value, uint64_t term, usec_t now_usec,
                 usec_t realtime_usec) {
         usec_t unprobed_since = verdict_take_new_unprobed(notifier->verdict);
+        MasterInputs master;
         _cleanup_(holds_freep) Holds *holds = NULL;
 
         if (is_pass_outdated(notifier, value))
@@ -708,17 +722,8 @@ Delta *notifier_plan(Notifier *notifier, const Value *value, uint64_t term, usec
                         MIN(notifier->deadline, usec_add(unprobed_since, notifier->timing->cannot_probe));
         if (now_usec < notifier_deadline(notifier))
                 return NULL;
-        holds = holds_new(value, notifier->timing, notifier->verdict, realtime_usec);
-        holds->boottime = now_usec;
-        holds->skipped = notifier->inputs.skipped;
-        holds->offline = notifier->offline;
-        holds->lacks_uplink = notifier->inputs.lacks_uplink;
-        holds->open_notes = notifier->open_notes;
-        if (notifier->doubts_clock)
-                holds_doubt_clock(holds, notifier->behind, notifier->ahead);
-        holds->has_older_nodes = notifier->inputs.has_older_nodes;
-        holds->may_mark = notifier->inputs.may_mark;
-        holds->omits_reasons = notifier->inputs.omits_reasons;
+        master = master_inputs(notifier, now_usec);
+        holds = holds_new(value, notifier->timing, &master, realtime_usec);
         return plan(notifier, holds, term, now_usec);
 }
 
@@ -733,8 +738,8 @@ void notifier_answered(Notifier *notifier, ChangeOutcome outcome, usec_t now_use
 
 void notifier_set_clock(Notifier *notifier, bool is_agreed, usec_t behind, usec_t ahead) {
         notifier->doubts_clock = !is_agreed;
-        notifier->behind = behind;
-        notifier->ahead = ahead;
+        notifier->behind = is_agreed ? 0 : behind;
+        notifier->ahead = is_agreed ? 0 : ahead;
         notifier->hash = (RecordDigest){}; /* the last pass is outdated */
 }
 

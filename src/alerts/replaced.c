@@ -68,7 +68,7 @@ void replaced_update(Holds *holds, const Transition *by, Delta *delta) {
                 /* The node may have joined under a master of an older version. */
                 const Peer *successor = open ? find_successor(holds->value, replacement) : NULL;
 
-                if (open && (successor || !holds_before(holds, replacement->open_until)))
+                if (open && (successor || !holds_wait_until(holds, replacement->open_until)))
                         end(holds->value, open, successor, by, delta);
         }
 }

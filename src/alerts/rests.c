@@ -129,7 +129,7 @@ GPtrArray *rests_awake(Rests *rests, Holds *holds) {
 
         follow(rests, holds);
         for (size_t i = 0; i < n; i++)
-                if (!holds_before(holds, rests_until(rests, records[i])))
+                if (!holds_wait_until(holds, rests_until(rests, records[i])))
                         g_ptr_array_add(awake, records[i]);
         return awake;
 }

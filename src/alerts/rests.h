@@ -7,7 +7,7 @@
  * The next visit would find the same, until something changes that the rules can read about it:
  *
  *   what changes                                                          which outages wake
- *   the time reaches Holds.until of that visit                            this one
+ *   the time reaches Holds.wakeup of that visit                            this one
  *   a state, incident, notification, beat, certificate or blind time      that of its check
  *   one of these, of a dependency of a resting outage                     all
  *   any other record but history and templates                            all
@@ -29,7 +29,7 @@ Rests *rests_new(void);
 Rests *rests_free(Rests *rests);
 
 /* Begins a pass. Returns the records of the incidents that it must visit, in the order of their IDs. The
- * others limit Holds.until. The caller frees the array; its elements are borrowed from the value. */
+ * others limit Holds.wakeup. The caller frees the array; its elements are borrowed from the value. */
 GPtrArray *rests_awake(Rests *rests, Holds *holds);
 /* The result of visiting an incident that is awake. until: the cluster's time up to which it needs no other
  * visit; 0 if it needs the next one. check may be NULL. */

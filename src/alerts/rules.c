@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "alerts/rules.h"
 
+#include <assert.h>
+
 #include "alerts/further.h"
 #include "alerts/incidents.h"
 #include "alerts/instability.h"
@@ -22,9 +24,44 @@ NoticeEvent rules_first_event(IncidentKind kind) {
         return events[kind].begins;
 }
 
-static RuleResult send_if(bool is_due, NoticeEvent event) {
-        return (RuleResult){ .action = is_due ? RULE_SEND : RULE_NOTHING, .event = event };
+#define OUTCOME_ROW(outcome, action, message) [outcome] = { action, message },
+static const struct {
+        RuleAction action;
+        RuleMessage message;
+} outcomes[_OUTCOME_MAX] = { RULE_OUTCOMES(OUTCOME_ROW) };
+
+/* What is due about one incident for one alert? */
+typedef struct Question {
+        const Incident *incident;
+        const Check *check; /* may be NULL */
+        const Alert *alert;
+        const IncidentAlert *sent; /* may be NULL */
+} Question;
+
+static void conclude(RuleResult *result, IncidentKind kind, RuleOutcome outcome) {
+        assert(outcome > _OUTCOME_UNNAMED && outcome < _OUTCOME_MAX);
+
+        result->outcome = outcome;
+        result->action = outcomes[outcome].action;
+        switch (outcomes[outcome].message) {
+        case RULE_NO_MESSAGE:
+                break;
+        case RULE_FIRST_MESSAGE:
+                result->event = events[kind].begins;
+                break;
+        case RULE_REMINDER:
+                result->event = NOTICE_REMINDER;
+                break;
+        case RULE_LAST_MESSAGE:
+                result->event = events[kind].ends;
+                break;
+        case RULE_UNWATCHED:
+                result->event = NOTICE_CLOSED;
+                break;
+        }
 }
+
+/* ---- an incident is open ---- */
 
 /* The first planned time after the latest DOWN or REMINDER. USEC_INFINITY: there is none. */
 static usec_t next_reminder(const Alert *alert, const IncidentAlert *sent) {
@@ -39,7 +76,7 @@ static usec_t next_reminder(const Alert *alert, const IncidentAlert *sent) {
 static bool is_reminder_due(Holds *holds, const Incident *incident, const Check *check, const Alert *alert,
                 const IncidentAlert *sent) {
         return incident->ack_until == 0 &&
-               (sent->ack_ended || !holds_before(holds, next_reminder(alert, sent))) &&
+               (sent->ack_ended || !holds_wait_until(holds, next_reminder(alert, sent))) &&
                !holds_period(holds, check, holds->timing->grace);
 }
 
@@ -61,7 +98,7 @@ static bool leaves_warning_to_earlier_level(
         FOREACH (const Alert, other, others)
                 if (down_delay(check, other) < down_delay(check, alert) &&
                                 holds_hours_start(holds, other, holds->now) <= last)
-                        return holds_before(holds, usec_add(last, down_delay(check, alert)));
+                        return holds_wait_until(holds, usec_add(last, down_delay(check, alert)));
         return false;
 }
 
@@ -98,7 +135,6 @@ usec_t rules_on_duty_from(Holds *holds, const Alert *alert, usec_t due) {
 RuleResult rules_plan_first(Holds *holds, const Incident *incident, const Check *check, const Alert *alert,
                 const IncidentAlert *sent) {
         RuleResult result = {
-                .event = events[incident->kind].begins,
                 .hold = incident->kind == INCIDENT_UNPROBED
                                         ? holds_find_unprobed(holds, check, alert, incident->since)
                                         : holds_find(holds, check, alert, incident->since),
@@ -107,7 +143,7 @@ RuleResult rules_plan_first(Holds *holds, const Incident *incident, const Check 
         usec_t due;
 
         result.reason = find_reason(holds, &result);
-        result.action = result.reason == HOLD_NONE ? RULE_SEND : RULE_HOLD;
+        conclude(&result, incident->kind, result.reason == HOLD_NONE ? OUTCOME_NEWS : OUTCOME_NEWS_HELD);
         result.waited_until = waited_until(holds, incident, alert, &result.wait);
         due = MAX(result.wait.due, result.hold.until);
         if (due != USEC_INFINITY && !result.wait.is_acknowledged)
@@ -115,52 +151,102 @@ RuleResult rules_plan_first(Holds *holds, const Incident *incident, const Check 
         return result;
 }
 
-static RuleResult apply_unstable(Holds *holds, const Incident *incident, const Check *check,
-                const Alert *alert, const IncidentAlert *sent) {
-        const Check *cause;
-
-        if (instability_news(holds, check, alert, sent, &cause) == UNSTABLE_IS_NEWS)
-                return rules_plan_first(holds, incident, check, alert, sent);
-        if (!cause)
-                return (RuleResult){};
-        return (RuleResult){
-                .action = RULE_HOLD, .event = NOTICE_UNSTABLE, .reason = HOLD_BEHIND, .hold.behind = cause
-        };
+static bool is_told(const Question *q) {
+        return q->sent && q->sent->knows && !q->sent->repeat;
 }
 
-static RuleResult apply_open(Holds *holds, const Incident *incident, const Check *check, const Alert *alert,
-                const IncidentAlert *sent) {
-        bool knows = sent && sent->knows && !sent->repeat;
-        RuleResult result = { .action = RULE_SEND, .event = events[incident->kind].begins };
+static RuleOutcome decide_first(Holds *holds, const Question *q, RuleResult *details) {
+        *details = rules_plan_first(holds, q->incident, q->check, q->alert, q->sent);
+        holds_wake_at(holds, details->wait.due);
+        return details->outcome;
+}
 
-        if (incident->kind == INCIDENT_ALERT)
-                return send_if(!knows && g_strcmp0(alert->id, incident->transition->check->id) != 0,
-                                result.event);
-        /* In stored format 0, a check that is disabled keeps its outage. */
-        if (!check || check->disabled || !alert_applies(alert, check))
-                return (RuleResult){};
-        if (incident->kind == INCIDENT_UNPROBED &&
-                        (knows || wait_delays_cannot_probe(holds, incident, check, alert)))
-                return (RuleResult){};
-        if (incident->kind == INCIDENT_UNSTABLE)
-                return knows ? (RuleResult){} : apply_unstable(holds, incident, check, alert, sent);
-        if (knows && incident->kind == INCIDENT_OUTAGE)
-                return send_if(is_reminder_due(holds, incident, check, alert, sent) ||
-                                                further_failure_is_due(holds, incident, check, alert, sent),
-                                NOTICE_REMINDER);
-        if (incident->kind == INCIDENT_CERTIFICATE &&
-                        leaves_warning_to_earlier_level(holds, incident, check, alert))
-                return (RuleResult){};
+static RuleOutcome decide_outage(Holds *holds, const Question *q, RuleResult *details) {
+        if (!is_told(q))
+                return decide_first(holds, q, details);
+        if (is_reminder_due(holds, q->incident, q->check, q->alert, q->sent))
+                return OUTCOME_REMINDER_DUE;
+        if (further_failure_is_due(holds, q->incident, q->check, q->alert, q->sent))
+                return OUTCOME_FURTHER_FAILURE;
+        return OUTCOME_ALREADY_TOLD;
+}
+
+static RuleOutcome decide_certificate(Holds *holds, const Question *q, RuleResult *details) {
+        if (leaves_warning_to_earlier_level(holds, q->incident, q->check, q->alert))
+                return OUTCOME_LEFT_TO_EARLIER_LEVEL;
         /* The master that sent the warning may have had a slower clock than the one that found it due. */
-        if (knows && MAX(sent->down_at, incident->since) >= last_warning(holds, check))
-                return (RuleResult){};
-
-        result = rules_plan_first(holds, incident, check, alert, sent);
-        (void) holds_before(holds, result.wait.due);
-        return result;
+        if (is_told(q) && MAX(q->sent->down_at, q->incident->since) >= last_warning(holds, q->check))
+                return OUTCOME_ALREADY_TOLD;
+        return decide_first(holds, q, details);
 }
 
-/* Such an alert may have missed the earlier outages of the incident. alert may be NULL. */
+static RuleOutcome decide_unprobed(Holds *holds, const Question *q, RuleResult *details) {
+        if (is_told(q))
+                return OUTCOME_ALREADY_TOLD;
+        if (wait_delays_cannot_probe(holds, q->incident, q->check, q->alert))
+                return OUTCOME_LEFT_TO_EARLIER_LEVEL;
+        return decide_first(holds, q, details);
+}
+
+static RuleOutcome decide_unstable(Holds *holds, const Question *q, RuleResult *details) {
+        const CheckStatus *status = value_object(holds->value, RECORD_STATUS, q->check->id);
+
+        assert(holds->master);
+
+        if (is_told(q))
+                return OUTCOME_ALREADY_TOLD;
+        if (!instability_is_for(holds, q->check, q->alert))
+                return OUTCOME_LEFT_TO_EARLIER_LEVEL;
+        if (instability_yields_to_outage(holds->value, q->check, q->alert))
+                return OUTCOME_YIELDS_TO_OUTAGE;
+        if (!status || !instability_has_lasted(holds, q->check, q->alert, status))
+                return OUTCOME_NO_RECENT_FAILURE;
+
+        details->hold.behind = instability_known_cause(holds, q->check, q->alert, q->sent, status);
+        if (details->hold.behind) {
+                details->reason = HOLD_BEHIND;
+                return OUTCOME_NEWS_HELD;
+        }
+        return decide_first(holds, q, details);
+}
+
+static RuleOutcome decide_failing_alert(const Question *q) {
+        if (is_told(q))
+                return OUTCOME_ALREADY_TOLD;
+        if (g_strcmp0(q->alert->id, q->incident->transition->check->id) == 0)
+                return OUTCOME_ALERT_ITSELF_FAILS;
+        return OUTCOME_NEWS;
+}
+
+static RuleOutcome decide_open(Holds *holds, const Question *q, RuleResult *details) {
+        if (q->alert->disabled)
+                return OUTCOME_ALERT_DISABLED;
+        if (q->incident->kind != INCIDENT_ALERT) {
+                /* In stored format 0, a check that is disabled keeps its outage. */
+                if (!q->check || q->check->disabled)
+                        return OUTCOME_CHECK_NOT_WATCHED;
+                if (!alert_applies(q->alert, q->check))
+                        return OUTCOME_ALERT_DOES_NOT_APPLY;
+        }
+
+        switch (q->incident->kind) {
+        case INCIDENT_OUTAGE:
+                return decide_outage(holds, q, details);
+        case INCIDENT_CERTIFICATE:
+                return decide_certificate(holds, q, details);
+        case INCIDENT_UNPROBED:
+                return decide_unprobed(holds, q, details);
+        case INCIDENT_UNSTABLE:
+                return decide_unstable(holds, q, details);
+        case INCIDENT_ALERT:
+                return decide_failing_alert(q);
+        }
+        g_assert_not_reached();
+}
+
+/* ---- an incident has ended ---- */
+
+/* An alert with a delay or hours may have missed the earlier outages of the incident. alert may be NULL. */
 static bool has_seen_one_outage(const Check *check, const Alert *alert, const IncidentAlert *sent) {
         return check && alert && !sent->again && down_may_wait(check, alert);
 }
@@ -239,10 +325,10 @@ bool rules_recovery_needs_votes(Holds *holds, const Incident *incident, const Ch
         return held_until(holds, incident, check, /* alert= */ NULL, /* sent= */ NULL) > 0;
 }
 
-static RuleResult apply_late(const Check *check, const Alert *alert) {
+static RuleOutcome decide_late_down(const Check *check, const Alert *alert) {
         if (alert->disabled || (check && !alert_applies(alert, check)))
-                return (RuleResult){ .action = RULE_FORGET };
-        return (RuleResult){ .action = RULE_SEND, .event = NOTICE_DOWN };
+                return OUTCOME_LATE_DOWN_UNWANTED;
+        return OUTCOME_LATE_DOWN;
 }
 
 /* A RECOVERED that has waited must not be the last word about a check that is not up. */
@@ -259,22 +345,22 @@ static bool is_recovery_outdated(
         return state == CHECK_UNKNOWN;
 }
 
-static RuleResult apply_end(Holds *holds, const Incident *incident, const Check *check, const Alert *alert,
-                const IncidentAlert *sent) {
-        const usec_t delay = recovery_delay(holds, incident, check, alert, sent);
+/* For an enabled alert that awaits the end. */
+static RuleOutcome decide_last(Holds *holds, const Question *q, RuleResult *details) {
+        const Incident *incident = q->incident;
+        const usec_t delay = recovery_delay(holds, incident, q->check, q->alert, q->sent);
 
-        if (holds_within(holds, incident_up_since(incident), delay))
-                return (RuleResult){};
-        if (incident->kind == INCIDENT_UNSTABLE && check &&
-                        instability_yields_to_outage(holds->value, check, alert))
-                return (RuleResult){};
-        if (is_recovery_outdated(holds, incident, check, alert))
-                return (RuleResult){ .action = RULE_SEND, .event = NOTICE_CLOSED };
-        return (RuleResult){
-                .action = RULE_SEND,
-                .event = incident->phase == INCIDENT_CLOSED ? NOTICE_CLOSED : events[incident->kind].ends,
-                .held_until = held_until(holds, incident, check, alert, sent),
-        };
+        if (holds_wait_out(holds, incident_up_since(incident), delay))
+                return OUTCOME_END_AWAITS_CALM;
+        if (incident->kind == INCIDENT_UNSTABLE && q->check &&
+                        instability_yields_to_outage(holds->value, q->check, q->alert))
+                return OUTCOME_YIELDS_TO_OUTAGE;
+        if (is_recovery_outdated(holds, incident, q->check, q->alert))
+                return OUTCOME_RECOVERY_OUTDATED;
+        if (incident->phase == INCIDENT_CLOSED)
+                return OUTCOME_CLOSED;
+        details->held_until = held_until(holds, incident, q->check, q->alert, q->sent);
+        return OUTCOME_ENDED;
 }
 
 /* An alert that is disabled only for a moment, as for an edit, must not lose the end of its DOWN. */
@@ -285,32 +371,35 @@ static bool keeps_end(Holds *holds, const Incident *incident, const Check *check
         const usec_t wait = recovery_delay(holds, incident, check, alert, sent);
 
         if (on_duty > up && on_duty != USEC_INFINITY &&
-                        holds_before(holds, usec_add(on_duty, holds->timing->grace)))
+                        holds_wait_until(holds, usec_add(on_duty, holds->timing->grace)))
                 return true;
         /* The check is down again, and its RECOVERED would be false by now. */
         if (is_past_outage(incident) && present_state(holds->value, check) == CHECK_DOWN)
                 return false;
-        return holds_within(holds, up, wait + holds->timing->grace);
+        return holds_wait_out(holds, up, wait + holds->timing->grace);
 }
 
-static RuleResult apply_on_duty(Holds *holds, const Incident *incident, const Check *check,
-                const Alert *alert, const IncidentAlert *sent) {
+static RuleOutcome decide_ended(Holds *holds, const Question *q, RuleResult *details) {
         const Notice *down;
 
-        if (incident->phase == INCIDENT_OPEN)
-                return alert->disabled ? (RuleResult){} : apply_open(holds, incident, check, alert, sent);
-        if (sent && incident_needs_late_down(incident, sent))
-                return apply_late(check, alert);
-        if (!sent || !sent->knows || incident->is_inherited)
-                return (RuleResult){};
+        if (q->sent && incident_needs_late_down(q->incident, q->sent))
+                return decide_late_down(q->check, q->alert);
+        if (!q->sent || !q->sent->knows)
+                return OUTCOME_NO_END_NEEDED;
+        if (q->incident->is_inherited)
+                return OUTCOME_END_AWAITS_STATE;
+        if (q->alert->disabled && keeps_end(holds, q->incident, q->check, q->alert, q->sent))
+                return OUTCOME_END_AWAITS_ENABLING;
+        if (q->alert->disabled)
+                return OUTCOME_STAYED_DISABLED;
 
-        down = value_object(holds->value, RECORD_NOTICE, sent->notice_id);
-        if (alert->disabled && keeps_end(holds, incident, check, alert, sent))
-                return (RuleResult){};
-        if (alert->disabled || (down && !notice_may_be_known(down)))
-                return (RuleResult){ .action = RULE_FORGET };
-        return apply_end(holds, incident, check, alert, sent);
+        down = value_object(holds->value, RECORD_NOTICE, q->sent->notice_id);
+        if (down && !notice_may_be_known(down))
+                return OUTCOME_NEVER_RECEIVED;
+        return decide_last(holds, q, details);
 }
+
+/* ---- any incident ---- */
 
 /* The end of an incident does not wait for hours that never begin again. */
 static bool waits_for_hours(Holds *holds, const Incident *incident, const Alert *alert) {
@@ -322,10 +411,15 @@ static bool waits_for_hours(Holds *holds, const Incident *incident, const Alert 
 
 RuleResult rules_apply(Holds *holds, const Incident *incident, const Check *check, const Alert *alert,
                 const IncidentAlert *sent) {
-        RuleResult result = apply_on_duty(holds, incident, check, alert, sent);
+        const Question question = { incident, check, alert, sent };
+        RuleResult result = { .reason = HOLD_NONE };
 
+        if (incident->phase == INCIDENT_OPEN)
+                conclude(&result, incident->kind, decide_open(holds, &question, &result));
+        else
+                conclude(&result, incident->kind, decide_ended(holds, &question, &result));
         if (result.action == RULE_SEND && waits_for_hours(holds, incident, alert))
-                result.action = RULE_HOLD;
+                conclude(&result, incident->kind, OUTCOME_OUTSIDE_HOURS);
         return result;
 }
 
@@ -345,5 +439,5 @@ bool rules_is_over(Holds *holds, const Incident *incident) {
                         spacing_needs(holds, incident))
                 return false;
         return incident->phase != INCIDENT_UP ||
-               !holds_within(holds, incident_up_since(incident), holds->timing->calm);
+               !holds_wait_out(holds, incident_up_since(incident), holds->timing->calm);
 }

@@ -7,18 +7,13 @@
  * reason to ask again later, and what has stopped being true is never sent. The exception is a DOWN that
  * had no room in the alert's queue: it is sent even if its outage has ended. */
 
+#include "alerts/outcome.h"
 #include "alerts/waits.h"
 #include "model/hold.h"
 
-typedef enum RuleAction {
-        RULE_NOTHING,
-        RULE_SEND,  /* event */
-        RULE_HOLD,  /* the event is held back */
-        RULE_FORGET /* the incident has ended, and the alert never received its DOWN */
-} RuleAction;
-
 typedef struct RuleResult {
-        RuleAction action;
+        RuleOutcome outcome;
+        RuleAction action; /* this and the event follow from the outcome */
         NoticeEvent event;
         HoldKind reason; /* with RULE_HOLD: why a first message waits; HOLD_NONE: for hours alone */
         usec_t at;       /* when a first message leaves, with the alert's hours; 0: that is not known */
@@ -33,7 +28,8 @@ typedef struct RuleResult {
 RuleResult rules_apply(Holds *holds, const Incident *incident, const Check *check, const Alert *alert,
                 const IncidentAlert *sent);
 
-/* The part of that for an open incident that the alert does not know. A delay does not limit Holds.until. */
+/* The part of that for an open incident that the alert does not know. A delay does not limit
+ * Holds.wakeup. */
 RuleResult rules_plan_first(Holds *holds, const Incident *incident, const Check *check, const Alert *alert,
                 const IncidentAlert *sent);
 /* The first instant from `due` on at which the alert is on duty. 0: there is none. */

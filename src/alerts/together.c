@@ -108,5 +108,5 @@ bool together_waits(const Together *together, Holds *holds, const IncidentAlert 
 
         if (event == NOTICE_DOWN && together->is_hurried)
                 return false;
-        return group->next <= group->until && holds_before(holds, group->until);
+        return group->next <= group->until && holds_wait_until(holds, group->until);
 }

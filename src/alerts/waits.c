@@ -60,7 +60,7 @@ Wait wait_find(Holds *holds, const Incident *incident, const Check *check, const
         wait.delay = is_first ? first_delay(holds->value, check, alert, sent) : down_delay(check, alert);
         /* An acknowledgement stops the later levels. It stops the first one only if some alert has the DOWN,
          * so that no outage goes without any message. */
-        wait.is_acknowledged = holds_surely_before(holds, incident->ack_until) &&
+        wait.is_acknowledged = holds_wait_by_all_clocks(holds, incident->ack_until) &&
                                (!is_first || is_told(holds->value, incident));
         if (wait.delay == 0)
                 return wait;
@@ -82,7 +82,8 @@ bool wait_delays_cannot_probe(
         if (alert_is_first_level(holds, check, alert))
                 return false;
         /* One unknown run of a job is no reason to escalate. */
-        return holds_within(holds, incident->transition->when, rest) || missed_beat_is_unknown(holds, check);
+        return holds_wait_out(holds, incident->transition->when, rest) ||
+               missed_beat_is_unknown(holds, check);
 }
 
 void wait_pause(const Holds *holds, IncidentAlert *sent, const Incident *incident) {

@@ -29,7 +29,7 @@ typedef struct Wait {
 } Wait;
 
 /* For an open incident. alert: NULL for the check's own delay. sent may be NULL. Wait.due does not limit
- * Holds.until, so a caller that must act at that instant passes it to holds_before(). */
+ * Holds.wakeup, so a caller that must act at that instant passes it to holds_wake_at(). */
 Wait wait_find(Holds *holds, const Incident *incident, const Check *check, const Alert *alert,
                 const IncidentAlert *sent);
 

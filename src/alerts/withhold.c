@@ -82,11 +82,11 @@ void withholder_watch_dependencies(Withholder *withholder, Holds *holds, const C
                 usec_t again;
 
                 if (!status || status->state != CHECK_DOWN ||
-                                !holds_within(holds, status->since, holds->timing->behind))
+                                !holds_wait_out(holds, status->since, holds->timing->behind))
                         continue;
                 again = verdict_refresh_outage(withholder->verdict, other->id, withholder->now);
                 if (again != USEC_INFINITY)
-                        (void) holds_before(holds, holds->now + (again - withholder->now));
+                        holds_wake_at(holds, holds->now + (again - withholder->now));
         }
 }
 
@@ -125,7 +125,7 @@ static bool is_confirmed(Withholder *withholder, Holds *holds, const Incident *i
         key = g_strdup_printf("%s down %" G_GUINT64_FORMAT, incident->id, waited_until);
         if (!g_hash_table_contains(withholder->asked, key))
                 verdict_confirm(withholder->verdict, check->id, withholder->now);
-        holds->until_round = true;
+        holds_wake_on_round(holds);
         return !awaits_round(withholder, check, key);
 }
 
@@ -148,7 +148,7 @@ static HoldKind confirm_reminder(Withholder *withholder, Holds *holds, const Can
         withholder_ask_round(withholder, candidate->check, key);
         if (!awaits_round(withholder, candidate->check, key))
                 return HOLD_NONE;
-        holds->until_round = true;
+        holds_wake_on_round(holds);
         return HOLD_DOWN_UNCONFIRMED;
 }
 
@@ -184,7 +184,7 @@ static bool is_recovery_confirmed(
                 return true;
         withholder_ask_round(withholder, check, key);
         if (verdict_is_deciding(withholder->verdict, check->id))
-                holds->until_round = true;
+                holds_wake_on_round(holds);
         return false;
 }
 
@@ -205,14 +205,14 @@ static HoldKind confirm_expiry(
         withholder_ask_round(withholder, check, key);
         if (!awaits_round(withholder, check, key))
                 return HOLD_NONE;
-        holds->until_round = true;
+        holds_wake_on_round(holds);
         return HOLD_END_UNCONFIRMED;
 }
 
 /* The other checks may be about to get their verdicts too, and one message should name them all. */
 static bool awaits_other_verdicts(Holds *holds, const Incident *ended, bool has_unprobed) {
         return has_unprobed &&
-               holds_within(holds, ended->transition->when, rule_timing_spread(holds->timing));
+               holds_wait_out(holds, ended->transition->when, rule_timing_spread(holds->timing));
 }
 
 HoldKind withhold_find(Withholder *withholder, Holds *holds, const Candidate *candidate) {

@@ -159,7 +159,7 @@ static bool has_earlier_level(const GPtrArray *watchers, const Rung *rung) {
 void quorum_ladder_review(QuorumLadder *ladder, const Core *core, Instant now, const Loss *loss,
                 const Unconfirmed *unconfirmed) {
         _cleanup_(holds_freep) Holds *holds =
-                        holds_new(core->value, &core->timing, /* verdict= */ NULL, now.realtime);
+                        holds_new(core->value, &core->timing, /* master= */ NULL, now.realtime);
         const usec_t age = age_of_loss(ladder, core, now, loss, holds);
         g_autoptr(GPtrArray) watchers = g_ptr_array_new();
 

@@ -140,7 +140,7 @@ static void find_unseen(Unconfirmed *unconfirmed, const Core *core, Holds *holds
 void unconfirmed_look(Unconfirmed *unconfirmed, Core *core, Instant now) {
         g_autoptr(GPtrArray) observations = verdict_own_observations(core_verdict(core), now.boottime);
         _cleanup_(holds_freep) Holds *holds =
-                        holds_new(core->value, &core->timing, /* verdict= */ NULL, now.realtime);
+                        holds_new(core->value, &core->timing, /* master= */ NULL, now.realtime);
         g_autoptr(GHashTable) seen = g_hash_table_new(NULL, NULL);
 
         g_ptr_array_set_size(unconfirmed->listed, 0);

@@ -25,7 +25,7 @@ struct HoldWatch {
 };
 
 static Holds *holds_open(LocalNode *local) {
-        return holds_new(value_ref(local->value), &timing()->rules, /* verdict= */ NULL, local_time(local));
+        return holds_new(value_ref(local->value), &timing()->rules, /* master= */ NULL, local_time(local));
 }
 
 static Holds *holds_close(Holds *holds) {
@@ -54,7 +54,7 @@ static GPtrArray *describe(Holds *holds, const Check *check) {
         GPtrArray *list = NULL;
         HoldInfo next;
 
-        if (period && holds_before(holds, period->end))
+        if (period && holds_wait_until(holds, period->end))
                 add(&list, HOLD_MAINTENANCE, period_label(holds->value, period), period->end,
                                 period->reason);
         else if (period)
@@ -173,8 +173,9 @@ static int on_timer(sd_event_source *source, uint64_t usec, void *userdata) {
                 enqueue_all(watch);
         }
         compare_portion(watch, holds);
-        if (holds->until != USEC_INFINITY)
-                watch->expires = MIN(watch->expires, now + MIN(holds->until - holds->now, SLEEP_MAX_USEC));
+        if (holds->wakeup.at != USEC_INFINITY)
+                watch->expires = MIN(
+                                watch->expires, now + MIN(holds->wakeup.at - holds->now, SLEEP_MAX_USEC));
         (void) holds_close(holds);
 
         next = now_boottime() + PAUSE_USEC;
@@ -205,7 +206,7 @@ void hold_watch_committed(HoldWatch *watch) {
 static Holds *current_holds(HoldWatch *watch) {
         usec_t now = local_time(watch->local);
 
-        if (watch->current && (now < watch->current->now || now >= watch->current->until))
+        if (watch->current && (now < watch->current->now || now >= watch->current->wakeup.at))
                 watch->current = holds_close(watch->current);
         if (!watch->current)
                 watch->current = holds_open(watch->local);

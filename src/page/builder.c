@@ -237,7 +237,7 @@ PageBuilder *page_builder_new(const Page *page, const PagePresent *present) {
         size_t omitted;
         g_autoptr(GArray) shown = page_checks(present->value, page, &omitted);
         _cleanup_(holds_freep) Holds *holds =
-                        holds_new(present->value, &rule_timing_default, /* verdict= */ NULL, present->now);
+                        holds_new(present->value, &rule_timing_default, /* master= */ NULL, present->now);
         PageBuilder *builder = g_new0(PageBuilder, 1);
 
         builder->data = data_of(page, present);

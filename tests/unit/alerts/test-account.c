@@ -16,6 +16,7 @@
 typedef struct Outage {
         Value *value;
         Skipped skipped;
+        MasterInputs master;
         Holds *holds;
 } Outage;
 
@@ -35,8 +36,8 @@ static const Incident *incident_of(const Outage *o) {
 /* Borrowed until the next call. */
 static Holds *holds_at(Outage *o, unsigned minute) {
         (void) holds_free(o->holds);
-        o->holds = holds_new(o->value, &rule_timing_default, /* verdict= */ NULL, AT(minute));
-        o->holds->skipped = o->skipped;
+        o->master = (MasterInputs){ .skipped = o->skipped };
+        o->holds = holds_new(o->value, &rule_timing_default, &o->master, AT(minute));
         return o->holds;
 }
 

@@ -9,7 +9,7 @@
 
 static OutageInfo *describe(const Master *m) {
         _cleanup_(holds_freep) Holds *holds =
-                        holds_new(m->value, &rule_timing_default, /* verdict= */ NULL, WALL + m->now);
+                        holds_new(m->value, &rule_timing_default, /* master= */ NULL, WALL + m->now);
 
         return due_describe(holds, value_object(m->value, RECORD_CHECK, CHECK));
 }

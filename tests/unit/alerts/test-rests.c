@@ -214,10 +214,10 @@ static void test_clock_goes_back(void) {
 static void test_future_date(void) {
         _cleanup_(value_unrefp) Value *value = fixture_value(1, 1, MINUTE);
         _cleanup_(holds_freep) Holds *holds =
-                        holds_new(value, &rule_timing_default, /* verdict= */ NULL, WALL);
+                        holds_new(value, &rule_timing_default, /* master= */ NULL, WALL);
 
-        g_assert_false(holds_within(holds, WALL + 10 * MINUTE, 5 * MINUTE));
-        g_assert_cmpuint(holds->until, ==, WALL + 9 * MINUTE);
+        g_assert_false(holds_wait_out(holds, WALL + 10 * MINUTE, 5 * MINUTE));
+        g_assert_cmpuint(holds->wakeup.at, ==, WALL + 9 * MINUTE);
 }
 
 int main(int argc, char **argv) {

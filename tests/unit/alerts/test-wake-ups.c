@@ -95,12 +95,12 @@ static void test_end_of_prolonged_hours(void) {
         const Alert night = { .hours = "20:00 Europe/Berlin", .hours_for_usec = 12 * USEC_PER_HOUR };
 
         for (size_t i = 0; i < G_N_ELEMENTS(cases); i++) {
-                _cleanup_(holds_freep) Holds *holds = holds_new(value, &rule_timing_default,
-                                /* verdict= */ NULL, cases[i].end - 10 * MINUTE);
+                const MasterInputs master = { .behind = cases[i].behind };
+                _cleanup_(holds_freep) Holds *holds =
+                                holds_new(value, &rule_timing_default, &master, cases[i].end - 10 * MINUTE);
 
-                holds_doubt_clock(holds, cases[i].behind, /* ahead= */ 0);
                 g_assert_false(holds_is_off_duty(holds, &night));
-                g_assert_cmpuint(holds->until, ==, cases[i].end);
+                g_assert_cmpuint(holds->wakeup.at, ==, cases[i].end);
         }
 }
 

@@ -223,7 +223,7 @@ static void test_one_rule_of_what_is_covered(void) {
 
                 assert_done(planner_ask(&p, CHANGE_EDIT, "check", "name-1", "{'tags':['a','b']}"));
                 assert_done(ask(&p, CHANGE_ADD, scopes[i]));
-                holds = holds_new(p.value, &rule_timing_default, /* verdict= */ NULL, p.now);
+                holds = holds_new(p.value, &rule_timing_default, /* master= */ NULL, p.now);
                 for (unsigned k = 0; k < 2; k++) {
                         const Check *check = value_check(p.value, k == 0 ? "name-0" : "name-1");
                         const bool expected = strchr(covered[i], k == 0 ? '0' : '1');

@@ -319,7 +319,7 @@ static void test_gap_in_the_future(void) {
         for (unsigned n_hours = 0; n_hours <= 1; n_hours++) {
                 const usec_t now = cluster_now().realtime;
                 _cleanup_(holds_freep) Holds *holds =
-                                holds_new(cluster_value(), &rule_timing_default, /* verdict= */ NULL, now);
+                                holds_new(cluster_value(), &rule_timing_default, /* master= */ NULL, now);
                 _cleanup_(delta_freep) Delta *delta = delta_new();
 
                 incidents_on_gap(holds, now + n_hours * USEC_PER_HOUR, delta);

@@ -101,7 +101,7 @@ static const Incident *outage(void) {
 }
 
 static Holds *holds_now(void) {
-        return holds_new(cluster_value(), &rule_timing_default, /* verdict= */ NULL, cluster_now().realtime);
+        return holds_new(cluster_value(), &rule_timing_default, /* master= */ NULL, cluster_now().realtime);
 }
 
 static void assert_next(HoldKind kind, const char *alert, usec_t until) {
@@ -606,7 +606,7 @@ static void test_delay_ends_off_duty(void) {
                 assert_sent(3 * MINUTE, "");
                 holds = holds_now();
                 g_assert_true(ladder_next(holds, web(), &(HoldInfo){}));
-                g_assert_cmpuint(holds->until, ==, outage()->since + 5 * MINUTE);
+                g_assert_cmpuint(holds->wakeup.at, ==, outage()->since + 5 * MINUTE);
 
                 if (has_window)
                         assert_done(cluster_change(
@@ -783,11 +783,12 @@ static void test_duty(void) {
         for (size_t i = 0; i < G_N_ELEMENTS(cases); i++) {
                 const Alert alert = { .hours = (char *) cases[i].hours,
                         .hours_for_usec = cases[i].n_hours * HOUR };
+                const MasterInputs master = { .behind = cases[i].behind * HOUR,
+                        .ahead = cases[i].ahead * HOUR };
                 _cleanup_(holds_freep) Holds *holds =
-                                holds_new(value, &rule_timing_default, NULL, parse_time(cases[i].now));
+                                holds_new(value, &rule_timing_default, &master, parse_time(cases[i].now));
 
                 g_test_message("%s at %s", cases[i].hours, cases[i].now);
-                holds_doubt_clock(holds, cases[i].behind * HOUR, cases[i].ahead * HOUR);
                 g_assert_cmpint(!holds_is_off_duty(holds, &alert), ==, cases[i].is_on);
         }
 }
