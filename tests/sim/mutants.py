@@ -211,12 +211,12 @@ MUTANTS = {
         "verdict/verdict.c", "voters.n > 0 ? ballot_majority_at(&votes->ballot) : 0", "0"),
     # alerts: transitions
     "no RECOVERED": (
-        "alerts/rules.c", "|| incident->is_inherited)", "|| incident->phase != INCIDENT_CLOSED)"),
+        "alerts/rules.c", "if (q->incident->is_inherited)", "if (q->incident->phase != INCIDENT_CLOSED)"),
     "RECOVERED only where DOWN was delivered": (
         "model/notice.c", "recipient->state == DELIVERY_OWED || recipient->state == DELIVERY_DELIVERED",
         "recipient->state == DELIVERY_DELIVERED"),
     "RECOVERED only where DOWN is owed": (
-        "alerts/rules.c", "(down && !notice_may_be_known(down))", "!down || !notice_may_be_known(down)"),
+        "alerts/rules.c", "down && !notice_may_be_known(down)", "!down || !notice_may_be_known(down)"),
     "a refusal is believed, whatever came before": (
         "delivery/attempt-result.c", "else if (casts_doubt(notice, outcome)) recipient->in_doubt = true;", ""),
     "what a dead master began is forgotten": (
@@ -235,12 +235,13 @@ MUTANTS = {
         "alerts/notifier.c", "else if (result.action == RULE_SEND)",
         "else if (result.action == RULE_SEND && (result.event != NOTICE_RECOVERED || incident->transition->term == pass->term))"),
     "RECOVERED to everyone": (
-        "alerts/rules.c", "if (!sent || !sent->knows || incident->is_inherited)",
-        "if (!sent) return send_if(true, NOTICE_RECOVERED); if (!sent->knows)"),
+        "alerts/rules.c", "return OUTCOME_NO_END_NEEDED;", "return q->sent ? OUTCOME_NO_END_NEEDED : OUTCOME_ENDED;"),
     "RECOVERED where DOWN was refused for certain": (
-        "alerts/rules.c", "|| (down && !notice_may_be_known(down))", ""),
+        "alerts/rules.c", "down && !notice_may_be_known(down)", "false"),
     "DOWN to the default alerts alone": (
-        "alerts/rules.c", "!alert_applies(alert, check)", "!alert_applies(alert, check) || !alert->is_default"),
+        "alerts/rules.c",
+        "!alert_applies(q->alert, q->check)",
+        "!alert_applies(q->alert, q->check) || !q->alert->is_default"),
     "a DOWN that an edit dropped is forgotten": (
         "alerts/alerts.c", "if (!arrives)", "if (false)"),
     "every edit repeats a pending DOWN": (
@@ -259,11 +260,11 @@ MUTANTS = {
     "a dependency holds forever": (
         "alerts/holds.c", "holds->timing->behind", "USEC_PER_DAY"),
     "the end of a hold sets no timer": (
-        "alerts/holds.c", "holds->until = MIN(holds->until, instant);", ""),
+        "alerts/holds.c", "holds->wakeup.at = MIN(holds->wakeup.at, instant);", ";"),
     "no outage rests": (
-        "alerts/notifier.c", "may_rest(pass, record) ? holds->until : 0", "0"),
+        "alerts/notifier.c", "may_rest(pass, record) ? holds->wakeup.at : 0", "0"),
     "an outage rests beyond its time": (
-        "alerts/notifier.c", "may_rest(pass, record) ? holds->until : 0", "may_rest(pass, record) ? USEC_INFINITY : 0"),
+        "alerts/notifier.c", "may_rest(pass, record) ? holds->wakeup.at : 0", "may_rest(pass, record) ? USEC_INFINITY : 0"),
     "an outage with a due event rests": (
         "alerts/notifier.c", "!pass->is_due &&", ""),
     "an outage that awaits a round rests": (
@@ -271,7 +272,7 @@ MUTANTS = {
     "a deferred event overlooks outages that rest": (
         "alerts/notifier.c", "if (has_deferred(pass))", "if (false)"),
     "a rest sets no timer": (
-        "alerts/rests.c", "!holds_before(holds, rests_until(rests, records[i]))", "rests_until(rests, records[i]) == 0"),
+        "alerts/rests.c", "!holds_wait_until(holds, rests_until(rests, records[i]))", "rests_until(rests, records[i]) == 0"),
     "a rest has no limit": (
         "alerts/rests.c", "usec_add(rests->cleared_at, REST_MAX_USEC)", "USEC_INFINITY"),
     "blind time wakes no outage": (
@@ -291,27 +292,27 @@ MUTANTS = {
     "a clock that goes back wakes no outage": (
         "alerts/rests.c", "holds->now < rests->now", "false"),
     "the end of a delay wakes no rule": (
-        "alerts/rules.c", "(void) holds_before(holds, result.wait.due);", ""),
+        "alerts/rules.c", "holds_wake_at(holds, details->wait.due);", ""),
     "the end of an excuse wakes no rule": (
-        "alerts/account.c", "(void) holds_before(holds, (usec_t) excuse.time.end * USEC_PER_SEC);", ""),
+        "alerts/account.c", "holds_wake_at(holds, (usec_t) excuse.time.end * USEC_PER_SEC);", ""),
     "a known cause is never examined again": (
         "alerts/causes.c", "MIN(LOOK_AGAIN_USEC, holds->timing->grace)", "0"),
     "a repeated vote wakes no rule": (
-        "alerts/holds.c", "(void) holds_before(holds, holds->now + VOTES_POLL_USEC);", ";"),
+        "alerts/holds.c", "holds_wake_at(holds, holds->now + VOTES_POLL_USEC);", ";"),
     "a lost verdict wakes no rule": (
         "alerts/notifier.c", "usec_add(unprobed_since, notifier->timing->cannot_probe)", "USEC_INFINITY"),
     "the end of prolonged hours wakes no rule": (
         "alerts/holds.c", "usec_add(present.end, holds->behind)", "present.end"),
     "the round of a DOWN wakes no rule": (
-        "alerts/withhold.c", "holds->until_round = true; return !", "return !"),
+        "alerts/withhold.c", "holds_wake_on_round(holds); return !", "return !"),
     "the round of a RECOVERED wakes no rule": (
-        "alerts/withhold.c", "holds->until_round = true; return false;", "{} return false;"),
+        "alerts/withhold.c", "holds_wake_on_round(holds); return false;", "{} return false;"),
     "the round of a dependency wakes no rule": (
-        "alerts/holds.c", "holds->until_round = true;", ""),
+        "alerts/holds.c", "holds_wake_on_round(holds);", ""),
     "the round after a window wakes no rule": (
-        "alerts/notifier.c", "key); holds->until_round = true;", "key);"),
+        "alerts/notifier.c", "key); holds_wake_on_round(holds);", "key);"),
     "a new verdict wakes no rule": (
-        "alerts/holds.c", "holds->until_probed = true;", ";"),
+        "alerts/holds.c", "holds->wakeup.on_verdict = true;", ";"),
     "a check that is down keeps its interval": (
         "core/core.c", "probing_follow_states(core, before, now);", ""),
     "probes keep no distance": (
@@ -337,7 +338,7 @@ MUTANTS = {
     "RECOVERED at once during work": (
         "alerts/rules.c", "return holds->timing->grace;", "return 0;"),
     "no reminders": (
-        "alerts/rules.c", "|| !holds_before(holds, next_reminder(alert, sent))", ""),
+        "alerts/rules.c", "|| !holds_wait_until(holds, next_reminder(alert, sent))", ""),
     "reminders during a window": (
         "alerts/rules.c", "&& !holds_period(holds, check, holds->timing->grace)", ""),
     "an acknowledgement is not sent": (
@@ -388,8 +389,9 @@ MUTANTS = {
     "a failing alert is reported at once": (
         "alerts/incidents.c", "holds->timing->alert_failing", "0"),
     "EXPIRING again and again": (
-        "alerts/rules.c", "MAX(sent->down_at, incident->since) >= last_warning(holds, check)",
-        "holds->now < sent->down_at + 20 * USEC_PER_SEC"),
+        "alerts/rules.c",
+        "MAX(q->sent->down_at, q->incident->since) >= last_warning(holds, q->check)",
+        "holds->now < q->sent->down_at + 20 * USEC_PER_SEC"),
     "events are gathered for every service": (
         "alerts/gather.c", "if (alert_is_per_incident(alert))", "if (false)"),
     "a short backlog loses outages": (
@@ -513,7 +515,7 @@ MUTANTS = {
     "the asking node dates a change": (
         "consensus/batch.c", "correct_date(c, queued->change);", ""),
     "one of the disputed clocks holds a notification back": (
-        "alerts/notifier.c", "holds_doubt_clock(holds, notifier->behind, notifier->ahead);", ";"),
+        "alerts/notifier.c", ".behind = notifier->behind, .ahead = notifier->ahead,", ""),
     "a window is deleted in a dispute": (
         "alerts/notifier.c", "if (pass->notifier->doubts_clock)", "if (false)"),
     "one of the disputed clocks judges a beat": (
@@ -759,8 +761,8 @@ MUTANTS = {
         "alerts/holds.c", "other->after_usec > 0", "false"),
     "an acknowledgement does not stop a ladder": (
         "alerts/waits.c",
-        "wait.is_acknowledged = holds_surely_before",
-        "wait.is_acknowledged = false && holds_surely_before"),
+        "wait.is_acknowledged = holds_wait_by_all_clocks",
+        "wait.is_acknowledged = false && holds_wait_by_all_clocks"),
     "an acknowledgement hides the next outage": (
         "alerts/incidents.c", "if (hides_next_outage(value, incident, check))", "if (false)"),
     "every DOWN of an incident waits": (
@@ -784,11 +786,11 @@ MUTANTS = {
     "EXPIRING goes to all levels": (
         "alerts/rules.c", "down_delay(check, other) < down_delay(check, alert)", "false"),
     "the last EXPIRING does not escalate": (
-        "alerts/rules.c", "holds_before(holds, usec_add(last, down_delay(check, alert)))", "true"),
+        "alerts/rules.c", "holds_wait_until(holds, usec_add(last, down_delay(check, alert)))", "true"),
     "a dead uplink is the alert's fault": (
-        "alerts/incidents.c", "holds->lacks_uplink || was_offline", "was_offline"),
+        "alerts/incidents.c", "holds->master->lacks_uplink || was_offline", "was_offline"),
     "no new attempt after a dead uplink": (
-        "alerts/incidents.c", "holds->lacks_uplink || was_offline", "holds->lacks_uplink"),
+        "alerts/incidents.c", "holds->master->lacks_uplink || was_offline", "holds->master->lacks_uplink"),
     "a restart ends the test of the uplink": (
         "verdict/lookup.c", "|| server->reach == LOOKUP_REACH_REMEMBERED", ""),
     "a start without an uplink excuses no beat": (
@@ -888,7 +890,7 @@ MUTANTS = {
     "no failed round is forgiven": (
         "verdict/rounds.c", "votes->is_erratic && votes->may_slip", "false"),
     "a mark begins with an older node": (
-        "alerts/instability.c", "holds->may_mark &&", ""),
+        "alerts/instability.c", "holds->master->may_mark &&", ""),
     "no wait for other checks": (
         "alerts/together.c", "return group->next <= group->until &&", "return false &&"),
     "a lone outage waits": (
@@ -906,16 +908,16 @@ MUTANTS = {
     "an inherited outage ends while its check is down": (
         "alerts/inherited.c", "status && status->state == CHECK_UP", "status"),
     "UNSTABLE goes to all levels": (
-        "alerts/instability.c", "if (!is_first_level(holds, check, alert))", "if (false)"),
+        "alerts/rules.c", "!instability_is_for(holds, q->check, q->alert)", "false"),
     "a check's delay makes all levels the first": (
         "alerts/instability.c", "comes_before(holds, other, alert)",
         "down_delay(check, other) < down_delay(check, alert)"),
     "UNSTABLE has no delay": (
         "alerts/instability.c", "usec_add(status->unstable_since, down_delay(check, alert))", "status->unstable_since"),
     "UNSTABLE during an outage": (
-        "alerts/instability.c", "if (instability_yields_to_outage(holds->value, check, alert))", "if (false)"),
+        "alerts/rules.c", "if (instability_yields_to_outage(holds->value, q->check, q->alert))", "if (false)"),
     "STABLE during an outage": (
-        "alerts/rules.c", "instability_yields_to_outage(holds->value, check, alert)", "false"),
+        "alerts/rules.c", "&& instability_yields_to_outage(holds->value, q->check, q->alert)", "&& false"),
     "UNSTABLE when the drops are over": (
         "alerts/instability.c", "if (age == USEC_INFINITY) return false;", "if (age == USEC_INFINITY) return true;"),
     "each check has its own UNSTABLE": (
