@@ -362,6 +362,11 @@ def test_a_full_tmp_with_an_old_bash():
     return None
 
 
+def test_the_script_is_joined_from_its_sources():
+    joined = subprocess.check_output([ROOT / "tools" / "join-beat", "--print"])
+    assert joined == SCRIPT.read_bytes(), "run tools/join-beat"
+
+
 def with_server(case, shell):
     with Server(shell) as server:
         return case(server)

@@ -1,0 +1,38 @@
+# SPDX-License-Identifier: LGPL-2.1-or-later
+# shellcheck shell=sh disable=SC2034,SC2154 # variables are checked in the joined script
+# Reports a job, or the failed units and full file systems of this host, to quptime. See quptime-beat(1).
+# This file can be copied to any Linux host with curl. It runs with dash, bash and BusyBox.
+#
+# A URL contains a token, so it is never an argument, an exported variable or part of a message.
+# There is no here-document, because bash before 5.1 writes it to /tmp, which may be full.
+# Variables that are set before the job starts begin with "beat_", so that they replace none of the job's.
+
+# shellcheck disable=SC2317 # traps and "shielded" call functions
+
+usage() {
+        echo 'quptime-beat run --url-file FILE [--no-output] -- COMMAND [ARGUMENT...]
+quptime-beat host [OPTION...]
+
+"run" runs a job, and reports its start, its exit status and the end of its output.
+"host" reports failed units and full file systems. Run it every minute.
+
+  --url-file FILE     Read the URLs of the check, one for each node (host: /etc/quptime-beat/host.url)
+  --no-output         run: Do not report the output
+  --test              host: Report now, to every node, and print the results
+  --limit PERCENT     host: Report file systems that are fuller than this (default: 90)
+  --ignore-file FILE  host: Skip the units and mount points in this file (default: /etc/quptime-beat/ignore)
+  --state-dir DIR     host: Remember the last report here (default: /run/quptime-beat)'
+}
+
+warn() {
+        printf 'quptime-beat: %s\n' "$*" >&2
+}
+
+refuse() {
+        warn "$* Run \"quptime-beat --help\"."
+        exit 2
+}
+
+seconds_since_boot() {
+        cut -d. -f1 /proc/uptime
+}

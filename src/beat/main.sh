@@ -1,0 +1,49 @@
+# SPDX-License-Identifier: LGPL-2.1-or-later
+# shellcheck shell=sh disable=SC2034,SC2154 # variables are checked in the joined script
+# ---- the command line ----
+
+set_option() { # NAME VALUE
+        case $beat_verb$1:$2 in
+        *: | *:--) refuse "$1 needs a value." ;;
+        *://*) refuse "$1 takes no URL. Save the URL in a file that only this user can read." ;;
+        *--url-file:*) beat_url_file=$2 ;;
+        host--ignore-file:*) beat_ignore_file=$2 ;;
+        host--state-dir:*) beat_state_dir=$2 ;;
+        host--limit:[1-9] | host--limit:[1-9][0-9]) beat_limit=$2 ;;
+        host--limit:*) refuse "--limit takes a number from 1 to 99." ;;
+        *) refuse "\"$beat_verb\" has no option $1." ;;
+        esac
+}
+
+beat_verb=${1:-} beat_url_file='' beat_no_output='' beat_test='' beat_limit=90
+beat_ignore_file=/etc/quptime-beat/ignore beat_state_dir=/run/quptime-beat
+case $beat_verb in
+run) shift ;;
+host) shift && beat_url_file=/etc/quptime-beat/host.url ;;
+-h | --help) usage && exit ;;
+--version) echo "quptime-beat @VERSION@" && exit ;;
+*) refuse 'The first argument must be "run" or "host".' ;;
+esac
+
+while [ $# -gt 0 ]; do
+        case $beat_verb:$1 in
+        *:--) shift && break ;;
+        *:-h | *:--help) usage && exit ;;
+        run:--no-output) beat_no_output=yes ;;
+        host:--test) beat_test=yes ;;
+        "$beat_verb":--*=*) set_option "${1%%=*}" "${1#*=}" ;;
+        *:--url-file | *:--ignore-file | *:--state-dir | *:--limit) set_option "$1" "${2:-}" && shift ;;
+        "$beat_verb":-*) refuse "\"$beat_verb\" has no option $1." ;;
+        *) break ;;
+        esac
+        shift
+done
+
+if [ "$beat_verb" = host ]; then
+        [ $# = 0 ] || refuse '"host" takes only options.'
+        host
+else
+        [ -n "$beat_url_file" ] || refuse '"run" needs --url-file.'
+        [ $# -gt 0 ] || refuse '"run" needs a command.'
+        run "$@"
+fi
