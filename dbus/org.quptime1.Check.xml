@@ -208,6 +208,9 @@
     <!-- BeatFailed: True if the last beat reported a failure. -->
     <property name="BeatFailed" type="b" access="read"/>
 
+    <!-- BeatSource: "server" or "job", as the last beat has shown. Empty before the first beat. -->
+    <property name="BeatSource" type="s" access="read"/>
+
     <!-- RunningSince: The time of a start that no beat has followed yet, or empty. -->
     <property name="RunningSince" type="s" access="read"/>
 

@@ -309,7 +309,9 @@
       - could_quote_body (b): true if the check is down by a wrong status, and quote_body could be set
       - certificate_expires (s): as in org.quptime1.Check
       - certificate_name (s): the CA certificate that ends first, or empty if the server's own certificate does
-      - every, schedule, grace, last_beat, beat_duration, beat_message, running_since (s): likewise
+      - every, schedule, grace, last_beat, beat_duration, beat_message, beat_source, running_since (s): likewise
+      - beat_output (s): the last message of a job, with its line breaks
+      - findings (aa{sv}): those of a server's last report, the newest first, with text and since (s); a list that was cut ends with the text "and more"
       - next_beat (s): when the next beat is expected
 
       If an alert of the check has a delay or hours, ladder (aa{sv}) has a row for each alert, shortest delay first:
@@ -496,6 +498,7 @@
       - message (s): at most 400 bytes, which all local users can read
       - exit_status (t): that of the job, which the reason then names; needs fail
       - findings (b): the beat is from a server; with fail, the message lists findings, the newest first, joined by "; ", and a new one causes STILL DOWN
+      - all_findings (s): replaces the message with a list of up to 4096 bytes, of which 30 findings are kept; needs findings and fail
       - http (b): the beat came over HTTP, so the next one needs a node that takes such beats
       - run (s): an ID of at most 64 bytes; the success of another run does not end the latest one
       - at (s), duration (s): the time and length of a past run, from a backup; it replaces no later beat
@@ -931,7 +934,7 @@
       - notified (as): the alerts for which a DOWN or UNSTABLE was created; the journal shows whether it was delivered
       - acknowledged_by, acknowledged_reason (s): the latest acknowledgement
       - changed (s): what was different about the target when it first went down, as in the DOWN
-      - later_causes (as): the first eight other causes, if the check went down again
+      - later_causes (as): the other causes, of its later outages and in its notifications
       - withdrawn (t): the seconds that count as not observed instead of down; see WithdrawOutage()
       - withdrawn_by, withdrawn_reason (s): empty unless the outage is withdrawn
       - unstable (t): the seconds of an unstable period that GetReport() counts

@@ -7,6 +7,7 @@
 #include "alerts/alerts.h"
 #include "alerts/missed-beats.h"
 #include "base/limits.h"
+#include "base/text.h"
 #include "cluster/voters.h"
 #include "delivery/notices.h"
 #include "model/document.h"
@@ -73,7 +74,10 @@ static void fill_beat(Explanation *e, const ExplanationSources *from) {
                 return;
         e->last_beat = beat->number > 0 ? beat->at : 0;
         e->beat_duration = beat->duration;
-        e->beat_message = g_strdup(beat->message);
+        e->beat_message = text_clean(beat->message, SIZE_MAX);
+        e->beat_source = g_strdup(beat_source(beat));
+        e->beat_output = beat_is_from_server(beat) ? NULL : g_strdup(beat->message);
+        e->findings = beat_findings(beat);
         e->running_since = beat->started_at;
         e->next_beat = beat_expected_after(from->check, calendar, beat, beat->at);
         if (e->next_beat < beat->rescheduled_at)

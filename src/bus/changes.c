@@ -186,6 +186,7 @@ typedef struct BeatOptions {
         bool findings;
         bool http;
         char *message;
+        char *all_findings;
         uint64_t exit_status;
         char *run;
         usec_t at; /* of a beat from a backup */
@@ -200,6 +201,7 @@ static const Field beat_options_fields[] = {
         FIELD(BeatOptions, findings, FIELD_BOOL),
         FIELD(BeatOptions, http, FIELD_BOOL),
         FIELD(BeatOptions, message, FIELD_STRING, .max = BEAT_MESSAGE_MAX_BYTES),
+        FIELD(BeatOptions, all_findings, FIELD_STRING, .max = FINDINGS_LISTED_MAX_BYTES),
         FIELD(BeatOptions, exit_status, FIELD_UINT),
         FIELD(BeatOptions, run, FIELD_STRING, .max = BEAT_RUN_MAX_BYTES),
         FIELD(BeatOptions, at, FIELD_TIME),
@@ -217,6 +219,7 @@ static int read_past_beat(const ChangeArguments *a, const Check *check, const Be
                 .started_at = options->duration > 0 ? usec_sub(at, options->duration) : 0,
                 .failed = options->fail,
                 .message = options->message,
+                .lists_findings = options->findings,
         };
 
         if (at == 0 || a->token || options->start || options->log)
@@ -227,12 +230,31 @@ static int read_past_beat(const ChangeArguments *a, const Check *check, const Be
         return 0;
 }
 
+static char *encode_beat(const Check *check, const BeatOptions *options, usec_t now) {
+        _cleanup_(beat_freep) Beat *beat = beat_copy(&(Beat){
+                        .check_id = check->id,
+                        .at = options->start ? 0 : now,
+                        .started_at = options->start ? now : 0,
+                        .failed = options->fail,
+                        .message = options->message,
+                        .over_http = options->http,
+                        .exit_status = options->exit_status,
+                        .run = options->start ? options->run : NULL,
+                        .ended_run = options->start ? NULL : options->run,
+        });
+
+        if (options->findings)
+                beat_set_findings(beat, text_is_set(options->all_findings) ? options->all_findings
+                                                                           : options->message);
+        return codec_encode_text(&beat_type, beat);
+}
+
 int read_beat(const ChangeArguments *a, Change **ret, sd_bus_error *reterr) {
         const Check *check =
                         beat_url_check(snapshot_value(a->connection->bus->snapshot), a->target, a->token);
         _cleanup_(beat_options_freep) BeatOptions *options = NULL;
         usec_t now = manager_time(a->connection->bus->manager);
-        g_autofree char *text = NULL, *findings = NULL;
+        g_autofree char *text = NULL;
 
         if (!check)
                 return bus_error_setf(reterr, BUS_ERROR_NOT_FOUND,
@@ -258,6 +280,8 @@ int read_beat(const ChangeArguments *a, Change **ret, sd_bus_error *reterr) {
                                 reterr, BUS_ERROR_INVALID, "log cannot be combined with start or fail.");
         if (options->exit_status != 0 && !options->fail)
                 return sd_bus_error_set(reterr, BUS_ERROR_INVALID, "exit_status needs fail.");
+        if (text_is_set(options->all_findings) && !(options->findings && options->fail))
+                return sd_bus_error_set(reterr, BUS_ERROR_INVALID, "all_findings needs findings and fail.");
         if (options->log) {
                 /* At a higher priority, a job could use up the journal's rate limit for the daemon. */
                 journal_debug("The job of check %s logged: %s", check->name, options->message ?: "");
@@ -265,18 +289,7 @@ int read_beat(const ChangeArguments *a, Change **ret, sd_bus_error *reterr) {
                 return 0;
         }
 
-        findings = options->findings ? findings_cut(options->message, BEAT_MESSAGE_MAX_BYTES) : NULL;
         *ret = new_change(a, CHANGE_BEAT);
-        (*ret)->body = codec_encode_text(
-                        &beat_type, &(Beat){ .check_id = check->id,
-                                                    .at = options->start ? 0 : now,
-                                                    .started_at = options->start ? now : 0,
-                                                    .failed = options->fail,
-                                                    .message = findings ?: options->message,
-                                                    .lists_findings = options->findings,
-                                                    .over_http = options->http,
-                                                    .exit_status = options->exit_status,
-                                                    .run = options->start ? options->run : NULL,
-                                                    .ended_run = options->start ? NULL : options->run });
+        (*ret)->body = encode_beat(check, options, now);
         return 0;
 }

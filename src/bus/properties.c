@@ -84,7 +84,8 @@ static void show_beat(CheckInfo *info, const Beat *beat) {
                 return;
         info->last_beat = beat->number > 0 ? beat->at : 0;
         info->beat_duration = beat->duration;
-        info->beat_message = g_strdup(beat->message);
+        info->beat_message = text_clean(beat->message, SIZE_MAX);
+        info->beat_source = g_strdup(beat_source(beat));
         info->beat_failed = beat->failed;
         info->running_since = beat->started_at;
 }

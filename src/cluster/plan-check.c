@@ -107,16 +107,27 @@ static void start_run(Beat *beat, const Beat *report) {
         beat->run = g_strdup(report->run);
 }
 
+static void take_findings(Beat *beat, const Beat *report) {
+        g_autoptr(GPtrArray) known = beat_findings(beat);
+        g_autoptr(GPtrArray) list = findings_unpack(report->message, report->findings);
+
+        findings_date(list, report->at, known);
+        beat_set_finding_list(beat, list);
+}
+
+static void take_output(Beat *beat, const Beat *report) {
+        object_clear_field(object_field(&beat_type, "findings"), beat);
+        g_free(beat->message);
+        beat->message = beat_lines(report->message, report->failed, BEAT_MESSAGE_MAX_BYTES);
+}
+
 /* Before `beat` becomes the reported one. */
 static void take_details(Beat *beat, const Beat *report) {
-        const GPtrArray *known = beat_has_findings(beat) ? beat->findings : NULL;
-        GPtrArray *findings = NULL;
-
-        beat->lists_findings = report->lists_findings;
         if (report->failed && report->lists_findings)
-                findings = findings_date(report->message, report->at, beat->message, known);
-        object_clear_field(object_field(&beat_type, "findings"), beat);
-        beat->findings = findings;
+                take_findings(beat, report);
+        else
+                take_output(beat, report);
+        beat->lists_findings = report->lists_findings;
         g_free(beat->node_id);
         beat->node_id = g_strdup(report->node_id);
         beat->over_http = report->over_http;
@@ -136,8 +147,6 @@ static void end_run(Beat *beat, const Beat *report) {
         beat->at = report->at;
         beat->delay = report->delay;
         beat->failed = report->failed;
-        g_free(beat->message);
-        beat->message = beat_message(report->message, report->failed, BEAT_MESSAGE_MAX_BYTES);
         beat->exit_status = report->failed ? report->exit_status : 0;
         beat->exit_number = beat->exit_status != 0 ? beat->number : 0;
         beat->duration = beat->started_at > 0 && duration < RUN_MAX_USEC && !is_other_run ? duration : 0;

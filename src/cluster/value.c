@@ -272,6 +272,12 @@ bool value_is_down(const Value *value, const char *check_id) {
         return status && status->state == CHECK_DOWN;
 }
 
+bool value_is_server(const Value *value, const char *check_id) {
+        const Beat *beat = value_object(value, RECORD_BEAT, check_id);
+
+        return beat && beat_is_from_server(beat);
+}
+
 const Peer *value_peer(const Value *value, const char *node_id) {
         return value_object(value, RECORD_PEER, node_id);
 }

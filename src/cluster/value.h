@@ -79,6 +79,7 @@ const char *value_node_id(const Value *value, const char *id_or_name);
 const Peer *value_peer_by_fingerprint(const Value *value, const char *fingerprint);
 const Incident *value_incident(const Value *value, const char *check_id); /* its latest outage */
 bool value_is_down(const Value *value, const char *check_id);
+bool value_is_server(const Value *value, const char *check_id); /* beat_is_from_server() of its last beat */
 /* The first record of the kind that this version does not fully understand, or NULL. */
 const Record *value_first_newer(const Value *value, RecordKind kind, size_t *ret_n);
 bool value_has_new_facts(const Value *value);

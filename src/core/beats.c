@@ -160,6 +160,8 @@ bool beats_take(Core *core, Instant now, const Change *change) {
         beat->node_id = g_strdup(core->node_id);
         if (feature_is_lacked(core, FEATURE_REASONS))
                 beat->exit_status = 0;
+        if (feature_is_lacked(core, FEATURE_NEW_FACTS))
+                beat_keep_sentence(beat);
         beat->exit_number = beat->exit_status != 0 ? beat->number : 0;
         merge_report(&watch->next, TAKE_PTR(beat), now);
         g_ptr_array_add(watch->callers, g_strdup(change->id));
@@ -360,6 +362,8 @@ static void vote_missing(const Core *core, const Beat *beat, Instant now, usec_t
 
         reason.addition = absence;
         reason.down = absence ? 1 : 0;
+        reason.last_beat = beat->number > 0 ? beat->at : 0;
+        reason.lacks_first_beat = beat->number == 0 && beat->started_at == 0;
         vote(observation, OBSERVATION_FAILED, &reason);
 }
 
@@ -408,7 +412,12 @@ static void vote_unheard(const Core *core, const Beat *beat, Observation *observ
 }
 
 static void vote_failed(const Beat *beat, Observation *observation) {
-        const Beat replaced = { .message = beat->replaced_message };
+        const Beat replaced = {
+                .at = beat->at,
+                .failed = true,
+                .message = beat->replaced_message,
+                .lists_findings = beat_is_from_server(beat),
+        };
         _cleanup_(reason_freep) Reason *failure = beat_failure(beat->failed ? beat : &replaced);
 
         vote(observation, OBSERVATION_FAILED, failure);

@@ -17,6 +17,7 @@ typedef struct BackupJob {
         usec_t duration;
         bool failed;
         char *message;
+        bool is_server;
 } BackupJob;
 DECLARE_OBJECT(BackupJob, backup_job);
 

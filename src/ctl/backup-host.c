@@ -11,7 +11,6 @@
 #include "ctl/output.h"
 #include "model/beat.h"
 #include "model/document-list.h"
-#include "model/reason.h"
 
 /* ---- jobs ---- */
 
@@ -24,14 +23,13 @@ static BackupJob job_of(const CheckInfo *info) {
                         .check = info->check.id, .at = info->since, .failed = true, .message = info->detail
                 };
         return (BackupJob){ info->check.id, info->last_beat, info->beat_duration, info->beat_failed,
-                info->beat_message };
+                info->beat_message, check_info_is_server(info) };
 }
 
 /* A restored failure stands until the next beat, because a job may not run again for days. But a server
  * repeats its findings within minutes, and those of a backup may have been repaired long ago. */
-static bool has_findings(const CheckInfo *info) {
-        return info->beat_failed && (reasons_find(info->reasons, REASON_SERVER_FINDINGS) ||
-                                                    reasons_find(info->reasons, REASON_SERVER_LATE));
+static bool has_findings(const BackupJob *job) {
+        return job->failed && job->is_server;
 }
 
 ExitStatus backup_read_jobs(Context *context, BackupHead *head) {
@@ -42,7 +40,7 @@ ExitStatus backup_read_jobs(Context *context, BackupHead *head) {
         FOREACH (const CheckInfo, info, checks) {
                 const BackupJob job = job_of(info);
 
-                if (info->check.type == CHECK_BEAT && job.at > 0 && !has_findings(info))
+                if (info->check.type == CHECK_BEAT && job.at > 0 && !has_findings(&job))
                         g_ptr_array_add(head->jobs, backup_job_copy(&job));
         }
         return status;
@@ -103,6 +101,8 @@ ExitStatus backup_restore_jobs(Context *context, const BackupHead *head) {
                 if (job->duration > 0)
                         append_field(json, "duration", duration);
                 append_field(json, "fail", job->failed ? "true" : "false");
+                if (job->is_server)
+                        append_field(json, "findings", "true");
                 append_field(json, "message", job->message ?: "");
                 status = daemon_call(context, "Beat", g_string_append(json, "}}")->str, &answer);
                 if (status != STATUS_DONE)

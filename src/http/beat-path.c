@@ -13,6 +13,7 @@
 #include "base/text.h"
 #include "model/beat.h"
 #include "model/findings.h"
+#include "model/level.h"
 #include "model/to-phrase.h"
 #include "wire/codec.h"
 #include "wire/json-path.h"
@@ -54,7 +55,7 @@ static int parse_signal(const char *word, BeatPath *path) {
 int beat_path_parse(const char *text, BeatPath *ret) {
         g_auto(GStrv) segments = g_strsplit(text, "/", /* max_tokens= */ 5);
         unsigned n = g_strv_length(segments);
-        BeatPath path = {};
+        BeatPath path = { .daemon_level = LEVEL_OWN };
 
         if (n > 0 && !*segments[n - 1]) /* some clients append a slash */
                 n--;
@@ -182,13 +183,10 @@ void beat_path_take_body(BeatPath *path, const char *body, size_t body_size) {
 
 /* ---- the call ---- */
 
-static char *message_of(const BeatPath *path, const char *body, size_t body_size) {
-        g_autofree char *valid = output_text_decode(body, body_size);
-        const char *text = *valid ? valid : path->message;
+static char *message_of(const BeatPath *path, const char *text) {
         g_autofree char *message = g_strstrip(
-                        path->findings && path->fail
-                                        ? findings_cut(text, BEAT_MESSAGE_MAX_BYTES)
-                                        : beat_message(text, path->fail, BEAT_MESSAGE_MAX_BYTES));
+                        path->findings && path->fail ? findings_cut(text, BEAT_MESSAGE_MAX_BYTES)
+                                                     : beat_lines(text, path->fail, BEAT_MESSAGE_MAX_BYTES));
 
         if (path->start) /* Healthchecks' clients may send a body, but a start has no message */
                 return g_strdup("");
@@ -197,14 +195,25 @@ static char *message_of(const BeatPath *path, const char *body, size_t body_size
         return g_steal_pointer(&message);
 }
 
+static void append_all_findings(GString *json, const char *text) {
+        g_autoptr(GPtrArray) list = findings_parse(text);
+        g_autofree char *all = findings_join(list);
+
+        g_string_append(json, ",\"all_findings\":");
+        codec_append_text(json, all);
+}
+
 char *beat_path_arguments(const BeatPath *path, const char *body, size_t body_size) {
-        g_autofree char *message = message_of(path, body, body_size);
+        g_autofree char *valid = output_text_decode(body, body_size);
+        const char *text = *valid ? valid : path->message;
+        const bool takes_details = path->daemon_level >= LEVEL_SEVENTH_RELEASE;
+        g_autofree char *message = message_of(path, text);
         g_autofree char *status = exit_status_to_phrase(path->exit_status);
         /* The bus has no negative numbers. So such a status of Windows is sent as its 32 bits, unless the
          * message already has it with its sign. */
         const bool is_in_message = path->exit_status < 0 && g_str_equal(message, status);
         /* Preallocated, because growing would leave copies of the token in memory. */
-        GString *json = g_string_sized_new(2 * SECRET_FIELD_MAX_BYTES);
+        GString *json = g_string_sized_new(2 * (SECRET_FIELD_MAX_BYTES + FINDINGS_LISTED_MAX_BYTES));
 
         g_string_append(json, "{\"id_or_name\":");
         codec_append_text(json, path->check);
@@ -213,12 +222,14 @@ char *beat_path_arguments(const BeatPath *path, const char *body, size_t body_si
         codec_append_text(json, message);
         if (path->log) /* an older daemon rejects the option, even if it is false */
                 g_string_append(json, ",\"log\":true");
-        if (path->exit_status != 0 && !is_in_message && !path->is_for_older_daemon)
+        if (path->exit_status != 0 && !is_in_message && takes_details)
                 g_string_append_printf(json, ",\"exit_status\":%" PRIu32, (uint32_t) path->exit_status);
-        if (path->findings && !path->is_for_older_daemon)
+        if (path->findings && takes_details)
                 g_string_append(json, ",\"findings\":true");
-        if (!path->is_for_older_daemon)
+        if (takes_details)
                 g_string_append(json, ",\"http\":true");
+        if (path->findings && path->fail && path->daemon_level >= LEVEL_EIGHTH_RELEASE)
+                append_all_findings(json, text);
         if (path->run) {
                 g_string_append(json, ",\"run\":");
                 codec_append_text(json, path->run);

@@ -9,6 +9,8 @@
 #include "base/secret.h"
 #include "http/beat-path.h"
 #include "model/beat.h"
+#include "model/findings.h"
+#include "model/level.h"
 
 /* The other calls are for each page, for their list, and for the state of the node. */
 #define CALLS_MAX (BUS_CALLS_PER_CALLER - PAGES_MAX - 2)
@@ -19,6 +21,9 @@
 #define REFUSAL_DELAY_SEC 1
 #define STATUS_TOO_MANY_REQUESTS 429
 #define REFUSED_TEXT "The check does not exist, or the token is wrong."
+
+/* So a list that has lost its end is too long, and gets "and more". */
+G_STATIC_ASSERT(REQUEST_BODY_START_BYTES > FINDINGS_LISTED_MAX_BYTES);
 
 struct HttpBeats {
         ClientLoop *loop;
@@ -33,7 +38,7 @@ typedef struct BeatCall {
         HttpBeats *beats;
         char *check;   /* as in the path */
         GQueue caller; /* the Request; empty if it was dropped */
-        bool is_for_older_daemon;
+        unsigned daemon_level;
 } BeatCall;
 
 static void call_free(void *p) {
@@ -89,7 +94,7 @@ static bool may_call(const HttpBeats *beats, const Request *request) {
         return n < CALLS_PER_CHECK_MAX;
 }
 
-static void start_call(HttpBeats *beats, Request *request, bool is_for_older_daemon);
+static void start_call(HttpBeats *beats, Request *request, unsigned daemon_level);
 static void start_calls(HttpBeats *beats);
 
 static void on_answer(void *userdata, const ClientError *error, const Answer *answer) {
@@ -101,8 +106,9 @@ static void on_answer(void *userdata, const ClientError *error, const Answer *an
                 request_respond_text(request, SOUP_STATUS_OK, "OK");
         else if (request && is_refusal(error))
                 refuse(beats, request);
-        else if (request && !call->is_for_older_daemon && g_strcmp0(error->name, BUS_ERROR_INVALID) == 0)
-                start_call(beats, request, /* is_for_older_daemon= */ true);
+        else if (request && call->daemon_level > LEVEL_SIXTH_RELEASE &&
+                        g_strcmp0(error->name, BUS_ERROR_INVALID) == 0)
+                start_call(beats, request, call->daemon_level - 1);
         else if (request)
                 respond_unavailable(request);
         (void) g_ptr_array_remove_fast(beats->calls, call);
@@ -116,7 +122,7 @@ static const char *message_parameter(const Request *request) {
         return message ?: request_parameter(request, "message");
 }
 
-static void start_call(HttpBeats *beats, Request *request, bool is_for_older_daemon) {
+static void start_call(HttpBeats *beats, Request *request, unsigned daemon_level) {
         _cleanup_(beat_path_done) BeatPath path = {};
         _cleanup_(secret_freep) char *arguments = NULL;
         const char *text = after_prefix(request), *body;
@@ -131,12 +137,12 @@ static void start_call(HttpBeats *beats, Request *request, bool is_for_older_dae
 
         (void) beat_path_parse(text, &path); /* it was valid when the request arrived */
         beat_path_take_query(&path, &query);
-        body = request_body(request, &size);
+        body = path.findings ? request_body_start(request, &size) : request_body(request, &size);
         beat_path_take_body(&path, body, size);
-        path.is_for_older_daemon = is_for_older_daemon;
+        path.daemon_level = daemon_level;
         arguments = beat_path_arguments(&path, body, size);
 
-        call->is_for_older_daemon = is_for_older_daemon;
+        call->daemon_level = daemon_level;
         call->beats = beats;
         call->check = g_strndup(text, strcspn(text, "/") + 1);
         g_ptr_array_add(beats->calls, call);
@@ -149,7 +155,7 @@ static void start_calls(HttpBeats *beats) {
         for (GList *link = beats->waiting.head, *next; link && beats->calls->len < CALLS_MAX; link = next) {
                 next = link->next;
                 if (may_call(beats, link->data))
-                        start_call(beats, link->data, /* is_for_older_daemon= */ false);
+                        start_call(beats, link->data, LEVEL_OWN);
         }
 }
 

@@ -45,6 +45,8 @@ struct Request {
         GHashTable *parameters; /* likewise */
         char body[2 * REQUEST_BODY_KEPT_BYTES];
         size_t body_size;
+        char start[REQUEST_BODY_START_BYTES];
+        size_t start_size;
         GBytes *response;
 };
 
@@ -314,9 +316,12 @@ static void on_chunk(SoupServerMessage *message, GBytes *chunk, void *userdata) 
         const char *data = g_bytes_get_data(chunk, &size);
         const size_t n_first = MIN(size, sizeof request->body - request->body_size);
         const size_t n_last = MIN(size - n_first, (size_t) REQUEST_BODY_KEPT_BYTES);
+        const size_t n_start = MIN(size, sizeof request->start - request->start_size);
 
         if (size == 0)
                 return;
+        memcpy(request->start + request->start_size, data, n_start);
+        request->start_size += n_start;
         memcpy(request->body + request->body_size, data, n_first);
         request->body_size += n_first;
         if (n_last == 0)
@@ -542,6 +547,11 @@ bool request_has_body(const Request *request) {
 const char *request_body(const Request *request, size_t *ret_size) {
         *ret_size = request->body_size;
         return request->body;
+}
+
+const char *request_body_start(const Request *request, size_t *ret_size) {
+        *ret_size = request->start_size;
+        return request->start;
 }
 
 /* ---- the response ---- */

@@ -12,7 +12,8 @@
 
 #define REQUEST_HEAD_MAX_BYTES (32 * 1024)
 #define REQUEST_MAX_BYTES (16 * 1024 * 1024)
-#define REQUEST_BODY_KEPT_BYTES 512 /* of each end; the rest is discarded */
+#define REQUEST_BODY_KEPT_BYTES 512   /* of each end, for request_body() */
+#define REQUEST_BODY_START_BYTES 5120 /* for request_body_start() */
 #define REQUEST_HEAD_SEC 10
 #define REQUEST_PHASE_SEC 20 /* each: to send the body, to wait, and to read the response */
 #define POOL_RESPONSES_MAX_BYTES (64 * 1024 * 1024) /* that slow readers keep in memory */
@@ -43,7 +44,8 @@ const char *request_query(const Request *request);                       /* like
 const char *request_header(const Request *request, const char *name);    /* NULL: absent */
 const char *request_parameter(const Request *request, const char *name); /* decoded; NULL: absent */
 bool request_has_body(const Request *request);
-const char *request_body(const Request *request, size_t *ret_size); /* its first and last bytes */
+const char *request_body(const Request *request, size_t *ret_size);       /* its first and last bytes */
+const char *request_body_start(const Request *request, size_t *ret_size); /* more of its first bytes */
 
 /* ---- the response ---- */
 

@@ -49,6 +49,12 @@ bool beat_is_from_server(const Beat *beat) {
         return beat->lists_findings && beat_has_details(beat);
 }
 
+const char *beat_source(const Beat *beat) {
+        if (beat->number == 0)
+                return NULL;
+        return beat_is_from_server(beat) ? BEAT_SOURCE_SERVER : BEAT_SOURCE_JOB;
+}
+
 bool beat_has_findings(const Beat *beat) {
         return beat->failed && beat_is_from_server(beat);
 }
@@ -60,6 +66,31 @@ bool beat_is_unheard(const Beat *beat) {
 /* A host reports on time whatever it has found, so its silence is another failure. */
 bool beat_is_failed_run(const Beat *beat) {
         return beat->failed && !beat_has_findings(beat);
+}
+
+GPtrArray *beat_findings(const Beat *beat) {
+        if (!beat_has_findings(beat))
+                return findings_new();
+        return findings_unpack(beat->message, beat->findings);
+}
+
+void beat_set_finding_list(Beat *beat, const GPtrArray *list) {
+        object_clear_field(object_field(&beat_type, "findings"), beat);
+        g_free(beat->message);
+        beat->findings = findings_pack(list, BEAT_MESSAGE_MAX_BYTES, &beat->message);
+        beat->lists_findings = true;
+}
+
+void beat_set_findings(Beat *beat, const char *text) {
+        g_autoptr(GPtrArray) list = findings_parse(text);
+
+        beat_set_finding_list(beat, list);
+}
+
+void beat_keep_sentence(Beat *beat) {
+        object_clear_field(object_field(&beat_type, "findings"), beat);
+        if (beat->message)
+                (void) g_strdelimit(beat->message, "\n", ' ');
 }
 
 usec_t beat_grace(const Check *check) {
@@ -105,16 +136,31 @@ void beat_redate(Beat *beat, usec_t from, usec_t to) {
         beat->started_at = usec_redate(beat->started_at, from, to);
 }
 
-char *beat_message(const char *text, bool failed, size_t max) {
+/* Like text_clean(), but keeps the line breaks. */
+static char *clean_lines(const char *text, size_t max) {
+        g_autofree char *valid = g_utf8_make_valid(text, -1);
+        char *clean = text_clean(valid, max);
+
+        for (size_t i = 0; clean[i]; i++) /* each byte of a valid text has kept its place */
+                if (valid[i] == '\n')
+                        clean[i] = '\n';
+        return clean;
+}
+
+char *beat_lines(const char *text, bool failed, size_t max) {
         g_autofree char *decoded = output_text_decode(text ?: "", text ? strlen(text) : 0);
-        g_autofree char *clean = g_strchomp(text_clean(decoded, SIZE_MAX));
+        g_autofree char *clean = g_strchomp(clean_lines(decoded, SIZE_MAX));
         const size_t size = strlen(clean);
         const char *end;
 
         if (!failed || size <= max)
-                return text_clean(clean, max);
+                return clean_lines(clean, max);
         end = g_utf8_find_next_char(clean + size - (max - strlen("…")) - 1, NULL);
         return g_strconcat("…", end, NULL);
+}
+
+char *beat_message(const char *text, bool failed, size_t max) {
+        return g_strdelimit(beat_lines(text, failed, max), "\n", ' ');
 }
 
 static Reason *job_failure(const Beat *beat) {
@@ -133,7 +179,8 @@ static Reason *job_failure(const Beat *beat) {
 static Reason *server_failure(const Beat *beat) {
         g_autofree char *findings = findings_cut(beat->message, BEAT_REASON_MAX_BYTES);
 
-        return reason_copy(&(Reason){ .kind = REASON_SERVER_FINDINGS, .quote = findings });
+        return reason_copy(&(Reason){
+                        .kind = REASON_SERVER_FINDINGS, .quote = findings, .last_beat = beat->at });
 }
 
 Reason *beat_failure(const Beat *beat) {

@@ -12,6 +12,9 @@
 #define BEAT_REASON_MAX_BYTES 170  /* of it in a vote, to fit into one line of a notification */
 #define BEAT_RUN_MAX_BYTES 64
 
+#define BEAT_SOURCE_SERVER "server"
+#define BEAT_SOURCE_JOB "job"
+
 typedef struct Beat {
         char *check_id;
         uint64_t number; /* of beats so far; in a change: of those that the node knew */
@@ -20,7 +23,7 @@ typedef struct Beat {
         usec_t at;
         usec_t delay; /* from the beat to the request that committed it */
         bool failed;
-        char *message;
+        char *message; /* beat_lines(), or the first findings */
         /* Of a job that has failed; 0: not known. In a record it holds only for the beat with that number,
          * like the excuse below. */
         uint64_t exit_status;
@@ -41,7 +44,7 @@ typedef struct Beat {
         /* The remaining members hold only while this is the number of the beat: beat_has_details(). */
         uint64_t details_number;
         bool lists_findings; /* it is from a server, whose message does if it has failed: model/findings.h */
-        GPtrArray *findings; /* of BeatFinding; only in a record */
+        GPtrArray *findings; /* of BeatFinding; only a record has their dates */
         char *node_id;       /* of the node that took the beat; NULL: not known */
         bool over_http;
         usec_t unheard_from; /* since then, no live node takes beats over HTTP; 0: one does */
@@ -51,11 +54,21 @@ DECLARE_OBJECT(Beat, beat);
 
 /* False if an older master has committed the beat, and has copied the details of an earlier one. */
 bool beat_has_details(const Beat *beat);
+/* The one test of whether a check watches a server. False before its first beat. */
 bool beat_is_from_server(const Beat *beat);
+/* The same for clients: BEAT_SOURCE_SERVER, BEAT_SOURCE_JOB, or NULL before the first beat. */
+const char *beat_source(const Beat *beat);
 bool beat_has_findings(const Beat *beat);
 bool beat_is_unheard(const Beat *beat); /* see unheard_from */
 /* Whether the check is down for as long as this is its last beat, whenever the next one is due. */
 bool beat_is_failed_run(const Beat *beat);
+
+GPtrArray *beat_findings(const Beat *beat); /* all, of ListedFinding; may be empty; the caller frees */
+/* Both make it the beat of a server, and replace its message and its findings. */
+void beat_set_findings(Beat *beat, const char *text);
+void beat_set_finding_list(Beat *beat, const GPtrArray *list);
+/* Reduces the body of a change to what older nodes know: a message of one line. */
+void beat_keep_sentence(Beat *beat);
 
 usec_t beat_grace(const Check *check); /* effective */
 /* The caller frees it. NULL: the check has no schedule, or this host lacks its time zone. */
@@ -69,7 +82,8 @@ usec_t beat_expected_after(const Check *check, const Calendar *calendar, const B
 void beat_redate(Beat *beat, usec_t from, usec_t to);
 /* The message of a beat from any text. Of a failure it keeps the end, where the error is. The caller
  * frees. */
-char *beat_message(const char *text, bool failed, size_t max);
+char *beat_lines(const char *text, bool failed, size_t max);
+char *beat_message(const char *text, bool failed, size_t max); /* the same as one line */
 /* Why its job has failed: the exit status, and as much of the message as fits BEAT_REASON_MAX_BYTES. */
 struct Reason *beat_failure(const Beat *beat);
 /* The same as one text, for Beat.replaced_message. The caller frees. */

@@ -2,6 +2,7 @@
 #include "model/explanation.h"
 
 #include "base/limits.h"
+#include "model/findings.h"
 #include "model/reason.h"
 
 static const Field round_view_fields[] = {
@@ -99,6 +100,9 @@ static const Field explanation_fields[] = {
         FIELD(Explanation, last_beat, FIELD_TIME),
         FIELD(Explanation, beat_duration, FIELD_DURATION),
         FIELD(Explanation, beat_message, FIELD_STRING),
+        FIELD(Explanation, beat_source, FIELD_STRING, .max = NAME_MAX_BYTES),
+        FIELD(Explanation, beat_output, FIELD_STRING),
+        FIELD(Explanation, findings, FIELD_LIST, .object = &listed_finding_type),
         FIELD(Explanation, running_since, FIELD_TIME),
         FIELD(Explanation, next_beat, FIELD_TIME),
         FIELD(Explanation, node_id, FIELD_STRING, .max = NAME_MAX_BYTES),

@@ -121,6 +121,9 @@ typedef struct Explanation {
         usec_t last_beat;
         usec_t beat_duration;
         char *beat_message;
+        char *beat_source;
+        char *beat_output;   /* of a job: its message with the line breaks */
+        GPtrArray *findings; /* of a server: ListedFinding */
         usec_t running_since;
         usec_t next_beat; /* when it is expected; 0: never */
 

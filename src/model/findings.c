@@ -8,58 +8,187 @@
 #include "base/text.h"
 
 #define SEPARATOR "; "
-#define MORE "and more" /* also from quptime-beat */
+#define MORE "and more"       /* also from quptime-beat */
+#define FINDING_MAX_BYTES 390 /* so the first one is whole in the message of a beat */
+
+static const Field listed_finding_fields[] = {
+        FIELD(ListedFinding, text, FIELD_STRING, .max = FINDING_MAX_BYTES, .flags = FIELD_REQUIRED),
+        FIELD(ListedFinding, since, FIELD_TIME),
+};
+const ObjectType listed_finding_type = OBJECT_TYPE(ListedFinding, "finding", listed_finding_fields);
 
 static const Field beat_finding_fields[] = {
         FIELD(BeatFinding, since, FIELD_USEC),
+        FIELD(BeatFinding, omitted, FIELD_LIST, .object = &listed_finding_type, .max = FINDINGS_LISTED_MAX,
+                        .flags = FIELD_NEW_FACT),
 };
 const ObjectType beat_finding_type = OBJECT_TYPE(BeatFinding, "finding", beat_finding_fields);
 
-char *findings_cut(const char *text, size_t max) {
-        g_autofree char *decoded = output_text_decode(text ?: "", text ? strlen(text) : 0);
-        g_autofree char *clean = g_strstrip(text_clean(decoded, SIZE_MAX));
-        g_auto(GStrv) texts = g_strsplit(clean, SEPARATOR, FINDINGS_MAX + 1);
-        const size_t room = max - strlen(SEPARATOR MORE);
-        g_autofree char *first = NULL;
-        GString *list;
+/* ---- lists ---- */
 
-        if (strlen(clean) <= max && g_strv_length(texts) <= FINDINGS_MAX)
-                return TAKE_PTR(clean);
-        first = text_clean(texts[0], room);
-        list = g_string_new(first);
-        for (size_t i = 1; i < FINDINGS_MAX && texts[i]; i++) {
-                if (list->len + strlen(SEPARATOR) + strlen(texts[i]) > room)
-                        break;
-                g_string_append_printf(list, SEPARATOR "%s", texts[i]);
-        }
-        return g_string_free(g_string_append(list, SEPARATOR MORE), /* free_segment= */ FALSE);
+GPtrArray *findings_new(void) {
+        return g_ptr_array_new_with_free_func(listed_finding_free_item);
 }
 
-static const BeatFinding *find(char **texts, const GPtrArray *findings, const char *text) {
-        for (unsigned i = 0; i < list_length(findings) && texts[i]; i++)
-                if (g_str_equal(texts[i], text))
-                        return findings->pdata[i];
+static ListedFinding *finding_at(const GPtrArray *list, unsigned i) {
+        return list->pdata[i];
+}
+
+bool findings_are_cut(const GPtrArray *list) {
+        return list_length(list) > 0 && g_strcmp0(finding_at(list, list->len - 1)->text, MORE) == 0;
+}
+
+static unsigned count(const GPtrArray *list) {
+        return list_length(list) - (findings_are_cut(list) ? 1 : 0);
+}
+
+/* Nothing can follow "and more". */
+static void append(GPtrArray *list, const char *text, size_t max, usec_t since) {
+        g_autofree char *clean = g_strstrip(text_clean(text, max));
+
+        if (*clean && !findings_are_cut(list))
+                g_ptr_array_add(list, listed_finding_copy(&(ListedFinding){ clean, since }));
+}
+
+char *findings_join(const GPtrArray *list) {
+        GString *text = g_string_new(NULL);
+
+        FOREACH (const ListedFinding, finding, list)
+                g_string_append_printf(text, "%s%s", text->len > 0 ? SEPARATOR : "", finding->text);
+        return g_string_free(text, /* free_segment= */ FALSE);
+}
+
+/* A copy that keeps both limits. The first finding is always in it, if necessary without its end. */
+static GPtrArray *shorten(const GPtrArray *list, unsigned max_count, size_t max_bytes) {
+        g_autofree char *whole = findings_join(list);
+        const bool fits = strlen(whole) <= max_bytes && count(list) <= max_count;
+        const size_t room = fits ? max_bytes : max_bytes - strlen(SEPARATOR MORE);
+        GPtrArray *first = findings_new();
+        size_t size = 0;
+
+        for (unsigned i = 0; i < MIN(count(list), max_count); i++) {
+                const ListedFinding *finding = finding_at(list, i);
+
+                if (i > 0 && size + strlen(finding->text) > room)
+                        break;
+                append(first, finding->text, room, finding->since);
+                size += strlen(finding->text) + strlen(SEPARATOR);
+        }
+        if (!fits || findings_are_cut(list))
+                append(first, MORE, SIZE_MAX, /* since= */ 0);
+        return first;
+}
+
+GPtrArray *findings_parse(const char *text) {
+        g_autofree char *decoded = output_text_decode(text ?: "", text ? strlen(text) : 0);
+        g_autofree char *clean = text_clean(decoded, SIZE_MAX);
+        g_auto(GStrv) texts = g_strsplit(clean, SEPARATOR, /* max_tokens= */ -1);
+        g_autoptr(GPtrArray) all = findings_new();
+
+        for (char **p = texts; *p; p++)
+                append(all, *p, FINDING_MAX_BYTES, /* since= */ 0);
+        return shorten(all, FINDINGS_LISTED_MAX, FINDINGS_LISTED_MAX_BYTES);
+}
+
+char *findings_cut(const char *text, size_t max) {
+        g_autoptr(GPtrArray) list = findings_parse(text);
+        g_autoptr(GPtrArray) first = shorten(list, FINDINGS_MAX, max);
+
+        return findings_join(first);
+}
+
+static const ListedFinding *find(const GPtrArray *list, const char *text) {
+        FOREACH (const ListedFinding, finding, list)
+                if (g_str_equal(finding->text, text))
+                        return finding;
         return NULL;
 }
 
-GPtrArray *findings_date(const char *message, usec_t at, const char *before, const GPtrArray *known) {
-        g_auto(GStrv) texts = g_strsplit(message ?: "", SEPARATOR, FINDINGS_MAX + 1);
-        g_auto(GStrv) known_texts = g_strsplit(before ?: "", SEPARATOR, FINDINGS_MAX + 1);
-        const bool was_cut = g_str_has_suffix(before ?: "", MORE);
-        GPtrArray *findings = object_list_new(&beat_finding_type);
+static int compare_newest_first(const void *p, const void *q) {
+        const ListedFinding *a = *(ListedFinding *const *) p, *b = *(ListedFinding *const *) q;
+
+        return (a->since < b->since) - (a->since > b->since);
+}
+
+void findings_date(GPtrArray *list, usec_t at, const GPtrArray *known) {
+        usec_t since = at;
+
         /* A new finding is the newest one, even if the clock was set back. */
-        usec_t since = MAX(at, usec_add(findings_newest(known), 1));
+        FOREACH (const ListedFinding, old, known)
+                since = MAX(since, usec_add(old->since, 1));
 
-        for (size_t i = 0; i < FINDINGS_MAX && texts[i] && !g_str_equal(texts[i], MORE); i++) {
-                const BeatFinding *old = find(known_texts, known, texts[i]);
+        for (unsigned i = 0; i < count(list); i++) {
+                ListedFinding *finding = finding_at(list, i);
+                const ListedFinding *old = find(known, finding->text);
 
-                g_ptr_array_add(findings, beat_finding_copy(old ?: &(BeatFinding){ since }));
+                finding->since = MIN(old ? old->since : since, RFC3339_LAST_USEC);
                 /* If "b" of "a; b; and more" goes away, the next list is "a; c". That "c" only had no
                  * room. */
-                if (old && was_cut)
+                if (old && findings_are_cut(known))
                         since = 0;
         }
+        /* After a reboot, the server no longer knows the order. The sort is stable, so "and more" stays
+         * last. */
+        g_ptr_array_sort(list, compare_newest_first);
+}
+
+/* The first word is the subject: "/var" or "a.service". A colon after a unit marks the state "failed". */
+char **findings_remedies(const GPtrArray *list) {
+        g_autoptr(GStrvBuilder) remedies = g_strv_builder_new();
+        bool can_reset = false, can_ignore = false;
+
+        FOREACH (const ListedFinding, finding, list) {
+                g_autofree char *subject = g_strndup(finding->text, strcspn(finding->text, " "));
+                const bool is_mount = *subject == '/';
+                const bool is_unit = !is_mount && strchr(subject, '.');
+
+                can_reset |= is_unit && g_str_has_suffix(subject, ":");
+                can_ignore |= is_unit || is_mount;
+        }
+        if (can_reset)
+                g_strv_builder_add(remedies,
+                                "to clear a harmless failure, run there: systemctl reset-failed UNIT");
+        if (can_ignore)
+                g_strv_builder_add(remedies,
+                                "to stop watching a unit or disk, list it in /etc/quptime-beat/ignore");
+        return g_strv_builder_end(remedies);
+}
+
+/* ---- in a Beat ---- */
+
+GPtrArray *findings_pack(const GPtrArray *list, size_t max, char **ret_message) {
+        g_autoptr(GPtrArray) first = shorten(list, FINDINGS_MAX, max);
+        GPtrArray *findings = object_list_new(&beat_finding_type);
+        BeatFinding *last = NULL;
+
+        for (unsigned i = 0; i < count(first); i++) {
+                last = beat_finding_copy(&(BeatFinding){ .since = finding_at(first, i)->since });
+                g_ptr_array_add(findings, last);
+        }
+        if (last && count(first) < count(list)) {
+                last->omitted = findings_new();
+                for (unsigned i = count(first); i < list->len; i++)
+                        g_ptr_array_add(last->omitted, listed_finding_copy(finding_at(list, i)));
+        }
+        *ret_message = findings_join(first);
         return findings;
+}
+
+GPtrArray *findings_unpack(const char *message, const GPtrArray *findings) {
+        g_autoptr(GPtrArray) list = findings_parse(message);
+        const GPtrArray *omitted = NULL;
+
+        for (unsigned i = 0; i < MIN(count(list), list_length(findings)); i++) {
+                const BeatFinding *finding = findings->pdata[i];
+
+                finding_at(list, i)->since = finding->since;
+                omitted = finding->omitted;
+        }
+        if (list_length(omitted) > 0)
+                g_ptr_array_set_size(list, (int) count(list));
+        FOREACH (const ListedFinding, finding, omitted)
+                append(list, finding->text, FINDING_MAX_BYTES, finding->since);
+        return shorten(list, FINDINGS_LISTED_MAX, FINDINGS_LISTED_MAX_BYTES);
 }
 
 usec_t findings_newest(const GPtrArray *findings) {

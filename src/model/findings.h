@@ -1,29 +1,57 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* The message of a failed beat can be a list of findings, the newest first:
+/* A server reports a list of findings, the newest first. Each begins with its unit or mount point:
  *
  *   backup.service: exit status 2; /var is over 90 % full
  *
  * Unlike the output of a job, such a list changes only if something has happened. So a finding that the
- * previous beat lacked is a further failure: alerts/further.h. */
+ * previous beat lacked is a further failure: alerts/further.h.
+ *
+ * A list that was cut ends with the element "and more". The caller frees all results. */
 
 #include "model/field.h"
 
-#define FINDINGS_MAX 12 /* in one message; their dates must fit STATE_EXTRA_MAX_BYTES */
+#define FINDINGS_LISTED_MAX 30
+#define FINDINGS_LISTED_MAX_BYTES 4096 /* of them all, as one text */
+#define FINDINGS_MAX 12                /* in the message of a beat */
 
-/* Its text is at the same place in the message. */
-typedef struct BeatFinding {
+typedef struct ListedFinding {
+        char *text;
         usec_t since; /* of the first beat that had it, by the cluster's clock; 0: not known */
+} ListedFinding;
+DECLARE_OBJECT(ListedFinding, listed_finding);
+
+/* ---- lists of ListedFinding ---- */
+
+GPtrArray *findings_new(void);               /* frees its elements */
+GPtrArray *findings_parse(const char *text); /* any bytes, or NULL */
+char *findings_join(const GPtrArray *list);
+bool findings_are_cut(const GPtrArray *list);
+/* Dates the list of a beat at `at`, and moves the newest to the front. known: that of the previous beat. */
+void findings_date(GPtrArray *list, usec_t at, const GPtrArray *known);
+/* What the reader can do on the server apart from a repair, one line for each remedy. May be empty. */
+char **findings_remedies(const GPtrArray *list);
+
+/* The first findings that fit into a message of `max` bytes. text: any bytes, or NULL. */
+char *findings_cut(const char *text, size_t max);
+
+/* ---- in a Beat ---- */
+
+/* A beat has the first findings in its message, and a BeatFinding for each of these. The last one carries
+ * the rest of the list:
+ *
+ *   "message": "a; b; and more", "findings": [{"since":9}, {"since":7,"omitted":[{"text":"c","since":5}]}]
+ *
+ * In that place, an older node skips the rest whatever its size, and an older master drops it. A member of
+ * the Beat itself would have to fit STATE_EXTRA_MAX_BYTES, and would be copied to later beats. */
+typedef struct BeatFinding {
+        usec_t since;
+        GPtrArray *omitted; /* of ListedFinding */
 } BeatFinding;
 DECLARE_OBJECT(BeatFinding, beat_finding);
 
-/* The first findings that fit into `max` bytes, and "and more" for the others. text: any bytes, or NULL. The
- * caller frees. */
-char *findings_cut(const char *text, size_t max);
-
-/* The BeatFinding for each one in the message of a beat at `at`. The caller frees the list.
- * before, known: the message and the findings of the previous beat; known is NULL if it had none. */
-GPtrArray *findings_date(const char *message, usec_t at, const char *before, const GPtrArray *known);
-
-usec_t findings_newest(const GPtrArray *findings); /* 0: there is none */
+/* Returns the list of BeatFinding, and a message of at most `max` bytes. */
+GPtrArray *findings_pack(const GPtrArray *list, size_t max, char **ret_message);
+GPtrArray *findings_unpack(const char *message, const GPtrArray *findings); /* both may be NULL */
+usec_t findings_newest(const GPtrArray *findings);                          /* 0: there is none */

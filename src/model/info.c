@@ -2,6 +2,8 @@
 #include "model/info.h"
 
 #include "base/limits.h"
+#include "base/text.h"
+#include "model/beat.h"
 #include "model/problem.h"
 #include "model/reason.h"
 #include "model/remedy.h"
@@ -28,6 +30,24 @@ CheckState check_info_state(const CheckInfo *check) {
         if (check->state == CHECK_DOWN || (check->state == CHECK_UP && check->stale_since == 0))
                 return check->state;
         return CHECK_UNKNOWN;
+}
+
+bool check_info_is_server(const CheckInfo *check) {
+        if (text_is_set(check->beat_source))
+                return g_str_equal(check->beat_source, BEAT_SOURCE_SERVER);
+        /* An older daemon tells that only while the server fails. */
+        return reasons_find(check->reasons, REASON_SERVER_FINDINGS) ||
+               reasons_find(check->reasons, REASON_SERVER_LATE);
+}
+
+const char *check_info_noun(const CheckInfo *check) {
+        return text_is_set(check->beat_source) ? check->beat_source : check_type_name(&check->check);
+}
+
+bool check_info_has_findings(const CheckInfo *check) {
+        return check->state == CHECK_DOWN && check->stale_since == 0 &&
+               reasons_find(check->reasons, REASON_SERVER_FINDINGS) &&
+               !reasons_find(check->reasons, REASON_SERVER_LATE);
 }
 
 const char *check_info_stale_words(const CheckInfo *check) {

@@ -35,6 +35,8 @@ static const Field reason_fields[] = {
         FIELD(Reason, down, FIELD_UINT, .flags = FIELD_INTERNAL),
         FIELD(Reason, body_age, FIELD_STRING, .flags = FIELD_INTERNAL),
         FIELD(Reason, quotes_body, FIELD_BOOL, .flags = FIELD_INTERNAL),
+        FIELD(Reason, last_beat, FIELD_USEC, .flags = FIELD_INTERNAL),
+        FIELD(Reason, lacks_first_beat, FIELD_BOOL, .flags = FIELD_INTERNAL),
         FIELD(Reason, abstains, FIELD_BOOL),
         FIELD(Reason, votes, FIELD_UINT),
 };

@@ -94,13 +94,15 @@ typedef struct Reason {
         char *hint;
 
         /* Values. Each kind has few of them. */
-        uint64_t status;   /* of HTTP or SMTP, or an exit status */
-        usec_t limit;      /* that was exceeded */
-        char *subject;     /* what the sentence names: a scheduled run, an origin, nodes */
-        char *field;       /* the setting that is at fault, as in JSON: "smtp_port" */
-        uint64_t up, down; /* nodes */
-        char *body_age;    /* "5 min", if the error page is not new */
-        bool quotes_body;  /* the quote is the start of an error page */
+        uint64_t status;       /* of HTTP or SMTP, or an exit status */
+        usec_t limit;          /* that was exceeded */
+        char *subject;         /* what the sentence names: a scheduled run, an origin, nodes */
+        char *field;           /* the setting that is at fault, as in JSON: "smtp_port" */
+        uint64_t up, down;     /* nodes */
+        char *body_age;        /* "5 min", if the error page is not new */
+        bool quotes_body;      /* the quote is the start of an error page */
+        usec_t last_beat;      /* of a late job or of a server, by the cluster's clock; 0: not known */
+        bool lacks_first_beat; /* so the check may watch a job or a server */
 
         /* In a summary of votes: how many nodes give this reason, and whether they abstain. */
         bool abstains;

@@ -7,6 +7,7 @@
 #include "http/private-guard.h"
 #include "http/probe-targets.h"
 #include "model/beat.h"
+#include "model/findings.h"
 #include "promise.h"
 #include "wire/codec.h"
 
@@ -15,6 +16,7 @@ typedef struct Options {
         bool fail;
         bool log;
         char *message;
+        char *all_findings;
 } Options;
 
 static const Field options_fields[] = {
@@ -22,6 +24,7 @@ static const Field options_fields[] = {
         FIELD(Options, fail, FIELD_BOOL),
         FIELD(Options, log, FIELD_BOOL),
         FIELD(Options, message, FIELD_STRING, .max = BEAT_MESSAGE_MAX_BYTES),
+        FIELD(Options, all_findings, FIELD_STRING, .max = FINDINGS_LISTED_MAX_BYTES),
 };
 static const ObjectType options_type = OBJECT_TYPE(Options, "options", options_fields);
 
@@ -38,6 +41,21 @@ static const Field call_fields[] = {
 };
 static const ObjectType call_type = OBJECT_TYPE(Call, "call", call_fields);
 
+/* The record of a beat loses no finding. */
+static void try_findings(const char *text) {
+        _cleanup_(beat_freep) Beat *beat = beat_copy(&(Beat){ .check_id = (char *) "a", .failed = true });
+        _cleanup_(beat_freep) Beat *stored = NULL;
+        g_autoptr(GPtrArray) sent = findings_parse(text), kept = NULL;
+        g_autofree char *json = NULL;
+
+        promise_clean(text, FINDINGS_LISTED_MAX_BYTES);
+        beat_set_finding_list(beat, sent);
+        json = codec_encode_text(&beat_type, beat);
+        PROMISE(codec_decode(&beat_type, json, strlen(json), (void **) &stored, NULL) >= 0);
+        kept = beat_findings(stored);
+        PROMISE(kept->len == sent->len);
+}
+
 /* No body may cost a job its beat. */
 static void try_beat(const char *text, Input body) {
         _cleanup_(beat_path_done) BeatPath path = {};
@@ -52,7 +70,9 @@ static void try_beat(const char *text, Input body) {
         PROMISE(codec_decode(&call_type, json, strlen(json), (void **) &call, NULL) >= 0);
         PROMISE(g_str_equal(call->id_or_name, path.check) && g_str_equal(call->token, path.token));
         PROMISE(!call->options->start || (!call->options->fail && !text_is_set(call->options->message)));
-        promise_clean(call->options->message ?: "", BEAT_MESSAGE_MAX_BYTES);
+        if (call->options->message) /* it keeps its line breaks */
+                promise_clean(g_strdelimit(call->options->message, "\n", ' '), BEAT_MESSAGE_MAX_BYTES);
+        try_findings(call->options->all_findings ?: "");
         (void) object_free(&call_type, call);
 }
 

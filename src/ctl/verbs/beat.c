@@ -45,7 +45,7 @@ static const char *reported(const Arguments *arguments) {
 static ExitStatus run_beat(Context *context, const Arguments *arguments) {
         const char *token = arguments_text(arguments, "token");
         /* A job's output may be long, or not UTF-8. That must not cost the beat. */
-        g_autofree char *message = beat_message(arguments_text(arguments, "message"),
+        g_autofree char *message = beat_lines(arguments_text(arguments, "message"),
                         arguments_bool(arguments, "fail"), BEAT_MESSAGE_MAX_BYTES);
         _cleanup_(answer_freep) Answer *answer = NULL;
         _cleanup_(secret_freep) char *text = NULL;
