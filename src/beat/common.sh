@@ -10,13 +10,15 @@
 # shellcheck disable=SC2317 # traps and "shielded" call functions
 
 usage() {
-        echo 'quptime-beat run --url-file FILE [--no-output] -- COMMAND [ARGUMENT...]
+        echo 'quptime-beat run --url-file FILE [--no-output] -- PROGRAM [ARGUMENT...]
+quptime-beat run --url-file FILE [--no-output] --shell LINE
 quptime-beat host [OPTION...]
 
-"run" runs a job, and reports its start, its exit status and the end of its output.
-"host" reports failed units and full file systems. Run it every minute.
+"run" runs a job, and reports its start, its exit status and the end of its messages.
+"host" reports failed units, and full or broken file systems. Run it every minute.
 
   --url-file FILE     Read the URLs of the check, one for each node (host: /etc/quptime-beat/host.url)
+  --shell LINE        run: Run a quoted line with cd, && or |, as "bash -o pipefail -c" does
   --no-output         run: Do not report the output
   --test              host: Report now, to every node, and print the results
   --limit PERCENT     host: Report file systems that are fuller than this (default: 90)

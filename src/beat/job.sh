@@ -8,7 +8,7 @@ beat_signals='HUP INT QUIT TERM USR1 USR2'
 make_work_dir() {
         for beat_dir in "${TMPDIR:-/tmp}" /dev/shm /var/tmp; do
                 beat_dir=$(mktemp -d "$beat_dir/quptime-beat.XXXXXXXX") || continue
-                (cd "$beat_dir" && mkfifo stdout stderr copy last status && echo >pid) && return
+                (cd "$beat_dir" && mkfifo messages onward copy last status intact && echo >pid) && return
                 rm -rf "$beat_dir"
         done 2>/dev/null
         warn "Cannot report, because no temporary directory is writable."
@@ -45,49 +45,78 @@ start_job() (
         exit # otherwise the shell would merge the two subshells
 )
 
-# A file or a device gets data, such as a dump. The job writes there itself, so that it notices a full disk.
-is_stdout_for_messages() {
-        # shellcheck disable=SC3013
-        [ -p /proc/$$/fd/1 ] || [ -S /proc/$$/fd/1 ] || [ -t 1 ] || [ /proc/$$/fd/1 -ef /dev/null ]
+# Writes the messages to their destination. The job cannot notice a failure here, so this marks it.
+# The mark is a rename, which needs no free space.
+deliver_messages() {
+        # tail ends only when all have closed the copy. So to wait for tail is to wait for the last write.
+        exec >&2 2>/dev/null 3>"$beat_dir/copy" <"$beat_dir/onward"
+        failures=0
+        until cat; do
+                mv "$beat_dir/intact" "$beat_dir/lost"
+                if [ -p /proc/self/fd/1 ] || [ -S /proc/self/fd/1 ]; then
+                        # Break the job's pipe too. tee would read on in a service, which ignores SIGPIPE.
+                        # shellcheck disable=SC3013
+                        [ ! "/proc/$beat_tee/fd/0" -ef "$beat_dir/messages" ] || kill -s KILL "$beat_tee"
+                        return
+                fi
+                # A full log must not stop the job, which may even be the one that makes room.
+                failures=$((failures + 1))
+                [ "$failures" -lt 100 ] || exec cat >/dev/null
+        done
 }
 
-# The copy is opened before the job starts. Otherwise it could end with the first tee, before the second one has begun.
-copy_from() { # FIFO
-        # shellcheck disable=SC2094
-        { shielded exec tee "$beat_dir/copy" <"$beat_dir/$1" 2>/dev/null & } 3>"$beat_dir/copy"
-}
-
-# The output flows from the job through tee to its destination, and a copy through cat to tail.
-start_job_and_copy_output() {
+# Messages are what goes to the destination of the standard error. A standard output with a destination of its own may
+# be data, such as a dump, and is left to the job.
+#
+#   job -messages-> tee -onward-> deliver_messages
+#                       -copy---> cat -last-> tail
+#
+# Each process opens its input last. So all pipes are open when the job starts.
+start_job_and_copy_messages() {
         shielded exec cat "$beat_dir/copy" >"$beat_dir/last" 2>/dev/null &
         beat_cat=$!
         shielded exec tail -c 400 "$beat_dir/last" >"$beat_dir/output" 2>/dev/null &
         beat_tail=$!
-        copy_from stderr >&2
+        shielded exec tee "$beat_dir/copy" >"$beat_dir/onward" 2>/dev/null <"$beat_dir/messages" &
+        beat_tee=$!
+        shielded deliver_messages &
 
         # shellcheck disable=SC3013
         if [ /proc/$$/fd/1 -ef /proc/$$/fd/2 ]; then # one pipe keeps the order of the lines
-                start_job "$@" >"$beat_dir/stderr" 7>&1 2>/dev/null
-        elif is_stdout_for_messages; then
-                copy_from stdout
-                start_job "$@" >"$beat_dir/stdout" 7>"$beat_dir/stderr" 2>/dev/null
+                start_job "$@" >"$beat_dir/messages" 7>&1 2>/dev/null
         else
-                start_job "$@" 7>"$beat_dir/stderr" 2>/dev/null
+                start_job "$@" 7>"$beat_dir/messages" 2>/dev/null
         fi
 }
 
 # Children of the job may keep its output open for ever. After 2 seconds, another reader takes the place of cat. So tail
 # gets its end, and the children can go on writing.
-await_output() {
-        (
-                detach
-                sleep 2
-                { cat <&3 & kill -s KILL "$beat_cat"; } 3<"$beat_dir/copy"
-        ) &
-        timer=$!
-        await "$beat_tail"
-        kill -s KILL "$timer"
-        wait "$timer" "$beat_cat" # otherwise bash prints "Killed" later
+abandon_copy() {
+        detach
+        sleep 2
+        # This blocks unless a child has the pipe open. So a slow destination gets all the time that it needs.
+        [ -n "$beat_signal" ] || true <"$beat_dir/messages"
+        { cat <&3 & kill -s KILL "$beat_cat"; } 3<"$beat_dir/copy"
+}
+
+await_messages() {
+        is_interrupted=yes
+        while [ -n "$is_interrupted" ]; do
+                is_interrupted=
+                abandon_copy &
+                timer=$!
+                wait "$beat_tail"
+                kill -s KILL "$timer"
+                wait "$timer"
+        done
+        wait "$beat_cat" # otherwise bash prints "Killed" later
+} 2>/dev/null
+
+fail_if_messages_were_lost() {
+        [ "$status" = 0 ] && [ -e "$beat_dir/lost" ] || return 0
+        status=1
+        echo "quptime-beat: The job exited with 0, but its output could not be written. Is the disk full?" \
+                >"$beat_dir/output"
 } 2>/dev/null
 
 # Like wait, but resumes after a signal.
@@ -140,30 +169,38 @@ send_end() {
         send "$@"
 }
 
-# Outlasts the reboot of a node.
+# Outlasts the reboot of a node. The sandbox of a service may hide /proc/uptime, and the clock may be set back.
 repeat_end() {
-        deadline=$(($(seconds_since_boot) + 300))
-        while [ "$(seconds_since_boot)" -lt $deadline ]; do
+        deadline=$(($(date +%s) + 300)) tries=0
+        while [ "$(date +%s)" -lt $deadline ] && [ $tries -lt 30 ]; do
+                tries=$((tries + 1))
                 sleep 10
                 send_end >/dev/null && break
         done
         rm -rf "$beat_dir"
 }
 
+# The end of a service or container kills its background processes. A desktop's terminal may be a service too.
+is_in_service() {
+        [ $$ = 1 ] || [ "${SYSTEMD_EXEC_PID:-}" = $$ ] || { [ -n "${INVOCATION_ID:-}" ] && [ ! -t 0 ]; }
+}
+
 report_end() {
+        trouble="No node has taken the result of the job."
         if answers=$(send_end); then
                 rm -rf "$beat_dir"
-                return
-        fi
-        warn "No node has taken the result of the job. Retrying for 5 minutes. $answers"
-        # A service or a container ends with its main process, and takes the background processes with it.
-        if [ -z "$beat_signal" ] && { [ "${SYSTEMD_EXEC_PID:-}" = $$ ] || [ $$ = 1 ]; }; then
+        elif ! is_in_service; then
+                warn "$trouble Retrying for 5 minutes. $answers"
+                (detach && repeat_end) &
+        elif [ -n "$beat_signal" ]; then # do not delay the stop
+                warn "$trouble Retrying until the service ends, for at most 5 minutes. $answers"
+                (detach && repeat_end) &
+        else
                 # shellcheck disable=SC2086
                 trap 'rm -rf "$beat_dir"; exit "$status"' $beat_signals
+                warn "$trouble Retrying for 5 minutes. $answers"
                 repeat_end &
                 wait $!
-        else
-                (detach && repeat_end) &
         fi
 }
 
@@ -177,6 +214,7 @@ exit_like_job() {
 
 run() {
         { can_send && make_work_dir; } || exec "$@"
+        (exec 7>&2) || exec 2>/dev/null # a closed descriptor cannot be passed on
 
         beat_signal=
         for beat_name in $beat_signals; do
@@ -188,7 +226,7 @@ run() {
         if [ -n "$beat_no_output" ]; then
                 start_job "$@" 7>&2 2>/dev/null
         else
-                start_job_and_copy_output "$@"
+                start_job_and_copy_messages "$@"
         fi
 
         trap '' PIPE # a warning must not replace the exit status
@@ -197,8 +235,22 @@ run() {
         starter=$!
         await "$beat_follower"
         status=$?
-        [ -n "$beat_no_output" ] || await_output
+        [ -n "$beat_no_output" ] || await_messages
+        fail_if_messages_were_lost
         await "$starter"
         report_end
         exit_like_job
+}
+
+run_line() {
+        for beat_shell in bash sh ash ksh mksh; do
+                if "$beat_shell" -o pipefail -c : </dev/null >/dev/null 2>&1; then
+                        run "$beat_shell" -o pipefail -c "$beat_line" # does not return
+                fi
+        done
+        # As a message of the job, the warning also reaches the nodes.
+        # shellcheck disable=SC2016
+        run sh -c 'echo "$0: $1" >&2; exec sh -c "$2"' quptime-beat \
+                "No shell here has pipefail, so only the last command of a pipe can fail the job. Install bash." \
+                "$beat_line"
 }

@@ -5,6 +5,8 @@
 set_option() { # NAME VALUE
         case $beat_verb$1:$2 in
         *: | *:--) refuse "$1 needs a value." ;;
+        run--shell:-*) refuse "--shell needs the line of the job as its value." ;;
+        run--shell:*) beat_line=$2 ;;
         *://*) refuse "$1 takes no URL. Save the URL in a file that only this user can read." ;;
         *--url-file:*) beat_url_file=$2 ;;
         host--ignore-file:*) beat_ignore_file=$2 ;;
@@ -15,7 +17,7 @@ set_option() { # NAME VALUE
         esac
 }
 
-beat_verb=${1:-} beat_url_file='' beat_no_output='' beat_test='' beat_limit=90
+beat_verb=${1:-} beat_url_file='' beat_line='' beat_no_output='' beat_test='' beat_limit=90
 beat_ignore_file=/etc/quptime-beat/ignore beat_state_dir=/run/quptime-beat
 case $beat_verb in
 run) shift ;;
@@ -32,7 +34,7 @@ while [ $# -gt 0 ]; do
         run:--no-output) beat_no_output=yes ;;
         host:--test) beat_test=yes ;;
         "$beat_verb":--*=*) set_option "${1%%=*}" "${1#*=}" ;;
-        *:--url-file | *:--ignore-file | *:--state-dir | *:--limit) set_option "$1" "${2:-}" && shift ;;
+        *:--url-file | *:--shell | *:--ignore-file | *:--state-dir | *:--limit) set_option "$1" "${2:-}" && shift ;;
         "$beat_verb":-*) refuse "\"$beat_verb\" has no option $1." ;;
         *) break ;;
         esac
@@ -42,8 +44,12 @@ done
 if [ "$beat_verb" = host ]; then
         [ $# = 0 ] || refuse '"host" takes only options.'
         host
+elif [ -z "$beat_url_file" ]; then
+        refuse '"run" needs --url-file.'
+elif [ -n "$beat_line" ]; then
+        [ $# = 0 ] || refuse '--shell takes one argument. Put the whole line in single quotes.'
+        run_line
 else
-        [ -n "$beat_url_file" ] || refuse '"run" needs --url-file.'
         [ $# -gt 0 ] || refuse '"run" needs a command.'
         run "$@"
 fi

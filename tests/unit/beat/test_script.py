@@ -150,7 +150,7 @@ def shows_token():
 def a_job_is_reported(server):
     assert server.run("cat; echo trouble >&2; exit 3", given=b"input\n") == (3, b"input\n", b"trouble\n")
     (end, body), = (beat for beat in server.node.beats if not beat[0].startswith("start?"))
-    assert end.startswith("3?rid=") and sorted(body.split()) == [b"input", b"trouble"], server.node.beats
+    assert end.startswith("3?rid=") and body == b"trouble\n", server.node.beats
     assert server.run("echo secret; echo secret >&2", "--no-output") == (0, b"secret\n", b"secret\n")
     assert server.node.suffixes()[-1] == "0" and server.node.beats[-1][1] == b""
     assert server.run("kill -s KILL $$") == (137, b"", b"") and server.node.suffixes()[-1] == "137"
@@ -177,14 +177,35 @@ def a_job_does_not_wait_for_a_silent_node(server):
     assert len({suffix.partition("?rid=")[2] for suffix, _ in server.node.beats}) == 1
 
 
-def the_result_is_repeated_in_the_background(server):
-    server.replace("sleep", "#!/bin/sh\nexec /bin/sleep $(($1 == 10 ? 0 : $1)).1\n")
+def hold_retries(server):
+    """The nodes refuse, and the script's pause lasts until the returned function is called."""
+    server.replace("sleep", """#!/bin/sh
+        [ $1 = 10 ] || exec /bin/sleep $1
+        until [ -e "$HOME/retry" ]; do /bin/sleep 0.05; done""")
     server.node.status = 503
-    status, out, err = server.run("echo done; exit 5")
-    assert (status, out) == (5, b"done\n") and b"HTTP status 503" in err and b"curl: (7)" in err, err
-    server.node.status = 200
+
+    def release():
+        server.node.status = 200
+        (server.dir / "retry").touch()
+    return release
+
+
+def the_result_is_repeated_in_the_background(server):
+    release = hold_retries(server)
+    status, out, err = server.run("echo data; echo done >&2; exit 5")
+    assert (status, out) == (5, b"data\n") and b"HTTP status 503" in err and b"curl: (7)" in err, err
+    release()
     wait_for("a node has taken it", lambda: not list((server.dir / "tmp").iterdir()))
-    assert server.node.suffixes()[-1] == "5" and server.node.beats[-1][1] == b"done\n"
+    assert server.node.suffixes()[-2:] == ["5", "5"] and server.node.beats[-1][1] == b"done\n"
+
+
+def a_script_of_a_service_waits_for_the_retries(server):
+    release = hold_retries(server)
+    server.env["INVOCATION_ID"] = "1"
+    process = server.start("exit 5")
+    assert b"Retrying for 5 minutes" in process.stderr.readline()
+    release()
+    assert process.wait(TIMEOUT) == 5 and server.node.suffixes()[-2:] == ["5", "5"]
 
 
 def signals_reach_the_job_while_all_nodes_are_dead(server):
@@ -198,19 +219,19 @@ def signals_reach_the_job_while_all_nodes_are_dead(server):
 
 def a_signal_to_the_group_is_reported(server):
     for number in signal.SIGINT, signal.SIGTERM:
-        process = server.start("echo ready; read -r line; echo $line; exec sleep 99")
+        process = server.start("echo ready; read -r line; echo $line; exec sleep 99", stderr=subprocess.STDOUT)
         process.stdin.write(b"again\n")
         process.stdin.flush()
         assert process.stdout.read(12) == b"ready\nagain\n"
         wait_for("the start", lambda: server.node.suffixes()[-1:] == ["start"])
         os.killpg(process.pid, number)
-        assert process.communicate(timeout=TIMEOUT) == (b"", b"") and process.returncode == -number
+        assert process.communicate(timeout=TIMEOUT) == (b"", None) and process.returncode == -number
         assert server.node.suffixes()[-1] == str(128 + number) and server.node.beats[-1][1] == b"ready\nagain\n"
 
 
 def output_may_be_huge_and_binary(server):
     data = random.Random(1).randbytes(1 << 20) * 8
-    assert server.run("cat; exit 1", given=data) == (1, data, b"") and server.node.beats[-1][1] == data[-400:]
+    assert server.run("cat >&2; exit 1", given=data) == (1, b"", data) and server.node.beats[-1][1] == data[-400:]
 
 
 def output_keeps_its_order_and_its_errors(server):
@@ -224,11 +245,61 @@ def output_keeps_its_order_and_its_errors(server):
     assert process.wait(TIMEOUT) == 128 + signal.SIGPIPE
 
 
+def data_goes_to_the_job_untouched(server):
+    ours, theirs = socket.socketpair()
+    with ours, theirs, open(server.dir / "dump", "wb") as file, open(os.devnull, "wb") as null:
+        for output in theirs, file, null:
+            said = server.run("echo rows; exec 3>&1; stat -Lc %i /proc/self/fd/3 >&2", stdout=output)[2]
+            assert said == server.node.beats[-1][1] == b"%d\n" % os.fstat(output.fileno()).st_ino
+
+
+def a_failed_write_is_no_success(server):
+    with open("/dev/full", "wb") as full:
+        assert server.run("seq 50000 && touch finished", stdout=full, stderr=full)[0] == 1
+        assert server.node.suffixes()[-1] == "1" and b"could not be written" in server.node.beats[-1][1]
+        assert (server.dir / "finished").exists()
+        assert server.run("echo locked; exit 3", stdout=full, stderr=full)[0] == 3
+        assert server.node.beats[-1][1] == b"locked\n"
+    for job in "exec yes", "echo short":
+        # Python ignores SIGPIPE, as systemd does.
+        process = server.start("read -r line; " + job, stderr=subprocess.STDOUT, restore_signals=False)
+        process.stdout.close()
+        process.stdin.close()
+        assert process.wait(TIMEOUT) == 1 and server.node.suffixes()[-1] == "1", job
+
+
+def a_slow_reader_is_awaited(server):
+    """The job's output fits into the pipes. Its reader leaves after the time that children of a job would get."""
+    server.replace("sleep", '#!/bin/sh\ntouch "$HOME/slept"\n')
+    process = server.start("head -c 20000 /dev/zero", stderr=subprocess.STDOUT, pipesize=4096)
+    wait_for("the time is over", (server.dir / "slept").exists)
+    assert server.run("true", "--no-output")[0] == 0 and process.poll() is None
+    process.stdout.close()
+    assert process.wait(TIMEOUT) == 1 and server.node.suffixes()[-1] == "1"
+
+
+def a_whole_line(server):
+    def run(*arguments, **more):
+        return subprocess.run([*server.script, "run", "--url-file", server.urls, *arguments], env=server.env,
+                              capture_output=True, timeout=TIMEOUT, **more)
+
+    line = "cd / && (echo http://host$PWD; exit 3) | cat"
+    for done in run("--shell", line), run(f"--shell={line}", preexec_fn=lambda: os.close(2)):
+        assert (done.returncode, done.stdout, done.stderr) == (3, b"http://host/\n", b""), done
+    assert run("--shell", "echo", "unquoted").returncode == run("--shell", "--no-output").returncode == 2
+
+    for shell in "bash", "ash", "ksh", "mksh":
+        server.replace(shell, "#!/bin/sh\nexit 127\n")
+    server.replace("sh", '#!/bin/sh\n[ "$1" != -o ] && exec /bin/sh "$@"\n')
+    done = run("--shell", line)
+    assert (done.returncode, done.stdout) == (0, b"http://host/\n"), done
+    assert b"pipefail" in done.stderr and server.node.beats[-1][1] == done.stderr
+
+
 def children_of_the_job_live_on(server):
-    process = server.start("exec 3<&0; (read -r line <&3; seq 50000) & echo parent; exit 6")
+    process = server.start("exec 3<&0; (read -r line <&3; seq 50000) & echo parent; exit 6", stderr=subprocess.STDOUT)
     assert process.wait(TIMEOUT) == 6 and server.node.beats[-1][1] == b"parent\n"
-    out, err = process.communicate(timeout=TIMEOUT)
-    assert out.endswith(b"\n49999\n50000\n") and err == b""
+    assert process.communicate(timeout=TIMEOUT)[0].endswith(b"\n49999\n50000\n")
 
 
 def a_job_runs_without_a_url_or_tmpdir(server):
@@ -375,6 +446,8 @@ def with_server(case, shell):
 CASES = (a_job_is_reported, a_job_keeps_its_environment, a_job_does_not_wait_for_a_silent_node,
          the_result_is_repeated_in_the_background, signals_reach_the_job_while_all_nodes_are_dead,
          a_signal_to_the_group_is_reported, output_may_be_huge_and_binary, output_keeps_its_order_and_its_errors,
+         a_script_of_a_service_waits_for_the_retries, data_goes_to_the_job_untouched, a_failed_write_is_no_success,
+         a_slow_reader_is_awaited, a_whole_line,
          children_of_the_job_live_on, a_job_runs_without_a_url_or_tmpdir, url_files_as_people_save_them,
          only_changes_are_sent_and_the_newest_come_first, a_service_that_keeps_crashing, a_failed_report_is_repeated,
          full_file_systems, a_hanging_file_system)
