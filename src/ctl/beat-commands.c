@@ -21,33 +21,24 @@ static char *finish_for_cron(GString *command_consumed) {
         return g_string_free(command_consumed, /* free_segment= */ FALSE);
 }
 
-static char *command_for_one(const char *url, const char *option, const char *suffix) {
-        g_autofree char *shown = text_escape(url);
-        GString *command = g_string_new(NULL);
-
-        g_string_printf(command, CURL_WITH_RETRIES " %s -o /dev/null %s%s", option, shown, suffix);
-        return finish_for_cron(command);
-}
-
 char *beat_command_for_scripts(const char *url) {
-        return command_for_one(url, "--retry-connrefused", "");
+        g_autofree char *shown = text_escape(url);
+        GString *command = g_string_new(CURL_WITH_RETRIES " --retry-connrefused -o /dev/null ");
+
+        return finish_for_cron(g_string_append(command, shown));
 }
 
+/* curl's own retries would stay with a dead node. Before 7.71, it cannot retry "no route to host" at all. */
 char *beat_command_for_people(char *const *urls) {
-        GString *command;
+        GString *command = g_string_new("(s=$?; for try in $(seq " RETRIES "); do for url in");
 
-        /* While a host in the same network is off, curl gets "no route to host", which it retries only with
-         * --retry-all-errors. */
-        if (!urls[1])
-                return command_for_one(urls[0], "--retry-all-errors", "/$?");
-
-        /* curl's own retries would stay with a dead node. */
-        command = g_string_new("(s=$?; for try in $(seq " RETRIES "); do for url in");
         for (size_t i = 0; urls[i] && i < CRON_URLS_MAX; i++) {
-                g_autofree char *word = text_shell_word(urls[i]);
+                g_autofree char *shown = text_escape(urls[i]), *word = g_shell_quote(shown);
 
                 g_string_append_printf(command, " %s", word);
         }
+        /* The shell removes the backslash before % only outside of quotes. */
+        (void) g_string_replace(command, "%", "'%'", /* limit= */ 0);
         g_string_append(command, "; do " CURL " -o /dev/null \"$url/$s\" && exit; done; "
                                  "sleep " RETRY_DELAY_SEC "; done; exit 1)");
         return finish_for_cron(command);

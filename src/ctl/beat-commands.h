@@ -4,7 +4,7 @@
 /* The shell commands that send beats from another host. urls: those of one check, at least one, in the order
  * in which to try them. The caller frees each result. */
 
-/* For a script, which may append to the token, and may have a curl before 7.71. */
+/* For a script, which may append to the token. */
 char *beat_command_for_scripts(const char *url);
 /* One line for a crontab or a shell. It reports the exit status of the command before it. */
 char *beat_command_for_people(char *const *urls);

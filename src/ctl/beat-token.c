@@ -271,15 +271,20 @@ static void print_for_server(const Context *context, char *const *urls, Obstacle
 static void print_for_people(const Context *context, char *const *urls, Obstacle obstacle) {
         g_autofree char *command = beat_command_for_people(urls);
 
-        (void) printf("\nRun this directly after the job, as in \"JOB; COMMAND\". It reports the job's exit "
-                      "status.\nThe token is not shown again.\n\n  %s\n\n"
-                      "Or save this in a file, and use \"quptime-beat run --url-file FILE -- JOB\":\n\n",
-                        command);
+        (void) puts("\nOn the job's host, save this in a file that only the job's user can read.\n"
+                    "The token is not shown again.\n");
         for (char *const *url = urls; *url; url++) {
                 g_autofree char *shown = text_escape(*url);
 
                 (void) printf("  %s\n", shown);
         }
+        (void) printf("\nThen run the job like this:\n\n"
+                      "  quptime-beat run --url-file FILE -- PROGRAM\n\n"
+                      "If its line has more than one program, as with cd, && or |, see quptime-jobs(7):\n\n"
+                      "  quptime-beat run --url-file FILE --shell 'LINE'\n\n"
+                      "Without quptime-beat, run this directly after the job, as in \"JOB; COMMAND\":\n\n"
+                      "  %s\n",
+                        command);
         print_advice(context, urls, obstacle, stdout);
 }
 

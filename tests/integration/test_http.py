@@ -89,11 +89,12 @@ def test_command_on_a_terminal():
         subprocess.run([harness.QUCTL, "check", "edit", "job", "--new-token"], env=node.env(), stdout=terminal,
                        check=True)
         printed = ""
-        while not (command := re.search(r"^  (curl .*)\r$", printed, re.M)):
+        while not (command := re.search(r"^  (\(.* curl .*)\r$", printed, re.M)):
             printed += os.read(screen, 4096).decode(errors="replace")
+        assert printed.index("FILE -- PROGRAM") < printed.index("FILE --shell 'LINE'") < command.start()
         node.stop()
-        line = command[1].replace("http://127.0.0.1:9902", "--noproxy '*' --retry-delay 1 " + root)
-        job = subprocess.Popen(f"(exit 3); {line}", shell=True, stderr=subprocess.PIPE)
+        line = command[1].replace("http://127.0.0.1:9902", root).replace("sleep 10", "sleep 1")
+        job = subprocess.Popen(f"export no_proxy='*'; (exit 3); {line}", shell=True, stderr=subprocess.PIPE)
         assert job.stderr.readline().startswith(b"curl: ")
         node.start()
         assert job.wait() == 0

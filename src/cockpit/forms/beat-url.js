@@ -49,12 +49,19 @@ async function describeServing(urls, onServed) {
     return [notes, text => isServedHere ? text.replaceAll(`${origin}/`, `${serving.origin}/`) : text];
 }
 
-/** @param {Row} check @param {string} command */
-function cronLine(check, command) {
+/** @param {Row} check @param {string} curlCommand */
+function cronLines(check, curlCommand) {
     const { times, zone } = cronTimesOf(check);
-    if (!times)
-        return copyable("After your job", `your-job; ${command}`);
-    return copyable(`For cron${zone && `, on a host with the time zone ${zone}`}`, `${times} your-job; ${command}`);
+    const start = times ? `${times} ` : "";
+    const wrapper = `${start}quptime-beat run --url-file FILE`;
+    const title = times ? `For crontab -e${zone && `, on a host with the time zone ${zone}`}` : "For one program";
+    return [
+        el("p", { class: "small dim" },
+            "Install quptime-beat on the job's host. Save the URLs there, in a FILE that only its user can read."),
+        ...copyable(title, `${wrapper} -- PROGRAM`),
+        ...copyable("For a line with cd, && or |", `${wrapper} --shell 'LINE'`),
+        ...copyable("With curl alone", `${start}your-job; ${curlCommand}`),
+    ];
 }
 
 /**
@@ -75,7 +82,7 @@ export async function showNewBeatUrl(id, isServer = false) {
             named(printed.server_commands));
         const forJob = [
             copyable(printed.urls.length > 1 ? "URLs, one for each node" : "URL", named(printed.urls.join("\n"))),
-            cronLine(check, named(printed.terminal_command)),
+            cronLines(check, named(printed.terminal_command)),
             check.every === SERVER_TIMES.every &&
                 el("details", {}, el("summary", {}, "For the disks and services of a server"), forServer),
         ];
