@@ -17,6 +17,7 @@
 #include "probes/context.h"
 #include "probes/expectations.h"
 #include "probes/http-excerpt.h"
+#include "probes/http-oauth.h"
 #include "probes/http-response.h"
 #include "probes/http-vote.h"
 #include "probes/probe-request.h"
@@ -51,11 +52,7 @@ typedef struct Http {
         AddressScope scope;   /* of the address that answered last */
         AddressScope redirected; /* of the present request: see DialOptions */
 
-        TokenWait *token_wait;
-        usec_t token_issued; /* of the present request */
-        bool has_waited_for_token, has_renewed_token;
-        bool can_keep_token;  /* the target's wrong answer counts even if no new token comes */
-        Reason *token_outage; /* why the request goes without its token; NULL: it does not */
+        HttpOAuth oauth;
 
         Route *route;
         Transfer *transfer;
@@ -233,148 +230,11 @@ static void http_repeat(Http *http) {
         http_ask(http, http->proxy ? SCOPE_HOST : http->scope);
 }
 
-/* ---- OAuth ---- */
-
-static TokenClient token_client_of(const Probe *probe) {
-        return (TokenClient){
-                .url = probe->check->oauth_url,
-                .id = probe->check->oauth_client,
-                .scope = probe->check->oauth_scope,
-                .params = probe->check->oauth_params,
-                .secret = probe->check->oauth_secret,
-                .ca = probe->check->ca,
-                .proxy = probe->token_proxy,
-                .dns_servers = probe->dns_servers,
-        };
-}
-
-/* That says nothing about the target. Frees http. */
-static void end_without_token(Http *http, const Reason *problem) {
-        http->probe->has_reached = false;
-        probe_finish_with(http->probe, OBSERVATION_ABSTAINED, problem);
-}
-
-static TokenLogin *login_of(const Probe *probe) {
-        const TokenClient client = token_client_of(probe);
-
-        return token_logins_get(probe->context->logins, probe->check, &client);
-}
-
-static void ask_with_login(Http *http, const TokenLogin *login) {
-        probe_request_set_token(http->request, login->token);
-        http->token_issued = login->standing.token.issued;
-        http_repeat(http);
-}
-
-static void use_token(Http *http, const char *token, const TokenTimes *times) {
-        TokenLogin *login = login_of(http->probe);
-
-        token_login_take(login, token, times);
-        ask_with_login(http, login);
-}
-
-static void on_token(void *userdata, const TokenAnswer *answer) {
-        Http *http = userdata;
-
-        http->token_wait = NULL;
-        http->has_waited_for_token = true;
-        if (answer->token)
-                return use_token(http, answer->token, &answer->times);
-        if (http->can_keep_token && login_of(http->probe)->token)
-                return ask_with_login(http, login_of(http->probe));
-        http->probe->spares_target = token_answer_is_refusal(answer);
-        end_without_token(http, answer->problem);
-}
-
-/* May free http. The wait is no response time, but it is part of the timeout, because a round of the master
- * does not wait longer. */
-static void fetch_token(Http *http) {
-        Tokens *tokens = http->probe->context->tokens;
-        const TokenClient client = token_client_of(http->probe);
-        const TokenFailure *failure = tokens_failure(tokens, &client);
-
-        if (failure && now_boottime() < failure->pause_end && !http->probe->is_trial) {
-                http->probe->spares_target = failure->is_refusal;
-                end_without_token(http, failure->problem);
-        } else if (tokens_fetch(tokens, &client, on_token, http, &http->token_wait) < 0)
-                end_without_token(http, REASON_OF_TOKEN(FAULT_NODE, "cannot start the request"));
-}
-
-/* May free http. The token server and the target often fail together, as behind one proxy. So while that
- * server is down, the target is asked without a token, and only a failure that needs no login counts. That
- * request cannot wait for the token server, which may be silent for the whole timeout. */
-static void ask_without_token(Http *http, const TokenFailure *failure) {
-        http->token_outage = reason_copy(failure->problem);
-        http->probe->spares_target = failure->is_refusal;
-        http_ask(http, SCOPE_HOST);
-}
-
-/* May free http. */
-static void ask_with_oauth(Http *http) {
-        Tokens *tokens = http->probe->context->tokens;
-        const TokenClient client = token_client_of(http->probe);
-        const TokenLogin *login = login_of(http->probe);
-        const TokenFailure *failure;
-        const Token *newest;
-
-        if (http->probe->is_trial) /* it is to show whether the secret still works */
-                return fetch_token(http);
-        newest = tokens_find_and_renew(tokens, &client);
-        failure = tokens_failure(tokens, &client);
-        if (token_standing_keeps(&login->standing, newest ? &newest->times : NULL, now_boottime()))
-                ask_with_login(http, login);
-        else if (newest)
-                use_token(http, newest->text, &newest->times);
-        else if (failure && failure->is_outage)
-                ask_without_token(http, failure);
+static void on_oauth_ready(Probe *probe, bool has_token) {
+        if (has_token)
+                http_repeat(probe->work);
         else
-                fetch_token(http);
-}
-
-/* May free http. Another probe may have replaced the token already. But a regular renewal does not count,
- * because the token server may have forgotten that token together with the one before. */
-static void renew_token(Http *http) {
-        const TokenClient client = token_client_of(http->probe);
-        const Token *newest = tokens_find_and_renew(http->probe->context->tokens, &client);
-
-        http->has_renewed_token = true;
-        http->response = http_response_free(http->response);
-        if (newest && newest->was_awaited && newest->times.issued > http->token_issued)
-                use_token(http, newest->text, &newest->times);
-        else
-                fetch_token(http);
-}
-
-/* The query of a login page differs each time. */
-static uint32_t hash_place(const char *location) {
-        g_autofree char *place = g_strndup(location, strcspn(location, "?"));
-
-        return g_str_hash(place);
-}
-
-/* Returns the vote, or what replaces it because the token may be its cause. */
-static HttpReason weigh_token(Http *http, HttpReason reason, const HttpFacts *facts, const char *finding) {
-        const TokenClient client = token_client_of(http->probe);
-        TokenFacts token = {
-                .now_usec = now_boottime(),
-                .place = reason == HTTP_AGAIN_REDIRECTED ? hash_place(finding) : 0,
-                .issued = http->token_issued,
-                .is_fetched = http->has_waited_for_token,
-        };
-        TokenStanding *standing;
-        TokenDecision decision;
-
-        if (!probe_request_token(http->request) || !http_may_blame_token(reason, facts, &token.response))
-                return reason;
-        standing = &login_of(http->probe)->standing;
-        token.issuer_fails = tokens_failure(http->probe->context->tokens, &client);
-        token.replaced = tokens_replaced(http->probe->context->tokens, &client);
-        http->can_keep_token = token.response == TOKEN_MEETS_FAILURE;
-        decision = token_decide(standing, &token);
-        token_standing_follow(standing, &token, decision);
-        if (decision == TOKEN_RENEW)
-                return HTTP_AGAIN_WITH_NEW_TOKEN;
-        return decision == TOKEN_TOO_NEW ? HTTP_ABSTAIN_NEW_TOKEN : reason;
+                http_ask(probe->work, SCOPE_HOST);
 }
 
 /* ---- the vote ---- */
@@ -462,7 +322,7 @@ static char *reason_text(const Http *http, HttpReason reason, const HttpFacts *f
                                 "status %u, but quptime cannot read the headers: %s; use a tcp or tls check",
                                 facts->head->status, ending);
         case HTTP_ABSTAIN_LOST_TIME:
-                if (http->has_waited_for_token || http->has_renewed_token)
+                if (http->oauth.has_waited || http->oauth.has_renewed)
                         return g_strconcat(ending, ", but getting the OAuth token took part of that time",
                                         NULL);
                 return g_strconcat(
@@ -492,14 +352,14 @@ static HttpFacts facts_of(const Http *http, HttpEnd end, const HttpHead *head) {
                 .proxy_is_alive = http->proxy_control && proxy_control_is_answered(http->proxy_control),
                 .proxy_has_refused = forwards && proxy_has_refused(head),
                 .proxy_has_not_reached = forwards && proxy_has_not_reached(head),
-                .lacks_token = http->token_outage,
+                .lacks_token = http->oauth.outage,
                 .has_lost_time = has_lost_time(http),
         };
 }
 
 /* May free http. */
 static void http_conclude(Http *http, const HttpFacts *facts, const char *finding, const char *ending) {
-        const HttpReason reason = weigh_token(http, http_vote(facts), facts, finding);
+        const HttpReason reason = http_oauth_weigh(&http->oauth, http_vote(facts), facts, finding);
         g_autofree char *detail = NULL;
 
         switch (reason) {
@@ -508,7 +368,8 @@ static void http_conclude(Http *http, const HttpFacts *facts, const char *findin
         case HTTP_AGAIN_WITH_DIGEST:
                 return http_ask(http, http->proxy ? SCOPE_HOST : http->scope);
         case HTTP_AGAIN_WITH_NEW_TOKEN:
-                return renew_token(http);
+                http->response = http_response_free(http->response);
+                return http_oauth_renew(&http->oauth);
         case HTTP_AGAIN_WITHOUT_HTTP2:
                 http->avoids_http2 = true;
                 return http_repeat(http);
@@ -516,13 +377,13 @@ static void http_conclude(Http *http, const HttpFacts *facts, const char *findin
                 http->avoids_decoding = true;
                 return http_repeat(http);
         case HTTP_ABSTAIN_WITHOUT_TOKEN:
-                return end_without_token(http, http->token_outage);
+                return http_oauth_abstain(&http->oauth, http->oauth.outage);
         case HTTP_ABSTAIN_PROXY_REFUSES:
         case HTTP_ABSTAIN_PROXY_FAILS:
                 http->probe->has_reached = false;
                 break;
         case HTTP_ABSTAIN_LOST_TIME:
-                if (http->has_waited_for_token) /* an early repeat finds the token kept */
+                if (http->oauth.has_waited) /* an early repeat finds the token kept */
                         http->probe->has_reached = false;
                 break;
         default:
@@ -881,9 +742,9 @@ static void on_dial_expired(void *userdata, const DialOutcome *outcome) {
 static void http_expired(Probe *probe) {
         Http *http = probe->work;
 
-        if (http->token_wait)
-                return end_without_token(
-                                http, REASON_OF_TOKEN(FAULT_SERVICE, "the token server does not answer"));
+        if (http->oauth.wait)
+                return http_oauth_abstain(&http->oauth,
+                                REASON_OF_TOKEN(FAULT_SERVICE, "the token server does not answer"));
         if (http->route && !route_awaits_tunnel(http->route))
                 return route_expire(http->route, on_dial_expired);
         time_out(http);
@@ -917,6 +778,7 @@ static int http_start(Probe *probe) {
         probe->work = http;
         http->probe = probe;
         http->request = probe_request_new(probe->check);
+        http->oauth = (HttpOAuth){ .probe = probe, .request = http->request, .ask = on_oauth_ready };
         http->visited = g_ptr_array_new_with_free_func(g_free);
         problem = http_prepare(http);
         if (problem) {
@@ -928,7 +790,7 @@ static int http_start(Probe *probe) {
                                 probe->deadline_usec - probe->timeout / 2, probe->deadline_usec);
         if (text_is_set(probe->check->oauth_url)) {
                 http->before = times_of(probe);
-                ask_with_oauth(http);
+                http_oauth_begin(&http->oauth);
         } else
                 http_ask(http, SCOPE_HOST);
         return 0;
@@ -940,7 +802,7 @@ static void http_cancel(Probe *probe) {
         if (!http)
                 return;
         (void) sd_event_source_disable_unref(http->stream_timer);
-        (void) token_wait_cancel(http->token_wait);
+        http_oauth_done(&http->oauth);
         (void) route_cancel(http->route);
         (void) transfer_free(http->transfer);
         (void) proxy_control_free(http->proxy_control);
@@ -954,7 +816,6 @@ static void http_cancel(Probe *probe) {
         g_free(http->origin);
         g_free(http->server_name);
         g_free(http->server);
-        (void) reason_free(http->token_outage);
         g_free(http->unable);
         g_free(http->failure);
         g_free(http);

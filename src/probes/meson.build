@@ -12,6 +12,7 @@ room_sources = files(
         'http-charset.c',
         'http-digest.c',
         'http-excerpt.c',
+        'http-oauth.c',
         'http-response.c',
         'http-vote.c',
         'http.c',

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-/* Days of checks with OAuth, in simulated time. The checks share one client, as in probes/http.c. */
+/* Days of checks with OAuth, in simulated time. The checks share one client, as in probes/http-oauth.c. */
 
 #include "model/reason.h"
 #include "probes/token-standing.h"

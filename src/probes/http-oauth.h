@@ -1,0 +1,38 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+/* The OAuth side of one HTTP probe: which token its next request carries, and whether a bad answer may be
+ * the token's fault. probes/token-standing.h has the rules. */
+
+#include "probes/context.h"
+#include "probes/http-vote.h"
+#include "probes/probe-request.h"
+
+/* Sends the request. has_token is false while the token server is down. */
+typedef void (*http_oauth_ask_t)(Probe *probe, bool has_token);
+
+/* Embedded. The probe sets the first three members, which are borrowed, also for a check without OAuth. */
+typedef struct HttpOAuth {
+        Probe *probe;
+        ProbeRequest *request;
+        http_oauth_ask_t ask;
+
+        TokenWait *wait; /* NULL: no token is being fetched */
+        usec_t issued;   /* of the present request's token */
+        bool has_waited, has_renewed;
+        bool can_keep_token; /* the target's wrong answer counts even if no new token comes */
+        Reason *outage;      /* why the request goes without its token; NULL: it does not */
+} HttpOAuth;
+
+void http_oauth_done(HttpOAuth *oauth);
+
+/* These two call `ask` or finish the probe, now or later. So they may free oauth. */
+void http_oauth_begin(HttpOAuth *oauth);
+void http_oauth_renew(HttpOAuth *oauth); /* after HTTP_AGAIN_WITH_NEW_TOKEN */
+/* Finishes the probe, which frees oauth. A missing token says nothing about the target. */
+void http_oauth_abstain(HttpOAuth *oauth, const Reason *problem);
+
+/* Returns the vote, or what replaces it because the token may be its cause. finding: for a redirect, its
+ * location. */
+HttpReason http_oauth_weigh(
+                HttpOAuth *oauth, HttpReason reason, const HttpFacts *facts, const char *finding);
