@@ -9,9 +9,9 @@
  *     s {"id":"a",…}               a change is asked for on this node (the line is a Change)
  *
  * The first line is how many nodes the cluster has, and which of them this one is. */
+#include "../message-types.h"
 #include "base/limits.h"
 #include "config/validate.h"
-#include "consensus/messages.h"
 #include "consensus/state.h"
 #include "promise.h"
 #include "wire/codec.h"
@@ -37,25 +37,7 @@ typedef struct Play {
         GHashTable *submitted;             /* ids without an answer */
 } Play;
 
-static const struct {
-        const char *method;
-        const ObjectType *type;
-} methods[] = {
-        { CONSENSUS_METHOD_PING, &ping_type },
-        { CONSENSUS_METHOD_PONG, &pong_type },
-        { CONSENSUS_METHOD_VOTE, &vote_request_type },
-        { CONSENSUS_METHOD_VOTED, &vote_answer_type },
-        { CONSENSUS_METHOD_OFFER, &offer_type },
-        { CONSENSUS_METHOD_HANDOVER, &handover_type },
-        { CONSENSUS_METHOD_CHANGE, &forward_type },
-        { CONSENSUS_METHOD_ANSWER, &forward_answer_type },
-        { CONSENSUS_METHOD_HEARTBEAT, &heartbeat_type },
-        { CONSENSUS_METHOD_FETCH, &fetch_type },
-        { CONSENSUS_METHOD_VALUE, &offer_type },
-        { CONSENSUS_METHOD_REMOVED, &removed_type },
-        { CONSENSUS_METHOD_DIAL, &dial_request_type },
-        { CONSENSUS_METHOD_DIALLED, &dial_answer_type },
-};
+static const MessageType methods[] = { CONSENSUS_MESSAGE_TYPES };
 
 static Value *cluster_of(unsigned n) {
         Value *value = NULL;

@@ -164,8 +164,8 @@ def test_the_formats_have_every_message():
     methods = find(r'#define ((?:CONSENSUS_)?METHOD_\w+) +"', "src/**/*.[ch]")
     types = find(r"const ObjectType (\w+) =", "src/*/messages.c") - find(r"\.object = &(\w+)", "src/*/messages.c")
     assert methods and types
-    missing = (methods | types) - find(r"\w+", "tests/versions/formats.c")
-    assert not missing, f"add {missing} to formats.c"
+    missing = (methods | types) - find(r"\w+", "tests/message-types.h")
+    assert not missing, f"add {missing} to tests/message-types.h"
 
 
 def test_a_database_of_format_1():

@@ -6,6 +6,7 @@
 #include <glib.h>
 #include <string.h>
 
+#include "../../message-types.h"
 #include "base/limits.h"
 #include "consensus/consensus.h"
 #include "consensus/messages.h"
@@ -1141,25 +1142,7 @@ static void test_nobody_uses_up_the_seqs(void) {
 }
 
 static void test_liars(void) {
-        static const struct {
-                const char *method;
-                const ObjectType *type;
-        } kinds[] = {
-                { CONSENSUS_METHOD_PING, &ping_type },
-                { CONSENSUS_METHOD_PONG, &pong_type },
-                { CONSENSUS_METHOD_VOTE, &vote_request_type },
-                { CONSENSUS_METHOD_VOTED, &vote_answer_type },
-                { CONSENSUS_METHOD_OFFER, &offer_type },
-                { CONSENSUS_METHOD_HANDOVER, &handover_type },
-                { CONSENSUS_METHOD_CHANGE, &forward_type },
-                { CONSENSUS_METHOD_ANSWER, &forward_answer_type },
-                { CONSENSUS_METHOD_HEARTBEAT, &heartbeat_type },
-                { CONSENSUS_METHOD_FETCH, &fetch_type },
-                { CONSENSUS_METHOD_VALUE, &offer_type },
-                { CONSENSUS_METHOD_REMOVED, &removed_type },
-                { CONSENSUS_METHOD_DIAL, &dial_request_type },
-                { CONSENSUS_METHOD_DIALLED, &dial_answer_type },
-        };
+        static const MessageType kinds[] = { CONSENSUS_MESSAGE_TYPES };
         g_autoptr(GRand) rand = g_rand_new_with_seed(11);
 
         for (unsigned round = 0; round < 60; round++) {
