@@ -5,6 +5,7 @@ room_sources = files(
         'copier.c',
         'entries.c',
         'figures.c',
+        'grouping.c',
         'numbers.c',
         'past-marks.c',
         'present.c',

@@ -5,7 +5,10 @@
  * joins that incident, which keeps its ID. If a thread is about further incidents, each of them keeps its ID
  * too, and shows the notes. A notice is about no outage that it does not name. */
 
+#include <assert.h>
+
 #include "base/text.h"
+#include "history/grouping.h"
 #include "page/notes.h"
 #include "page/sources.h"
 
@@ -204,9 +207,8 @@ static void add_outages(const PageBuilder *builder, GPtrArray *stories) {
         g_autoptr(GPtrArray) outages = g_ptr_array_new();
         const unsigned n_threads = stories->len;
         const unsigned n_compared = COMPARISONS_MAX / MAX(list_length(builder->notes), 1U);
-        const Outage *first = NULL;
         Story *together = NULL;
-        int64_t end = 0; /* of its outages */
+        Grouping grouping = {};
 
         FOREACH (const Source, source, builder->sources)
                 g_ptr_array_extend(outages, source->outages, /* func= */ NULL, /* user_data= */ NULL);
@@ -221,18 +223,16 @@ static void add_outages(const PageBuilder *builder, GPtrArray *stories) {
                         g_ptr_array_add(story->outages, outage);
                         continue;
                 }
-                if (!first || outage->time.start > MIN(end, first->time.start + PAGE_TOGETHER_SEC)) {
-                        first = outage;
+                if (grouping_add(&grouping, (Interval){ outage->time.start,
+                                                            first_end(outage) ?: outage->time.end })) {
                         together = add_story(stories);
                         together->id = outage->id;
-                        end = 0;
                 }
+                assert(together);
                 /* The order of the services must not decide. */
-                if (outage->keeps_ids && outage->time.start == first->time.start &&
+                if (outage->keeps_ids && outage->time.start == grouping.time.start &&
                                 g_strcmp0(outage->id, together->id) < 0)
                         together->id = outage->id;
-                /* A relapse must not join two incidents that are already published. */
-                end = MAX(end, first_end(outage) ?: outage->time.end);
                 g_ptr_array_add(together->outages, outage);
                 together->is_compared |= is_compared;
         }
