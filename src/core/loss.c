@@ -64,7 +64,11 @@ LossStep loss_follow(Loss *loss, const Core *core, usec_t now, bool has_master) 
         return LOSS_BEGINS;
 }
 
+bool loss_has_recent_master(const Loss *loss, const Core *core, usec_t now) {
+        return loss->master_at > 0 && now < loss->master_at + time_to_decide(core);
+}
+
 bool loss_is_unsteady(const Loss *loss, const Core *core, usec_t now) {
         return loss->since > 0 && loss->n_masters >= UNSTEADY_MASTERS &&
-               now < loss->master_at + time_to_decide(core);
+               loss_has_recent_master(loss, core, now);
 }

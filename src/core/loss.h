@@ -22,5 +22,7 @@ typedef enum LossStep {
 } LossStep;
 
 LossStep loss_follow(Loss *loss, const Core *core, usec_t now, bool has_master);
+/* Whether this node has a master, or has lost contact only for a moment, as happens on a poor connection. */
+bool loss_has_recent_master(const Loss *loss, const Core *core, usec_t now);
 /* Whether masters keep coming and going. The cause is then not that this node is cut off. */
 bool loss_is_unsteady(const Loss *loss, const Core *core, usec_t now);

@@ -187,7 +187,7 @@ static void end_turn(QuorumOutbox *outbox, Core *core, Instant now, const Pendin
 
 /* The node has a master again, and the cluster state shows no sign that the others ever lacked one. */
 static bool seems_own_trouble(const Core *core, const QuorumView *view, const Pending *pending) {
-        return count_losses(core) < pending->loss && view->has_master;
+        return count_losses(core) < pending->loss && view->is_back;
 }
 
 static bool is_of_incident(const Pending *pending, const Pending *of) {
@@ -311,8 +311,7 @@ bool quorum_outbox_may_deliver(
 
         if (!pending)
                 return false;
-        pending->is_stopped =
-                        count_losses(core) < pending->loss && (!pending->was_online || view->has_master);
+        pending->is_stopped = count_losses(core) < pending->loss && (!pending->was_online || view->is_back);
         return !pending->is_stopped;
 }
 
@@ -321,7 +320,7 @@ bool quorum_outbox_may_deliver(
 static void end_stopped(const Core *core, Instant now, const QuorumView *view, Pending *pending) {
         pending->is_stopped = false;
         pending->was_online = true;
-        pending->due = view->has_master ? 0 : now.boottime + MIN(RECONNECT_USEC, core->timing.no_quorum);
+        pending->due = view->is_back ? 0 : now.boottime + MIN(RECONNECT_USEC, core->timing.no_quorum);
 }
 
 static void emit_attempted(Core *core, const Pending *pending) {

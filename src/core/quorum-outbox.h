@@ -37,6 +37,7 @@ typedef struct QuorumOutbox {
 /* What the node knows about its quorum at the moment of a call. */
 typedef struct QuorumView {
         bool has_master; /* see quorum_exists() */
+        bool is_back;    /* the same, but a short break of contact does not end it */
         usec_t since;    /* of the incident whose NO QUORUM has been added, and whose QUORUM has not; or 0 */
         const Loss *loss;
         QuorumLadder *ladder; /* NULL: there is no loss */

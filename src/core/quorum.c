@@ -233,6 +233,16 @@ static bool can_climb(const Core *core) {
         return false;
 }
 
+/* A removed alert can return with its ID, for example from an older copy of the configuration. It then needs
+ * its QUORUM. And a second "first" NO QUORUM would have the ID of the first, with another text. */
+static void keep_removed(const Core *core, GStrvBuilder *notified, unsigned n_alerts) {
+        for (char **id = core->quorum->alerts; id && *id && n_alerts < ALERTS_MAX; id++)
+                if (!value_find(core->value, RECORD_ALERT, *id)) {
+                        g_strv_builder_add(notified, *id);
+                        n_alerts++;
+                }
+}
+
 static void notify(Core *core, Instant now, const Transition *transition, Report kind) {
         const bool is_lost = kind != REPORT_BACK;
         g_autoptr(GPtrArray) alerts = value_in_order(core->value, RECORD_ALERT);
@@ -247,6 +257,7 @@ static void notify(Core *core, Instant now, const Transition *transition, Report
                 if (gets_it || strv_has(quorum->alerts, alert->id))
                         g_strv_builder_add(notified, alert->id);
         }
+        keep_removed(core, notified, alerts->len);
         g_strfreev(quorum->alerts);
         quorum->alerts = is_lost ? g_strv_builder_end(notified) : NULL;
         quorum->changed = true;
@@ -385,9 +396,22 @@ static void watch(Core *core, Instant now) {
 
 /* ---- sending ---- */
 
+/* A node returns at 10:20:00 with a pending NO QUORUM, and its connection stalls from 10:20:28 to 10:20:31.
+ * These three seconds without a master do not make that message true. Masters that keep coming and going
+ * do. */
+static bool is_back(const Core *core, Instant now) {
+        const Loss *loss = &core->quorum->loss;
+
+        if (core->quorum->since == 0 || quorum_exists(core, now))
+                return true;
+        return loss_has_recent_master(loss, core, now.boottime) &&
+               !loss_is_unsteady(loss, core, now.boottime);
+}
+
 static QuorumView view_of(const Core *core, Instant now) {
         return (QuorumView){
                 .has_master = quorum_exists(core, now),
+                .is_back = is_back(core, now),
                 .since = core->quorum->since,
                 .ladder = core->quorum->ladder,
                 .loss = &core->quorum->loss,

@@ -265,6 +265,25 @@ static void test_mail_server_returns_before_the_nodes(void) {
         cluster_end();
 }
 
+/* After a restart, the new master has yet to last when the contact breaks again. */
+static void test_own_trouble_and_a_further_break(const void *restarts) {
+        cluster_begin(3);
+        return_after(2 * SEC);
+        if (restarts) {
+                cluster.hosts[2].is_cut_off = true;
+                host_stop(2);
+                host_start(2);
+                assert_mails(2 * SEC, "");
+                set_offline(false);
+        }
+        assert_mails(restarts ? 20 * SEC : 50 * SEC, "");
+        cluster.hosts[2].is_cut_off = true;
+        assert_mails(restarts ? 20 * SEC : 50 * SEC, "");
+        set_offline(false);
+        assert_mails(5 * MINUTE, "");
+        cluster_end();
+}
+
 static void test_true_loss_arrives_late(void) {
         cluster_begin(3);
         return_after(90 * SEC);
@@ -385,6 +404,35 @@ static void test_ladder_survives_a_restart(void) {
         host_start(2);
         assert_third_sends(9 * MINUTE, "");
         assert_third_sends(2 * MINUTE, "NO QUORUM boss");
+        end_ladder();
+}
+
+/* The third node learns of the change from a new master, which does not last. */
+static void show_change_briefly(void) {
+        host_stop(0);
+        cluster_play(10 * SEC);
+        host_start(0);
+        cluster_play(20 * SEC);
+        cluster.hosts[2].is_cut_off = false;
+        cluster_play(10 * SEC);
+        cut_tunnel();
+}
+
+static void test_alert_returns_during_the_loss(void) {
+        const char *settings = "'id':'team','default':true,'after':'1m'";
+
+        begin_ladder(3, NULL);
+        add_alert("team", settings);
+        cut_tunnel();
+        assert_third_sends(6 * MINUTE, "NO QUORUM ops; NO QUORUM team");
+        assert_done(cluster_change(CHANGE_REMOVE, "alert", "team", NULL));
+        show_change_briefly();
+        assert_third_sends(4 * MINUTE, "NO QUORUM sms");
+        add_alert("team", settings);
+        show_change_briefly();
+        assert_third_sends(2 * MINUTE, "");
+        cluster.hosts[2].is_cut_off = false;
+        assert_third_sends(2 * MINUTE, "QUORUM ops; QUORUM sms; QUORUM team");
         end_ladder();
 }
 
@@ -530,6 +578,11 @@ int main(int argc, char **argv) {
         g_test_add_func("/core/no-quorum/beat-that-waits-for-the-quorum",
                         test_beat_that_waits_for_the_quorum);
         g_test_add_func("/core/no-quorum/own-trouble-is-dropped", test_own_trouble_is_dropped);
+        g_test_add_data_func(
+                        "/core/no-quorum/further-break/late", NULL, test_own_trouble_and_a_further_break);
+        g_test_add_data_func(
+                        "/core/no-quorum/further-break/early", "", test_own_trouble_and_a_further_break);
+        g_test_add_func("/core/no-quorum/alert-returns", test_alert_returns_during_the_loss);
         g_test_add_func("/core/no-quorum/true-loss-arrives-late", test_true_loss_arrives_late);
         g_test_add_func("/core/no-quorum/older-nodes-do-not-count-losses",
                         test_older_nodes_do_not_count_losses);
