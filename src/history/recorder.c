@@ -233,7 +233,9 @@ Skipped recorder_skipped(const Recorder *recorder, const RecorderNow *now) {
         const History *history = value_history(consensus_accepted(now->consensus));
         const bool has_worked = recorder->worked_clock > 0 &&
                                 recorder->worked_term == consensus_term(now->consensus);
-        Skipped skipped = has_worked ? recorder->skipped : history_skipped(history);
+        /* A former master has seen the time after its last gap, which the history may still lack. */
+        const bool knows_more = has_worked || recorder->watch.gap_to > 0;
+        Skipped skipped = knows_more ? recorder->skipped : history_skipped(history);
         usec_t unled, watched;
 
         if (!history)

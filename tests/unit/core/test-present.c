@@ -174,6 +174,47 @@ static void test_enabled_in_a_window(void) {
         end();
 }
 
+static void cut_off_during_a_proposal(unsigned i) {
+        Host *host = &cluster.hosts[i];
+        Change *change = change_new();
+
+        change->id = g_strdup(host->id);
+        change->kind = CHANGE_EDIT;
+        change->object_kind = g_strdup("check");
+        change->target = g_strdup("web");
+        change->body = g_strdup("{\"tags\":[\"x\"]}");
+        host->is_cut_off = true;
+        core_submit(host->core, host_now(host), change, cluster.now + 2 * SEC);
+}
+
+/* A master whose proposal has waited through a gap records that gap only later. Here it loses its contact
+ * again before that. */
+static void lose_master_after_a_gap(usec_t lasts) {
+        begin(3);
+        cut_off_during_a_proposal(0);
+        cluster_play(20 * SEC);
+        cut_off_during_a_proposal(1);
+        cluster_play(30 * SEC);
+        cluster.hosts[2].is_cut_off = true;
+        cluster.hosts[0].is_cut_off = cluster.hosts[1].is_cut_off = false;
+        cluster_play(5 * SEC);
+        cluster.hosts[1].is_cut_off = true;
+        cluster_play(lasts);
+        cluster.hosts[1].is_cut_off = false;
+        for (unsigned second = 0; second < 70; second++) {
+                cluster_play(SEC);
+                g_assert_cmpuint(read_on(1, "web").seconds.of[TIME_UP], <=, age_of_state("web") - 29);
+        }
+        g_assert_cmpuint(history_skipped(host_history(1)).total, >=, 30 * SEC);
+        end();
+}
+
+/* The length of the break decides whether a new term begins, and which node wins it. */
+static void test_former_master_with_an_unrecorded_gap(void) {
+        for (usec_t lasts = 2 * SEC; lasts <= 12 * SEC; lasts += SEC)
+                lose_master_after_a_gap(lasts);
+}
+
 static void test_after_a_restore(void) {
         g_autofree char *backup = NULL;
 
@@ -397,6 +438,7 @@ int main(int argc, char **argv) {
         g_test_add_data_func("/present/reaches-to-now/cluster", GUINT_TO_POINTER(3), test_reaches_to_now);
         g_test_add_func("/present/end-of-a-window", test_end_of_a_window);
         g_test_add_func("/present/without-quorum", test_without_quorum);
+        g_test_add_func("/present/former-master", test_former_master_with_an_unrecorded_gap);
         g_test_add_func("/present/just-after-a-suspend", test_just_after_a_suspend);
         g_test_add_func("/present/check-without-a-verdict", test_check_without_a_verdict);
         g_test_add_data_func("/present/after-enable/down", NULL, test_after_enable);
