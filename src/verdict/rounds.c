@@ -270,7 +270,8 @@ static bool forgive_round(CheckVotes *votes, CheckState said, usec_t now_usec) {
                 votes->may_slip = false;
                 return true;
         }
-        if (said == CHECK_UP && votes->n_agreed > ERRATIC_ROUNDS_UNDONE) {
+        /* A round that has lost its answers undoes no more than a good one. */
+        if (votes->n_agreed > ERRATIC_ROUNDS_UNDONE) {
                 votes->n_agreed -= ERRATIC_ROUNDS_UNDONE;
                 votes->rounds_began = now_usec;
                 return true;

@@ -16,6 +16,7 @@ typedef struct World {
         unsigned percent;    /* of the requests fail at random */
         const Host *only_on; /* NULL: on all nodes */
         bool times_out;
+        unsigned abstains_every; /* so many probes; 0: never */
 } World;
 static World world;
 static unsigned n_requests;
@@ -39,7 +40,10 @@ static bool probe(Host *host, const CoreEffect *effect) {
                 return false;
         observation = observation_new();
         observation->total = 20 * USEC_PER_MSEC;
-        if (request_fails(host, check)) {
+        if (world.abstains_every > 0 && ++n_requests % world.abstains_every == 0) {
+                observation->result = OBSERVATION_ABSTAINED;
+                observation->detail = g_strdup("this node stalled");
+        } else if (request_fails(host, check)) {
                 observation->result = OBSERVATION_FAILED;
                 observation->detail = g_strdup(world.times_out ? "timeout" : "status 502");
                 observation->total = world.times_out ? check_timeout(check) : observation->total;
@@ -657,6 +661,14 @@ static void test_waits_for_older_nodes(void) {
         cluster_end();
 }
 
+/* A round without a majority must not speak for the target more than a good round does. */
+static void test_rounds_without_an_answer(void) {
+        begin_unstable(1);
+        world = (World){ "web", .percent = 100, .abstains_every = 17 };
+        g_assert_cmpuint(time_until_state(CHECK_DOWN), <=, 2 * MINUTE);
+        cluster_end();
+}
+
 int main(int argc, char **argv) {
         g_autoptr(GRand) own_dice = g_rand_new();
 
@@ -682,6 +694,7 @@ int main(int argc, char **argv) {
         g_test_add_func("/unstable/outage/still-failing", test_recovered_does_not_wait);
         g_test_add_func("/unstable/outage/after-recovered", test_unstable_after_recovered);
         g_test_add_func("/unstable/outage/later-level", test_later_level_gets_no_stable);
+        g_test_add_func("/unstable/outage/lost-answers", test_rounds_without_an_answer);
         g_test_add_func("/unstable/outage/crash-loop", test_crash_loop);
         g_test_add_func("/unstable/outage/rejected", test_rejected_unstable);
         g_test_add_func("/unstable/settings/off", test_off);
