@@ -146,11 +146,11 @@ char **findings_remedies(const GPtrArray *list) {
                 can_ignore |= is_unit || is_mount;
         }
         if (can_reset)
-                g_strv_builder_add(remedies,
-                                "to clear a harmless failure, run there: systemctl reset-failed UNIT");
+                g_strv_builder_add(remedies, "to clear a harmless failure, run on the server: systemctl "
+                                             "reset-failed UNIT");
         if (can_ignore)
-                g_strv_builder_add(remedies,
-                                "to stop watching a unit or disk, list it in /etc/quptime-beat/ignore");
+                g_strv_builder_add(remedies, "to stop watching a unit or disk, list it in the server's "
+                                             "/etc/quptime-beat/ignore");
         return g_strv_builder_end(remedies);
 }
 

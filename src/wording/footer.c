@@ -6,6 +6,7 @@
 #include "base/limits.h"
 #include "base/text.h"
 #include "model/alert.h"
+#include "model/findings.h"
 #include "model/form-words.h"
 #include "model/item-note.h"
 #include "wording/reason.h"
@@ -60,6 +61,19 @@ char *footer_time_text(const NoticeItem *item, const GPtrArray *zones) {
         }
 }
 
+/* A server can die a moment after its report, so that is all that a message can say. */
+char *footer_beat_text(const NoticeItem *item, const GPtrArray *zones) {
+        const usec_t last = item_last_beat(item);
+
+        if (last == 0)
+                return NULL;
+        if (item_has_reason(item, REASON_SERVER_LATE))
+                return time_after("the server may be off; its last report was at", last, zones);
+        if (item_has_reason(item, REASON_SERVER_FINDINGS))
+                return time_after("the server was still running at", last, zones);
+        return time_after("its last beat was at", last, zones);
+}
+
 /* The reader may paste the command into a shell. */
 static char *command_text(const char *words, const char *name) {
         g_autofree char *quoted = g_shell_quote(name);
@@ -81,27 +95,46 @@ static const char *advice_for_node(const NoticeItem *item) {
         return OTHERS_GO_ON "check this node's host and its network";
 }
 
-static bool blames_absent_node(const NoticeItem *item) {
-        g_autoptr(GPtrArray) reasons = transition_reasons(item->transition);
-
-        FOREACH (const Reason, reason, reasons)
-                if (reason->down > 0)
-                        return true;
-        return false;
+static const char *advice_for_job(const GPtrArray *reasons) {
+        FOREACH (const Reason, reason, reasons) {
+                if (reason->down > 0) /* the node that took its last beat */
+                        return "the job may have run; check its log, and let it report to each node";
+                if (reason->lacks_first_beat)
+                        return "no beat has arrived yet; check the job and its log\n"
+                               "if this is a server, run there: quptime-beat host --test";
+        }
+        return "check the job and its log";
 }
 
-static const char *advice_for_outage(const NoticeItem *item) {
+static char *advice_for_findings(const Reason *reason) {
+        g_autoptr(GPtrArray) findings = findings_parse(reason->quote);
+        g_auto(GStrv) remedies = findings_remedies(findings);
+
+        return *remedies ? g_strjoinv("\n", remedies) : NULL;
+}
+
+/* NULL also if no reason is that of a server. */
+static char *advice_for_server(const NoticeItem *item) {
+        g_autoptr(GPtrArray) reasons = transition_reasons(item->transition);
+        const Reason *findings = reasons_find(reasons, REASON_SERVER_FINDINGS);
+
+        if (reasons_find(reasons, REASON_SERVER_LATE))
+                return g_strdup("check the server and its network");
+        return findings ? advice_for_findings(findings) : NULL;
+}
+
+static char *advice_for_outage(const NoticeItem *item) {
         const CheckKind kind = item->transition->check->type;
+        g_autoptr(GPtrArray) reasons = NULL;
 
         if (kind == CHECK_NODE)
-                return advice_for_node(item);
-        if (kind != CHECK_BEAT || item_has_reason(item, REASON_SERVER_FINDINGS))
+                return g_strdup(advice_for_node(item));
+        if (kind != CHECK_BEAT)
                 return NULL;
-        if (item_has_reason(item, REASON_SERVER_LATE))
-                return "check the server and its network";
-        return blames_absent_node(item)
-                               ? "the job may have run; check its log, and let it report to each node"
-                               : "check the job and its log";
+        reasons = transition_reasons(item->transition);
+        if (reasons_find(reasons, REASON_SERVER_FINDINGS) || reasons_find(reasons, REASON_SERVER_LATE))
+                return advice_for_server(item);
+        return g_strdup(advice_for_job(reasons));
 }
 
 /* The unit of a timer has the log, and not the timer. NULL: no unit has failed. */
@@ -192,10 +225,10 @@ char *footer_advice_text(const NoticeItem *item, const char *name) {
 
         switch (item->event) {
         case NOTICE_DOWN:
-                return g_strdup(advice_for_outage(item));
+                return advice_for_outage(item);
         case NOTICE_REMINDER:
                 if (item_note_has(item, NOTED_FURTHER_FAILURE)) /* an acknowledgement does not stop these */
-                        return NULL;
+                        return advice_for_server(item);
                 return command_text("to pause these reminders, run: quctl ack", name);
         case NOTICE_EXPIRING:
                 return g_strdup(advice_for_expiry(item));

@@ -8,6 +8,9 @@
 
 #include "model/notice.h"
 
+/* When a late job or a server has last reported. */
+char *footer_beat_text(const NoticeItem *item, const GPtrArray *zones);
+
 /* "down since 2026-05-12 18:23:05 UTC" */
 char *footer_time_text(const NoticeItem *item, const GPtrArray *zones);
 /* "renew it before then" */

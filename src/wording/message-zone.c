@@ -3,6 +3,7 @@
 
 #include "base/text.h"
 #include "base/zone.h"
+#include "wording/reason.h"
 
 static int compare_instants(gconstpointer p, gconstpointer q) {
         const usec_t a = *(const usec_t *) p, b = *(const usec_t *) q;
@@ -19,7 +20,7 @@ static GArray *shown_instants(const Notice *notice) {
                 const bool shows_end = item->event == NOTICE_RENEWED || item->event == NOTICE_EXPIRING ||
                                        item->event == NOTICE_ACKNOWLEDGED;
                 const usec_t instants[] = { item->since, item->changed, item->transition->when,
-                        shows_end ? item->until : 0, unwatched.from, unwatched.to };
+                        shows_end ? item->until : 0, unwatched.from, unwatched.to, item_last_beat(item) };
 
                 for (size_t i = 0; i < G_N_ELEMENTS(instants); i++)
                         if (instants[i] > 0)

@@ -15,6 +15,18 @@ bool item_has_reason(const NoticeItem *item, ReasonKind kind) {
         return reasons_find(reasons, kind);
 }
 
+usec_t item_last_beat(const NoticeItem *item) {
+        g_autoptr(GPtrArray) reasons = NULL;
+        usec_t last = 0;
+
+        if (!item->transition->reasons || (item->event != NOTICE_DOWN && item->event != NOTICE_REMINDER))
+                return 0;
+        reasons = transition_reasons(item->transition);
+        FOREACH (const Reason, reason, reasons)
+                last = MAX(last, reason->last_beat);
+        return MIN(last, RFC3339_LAST_USEC);
+}
+
 /* "within 25 h", "for the run of Mon 02:00" */
 static char *missing_beat_text(const char *start, const Reason *reason) {
         g_autofree char *limit = plain_span_text(reason->limit);

@@ -12,6 +12,7 @@
 #include "model/notice.h"
 #include "model/reason.h"
 
+usec_t item_last_beat(const NoticeItem *item); /* Reason.last_beat of a DOWN or STILL DOWN; otherwise 0 */
 bool item_has_reason(const NoticeItem *item, ReasonKind kind);
 
 /* The result is not escaped. The caller frees it. */

@@ -237,6 +237,7 @@ static char *default_text(Writer *writer, const NoticeItem *item, MessageContext
         }
         add_part(text, "\n", changed_text(item, &variables));
         add_part(text, "\n", witness_text(item, context));
+        add_part(text, "\n", footer_beat_text(item, writer->zones));
         if (item->event == NOTICE_DOWN)
                 add_part(text, "\n", shorten_line(lateness_text(item, variables.note.bytes, writer->zones)));
         add_part(text, "\n", calm_text(item));
@@ -465,6 +466,7 @@ static char *default_line(const Writer *writer, const NoticeItem *item, MessageC
                 add_part(remarks, ", ", g_strdup(NOTE_UNCONFIRMED));
         add_part(remarks, ", ", writer->options->is_mail ? calm_text(item) : NULL);
         add_part(remarks, ", ", writer->options->is_mail ? changed_text(item, v) : NULL);
+        add_part(remarks, ", ", writer->options->is_mail ? footer_beat_text(item, writer->zones) : NULL);
         add_part(remarks, ", ", sequel_text(item, v));
         add_part(remarks, ", ", unwatched_text(item, writer->zones));
         if (v->note.n > 0 && (item->event == NOTICE_RECOVERED || item->event == NOTICE_UNSTABLE))
