@@ -152,6 +152,14 @@ static void read_state(Reader *reader, const HistoryEvent *event) {
                         onset_is_late(event->onset, reader->past->is_node);
 }
 
+static void add_told_cause(PastIncident *incident, const char *cause) {
+        if (!text_is_set(cause) || g_strcmp0(cause, incident->cause) == 0)
+                return;
+        add_once(&incident->later_causes, cause, PAST_TOLD_CAUSES_MAX);
+        if (!strv_has(incident->later_causes, cause))
+                add_once(&incident->later_causes, "more causes", PAST_TOLD_CAUSES_MAX + 1);
+}
+
 static void read_response(Reader *reader, const HistoryEvent *event) {
         PastIncident *incident = incident_at(reader, find_incident(reader, event->incident));
 
@@ -163,6 +171,7 @@ static void read_response(Reader *reader, const HistoryEvent *event) {
                 return;
         if (event->kind == HISTORY_NOTIFIED) {
                 add_once(&incident->notified, event->name, G_MAXUINT);
+                add_told_cause(incident, event->detail);
                 return;
         }
         g_free(incident->acknowledged_by);

@@ -6,7 +6,10 @@
 #include "history/cluster-past.h"
 #include "history/past-marks.h"
 
+/* An incident takes the cause of a later outage, or that in a notification, while it has fewer than
+ * these. */
 #define PAST_LATER_CAUSES_MAX 8
+#define PAST_TOLD_CAUSES_MAX 32
 
 /* An incident went on after its check had recovered. */
 typedef struct PastReopening {
@@ -27,7 +30,7 @@ typedef struct PastIncident {
         uint64_t outages;
         char *cause;           /* of its first outage */
         char *target_changes;  /* of its first outage, or NULL */
-        char **later_causes;   /* the other causes of its later outages: the first PAST_LATER_CAUSES_MAX */
+        char **later_causes;   /* the other ones, of its later outages and in its notifications */
         GPtrArray *reopenings; /* of PastReopening, oldest first; NULL: none */
         char **notified;
         char *acknowledged_by; /* the latest acknowledgement */
