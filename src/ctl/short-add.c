@@ -98,6 +98,9 @@ void short_add_name(const Verb *verb, Arguments *arguments) {
 char *short_add_advice(const char *word) {
         g_autofree char *name = suggestion_host_and_path(word), *host = g_strndup(name, strcspn(name, ":/"));
 
+        if (g_strv_contains((const char *const[]){ "server", "host", "disk", NULL }, word))
+                return g_strdup("To watch the disks and units of a server, run:\n"
+                                "    quctl check add beat NAME --for-server");
         if (!strchr(host, '.') && !g_str_equal(host, "localhost"))
                 return NULL;
         return g_strdup_printf("The target needs a scheme or a port. Run one of:\n"

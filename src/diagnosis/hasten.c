@@ -109,6 +109,10 @@ void hastener_ask(Hastener *hastener, const char *id_or_name, Call *call) {
                 call_fail(call, CHANGE_NOT_FOUND,
                                 "No check named \"%s\". Run \"quctl check list\" to list the checks.",
                                 id_or_name);
+        else if (check->type == CHECK_BEAT)
+                call_fail(call, CHANGE_REFUSED,
+                                "A beat check has no probe. Run the job again, or record a good run with "
+                                "\"quctl beat\". A server reports a repair within a minute.");
         else if (!check_has_probe(check))
                 call_fail(call, CHANGE_REFUSED, "A %s check has no probe.", check_type_name(check));
         else if (check->disabled)
