@@ -16,6 +16,7 @@ interface CheckName {
 
 interface Check extends CheckName {
     type: string;
+    beat_source: string;
     target: string;
     holds: { kind: string, name: string, reason: string }[];
     group: string;
@@ -85,6 +86,8 @@ interface Report {
 interface Why {
     cause: string;
     escalation: string[];
+    report_title: string;
+    report: { spans: { text: string, tone: string }[] }[];
     explanation: Row;
     response_times: Row[];
 }

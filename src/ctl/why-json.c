@@ -121,6 +121,14 @@ static void append_sentences(GString *json, const Explanation *explanation, usec
         append_list(json, "escalation", notifications);
 }
 
+static void append_report(GString *json, const Explanation *explanation, const WhyStyle *style) {
+        g_autoptr(GPtrArray) lines = lines_new();
+
+        why_add_report(lines, explanation, style);
+        append_field(json, "report_title", why_report_title(explanation) ?: "");
+        append_lines(json, "report", lines);
+}
+
 char *why_summary_json(Context *context, const Explanation *explanation) {
         const usec_t now = daemon_time(context);
         const WhyStyle style = {
@@ -131,6 +139,7 @@ char *why_summary_json(Context *context, const Explanation *explanation) {
 
         append_lines(json, "lines", lines);
         append_sentences(json, explanation, now);
+        append_report(json, explanation, &style);
         append_name(json, "explanation");
         json_append_object(json, &explanation_type, explanation, /* names= */ NULL);
         append_incidents(json, context->client, explanation->id, now);

@@ -8,6 +8,7 @@ room_sources = files(
         'table.c',
         'text.c',
         'trial-lines.c',
+        'why-beat.c',
         'why-cause.c',
         'why-failures.c',
         'why-probes.c',

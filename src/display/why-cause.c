@@ -2,17 +2,22 @@
 
 /* The sentence with which the explanation of a check begins. */
 
+#include <string.h>
+
 #include "base/text.h"
 #include "display/cells.h"
 #include "display/why.h"
 #include "display/words.h"
+#include "model/findings.h"
+#include "model/to-phrase.h"
 
 /* Why the vote is not for "up", or NULL. */
 static const char *objection_of(const ExplainedVote *vote, const char *result) {
         return vote->counts && g_strcmp0(vote->result, result) == 0 ? vote->detail ?: "" : NULL;
 }
 
-/* "timeout (alpha, bravo); no route (charlie)", or "" */
+/* "timeout (alpha, bravo); no route (charlie)", or "". After the error of a job or server, the names of
+ * the nodes would read as the place of that error. */
 static char *reasons_text(const Explanation *e, const char *result) {
         g_autoptr(GHashTable) said = g_hash_table_new(g_str_hash, g_str_equal);
         GString *text = g_string_new(NULL);
@@ -23,6 +28,8 @@ static char *reasons_text(const Explanation *e, const char *result) {
                 if (!reason || !g_hash_table_add(said, (char *) reason))
                         continue;
                 g_string_append_printf(text, "%s%s", text->len > 0 ? "; " : "", reason);
+                if (why_is_about_beats(e))
+                        continue;
                 FOREACH (const ExplainedVote, other, e->votes)
                         if (g_strcmp0(objection_of(other, result), reason) == 0) {
                                 g_string_append_printf(text, "%s%s", separator, other->name ?: "");
@@ -83,8 +90,38 @@ static char *up_text(const Explanation *e, const char *age, const char *failures
         if (unstable)
                 return g_strdup_printf("%s is up, but %s unstable %s", e->name,
                                 e->unstable_until > 0 ? "was" : "has been", unstable);
+        if (*failures && why_is_about_beats(e))
+                return g_strdup_printf("%s has been up for %s, but now fails: %s", e->name, age, failures);
         return g_strdup_printf("%s has been up for %s%s%s", e->name, age,
                         *objections ? ", but probes fail: " : ".", objections);
+}
+
+static char *findings_text(const Explanation *e) {
+        const bool is_cut = findings_are_cut(e->findings);
+        const ListedFinding *first = e->findings->pdata[0];
+
+        if (e->findings->len == 1)
+                return g_strdup_printf("%s reports a problem: %s", e->name, first->text);
+        return g_strdup_printf("%s reports %s%u problems. The newest: %s", e->name,
+                        is_cut ? "at least " : "", e->findings->len, first->text);
+}
+
+static char *down_text(const Explanation *e, const char *age, const char *failures) {
+        const Reason *failed_run = why_find_reason(e, REASON_JOB_FAILED);
+        const char *reason = *failures ? failures : e->decided_detail;
+        g_autofree char *text = NULL;
+
+        if (why_has_current_findings(e))
+                return findings_text(e);
+        if (why_find_reason(e, REASON_SERVER_LATE)) {
+                text = text_time(e->last_beat);
+                return g_strdup_printf(
+                                "%s may be off: it has not reported since %s (%s)", e->name, text, failures);
+        }
+        if (failed_run && strchr(e->beat_output ?: "", '\n')) /* the lines follow below */
+                reason = text = reason_to_phrase(
+                                &(Reason){ .kind = failed_run->kind, .status = failed_run->status });
+        return g_strdup_printf("%s has been down for %s: %s", e->name, age, reason ?: "");
 }
 
 char *why_cause(const Explanation *e, usec_t now_realtime) {
@@ -96,8 +133,7 @@ char *why_cause(const Explanation *e, usec_t now_realtime) {
 
         switch (current_state(e)) {
         case CHECK_DOWN:
-                return g_strdup_printf("%s has been down for %s: %s", e->name, age,
-                                *failures ? failures : (e->decided_detail ?: ""));
+                return down_text(e, age, failures);
         case CHECK_UP:
                 return up_text(e, age, failures, now_realtime);
         default:

@@ -23,6 +23,11 @@ static bool is_narrow(const Page *page) {
         return page->style->width > 0 && page->style->width < WIDE_LEAST;
 }
 
+/* Scripts may rely on the votes of any check. */
+static bool shows_votes(const Page *page) {
+        return !page->style->for_people || !why_is_about_beats(page->e);
+}
+
 /* ---- words ---- */
 
 static const char *or_dash(const char *text) {
@@ -83,7 +88,7 @@ static void add_state(Page *page) {
         line_add(line, e->stale || e->disabled ? COLOR_DIM : state_color(e->state),
                         text_is_set(e->state) ? e->state : "unknown");
         if (e->disabled)
-                line_add(line, COLOR_DIM, " (disabled: not probed)");
+                line_add(line, COLOR_DIM, shows_votes(page) ? " (disabled: not probed)" : " (disabled)");
         if (e->stale) {
                 g_autofree char *stale = text_age(e->stale_for);
 
@@ -117,7 +122,7 @@ static void add_last_change(Page *page) {
 
         if (e->since == 0 || e->transitions == 0)
                 return;
-        if (!page->style->is_brief)
+        if (!page->style->is_brief && shows_votes(page))
                 add_decision(page);
         else if (text_is_set(e->decided_body))
                 line_add(add_label(page, "body"), COLOR_NONE, e->decided_body);
@@ -186,14 +191,28 @@ static void add_hold(Page *page, const HoldInfo *hold) {
                 line_printf(line, COLOR_NONE, ": %s", hold->reason);
 }
 
+static void add_last_beat(Page *page) {
+        const Explanation *e = page->e;
+        const bool for_people = page->style->for_people;
+        g_autofree char *time = text_time(e->last_beat);
+        g_autofree char *last = text_beat(usec_sub(page->style->now_realtime, e->last_beat),
+                        e->beat_duration, for_people ? NULL : e->beat_message);
+        Line *line = add_label(page, for_people && why_is_about_server(e) ? "reported" : "last beat");
+
+        if (e->last_beat == 0)
+                line_add(line, COLOR_NONE, "none");
+        else if (for_people)
+                line_printf(line, COLOR_NONE, "%s (%s)", time, last);
+        else
+                line_add(line, COLOR_NONE, last);
+}
+
 static void add_beat(Page *page) {
         const Explanation *e = page->e;
-        g_autofree char *last = text_beat(usec_sub(page->style->now_realtime, e->last_beat),
-                        e->beat_duration, e->beat_message);
         g_autofree char *every = span_text(page, e->every), *grace = span_text(page, e->grace);
         g_autofree char *next = text_time(e->next_beat), *started = text_time(e->running_since);
 
-        line_add(add_label(page, "last beat"), COLOR_NONE, e->last_beat > 0 ? last : "none");
+        add_last_beat(page);
         if (e->running_since > 0)
                 line_printf(add_label(page, "running"), COLOR_NONE, "since %s", started);
         line_printf(add_label(page, "expected"), COLOR_NONE, "%s (%s%s, grace %s)", next,
@@ -228,8 +247,9 @@ void why_add_escalation(GPtrArray *lines, const Explanation *explanation, const 
 static void add_head(Page *page) {
         const Explanation *e = page->e;
         g_autofree char *alerts = e->alerts ? g_strjoinv(", ", e->alerts) : NULL;
+        const char *noun = page->style->for_people && text_is_set(e->beat_source) ? e->beat_source : e->type;
 
-        line_printf(add_label(page, "check"), COLOR_NONE, "%s (%s)", e->name, e->type);
+        line_printf(add_label(page, "check"), COLOR_NONE, "%s (%s)", e->name, noun);
         if (!page->style->is_brief)
                 line_add(add_label(page, "id"), COLOR_NONE, e->id);
         if (e->grace > 0)
@@ -238,6 +258,9 @@ static void add_head(Page *page) {
                 line_add(add_label(page, "target"), COLOR_NONE, e->target);
         add_description(page);
         add_state(page);
+        if (!shows_votes(page) && g_strcmp0(e->source, EXPLAINED_BY_MASTER) != 0)
+                line_add(add_label(page, ""), COLOR_NOTICE,
+                                "No master responds, so later beats may be missing here.");
         add_last_change(page);
         add_stability(page);
         add_certificate(page);
@@ -492,6 +515,31 @@ static void add_deliveries(Page *page) {
         add_table(page, table);
 }
 
+/* ---- the whole ---- */
+
+static void add_report(Page *page) {
+        g_autofree char *title = g_ascii_strup(why_report_title(page->e) ?: "", -1);
+
+        if (!*title || page->style->omits_report)
+                return;
+        add_section(page, title);
+        why_add_report(page->lines, page->e, page->style);
+}
+
+static void add_judgement(Page *page) {
+        if (why_count_probes(page->e) > 0) {
+                add_section(page, "RECENT PROBES");
+                why_add_probes(page->lines, page->e, page->style);
+        }
+        if (!page->style->is_brief)
+                add_rule(page);
+        add_votes(page);
+        if (!page->style->is_brief)
+                add_rounds(page);
+        else if (text_is_set(page->e->candidate))
+                add_phase(page);
+}
+
 GPtrArray *why_lines(const Explanation *explanation, const WhyStyle *style) {
         Page page = { .e = explanation, .style = style, .lines = lines_new() };
 
@@ -499,22 +547,17 @@ GPtrArray *why_lines(const Explanation *explanation, const WhyStyle *style) {
         assert(style);
 
         add_head(&page);
+        if (style->for_people)
+                add_report(&page);
         why_add_escalation(page.lines, explanation, style);
+        if (!style->for_people) /* there, the escalation is a part of the head */
+                add_report(&page);
         if (style->add_more)
                 style->add_more(page.lines, style->width, style->userdata);
-        if (why_count_probes(explanation) > 0) {
-                add_section(&page, "RECENT PROBES");
-                why_add_probes(page.lines, explanation, style);
-        }
-        if (!style->is_brief)
-                add_rule(&page);
-        add_votes(&page);
-        if (!style->is_brief)
-                add_rounds(&page);
-        else if (text_is_set(explanation->candidate))
-                add_phase(&page);
+        if (shows_votes(&page))
+                add_judgement(&page);
         add_deliveries(&page);
-        if (why_has_failures(explanation)) {
+        if (shows_votes(&page) && why_has_failures(explanation)) {
                 add_section(&page, "LAST FAILED PROBES");
                 why_add_failures(page.lines, explanation, style);
         }

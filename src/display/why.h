@@ -5,15 +5,17 @@
 
 #include "display/styled-text.h"
 #include "model/explanation.h"
+#include "model/reason.h"
 
 typedef struct WhyStyle {
         usec_t now_realtime;
-        unsigned width;  /* chooses the columns of tables; 0: unlimited. The caller wraps the lines. */
-        bool no_headers; /* of tables */
-        bool as_cells;   /* as in TableStyle */
-        bool for_people; /* in the words of display/words.h */
-        bool is_brief;   /* without the ID, the term, the rule and the rounds */
-                         /* Appends more lines below the head; may be NULL. */
+        unsigned width;    /* chooses the columns of tables; 0: unlimited. The caller wraps the lines. */
+        bool no_headers;   /* of tables */
+        bool as_cells;     /* as in TableStyle */
+        bool for_people;   /* in the words of display/words.h */
+        bool is_brief;     /* without the ID, the term, the rule and the rounds */
+        bool omits_report; /* the caller shows why_add_report() itself */
+        /* Appends more lines below the head; may be NULL. */
         void (*add_more)(GPtrArray *lines, unsigned width, void *userdata);
         void *userdata;
 } WhyStyle;
@@ -33,3 +35,13 @@ char *why_unstable(const Explanation *explanation, usec_t now_realtime);
 /* "website has been down for 1m: connection refused (alpha, bravo)". The caller frees it. */
 char *why_cause(const Explanation *explanation, usec_t now_realtime);
 void why_prepend_cause(GPtrArray *lines, const Explanation *explanation, usec_t now_realtime);
+
+/* servers and jobs */
+bool why_is_about_beats(const Explanation *e);
+bool why_is_about_server(const Explanation *e);
+const Reason *why_find_reason(const Explanation *e, ReasonKind kind); /* of a fresh vote, or NULL */
+bool why_has_current_findings(const Explanation *e);                  /* false once the server is silent */
+/* The findings of a server with their remedies, or the output of a job. Without either, the title is
+ * NULL. */
+const char *why_report_title(const Explanation *e);
+void why_add_report(GPtrArray *lines, const Explanation *e, const WhyStyle *style);

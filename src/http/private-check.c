@@ -15,6 +15,8 @@
 static const char *predicate_of(const CheckInfo *check) {
         switch (private_state_of(check)) {
         case SERVICE_DOWN:
+                if (check_info_has_findings(check))
+                        return "has a problem";
                 return check->stale_since > 0 ? "was down, and has no current state" : "is down";
         case SERVICE_UP:
                 return "is up";
@@ -70,9 +72,35 @@ static void put_reason(Writer *out, const PrivateCheck *data) {
         emit(out, "</div>\n");
 }
 
+static void put_preformatted(Writer *out, const char *text) {
+        emit(out, "<div class=\"card rows\"><pre>");
+        private_text(out, text);
+        emit(out, "</pre></div>\n");
+}
+
+static void put_report(Writer *out, const PrivateCheck *data) {
+        const Explanation *explanation = data->explanation;
+        const char *title = why_report_title(explanation);
+        g_autoptr(GPtrArray) lines = lines_new();
+
+        if (!title)
+                return;
+        private_heading(out, title, /* count= */ 0);
+        if (text_is_set(explanation->beat_output)) {
+                put_preformatted(out, explanation->beat_output);
+                return;
+        }
+        why_add_report(lines, explanation, &(WhyStyle){ .now_realtime = data->at, .as_cells = true });
+        private_lines(out, lines);
+}
+
 static void put_why(Writer *out, const PrivateCheck *data) {
         const WhyStyle style = {
-                .now_realtime = data->at, .as_cells = true, .for_people = true, .is_brief = true
+                .now_realtime = data->at,
+                .as_cells = true,
+                .for_people = true,
+                .is_brief = true,
+                .omits_report = true,
         };
         Explanation rest = *data->explanation;
         g_autoptr(GPtrArray) lines = NULL;
@@ -133,9 +161,7 @@ static void put_settings(Writer *out, const Check *check) {
         g_autofree char *yaml = private_settings(check);
 
         private_heading(out, "Settings", /* count= */ 0);
-        emit(out, "<div class=\"card rows\"><pre>");
-        private_text(out, yaml);
-        emit(out, "</pre></div>\n");
+        put_preformatted(out, yaml);
 }
 
 GBytes *private_check_html(const Visit *visit, const PrivateCheck *data) {
@@ -147,6 +173,7 @@ GBytes *private_check_html(const Visit *visit, const PrivateCheck *data) {
                 emit(&out, "<p><b class=\"down\">This node has no quorum, so no state can change.</b></p>");
         private_end_hero(&out, data->node, data->at);
         put_reason(&out, data);
+        put_report(&out, data);
         put_figures(&out, data->past);
         put_incidents(&out, data->past);
         put_why(&out, data);

@@ -172,10 +172,9 @@ static void put_check(Writer *out, const Survey *survey, const CheckInfo *check)
         else
                 emit(out, "<p></p>"); /* ends the line */
         emit(out, "<p class=\"dim tags\"><bdi>");
-        private_text(out, text_is_set(check->check.target) ? check->check.target
-                                                           : check_type_name(&check->check));
+        private_text(out, text_is_set(check->check.target) ? check->check.target : check_info_noun(check));
         emit(out, "</bdi>");
-        if (!check->check.disabled)
+        if (!check->check.disabled && check->check.type != CHECK_BEAT)
                 emit(out, " · %s\u00a0ok", votes);
         put_tags(out, survey, check);
         emit(out, "</p>");

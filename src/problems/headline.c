@@ -118,6 +118,8 @@ static void say_outages(Speech *speech, bool is_blind, bool sees_outage) {
                 say(speech, CHECK_DOWN,
                                 g_strdup_printf("%u of %u checks %s %s", n, (unsigned) overview->n_checks,
                                                 is_past ? "were" : "are", down));
+        else if (outage && !is_past && outage->claim_size > 0)
+                say(speech, CHECK_DOWN, g_strndup(outage->fact, outage->claim_size));
         else if (outage)
                 say(speech, CHECK_DOWN,
                                 g_strdup_printf("%s %s %s", outage->subject, is_past ? "was" : "is", down));

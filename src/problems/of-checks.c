@@ -97,10 +97,16 @@ static bool is_down(const Subject *subject) {
         return check_is(subject->check, CHECK_DOWN);
 }
 
+/* "Down" would read as a dead machine. */
+static const char *outage_predicate(const CheckInfo *check) {
+        if (check_info_has_findings(check))
+                return " has a problem";
+        return check->stale_since > 0 ? " was last seen down" : " is down";
+}
+
 static void add_outage(const Subject *subject) {
         const CheckInfo *check = subject->check;
-        char *claim = g_strconcat(
-                        subject->name, check->stale_since > 0 ? " was last seen down" : " is down", NULL);
+        char *claim = g_strconcat(subject->name, outage_predicate(check), NULL);
         Problem *problem = add(subject, PROBLEM_CHECK_DOWN, SEVERITY_CRITICAL, claim);
         g_autofree char *reason = check_votes_summary(check);
 

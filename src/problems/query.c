@@ -88,6 +88,8 @@ static char *searched_text(const CheckInfo *check, const GPtrArray *problems) {
 
         g_string_printf(text, "%s %s %s %s", check->check.name ?: "", check_type_name(&check->check),
                         check->check.target ?: "", check->detail ?: "");
+        if (check->beat_source)
+                g_string_append_printf(text, " %s", check->beat_source);
         for (char **tag = check->check.tags; tag && *tag; tag++)
                 g_string_append_printf(text, " %s", *tag);
         FOREACH (const Problem, problem, problems)

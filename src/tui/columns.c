@@ -205,11 +205,11 @@ static char *check_cell(const void *row, size_t column, usec_t now_realtime, Sty
         case CHECK_RESPONSE:
                 return check->response_time > 0 ? text_response_time(check->response_time) : g_strdup("-");
         case CHECK_VOTES:
-                return check_votes_text(check);
+                return check->check.type == CHECK_BEAT ? g_strdup("-") : check_votes_text(check);
         case CHECK_ALERTS:
                 return check_alerts_text(check->alerts);
         case CHECK_TYPE:
-                return g_strdup(check_type_name(&check->check));
+                return g_strdup(check_info_noun(check));
         case CHECK_TARGET:
                 return g_strdup(check->check.target);
         default:
@@ -245,7 +245,7 @@ static int check_compare(const void *a, const void *b, size_t column) {
         case CHECK_ALERTS:
                 return compare_names(first_alert(x), first_alert(y));
         case CHECK_TYPE:
-                return compare_text(check_type_name(&x->check), check_type_name(&y->check));
+                return compare_text(check_info_noun(x), check_info_noun(y));
         case CHECK_TARGET:
                 return compare_text(x->check.target, y->check.target);
         default:
@@ -266,6 +266,8 @@ static size_t check_texts(const void *row, const char **ret, size_t max) {
         ret[n++] = check_type_name(&check->check);
         ret[n++] = check_is_unstable(check) ? check->unstable_detail : check_dissent(check) ?: check->detail;
         ret[n++] = check->stale_since > 0 ? "stale" : "";
+        if (check->beat_source && n < max)
+                ret[n++] = check->beat_source;
         FOREACH (const HoldInfo, hold, check->holds)
                 if (n < max)
                         ret[n++] = hold_kind_to_string(hold->kind);

@@ -93,7 +93,7 @@ function requireSecrets(form) {
 }
 
 /** @param {string} title @param {Field[]} fields @param {Row} initial */
-function openNewCheck(title, fields, initial) {
+function openNewCheck(title, fields, initial, isServer = false) {
     const form = openForm({ title, fields, values: initial, verb: "Add", submit });
     const values = () => ({ type: initial.type, ...form.values() });
     const awaitSuggestions = form.control("type") && followTarget(form); // a copy has no choice of the kind
@@ -114,7 +114,7 @@ function openNewCheck(title, fields, initial) {
         await awaitSuggestions?.();
         const wanted = values();
         if (wanted.type === "beat" || isSame(wanted, tried))
-            return saveNew(form, wanted, "");
+            return saveNew(form, wanted, "", isServer);
         const trial = await tryNew();
         const isStillWanted = form.dialog.open && isSame(wanted, values());
         return trial.state === "up" && isStillWanted && saveNew(form, wanted, trial.text);
@@ -155,7 +155,8 @@ export async function copyCheck(id) {
     const copied = fields.filter(field => !row[field.name]?.kept && row[field.name] !== field.default);
     const values = Object.fromEntries(copied.flatMap(field => field.parts ?? field.name)
         .map(name => [name, row[name]]));
-    openNewCheck(`Copy ${row.name}`, fields, { ...values, type: row.type, name: `${row.name}-copy` });
+    openNewCheck(`Copy ${row.name}`, fields, { ...values, type: row.type, name: `${row.name}-copy` },
+        row.beat_source === "server");
 }
 
 /** @param {string} idOrName */

@@ -96,9 +96,10 @@ async function settings(check) {
 /** @param {CheckPage} page */
 export async function detailCards({ check, explanation }) {
     const failed = explanation.votes.filter((/** @type {Row} */ vote) => vote.failure);
+    const hasVotes = check.type !== "beat"; // all nodes read the same beat
     return [
-        failed.length > 0 && fold("Last failed probes", failed.map(lastFailure)),
-        fold("Votes and timings", votes(explanation)),
+        hasVotes && failed.length > 0 && fold("Last failed probes", failed.map(lastFailure)),
+        hasVotes && fold("Votes and timings", votes(explanation)),
         fold("Notifications", notifications(explanation.deliveries)),
         fold("Settings", await cached(`settings ${check.id}`, () => settings(check))),
     ];

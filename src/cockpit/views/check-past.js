@@ -48,12 +48,15 @@ function expiryFigure({ explanation, problems, now }) {
         `until ${timeText(explanation.certificate_expires)}`, problem ? toneOf(problem.severity) : "");
 }
 
-/** @param {Row} explanation */
-function runFigures({ last_beat: last, next_beat: next, running_since: running, beat_duration: duration }) {
-    const took = millisecondsOf(duration);
+/** @param {CheckPage} page */
+function beatFigures({ explanation, now }) {
+    const { last_beat: last, next_beat: next, running_since: running, beat_source: source } = explanation;
+    const noun = source === "job" ? "run" : "report";
+    const took = millisecondsOf(explanation.beat_duration);
     return [
-        figure("Last run", last ? timeText(last) : "none", took > 0 ? `took ${secondsText(took / 1000)}` : ""),
-        running ? figure("Running since", timeText(running), "") : figure("Next run", next ? timeText(next) : "–", ""),
+        figure(`Last ${noun}`, last ? timeText(last) : "none", took > 0 ? `took ${secondsText(took / 1000)}` : ""),
+        running ? figure("Running since", timeText(running), "")
+            : figure(`Next ${noun}`, next ? timeText(next) : "–", Date.parse(next) < Date.parse(now) ? "late" : ""),
     ];
 }
 
@@ -65,7 +68,7 @@ function figures(page, day, month) {
         availabilityFigure("Last 30 days", month),
         check.response && figure("Response", check.response, "of the last probe"),
         explanation.certificate_expires && expiryFigure(page),
-        check.type === "beat" && runFigures(explanation));
+        check.type === "beat" && beatFigures(page));
 }
 
 /* ---- probes and response times ---- */

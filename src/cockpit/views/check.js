@@ -17,6 +17,7 @@ import { showMessage } from "../ui/messages.js";
 import { actions, badge, button, callout, emptyState, toneOfCheck, withLinks } from "../ui/parts.js";
 import { detailCards } from "./check-details.js";
 import { pastCards, readPast } from "./check-past.js";
+import { reportCard } from "./check-report.js";
 import { lossesOfPages } from "./check-selection.js";
 import { otherProblems, problemRow, problemsOf } from "./problems.js";
 
@@ -107,7 +108,8 @@ function overview(page, why) {
         el("div", { class: "spread" },
             el("div", {},
                 el("h2", {}, check.name, badge(check.state, tone)),
-                el("p", { class: "dim" }, withLinks(check.target) || check.type, check.tags.map(tag => badge(tag)))),
+                el("p", { class: "dim" }, withLinks(check.target) || check.beat_source || check.type,
+                    check.tags.map(tag => badge(tag)))),
             settingsButtons(check)),
         callout(tone, why.cause),
         problems.filter(problem => !TOLD_BY_THE_CAUSE.includes(problem.kind)).map(problemRow),
@@ -149,6 +151,7 @@ export async function checkView(cluster, id) {
     return [
         serving && offerServing(serving, "This host takes no beats by URL."),
         overview(page, why),
+        reportCard(why),
         otherProblems(cluster, [check], "Other problems"),
         cards,
     ];

@@ -109,7 +109,7 @@ static void add_state(GPtrArray *lines, const CheckInfo *check, usec_t now, bool
         line_add(lines_add_labelled(lines, "state"), check_state_color(check), state);
         if (!check->check.disabled && check->since > 0)
                 line_printf(lines_add_labelled(lines, "since"), COLOR_NONE, "%s (%s ago)", since, age);
-        if (!check->check.disabled)
+        if (!check->check.disabled && !(for_people && check->check.type == CHECK_BEAT))
                 line_printf(lines_add_labelled(lines, "votes"), COLOR_NONE, "%s ok", votes);
         if (*detail)
                 line_add(lines_add_labelled(lines, "detail"), COLOR_NONE, detail);

@@ -34,7 +34,7 @@ static void add_row(Table *table, const CheckInfo *info) {
         FOREACH (const NotifiedAlert, alert, info->alerts)
                 g_string_append_printf(alerts, "%s%s", alerts->len > 0 ? ", " : "", alert->name);
         table_add(table, check->name);
-        table_add(table, check_type_name(check));
+        table_add(table, check_info_noun(info));
         table_add_color(table, check_marked_word(info), check_state_color(info));
         table_add(table, text_is_set(target) ? target : "-");
         table_add(table, every > 0 ? interval : "-");
