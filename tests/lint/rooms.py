@@ -31,6 +31,7 @@ def walk(root, suffixes):
             for name in folders
             if name == ".ci"
             or not name.startswith((".", "build", "__pycache__"))
+            and not os.path.isdir(os.path.join(folder, name, "meson-private"))
             and os.path.normpath(os.path.join(relative, name)) != os.path.join("tests", "lint", "bad")
         )
         found += [
