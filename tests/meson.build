@@ -1,9 +1,12 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
-# tools/test --all has two builds. The gcc build has the suite "plain": tests that measure, only compute,
-# look at sources, or need the service as it is shipped. The sanitized build has all others, because it finds more. Tests of
-# the suite "both" run in both builds; a comment gives the reason. tools/test --quick leaves out the suite "slow".
-# The suite "background" has plain tests that may take any time. They use the processors while the sanitized tests wait.
-# tools/test without options runs the suites "unit" and "basic" in the gcc build. They may need no server and no root.
+# Its suites decide in which build and in which run a test is. tools/test-parts has the rule.
+#   unit, basic   in tools/test, with gcc. They may need no server and no root
+#   slow          a unit test that tools/test leaves to .ci/run
+#   plain         only with gcc: it measures, only computes, looks at sources, or needs the service as it is shipped.
+#                 The sanitized build has all others, because it finds more
+#   both          in both builds; a comment gives the reason
+#   background    plain, and may take any time. It uses the processors while other tests wait
+#   release       only in tools/check-release, with gcc
 python = find_program('/usr/bin/python3')
 sanitized = get_option('b_sanitize') != 'none'
 build_suites = {
@@ -15,6 +18,8 @@ build_suites = {
         'overload': ['plain'], # measures
         'secrets': ['both'], # only a plain quctl must hide its arguments within 100 ms
         'silent_targets': ['plain'], # measures how late probes are
+        'store-database': ['slow'], # opens many damaged files
+        'store-layout': ['slow'], # cuts the power in each step of a conversion
         'strangers': ['both'], # its bounds of memory hold only without sanitizers
         'transport-stranger': ['both'], # the same
         'tour': ['basic', 'plain'],
@@ -34,12 +39,14 @@ test_env = sanitized ? [
         'ASAN_OPTIONS=exitcode=99:detect_stack_use_after_return=1',
         'UBSAN_OPTIONS=halt_on_error=1:print_stacktrace=1:exitcode=99',
 ] : []
+# Plain "meson test" is for packagers, and runs the unit tests. With "--suite quptime", it can run any test.
+not_unit = ['acceptance', 'bench', 'chaos', 'integration', 'lint', 'model', 'release', 'sim', 'systemd', 'tui']
 add_test_setup(
         'normal',
         is_default: true,
         exe_wrapper: find_program('alone'),
         env: test_env,
-        exclude_suites: sanitized ? ['plain'] : [],
+        exclude_suites: not_unit + (sanitized ? ['plain'] : []),
 )
 add_test_setup('nicely', exe_wrapper: find_program('nicely'), timeout_multiplier: 3)
 
@@ -93,7 +100,7 @@ notification_scenarios = executable(
         files('notifications/scenarios.c'),
         dependencies: [pure_dep, json_glib],
 )
-foreach cases, build : {'hand': [], 'random_public': ['plain']}
+foreach cases, build : {'hand': [], 'random_public': ['plain', 'slow']}
         test(
                 'notification-scenarios-' + cases,
                 notification_scenarios,

@@ -25,8 +25,11 @@ jobs:
   test:
     needs: version
     uses: ./.github/workflows/test.yml
-  release:
+  check-release:
     needs: test
+    uses: ./.github/workflows/check-release.yml
+  release:
+    needs: check-release
     runs-on: ubuntu-24.04
     timeout-minutes: 60
     permissions:

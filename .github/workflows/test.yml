@@ -27,7 +27,6 @@ jobs:
           - tools/test --here --part booted
           - tools/test --here --part sanitized
         include:
-          - {suite: bookworm, command: tools/check-port openssl}
           - {suite: bookworm, command: tools/test --here --part lint}
           # Only Debian 12 has the clang-format that defines the layout, so that test is skipped here.
           - {suite: trixie, command: env CI=false tools/test --here --part lint}

@@ -15,9 +15,16 @@ foreach t : [
         ['judge-alone', ['plain'], ['three+ladder/*/alone']],
         ['judge-spoiled', ['plain'], ['--spoil']],
         ['judge-one-node', ['plain'], ['one*']],
-        ['judge-three-nodes', ['plain', 'background'], ['--every', '13', 'three*']],
         ['judge-nights', ['plain'], ['--every', '7', 'night/one/*']],
-        ['judge-three-nights', ['plain', 'background'], ['--every', '29', 'night/three/*']],
 ]
         test(t[0], quptime_judge, suite: ['sim'] + t[1], args: t[2], timeout: 900)
+endforeach
+foreach part : ['1', '2', '3', '4']
+        test(
+                'judge-all-' + part,
+                quptime_judge,
+                suite: ['sim', 'release', 'days'],
+                args: ['--part', part + '/4', '*'],
+                timeout: 3600,
+        )
 endforeach

@@ -69,7 +69,7 @@ test(
         args: ['--seeds', sanitized ? '1..15' : '1..50'],
         timeout: 1800,
 )
-test('sim-more', quptime_sim, suite: ['sim', 'plain'], args: ['--seeds', '51..'], timeout: 1800)
+test('sim-more', quptime_sim, suite: ['sim', 'release'], args: ['--seeds', '51..2000'], timeout: 3600)
 test(
         'sim-scenes',
         python,

@@ -15,6 +15,7 @@ sys.path.insert(0, str(TOP / "tests" / "integration"))
 import harness  # noqa: E402
 
 named = types.SimpleNamespace(**runpy.run_path(str(TOP / "tools" / "test-named")))
+parts = types.SimpleNamespace(**runpy.run_path(str(TOP / "tools" / "test-parts")))
 ALL = named.load_tests(harness.BUILD)
 
 
@@ -57,6 +58,36 @@ def test_a_name_that_matches_nothing_is_an_error():
     assert arguments("store-file:/store/file/replace") == [["-p", "/store/file/replace"]]
     done = run_file("def test_one(): pass", "test_one", "test_on")
     assert (done.returncode, done.stdout) == (2, "") and "test_on." in done.stderr, done
+
+
+def test_each_test_is_in_a_run():
+    tests = parts.read_tests(harness.BUILD)
+    assert len(tests) == len(ALL), "two tests have one name"
+    found = {name: parts.parts_of(suites) for name, suites in tests.items()}
+    assert {part for some in found.values() for part in some} == parts.RUN_OF_PART.keys()
+    assert found.items() >= {
+        "store-file": ["basic", "sanitized"], "tour": ["basic"], "node-power-loss": ["plain"], "doctor": ["sanitized"],
+        "secrets": ["plain", "sanitized"], "lint-mypy": ["lint"], "cockpit-page": ["booted"], "sim-more": ["seeds"],
+    }.items()
+
+
+def test_the_workflows_run_each_part():
+    import yaml
+
+    def matrix(file, job):
+        return yaml.safe_load((TOP / ".github/workflows" / file).read_text())["jobs"][job]["strategy"]["matrix"]
+
+    before_a_release = ["port", *parts.RUNS["tools/check-release"]]
+    assert f"all_parts=(landing {' '.join(before_a_release)})" in (TOP / "tools/check-release").read_text()
+    assert matrix("check-release.yml", "check")["part"] == before_a_release
+    for part in parts.RUNS[".ci/run"]:
+        assert f"--part {part}" in str(matrix("test.yml", "test"))
+
+
+def test_plain_meson_test_runs_the_unit_tests():
+    listed = subprocess.check_output(["meson", "test", "-C", harness.BUILD, "--no-rebuild", "--list"], text=True)
+    names = {line.split()[-1].removeprefix("quptime:") for line in listed.splitlines()}
+    assert names == {test.name for test in ALL if "unit" in test.suites}
 
 
 def test_a_missing_program_is_a_skip_that_names_its_package():

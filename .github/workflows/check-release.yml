@@ -1,0 +1,25 @@
+# SPDX-License-Identifier: LGPL-2.1-or-later
+# The parts of tools/check-release that test.yml lacks: before each release, and weekly, so that a failure is not new then.
+name: check-release
+on:
+  schedule:
+    - cron: '17 2 * * 3'
+  workflow_dispatch:
+  workflow_call:
+permissions:
+  contents: read
+jobs:
+  check:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 60
+    strategy:
+      fail-fast: false
+      matrix:
+        part: [port, seeds, days, journeys, bench]
+    steps:
+      - uses: actions/checkout@v6
+        with:
+          persist-credentials: false
+          fetch-depth: 0 # the test of older clients builds earlier releases
+      - name: Run
+        run: sudo tools/check-release ${{ matrix.part }}
