@@ -67,7 +67,8 @@ typedef enum HistoryEventKind {
         /* since, until: all checks were blind. It lies between the previous entry and this one. */
         HISTORY_GAP,
         /* check, incident, name: a DOWN was created for the alert of that name.
-         * With unstable_since, it was an UNSTABLE about the present mark. */
+         * With unstable_since, it was an UNSTABLE about the present mark.
+         * check, incident, detail: a DOWN or STILL DOWN gave this cause, which is not the first one. */
         HISTORY_NOTIFIED,
         HISTORY_ACKNOWLEDGED, /* check, incident, name (the user), detail (the reason), until */
         HISTORY_NOTE,         /* note: a planner puts a RECORD_NOTE, and the same commit moves it here */
