@@ -2,6 +2,7 @@
 #include "model/problem.h"
 
 #include <assert.h>
+#include <string.h>
 
 #include "base/limits.h"
 #include "base/text.h"
@@ -34,6 +35,29 @@ static const Field problem_fields[] = {
         FIELD(Problem, retry_at, FIELD_TIME),
 };
 const ObjectType problem_type = OBJECT_TYPE(Problem, "problem", problem_fields);
+
+#define LOCAL_PROBLEM_N_FIELDS 11 /* up to "due" */
+const ObjectType local_problem_type = {
+        .name = "problem",
+        .size = sizeof(Problem),
+        .fields = problem_fields,
+        .n_fields = LOCAL_PROBLEM_N_FIELDS,
+};
+
+ProblemKind local_problem_kind(ProblemKind kind) {
+        return kind == PROBLEM_SECOND_CLUSTER ? PROBLEM_OTHER : kind;
+}
+
+Problem *problem_from_local(const Problem *local) {
+        Problem *problem = problem_copy(local);
+        const char *id = local->id ?: "";
+        g_autofree char *name = g_strndup(id, strcspn(id, ":"));
+        const int kind = problem_kind_from_string(name);
+
+        if (local->kind == PROBLEM_OTHER && kind >= 0)
+                problem->kind = kind;
+        return problem;
+}
 
 GPtrArray *problem_list_new(void) {
         return g_ptr_array_new_with_free_func(problem_free_item);

@@ -61,6 +61,13 @@ typedef struct Problem {
 } Problem;
 DECLARE_OBJECT(Problem, problem);
 
+/* A Problem as a row of the property LocalProblems. Released clients reject the whole property if a row has
+ * a member or a kind that they do not know. So a row has the members of 1.2.0, and a later kind becomes
+ * "other". The ID still begins with the true kind, and problem_from_local() restores it in a copy. */
+extern const ObjectType local_problem_type;
+ProblemKind local_problem_kind(ProblemKind kind);
+Problem *problem_from_local(const Problem *local);
+
 GPtrArray *problem_list_new(void); /* frees its elements */
 /* Appends a problem without a time and a remedy, and returns it. subject and its ID may be NULL. */
 Problem *problem_add(GPtrArray *problems, ProblemKind kind, Severity severity, const char *subject,

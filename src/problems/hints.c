@@ -126,7 +126,7 @@ void problems_of_this_node(const NodeInfo *node, usec_t now, GPtrArray *problems
 
         FOREACH (const Problem, problem, node->problems)
                 if (problem->severity > SEVERITY_OK && problem->severity < _SEVERITY_MAX)
-                        g_ptr_array_add(problems, problem_copy(problem));
+                        g_ptr_array_add(problems, problem_from_local(problem));
         if (list_length(node->problems) == 0)
                 read_hint(node, problems);
         for (unsigned i = first; i < problems->len; i++) /* none of them has a delay */
