@@ -40,6 +40,12 @@ bool plan_secret(Plan *plan) {
 static bool replace(Plan *plan, Invitation *invitation) {
         const Peer *old = value_peer(plan->value, plan->change->target);
 
+        if (plan_name_former_peer(plan)) {
+                g_free(invitation->replaces);
+                invitation->replaces = g_strdup(plan->answer->object_name);
+                (void) plan_drop_invitations(plan, USEC_INFINITY); /* as with a removal */
+                return true;
+        }
         if (!old)
                 return plan_refuse(plan, CHANGE_NOT_FOUND,
                                 "There is no node \"%s\". See \"quctl node list\".", plan->change->target);

@@ -418,7 +418,11 @@ bool plan_remove(Plan *plan) {
         const DocumentList *list;
         const void *object;
 
-        if (!find_list(plan, &list) || !find_target(plan, list, &object))
+        if (!find_list(plan, &list))
+                return false;
+        if (list->type == &peer_type && plan_name_former_peer(plan))
+                return true; /* a reset may or may not have removed it, so scripts remove it in any case */
+        if (!find_target(plan, list, &object))
                 return false;
         if (list->type == &peer_type)
                 return plan_remove_peer(plan, object);

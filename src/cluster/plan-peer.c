@@ -8,6 +8,7 @@
 #include "base/limits.h"
 #include "base/text.h"
 #include "cluster/plan.h"
+#include "model/replacement.h"
 #include "wire/codec.h"
 
 static const Peer *find_joining(const Value *value) {
@@ -153,6 +154,32 @@ bool plan_withdraw(Plan *plan) {
                 return plan_refuse(plan, CHANGE_REFUSED, "Node %s is already a member of the cluster.",
                                 peer->node_id);
         delta_delete(plan->delta, RECORD_PEER, peer->node_id);
+        return true;
+}
+
+static const Replacement *find_replacement(const Value *value, const char *id_or_name) {
+        size_t n;
+        Record *const *records = value_slice(value, RECORD_REPLACEMENT, &n);
+
+        for (size_t i = 0; i < n; i++) {
+                const Replacement *replacement = records[i]->object;
+
+                if (g_strcmp0(replacement->node_id, id_or_name) == 0)
+                        return replacement;
+        }
+        return value_object(value, RECORD_REPLACEMENT, id_or_name);
+}
+
+bool plan_name_former_peer(Plan *plan) {
+        const char *target = plan->change->target ?: "";
+        const Replacement *replacement = find_replacement(plan->value, target);
+        const bool is_member = value_peer(plan->value, value_node_id(plan->value, target));
+        const bool was_member = replacement || value_barred_node(plan->value, target);
+
+        if (is_member || !was_member)
+                return false;
+        plan->answer->object_id = g_strdup(replacement ? replacement->node_id : target);
+        plan->answer->object_name = replacement ? g_strdup(replacement->name) : NULL;
         return true;
 }
 

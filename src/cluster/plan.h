@@ -103,6 +103,9 @@ void plan_node_entries(Plan *plan, Document *document);
 bool plan_respects_node_check(Plan *plan, const Check *base, const Check *check);
 /* Whether this is the check of a node, and can leave its name to another check. */
 bool plan_yields_name(const Plan *plan, const Check *check, const char *name);
+/* Whether the change's target is the ID or name of a node that has left or was removed. If so, the answer
+ * names it, without a name if the cluster has forgotten that. */
+bool plan_name_former_peer(Plan *plan);
 bool plan_remove_peer(Plan *plan, const Peer *peer);
 bool plan_use_invitation(Plan *plan);
 /* Deletes the invitations that expire until then. Returns how many remain. */

@@ -74,7 +74,7 @@ void invitations_create(LocalNode *local, const char *old, const char *duration,
                 call_fail(call, CHANGE_INVALID,
                                 "Invalid duration \"%s\". Use a duration such as 10m or 1h, up to %dd.",
                                 duration, INVITATION_MAX_DAYS);
-        else if (replaced && !value_peer(local->value, replaced))
+        else if (replaced && (!*replaced || strlen(replaced) > NAME_MAX_BYTES)) /* no change can name it */
                 call_fail(call, CHANGE_NOT_FOUND, "There is no node \"%s\". See \"quctl node list\".", old);
         else if (g_strcmp0(replaced, local_node_id(local)) == 0)
                 call_fail(call, CHANGE_REFUSED,

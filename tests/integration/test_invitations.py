@@ -405,6 +405,14 @@ def test_a_reset_is_a_removal():
         said = c.quctl("node", "reset", input="y\n").stdout
         assert f"removes node node3 ({c.advertise})" in said and "has left its cluster" in said, said
         healthy(a, b)
+        for name in (c.name, c.node_id):
+            version = a.status()["config_version"]
+            b.quctl("node", "remove", name)
+            assert a.status()["config_version"] == version
+            assert "quctl join " in b.quctl("node", "replace", name).stdout
+            invitations = json.loads(b.quctl("--json=short", "node", "invitations").stdout)
+            assert [invitation["replaces"] for invitation in invitations] == [c.name], invitations
+            healthy(a, b)
 
         b.stop()
         copy.stop()
