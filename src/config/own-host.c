@@ -49,13 +49,17 @@ typedef enum Sign {
         SIGN_HOST,          /* after -H, an IP address, or a URL */
 } Sign;
 
-/* These cannot test another host, whatever their arguments look like, as in "check_procs -a app.py". */
-static bool is_local_plugin(const char *program) {
+/* These cannot test another host, even if an argument looks like one, as in "check_procs -a app.py". They
+ * take no host, so "check_load -H db" is another plug-in of that name. */
+static bool is_local_plugin(char *const *words) {
         static const char *const names[] = { "check_apt", "check_disk", "check_file_age", "check_ide_smart",
                 "check_load", "check_log", "check_mailq", "check_procs", "check_raid", "check_sensors",
                 "check_swap", "check_systemd", "check_uptime", "check_users", NULL };
-        g_autofree char *name = g_path_get_basename(program);
+        g_autofree char *name = g_path_get_basename(words[0]);
 
+        for (char *const *p = words + 1; *p; p++)
+                if (g_str_has_prefix(*p, "-H") || g_str_has_prefix(*p, "--host"))
+                        return false;
         return g_strv_contains(names, name);
 }
 
@@ -89,32 +93,50 @@ static Sign sign_of(const char *previous, const char *word) {
         return SIGN_NONE;
 }
 
-static Subject subject_of_command(const char *command) {
-        g_auto(GStrv) words = g_strsplit_set(command + strspn(command, " \t'\""), " \t='\"", -1);
-        const char *previous = "";
-        bool is_own_host_named = false;
-        Sign strongest = SIGN_NONE;
+typedef struct Signs {
+        Sign of_other_host; /* the strongest */
+        bool names_own_host;
+        bool targets_own_host; /* as in "-H localhost" */
+} Signs;
 
-        if (!*words || is_local_plugin(*words))
-                return SUBJECT_OWN_HOST;
-        for (char **p = words + 1; *p; p++) {
+static Signs read_arguments(char *const *arguments) {
+        const char *previous = "";
+        Signs signs = {};
+
+        for (char *const *p = arguments; *p; p++) {
                 const bool is_attached = g_ascii_strncasecmp(*p, "-H", 2) == 0 && (*p)[2];
                 const char *word = is_attached ? *p + 2 : *p;
+                const char *option = is_attached ? "-H" : previous;
+                const bool is_socket = g_ascii_strcasecmp(option, "-H") == 0 && *word == '/';
 
                 if (!*word)
                         continue;
-                if (names_own_host(word))
-                        is_own_host_named = true;
-                else
-                        strongest = MAX(strongest, sign_of(is_attached ? "-H" : previous, word));
+                if (is_socket || names_own_host(word)) {
+                        signs.names_own_host = true;
+                        signs.targets_own_host |= is_host_option(option);
+                } else
+                        signs.of_other_host = MAX(signs.of_other_host, sign_of(option, word));
                 previous = word;
         }
-        /* In check_by_ssh -H db -C "check_http -H localhost", localhost is db. */
-        if (is_own_host_named)
-                return strongest == SIGN_HOST ? SUBJECT_UNCLEAR : SUBJECT_OWN_HOST;
-        if (strongest >= SIGN_LIKELY_HOST)
-                return SUBJECT_OTHER_HOST;
-        return strongest == SIGN_POSSIBLE_HOST ? SUBJECT_UNCLEAR : SUBJECT_OWN_HOST;
+        return signs;
+}
+
+/* A command that names no host is unclear, because a script may have its target built in. */
+static Subject subject_of_command(const char *command) {
+        g_auto(GStrv) words = g_strsplit_set(command + strspn(command, " \t'\""), " \t='\"", -1);
+        Sign harmless;
+        Signs signs;
+
+        if (!*words || is_local_plugin(words))
+                return SUBJECT_OWN_HOST;
+        signs = read_arguments(words + 1);
+        if (!signs.names_own_host)
+                return signs.of_other_host >= SIGN_LIKELY_HOST ? SUBJECT_OTHER_HOST : SUBJECT_UNCLEAR;
+
+        /* "ping" is no host in "mariadb-admin -h localhost ping". But "shop" may be one in "check_api
+         * --proxy localhost shop". */
+        harmless = signs.targets_own_host ? SIGN_POSSIBLE_HOST : SIGN_NONE;
+        return signs.of_other_host <= harmless ? SUBJECT_OWN_HOST : SUBJECT_UNCLEAR;
 }
 
 /* ---- checks ---- */

@@ -10,6 +10,6 @@
 
 /* The target is the probing host itself, and several hosts vote. peers: of Peer. */
 bool check_means_several_hosts(const Check *check, const GPtrArray *peers);
-/* A unit, or a command that shows no sign of testing another host. A port on loopback may be a tunnel, so
- * the other types never do. */
+/* A unit, a known local plug-in, or a command that names only the local host. A port on loopback may be a
+ * tunnel, so the other types never do. */
 bool check_runs_on_its_node(const Check *check);
