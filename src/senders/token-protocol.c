@@ -162,8 +162,13 @@ static char *refusal_text(const HttpRequest *request, JsonObject *json) {
         return *redacted && !token ? text_shorten(redacted, DESCRIPTION_UNITS) : NULL;
 }
 
+/* RFC 6749 section 5.1 asks for 200, but some servers answer with 201. */
+static bool is_success(unsigned status) {
+        return status >= 200 && status < 300;
+}
+
 static bool is_temporary(unsigned status, JsonObject *json) {
-        return status == 200 || status == 408 || status == 425 || status == 429 || status >= 500 ||
+        return is_success(status) || status == 408 || status == 425 || status == 429 || status >= 500 ||
                g_strcmp0(string_member(json, "error"), "temporarily_unavailable") == 0;
 }
 
@@ -174,7 +179,7 @@ static bool rejects_client(unsigned status, JsonObject *json) {
 }
 
 static bool is_no_token_server(unsigned status, JsonObject *json) {
-        if (status == 200)
+        if (is_success(status))
                 return !text_is_set(string_member(json, "access_token"));
         return !is_temporary(status, json) && status != 400 && status != 401 && status != 403;
 }
@@ -200,12 +205,12 @@ static const char *shell_hint(unsigned status, JsonObject *json) {
                 return ": check --oauth-client and --oauth-secret";
         if (!is_no_token_server(status, json))
                 return NULL;
-        return status == 200 ? "check --oauth-url" : ": check --oauth-url";
+        return is_success(status) ? "check --oauth-url" : ": check --oauth-url";
 }
 
 static Reason *problem_of(const HttpRequest *request, unsigned status, JsonObject *json) {
         g_autofree char *quote = refusal_text(request, json);
-        const char *fault = status == 200 && !quote ? token_fault(json) : NULL;
+        const char *fault = is_success(status) && !quote ? token_fault(json) : NULL;
         g_autofree char *details =
                         g_strdup_printf(": status %u%s%s", status, fault ? ": " : "", fault ?: "");
         const char *field = field_at_fault(status, json);
@@ -228,7 +233,7 @@ TokenAnswer token_judge(const HttpRequest *request, const HttpHead *head, const 
         JsonObject *json = parse_object(parser, body, size);
         TokenAnswer answer = { .result = ATTEMPT_NEEDS_EDIT };
 
-        if (json && head->status == 200 && !token_fault(json))
+        if (json && is_success(head->status) && !token_fault(json))
                 return (TokenAnswer){ .token = g_strdup(string_member(json, "access_token")),
                         .lifetime = lifetime_of(json) };
 

@@ -33,7 +33,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size) {
                 check_failure(&answer);
                 return 0;
         }
-        PROMISE(head.status == 200 && *answer.token && !strchr(answer.token, ' '));
+        PROMISE(head.status / 100 == 2 && *answer.token && !strchr(answer.token, ' '));
         PROMISE(answer.lifetime <= TOKEN_LIFETIME_MAX_USEC);
         promise_clean(answer.token, OAUTH_TOKEN_MAX_BYTES);
         return 0;
