@@ -387,6 +387,16 @@ static int take_value(
         return -EINVAL;
 }
 
+/* A preset may have a field with the name of an alias, or of an option such as --report. The choices of that
+ * option then do not apply. */
+static bool needs_second_pass(const Option *option, const char *name) {
+        if (!option || option->refused)
+                return true;
+        if (option->flag->field && option->flag->names)
+                return true;
+        return option->flag->type != FLAG_BOOL && !g_str_equal(option->flag->name, name);
+}
+
 static int parse_long(Arguments *arguments, char *const *argv, size_t *i, char **reterr_text) {
         const char *equals = strchr(argv[*i], '=');
         g_autofree char *name = NULL;
@@ -394,10 +404,7 @@ static int parse_long(Arguments *arguments, char *const *argv, size_t *i, char *
 
         name = equals ? g_strndup(argv[*i] + 2, (size_t) (equals - argv[*i] - 2)) : g_strdup(argv[*i] + 2);
         option = option_find(arguments, name);
-        if (arguments->skips_unknown &&
-                        (!option || option->refused ||
-                                        (option->flag->type != FLAG_BOOL &&
-                                                        !g_str_equal(option->flag->name, name)))) {
+        if (arguments->skips_unknown && needs_second_pass(option, name)) {
                 arguments->has_skipped = true;
                 *i += !equals && argv[*i + 1];
                 return 0;

@@ -75,7 +75,7 @@ DEFINE_CLEANUP(Arguments, arguments_free);
 void arguments_accept(Arguments *arguments, const Flag *flags);
 void arguments_refuse(Arguments *arguments, const Flag *flags);
 
-/* For a first pass: skips long options with their values, unless an accepted flag has exactly that name. */
+/* For a first pass: skips the long options whose meaning may depend on a preset, with their values. */
 void arguments_skip_unknown(Arguments *arguments);
 bool arguments_have_skipped(const Arguments *arguments);
 
