@@ -7,6 +7,7 @@
 
 #include "base/names.h"
 #include "base/secret.h"
+#include "base/text.h"
 #include "config/diagnostic.h"
 #include "config/own-host.h"
 #include "config/yaml.h"
@@ -257,11 +258,16 @@ void warnings_show_of_change(Context *context) {
         warnings_show(warnings, /* label= */ NULL);
 }
 
-void warnings_show_except(Context *context, const char *field) {
+/* The side effect of cluster/side-effects.c. A mistake in the tags has the same remedy, but names its field. */
+static bool lists_tagged_checks(const DocumentWarning *warning) {
+        return !text_is_set(warning->field) && warning->remedy && g_strcmp0(warning->remedy->field, "tags") == 0;
+}
+
+void warnings_show_of_new_page(Context *context) {
         g_autoptr(GPtrArray) warnings = list_warnings(context);
 
         FOREACH (const DocumentWarning, warning, warnings)
-                if (!warning->remedy || g_strcmp0(warning->remedy->field, field) != 0)
+                if (!lists_tagged_checks(warning))
                         warn("%s", warning->text);
         context->changed_version = 0;
 }

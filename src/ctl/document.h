@@ -39,8 +39,8 @@ void differences_show(const Context *context, const GPtrArray *differences);
 void warnings_show(const GPtrArray *warnings, const char *label);
 /* Shows the warnings about the change that the verb has made, if any. */
 void warnings_show_of_change(Context *context);
-/* Instead of that, all but those whose remedy edits this field. */
-void warnings_show_except(Context *context, const char *field);
+/* Instead of that, all but the list of what the page's tags publish. */
+void warnings_show_of_new_page(Context *context);
 
 /* After a node has joined: names the checks whose meaning that has changed. */
 void warnings_show_of_growth(Context *context);

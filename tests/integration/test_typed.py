@@ -44,6 +44,10 @@ def test_values() -> None:
             node.quctl("check", "edit", "web", option, "")  # a replaced condition would cause a warning of its own
             said = node.quctl("check", "edit", "web", option, typed).stderr
             assert warning in said and bool(said) == bool(warning), (typed, said)
+        node.quctl("check", "edit", "web", "--tags", "store")
+        said = node.quctl("page", "add", "typo", "--checks", "web", "--tags", "Store").stderr
+        assert "Store" in said and "store" in said, said
+        assert not node.quctl("page", "add", "right", "--tags", "store").stderr
         assert "invisible character in url" in node.quctl("alert", "edit", "pager", "--url", URL + "\u200b").stderr
         assert "--replace" in node.quctl("config", "apply", "-", input="checks: []\n", check=False).stderr
 

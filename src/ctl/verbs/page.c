@@ -225,7 +225,7 @@ static ExitStatus run_add(Context *context, const Arguments *arguments) {
         confirm_change(context, answer->version, "added page %s", name);
         print_services(context, answer->id);
         /* The warning about what the tags select would repeat that list. */
-        warnings_show_except(context, "tags");
+        warnings_show_of_new_page(context);
         print_address(context, name);
         return STATUS_DONE;
 }
