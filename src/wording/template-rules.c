@@ -7,6 +7,7 @@
 
 #include "base/limits.h"
 #include "base/text.h"
+#include "config/unstable-fit.h"
 #include "template/template.h"
 #include "wire/codec.h"
 #include "wording/sample.h"
@@ -22,10 +23,14 @@ static int run(const char *field, const char *text, const MessageContext *contex
                 GString *to, TemplateError **reterr) {
         const char *name = strcmp(field, FIELD_SUBJECT_TEMPLATE) == 0 ? "subject" : "body";
         _cleanup_(template_freep) Template *template = NULL;
+        TemplateContext variables = *message_context_get(context);
         int r;
 
+        /* The branch for "expiring" of such a template is about certificates. */
+        if (message_context_event(context) == NOTICE_UNSTABLE && template_may_misread_unstable(text))
+                variables.event = template_string("unstable");
         r = template_parse(name, text, strlen(text), &template, reterr);
-        return r < 0 ? r : template_run(template, message_context_get(context), steps_max, to, reterr);
+        return r < 0 ? r : template_run(template, &variables, steps_max, to, reterr);
 }
 
 /* ---- validation ---- */
