@@ -17,7 +17,8 @@ typedef enum MethodFlags {
         /* Can be called through ReadJson(). It needs no action, and answers by bus/results.h. */
         METHOD_JSON = 1 << 6,
         /* It has no effect at all, and a form calls it while the user types. Only refusals are logged. */
-        METHOD_UNLOGGED = 1 << 7
+        METHOD_UNLOGGED = 1 << 7,
+        METHOD_PER_USER = 1 << 8 /* It needs no action, but its answer depends on the calling user. */
 } MethodFlags;
 
 #define BUS_METHOD_READ_JSON "ReadJson"

@@ -42,6 +42,8 @@ AccessRequest *access_request_free(AccessRequest *request) {
 }
 DEFINE_CLEANUP(AccessRequest, access_request_free);
 
+static const char any_user[] = "any user"; /* in place of a polkit action */
+
 static bool may_do_all(uid_t uid) {
         return uid == 0 || uid == geteuid();
 }
@@ -236,7 +238,7 @@ static int on_caller_known(sd_bus_message *m, void *userdata, sd_bus_error *rete
 
         q->slot = sd_bus_slot_unref(q->slot);
         r = sd_bus_message_is_method_error(m, NULL) ? -ENXIO : read_credentials(m, &q->uid, &q->pid);
-        if (r >= 0 && may_do_all(q->uid)) {
+        if (r >= 0 && (q->action == any_user || may_do_all(q->uid))) {
                 enter_again(q);
                 return 0;
         }
@@ -339,4 +341,15 @@ int access_check(Connection *connection, sd_bus_message *message, const char *me
                                         BUS_CALLS_PER_CALLER)
                 return too_many(reterr);
         return ask(connection, message, member, action, handler, reterr);
+}
+
+int access_identify(Connection *connection, sd_bus_message *message, const char *member,
+                sd_bus_message_handler_t handler, sd_bus_error *reterr) {
+        return connection->private ? 1 : access_check(connection, message, member, any_user, handler, reterr);
+}
+
+char *access_cause(const Connection *connection) {
+        if (connection->unprivileged) /* its client has no rights of its user */
+                return g_strdup("bus, unprivileged socket");
+        return g_strdup_printf("bus, uid %u", (unsigned) connection->uid);
 }

@@ -18,5 +18,11 @@
 int access_check(Connection *connection, sd_bus_message *message, const char *member, const char *action,
                 sd_bus_message_handler_t handler, sd_bus_error *reterr);
 
+/* Like access_check(), for a call that every user may make. It only finds Connection.uid. */
+int access_identify(Connection *connection, sd_bus_message *message, const char *member,
+                sd_bus_message_handler_t handler, sd_bus_error *reterr);
+/* Change.cause for the caller that was authorized or identified last. The caller frees it. */
+char *access_cause(const Connection *connection);
+
 typedef struct AccessRequest AccessRequest;
 AccessRequest *access_request_free(AccessRequest *question);

@@ -11,6 +11,7 @@
 #include "base/limits.h"
 #include "base/names.h"
 #include "base/text.h"
+#include "bus/access.h"
 #include "bus/audit.h"
 #include "bus/error.h"
 #include "bus/internal.h"
@@ -37,7 +38,7 @@ static Change *new_change(const ChangeArguments *a, ChangeKind kind) {
         change->object_kind = g_strdup(a->type->name);
         change->target = g_strdup(a->target);
         change->origin = g_strdup(status.node_id);
-        change->cause = g_strdup_printf("bus, uid %u", (unsigned) a->connection->uid);
+        change->cause = access_cause(a->connection);
         return change;
 }
 

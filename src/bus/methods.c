@@ -45,6 +45,7 @@ static int begin(const Request *r, BusCall **ret, sd_bus_error *reterr) {
 static int call_manager(const Request *request, sd_bus_error *reterr) {
         const char *texts[] = { request->id, request->address, request->duration, request->fingerprint,
                 request->state };
+        g_autofree char *cause = request->method->flags & METHOD_PER_USER ? access_cause(request->connection) : NULL;
         const Question question = {
                 .kind = verb_find(request->method)->question,
                 .id = request->id,
@@ -54,6 +55,7 @@ static int call_manager(const Request *request, sd_bus_error *reterr) {
                 .state = request->state,
                 .fields = request->dictionary ? request->dictionary->str : NULL,
                 .version = request->version,
+                .cause = cause,
         };
         BusCall *call;
         int r;
@@ -232,7 +234,7 @@ static int may_change_peers(const Request *r, const DocumentOptions *options, sd
 
 static int pass_document(
                 const Request *request, const DocumentOptions *options, bool applies, sd_bus_error *reterr) {
-        g_autofree char *cause = g_strdup_printf("bus, uid %u", (unsigned) request->connection->uid);
+        g_autofree char *cause = access_cause(request->connection);
         const DocumentRequest document = {
                 .text = request->text,
                 .base_version = options->base_version,
@@ -492,7 +494,10 @@ static int on_call(sd_bus_message *m, void *userdata, sd_bus_error *reterr) {
 
         assert(method);
 
-        r = access_check(userdata, m, method->name, method->action, on_call, reterr);
+        if (method->flags & METHOD_PER_USER)
+                r = access_identify(userdata, m, method->name, on_call, reterr);
+        else
+                r = access_check(userdata, m, method->name, method->action, on_call, reterr);
         if (r <= 0)
                 return r < 0 ? r : 1;
         return execute(&(Request){ .connection = userdata, .message = m, .method = method }, reterr);

@@ -76,7 +76,10 @@ export async function change(action, method, ...args) {
     const version = results[results.length - 1];
     if (typeof version === "number")
         events.dispatchEvent(new CustomEvent("warned", { detail: await readWarnings(version) }));
-    if (method.startsWith("Edit"))
-        noteEdited(await list("ListEditedFields", version).catch(() => [])); // an older daemon lacks the method
+    if (method.startsWith("Edit")) {
+        // The daemon answers only the user who made the edit. An older one lacks the method.
+        const [edited] = await ask(action, "ListEditedFields", version).catch(() => [[]]);
+        noteEdited(edited);
+    }
     return results;
 }

@@ -148,6 +148,7 @@ typedef struct Question {
         const char *state;
         const char *fields; /* JSON */
         uint64_t version;
+        const char *cause; /* ASK_LIST_EDITED: Change.cause of the changes that this user makes */
 } Question;
 
 void manager_ask(Manager *manager, const Question *question, manager_answer_t done, void *userdata);

@@ -12,6 +12,7 @@
 
 typedef struct Entry {
         char *id;
+        char *cause;
         Value *before;     /* NULL once the change is answered */
         char *edited_kind; /* Change.object_kind, or NULL if the change is no edit */
         uint64_t version;
@@ -27,6 +28,7 @@ static void entry_free(void *p) {
         Entry *entry = p;
 
         g_free(entry->id);
+        g_free(entry->cause);
         (void) value_unref(entry->before);
         g_ptr_array_unref(entry->warnings);
         g_free(entry->edited_kind);
@@ -83,6 +85,7 @@ void recent_changes_submitted(RecentChanges *recent, const Change *change, Value
                 return;
         entry = add_entry(recent, change->id);
         entry->before = value_ref(value);
+        entry->cause = g_strdup(change->cause);
         if (change->kind == CHANGE_EDIT || change->kind == CHANGE_EDIT_PAGE)
                 entry->edited_kind = g_strdup(change->object_kind);
 }
@@ -163,8 +166,8 @@ GPtrArray *recent_changes_warnings(const RecentChanges *recent, uint64_t version
         return entry ? entry->warnings : NULL;
 }
 
-GPtrArray *recent_changes_edited(const RecentChanges *recent, uint64_t version) {
+GPtrArray *recent_changes_edited(const RecentChanges *recent, uint64_t version, const char *cause) {
         const Entry *entry = find_entry(recent, version);
 
-        return entry ? entry->edited : NULL;
+        return entry && g_strcmp0(entry->cause, cause) == 0 ? entry->edited : NULL;
 }

@@ -240,8 +240,8 @@ static void submit_uninvitation(Manager *m, const char *id, Call *call) {
 
 /* ---- questions ---- */
 
-static void list_edited_fields(const Manager *m, uint64_t version, Call *call) {
-        const Answer results = { .edited_fields = recent_changes_edited(m->recent_changes, version) };
+static void list_edited_fields(const Manager *m, const Question *q, Call *call) {
+        const Answer results = { .edited_fields = recent_changes_edited(m->recent_changes, q->version, q->cause) };
 
         call_answer_results(call, answer_copy(&results));
 }
@@ -257,7 +257,7 @@ void manager_ask(Manager *m, const Question *q, manager_answer_t done, void *use
                                                          .warnings = recent_changes_warnings(
                                                                          m->recent_changes, q->version) });
         case ASK_LIST_EDITED:
-                return list_edited_fields(m, q->version, call);
+                return list_edited_fields(m, q, call);
         case ASK_GET_DOCUMENT:
                 return read_document(m, call);
         case ASK_EXPLAIN_CHECK:
