@@ -34,19 +34,25 @@ static char *decode(const char *segment, size_t max) {
         return g_steal_pointer(&text);
 }
 
-static int parse_signal(const char *word, BeatPath *path) {
+static bool take_exit_status(BeatPath *path, const char *word) {
         gint64 status; /* Windows has 32 bits, with or without a sign */
 
+        if (!g_ascii_string_to_signed(word, 10, INT32_MIN, UINT32_MAX, &status, /* error= */ NULL))
+                return false;
+        path->exit_status = status;
+        return true;
+}
+
+static int parse_signal(const char *word, BeatPath *path) {
         if (g_str_equal(word, "start"))
                 path->start = true;
         else if (g_str_equal(word, "fail"))
                 path->fail = true;
         else if (g_str_equal(word, "log"))
                 path->log = true;
-        else if (g_ascii_string_to_signed(word, 10, INT32_MIN, UINT32_MAX, &status, /* error= */ NULL)) {
-                path->exit_status = status;
-                path->fail = status != 0;
-        } else
+        else if (take_exit_status(path, word))
+                path->fail = path->exit_status != 0;
+        else
                 return -EINVAL;
         path->is_stated = true;
         return 0;
@@ -130,6 +136,8 @@ void beat_path_take_query(BeatPath *path, const BeatQuery *query) {
         if (report == REPORT_START && !path->fail && !path->log)
                 path->start = true;
         path->is_stated |= report != REPORT_NONE;
+        if (path->fail && path->exit_status == 0 && query->status_code)
+                (void) take_exit_status(path, query->status_code);
         path->message = query->message;
         path->findings = g_strcmp0(query->findings, "1") == 0;
         /* An odd ID must not cost the job its beat. */

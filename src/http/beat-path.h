@@ -33,6 +33,7 @@ typedef struct BeatQuery {
         const char *text;     /* the whole query, percent-encoded */
         const char *message;  /* may be NULL */
         const char *run;      /* rid of Healthchecks; may be NULL */
+        const char *status_code; /* the exit status, as Cronitor names it; may be NULL */
         const char *findings; /* our own; may be NULL */
 } BeatQuery;
 void beat_path_take_query(BeatPath *path, const BeatQuery *query);

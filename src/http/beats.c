@@ -130,6 +130,7 @@ static void start_call(HttpBeats *beats, Request *request, unsigned daemon_level
                 .text = request_query(request),
                 .message = message_parameter(request),
                 .run = request_parameter(request, "rid"),
+                .status_code = request_parameter(request, "status_code"),
                 .findings = request_parameter(request, "findings"),
         };
         BeatCall *call = g_new0(BeatCall, 1);
