@@ -20,6 +20,7 @@
 #include "model/credential.h"
 #include "model/from-phrase.h"
 #include "model/page.h"
+#include "model/problem.h"
 #include "model/proxy.h"
 #include "model/to-phrase.h"
 
@@ -301,7 +302,7 @@ NodeInfo *show_node(Bus *bus) {
         const Value *value = manager_value(bus->manager);
         const ClusterMeta *meta = value ? value_meta(value) : NULL;
         ManagerStatus status;
-        NodeInfo info;
+        NodeInfo info, *shown;
 
         manager_status(bus->manager, &status);
         info = (NodeInfo){
@@ -331,7 +332,10 @@ NodeInfo *show_node(Bus *bus) {
                 .problems = status.problems,
                 .time = manager_time(bus->manager),
         };
-        return node_info_copy(&info);
+        shown = node_info_copy(&info);
+        FOREACH (Problem, problem, shown->problems)
+                problem->kind = local_problem_kind(problem->kind);
+        return shown;
 }
 
 /* ---- properties ---- */

@@ -119,7 +119,7 @@ static const Field node_info_fields[] = {
         FIELD(NodeInfo, join_bytes, FIELD_UINT),
         FIELD(NodeInfo, hint, FIELD_STRING),
         FIELD(NodeInfo, plain_hint, FIELD_STRING),
-        FIELD_AS("local_problems", NodeInfo, problems, FIELD_LIST, .object = &problem_type),
+        FIELD_AS("local_problems", NodeInfo, problems, FIELD_LIST, .object = &local_problem_type),
         FIELD(NodeInfo, time, FIELD_TIME, .flags = FIELD_LIVE),
 };
 const ObjectType node_info_type = OBJECT_TYPE(NodeInfo, "node", node_info_fields);
