@@ -345,7 +345,8 @@ int access_check(Connection *connection, sd_bus_message *message, const char *me
 
 int access_identify(Connection *connection, sd_bus_message *message, const char *member,
                 sd_bus_message_handler_t handler, sd_bus_error *reterr) {
-        return connection->private ? 1 : access_check(connection, message, member, any_user, handler, reterr);
+        return connection->private ? 1
+                                   : access_check(connection, message, member, any_user, handler, reterr);
 }
 
 char *access_cause(const Connection *connection) {

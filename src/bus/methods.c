@@ -45,7 +45,8 @@ static int begin(const Request *r, BusCall **ret, sd_bus_error *reterr) {
 static int call_manager(const Request *request, sd_bus_error *reterr) {
         const char *texts[] = { request->id, request->address, request->duration, request->fingerprint,
                 request->state };
-        g_autofree char *cause = request->method->flags & METHOD_PER_USER ? access_cause(request->connection) : NULL;
+        g_autofree char *cause =
+                        request->method->flags & METHOD_PER_USER ? access_cause(request->connection) : NULL;
         const Question question = {
                 .kind = verb_find(request->method)->question,
                 .id = request->id,

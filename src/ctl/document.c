@@ -258,9 +258,11 @@ void warnings_show_of_change(Context *context) {
         warnings_show(warnings, /* label= */ NULL);
 }
 
-/* The side effect of cluster/side-effects.c. A mistake in the tags has the same remedy, but names its field. */
+/* The side effect of cluster/side-effects.c. A mistake in the tags has the same remedy, but names its
+ * field. */
 static bool lists_tagged_checks(const DocumentWarning *warning) {
-        return !text_is_set(warning->field) && warning->remedy && g_strcmp0(warning->remedy->field, "tags") == 0;
+        return !text_is_set(warning->field) && warning->remedy &&
+               g_strcmp0(warning->remedy->field, "tags") == 0;
 }
 
 void warnings_show_of_new_page(Context *context) {

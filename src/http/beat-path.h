@@ -30,11 +30,11 @@ int beat_path_parse(const char *text, BeatPath *ret);
 
 /* The parameters that jobs send to other monitors. Each text is borrowed. */
 typedef struct BeatQuery {
-        const char *text;     /* the whole query, percent-encoded */
-        const char *message;  /* may be NULL */
-        const char *run;      /* rid of Healthchecks; may be NULL */
+        const char *text;        /* the whole query, percent-encoded */
+        const char *message;     /* may be NULL */
+        const char *run;         /* rid of Healthchecks; may be NULL */
         const char *status_code; /* the exit status, as Cronitor names it; may be NULL */
-        const char *findings; /* our own; may be NULL */
+        const char *findings;    /* our own; may be NULL */
 } BeatQuery;
 void beat_path_take_query(BeatPath *path, const BeatQuery *query);
 /* After the query: takes a failure that a form or a JSON object reports. body: any bytes. */

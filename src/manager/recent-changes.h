@@ -24,5 +24,6 @@ void recent_changes_applied(RecentChanges *recent, const ChangeAnswer *answer);
 
 /* Of Diagnostic, borrowed. NULL: no such change is kept. */
 GPtrArray *recent_changes_warnings(const RecentChanges *recent, uint64_t version);
-/* Likewise of EditedField. An edit may have deleted a secret, so only the user with its Change.cause gets them. */
+/* Likewise of EditedField. An edit may have deleted a secret, so only the user with its Change.cause gets
+ * them. */
 GPtrArray *recent_changes_edited(const RecentChanges *recent, uint64_t version, const char *cause);

@@ -241,7 +241,8 @@ static void submit_uninvitation(Manager *m, const char *id, Call *call) {
 /* ---- questions ---- */
 
 static void list_edited_fields(const Manager *m, const Question *q, Call *call) {
-        const Answer results = { .edited_fields = recent_changes_edited(m->recent_changes, q->version, q->cause) };
+        const Answer results = { .edited_fields = recent_changes_edited(
+                                                 m->recent_changes, q->version, q->cause) };
 
         call_answer_results(call, answer_copy(&results));
 }
