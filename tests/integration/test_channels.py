@@ -161,6 +161,12 @@ def test_own_preset_is_needed_on_one_node_only():
         other.quctl("config", "check", "-", input=edited)
         other.quctl("config", "apply", "-", input=edited)
         assert tested(master, "new") == {"/page/%2B49": "TEST…"}
+
+        file.write_text(PAGER.replace("volume", "report"))  # the name of an option with choices
+        other.quctl(*add[:3], "shift", *add[4:], "--report", "3")
+        other.quctl("alert", "edit", "--report", "7", "shift")
+        assert re.search(r"report: .?7", other.quctl("config", "show").stdout)
+        assert "--report must be" in refusal(other, "alert", "edit", "new", "--report", "7")
     hook.stop()
 
 

@@ -406,9 +406,9 @@ def test_a_reset_is_a_removal():
         assert f"removes node node3 ({c.advertise})" in said and "has left its cluster" in said, said
         healthy(a, b)
         for name in (c.name, c.node_id):
-            version = a.status()["config_version"]
+            version = a.status()["version"]
             b.quctl("node", "remove", name)
-            assert a.status()["config_version"] == version
+            assert a.status()["version"] == version
             assert "quctl join " in b.quctl("node", "replace", name).stdout
             invitations = json.loads(b.quctl("--json=short", "node", "invitations").stdout)
             assert [invitation["replaces"] for invitation in invitations] == [c.name], invitations

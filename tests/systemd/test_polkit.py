@@ -266,6 +266,11 @@ def test_the_journal_tells_who_asked():
     assert entry["QUPTIME_OUTCOME"] == "done" and entry["QUPTIME_CHECK_NAME"] == "audited", entry
     assert int(entry["QUPTIME_VERSION"]) == version(node) and int(entry["QUPTIME_CALLER_PID"]) > 1, entry
     assert entry["MESSAGE"].startswith(f"User {uid(alice)} called AddCheck on audited: done"), entry
+    # only the editor can read what an edit has replaced
+    alice.quctl("check", "edit", "audited", "--description", "hunter2")
+    alice.quctl("check", "edit", "audited", "--description", "none")
+    assert "hunter2" in alice.busctl("ListEditedFields", "t", version(node)).stdout
+    assert bob.busctl("ListEditedFields", "t", version(node)).stdout.split() == ["aa{sv}", "0"]
     alice.quctl("check", "remove", "audited")
     # what was not done is told, too
     alice.busctl("RemoveCheck", "s", "never-was", check=False)

@@ -208,6 +208,21 @@ static void test_signals(void) {
         g_assert_cmpstr(world.happened, ==, "check 1 up->down refused");
 }
 
+static void test_rows_of_newer_daemon(void) {
+        _cleanup_(world_done) World world;
+        const HoldInfo *hold;
+
+        world_init(&world, &observer);
+        server_emit(world.server, BUS_PATH_CHECK "/c_2d1", INTERFACE_PROPERTIES, "PropertiesChanged",
+                        "sa{sv}as", BUS_INTERFACE_CHECK, 2, "Holds", "aa{sv}", 1, 2, "name", "s", "move",
+                        "future", "a{sv}", 1, "deep", "b", true, "Reasons", "aa{sv}", 1, 1, "kind", "s",
+                        "future", 0);
+        WAIT_FOR(&world, list_length(check_at(&world, 1)->holds) == 1);
+        hold = check_at(&world, 1)->holds->pdata[0];
+        g_assert_cmpstr(hold->name, ==, "move");
+        g_assert_cmpuint(list_length(check_at(&world, 1)->reasons), ==, 1);
+}
+
 /* ---- calls ---- */
 
 /* When a change is done, the copy shows it: what a person does next begins from there. */
@@ -323,6 +338,7 @@ int main(int argc, char *argv[]) {
         g_test_add_func("/client/live/read", test_read);
         g_test_add_func("/client/live/node-only", test_node_only);
         g_test_add_func("/client/live/signals", test_signals);
+        g_test_add_func("/client/live/rows-of-newer-daemon", test_rows_of_newer_daemon);
         g_test_add_func("/client/live/change-is-shown", test_change_is_shown);
         g_test_add_func("/client/live/election", test_election);
         g_test_add_func("/client/live/errors", test_errors);

@@ -350,6 +350,8 @@ class Beats(Case):
                                      ("/3221225477", "", ('"fail":{"b":true}', '"exit status 3221225477"')),
                                      ("?success=true", "", ('"fail":{"b":false}',)),
                                      ("?state=fail&message=full", "", ('"fail":{"b":true}', '"full"')),
+                                     ("?status_code=124&message=uploading", "", (':124}', '"uploading"')),
+                                     ("/3?status_code=124", "", ('"exit status 3"',)),
                                      ("?state=run", "", ('"start":{"b":true}', '"fail":{"b":false}')),
                                      ("?state=complete", "", ('"start":{"b":false}', '"fail":{"b":false}')),
                                      ("/start?rid=a-1", "", ('"start":{"b":true}', '"run":{"s":"a-1"}')),

@@ -147,7 +147,7 @@ async def answer(path, fields, writer):
         TOKENS.append(f"t{len(TOKENS) + 1}")
         given = fields.get("authorization", "none")
         if given == "Basic " + base64.b64encode(b"app:a%2Bb%3Ac%20d").decode():
-            writer.write(full(f'{{"access_token": "{TOKENS[-1]}"}}'.encode()))
+            writer.write(full(f'{{"access_token": "{TOKENS[-1]}"}}'.encode(), 201, "Created"))
         else:
             writer.write(full(f'{{"error": "invalid_client", "error_description": "{given}"}}'.encode(), 401, ""))
     elif verb == "last-token":  # /last-token/LIFETIME fails from the second request on

@@ -230,6 +230,25 @@ static void test_other_cluster(void) {
         node_free(b);
 }
 
+/* These nodes send no level, like the second release. */
+static void test_too_old(void) {
+        Node *a = node_new("a", "127.0.0.1", CLUSTER), *b = node_new("b", "127.0.0.1", CLUSTER);
+        Node *pair[] = { a, b, NULL };
+
+        nodes_mesh(pair, 2);
+        run_until(all_up, pair);
+        transport_set_level_min(a->transport, LEVEL_KEEPS_NEW_FACTS);
+        run_until(refused, a);
+        run_until(refused, b);
+        g_assert_false(transport_is_up(a->transport, b->node_id));
+        g_assert_cmpuint(b->barred_version, ==, 0);
+
+        transport_set_level_min(a->transport, LEVEL_NONE);
+        run_until(all_up, pair);
+        node_free(a);
+        node_free(b);
+}
+
 /* b's key claims to be another node */
 static void test_claimed_id(void) {
         TransportIdentity *identity = NULL, *b = identity_for("b");
@@ -403,6 +422,7 @@ static void add_tests(void) {
         harness_add("mesh/wrong-pin", test_wrong_pin);
         harness_add("mesh/unknown-certificate", test_unknown_certificate);
         harness_add("mesh/other-cluster", test_other_cluster);
+        harness_add("mesh/too-old", test_too_old);
         harness_add("mesh/claimed-id", test_claimed_id);
         harness_add("mesh/removed-is-cut", test_removed_is_cut);
         harness_add("mesh/simultaneous-dial", test_simultaneous_dial);

@@ -303,7 +303,8 @@ static void test_template_is_not_bypassed(void) {
         (void) begin(CHECK_TCP, NOTICE_UNSTABLE, "secret reason");
         assert_template_gives(ALERT_PRESET, "{{.Event}} {{.Verb}}", "unstable UNSTABLE");
         assert_template_gives(ALERT_PRESET, "{{.Event}}{{/* UNSTABLE */}}", "expiring");
-        assert_template_gives(ALERT_SMTP, "{{if eq .Event \"expiring\"}}certificate{{else}}other{{end}}", "other");
+        assert_template_gives(
+                        ALERT_SMTP, "{{if eq .Event \"expiring\"}}certificate{{else}}other{{end}}", "other");
         assert_template_gives(ALERT_PRESET, "{{if eq .Event \"expiring\"}}certificate{{end}}", "UNSTABLE");
         assert_template_gives(ALERT_PRESET, "{{if eq .Verb \"UNSTABLE\"}}flaky{{end}}", "flaky");
         assert_template_gives(ALERT_PRESET, "{{if eq .Event \"down\"}}trouble{{end}}", "UNSTABLE");
