@@ -5,6 +5,7 @@ import json
 import pathlib
 import re
 import subprocess
+import sys
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 OWN = ROOT / "build"
@@ -15,8 +16,8 @@ HELPERS = ["tests/bench/bus-client", "tests/bench/bus-stall", "tests/chaos/chaos
 
 def make(source: pathlib.Path, build: pathlib.Path, targets: list[str], *options: str) -> None:
     if not (build / "build.ninja").exists():
-        subprocess.run(["meson", "setup", *options, build, source], check=True)
-    subprocess.run(["ninja", "-C", build, *targets], check=True)
+        subprocess.run(["meson", "setup", *options, build, source], check=True, stdout=sys.stderr)
+    subprocess.run(["ninja", "-C", build, *targets], check=True, stdout=sys.stderr)
 
 
 def introspect(build: pathlib.Path, name: str):
@@ -24,16 +25,21 @@ def introspect(build: pathlib.Path, name: str):
 
 
 def last_release(like: pathlib.Path) -> pathlib.Path:
-    """The build of the last release, optimized like the given one. It stays in build/bench/."""
+    """The build of the last release, optimized like the given one."""
     commit = re.search(r'^LAST_RELEASE = "(\w+)"', (ROOT / "tests/package/packages.py").read_text(), re.MULTILINE)[1]
     level = next(each["value"] for each in introspect(like, "intro-buildoptions") if each["name"] == "optimization")
+    return release(commit, PROGRAMS, level)
+
+
+def release(commit: str, programs: list[str], level: str) -> pathlib.Path:
+    """Builds these programs of a commit, with that level of optimization. The build stays in build/bench/."""
     source = OWN / "bench" / commit
     if not source.exists():
         archive = subprocess.check_output(["git", "archive", commit], cwd=ROOT)
         source.mkdir(parents=True)
         subprocess.run(["tar", "-x", "-C", source], input=archive, check=True)
     build = source / f"build-O{level}"
-    make(source, build, PROGRAMS, f"-Doptimization={level}")
+    make(source, build, programs, f"-Doptimization={level}")
     return build
 
 

@@ -20,13 +20,13 @@ HTTP = harness.BUILD / "src" / "http" / "quptime-http"
 
 
 @contextlib.contextmanager
-def served(node, public=False, private=False):
+def served(node, public=False, private=False, program=HTTP):
     """The address of the metrics, or the root of the other routes, on a socket that is handed over as systemd does it."""
     name = "public" if public else "private" if private else "metrics"
     with socket.create_server(("127.0.0.1", 0), backlog=1024) as listener:
         fd = listener.fileno()
         process = subprocess.Popen(
-            ["bash", "-c", f'exec 3<&{fd}; LISTEN_PID=$$ LISTEN_FDS=1 exec "$0"', str(HTTP)],
+            ["bash", "-c", f'exec 3<&{fd}; LISTEN_PID=$$ LISTEN_FDS=1 exec "$0"', str(program)],
             env={**node.env(), "LISTEN_FDNAMES": name}, pass_fds=[fd],
             preexec_fn=harness.die_with_parent)
         try:

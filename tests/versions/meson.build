@@ -31,6 +31,24 @@ shared_module(
 )
 
 test(
+        'strict-properties',
+        executable('test-properties', 'test-properties.c', dependencies: shell_dep),
+        args: files('properties.txt'),
+        suite: 'unit',
+)
+test(
+        'older-nodes',
+        python,
+        args: ['-B', files('test_older_nodes.py')],
+        suite: ['clients', 'release'],
+        protocol: 'tap',
+        timeout: 3000,
+        is_parallel: false, # older-clients builds the releases in the same folders
+        depends: [quptimed, quctl],
+        env: {'QUPTIME_BUILD': meson.project_build_root(), 'QUPTIME_PATIENCE': patience},
+)
+# older-clients needs a desktop, so ../applet/meson.build declares it.
+test(
         'versions',
         python,
         args: ['-B', files('test_versions.py')],

@@ -1,0 +1,97 @@
+# SPDX-License-Identifier: LGPL-2.1-or-later
+"""Real daemons of earlier releases in a cluster with this one. The findings of a server beyond its short sentence
+stand for all new facts."""
+
+import released
+from harness import Cluster, Node, main, wait_for
+
+N_FINDINGS = 20
+LAST_FINDING = f"worker-{N_FINDINGS - 1}.service"
+
+
+def restart(node, version):
+    """version: None for this one."""
+    node.stop()
+    node.programs = released.programs(version) if version else None
+    node.start()
+
+
+def await_agreement(*nodes):
+    """Each of them follows the cluster state, because it sees a change of its own."""
+    for node in nodes:
+        wait_for("a change", lambda: node.quctl("check", "edit", "server", "--description", f"of {node.process.pid}"))
+        assert f"of {node.process.pid}" in node.quctl("config", "show").stdout
+
+
+def keeps_new_fact(node):
+    released.report_findings(node, "server", N_FINDINGS)
+    wait_for("the outage", lambda: node.check_state("server")["state"] == "down")
+    return LAST_FINDING in node.quctl("--json=short", "why", "server").stdout
+
+
+def upgrade_from(version):
+    with Cluster(3) as cluster:
+        for node in cluster.nodes:
+            node.programs = released.programs(version)
+        first, *others = cluster.up().nodes
+        first.quctl("check", "add", "beat", "server", "--every", "1h")
+        restart(first, None)
+        for node in others:
+            await_agreement(*cluster.nodes)
+            assert not keeps_new_fact(first)
+            restart(node, None)
+        await_agreement(*cluster.nodes)
+        wait_for("the new fact", lambda: keeps_new_fact(first))
+
+
+def test_upgrade_from_1_2_0():
+    upgrade_from("1.2.0")
+
+
+def test_upgrade_from_1_3_0():
+    upgrade_from("1.3.0")
+
+
+def test_a_node_returns():
+    with Cluster(3) as cluster:
+        first, second, last = cluster.up().nodes
+        first.quctl("check", "add", "beat", "server", "--for-server")
+        assert keeps_new_fact(first)
+        term = first.status()["term"]
+
+        restart(last, "1.2.0")
+        wait_for("its own error", lambda: "too old for the cluster; upgrade this node" in last.text())
+        wait_for("the remedy", lambda: f"upgrade quptime on {last.name}" in first.quctl("doctor", check=False).stdout)
+        await_agreement(first, second)
+        assert keeps_new_fact(first) and first.status()["term"] == term
+        assert not last.status()["master"]
+
+        restart(last, "1.3.0")
+        await_agreement(*cluster.nodes)
+
+
+def test_a_node_joins():
+    with Cluster(1) as cluster:
+        first = cluster.up().nodes[0]
+        first.quctl("check", "add", "beat", "server", "--for-server")
+        assert keeps_new_fact(first)
+        token = first.quctl("--quiet", "node", "invite").stdout.strip()
+        version = first.status()["version"]
+
+        new = Node(cluster.base, "new")
+        cluster.nodes.append(new)
+        restart(new, "1.2.0")
+        new.init(cluster.secret)
+        for node, *command in ((first, "node", "add", new.advertise, "--yes"), (new, "join", token),
+                               (new, "join", token, "--outbound-only")):
+            done = node.quctl(*command, check=False)
+            assert done.returncode == 1 and "too old for this cluster" in done.stderr, done
+        assert first.status()["version"] == version
+
+        restart(new, "1.3.0")
+        new.quctl("join", token, "--outbound-only")
+        await_agreement(first, new)
+
+
+if __name__ == "__main__":
+    main(globals())
