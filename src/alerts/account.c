@@ -4,6 +4,7 @@
 #include <assert.h>
 
 #include "alerts/excuse.h"
+#include "cluster/silent.h"
 
 static inline bool is_open_outage(const Incident *incident) {
         return incident->kind == INCIDENT_OUTAGE && incident->phase == INCIDENT_OPEN;
@@ -129,6 +130,8 @@ static void begin_stretch(Incident *incident, TimeClass kind, const Skipped *ski
                 account = account_of(incident, skipped);
                 account.down = balance.down;
                 account.planned = balance.planned;
+                /* A window can claim the time by which the outage of a silent server was dated back. */
+                account.ladder_from = MIN(account.ladder_from, account.down);
                 set_unobserved(incident, balance.unobserved);
         }
         account.kind = kind;
@@ -150,10 +153,13 @@ static usec_t blind_since(const Value *value, const Blind *blind, usec_t now) {
 
 /* A restored check has been unknown since a date, but has had no state in this cluster. Nothing says since
  * when it was not observed. before: may be NULL. */
-static Onset find_onset(const Incident *incident, const CheckStatus *before, const Transition *down) {
+static Onset find_onset(const Value *value, const Incident *incident, const CheckStatus *before,
+                const Transition *down) {
         const bool reopens = incident->transition;
 
         if (before && !before->was_known && before->state == CHECK_UNKNOWN && before->since > 0)
+                return ONSET_UNKNOWN;
+        if (transition_is_silence(value, down)) /* it may have died just after its last report */
                 return ONSET_UNKNOWN;
         if (reopens && incident->account->onset != ONSET_CONTACT)
                 return incident->account->onset;
@@ -177,7 +183,7 @@ void account_open(Incident *incident, const Value *value, const Transition *down
         begin_stretch(incident, TIME_DOWN, &down->skipped, began);
         incident->account->number = down->number;
         incident->account->failed_at = usec_sub(began, down->cut_lead);
-        incident->account->onset = find_onset(incident, before, down);
+        incident->account->onset = find_onset(value, incident, before, down);
 
         if (before && before->state == CHECK_UNKNOWN && before->was_known)
                 from = MIN(from, before->since);

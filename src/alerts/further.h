@@ -2,8 +2,8 @@
 #pragma once
 
 /* A further failure of a host whose check is down already. Without this rule, one forgotten unit would hide
- * all later failures. The failure is a new finding (model/findings.h), or the host's silence after a beat
- * with findings. Each alert that has the DOWN then gets STILL DOWN, at most once an hour:
+ * all later failures. For a new finding (model/findings.h), each alert that has the DOWN gets STILL DOWN
+ * after its delay, at most once an hour. Without a delay:
  *
  *   10:00   a.service fails        DOWN
  *   10:05   b.service fails        STILL DOWN
@@ -11,7 +11,8 @@
  *   10:30   a.service is mended    nothing, and never for a finding that goes away
  *   11:05                          STILL DOWN, unless /var has room again
  *
- * The changing output of an ordinary job is no further failure. */
+ * The changing output of an ordinary job is no further failure. The host's silence is one, but has no such
+ * limit: alerts/silence.h. */
 
 #include "alerts/holds.h"
 
@@ -19,6 +20,6 @@
 bool further_failure_is_due(Holds *holds, const Incident *incident, const Check *check, const Alert *alert,
                 const IncidentAlert *sent);
 
-/* For a DOWN or STILL DOWN about an open outage: gives the item the latest findings, which the votes may
- * still lack, and notes in `sent` what the alert now knows. */
+/* For a DOWN or STILL DOWN about an open outage: gives the item the silence or the latest findings, which
+ * the votes may still lack, and notes in `sent` what the alert now knows. */
 void further_failure_tell(Holds *holds, const Check *check, IncidentAlert *sent, NoticeItem *item);

@@ -3,6 +3,7 @@
 
 #include "base/text.h"
 #include "cluster/hosts.h"
+#include "cluster/silent.h"
 #include "config/own-host.h"
 #include "problems/reading.h"
 
@@ -233,15 +234,38 @@ static bool is_reported(const Holds *holds, const Check *dependency, const Check
         return false;
 }
 
+/* The status of a dependency as its dependents see it. A server with findings still runs, so it is down only
+ * while it is silent. status may be NULL. The result borrows from it. */
+static CheckStatus status_as_cause(const Value *value, const CheckStatus *status) {
+        const Incident *incident;
+        const Silence *silence;
+        CheckStatus cause;
+
+        if (!status)
+                return (CheckStatus){ .state = CHECK_UNKNOWN };
+        if (status->state == CHECK_UNKNOWN || !value_is_server(value, status->check_id))
+                return *status;
+
+        incident = value_incident(value, status->check_id);
+        silence = server_silence(value, status->check_id);
+        cause = *status;
+        cause.state = dependency_is_down(value, status->check_id) ? CHECK_DOWN : CHECK_UP;
+        cause.since = silence ? silence->since : status->since;
+        cause.down_end = incident && incident->silence ? incident->silence->end : 0;
+        return cause;
+}
+
 /* Whether the state of a dependency may explain an outage. has_grace: also just after its recovery. */
 static bool explains(Holds *holds, const CheckStatus *status, bool has_grace, bool *is_probing) {
-        if (!status || status->state == CHECK_UNKNOWN)
+        if (status->state == CHECK_UNKNOWN)
                 return false;
         if (status->state == CHECK_DOWN)
                 return holds_wait_out(holds, status->since, holds->timing->behind);
         if (has_grace && status->down_end > 0 &&
                         holds_wait_out(holds, status->down_end, holds->timing->grace))
                 return true;
+        if (value_is_server(holds->value, status->check_id)) /* no round finds its silence sooner */
+                return false;
         holds_wake_on_round(holds);
         if (!holds->master || !verdict_is_deciding(holds->master->verdict, status->check_id))
                 return false;
@@ -286,6 +310,7 @@ Hold holds_find(Holds *holds, const Check *check, const Alert *alert, usec_t sin
         add_maintenance(holds, &hold, holds_period(holds, check, grace), /* status= */ NULL);
         FOREACH (const Check, other, dependencies) {
                 const CheckStatus *status = value_object(holds->value, RECORD_STATUS, other->id);
+                const CheckStatus cause = status_as_cause(holds->value, status);
                 bool is_steady = status && status->state == CHECK_UP &&
                                  !holds_wait_out(holds, status->since, grace);
                 /* An outage that was too short for the delay must not hide a longer one. */
@@ -296,10 +321,10 @@ Hold holds_find(Holds *holds, const Check *check, const Alert *alert, usec_t sin
                 /* The farthest dependency is the most likely cause. */
                 if (can_hold(holds, other, check, alert) &&
                                 holds_wait_out(holds, since, holds->timing->behind) &&
-                                explains(holds, status, counts, &hold.is_probing)) {
+                                explains(holds, &cause, counts, &hold.is_probing)) {
                         hold.behind = other;
-                        hold.pauses_delay |= counts && status->state == CHECK_DOWN;
-                        hold.until = MAX(hold.until, explains_until(holds, status));
+                        hold.pauses_delay |= counts && cause.state == CHECK_DOWN;
+                        hold.until = MAX(hold.until, explains_until(holds, &cause));
                 }
         }
         return hold;

@@ -60,6 +60,7 @@ typedef struct MasterInputs {
         bool omits_reasons;
         bool has_older_nodes;
         bool may_mark;
+        bool has_new_facts;
 } MasterInputs;
 
 typedef struct Holds {

@@ -9,6 +9,7 @@
 #include "alerts/missed-beats.h"
 #include "alerts/replaced.h"
 #include "alerts/rules.h"
+#include "alerts/silence.h"
 #include "base/limits.h"
 #include "base/text.h"
 #include "cluster/voters.h"
@@ -230,8 +231,9 @@ static bool is_new_outage(const Value *value, const Incident *incident, const Ru
         return !incident->reopened && (incident->ack_until == 0 || up_for >= timing->grace);
 }
 
+/* patience: from date_silence() */
 static void went_down(const Value *value, const RuleTiming *timing, const Check *check,
-                const Transition *transition, CheckStatus *status, Delta *delta) {
+                const Transition *transition, usec_t patience, CheckStatus *status, Delta *delta) {
         const Incident *last = value_incident(value, check->id);
         Incident *incident = last && last->phase == INCIDENT_UP ? incident_copy(last) : NULL;
 
@@ -262,6 +264,7 @@ static void went_down(const Value *value, const RuleTiming *timing, const Check 
                                 value, INCIDENT_OUTAGE, check, transition, transition->when / USEC_PER_MSEC);
                 set_text(&status->incident, incident->id);
         }
+        incident->account->ladder_from = usec_add(incident->account->ladder_from, patience);
         delta_put_object(delta, RECORD_INCIDENT, incident);
 }
 
@@ -287,6 +290,7 @@ static void came_up(const Value *value, const Check *check, const Transition *tr
                 Incident *incident = incident_copy(last);
 
                 set_phase(incident, INCIDENT_UP, transition, check);
+                silence_close(incident, transition->when);
                 delta_put_object(delta, RECORD_INCIDENT, incident);
         } else if (!status->was_known) {
                 g_strfreev(status->up_alerts);
@@ -310,6 +314,22 @@ static void limit_lead(Transition *down, const CheckStatus *old) {
                 down->lead = MIN(down->lead, down->when - old->since);
 }
 
+/* The outage of a silent server begins when its report was due. Returns the time that this adds. It counts
+ * for no delay, or the deadline would wake several levels together. */
+static usec_t date_silence(
+                const Value *value, const Check *check, Transition *down, const CheckStatus *old) {
+        Transition dated = *down;
+        usec_t added;
+
+        if (down->lead == 0) /* see FEATURE_ACCOUNTS */
+                return 0;
+        dated.lead = usec_add(down->lead, silence_lead(value, check, down));
+        limit_lead(&dated, old);
+        added = usec_sub(dated.lead, down->lead);
+        down->lead += added;
+        return added;
+}
+
 static bool add_transition(
                 const Value *value, const RuleTiming *timing, Transition *transition, Delta *delta) {
         const Check *check = value_object(value, RECORD_CHECK, transition->check->id);
@@ -325,9 +345,11 @@ static bool add_transition(
         set_text(&status->check_id, check->id);
         transition->number = status->transitions + 1;
         limit_lead(transition, old);
-        if (transition->to == CHECK_DOWN)
-                went_down(value, timing, check, transition, status, delta);
-        else
+        if (transition->to == CHECK_DOWN) {
+                const usec_t patience = date_silence(value, check, transition, old);
+
+                went_down(value, timing, check, transition, patience, status, delta);
+        } else
                 came_up(value, check, transition, status, delta);
         set_state(status, transition);
         delta_put_object(delta, RECORD_STATUS, status);

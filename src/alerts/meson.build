@@ -23,6 +23,7 @@ room_sources = files(
         'reports.c',
         'rests.c',
         'rules.c',
+        'silence.c',
         'together.c',
         'waits.c',
         'withhold.c',

@@ -12,6 +12,7 @@
 #include "alerts/missed-beats.h"
 #include "alerts/rests.h"
 #include "alerts/rules.h"
+#include "alerts/silence.h"
 #include "alerts/together.h"
 #include "alerts/withhold.h"
 #include "base/limits.h"
@@ -634,6 +635,8 @@ static void run_pass(Pass *pass) {
         missed_beats_excuse_gap(pass->holds, pass->notifier->resumed, pass->delta);
         missed_beats_excuse_absence(pass->holds, pass->notifier->offline, pass->delta);
         missed_beats_follow_receivers(pass->holds, pass->notifier->inputs.receivers, pass->delta);
+        if (delta_is_empty(pass->delta)) /* an excuse moves the deadline */
+                silences_update(pass->holds, pass->delta);
         incidents_update(pass->holds, pass->awake, &by, pass->delta);
         inherited_update(pass->holds, pass->awake, &by, pass->delta);
         if (!delta_is_empty(pass->delta))
@@ -707,6 +710,7 @@ static MasterInputs master_inputs(const Notifier *notifier, usec_t now_usec) {
                 .omits_reasons = notifier->inputs.omits_reasons,
                 .has_older_nodes = notifier->inputs.has_older_nodes,
                 .may_mark = notifier->inputs.may_mark,
+                .has_new_facts = notifier->inputs.has_new_facts,
         };
 }
 

@@ -32,6 +32,8 @@ typedef enum RuleMessage {
         X(OUTCOME_NEWS_HELD, RULE_HOLD, RULE_FIRST_MESSAGE)                                                 \
         X(OUTCOME_REMINDER_DUE, RULE_SEND, RULE_REMINDER)                                                   \
         X(OUTCOME_FURTHER_FAILURE, RULE_SEND, RULE_REMINDER)                                                \
+        X(OUTCOME_SILENCE, RULE_SEND, RULE_REMINDER)                                                        \
+        X(OUTCOME_SILENCE_HELD, RULE_HOLD, RULE_REMINDER)                                                   \
         /* It has ended. */                                                                                 \
         X(OUTCOME_NO_END_NEEDED, RULE_NOTHING, RULE_NO_MESSAGE)                                             \
         X(OUTCOME_END_AWAITS_STATE, RULE_NOTHING, RULE_NO_MESSAGE)                                          \

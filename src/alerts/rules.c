@@ -6,6 +6,7 @@
 #include "alerts/further.h"
 #include "alerts/incidents.h"
 #include "alerts/instability.h"
+#include "alerts/silence.h"
 #include "base/text.h"
 
 #define LATE_USEC (30 * USEC_PER_SEC) /* longer than gathering and a failover take */
@@ -161,9 +162,24 @@ static RuleOutcome decide_first(Holds *holds, const Question *q, RuleResult *det
         return details->outcome;
 }
 
+/* It is held back as a DOWN is. No reminder is sent meanwhile, because that would tell the silence early. */
+static RuleOutcome decide_silence(
+                Holds *holds, const Question *q, const Silence *silence, RuleResult *details) {
+        details->hold = holds_find(holds, q->check, q->alert, silence->since);
+        details->wait = wait_find_silence(holds, q->incident, q->check, q->alert, q->sent, silence);
+        details->reason = find_reason(holds, details);
+        holds_wake_at(holds, details->wait.due);
+        return details->reason == HOLD_NONE ? OUTCOME_SILENCE : OUTCOME_SILENCE_HELD;
+}
+
 static RuleOutcome decide_outage(Holds *holds, const Question *q, RuleResult *details) {
+        Silence silence;
+
         if (!is_told(q))
                 return decide_first(holds, q, details);
+        if (silence_find(holds, q->incident, q->check, &silence) &&
+                        silence_is_untold(holds->value, q->incident, &silence, q->sent))
+                return decide_silence(holds, q, &silence, details);
         if (is_reminder_due(holds, q->incident, q->check, q->alert, q->sent))
                 return OUTCOME_REMINDER_DUE;
         if (further_failure_is_due(holds, q->incident, q->check, q->alert, q->sent))

@@ -5,7 +5,12 @@
 
 #include "alerts/account.h"
 #include "alerts/missed-beats.h"
+#include "cluster/silent.h"
 #include "model/beat.h"
+
+/* A server looks once a minute, so a single bad look keeps it down for a little over a minute. That must not
+ * outlast a delay of 1 minute, but two bad looks must. */
+#define FINDING_ALLOWANCE_USEC (30 * USEC_PER_SEC)
 
 bool alert_is_first_level(Holds *holds, const Check *check, const Alert *alert) {
         const GPtrArray *others = down_delay(check, alert) > 0 ? holds_alerts_of(holds, check) : NULL;
@@ -34,7 +39,9 @@ bool job_has_reported_failure(const Value *value, const Check *check) {
         const Beat *beat = value_object(value, RECORD_BEAT, check->id);
         const CheckStatus *status = beat ? value_object(value, RECORD_STATUS, check->id) : NULL;
 
-        return status && (beat->failed || beat->replaced_at > status->down_end);
+        if (!status || beat_is_from_server(beat))
+                return false;
+        return beat->failed || beat->replaced_at > status->down_end;
 }
 
 /* The delay of the first level only serves to skip short outages, so it does not apply in two cases. An
@@ -47,11 +54,28 @@ static usec_t first_delay(
         return job_has_reported_failure(value, check) ? check->after_usec : down_delay(check, alert);
 }
 
+usec_t wait_for_finding(usec_t delay) {
+        return delay > 0 ? usec_add(delay, FINDING_ALLOWANCE_USEC) : 0;
+}
+
+/* When the time down reaches that sum, without the alert's pauses. sent may be NULL. */
+static usec_t find_due(const Holds *holds, const Incident *incident, const IncidentAlert *sent,
+                bool is_first, usec_t down) {
+        const usec_t needed = usec_add(down, sent ? sent->time_held : 0);
+
+        if (sent && sent->held_from > 0)
+                return USEC_INFINITY;
+        if (is_first)
+                return account_reaches_despite_gaps(holds, incident, needed);
+        return account_reaches(holds, incident, needed);
+}
+
 Wait wait_find(Holds *holds, const Incident *incident, const Check *check, const Alert *alert,
                 const IncidentAlert *sent) {
         const Account *account = incident_account(incident);
-        const usec_t from = usec_add(account ? account->ladder_from : 0, sent ? sent->time_held : 0);
+        const usec_t from = account ? account->ladder_from : 0;
         Wait wait = {};
+        usec_t length;
         bool is_first;
 
         if (incident->kind != INCIDENT_OUTAGE || (sent && sent->knows))
@@ -64,12 +88,25 @@ Wait wait_find(Holds *holds, const Incident *incident, const Check *check, const
                                (!is_first || is_told(holds->value, incident));
         if (wait.delay == 0)
                 return wait;
-        if (sent && sent->held_from > 0)
-                wait.due = USEC_INFINITY;
-        else if (is_first)
-                wait.due = account_reaches_despite_gaps(holds, incident, usec_add(from, wait.delay));
-        else
-                wait.due = account_reaches(holds, incident, usec_add(from, wait.delay));
+
+        length = wait.delay;
+        if (value_is_server(holds->value, check->id) && !server_is_silent(holds->value, check->id))
+                length = wait_for_finding(wait.delay);
+        wait.due = find_due(holds, incident, sent, is_first, usec_add(from, length));
+        return wait;
+}
+
+/* No acknowledgement stops the first level, because its user may have seen only the findings. */
+Wait wait_find_silence(Holds *holds, const Incident *incident, const Check *check, const Alert *alert,
+                const IncidentAlert *sent, const Silence *silence) {
+        const bool is_first = alert_is_first_level(holds, check, alert);
+        Wait wait = {
+                .delay = down_delay(check, alert),
+                .is_acknowledged = !is_first && holds_wait_by_all_clocks(holds, incident->ack_until),
+        };
+
+        if (wait.delay > 0)
+                wait.due = find_due(holds, incident, sent, is_first, usec_add(silence->down, wait.delay));
         return wait;
 }
 
@@ -114,4 +151,14 @@ void wait_restart(Incident *incident, bool all) {
         account->ladder_from = account->down;
         FOREACH (IncidentAlert, sent, incident->alerts)
                 sent->time_held = sent->held_from = 0;
+}
+
+void wait_restart_for_silence(Incident *incident, bool all) {
+        assert(incident->silence);
+
+        if (all && incident->account)
+                incident->account->ladder_from = incident->silence->down;
+        FOREACH (IncidentAlert, sent, incident->alerts)
+                if (all || sent->knows)
+                        sent->time_held = sent->held_from = 0;
 }

@@ -33,6 +33,13 @@ typedef struct Wait {
 Wait wait_find(Holds *holds, const Incident *incident, const Check *check, const Alert *alert,
                 const IncidentAlert *sent);
 
+/* The same for the STILL DOWN about a server's silence, to an alert that has the DOWN. */
+Wait wait_find_silence(Holds *holds, const Incident *incident, const Check *check, const Alert *alert,
+                const IncidentAlert *sent, const Silence *silence);
+
+/* How long a finding of a server must last to outlast this delay. */
+usec_t wait_for_finding(usec_t delay);
+
 /* Whether CANNOT PROBE must still wait. A check without a verdict wakes a later level no sooner than its
  * outage would. Its incident opens after 10 minutes, so an alert with a delay of 30 minutes waits 20
  * more. */
@@ -46,6 +53,9 @@ void wait_resume(const Holds *holds, IncidentAlert *sent, const Incident *incide
  * all: if there is such an alert, the delays of the others restart too. Call it after account_open(), and
  * before the incident takes the transition. */
 void wait_restart(Incident *incident, bool all);
+/* Incident.silence has just begun. Restarts the delay of each alert that has the DOWN. all: also of the
+ * others. Without this they go on counting, because the silence must not postpone their DOWN. */
+void wait_restart_for_silence(Incident *incident, bool all);
 
 /* Whether the check, which is down, is a job that has reported its failure. A job reports once per run, so
  * waiting does not show whether the failure is short. */

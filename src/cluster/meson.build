@@ -34,6 +34,7 @@ room_sources = files(
         'recent-versions.c',
         'shared-checks.c',
         'side-effects.c',
+        'silent.c',
         'slice.c',
         'value.c',
         'voters.c',

@@ -24,6 +24,8 @@ static void acknowledge(Incident *incident, const Acknowledgement *request) {
         incident->ack_reason = text_clean(request->reason ?: "", DETAIL_MAX_BYTES);
         incident->ack_until = request->until;
         incident->old_ack = 0;
+        if (incident->silence) /* the new one replaces a suspended one */
+                incident->silence->ack_until = 0;
         FOREACH (IncidentAlert, sent, incident->alerts)
                 sent->ack_begun = sent->knows;
 }

@@ -131,17 +131,22 @@ static void enqueue_changed(HoldWatch *watch, const Value *before, const Value *
         g_autoptr(GPtrArray) covered = periods_changed_checks(before, after);
         size_t n;
         Record *const *dependents = value_index(after, RECORD_CHECK, VALUE_DEPENDENTS, &n);
+        bool has_silence = false;
         RecordWalk walk;
 
         if (covered)
                 g_ptr_array_extend(ids, covered, /* func= */ NULL, /* user_data= */ NULL);
         FOREACH (const char, id, ids)
                 enqueue(watch, id);
-        for (size_t i = 0; ids->len > 0 && i < n; i++)
-                enqueue(watch, dependents[i]->id);
         record_walk_init(&walk, before, after, RECORD_INCIDENT);
-        while (record_walk_next(&walk))
-                enqueue(watch, ((const Incident *) (walk.new ?: walk.old)->object)->transition->check->id);
+        while (record_walk_next(&walk)) {
+                const Incident *incident = (walk.new ?: walk.old)->object;
+
+                enqueue(watch, incident->transition->check->id);
+                has_silence |= incident->silence != NULL;
+        }
+        for (size_t i = 0; (ids->len > 0 || has_silence) && i < n; i++)
+                enqueue(watch, dependents[i]->id);
         if (!covered || have_nodes_changed(before, after) ||
                         value_differs(before, after, RECORD_BIT(RECORD_ALERT)))
                 enqueue_all(watch);

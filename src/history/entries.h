@@ -18,6 +18,10 @@ void entries_finish(Entries *entries, Delta *delta); /* puts them, and frees the
 
 /* steps */
 void entries_add(Entries *entries, const HistoryEvent *event); /* copied */
+/* The next event begins another entry. */
+static inline void entries_end_entry(Entries *entries) {
+        entries->room = 0;
+}
 void entries_add_changes(Entries *entries, const Value *before, const Value *after);
 /* Repeats the event of each check that has the mark "unstable". */
 void entries_add_marks(Entries *entries, const Value *value);

@@ -6,6 +6,7 @@ room_sources = files(
         'entries.c',
         'figures.c',
         'grouping.c',
+        'late-reports.c',
         'numbers.c',
         'past-marks.c',
         'present.c',

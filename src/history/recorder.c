@@ -3,6 +3,7 @@
 
 #include "base/limits.h"
 #include "history/entries.h"
+#include "history/late-reports.h"
 #include "history/retention.h"
 
 #define LOOK_EVERY_USEC (100 * USEC_PER_MSEC)
@@ -450,6 +451,7 @@ static void describe(Recorder *recorder, const RecorderNow *now, const Value *ac
         }
         if (!is_first) {
                 add_gap(&entries, &recorder->watch);
+                late_reports_add(&entries, accepted, next);
                 entries_add_changes(&entries, accepted, next);
                 repeat_marks(recorder, now, &entries, next);
                 move_notes(&entries, next, delta);

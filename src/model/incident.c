@@ -57,6 +57,16 @@ static const Field account_fields[] = {
 };
 const ObjectType account_type = OBJECT_TYPE(Account, "account", account_fields);
 
+static const Field silence_fields[] = {
+        FIELD(Silence, number, FIELD_UINT),
+        FIELD(Silence, beat, FIELD_UINT),
+        FIELD(Silence, since, FIELD_USEC),
+        FIELD(Silence, end, FIELD_USEC),
+        FIELD(Silence, down, FIELD_USEC),
+        FIELD(Silence, ack_until, FIELD_USEC),
+};
+const ObjectType silence_type = OBJECT_TYPE(Silence, "silence", silence_fields);
+
 static const Field incident_fields[] = {
         FIELD(Incident, id, FIELD_STRING, .max = NAME_MAX_BYTES, .flags = FIELD_REQUIRED),
         FIELD(Incident, kind, FIELD_ENUM, .names = &kinds, .newer = offsetof(Incident, newer_kind)),
@@ -79,6 +89,7 @@ static const Field incident_fields[] = {
         FIELD_AS("inherited", Incident, is_inherited, FIELD_BOOL),
         FIELD(Incident, restart, FIELD_UINT),
         FIELD(Incident, old_ack, FIELD_USEC),
+        FIELD(Incident, silence, FIELD_OBJECT, .object = &silence_type, .flags = FIELD_NEW_FACT),
         FIELD(Incident, extra, FIELD_EXTRA, .max = STATE_EXTRA_MAX_BYTES),
 };
 const ObjectType incident_type = OBJECT_TYPE(Incident, "incident", incident_fields);

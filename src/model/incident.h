@@ -84,6 +84,17 @@ typedef struct Account {
 } Account;
 DECLARE_OBJECT(Account, account);
 
+/* The latest time in which a server was overdue during an incident: alerts/silence.h. */
+typedef struct Silence {
+        uint64_t number;  /* of the transition that began its outage */
+        uint64_t beat;    /* the number of the last beat before it */
+        usec_t since;     /* the deadline of the next beat */
+        usec_t end;       /* 0: it lasts */
+        usec_t down;      /* the incident's time down at that deadline */
+        usec_t ack_until; /* of an acknowledgement that it has suspended, or 0 */
+} Silence;
+DECLARE_OBJECT(Silence, silence);
+
 typedef struct Incident {
         char *id; /* of an outage: the check's ID, "-", and a number; see went_down() */
         IncidentKind kind;
@@ -100,6 +111,7 @@ typedef struct Incident {
         Unwatched *unwatched; /* may be NULL */
         usec_t resumed;       /* the end of the last time without a master while the check was up, or 0 */
         PastDown *past_down;  /* if the outage ended while a DOWN was queued; otherwise NULL */
+        Silence *silence;     /* may be NULL or outdated: cluster/silent.h */
         bool is_inherited;    /* its end waits for the check's state: alerts/inherited.h */
         usec_t ack_until;     /* 0: not acknowledged */
         char *ack_by;

@@ -7,6 +7,7 @@
 
 #include "base/hash.h"
 #include "cluster/hosts.h"
+#include "cluster/silent.h"
 #include "verdict/check-votes.h"
 
 static bool is_in_window(const Value *value, const Check *check, usec_t realtime_usec) {
@@ -28,12 +29,9 @@ static bool is_in_window(const Value *value, const Check *check, usec_t realtime
 static bool is_excused(const Value *value, const Check *check, usec_t realtime_usec) {
         g_autoptr(GPtrArray) dependencies = dependencies_of(value, check);
 
-        FOREACH (const Check, other, dependencies) {
-                const CheckStatus *status = value_object(value, RECORD_STATUS, other->id);
-
-                if (status && status->state == CHECK_DOWN)
+        FOREACH (const Check, other, dependencies)
+                if (dependency_is_down(value, other->id))
                         return true;
-        }
         return is_in_window(value, check, realtime_usec);
 }
 

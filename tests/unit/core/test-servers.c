@@ -1,0 +1,335 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+/* The findings and the silence of a server, with the default times: alerts/silence.h. The alerts have delays
+ * of 1, 5 and 15 minutes, so the minute of a mail shows its level. */
+
+#include <string.h>
+
+#include "archives.h"
+#include "base/text.h"
+#include "model/beat.h"
+#include "model/level.h"
+#include "wire/codec.h"
+
+#define HEALTHY ""
+#define SILENT NULL
+#define DISK "/var is over 90 % full"
+#define UNIT "a.service: exit status 2"
+#define LATE "has not reported within 20 min"
+
+static void report(const char *findings) {
+        const Beat beat = { .check_id = (char *) "host",
+                .at = cluster_now().realtime,
+                .failed = text_is_set(findings),
+                .lists_findings = true,
+                .message = (char *) findings };
+        g_autofree char *body = codec_encode_text(&beat_type, &beat);
+
+        assert_done(cluster_change(CHANGE_BEAT, "", NULL, body));
+}
+
+/* The server reports at once, and then every ten minutes. Returns the minute and the subject of each
+ * mail. */
+static const char *run(const char *findings, unsigned minutes) {
+        static char story[512];
+        g_autoptr(GString) text = g_string_new(NULL);
+        const usec_t start = cluster.now;
+        unsigned next = cluster.mails->len;
+
+        for (unsigned minute = 0; minute < minutes; minute++) {
+                if (findings && minute % 10 == 0)
+                        report(findings);
+                cluster_play(start + (minute + 1) * MINUTE - cluster.now);
+                for (; next < cluster.mails->len; next++) {
+                        const Message *mail = cluster.mails->pdata[next];
+
+                        g_string_append_printf(
+                                        text, "%s%u %s", text->len > 0 ? "; " : "", minute, mail->subject);
+                        g_test_message("%s", mail->body);
+                }
+        }
+        (void) g_strlcpy(story, text->str, sizeof story);
+        return story;
+}
+
+#define assert_run(findings, minutes, expected) g_assert_cmpstr(run(findings, minutes), ==, expected)
+#define assert_last_says(words) assert_mail_says(cluster.mails->len - 1, words)
+#define ALL_DOWN "1 DOWN host; 5 DOWN host; 15 DOWN host"
+#define ALL_RECOVERED "0 RECOVERED host; 0 RECOVERED host; 0 RECOVERED host"
+
+static void add_level(const char *name, const char *after) {
+        g_autofree char *body = g_strdup_printf(
+                        "{'name':'%s','type':'smtp','default':true,'after':'%s','smtp_host':'mail',"
+                        "'smtp_from':'q@example.com','smtp_to':['%s@example.com']}",
+                        name, after, name);
+
+        assert_done(cluster_change(CHANGE_ADD, "alert", NULL, body));
+}
+
+/* It ends when a report is due. */
+static void begin(unsigned n_nodes) {
+        archives_begin();
+        cluster_begin(n_nodes);
+        assert_done(cluster_change(CHANGE_EDIT, "alert", "ops", "{'after':'1m'}"));
+        add_level("sms", "5m");
+        add_level("boss", "15m");
+        assert_done(cluster_change(CHANGE_ADD, "check", NULL,
+                        "{'id':'host','name':'host','type':'beat','every':'10m','grace':'10m'}"));
+        assert_run(HEALTHY, 10, "");
+}
+
+static void end(void) {
+        cluster_end();
+        archives_end();
+}
+
+static void acknowledge(void) {
+        g_autofree char *body = g_strdup_printf("{'all':true,'by':'root','until':%" G_GUINT64_FORMAT "}",
+                        cluster_now().realtime + USEC_PER_DAY);
+
+        assert_done(cluster_change(CHANGE_ACKNOWLEDGE, "", NULL, body));
+}
+
+/* By the history, rounded. */
+static uint64_t minutes_of(TimeClass kind, uint64_t from) {
+        return (host_figures(0, "host", from, cluster_second()).seconds.of[kind] + 30) / 60;
+}
+
+static void restart(unsigned i, usec_t away) {
+        host_stop_cleanly(i);
+        cluster_play(away);
+        host_start(i);
+}
+
+/* ---- findings ---- */
+
+static void test_findings_obey_the_delay(void) {
+        begin(1);
+        report(DISK);
+        assert_mails(75 * SEC, ""); /* one bad look, and a slow report of the next */
+        g_assert_cmpint(cluster_state("host"), ==, CHECK_DOWN);
+        assert_run(HEALTHY, 20, "");
+        assert_run(DISK, 20, ALL_DOWN);
+
+        report(UNIT "; " DISK);
+        assert_mails(75 * SEC, "");
+        assert_run(DISK, 10, "");
+        assert_run(UNIT "; " DISK, 20, "1 STILL DOWN host; 5 STILL DOWN host; 15 STILL DOWN host");
+        end();
+}
+
+/* ---- silence ---- */
+
+static void test_power_cut(void) {
+        uint64_t due;
+
+        begin(1);
+        due = cluster_second();
+        assert_run(SILENT, 30, "11 DOWN host; 15 DOWN host; 25 DOWN host");
+        assert_last_says("or earlier");
+        assert_run(HEALTHY, 2, ALL_RECOVERED);
+        assert_last_says("30 min");
+        assert_last_says("or more");
+        g_assert_cmpuint(minutes_of(TIME_DOWN, due - 300), ==, 30);
+        g_assert_cmpuint(minutes_of(TIME_BLIND, due - 300), ==, 0);
+        end();
+}
+
+static void test_silence_needs_no_allowance(void) {
+        begin(1);
+        assert_mails(11 * MINUTE + 15 * SEC, "DOWN host");
+        end();
+}
+
+static void test_long_gap(void) {
+        uint64_t from;
+
+        begin(1);
+        from = cluster_second();
+        assert_run(SILENT, 1, "");
+        assert_run(HEALTHY, 10, "");
+        g_assert_cmpuint(minutes_of(TIME_BLIND, from), ==, 0);
+        assert_run(SILENT, 8, "");
+        assert_run(HEALTHY, 10, "");
+        g_assert_cmpuint(minutes_of(TIME_BLIND, from), ==, 8);
+        g_assert_cmpuint(minutes_of(TIME_DOWN, from), ==, 0);
+        end();
+}
+
+/* The node's absence excuses one report, so the outage is dated from the next. */
+static void test_node_reboots_meanwhile(void) {
+        uint64_t due;
+
+        begin(1);
+        due = cluster_second();
+        assert_run(SILENT, 4, "");
+        restart(0, MINUTE);
+        assert_run(SILENT, 27, "21 DOWN host; 25 DOWN host");
+        assert_run(HEALTHY, 1, "0 RECOVERED host; 0 RECOVERED host");
+        assert_last_says("17 min");
+        g_assert_cmpuint(minutes_of(TIME_BLIND, due), ==, 15);
+        g_assert_cmpuint(minutes_of(TIME_DOWN, due), ==, 17);
+        end();
+}
+
+static void test_death_behind_findings(void) {
+        begin(1);
+        assert_run(DISK, 20, ALL_DOWN);
+        (void) run(UNIT "; " DISK, 20); /* each alert has had its message of the hour */
+        for (unsigned i = 0; i < 2; i++) {
+                assert_run(SILENT, 30, "11 STILL DOWN host; 15 STILL DOWN host; 25 STILL DOWN host");
+                assert_last_says(LATE);
+                assert_run(DISK, 10, "");
+        }
+        assert_run(HEALTHY, 1, ALL_RECOVERED);
+        end();
+}
+
+static void begin_acknowledged(unsigned n_nodes) {
+        begin(n_nodes);
+        assert_run(DISK, 10, "1 DOWN host; 5 DOWN host");
+        acknowledge();
+        (void) run(DISK, 1);
+        assert_run(DISK, 10, "");
+}
+
+static void test_acknowledged_findings(void) {
+        begin_acknowledged(1);
+        assert_done(cluster_change(CHANGE_EDIT, "alert", "sms", "{'remind':['25m']}"));
+        assert_run(DISK, 10, "");
+        assert_run(SILENT, 17, "11 STILL DOWN host; 15 STILL DOWN host");
+        assert_run(DISK, 60, ""); /* the acknowledgement applies again */
+        assert_done(cluster_change(CHANGE_EDIT, "alert", "sms", "{'remind':[]}"));
+        assert_run(DISK, 10, "");
+        assert_run(SILENT, 30, "11 STILL DOWN host; 15 STILL DOWN host; 25 DOWN host");
+        assert_last_says(LATE);
+        end();
+}
+
+static void test_acknowledged_silence(void) {
+        begin_acknowledged(1);
+        assert_run(SILENT, 12, "11 STILL DOWN host");
+        acknowledge();
+        (void) run(SILENT, 1);
+        assert_run(SILENT, 60, "");
+        end();
+}
+
+static void test_failover(void) {
+        begin_acknowledged(3);
+        assert_run(SILENT, 12, "11 STILL DOWN host");
+        for (unsigned i = 0; i < 3; i++) {
+                restart(i, 10 * SEC);
+                assert_mails(10 * SEC, "");
+        }
+        assert_run(SILENT, 14, "2 STILL DOWN host; 12 DOWN host");
+        end();
+}
+
+static void test_older_node(void) {
+        begin(3);
+        host_pose_as(2, LEVEL_SEVENTH_RELEASE);
+        assert_run(DISK, 10, "1 DOWN host; 5 DOWN host");
+        assert_mails(10 * MINUTE + 55 * SEC, "DOWN host");
+        assert_run(SILENT, 6, "0 STILL DOWN host; 4 STILL DOWN host");
+        g_assert_null(value_incident(cluster_value(), "host")->silence);
+        end();
+}
+
+/* The next report is due 10 minutes after the window. */
+static void test_window(void) {
+        uint64_t due;
+
+        begin(1);
+        due = cluster_second();
+        assert_done(cluster_change(CHANGE_ADD, "window", NULL, "{'all':true,'duration':'30m'}"));
+        cluster_play(30 * SEC);
+        assert_run(SILENT, 70, "50 DOWN host; 54 DOWN host; 64 DOWN host");
+        g_assert_cmpuint(minutes_of(TIME_UP, due), ==, 0);
+
+        (void) run(DISK, 20);
+        assert_done(cluster_change(CHANGE_ADD, "window", NULL, "{'all':true,'duration':'30m'}"));
+        cluster_play(30 * SEC);
+        assert_run(SILENT, 70, "50 STILL DOWN host; 54 STILL DOWN host; 64 STILL DOWN host");
+        end();
+}
+
+static void test_findings_after_a_planned_reboot(void) {
+        begin(1);
+        assert_done(cluster_change(CHANGE_ADD, "window", NULL, "{'all':true,'duration':'30m'}"));
+        assert_run(SILENT, 20, "");
+        cluster_play(15 * SEC);
+        assert_run(DISK, 20, "11 DOWN host; 15 DOWN host");
+        end();
+}
+
+/* ---- dependents ---- */
+
+static void begin_with_site(void) {
+        begin(1);
+        assert_done(cluster_change(CHANGE_ADD, "check", NULL,
+                        "{'id':'site','name':'site','type':'tcp','target':'site:80','interval':'10s',"
+                        "'depends_on':['host']}"));
+        assert_run(DISK, 20, ALL_DOWN);
+}
+
+static void test_findings_hold_no_dependent(void) {
+        begin_with_site();
+        cluster.hosts[0].failing = "site";
+        assert_run(DISK, 2, "1 DOWN site");
+        end();
+
+        begin_with_site(); /* neither does their end */
+        cluster.hosts[0].failing = "site";
+        assert_run(HEALTHY, 2, ALL_RECOVERED "; 1 DOWN site");
+        end();
+}
+
+static void test_findings_excuse_no_brief_failure(void) {
+        Host *host = &cluster.hosts[0];
+        const CheckStatus *status;
+
+        begin_with_site();
+        for (unsigned i = 0; i < 6; i++) {
+                const unsigned n_probes = host->n_probes;
+
+                host->failing = "site";
+                while (host->n_probes == n_probes)
+                        cluster_play(SEC / 10);
+                host->failing = NULL;
+                cluster_play(25 * SEC);
+        }
+        status = value_object(cluster_value(), RECORD_STATUS, "site");
+        g_assert_cmpint(status->instability, ==, INSTABILITY_FAILING);
+        end();
+}
+
+static void test_silence_holds_dependents(void) {
+        begin_with_site();
+        assert_run(DISK, 60, ""); /* the hour of a hold counts from the silence */
+        assert_run(SILENT, 12, "11 STILL DOWN host");
+        cluster.hosts[0].failing = "site";
+        assert_run(SILENT, 20, "3 STILL DOWN host; 13 STILL DOWN host");
+        assert_run(DISK, 3, "2 DOWN site"); /* it has had 2 minutes to start */
+        end();
+}
+
+int main(int argc, char **argv) {
+        g_test_init(&argc, &argv, NULL);
+        g_test_add_func("/servers/findings-obey-the-delay", test_findings_obey_the_delay);
+        g_test_add_func("/servers/power-cut", test_power_cut);
+        g_test_add_func("/servers/silence-needs-no-allowance", test_silence_needs_no_allowance);
+        g_test_add_func("/servers/long-gap", test_long_gap);
+        g_test_add_func("/servers/node-reboots-meanwhile", test_node_reboots_meanwhile);
+        g_test_add_func("/servers/death-behind-findings", test_death_behind_findings);
+        g_test_add_func("/servers/acknowledged-findings", test_acknowledged_findings);
+        g_test_add_func("/servers/acknowledged-silence", test_acknowledged_silence);
+        g_test_add_func("/servers/failover", test_failover);
+        g_test_add_func("/servers/older-node", test_older_node);
+        g_test_add_func("/servers/window", test_window);
+        g_test_add_func("/servers/findings-after-a-planned-reboot", test_findings_after_a_planned_reboot);
+        g_test_add_func("/servers/findings-hold-no-dependent", test_findings_hold_no_dependent);
+        g_test_add_func("/servers/findings-excuse-no-brief-failure", test_findings_excuse_no_brief_failure);
+        g_test_add_func("/servers/silence-holds-dependents", test_silence_holds_dependents);
+        return g_test_run();
+}
