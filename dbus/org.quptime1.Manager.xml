@@ -1070,7 +1070,8 @@
 
     <!--
       ListEditedFields: Returns what the edit that resulted in this version has replaced. The node keeps it as long as
-      the warnings. For any other change or version, the list is empty. Each row has:
+      the warnings. Only the user who made the edit gets it. For any other user, change or version, the list is empty.
+      Each row has:
       - field, label (s): the field's name, and its label in a form
       - from, to (s): the old and the new value, as one line for people. If they are equal, the difference is hidden.
       - lost (as): the recipients or conditions that the field no longer has
@@ -1189,8 +1190,8 @@
     </method>
 
     <!--
-      RemoveNode: Removes a node from the cluster, and rejects its key permanently. Requires the polkit action
-      org.quptime1.manage-peers.
+      RemoveNode: Removes a node from the cluster, and rejects its key permanently. It also succeeds for a node that has
+      already left. Requires the polkit action org.quptime1.manage-peers.
     -->
     <method name="RemoveNode">
       <arg type="s" name="node_id" direction="in"/>
@@ -1414,7 +1415,10 @@
     <property name="Hint" type="s" access="read"/>
     <!-- PlainHint: The same without commands, for a reader who has no shell. -->
     <property name="PlainHint" type="s" access="read"/>
-    <!-- LocalProblems: The problems that no other object shows, as in GetSummary(), but without their times. -->
+    <!--
+      LocalProblems: The problems that no other object shows, as in GetSummary(), but without their times. The problem
+      with the id "second-cluster" has the kind "other" here.
+    -->
     <property name="LocalProblems" type="aa{sv}" access="read"/>
     <!-- Time: The cluster's clock. It dates all other times, and may differ from the caller's. -->
     <property name="Time" type="s" access="read">
