@@ -2,6 +2,16 @@
 # shellcheck shell=sh disable=SC2034,SC2154 # variables are checked in the joined script
 # ---- host: the report ----
 
+# A finder prints one finding on each line. If it fails, that is a finding too, and the others still run.
+run_finder() { # SUBJECT COMMAND
+        ("$2") </dev/null || print_finding "$1" " cannot be checked"
+}
+
+find_all() {
+        run_finder units find_in_units
+        run_finder "file systems" find_in_disks
+}
+
 # New findings come first, and the others keep their order.
 order_findings() {
         sort -u | previous=$previous awk '
@@ -10,11 +20,9 @@ order_findings() {
                 END { for (i = 1; i <= n; i++) if (old[i] in remains) print old[i] }'
 }
 
-# A notification shows only the last 170 bytes, so the oldest findings are left out here.
+# The nodes keep 30 findings. One more tells them that the list goes on.
 join_findings() {
-        awk '
-                { all = all (NR > 1 ? "; " : "") $0; if (length(all "; and more") <= 170) first = all }
-                END { printf "%s", (length(all) <= 170 ? all : first "; and more") }'
+        sed '1!s/^/; /; 31q' | tr -d '\n'
 }
 
 send_findings() { # send | send_to URL
@@ -35,6 +43,40 @@ test_nodes() (
         exit $status
 )
 
+matches_any() ( # LINE PATTERN, with the names as the input
+        while IFS= read -r name; do
+                ! matches "$name" "$1" "$2" || exit 0
+        done
+        exit 1
+)
+
+test_ignore_file() {
+        if [ -n "$ignored" ]; then
+                names=$(list_unit_names && list_mount_points)
+                printf '%s\n' "$ignored" | while read -r line && read -r pattern; do
+                        printf '%s\n' "$names" 2>/dev/null | matches_any "$line" "$pattern" ||
+                                warn "$beat_ignore_file: \"$pattern\" ignores nothing. No unit or watched mount point matches it."
+                done
+        elif [ -e "$beat_ignore_file" ] || [ "$beat_ignore_file" != /etc/quptime-beat/ignore ]; then
+                cat "$beat_ignore_file" >/dev/null 2>&1 || warn "Cannot read $beat_ignore_file, so nothing is ignored."
+        fi
+}
+
+print_advice() {
+        test_ignore_file
+        if [ -n "$findings" ]; then
+                echo "To skip a unit or a mount point, add its name as a line to $beat_ignore_file."
+                ! has_systemd || echo 'To clear an old failure of a unit, run "systemctl reset-failed".'
+        fi
+        if list_mounts | grep -q '^zfs '; then
+                warn "ZFS pools are not measured, only their datasets. A pool can be almost full without a finding."
+        fi
+        if ! timeout 20 systemctl cat quptime-beat.timer >/dev/null 2>&1; then
+                echo 'This host has no quptime-beat.timer. It needs this line in "crontab -e" instead, with your options:'
+                echo "* * * * * $(readlink -f "$0") host >/dev/null 2>&1"
+        fi
+} >&2
+
 # The first line of the state says when a node has taken the findings in the other lines.
 save_state() { # SECONDS_SINCE_BOOT | never
         (umask 077 && mkdir -p "$beat_state_dir" && printf '%s\n' "$1" "$findings" >"$state_file") 2>/dev/null
@@ -54,15 +96,18 @@ host() {
         state_file=$beat_state_dir/$(list_urls | md5sum | cut -c 1-16)
         sent_at=$(sed -n 1p "$state_file" 2>/dev/null)
         previous=$(sed 1d "$state_file" 2>/dev/null)
-        ignored=$(sed 's/^[[:space:]]*//; s/[[:space:]]*$//' "$beat_ignore_file" 2>/dev/null)
+        ignored=$(read_ignore_file)
         now=$(seconds_since_boot)
-        findings=$({ find_failed_units; find_crash_loops; find_full_file_systems; } </dev/null | order_findings)
+        found=$(find_all)
+        findings=$(printf %s "$found" | order_findings)
+        findings=${findings:-$found} # a failure of sort or awk is no recovery
 
         # Units often fail while they are being stopped.
         [ "$(timeout 20 systemctl is-system-running 2>/dev/null)" != stopping ] || exit 0
         if [ -n "$beat_test" ] || [ "$findings" != "$previous" ]; then
                 printf '%s\n' "${findings:-No unit has failed, and no file system is full.}"
         fi
+        [ -z "$beat_test" ] || print_advice
         [ -n "$beat_test" ] || is_due || exit 0
 
         save_state never || warn "Cannot write to $beat_state_dir, so each run sends a beat."

@@ -28,7 +28,7 @@ TIMEOUT = 60 * harness.PATIENCE
 SYSTEMCTL = """#!/bin/sh
 case $1 in
 list-units) cat "$HOME/units" ;;
-show) printf 'Result=exit-code\\nExecMainStatus=2\\n'; cat "$HOME/$4" 2>/dev/null ;;
+show) printf 'Result=exit-code\\nExecMainStatus=2\\n'; cat "$HOME/$4" 2>/dev/null || true ;;
 is-system-running) cat "$HOME/system" ;;
 esac
 """
@@ -87,7 +87,7 @@ class Server(contextlib.ExitStack):
             (self.bin / "sh").symlink_to(shutil.which(shell))
             self.env["PATH"] += ":/usr/bin:/bin"
         (self.bin / "curl").symlink_to(shutil.which("curl"))
-        self.replace("journalctl", '#!/bin/sh\ncat "$HOME/journal"\n')
+        self.replace("journalctl", '#!/bin/sh\ncase $* in *MESSAGE_ID*) cat "$HOME/journal" || true ;; esac\n')
         self.script = [self.bin / "sh", SCRIPT]
 
     def replace(self, program, text):
@@ -337,12 +337,12 @@ def only_changes_are_sent_and_the_newest_come_first(server):
     server.fail_units("b.service", r"c\x2d.mount")
     assert server.look() == [r"c\x2d.mount: exit status 2; b.service: exit status 2"] and server.look() == []
 
-    many = [f"job-{n}.service" for n in range(7)]
+    many = [f"job-{n:02}.service" for n in range(32)]
     server.fail_units(*many)
     server.look()
     server.fail_units(*many, "z.service")
     body, = server.look()
-    assert body.startswith("z.service: exit status 2; job-0") and body.endswith("2; and more") and len(body) <= 170
+    assert body.split("; ") == [f"{unit}: exit status 2" for unit in ["z.service", *many[:30]]]
 
     state, = (server.dir / "state").iterdir()
     sent_at, rest = state.read_text().split("\n", 1)
@@ -363,6 +363,47 @@ def a_service_that_keeps_crashing(server):
     assert crash(50, 110, 170) == ["app.service keeps failing and restarting"]
     assert crash(170, state="active") == []
     assert crash(50, 110, 170, state="inactive") == [""]
+
+
+def a_slow_restart_does_not_recover_between_its_tries(server):
+    def look(state, sub_state):
+        listed = f"app.service loaded {state} {sub_state} An application\n"
+        (server.dir / "units").write_text(listed if state == "activating" else "")
+        (server.dir / "app.service").write_text(f"ActiveState={state}\nSubState={sub_state}\nNRestarts=1\n")
+        return server.look()
+
+    server.fail_units()
+    waiting, running = ("activating", "auto-restart"), ("active", "running")
+    assert look(*waiting) == [""] and look(*running) == look(*waiting) == look(*waiting) == []
+    assert look(*waiting) == ["app.service has failed and is being restarted"]
+    assert look(*running) == []
+    notes, = server.dir.glob("state/*.restarts")
+    notes.write_text("app.service 0 0\n")  # the 10 minutes are over
+    assert look("activating", "start") == [] and look(*running) == [""]
+
+
+def no_answer_is_no_recovery(server):
+    server.fail_units("b.service")
+    server.look()
+    server.replace("systemctl", SYSTEMCTL.replace("show)", "never)"))
+    assert server.look() == ["systemd does not answer; b.service: exit status 2"]
+    server.fail_units()
+    server.replace("awk", "#!/bin/sh\nexit 127\n")
+    assert server.look() == ["file systems cannot be checked"]
+
+
+def ignore_files_as_people_save_them(server):
+    server.fail_units("a.service", r"b\x2dc.service")
+    server.urls.write_text(server.node.url)
+    file = server.dir / "mine"
+    for text, encoding in (("a  # is old\r'b\\x2dc'\r/*\rtypo", "utf-8-sig"), ("a\r\nb*\r\n/*\r\ntypo\r\n", "utf-16"),
+                           ("\u201ca.service\u201d\t#old\n\n # a comment\nb*\u00a0\n/*\ntypo # new\n", "utf-8")):
+        file.write_text(text, encoding)
+        assert server.look("--test", "--ignore-file", file) == [""], text
+        assert server.said.count("ignores nothing") == 1 and '"typo" ignores nothing' in server.said, server.said
+    file.unlink()
+    server.look("--test", "--ignore-file", file)
+    assert f"Cannot read {file}" in server.said
 
 
 def a_failed_report_is_repeated(server):
@@ -399,6 +440,19 @@ def full_file_systems(server):
     for percent, sent in (96, full), (97, []), (89, []), (88, [""]), (89, []):
         assert server.look(mounts=f"{disk} disk var {4 * percent}k") == sent, percent
     assert server.look("--limit", "80", mounts=disk + "disk var 340k") == ["/mnt/var is over 80 % full"]
+    return None
+
+
+def file_systems_that_cannot_be_measured(server):
+    if not can_mount():
+        return "needs a mount namespace"
+    server.fail_units()
+    server.replace("stat", '#!/bin/sh\necho "stat: $4: $ERROR" >&2; exit 1\n')
+    for error, sent in (("Input/output error", "/mnt gives errors"), ("Permission denied", ""),
+                        ("Transport endpoint is not connected", "/mnt cannot be measured"),
+                        ("No such file or directory", "")):
+        server.env["ERROR"] = error
+        assert server.look(mounts="true") == [sent], error
     return None
 
 
@@ -450,7 +504,8 @@ CASES = (a_job_is_reported, a_job_keeps_its_environment, a_job_does_not_wait_for
          a_slow_reader_is_awaited, a_whole_line,
          children_of_the_job_live_on, a_job_runs_without_a_url_or_tmpdir, url_files_as_people_save_them,
          only_changes_are_sent_and_the_newest_come_first, a_service_that_keeps_crashing, a_failed_report_is_repeated,
-         full_file_systems, a_hanging_file_system)
+         a_slow_restart_does_not_recover_between_its_tries, no_answer_is_no_recovery, ignore_files_as_people_save_them,
+         file_systems_that_cannot_be_measured, full_file_systems, a_hanging_file_system)
 
 if __name__ == "__main__":
     for ignored_in_the_background in signal.SIGHUP, signal.SIGINT, signal.SIGQUIT:
