@@ -14,7 +14,7 @@ import sys
 PACKAGES = {
     **{name: name for name in (
         "apprise", "borgmatic", "curl", "dbus-daemon", "fish", "glewlwyd", "gpg", "mandoc", "microsocks", "openssl",
-        "busybox", "dash",
+        "busybox", "cron", "dash",
         "prometheus", "prometheus-blackbox-exporter", "slapd", "squid", "strace", "tmux", "wireguard-go", "xdotool",
         "zsh", "chromium-headless-shell", "cockpit-bridge", "sudo")},
     "/usr/lib/dovecot/imap-login": "dovecot-imapd",
@@ -42,6 +42,9 @@ PACKAGES = {
     "groff": "groff-base",
     "ip": "iproute2",
     "man": "man-db",
+    "mkfs.btrfs": "btrfs-progs",
+    "mkfs.ext4": "e2fsprogs",
+    "mkfs.xfs": "xfsprogs",
     "nft": "nftables",
     "nginx": "nginx-light",
     "pkcheck": "polkitd",
