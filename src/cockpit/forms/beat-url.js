@@ -67,10 +67,11 @@ function cronLines(check, curlCommand) {
 /**
  * Returns when the user has closed the dialog.
  * @param {string} id
- * @param {boolean} isServer the check is for the disks and units of a server, and not for a job
+ * @param {boolean} isNewServer the check is for the disks and units of a server, and not for a job
  */
-export async function showNewBeatUrl(id, isServer = false) {
+export async function showNewBeatUrl(id, isNewServer = false) {
     const check = rowWithId(await list("FindChecks", id), id);
+    const isServer = isNewServer || check.beat_source === "server";
     const argv = ["quctl", "--system", "--json=short", "check", "edit", "--new-token", "--", id];
     /** @type {Printed} */
     const printed = JSON.parse(await run(argv, { asRoot: needsRoot("configure") }));
@@ -83,7 +84,7 @@ export async function showNewBeatUrl(id, isServer = false) {
         const forJob = [
             copyable(printed.urls.length > 1 ? "URLs, one for each node" : "URL", named(printed.urls.join("\n"))),
             cronLines(check, named(printed.terminal_command)),
-            check.every === SERVER_TIMES.every &&
+            !check.beat_source && // only the first beat shows what the check is for
                 el("details", {}, el("summary", {}, "For the disks and services of a server"), forServer),
         ];
         update(details, [isServer ? forServer : forJob, notes]);
