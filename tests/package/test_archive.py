@@ -119,7 +119,8 @@ def assert_abstentions(node: bed.Node, suite: str) -> None:
 def assert_removal(node: bed.Node) -> None:
     node.systemctl("stop", "quptime.service", "quptime-http-public.service")
     data = node.sh(DATA)
-    node.sh(f"/srv/archive-{NEW}/install --remove", timeout=300)
+    node.sh(f"touch {HOME}/check_mine; /srv/archive-{NEW}/install --remove", timeout=300)
+    node.sh(f"rm {HOME}/check_mine && rmdir {HOME}")
     assert not node.sh(FILES), node.sh(FILES)
     assert not ports(node) and not node.sh("systemctl list-units --no-legend 'quptime*'")
     assert data and node.sh(DATA) == data
@@ -143,6 +144,7 @@ def in_a_cluster(suite: str, option: str) -> None:
         node.sh(f"{installer(OLD)} {option}", timeout=300)
         assert node.is_active() and not ports(node)
         assert OLD in node.sh("env -i PATH=/usr/bin:/bin quctl --version")  # as in a user's crontab
+        assert OLD in node.sh("env -i PATH=/usr/bin:/bin quptime-beat --version")
         form_cluster(hosts)
         web.issue("shop", "shop.test")
         start_nginx()
