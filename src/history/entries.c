@@ -7,6 +7,7 @@
 #include "cluster/events.h"
 #include "cluster/hosts.h"
 #include "cluster/periods.h"
+#include "history/told-causes.h"
 #include "model/evidence.h"
 
 #define EVENT_OVERHEAD_BYTES 64 /* names of members, numbers and signs */
@@ -299,6 +300,10 @@ static void add_change(
                 break;
         case CLUSTER_NOTIFIED:
                 add_notified(entries, after, event->new, event->sent);
+                break;
+        case CLUSTER_NOTICE:
+                if (!event->old)
+                        entries_add_told_causes(entries, after, event->new);
                 break;
         case CLUSTER_ACKNOWLEDGED:
                 add_acknowledged(entries, event->new);

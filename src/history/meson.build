@@ -13,5 +13,6 @@ room_sources = files(
         'recorder.c',
         'retention.c',
         'timeline.c',
+        'told-causes.c',
         'watch.c',
 )

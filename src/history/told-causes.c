@@ -1,0 +1,63 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "history/told-causes.h"
+
+#include "model/to-phrase.h"
+
+/* A message shows the error page only for a while, and with its age. That makes no other cause. */
+static char *cause_text(const Reason *reason) {
+        Reason bare = *reason;
+
+        bare.quote = reason->quotes_body ? NULL : reason->quote;
+        return reason_to_phrase(&bare);
+}
+
+static bool is_first_cause(const Incident *incident, const char *cause) {
+        g_autoptr(GPtrArray) reasons = transition_reasons(incident->transition);
+
+        FOREACH (const Reason, reason, reasons) {
+                g_autofree char *first = cause_text(reason);
+
+                if (g_str_equal(first, cause))
+                        return true;
+        }
+        return false;
+}
+
+static void add_causes(Entries *entries, const Incident *incident, const Transition *told) {
+        g_autoptr(GPtrArray) reasons = transition_reasons(told);
+        HistoryIncident key = { incident->id, incident->since };
+
+        FOREACH (const Reason, reason, reasons) {
+                g_autofree char *cause = cause_text(reason);
+                const HistoryEvent event = {
+                        .kind = HISTORY_NOTIFIED,
+                        .check = incident->transition->check->id,
+                        .incident = &key,
+                        .detail = cause,
+                };
+
+                if (!reason->abstains && !is_first_cause(incident, cause))
+                        entries_add(entries, &event);
+        }
+}
+
+/* The open outage whose cause the item gives, or NULL. A DOWN after the end repeats the first cause. */
+static const Incident *outage_of(const Value *value, const NoticeItem *item) {
+        const Incident *incident;
+
+        if (item->event != NOTICE_DOWN && item->event != NOTICE_REMINDER)
+                return NULL;
+        incident = value_object(value, RECORD_INCIDENT, item->incident ?: "");
+        if (!incident || incident->kind != INCIDENT_OUTAGE || incident->phase != INCIDENT_OPEN)
+                return NULL;
+        return incident->transition->check ? incident : NULL;
+}
+
+void entries_add_told_causes(Entries *entries, const Value *value, const Notice *notice) {
+        FOREACH (const NoticeItem, item, notice->items) {
+                const Incident *incident = outage_of(value, item);
+
+                if (incident && g_strcmp0(item->transition->detail, incident->transition->detail) != 0)
+                        add_causes(entries, incident, item->transition);
+        }
+}
