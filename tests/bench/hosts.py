@@ -29,7 +29,7 @@ def add_host(node: harness.Node, root: str, number: int) -> str:
 def send_beats(urls: list[str], seconds: float) -> None:
     began = time.monotonic()
     for i, url in enumerate(urls, 1):
-        netns.run("curl", "-q", "-fsS", "--noproxy", "*", "--max-time", "10", f"{url}/0")
+        netns.run("curl", "-q", "-fsS", "--noproxy", "*", "--max-time", "10", f"{url}/0?findings=1")
         time.sleep(max(0, began + seconds * i / len(urls) - time.monotonic()))
 
 

@@ -255,7 +255,9 @@ def test_the_url_of_a_beat_is_shown_once():
     page.click("Edit")
     page.submit("Save", grace="1h")
     assert url.split("/")[-1] not in "".join(page.received)
-    world.node.run("curl", "-fsS", url)
+    world.node.run("curl", "-fsS", url, "--data-binary", "one\n<b>two")
+    page.sees("one\n<b>two", ".output")
+    assert "Votes" not in page.text("main")
 
 
 def test_the_cron_line_has_the_times_of_its_check():
@@ -283,6 +285,12 @@ def test_a_server_gets_the_lines_that_quctl_prints():
     page.submit("Done")
     assert without_token(shown) == without_token(world.node.quctl("check", "edit", "web1", "--for-server").stdout)
     assert (check("web1")["every"], check("web1")["grace"]) == ("10m0s", "10m0s")
+    world.node.run("busctl", "call", "org.quptime1", "/org/quptime1", "org.quptime1.Manager", "Beat", "sa{sv}", "web1",
+                   *"3 fail b true findings b true message s".split(), "a.service: failed; /var is full")
+    page.go("checks/web1")
+    page.sees("web1 reports 2 problems", ".overview")
+    page.sees("/var is full (since ", ".findings")
+    page.sees("Last report")
     quctl("check", "remove", "web1")
 
 

@@ -114,6 +114,32 @@ static void test_outage(void) {
         end();
 }
 
+static bool (*next_intercept)(Host *host, const CoreEffect *effect);
+
+static bool time_out(Host *host, const CoreEffect *effect) {
+        const Observation failure = { .result = OBSERVATION_FAILED, .detail = (char *) "timeout" };
+
+        if (effect->kind != CORE_PROBE)
+                return next_intercept(host, effect);
+        core_probed(host->core, host_now(host), effect->number, observation_copy(&failure));
+        return true;
+}
+
+static void test_told_cause(void) {
+        begin(3);
+        assert_done(cluster_change(CHANGE_EDIT, "alert", "ops", "{'remind':['5m']}"));
+        set_failing(true);
+        assert_mails(6 * MINUTE, "DOWN web; STILL DOWN web");
+        g_assert_null(find_event(2, HISTORY_NOTIFIED)->detail);
+
+        next_intercept = cluster_options.intercept;
+        cluster_options.intercept = time_out;
+        assert_mails(5 * MINUTE, "STILL DOWN web");
+        g_assert_cmpstr(find_event(2, HISTORY_NOTIFIED)->detail, ==, "timeout");
+        cluster_options.intercept = next_intercept;
+        end();
+}
+
 static ChangeOutcome withdraw(const HistoryEvent *event) {
         g_autofree char *body = codec_encode_text(
                         &history_change_type, &(HistoryChange){ .withdrawal = (HistoryEvent *) event });
@@ -708,6 +734,7 @@ static void test_window_ends_in_a_gap(void) {
 int main(int argc, char **argv) {
         g_test_init(&argc, &argv, NULL);
         g_test_add_func("/history/outage", test_outage);
+        g_test_add_func("/history/told-cause", test_told_cause);
         g_test_add_data_func("/history/idle/alone", GUINT_TO_POINTER(1), test_idle);
         g_test_add_data_func("/history/idle/cluster", GUINT_TO_POINTER(2), test_idle);
         g_test_add_func("/history/large-snapshot", test_large_snapshot);

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "display/why.h"
+#include "model/findings.h"
 
 #define LEGEND ". ok  x failed  ? abstained  "
 
@@ -128,6 +129,82 @@ static void test_missing_nodes_are_named(void) {
                         "node named bravo");
 }
 
+#define NOON (12 * USEC_PER_HOUR)
+
+static Explanation *failed_beat(char *source, Reason reason) {
+        Explanation *e = explanation_copy(&(Explanation){
+                        .name = "web1",
+                        .type = "beat",
+                        .beat_source = source,
+                        .state = "down",
+                        .since = NOON,
+                        .last_beat = NOON,
+                        .grace = USEC_PER_MINUTE,
+                        .quorum = true,
+                        .source = EXPLAINED_BY_MASTER,
+        });
+        const ExplainedVote vote = {
+                .name = "alpha", .result = "failed", .counts = true, .detail = reason.text, .reason = &reason
+        };
+
+        e->votes = object_list_new(&explained_vote_type);
+        g_ptr_array_add(e->votes, explained_vote_copy(&vote));
+        return e;
+}
+
+static void assert_report(const Explanation *e, const char *expected) {
+        g_autoptr(GPtrArray) lines = lines_new();
+
+        why_add_report(lines, e, &(WhyStyle){ .now_realtime = NOON });
+        why_prepend_cause(lines, e, NOON + USEC_PER_HOUR);
+        assert_lines(lines, expected);
+}
+
+static void assert_titles(const Explanation *e, WhyStyle style, const char *expected) {
+        g_autoptr(GPtrArray) lines = why_lines(e, &style), titles = g_ptr_array_new();
+
+        FOREACH (Line, line, lines)
+                if (line->role == LINE_TITLE)
+                        g_ptr_array_add(titles, line);
+        assert_lines(titles, expected);
+}
+
+static void test_server(void) {
+        _cleanup_(explanation_freep) Explanation *e =
+                        failed_beat("server", (Reason){ REASON_SERVER_FINDINGS });
+
+        e->findings = findings_parse("/a is full; /b is full");
+        findings_date(e->findings, NOON, /* known= */ NULL);
+        assert_report(e, "web1 reports 2 problems. The newest: /a is full\n\n"
+                         "  /a is full (since 12:00)\n"
+                         "  /b is full (since 12:00)\n\n"
+                         "To stop watching a unit or disk, list it in the server's "
+                         "/etc/quptime-beat/ignore\n");
+        assert_titles(e, (WhyStyle){ .for_people = true }, "FINDINGS\nNOTIFICATIONS\n");
+        assert_titles(e, (WhyStyle){}, "FINDINGS\nRULE\nVOTES\nROUNDS\nNOTIFICATIONS\n");
+}
+
+static void test_silent_server(void) {
+        _cleanup_(explanation_freep) Explanation *e =
+                        failed_beat("server", (Reason){ REASON_SERVER_LATE, .text = "no beat" });
+
+        e->findings = findings_parse("/a is full");
+        assert_report(e, "web1 may be off: it has not reported since 1970-01-01 12:00:00 UTC (no beat)\n\n  "
+                         "/a is full\n");
+        assert_titles(e, (WhyStyle){ .for_people = true }, "FINDINGS OF THE LAST REPORT\nNOTIFICATIONS\n");
+}
+
+static void test_job(void) {
+        _cleanup_(explanation_freep) Explanation *e =
+                        failed_beat("job", (Reason){ REASON_JOB_FAILED, .text = "no space", .status = 3 });
+
+        assert_report(e, "web1 has been down for 1h: no space\n\n");
+        e->beat_output = g_strdup("no space\nsent 9 bytes");
+        assert_report(e, "web1 has been down for 1h: the job failed: exit status 3\n\n  no space\n  sent 9 "
+                         "bytes\n");
+        assert_titles(e, (WhyStyle){ .for_people = true }, "OUTPUT OF THE LAST RUN\nNOTIFICATIONS\n");
+}
+
 int main(int argc, char *argv[]) {
         g_setenv("TZ", "UTC", /* overwrite= */ TRUE);
         g_test_init(&argc, &argv, NULL);
@@ -136,5 +213,8 @@ int main(int argc, char *argv[]) {
         g_test_add_func("/why/escalation", test_only_a_pipe_keeps_the_key_ladder);
         g_test_add_func("/why/unstable", test_time_unstable_stops_with_the_failures);
         g_test_add_func("/display/why/missing-nodes", test_missing_nodes_are_named);
+        g_test_add_func("/why/server", test_server);
+        g_test_add_func("/why/silent-server", test_silent_server);
+        g_test_add_func("/why/job", test_job);
         return g_test_run();
 }

@@ -196,6 +196,19 @@ static void test_later_causes(void) {
         g_assert_cmpstrv(incident->later_causes, ENTRIES("status 503"));
 }
 
+#define TOLD(cause) "{'kind':'notified','detail':'" cause "'," OF("x", 200) "}"
+
+static void test_told_causes(void) {
+        _cleanup_(fixture_done) Fixture f = play(ENTRIES(START, "2 200 " DOWN("x", 200),
+                        "3 260 " TOLD("status 502"), "4 300 " TOLD("refused"),
+                        "5 400 " TOLD("timeout") "," TOLD("status 502")));
+        const PastIncident *incident = f.past->incidents->pdata[0];
+
+        g_assert_cmpstrv(incident->later_causes, ENTRIES("status 502", "timeout"));
+        g_assert_cmpuint(incident->outages, ==, 1);
+        g_assert_null(incident->notified);
+}
+
 #define MARKED(since) CHECK(",'unstable_since':" #since "000000")
 #define UPLINK(since) CHECK(",'unstable_since':" #since "000000,'uplink':true")
 
@@ -340,6 +353,7 @@ int main(int argc, char **argv) {
         g_test_add_func("/history/replay/newest-withdrawal-counts", test_newest_withdrawal_counts);
         g_test_add_func("/history/replay/withdrawal-names-one-outage", test_withdrawal_names_one_outage);
         g_test_add_func("/history/replay/later-causes", test_later_causes);
+        g_test_add_func("/history/replay/told-causes", test_told_causes);
         g_test_add_func("/history/replay/marks", test_marks);
         g_test_add_func("/history/replay/marks-with-own-connection", test_marks_with_own_connection);
         g_test_add_func("/history/replay/marks-of-an-older-master", test_marks_of_an_older_master);
