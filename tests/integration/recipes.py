@@ -29,7 +29,7 @@ from harness import wait_for
 
 MANUAL = (pathlib.Path(__file__).resolve().parents[2] / "docs/checks.md").read_text()
 CREDENTIALS = pathlib.Path("/run/credentials/quptime-runner@checks.service")
-OWN_PROGRAMS = pathlib.Path("/usr/local/lib/quptime")
+OWN_PROGRAMS = pathlib.Path("/usr/local/lib/quptime-plugins")
 PASSWORD = "right-horse-battery"
 NOBODY = {"user": "nobody", "group": "nogroup", "extra_groups": []}
 
