@@ -522,6 +522,38 @@
     <method name="ServeBeats"/>
 
     <!--
+      GetBeatRoute: Returns the advertised hosts of the nodes, and the pin of the cluster's key for beats. With the
+      setting "beat_url", there are no hosts. The pin has the form "sha256//BASE64", and is empty if there is no key.
+    -->
+    <method name="GetBeatRoute">
+      <arg name="hosts" type="as" direction="out"/>
+      <arg name="pin" type="s" direction="out"/>
+    </method>
+
+    <!--
+      GetBeatKey: Returns the key for beats to quptime-http(8), or an empty text if there is none. Only root, the
+      daemon's user and the user _quptime-http may call it, on any connection.
+    -->
+    <method name="GetBeatKey">
+      <arg name="secret" type="s" direction="out"/>
+    </method>
+
+    <!--
+      CreateBeatKey: Generates the key for beats, unless the cluster has one. All nodes must support it. Requires the
+      polkit action org.quptime1.configure.
+    -->
+    <method name="CreateBeatKey">
+    </method>
+
+    <!--
+      RotateBeatKey: Replaces the key for beats. Each URL file with the previous pin stops working. Requires the polkit
+      action org.quptime1.manage-trust.
+    -->
+    <method name="RotateBeatKey">
+      <arg name="version" type="t" direction="out"/>
+    </method>
+
+    <!--
       AddAlert: Adds an alert, like AddCheck(). The fields name and type are required. If a template has a syntax
       error, the call fails with Invalid and reports the line and column. Requires the polkit action
       org.quptime1.configure.

@@ -65,6 +65,8 @@ static const Field answer_fields[] = {
         FIELD(Answer, secret, FIELD_STRING),
         FIELD(Answer, token, FIELD_STRING),
         FIELD(Answer, state, FIELD_STRING),
+        FIELD(Answer, hosts, FIELD_STRV),
+        FIELD(Answer, pin, FIELD_STRING),
         FIELD(Answer, checks, FIELD_LIST, .object = &check_info_type),
         FIELD(Answer, total, FIELD_UINT),
         FIELD(Answer, summary, FIELD_OBJECT, .object = &overview_type, .flags = FIELD_KEEP_EMPTY),

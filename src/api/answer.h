@@ -64,6 +64,9 @@ typedef struct Answer {
         char *secret; /* only if it was generated */
         char *token;
         char *state;
+        /* for beats */
+        char **hosts;
+        char *pin;
         /* lists */
         GPtrArray *checks; /* of CheckInfo */
         uint64_t total;    /* the number of all checks; the list is one page */

@@ -49,6 +49,10 @@ const Method methods[] = {
         { "Beat", "s id_or_name, a{sv} options", "", BUS_ACTION_BEAT, 0 },
         { "BeatWithToken", "s id_or_name, s token, a{sv} options", "", NULL, METHOD_SENSITIVE },
         { "ServeBeats", "", "", NULL, METHOD_BEFORE_INIT },
+        { "GetBeatRoute", "", "as hosts, s pin", NULL, 0 },
+        { "GetBeatKey", "", "s secret", NULL, 0 }, /* only for the web server: bus/access.h */
+        { "CreateBeatKey", "", "", BUS_ACTION_CONFIGURE, 0 },
+        { "RotateBeatKey", "", "t version", BUS_ACTION_TRUST, 0 },
         { "AddAlert", "a{sv} alert", "s id, t version", BUS_ACTION_CONFIGURE, METHOD_SENSITIVE },
         { "EditAlert", "s id_or_name, a{sv} fields", "t version", BUS_ACTION_CONFIGURE, METHOD_SENSITIVE },
         { "RemoveAlert", "s id_or_name", "t version, as detached_from", BUS_ACTION_CONFIGURE, 0 },

@@ -3,6 +3,8 @@
 
 #include <assert.h>
 #include <errno.h>
+#include <pwd.h>
+#include <stdio.h>
 #include <unistd.h>
 
 #include "base/limits.h"
@@ -12,6 +14,8 @@
 #include "bus/internal.h"
 #include "bus/message-size.h"
 #include "bus/polkit.h"
+
+#define WEB_SERVER_USER "_quptime-http"
 
 /* A call that waits for the caller's credentials or for polkit. */
 struct AccessRequest {
@@ -48,8 +52,36 @@ static bool may_do_all(uid_t uid) {
         return uid == 0 || uid == geteuid();
 }
 
+/* It is a local user. Asking NSS could hold the loop. */
+static bool is_web_server(uid_t uid) {
+        FILE *file = fopen("/etc/passwd", "re");
+        struct passwd entry, *next;
+        char buffer[4096];
+        bool is_found = false;
+
+        if (!file)
+                return false;
+        while (!is_found && fgetpwent_r(file, &entry, buffer, sizeof buffer, &next) == 0)
+                is_found = entry.pw_uid == uid && g_str_equal(entry.pw_name, WEB_SERVER_USER);
+        (void) fclose(file);
+        return is_found;
+}
+
+static bool is_polkit_action(const char *action) {
+        return !g_str_equal(action, ACCESS_WEB_SERVER);
+}
+
+static bool is_authorized_by_uid(const Connection *c, uid_t uid, const char *action) {
+        if (!is_polkit_action(action))
+                return may_do_all(uid) || is_web_server(uid);
+        return may_do_all(uid) && !c->unprivileged;
+}
+
 static int refuse(Connection *c, uid_t uid, const char *member, const char *action, sd_bus_error *reterr) {
         audit_refused(c->bus, uid, member, action);
+        if (!is_polkit_action(action))
+                return sd_bus_error_set(reterr, SD_BUS_ERROR_ACCESS_DENIED,
+                                "Access denied. The web server must run as the user " WEB_SERVER_USER ".");
         return bus_error_setf(reterr, SD_BUS_ERROR_ACCESS_DENIED, "Access denied (%s). %s", action,
                         c->unprivileged ? "This socket is unprivileged. Use the private socket."
                                         : "Only root and the daemon's user are authorized.");
@@ -238,12 +270,12 @@ static int on_caller_known(sd_bus_message *m, void *userdata, sd_bus_error *rete
 
         q->slot = sd_bus_slot_unref(q->slot);
         r = sd_bus_message_is_method_error(m, NULL) ? -ENXIO : read_credentials(m, &q->uid, &q->pid);
-        if (r >= 0 && (q->action == any_user || may_do_all(q->uid))) {
+        if (r >= 0 && (q->action == any_user || is_authorized_by_uid(c, q->uid, q->action))) {
                 enter_again(q);
                 return 0;
         }
         /* polkit is available only on the system bus. */
-        if (r >= 0 && c->bus->system == c->sd) {
+        if (r >= 0 && c->bus->system == c->sd && is_polkit_action(q->action)) {
                 r = n_asked_about(c, q->uid) >= POLKIT_QUESTIONS_PER_USER ? too_many(&error)
                                                                           : check_size(q, &error);
                 if (r < 0) {
@@ -321,7 +353,7 @@ int access_check(Connection *connection, sd_bus_message *message, const char *me
                                        g_strcmp0(connection->granted_action, action) == 0))
                 return 1;
         if (connection->private) {
-                if (connection->unprivileged || !may_do_all(connection->uid))
+                if (!is_authorized_by_uid(connection, connection->uid, action))
                         return refuse(connection, connection->uid, member, action, reterr);
                 if (connection->granted == message)
                         return 1;

@@ -7,6 +7,10 @@
 
 #include "bus/connection.h"
 
+/* In place of a polkit action. Only root, the daemon's user and the web server's user have it, also on the
+ * unprivileged socket. No rule of polkit can grant it. */
+#define ACCESS_WEB_SERVER "web server"
+
 /* Call this first in a handler, before reading the arguments. action is the polkit action, or NULL if none
  * is needed. member is passed to polkit and the journal. Both must be static.
  *

@@ -2,6 +2,7 @@
 bus_sources = files(
         'access.c',
         'audit.c',
+        'beat-route.c',
         'beat-servers.c',
         'bus.c',
         'call.c',

@@ -12,6 +12,7 @@
 #include "base/secret.h"
 #include "base/text.h"
 #include "bus/access.h"
+#include "bus/beat-route.h"
 #include "bus/beat-servers.h"
 #include "bus/call.h"
 #include "bus/changes.h"
@@ -330,6 +331,13 @@ static int edit_window(const Request *request, sd_bus_error *reterr) {
         return change_window(request, edit_publishes(request), reterr);
 }
 
+static int get_beat_key(const Request *request, sd_bus_error *reterr) {
+        const int r = access_check(request->connection, request->message, request->method->name,
+                        ACCESS_WEB_SERVER, on_call_again, reterr);
+
+        return r <= 0 ? r : reply_beat_key(request, reterr);
+}
+
 static int get_path(const Request *request, sd_bus_error *reterr) {
         return find_path(request, verb_find(request->method)->type, reterr);
 }
@@ -409,6 +417,10 @@ static const Verb verbs[] = {
         { "Beat", change_object, .read_change = read_beat, .type = &check_type },
         { "BeatWithToken", change_object, .read_change = read_beat, .type = &check_type },
         { "ServeBeats", serve_beats },
+        { "GetBeatRoute", get_beat_route },
+        { "GetBeatKey", get_beat_key },
+        { "CreateBeatKey", call_manager, .question = ASK_CREATE_BEAT_KEY },
+        { "RotateBeatKey", call_manager, .question = ASK_ROTATE_BEAT_KEY },
         { "AddAlert", change_object, .read_change = read_add, .type = &alert_type },
         { "EditAlert", change_object, .read_change = read_edit, .type = &alert_type },
         { "RemoveAlert", change_object, .read_change = read_remove, .type = &alert_type },

@@ -12,7 +12,8 @@
 
 DEFINE_STRTAB(change_kind, ChangeKind, "add", "edit", "remove", "document", "promote", "withdraw", "records",
                 "acknowledge", "extend", "end", "beat", "invite", "uninvite", "secret", "key", "history",
-                "add-page", "edit-page", "remove-page", "document-with-pages", "note");
+                "add-page", "edit-page", "remove-page", "document-with-pages", "note", "add-beat-key",
+                "replace-beat-key");
 
 static const Field change_op_fields[] = {
         FIELD(ChangeOp, kind, FIELD_STRING, .max = NAME_MAX_BYTES, .flags = FIELD_REQUIRED),
@@ -138,6 +139,9 @@ static bool plan_kind(Plan *plan) {
                 return plan_secret(plan);
         case CHANGE_KEY:
                 return plan_key(plan);
+        case CHANGE_ADD_BEAT_KEY:
+        case CHANGE_REPLACE_BEAT_KEY:
+                return plan_beat_key(plan);
         case CHANGE_NOTE:
                 return plan_note(plan);
         case CHANGE_HISTORY:

@@ -40,7 +40,9 @@ typedef enum ChangeKind {
         CHANGE_EDIT_PAGE,
         CHANGE_REMOVE_PAGE,
         CHANGE_DOCUMENT_WITH_PAGES,
-        CHANGE_NOTE, /* body: a StatusNote. The answer lists the pages that show it. */
+        CHANGE_NOTE,             /* body: a StatusNote. The answer lists the pages that show it. */
+        CHANGE_ADD_BEAT_KEY,     /* body: a BeatKey. If the cluster has one, that one stays. */
+        CHANGE_REPLACE_BEAT_KEY, /* body: a BeatKey */
         _CHANGE_KIND_MAX
 } ChangeKind;
 DECLARE_STRTAB(change_kind, ChangeKind);

@@ -15,6 +15,7 @@ room_sources = files(
         'periods.c',
         'plan-acknowledge.c',
         'plan-badges.c',
+        'plan-beat-key.c',
         'plan-check.c',
         'plan-document.c',
         'plan-history.c',

@@ -205,6 +205,7 @@ static bool plan_lists(Plan *plan) {
 
 /* complete() puts the meta record whenever anything else changed; here it may be all that changed. */
 static void plan_top(Plan *plan, const Document *document) {
+        plan_set_beat_key(plan, document->beat_key);
         if (cluster_meta_set_settings(plan->meta, document))
                 delta_put_object(plan->delta, RECORD_META, cluster_meta_copy(plan->meta));
 }

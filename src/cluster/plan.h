@@ -63,6 +63,8 @@ bool plan_withdraw(Plan *plan);
 bool plan_invite(Plan *plan);
 bool plan_uninvite(Plan *plan);
 bool plan_secret(Plan *plan);
+bool plan_beat_key(Plan *plan);
+void plan_set_beat_key(Plan *plan, const char *key); /* key: valid, or empty to keep the present one */
 bool plan_key(Plan *plan);
 bool plan_records(Plan *plan);
 bool plan_history(Plan *plan);

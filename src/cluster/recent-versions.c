@@ -9,7 +9,8 @@
 #define UNDO_MAX_BYTES ((size_t) 256 * 1024) /* of all IDs and records */
 #define CONFIGURATION_KINDS                                                                                 \
         (RECORD_BIT(RECORD_META) | RECORD_BIT(RECORD_PEER) | RECORD_BIT(RECORD_ALERT) |                     \
-                        RECORD_BIT(RECORD_CHECK) | RECORD_BIT(RECORD_WINDOW) | RECORD_BIT(RECORD_PAGE))
+                        RECORD_BIT(RECORD_CHECK) | RECORD_BIT(RECORD_WINDOW) | RECORD_BIT(RECORD_PAGE) |    \
+                        RECORD_BIT(RECORD_BEAT_KEY))
 
 /* Immutable and reference-counted. */
 typedef struct Undo {

@@ -19,7 +19,7 @@
 DEFINE_STRTAB(record_kind, RecordKind, "meta", "peer", "barred", "alert", "check", "status", "template",
                 "notice", "change", "incident", "period", "certificate", "window", "beat", "invitation",
                 "replacement", "history", "entry", "blind", "note", "page", "probers", "failed-test",
-                "reported", "newer");
+                "reported", "beat-key", "newer");
 
 /* An older node would probe directly, and vote down. */
 static bool brings_proxy(const void *object, const void *before) {
@@ -62,6 +62,7 @@ static const Field cluster_meta_fields[] = {
         FIELD(ClusterMeta, beat_url, FIELD_STRING, .max = BASE_URL_MAX_BYTES),
         FIELD(ClusterMeta, cockpit_url, FIELD_STRING, .max = COCKPIT_URL_MAX_BYTES,
                         .gate = { LEVEL_SIXTH_RELEASE, "Notifications can link to Cockpit" }),
+        FIELD(ClusterMeta, beat_key, FIELD_STRING, .max = BEAT_KEY_TEXT_MAX_BYTES, .flags = FIELD_SECRET),
         FIELD(ClusterMeta, secret, FIELD_STRING, .max = NAME_MAX_BYTES, .flags = FIELD_SECRET),
         FIELD(ClusterMeta, next_order, FIELD_UINT),
         FIELD(ClusterMeta, next_change, FIELD_UINT),
@@ -154,6 +155,7 @@ static const struct {
         [RECORD_PROBERS] = { &probers_type, 0, true },
         [RECORD_FAILED_TEST] = { &failed_test_type, offsetof(FailedTest, alert_id) },
         [RECORD_REPORTED] = { &reported_type, offsetof(Reported, alert_id) },
+        [RECORD_BEAT_KEY] = { &beat_key_type, 0, true },
         [RECORD_NOTE] = { &status_note_type, offsetof(StatusNote, id) },
 };
 

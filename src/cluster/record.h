@@ -8,6 +8,7 @@
 
 #include <stdint.h>
 
+#include "model/beat-key.h"
 #include "model/beat.h"
 #include "model/document.h"
 #include "model/failed-test.h"
@@ -41,6 +42,7 @@ typedef enum RecordKind {
         RECORD_PROBERS,     /* at most one, id "": Probers */
         RECORD_FAILED_TEST, /* FailedTest, by alert_id */
         RECORD_REPORTED,    /* Reported, by alert_id */
+        RECORD_BEAT_KEY,    /* at most one, id "": BeatKey */
         RECORD_NEWER,       /* NewerRecord, by "KIND/ID": all kinds that this version does not know */
         _RECORD_KIND_MAX
 } RecordKind;
@@ -59,6 +61,7 @@ typedef struct ClusterMeta {
         char *private_url;
         char *beat_url;
         char *cockpit_url;
+        char *beat_key;       /* a copy for older nodes: cluster/plan-beat-key.c */
         char *secret;         /* the cluster secret, from the first invitation or rotation on */
         uint64_t next_order;  /* for the next new peer, check or alert */
         uint64_t next_change; /* number of the next remembered change */

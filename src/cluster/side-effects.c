@@ -568,6 +568,42 @@ static void compare_beats(Comparison *c) {
         say_lost_names(c, by_name);
 }
 
+/* A script that has learned the nodes goes on, but curl alone may know no other node. */
+static void compare_receiver(Comparison *c, const Peer *removed) {
+        g_autoptr(GPtrArray) checks = value_in_order(c->after, RECORD_CHECK), stranded = entries_new();
+        g_autofree char *subject = g_strconcat("node ", peer_name(removed), NULL);
+
+        FOREACH (const Check, check, checks) {
+                const Beat *beat = value_object(c->before, RECORD_BEAT, check->id);
+
+                if (beat && beat_has_details(beat) && g_strcmp0(beat->node_id, removed->node_id) == 0)
+                        g_ptr_array_add(stranded, g_strdup(name_of(check)));
+        }
+        say_list(c, subject, "took the last beats of these checks, which now need another node:", stranded);
+}
+
+static void compare_receivers(Comparison *c) {
+        g_autoptr(GPtrArray) peers = value_in_order(c->before, RECORD_PEER);
+
+        FOREACH (const Peer, peer, peers)
+                if (!value_peer(c->after, peer->node_id))
+                        compare_receiver(c, peer);
+}
+
+static void compare_beat_keys(Comparison *c) {
+        const char *old = value_beat_key(c->before);
+        g_autoptr(GPtrArray) checks = NULL, pinned = entries_new();
+
+        if (!old || g_strcmp0(old, value_beat_key(c->after)) == 0)
+                return;
+        checks = value_in_order(c->before, RECORD_CHECK);
+        FOREACH (const Check, check, checks)
+                if (check->type == CHECK_BEAT && text_is_set(check->token))
+                        g_ptr_array_add(pinned, g_strdup(name_of(check)));
+        say_list(c, "the key for beats changes, so a URL file with the previous pin", "stops working for",
+                        pinned);
+}
+
 bool side_effects_are_possible(const Value *before) {
         size_t n, n_pages, n_windows;
         Record *const *records = value_slice(before, RECORD_CHECK, &n);
@@ -618,4 +654,6 @@ void side_effects_warn(const Value *before, const Value *after, GPtrArray *warni
         compare_alerts(&c);
         compare_dependencies(&c);
         compare_beats(&c);
+        compare_receivers(&c);
+        compare_beat_keys(&c);
 }

@@ -426,6 +426,12 @@ static GPtrArray *listed_checks(const Value *value) {
         return list;
 }
 
+const char *value_beat_key(const Value *value) {
+        const BeatKey *key = value_object(value, RECORD_BEAT_KEY, "");
+
+        return key ? key->beat_key : NULL;
+}
+
 Document *value_settings(const Value *value) {
         Document *document = document_new();
         const ClusterMeta *meta = value_meta(value);
@@ -434,6 +440,7 @@ Document *value_settings(const Value *value) {
                 document->version = meta->version;
                 document->updated_at = meta->updated_at;
                 document->updated_by = g_strdup(meta->updated_by);
+                document->beat_key = g_strdup(value_beat_key(value));
                 cluster_meta_get_settings(meta, document);
         }
         return document;

@@ -69,6 +69,7 @@ int value_voter_rank(const Value *value, const char *node_id); /* -ENOENT */
 const void *value_listed(const Value *value, const DocumentList *list, const char *id_or_name);
 const Check *value_check(const Value *value, const char *id_or_name);
 const Alert *value_alert(const Value *value, const char *id_or_name);
+const char *value_beat_key(const Value *value); /* its text, or NULL */
 const Peer *value_peer(const Value *value, const char *node_id);
 /* Returns node_id itself if there is no such peer. */
 const char *value_node_name(const Value *value, const char *node_id);

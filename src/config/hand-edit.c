@@ -206,6 +206,8 @@ static bool parse_text(Judge *judge) {
         if (judge->input->warnings)
                 whole_text_warn(tree, judge->input->warnings);
         document_normalize(judge->edited);
+        if (secret_is_mark(judge->edited->beat_key)) /* like an omitted key, it then fits any cluster */
+                g_clear_pointer(&judge->edited->beat_key, g_free);
         return !judge->input->adopt || adopt_text(judge);
 }
 
@@ -449,6 +451,12 @@ static void keep_unlisted_pages(Judge *judge) {
                 object_copy_field(object_field(&document_type, "pages"), judge->edited, judge->base);
 }
 
+/* Servers and jobs have its pin, so no file removes it. */
+static void keep_omitted_beat_key(Judge *judge) {
+        if (!text_is_set(judge->edited->beat_key))
+                object_copy_field(object_field(&document_type, "beat_key"), judge->edited, judge->base);
+}
+
 static bool check_page_references(Judge *judge) {
         const DocumentList *list = &document_lists[DOCUMENT_PAGES];
         g_autoptr(GPtrArray) derived = g_ptr_array_new_with_free_func(check_free_item), checks = NULL;
@@ -593,6 +601,7 @@ HandEdit *hand_edit_judge(const HandEditInput *input) {
                         find_base(&judge) && check_unknown_fields(&judge)) {
                 fill_peer_names(&judge);
                 keep_unlisted_pages(&judge);
+                keep_omitted_beat_key(&judge);
                 document_fill_ids(judge.edited, judge.base, input->next_id, input->userdata);
                 if (input->asked) /* cluster.yaml lists every token, so there a user has deleted it */
                         tokens_keep_omitted(judge.edited, judge.base, input->current, input->warnings);

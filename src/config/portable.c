@@ -87,6 +87,7 @@ char *portable_text(const Document *document) {
         _cleanup_(document_freep) Document *copy = document_copy(document);
         _cleanup_(names_done) Names names = names_of(document);
 
+        object_clear_field(object_field(&document_type, "beat_key"), copy);
         drop_one_off_windows(copy->maintenance);
         FOREACH (Page, page, copy->pages)
                 object_clear_field(object_field(&page_type, "badges"), page);

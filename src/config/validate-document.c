@@ -10,6 +10,7 @@
 #include "config/host.h"
 #include "config/node-entries.h"
 #include "config/validate.h"
+#include "model/beat-key.h"
 #include "model/document-list.h"
 
 static int refuse(Diagnostic **reterr, const char *list, unsigned index, const char *field,
@@ -208,6 +209,15 @@ static int validate_heartbeat_url(const char *url, Diagnostic **reterr) {
         return -EINVAL;
 }
 
+static int validate_beat_key(const char *key, Diagnostic **reterr) {
+        if (!text_is_set(key) || beat_key_decode(key, /* ret= */ NULL) >= 0)
+                return 0;
+        if (reterr)
+                *reterr = diagnostic_new(0, 0, "beat_key",
+                                g_strdup("the key is damaged; delete this line to keep the cluster's key"));
+        return -EINVAL;
+}
+
 /* Such a URL goes into chat messages and crontab lines as it is, and a path is appended to it. */
 static int validate_base_url(const char *field, const char *url, Diagnostic **reterr) {
         static const char allowed[] = G_CSET_a_2_z G_CSET_A_2_Z G_CSET_DIGITS "-._~:/[]";
@@ -259,6 +269,8 @@ int document_validate(const Document *document, Diagnostic **reterr) {
                 r = validate_base_url("beat_url", document->beat_url, reterr);
         if (r >= 0)
                 r = validate_base_url("cockpit_url", document->cockpit_url, reterr);
+        if (r >= 0)
+                r = validate_beat_key(document->beat_key, reterr);
         if (r >= 0)
                 r = node_entries_validate(document, reterr);
         if (r < 0)

@@ -136,6 +136,8 @@ typedef enum QuestionKind {
         ASK_WITHDRAW_INVITATION, /* id */
         ASK_ROTATE_KEY,
         ASK_ROTATE_SECRET,
+        ASK_CREATE_BEAT_KEY,
+        ASK_ROTATE_BEAT_KEY,
         ASK_RESET_NODE /* id, which must be this node's: the directory with its old identity and state */
 } QuestionKind;
 

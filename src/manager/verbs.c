@@ -14,6 +14,7 @@
 #include "manager/parts.h"
 #include "manager/recent-changes.h"
 #include "membership/invitations.h"
+#include "membership/new-beat-key.h"
 #include "node/identity-files.h"
 #include "reports/reporter.h"
 #include "transport/identity.h"
@@ -299,6 +300,10 @@ void manager_ask(Manager *m, const Question *q, manager_answer_t done, void *use
                 return rotation_of_key(m->rotation, call);
         case ASK_ROTATE_SECRET:
                 return rotation_of_secret(&m->local, call);
+        case ASK_CREATE_BEAT_KEY:
+                return beat_key_create(&m->local, call);
+        case ASK_ROTATE_BEAT_KEY:
+                return beat_key_rotate(&m->local, call);
         case ASK_RESET_NODE:
                 return manager_reset(m, q->id, call);
         }

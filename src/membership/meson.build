@@ -7,6 +7,7 @@ room_sources = files(
         'join-request.c',
         'joining.c',
         'leaving.c',
+        'new-beat-key.c',
         'recovery.c',
         'roll-call.c',
         'rotation.c',

@@ -4,6 +4,7 @@
 #include <assert.h>
 
 #include "base/limits.h"
+#include "model/beat-key.h"
 
 static const Field document_fields[] = {
         FIELD(Document, version, FIELD_UINT, .flags = FIELD_KEEP_EMPTY),
@@ -27,6 +28,7 @@ static const Field document_fields[] = {
                         .help = "Print this address in the commands for beats"),
         FIELD(Document, cockpit_url, FIELD_STRING, .max = COCKPIT_URL_MAX_BYTES, .value = "URL",
                         .help = "Link notifications to Cockpit at this address instead"),
+        FIELD(Document, beat_key, FIELD_STRING, .max = BEAT_KEY_TEXT_MAX_BYTES, .flags = FIELD_SECRET),
         FIELD(Document, peers, FIELD_LIST, .object = &peer_type, .max = PEERS_MAX,
                         .flags = FIELD_KEEP_EMPTY),
         FIELD(Document, checks, FIELD_LIST, .object = &check_type, .max = CHECKS_MAX,

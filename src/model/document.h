@@ -25,6 +25,7 @@ typedef struct Document {
         char *private_url;       /* where a browser reaches the private view */
         char *beat_url;          /* where a job reaches /beat/ */
         char *cockpit_url;       /* where a browser reaches Cockpit */
+        char *beat_key;          /* a secret: model/beat-key.h; empty in an edit: unchanged */
         GPtrArray *peers;        /* of Peer */
         GPtrArray *checks;       /* of Check */
         GPtrArray *alerts;       /* of Alert */

@@ -3,6 +3,7 @@ room_sources = files(
         'alert.c',
         'answer-reason.c',
         'availability.c',
+        'beat-key.c',
         'beat.c',
         'check.c',
         'command-login.c',

@@ -42,6 +42,8 @@ static char *next_id(void *userdata) {
 static void assume_kept(Document *document) {
         if (secret_is_mark(document->heartbeat_url))
                 g_clear_pointer(&document->heartbeat_url, g_free);
+        if (secret_is_mark(document->beat_key))
+                g_clear_pointer(&document->beat_key, g_free);
         for (unsigned i = 0; document->checks && i < document->checks->len; i++)
                 secret_assume_kept(g_ptr_array_index(document->checks, i));
         FOREACH (Alert, alert, document->alerts)

@@ -116,6 +116,9 @@ static char *choose_configuration(Restore *restore) {
 
         if (restore->only_missing)
                 choose_missing(restore, chosen);
+        /* If the cluster's own backup has another key, that key was replaced since, and may be stolen. */
+        if (text_is_set(restore->current->beat_key) && (restore->is_own || restore->only_missing))
+                object_clear_field(object_field(&document_type, "beat_key"), chosen);
         review_windows(restore, chosen->maintenance);
         /* In another cluster, feed readers would otherwise show all entries again. */
         FOREACH (Page, page, chosen->pages)

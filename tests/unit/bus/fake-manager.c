@@ -519,6 +519,8 @@ void manager_ask(Manager *m, const Question *q, manager_answer_t done, void *use
         case ASK_WITHDRAW_INVITATION:
                 return remember(m, "uninvite", q->id);
         case ASK_ROTATE_KEY:
+        case ASK_CREATE_BEAT_KEY:
+        case ASK_ROTATE_BEAT_KEY:
         case ASK_ROTATE_SECRET:
                 return remember(m, "rotate", q->kind == ASK_ROTATE_KEY ? "key" : "secret");
         case ASK_RESET_NODE:
