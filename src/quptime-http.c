@@ -9,6 +9,7 @@
 #include <signal.h>
 #include <stdio.h>
 #include <stdlib.h>
+#include <sys/resource.h>
 #include <systemd/sd-daemon.h>
 
 #include "http/listener.h"
@@ -154,6 +155,7 @@ int main(int argc, char *argv[]) {
 
         if (!parse(argc, argv, listeners, &code))
                 return code;
+        (void) setrlimit(RLIMIT_CORE, &(struct rlimit){ 0, 0 }); /* a core would have the key for beats */
         code = take_sockets(listeners);
         if (code == EXIT_SUCCESS)
                 code = start_server(listeners, &server);

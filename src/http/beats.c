@@ -11,11 +11,14 @@
 #include "model/beat.h"
 #include "model/findings.h"
 #include "model/level.h"
+#include "model/peer.h"
 
 /* The other calls are for each page, for their list, and for the state of the node. */
 #define CALLS_MAX (BUS_CALLS_PER_CALLER - PAGES_MAX - 2)
 /* The daemon saves one report a second for each check. So one busy job must not occupy all calls. */
 #define CALLS_PER_CHECK_MAX (CALLS_MAX / 2)
+
+#define LISTED_NODES_MAX 9 /* as in quptime-beat */
 
 #define REFUSALS_PER_MINUTE 10 /* the responses to further ones are delayed */
 #define REFUSAL_DELAY_SEC 1
@@ -74,6 +77,32 @@ static void respond_unavailable(Request *request) {
                         "The cluster has not confirmed the beat. Try again, or try another node.\n");
 }
 
+/* The other nodes are assumed to have the same port. A container may publish it under another number, which
+ * the header Host shows. But in plain HTTP, that header may name the port of a proxy. */
+static uint16_t port_of_nodes(const Request *request) {
+        const char *address = request_header(request, "Host");
+        g_autofree char *host = NULL;
+        uint16_t port;
+
+        if (request_is_encrypted(request) && address && address_split(address, &host, &port) >= 0)
+                return port;
+        return request_local_port(request);
+}
+
+static void list_nodes(Request *request, char *const *hosts) {
+        g_autoptr(GString) list = g_string_new(NULL);
+        const uint16_t port = port_of_nodes(request);
+
+        if (!hosts || !*hosts || port == 0)
+                return;
+        for (size_t i = 0; hosts[i] && i < LISTED_NODES_MAX; i++) {
+                g_autofree char *address = address_join(hosts[i], port);
+
+                g_string_append_printf(list, "%s%s", i > 0 ? " " : "", address);
+        }
+        request_set_header(request, "Beat-Nodes", list->str);
+}
+
 static bool is_refusal(const ClientError *error) {
         return g_strcmp0(error->name, BUS_ERROR_NOT_FOUND) == 0 ||
                g_strcmp0(error->name, BUS_ERROR_REFUSED) == 0;
@@ -97,22 +126,43 @@ static bool may_call(const HttpBeats *beats, const Request *request) {
 static void start_call(HttpBeats *beats, Request *request, unsigned daemon_level);
 static void start_calls(HttpBeats *beats);
 
+static void end_call(BeatCall *call) {
+        HttpBeats *beats = call->beats;
+
+        (void) g_ptr_array_remove_fast(beats->calls, call);
+        start_calls(beats);
+}
+
+/* The beat is saved, so it succeeds also without the list, which an older daemon lacks. */
+static void on_route(void *userdata, const ClientError *error, const Answer *answer) {
+        BeatCall *call = userdata;
+        Request *request = g_queue_peek_head(&call->caller);
+
+        if (request) {
+                list_nodes(request, error ? NULL : answer->hosts);
+                request_respond_text(request, SOUP_STATUS_OK, "OK");
+        }
+        end_call(call);
+}
+
 static void on_answer(void *userdata, const ClientError *error, const Answer *answer) {
         BeatCall *call = userdata;
         HttpBeats *beats = call->beats;
         Request *request = g_queue_peek_head(&call->caller);
 
-        if (request && !error)
-                request_respond_text(request, SOUP_STATUS_OK, "OK");
-        else if (request && is_refusal(error))
+        if (request && !error) {
+                client_ask(client_loop_client(beats->loop), "GetBeatRoute", "{}", on_route, call);
+                client_loop_wake(beats->loop);
+                return;
+        }
+        if (request && is_refusal(error))
                 refuse(beats, request);
         else if (request && call->daemon_level > LEVEL_SIXTH_RELEASE &&
                         g_strcmp0(error->name, BUS_ERROR_INVALID) == 0)
                 start_call(beats, request, call->daemon_level - 1);
         else if (request)
                 respond_unavailable(request);
-        (void) g_ptr_array_remove_fast(beats->calls, call);
-        start_calls(beats);
+        end_call(call);
 }
 
 /* As Uptime Kuma, Gatus and Cronitor name it. */

@@ -6,6 +6,7 @@ if libsoup_server.found()
                 'beat-path.c',
                 'beats.c',
                 'exposition.c',
+                'handshakes.c',
                 'listener.c',
                 'metered-stream.c',
                 'metrics.c',
@@ -22,10 +23,12 @@ if libsoup_server.found()
                 'request.c',
                 'scrapes.c',
                 'server.c',
+                'tls-key.c',
+                'tls-stream.c',
                 include_directories: src_inc,
-                dependencies: pure_deps + [gio, libsystemd, libsoup_server],
+                dependencies: pure_deps + [gio, gnutls, libsystemd, libsoup_server],
         )
-        http_dep = declare_dependency(link_with: libquptime_http, dependencies: [ctl_dep, gio, libsoup_server])
+        http_dep = declare_dependency(link_with: libquptime_http, dependencies: [ctl_dep, gio, gnutls, libsoup_server])
         quptime_http = executable('quptime-http', '../quptime-http.c', dependencies: http_dep, install: true)
         install_data(
                 '../../docs/examples/grafana-dashboard.json',

@@ -32,6 +32,8 @@ struct Request {
         GList queue_link;
 
         GSocketConnection *connection;
+        Handshake *handshake;       /* until libsoup gets the stream */
+        GIOStream *stream;          /* from then on: the connection, or TLS over it */
         SoupServerMessage *message; /* weak; NULL until the head has arrived */
         uint64_t origin;            /* an IPv4 address, or the /64 of an IPv6 address */
         Phase phase;
@@ -55,8 +57,9 @@ struct RequestPool {
         const RequestHandler *handler;
         void *userdata;
         SoupServer *soup;
-        GPtrArray *sources; /* of GSource: one for each listening socket */
-        GQueue requests;    /* oldest first */
+        Handshakes *handshakes; /* NULL: only plain HTTP */
+        GPtrArray *sources;     /* of GSource: one for each listening socket */
+        GQueue requests;        /* oldest first */
         unsigned sweep_timer;
 };
 
@@ -91,21 +94,26 @@ static void set_paused(Request *request, bool paused) {
 }
 
 /* libsoup would respond only after it has read the whole request. */
-static void send_error(GSocket *socket, unsigned status, const char *text) {
+static void send_error(GIOStream *stream, unsigned status, const char *text) {
+        GPollableOutputStream *output = G_POLLABLE_OUTPUT_STREAM(g_io_stream_get_output_stream(stream));
         g_autofree char *response = g_strdup_printf("HTTP/1.1 %u %s\r\nContent-Type: " CONTENT_TYPE_TEXT
                                                     "\r\nContent-Length: %zu\r\nConnection: close\r\n\r\n%s",
                         status, soup_status_get_phrase(status), strlen(text), text);
 
-        (void) g_socket_send_with_blocking(socket, response, strlen(response), /* blocking= */ FALSE,
+        (void) g_pollable_output_stream_write_nonblocking(output, response, strlen(response),
                         /* cancellable= */ NULL, /* error= */ NULL);
 }
 
-/* Ends the connection. The request is freed in a later turn of the main loop. */
+static void request_free(Request *request);
+
+/* Ends the connection. If libsoup has the request, it is freed in a later turn of the main loop. */
 static void drop(Request *request, unsigned status, const char *text) {
         GSocket *socket = g_socket_connection_get_socket(request->connection);
 
+        if (request->handshake)
+                return request_free(request);
         if (request->phase != PHASE_RESPONSE && request->n_read > 0)
-                send_error(socket, status, text);
+                send_error(request->stream, status, text);
         (void) g_socket_shutdown(
                         socket, /* shutdown_read= */ TRUE, /* shutdown_write= */ TRUE, /* error= */ NULL);
         leave_pool(request);
@@ -378,14 +386,13 @@ static void on_started(SoupServer *soup, SoupServerMessage *message, void *userd
         (void) g_signal_connect(message, "got-chunk", G_CALLBACK(on_chunk), request);
 }
 
-/* libsoup has released the connection. */
-static void on_gone(void *userdata, GObject *stream) {
-        Request *request = userdata;
-
+static void request_free(Request *request) {
         leave_pool(request);
         if (request->message)
                 (void) g_signal_handlers_disconnect_by_data(request->message, request);
         g_clear_weak_pointer(&request->message);
+        (void) handshake_free(request->handshake);
+        g_clear_object(&request->stream);
         (void) g_io_stream_close(
                         G_IO_STREAM(request->connection), /* cancellable= */ NULL, /* error= */ NULL);
         g_object_unref(request->connection);
@@ -395,6 +402,11 @@ static void on_gone(void *userdata, GObject *stream) {
         g_clear_pointer(&request->parameters, g_hash_table_unref);
         g_clear_pointer(&request->response, g_bytes_unref);
         g_free(request);
+}
+
+/* libsoup has released the connection. */
+static void on_gone(void *request, GObject *stream) {
+        request_free(request);
 }
 
 static uint64_t origin_of(GSocket *socket) {
@@ -417,12 +429,29 @@ static uint64_t origin_of(GSocket *socket) {
         return origin;
 }
 
-static void add_connection(RequestPool *pool, GSocket *socket) {
+static void begin_http(Request *request, GIOStream *base) {
         /* libsoup needs IP addresses even for a UNIX socket. This one also leads back to the request. */
         g_autoptr(GInetAddress) loopback = g_inet_address_new_loopback(G_SOCKET_FAMILY_IPV4);
         g_autoptr(GSocketAddress) address = g_inet_socket_address_new(loopback, /* port= */ 0);
-        g_autoptr(GInputStream) input = NULL;
-        g_autoptr(GIOStream) stream = NULL;
+        g_autoptr(GInputStream) input =
+                        metered_stream_new(g_io_stream_get_input_stream(base), on_read, request);
+        g_autoptr(GIOStream) stream = g_simple_io_stream_new(input, g_io_stream_get_output_stream(base));
+
+        request->stream = g_object_ref(base);
+        request->handshake = handshake_free(request->handshake);
+        g_object_weak_ref(G_OBJECT(stream), on_gone, request);
+        g_object_set_data(G_OBJECT(address), REQUEST_KEY, request);
+        (void) soup_server_accept_iostream(request->pool->soup, stream, address, address, /* error= */ NULL);
+}
+
+static void on_handshake(void *request, GIOStream *stream) {
+        if (stream)
+                begin_http(request, stream);
+        else
+                request_free(request);
+}
+
+static void add_connection(RequestPool *pool, GSocket *socket) {
         Request *request = g_new0(Request, 1);
 
         if (pool->requests.length >= pool->capacity)
@@ -438,13 +467,11 @@ static void add_connection(RequestPool *pool, GSocket *socket) {
         enter(request, PHASE_HEAD, REQUEST_HEAD_SEC);
         g_queue_push_tail_link(&pool->requests, &request->pool_link);
 
-        input = metered_stream_new(
-                        g_io_stream_get_input_stream(G_IO_STREAM(request->connection)), on_read, request);
-        stream = g_simple_io_stream_new(
-                        input, g_io_stream_get_output_stream(G_IO_STREAM(request->connection)));
-        g_object_weak_ref(G_OBJECT(stream), on_gone, request);
-        g_object_set_data(G_OBJECT(address), REQUEST_KEY, request);
-        (void) soup_server_accept_iostream(pool->soup, stream, address, address, /* error= */ NULL);
+        if (pool->handshakes)
+                request->handshake =
+                                handshake_new(pool->handshakes, request->connection, on_handshake, request);
+        else
+                begin_http(request, G_IO_STREAM(request->connection));
 }
 
 static gboolean on_connections(GSocket *listener, GIOCondition condition, void *userdata) {
@@ -498,6 +525,10 @@ RequestPool *request_pool_free(RequestPool *pool) {
         return NULL;
 }
 
+void request_pool_accept_tls(RequestPool *pool, Handshakes *handshakes) {
+        pool->handshakes = handshakes;
+}
+
 int request_pool_listen(RequestPool *pool, int fd) {
         g_autoptr(GSocket) listener = g_socket_new_from_fd(fd, /* error= */ NULL);
         GSource *source;
@@ -535,6 +566,19 @@ const char *request_parameter(const Request *request, const char *name) {
 
 const char *request_query(const Request *request) {
         return request->query ?: "";
+}
+
+bool request_is_encrypted(const Request *request) {
+        return request->stream != G_IO_STREAM(request->connection);
+}
+
+uint16_t request_local_port(const Request *request) {
+        g_autoptr(GSocketAddress) local =
+                        g_socket_connection_get_local_address(request->connection, /* error= */ NULL);
+
+        if (!G_IS_INET_SOCKET_ADDRESS(local))
+                return 0;
+        return g_inet_socket_address_get_port(G_INET_SOCKET_ADDRESS(local));
 }
 
 bool request_has_body(const Request *request) {

@@ -10,6 +10,8 @@
 #include <libsoup/soup.h>
 #include <stdbool.h>
 
+#include "http/handshakes.h"
+
 #define REQUEST_HEAD_MAX_BYTES (32 * 1024)
 #define REQUEST_MAX_BYTES (16 * 1024 * 1024)
 #define REQUEST_BODY_KEPT_BYTES 512   /* of each end, for request_body() */
@@ -34,7 +36,8 @@ typedef struct RequestHandler {
 
 RequestPool *request_pool_new(unsigned capacity, const RequestHandler *handler, void *userdata);
 RequestPool *request_pool_free(RequestPool *pool);
-int request_pool_listen(RequestPool *pool, int fd); /* a listening socket; consumed */
+void request_pool_accept_tls(RequestPool *pool, Handshakes *handshakes); /* handshakes: borrowed */
+int request_pool_listen(RequestPool *pool, int fd);                      /* a listening socket; consumed */
 
 /* ---- questions; texts are borrowed until the response ---- */
 
@@ -43,6 +46,8 @@ const char *request_path(const Request *request);                        /* perc
 const char *request_query(const Request *request);                       /* likewise; may be empty */
 const char *request_header(const Request *request, const char *name);    /* NULL: absent */
 const char *request_parameter(const Request *request, const char *name); /* decoded; NULL: absent */
+bool request_is_encrypted(const Request *request);
+uint16_t request_local_port(const Request *request); /* 0: the socket has none */
 bool request_has_body(const Request *request);
 const char *request_body(const Request *request, size_t *ret_size);       /* its first and last bytes */
 const char *request_body_start(const Request *request, size_t *ret_size); /* more of its first bytes */

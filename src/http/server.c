@@ -27,6 +27,7 @@ struct Server {
         Site sites[_SOCKET_TYPE_MAX];
         Scrapes *scrapes;
         HttpBeats *beats;
+        Handshakes *handshakes;
         HttpPages *pages;
         PrivateView *private;
         bool takes_beats;
@@ -129,6 +130,7 @@ static void on_changed(void *userdata) {
 
         scrapes_changed(server->scrapes);
         http_pages_changed(server->pages);
+        handshakes_outdate_key(server->handshakes);
 }
 
 static void on_node_refreshed(void *userdata, int error) {
@@ -176,12 +178,14 @@ Server *server_new(const bool serves[static _SOCKET_TYPE_MAX]) {
         server->pages = http_pages_new(server->loop);
         server->private = private_view_new(server->loop);
         server->beats = http_beats_new(server->loop);
+        server->handshakes = handshakes_new(server->loop);
         for (SocketType type = 0; type < _SOCKET_TYPE_MAX; type++) {
                 Site *site = &server->sites[type];
 
                 *site = (Site){ .server = server, .type = type };
                 site->pool = request_pool_new(capacities[type], &handler, site);
         }
+        request_pool_accept_tls(server->sites[SOCKET_PUBLIC].pool, server->handshakes);
         return server;
 }
 
@@ -195,6 +199,7 @@ Server *server_free(Server *server) {
         (void) private_view_free(server->private);
         (void) http_beats_free(server->beats);
         (void) scrapes_free(server->scrapes);
+        (void) handshakes_free(server->handshakes);
         (void) client_loop_free(server->loop);
         g_free(server);
         return NULL;
