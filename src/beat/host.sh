@@ -36,8 +36,16 @@ send_findings() { # send | send_to URL
 test_nodes() (
         set -f
         status=0
-        for url in $(list_urls); do
+        describe_encryption
+        urls=$(list_urls | tr '\n' ' ')
+        for url in $urls; do
                 send_findings send_to "$url" || status=1
+        done
+        for url in $(list_all_urls); do
+                case " $urls" in
+                *" $url "*) ;;
+                *) printf 'learned node %s\n' "$(send_findings send_to "$url")" ;;
+                esac
         done
         [ $status = 0 ] || warn 'Each node must run quptime-http-public.socket, and be reachable. See quptime-jobs(7).'
         exit $status

@@ -157,7 +157,7 @@ forward() { # SIGNAL
 # A start that arrives after the end would count as a run that never ends.
 send_start() (
         set -f
-        for url in $(list_urls); do
+        for url in $(list_all_urls); do
                 send_to "$url" "start?rid=$run_id" && break
                 [ -e "$beat_dir/pid" ] || break # the job has ended
         done

@@ -2,12 +2,6 @@
 # shellcheck shell=sh disable=SC2034,SC2154 # variables are checked in the joined script
 # ---- sending ----
 
-# Accepts what editors and clipboards add: a byte order mark, UTF-16, CR, quotes, and a curl command around the URL.
-list_urls() (
-        LC_ALL=C tr '\200-\377' ' ' <"$beat_url_file" | tr -d '\000' | grep -v '^[[:space:]]*#' |
-                grep -oE "https?://[^[:space:]\"'\\\$?#;<>]+" | sed 's,/*$,,' | grep '://[^/]*/.'
-) 2>/dev/null
-
 can_send() {
         if ! command -v curl >/dev/null; then
                 warn "Cannot report, because curl is not installed."
@@ -15,25 +9,63 @@ can_send() {
                 warn "Cannot report, because $beat_url_file is not a file that this user can read."
         elif ! list_urls >/dev/null; then
                 warn "Cannot report, because $beat_url_file has no URL such as http://NODE:9902/beat/CHECK/TOKEN."
+        elif has_pin && [ -z "$(print_pins)" ]; then
+                warn "Cannot report, because the pin in $beat_url_file is damaged. Copy it from \"quctl check urls\"."
         else
                 return 0
         fi
         return 1
 }
 
-# Prints the node and its answer. A node needs up to 7 seconds during a failover.
+describe_encryption() {
+        if has_pin || [ -z "$(print_own_path)" ]; then
+                echo 'Beats are encrypted.'
+        else
+                echo 'Beats are not encrypted, because the URL file has no pin. "quctl check urls" prints one.'
+        fi
+}
+
+# Prints the headers, any error, and two lines of its own. A node needs up to 7 seconds during a failover.
+call_curl() ( # URL [CURL_OPTION...]
+        url=$1
+        shift
+        if [ "${url%%:*}" = http ] && has_pin; then
+                rest=${url#http://} && address=${rest%%/*}
+                case ${address##*[]@]} in
+                *:*) ;;
+                *) address=$address:80 ;;
+                esac
+                url=https://$address/${rest#*/}
+                # The pin replaces the certificate authority. curl might ignore an empty one.
+                pins=$(print_pins)
+                set -- "$@" --insecure --pinnedpubkey "${pins:-sha256//damaged}"
+        fi
+        echo "url = \"$url\"" | curl -q -gsS --max-time 10 -o /dev/null -D - \
+                -w '\nIP address %{remote_ip}\nHTTP status %{http_code}\n' -K - "$@" 2>&1 | tail -c 8192
+)
+
+# Prints the node and its answer.
 send_to() ( # URL SUFFIX [CURL_OPTION...]
         url=$1 suffix=$2
         shift 2
-        answer=$(echo "url = \"$url/$suffix\"" |
-                curl -q -gsS --max-time 10 -o /dev/null -w 'HTTP status %{http_code}' -K - "$@" 2>&1)
+        answer=$(call_curl "$url/$suffix" "$@")
         node=${url#*://} && node=${node%%/*} && node=${node##*@}
-        case $answer in
-        'HTTP status 2'??) echo "$node: OK" && exit 0 ;;
-        'HTTP status 404' | 'HTTP status 429') answer="$answer: the check does not exist, or the token is wrong" ;;
-        curl:*) answer=$(printf '%s\n' "$answer" | grep -m 1 '^curl:') ;;
+        result=$(printf '%s\n' "$answer" | awk '
+                /^curl:/ && !error { error = $0 }
+                { last = $0 }
+                END { print substr(error ? error : last, 1, 300) }' | tr -d '\000-\037')
+        case $result in
+        'HTTP status 2'??)
+                # Nothing is written while a job runs, because tar fails if a directory changes.
+                [ "${suffix%%\?*}" = start ] || learn_nodes "$url" "$node" "$answer"
+                echo "$node: OK"
+                exit 0
+                ;;
+        'HTTP status 404' | 'HTTP status 429') result="$result: the check does not exist, or the token is wrong" ;;
+        'curl: (90)'*) result='this host has another key; compare the pin with that of "quctl check urls"' ;;
+        'curl: (35)'*) ! has_pin || result="$result; the node may lack the key, or run an older version" ;;
         esac
-        printf '%s: %s\n' "$node" "$answer"
+        printf '%s: %s\n' "$node" "$result"
         exit 1
 )
 
@@ -41,7 +73,7 @@ send_to() ( # URL SUFFIX [CURL_OPTION...]
 send() ( # SUFFIX [CURL_OPTION...]
         set -f
         answers=
-        for url in $(list_urls); do
+        for url in $(list_all_urls); do
                 answers="$answers${answers:+; }$(send_to "$url" "$@")" && exit 0
         done
         printf '%s\n' "$answers"

@@ -1,0 +1,146 @@
+# SPDX-License-Identifier: LGPL-2.1-or-later
+# shellcheck shell=sh disable=SC2034,SC2154 # variables are checked in the joined script
+# ---- the nodes: those of the URL file, and those that a node has listed ----
+
+# Accepts what editors and clipboards add: a byte order mark, UTF-16, CR, quotes, and a curl command around the URL.
+read_url_file() {
+        LC_ALL=C tr '\200-\377' ' ' <"$beat_url_file" | tr -d '\000'
+} 2>/dev/null
+
+list_urls() {
+        read_url_file | grep -v '^[[:space:]]*#' |
+                grep -oE "https?://[^[:space:]\"'\\\$?#;<>]+" | sed 's,/*$,,' | grep '://[^/]*/.'
+} 2>/dev/null
+
+# Also succeeds for a damaged pin, which must not mean plain HTTP.
+has_pin() {
+        read_url_file | grep -qiE 'sha256//|pin[[:space:]]+sha'
+}
+
+# As curl takes them.
+print_pins() {
+        read_url_file | grep -oE 'sha256//[[:alnum:]+/]{43}=' | tr '\n' ';' | sed 's/;$//'
+}
+
+# The learned nodes get the check and token of this URL. An https:// URL leads to a proxy, and teaches nothing.
+print_own_path() {
+        list_urls | sed -n 's,^http://[^/]*/,,p' | sed -n 1p
+}
+
+# The first one that works gets the list. A user such as www-data has no home to write to.
+list_memory_dirs() (
+        uid=$(id -u)
+        [ -z "${XDG_STATE_HOME:-}" ] || printf '%s\n' "$XDG_STATE_HOME/quptime-beat"
+        if [ "$uid" = 0 ]; then
+                echo /var/lib/quptime-beat
+        elif [ -n "${HOME:-}" ]; then
+                printf '%s\n' "$HOME/.local/state/quptime-beat"
+        fi
+        echo "/var/tmp/quptime-beat-$uid"
+)
+
+# Another user could otherwise choose who gets the token.
+is_own_dir() {
+        # shellcheck disable=SC3067
+        [ ! -L "$1" ] && [ -O "$1" ]
+}
+
+# Other URLs or another pin start afresh.
+name_memory() {
+        echo "nodes-$({ print_pins && list_urls; } | md5sum | cut -c 1-16)"
+}
+
+# Passes at most 10 words of the form HOST:PORT, one on each line: the node that has answered, and its list.
+filter_addresses() {
+        tr -s ' \r' '\n' | LC_ALL=C grep -E '^([A-Za-z0-9][A-Za-z0-9._-]*|\[[0-9A-Fa-f:.]+\]):[0-9]{1,5}$' |
+                awk 'length($0) < 260 && !is_seen[$0]++ && n++ < 10'
+}
+
+# A directory may have become read-only, so the newest list counts.
+recall_nodes() {
+        list_memory_dirs | (
+                name=$(name_memory) newest=
+                while IFS= read -r dir; do
+                        { is_own_dir "$dir" && [ -f "$dir/$name" ]; } || continue
+                        # shellcheck disable=SC3013
+                        if [ -z "$newest" ] || [ "$dir/$name" -nt "$newest" ]; then newest=$dir/$name; fi
+                done
+                [ -z "$newest" ] || head -c 4096 "$newest" | filter_addresses
+        )
+} 2>/dev/null
+
+remember_nodes() { # ADDRESSES
+        [ "$1" != "$(recall_nodes)" ] || return 0
+        list_memory_dirs | (
+                umask 077
+                name=$(name_memory)
+                while IFS= read -r dir; do
+                        { mkdir -p "$dir" && is_own_dir "$dir"; } || continue
+                        printf '%s\n' "$1" >"$dir/$name.$$" && mv -f "$dir/$name.$$" "$dir/$name" && exit
+                        rm -f "$dir/$name.$$"
+                done
+        )
+}
+
+is_loopback() { # IP_ADDRESS
+        case $1 in
+        127.* | ::1) return 0 ;;
+        esac
+        return 1
+}
+
+# Whether all addresses of the host belong to a LAN, a VPN or this host. In doubt, they do not.
+is_private() { # NAME | IP_ADDRESS
+        case $1 in
+        *:*) echo "$1" ;;
+        *[!0-9.]*) timeout 2 getent ahosts "$1" ;;
+        *) echo "$1" ;;
+        esac | awk -F. '
+                $1 == 10 || $1 == 127 || /^(192\.168|169\.254)\./ { next }
+                ($1 == 172 && $2 >= 16 && $2 < 32) || ($1 == 100 && $2 >= 64 && $2 < 128) { next }
+                tolower($0) ~ /^(f[cd][^:][^:]:|fe80:|::1$|::1 )/ { next }
+                { is_public = 1 }
+                END { exit is_public || NR == 0 }'
+}
+
+# The administrator may rely on a VPN, or on a tunnel that begins at a loopback address.
+may_learn() { # HOST IP_ADDRESS_THAT_ANSWERED
+        if is_loopback "$2"; then
+                has_pin || is_private "$1"
+        else
+                ! is_loopback "$1" && { ! is_private "$2" || is_private "$1"; }
+        fi
+}
+
+# An answer without a list changes nothing, because an older node sends none.
+learn_nodes() ( # URL NODE ANSWER_OF_CURL
+        set -f
+        listed=$(printf '%s\n' "$3" | sed -n 's/^Beat-Nodes: //p' | filter_addresses)
+        { [ -n "$listed" ] && [ "$1" = "http://$2/$(print_own_path)" ]; } || exit
+        # In plain HTTP, an address that the cluster does not know is a way that the administrator has chosen.
+        has_pin || printf '%s\n' "$listed" | grep -qixF -e "$2" || exit
+
+        answered=$(printf '%s\n' "$3" | sed -n 's/^IP address //p' | tail -n 1)
+        learned=$2
+        for address in $listed; do
+                host=${address%:*} && host=${host#\[} && host=${host%\]}
+                ! may_learn "$host" "$answered" || learned="$learned $address"
+        done
+        remember_nodes "$(echo "$learned" | filter_addresses)"
+) >/dev/null 2>&1
+
+# In the order in which to try them. With a pin, the node that answered last comes first, so a dead node delays only
+# one beat. A list that came in plain HTTP may be forged, so it must not displace the file.
+list_all_urls() (
+        set -f
+        learned=$(recall_nodes)
+        [ -n "$learned" ] || { list_urls; exit; }
+        path=$(print_own_path)
+        {
+                has_pin || list_urls
+                for address in $learned; do
+                        echo "http://$address/$path"
+                done
+                list_urls
+        } | awk '!is_seen[$0]++'
+)

@@ -1,0 +1,123 @@
+# SPDX-License-Identifier: LGPL-2.1-or-later
+"""What quptime-beat learns from an answer, and what a pin does. A fake curl plays the network, so nothing is sent."""
+
+import functools
+import os
+import shutil
+import subprocess
+
+from test_script import PATH, TIMEOUT, TOKEN, Server, harness
+
+PIN = "sha256//" + "A" * 43 + "="
+CURL = r"""#!/bin/sh
+read -r _ _ url
+printf '%s\n' "$url $*" >>"$HOME/calls"
+case $url in
+*"://$LIVE/"*) printf 'HTTP/1.1 200 OK\r\n%s\r\n\r\n\nIP address %s\nHTTP status 200\n' "$HEADER" "$IP" ;;
+*) printf 'curl: (7) refused\n\nIP address \nHTTP status 000\n' ;;
+esac
+"""
+GETENT = """#!/bin/sh
+case $2 in
+vpn) echo '10.8.0.3 STREAM vpn' ;;
+both) echo '10.8.0.4 STREAM both' && echo '2001:db8::4 STREAM' ;;
+esac
+"""
+WITHOUT_LIST = "Server: older"
+
+
+def prepare(server, origin, pin=""):
+    server.replace("curl", CURL)
+    server.replace("getent", GETENT)
+    server.fail_units()
+    server.env["XDG_STATE_HOME"] = str(server.dir / "memory")
+    shutil.rmtree(server.dir / "memory", ignore_errors=True)
+    server.urls.write_text(f"{pin and '# pin ' + pin}\r\n{origin}{PATH}\r\n", "utf-16")
+
+
+def answer(server, live, listed, ip="192.0.2.1"):
+    server.env |= {"LIVE": live, "IP": ip, "HEADER": f"Beat-Nodes: {listed}" if listed else WITHOUT_LIST}
+    assert server.run("true", "--no-output") == (0, b"", b"")
+
+
+def tried(server):
+    """The origins, in their order, while all nodes are dead."""
+    calls = server.dir / "calls"
+    calls.write_text("")
+    server.env["LIVE"] = "none"
+    server.look(status=1)
+    lines = calls.read_text().splitlines()
+    assert all(("--insecure" in line) == (f"--pinnedpubkey {PIN}" in line) for line in lines), lines
+    return [line.partition(PATH)[0].lstrip('"') for line in lines]
+
+
+def each_answer_replaces_the_list(server):
+    prepare(server, "http://a:1")
+    answer(server, "a:1", "b:1 a:1 [2001:db8::3]:1")
+    assert tried(server) == ["http://a:1", "http://b:1", "http://[2001:db8::3]:1"]
+    answer(server, "b:1", "d:1 b:1")
+    answer(server, "d:1", listed=None)
+    assert tried(server) == ["http://a:1", "http://b:1", "http://d:1"]
+    memory, = (server.dir / "memory" / "quptime-beat").iterdir()
+    assert TOKEN not in memory.read_text() and memory.stat().st_mode & 0o777 == 0o600
+    server.look("--test", status=1)
+    assert "Beats are not encrypted" in server.said and "learned node d:1: curl: (7)" in server.said
+    server.urls.write_text(f"http://other:1{PATH}")
+    assert tried(server) == ["http://other:1"]
+
+
+def a_pin_never_falls_back(server):
+    prepare(server, "http://a", PIN)
+    answer(server, "a:80", "127.0.0.1:80 b:80 c:80")
+    answer(server, "c:80", "127.0.0.1:80 b:80 c:80")
+    assert tried(server) == ["https://c:80", "https://b:80", "https://a:80"]
+    assert (server.dir / "calls").read_text().count(PIN) == 3
+    prepare(server, "http://a", PIN[:-5])
+    assert tried(server) == [] and "is damaged" in server.said
+
+
+def no_weaker_way_is_learned(server):
+    for origin, ip, listed, learned in (
+            ("https://a:1", "192.0.2.1", "a:1 b:1", ""),
+            ("http://proxy:1", "192.0.2.1", "a:1 b:1", ""),
+            ("http://a:1", "127.0.0.1", "a:1 192.0.2.2:1", ""),
+            ("http://a:1", "100.64.0.1", "a:1 192.0.2.2:1 172.32.0.1:1 10.8.0.2:1 vpn:1 both:1 10.x:1 [fd00::1]:1",
+             "10.8.0.2:1 vpn:1 [fd00::1]:1"),
+            ("http://a:1", "192.0.2.1", 'a:1 b:1/x u@b:1 -o:1 b":1 $(id):1 *:1 b http://b:1 ' + "b" * 300 + ":1", ""),
+            ("http://a:1", "192.0.2.1", " ".join(f"a:{n}" for n in range(1, 500)),
+             " ".join(f"a:{n}" for n in range(2, 11)))):
+        prepare(server, origin)
+        answer(server, origin.partition("//")[2], listed, ip)
+        assert tried(server) == [origin, *("http://" + address for address in learned.split())], listed
+
+
+def test_a_user_without_a_home():
+    if os.getuid() != 0:
+        return "needs root"
+    with Server("dash") as server:
+        prepare(server, "http://a:1")
+        shutil.copy(server.script[1], server.dir)
+        server.dir.chmod(0o755)
+        subprocess.run(["unshare", "-m", "sh", "-exc", """
+            mount -t tmpfs none /var/tmp
+            install -m 666 /dev/null calls
+            run() { setpriv --reuid 65534 sh quptime-beat run --url-file urls --no-output -- true; }
+            mkdir -m 777 /var/tmp/quptime-beat-65534
+            LIVE=a:1 run
+            rmdir /var/tmp/quptime-beat-65534 # it was another user's, so it is still empty
+            LIVE=a:1 run
+            grep -x b:1 /var/tmp/quptime-beat-65534/* >&2"""], cwd=server.dir, check=True, timeout=TIMEOUT,
+                       env=server.env | {"HEADER": "Beat-Nodes: a:1 b:1", "IP": "192.0.2.1"})
+    return None
+
+
+def with_server(case, shell):
+    with Server(shell) as server:
+        case(server)
+
+
+CASES = each_answer_replaces_the_list, a_pin_never_falls_back, no_weaker_way_is_learned
+
+if __name__ == "__main__":
+    harness.main(globals() | {f"test_{case.__name__}_{shell}": functools.partial(with_server, case, shell)
+                              for case in CASES for shell in ("dash", "bash", "busybox")})
