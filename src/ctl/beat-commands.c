@@ -44,17 +44,33 @@ char *beat_command_for_people(char *const *urls) {
         return finish_for_cron(command);
 }
 
-/* A here-document keeps the token out of the process list. */
-char *beat_commands_for_server(char *const *urls) {
-        GString *commands = g_string_new(
-                        "mkdir -p " SERVER_DIR " && (umask 077 && cat >" SERVER_DIR "/host.url) <<'END'\n");
+/* The pin is a comment, which an older script skips. As a fragment, it would swallow an appended "/$?". */
+char *beat_url_file(char *const *urls, const char *pin) {
+        GString *lines = g_string_new(NULL);
 
+        if (pin) {
+                g_autofree char *shown = text_escape(pin);
+
+                g_string_append_printf(lines, "# pin %s\n", shown);
+        }
         for (; *urls; urls++) {
                 g_autofree char *shown = text_escape(*urls);
 
-                g_string_append_printf(commands, "%s\n", shown);
+                g_string_append_printf(lines, "%s\n", shown);
         }
-        g_string_append(commands,
-                        "END\nquptime-beat host --test; systemctl enable --now quptime-beat.timer\n");
-        return g_string_free(commands, /* free_segment= */ FALSE);
+        return g_string_free(lines, /* free_segment= */ FALSE);
+}
+
+/* A here-document keeps the token out of the process list. */
+char *beat_commands_for_server(char *const *urls, const char *pin) {
+        static const char warn_of_older_script[] =
+                        "grep -qs pinnedpubkey \"$(command -v quptime-beat)\" ||\n"
+                        "    echo 'Warning: Install the current quptime-beat. An older one does not "
+                        "encrypt.' >&2\n";
+        g_autofree char *file = beat_url_file(urls, pin);
+
+        return g_strconcat("mkdir -p " SERVER_DIR " && (umask 077 && cat >" SERVER_DIR
+                           "/host.url) <<'END'\n",
+                        file, "END\n", pin ? warn_of_older_script : "",
+                        "quptime-beat host --test; systemctl enable --now quptime-beat.timer\n", NULL);
 }

@@ -8,5 +8,7 @@
 char *beat_command_for_scripts(const char *url);
 /* One line for a crontab or a shell. It reports the exit status of the command before it. */
 char *beat_command_for_people(char *const *urls);
+/* The URL file of quptime-beat(1). pin: of the key for beats, or NULL. */
+char *beat_url_file(char *const *urls, const char *pin);
 /* Lines for a root shell, which make quptime-beat(1) watch the host. */
-char *beat_commands_for_server(char *const *urls);
+char *beat_commands_for_server(char *const *urls, const char *pin);

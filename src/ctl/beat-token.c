@@ -34,6 +34,8 @@ typedef struct NewToken {
         char *terminal_command;
         char **urls;
         char *server_commands;
+        char *pin;
+        char *url_file;
 } NewToken;
 
 static const Field new_token_fields[] = {
@@ -46,6 +48,8 @@ static const Field new_token_fields[] = {
         FIELD(NewToken, terminal_command, FIELD_STRING),
         FIELD(NewToken, urls, FIELD_STRV),
         FIELD(NewToken, server_commands, FIELD_STRING),
+        FIELD(NewToken, pin, FIELD_STRING),
+        FIELD(NewToken, url_file, FIELD_STRING),
 };
 static const ObjectType new_token_type = OBJECT_TYPE(NewToken, "token", new_token_fields);
 
@@ -211,6 +215,34 @@ static char **find_urls(Context *context, const char *tail, Obstacle *ret_obstac
         return (char **) g_ptr_array_free(urls, /* free_seg= */ FALSE);
 }
 
+static int read_route(Context *context, Answer **route, ClientError *reterr) {
+        *route = answer_free(*route);
+        return client_call(context->client, "GetBeatRoute", "{}", route, reterr);
+}
+
+/* The cluster gets its key when a pin is first needed. NULL: the URLs are used as they are. */
+static char *obtain_pin(Context *context) {
+        _cleanup_(client_error_done) ClientError error = {};
+        _cleanup_(answer_freep) Answer *route = NULL;
+        int r;
+
+        r = read_route(context, &route, &error);
+        if (r >= 0 && !(route->hosts && *route->hosts)) /* beat_url names a proxy, which lacks the key */
+                return NULL;
+        if (r >= 0 && !text_is_set(route->pin)) {
+                r = client_call(context->client, "CreateBeatKey", "{}", /* ret= */ NULL, &error);
+                if (r >= 0)
+                        r = read_route(context, &route, &error);
+        }
+        if (r >= 0)
+                return TAKE_PTR(route->pin);
+        warn("These lines have no pin, so beats to an http:// URL are not encrypted. %s Then print the "
+             "lines "
+             "again with \"quctl check urls\".",
+                        error.text);
+        return NULL;
+}
+
 /* With the ID, the URL survives a rename. */
 static char *segment_of_check(Context *context, const char *id_or_name) {
         _cleanup_(client_error_done) ClientError ignored = {};
@@ -224,28 +256,32 @@ static char *segment_of_check(Context *context, const char *id_or_name) {
                         /* allow_utf8= */ FALSE);
 }
 
-static void print_json(const Context *context, const Answer *answer, char **urls, Obstacle obstacle) {
-        static const char *const after_edit[] = { "version", "token", "url", "command", "advice",
-                "terminal_command", "urls", "server_commands", NULL };
+/* answer: to the change; empty if there was none. */
+static void print_json(Context *context, const Answer *answer, char *token, char **urls, Obstacle obstacle) {
+        static const char *const members[] = { "id", "version", "token", "url", "command", "advice",
+                "terminal_command", "urls", "server_commands", "pin", "url_file", NULL };
+        const size_t n_omitted = text_is_set(answer->id) ? 0 : answer->version > 0 ? 1 : 2;
+        g_autofree char *pin = obtain_pin(context), *url_file = beat_url_file(urls, pin);
         g_autofree char *advice_line =
                         g_strstrip(g_strdelimit(g_strdup(advice_about(context, obstacle)), "\n", ' '));
         g_autofree char *command = beat_command_for_scripts(urls[0]);
         g_autofree char *terminal_command = beat_command_for_people(urls);
-        g_autofree char *server_commands = beat_commands_for_server(urls);
+        g_autofree char *server_commands = beat_commands_for_server(urls, pin);
         const NewToken shown = {
                 .id = answer->id,
                 .version = answer->version,
-                .token = context->new_token,
+                .token = token,
                 .url = urls[0],
                 .command = is_for_people(context) ? terminal_command : command,
                 .advice = advice_line,
                 .terminal_command = terminal_command,
                 .urls = urls,
                 .server_commands = server_commands,
+                .pin = pin,
+                .url_file = url_file,
         };
 
-        json_print_object(
-                        &new_token_type, &shown, text_is_set(answer->id) ? NULL : after_edit, context->json);
+        json_print_object(&new_token_type, &shown, members + n_omitted, context->json);
 }
 
 static void print_advice(const Context *context, char *const *urls, Obstacle obstacle, FILE *stream) {
@@ -256,28 +292,28 @@ static void print_advice(const Context *context, char *const *urls, Obstacle obs
                                 stream);
 }
 
-static void print_for_server(const Context *context, char *const *urls, Obstacle obstacle) {
-        g_autofree char *commands = beat_commands_for_server(urls);
+static void print_for_server(Context *context, char *const *urls, Obstacle obstacle) {
+        g_autofree char *pin = obtain_pin(context), *commands = beat_commands_for_server(urls, pin);
 
         if (!context->quiet)
                 (void) puts("\nOn the server, install the package quptime-beat, and paste these lines as "
                             "root.\n"
-                            "The token is not shown again. For other systems, see quptime-jobs(7).\n");
+                            "\"quctl check urls\" prints the URLs again. For other systems, see "
+                            "quptime-jobs(7).\n");
         (void) fputs(commands, stdout);
         (void) fflush(stdout);
         print_advice(context, urls, obstacle, stderr);
 }
 
-static void print_for_people(const Context *context, char *const *urls, Obstacle obstacle) {
+static void print_for_people(Context *context, char *const *urls, Obstacle obstacle) {
         g_autofree char *command = beat_command_for_people(urls);
+        g_autofree char *pin = obtain_pin(context), *file = beat_url_file(urls, pin);
+        g_auto(GStrv) lines = g_strsplit(g_strchomp(file), "\n", /* max_tokens= */ 0);
 
-        (void) puts("\nOn the job's host, save this in a file that only the job's user can read.\n"
-                    "The token is not shown again.\n");
-        for (char *const *url = urls; *url; url++) {
-                g_autofree char *shown = text_escape(*url);
-
-                (void) printf("  %s\n", shown);
-        }
+        (void) puts("\nOn the job's host, save these lines in a file that only the job's user can read.\n"
+                    "\"quctl check urls\" prints them again.\n");
+        for (char **line = lines; *line; line++)
+                (void) printf("  %s\n", *line);
         (void) printf("\nThen run the job like this:\n\n"
                       "  quptime-beat run --url-file FILE -- PROGRAM\n\n"
                       "If its line has more than one program, as with cd, && or |, see quptime-jobs(7):\n\n"
@@ -285,6 +321,8 @@ static void print_for_people(const Context *context, char *const *urls, Obstacle
                       "Without quptime-beat, run this directly after the job, as in \"JOB; COMMAND\":\n\n"
                       "  %s\n",
                         command);
+        if (pin)
+                (void) puts("\nThat command does not encrypt, and neither does quptime-beat before 1.4.0.");
         print_advice(context, urls, obstacle, stdout);
 }
 
@@ -311,11 +349,34 @@ void beat_token_print(
         tail = g_strconcat(segment, "/", context->new_token, NULL);
         urls = find_urls(context, tail, &obstacle);
         if (context->json != JSON_OFF)
-                print_json(context, answer, urls, obstacle);
+                print_json(context, answer, context->new_token, urls, obstacle);
         else if (is_for_server)
                 print_for_server(context, urls, obstacle);
         else if (is_for_people(context))
                 print_for_people(context, urls, obstacle);
         else
                 print_for_scripts(context, urls[0], obstacle);
+}
+
+void beat_token_print_again(Context *context, const Check *check, bool is_for_server) {
+        g_autoptr(GString) tail = g_string_new(NULL);
+        g_autofree char *pin = NULL, *lines = NULL;
+        g_auto(GStrv) urls = NULL;
+        Obstacle obstacle;
+
+        g_string_append_uri_escaped(
+                        tail, check->id, /* reserved_chars_allowed= */ NULL, /* allow_utf8= */ FALSE);
+        g_string_append_c(tail, '/');
+        g_string_append_uri_escaped(
+                        tail, check->token, /* reserved_chars_allowed= */ NULL, /* allow_utf8= */ FALSE);
+        urls = find_urls(context, tail->str, &obstacle);
+        if (context->json != JSON_OFF)
+                return print_json(context, &(Answer){}, check->token, urls, obstacle);
+
+        pin = obtain_pin(context);
+        lines = is_for_server ? beat_commands_for_server(urls, pin) : beat_url_file(urls, pin);
+        (void) fputs(lines, stdout);
+        (void) fflush(stdout);
+        if (!context->quiet)
+                (void) fputs(advice_about(context, obstacle), stderr);
 }

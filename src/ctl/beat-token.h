@@ -16,3 +16,5 @@ ExitStatus beat_token_generate(Context *context, const Arguments *arguments, GSt
  * server. With --json, the object includes the answer to the change. */
 void beat_token_print(
                 Context *context, const Arguments *arguments, const Answer *answer, const char *id_or_name);
+/* Prints only the URL file, or the commands for the server. check: with its token in clear. */
+void beat_token_print_again(Context *context, const Check *check, bool is_for_server);

@@ -31,6 +31,7 @@ typedef struct Verb {
 const Verb *const *verbs_all(void);         /* in the order of help; ends with NULL */
 const char *verb_heading(const Verb *verb); /* of the group that it begins, or NULL */
 
+extern const Verb verb_check_urls, verb_cluster_rotate_beat_key;
 extern const Verb verb_init, verb_serve, verb_status, verb_fingerprint, verb_tui;
 extern const Verb verb_node_add, verb_node_list, verb_node_edit, verb_node_remove, verb_node_reset;
 extern const Verb verb_check_add, verb_check_list, verb_check_show, verb_check_edit, verb_check_remove;

@@ -29,6 +29,7 @@ foreach t : [
         'oauth',
         'quote_body',
         'beat',
+        'beat_tls',
         'channels',
         'alertmanager',
         'faults',

@@ -112,7 +112,8 @@ def test_jobs_and_servers_try_each_node():
 
         def run(commands):
             commands = commands.replace("http://localhost:9902", root).replace("127.0.0.1:9902", "127.0.0.1:9")
-            return subprocess.run(["sh", "-c", commands], env={"PATH": os.environ["PATH"]}, capture_output=True, text=True)
+            env = {"PATH": os.environ["PATH"], "XDG_STATE_HOME": cluster.base}
+            return subprocess.run(["sh", "-c", commands], env=env, capture_output=True, text=True)
 
         def shown(name):
             return json.loads(node.quctl("--json=short", "check", "list", name).stdout)[0]
@@ -219,7 +220,7 @@ def test_beats():
         edited = json.loads(node.quctl("--json=short", "check", "edit", name, "--new-token").stdout)
         new = edited["token"]
         assert list(edited) == ["version", "token", "url", "command", "advice", "terminal_command", "urls",
-                                "server_commands"]
+                                "server_commands", "pin", "url_file"]
         assert edited["url"] == f"http://127.0.0.1:9902/beat/{check_id}/{new}"
         assert edited["command"] == command.replace(token, new) and "quptime-http" in edited["advice"]
         assert get(url)[0] in (404, 429) and get(url.replace(token, new) + "/") == (200, "OK")

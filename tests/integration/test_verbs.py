@@ -216,6 +216,8 @@ NODES = [
     ok("node uninvite {token}", r"withdrew invitation \w+\n"),
     no(REFUSED, "node uninvite {token}", "no invitation"),
     ok("cluster rotate-secret", r"rotated the cluster secret.*\n"),
+    ok("cluster rotate-beat-key", r"(?s)rotated the key for beats\n.*"),
+    no(USAGE, "cluster rotate-beat-key now", "Unexpected argument"),
     no(USAGE, "cluster rotate-secret now", "Unexpected argument"),
     ok("trust list", r"(?s)NODE_ID +ADDRESS +FINGERPRINT +ADDED\n.*{bravo_id} +{bravo} +sha256:[0-9a-f]{64} +" + TIME + ".*"),
     ok("--json=short trust list", keys=["node_id", "address", "fingerprint", "added_at"]),
@@ -298,6 +300,10 @@ KINDS = [
     no(REFUSED, "check add beat x --schedule '*-02-30 02:00 UTC'", "--schedule: matches no time in the future"),
     no(REFUSED, "check edit backup --every 0 --schedule '2020-01-01 UTC'", "--schedule: matches no time in the future"),
     ok("beat backup --message '12 GB'"),
+    no(REFUSED, "check urls mx", "no beat check"),
+    no(REFUSED, "check urls backup", "has no token"),
+    ok("check edit backup --token-file -", r"updated check backup .*\n", input="a token/of my own choice"),
+    ok("check urls backup --quiet", r"# pin sha256//\S+\n(http://\S+/a%20token%2Fof%20my%20own%20choice\n)+"),
     no(REFUSED, "beat mx", "takes no beats"),
     no(USAGE, "beat backup --start --fail", "cannot be combined"),
     ok("check add udp ntp 127.0.0.1:{closed} --send x --match y", r"added check ntp \(udp\) id=.*\n", err="no alert applies"),
@@ -778,7 +784,7 @@ def everything_has_rows(play):
 ONLY_READS = {
     "status", "why", "history", "report", "monitor", "tui", "doctor", "check list", "check show", "alert list", "alert show",
     "alert types", "alert render", "maintenance list", "page list", "page show", "note list", "node list", "node invitations",
-    "fingerprint", "trust list", "serve", "config show", "config diff", "help", "check probe"}
+    "fingerprint", "trust list", "serve", "config show", "config diff", "help", "check probe", "check urls"}
 # Only the fake daemon lets these succeed here: see Confirmations in tests/unit/ctl/test-quctl.py.
 CONFIRMED_ELSEWHERE = {"history rewind", "history accept-loss"}
 # The node, the command, and a pattern for one whole line of its output.
@@ -847,6 +853,7 @@ CONFIRMED = [
     ("bravo", "join {token} --name bravo --port {bravo_port}", "Joined the cluster as node bravo at .*"),
     ("alpha", "node replace {bravo} --yes", "Removed bravo. The new node takes its name."),
     ("alpha", "trust remove nobody", "No entry for nobody."),
+    ("alpha", "cluster rotate-beat-key", "Rotated the key for beats."),
     ("alpha", "cluster rotate-secret", "Rotated the cluster secret, and withdrew all invitations."),
 ]
 # Lines that are no sentences: what people copy, indented details, fingerprints, and the list of differences.

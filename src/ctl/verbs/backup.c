@@ -15,67 +15,13 @@
 #include "ctl/backup-file.h"
 #include "ctl/backup-host.h"
 #include "ctl/document.h"
+#include "ctl/node-file.h"
 #include "ctl/output.h"
 #include "ctl/transfer.h"
 #include "ctl/verbs.h"
 #include "display/words.h"
 
-#define CURRENT_WITHIN_USEC (15 * G_TIME_SPAN_SECOND)
-#define LOOK_EVERY_USEC (250 * G_TIME_SPAN_MILLISECOND)
 #define DATED_PATTERN "quptime-????????T??????Z.backup"
-
-/* The configuration as the bus shows it, without the differences of layout. NULL: the text is none. */
-static char *without_secrets(const char *text) {
-        _cleanup_(document_freep) Document *document = NULL;
-
-        if (yaml_parse(&document_type, text, strlen(text), YAML_KEEP_UNKNOWN, (void **) &document,
-                            /* reterr= */ NULL) < 0)
-                return NULL;
-        return yaml_emit(&document_type, document, /* comment= */ NULL, YAML_MASK_SECRETS);
-}
-
-/* *ret stays NULL if the file is not the cluster's configuration. */
-static ExitStatus read_if_current(Context *context, const char *path, char **ret) {
-        g_autofree char *shown = NULL, *expected = NULL, *found = NULL;
-        _cleanup_(secret_freep) char *text = NULL;
-        ExitStatus status;
-        uint64_t version;
-        int r;
-
-        status = draft_fetch(context, &shown, &version);
-        if (status != STATUS_DONE)
-                return status;
-        r = read_value(context, path, (size_t) DOCUMENT_MAX_BYTES, &text);
-        if (r == -EACCES)
-                return fail(STATUS_FAILED, "Cannot read %s, which has the secrets. Run the command as root.",
-                                path);
-        if (r < 0)
-                return r == -ENOENT ? STATUS_DONE : read_value_fail(r, path, (size_t) DOCUMENT_MAX_BYTES);
-
-        expected = without_secrets(shown ?: "");
-        found = without_secrets(text);
-        if (found && g_strcmp0(expected, found) == 0)
-                *ret = TAKE_PTR(text);
-        return STATUS_DONE;
-}
-
-/* The daemon writes the file some time after a change, and a hand edit may be under way. */
-static ExitStatus read_configuration(Context *context, const NodeInfo *node, char **ret) {
-        g_autofree char *path = g_build_filename(node->directory ?: "", FILE_CLUSTER, NULL);
-        const int64_t deadline = g_get_monotonic_time() + CURRENT_WITHIN_USEC;
-
-        do {
-                const ExitStatus status = read_if_current(context, path, ret);
-
-                if (status != STATUS_DONE || *ret)
-                        return status;
-                g_usleep(LOOK_EVERY_USEC);
-        } while (g_get_monotonic_time() < deadline);
-        return fail(STATUS_FAILED,
-                        "%s differs from the cluster configuration, so no backup was written. Run \"quctl "
-                        "doctor\".",
-                        path);
-}
 
 /* A node with a failing disk sees a quorum, but takes no changes. */
 static ExitStatus find_doubt(Context *context, const NodeInfo *node, Export *export) {
@@ -122,7 +68,7 @@ static ExitStatus write_backup(Context *context, Export *export, const char *pat
         if (status == STATUS_DONE)
                 status = find_doubt(context, node, export);
         if (status == STATUS_DONE)
-                status = read_configuration(context, node, &head->configuration);
+                status = node_file_read(context, node, "no backup was written", &head->configuration);
         if (status == STATUS_DONE)
                 status = backup_read_jobs(context, head);
         if (status != STATUS_DONE)

@@ -2004,13 +2004,14 @@ class ExitStatus(Case):
         "node replace x": "ReplaceNode",
         "node rotate-key": "RotateKey",
         "cluster rotate-secret": "RotateSecret",
+        "cluster rotate-beat-key": "RotateBeatKey",
         "config show": "GetDocument",
         "config diff /dev/null": "CheckDocument",
         "config apply /dev/null": "CheckDocument",
         "edit": "GetDocument",
     }
     WITHOUT_DAEMON = {"serve", "help", "config check", "doctor", "alert types"}
-    WITH_REAL_DAEMON = {"page edit", "page write", "note add", "note edit", "note withdraw", "backup", "restore"}  # test_verbs.py
+    WITH_REAL_DAEMON = {"check urls", "page edit", "page write", "note add", "note edit", "note withdraw", "backup", "restore"}  # test_verbs.py
     ENDLESS = {"monitor"}  # has a class of its own
 
     def test_table_is_whole(self):
