@@ -13,32 +13,32 @@
 #define NOTICE_USEC (75 * USEC_PER_SEC)
 #define BREAK_USEC (3 * USEC_PER_SEC) /* between two looks: the master may have lost its lease */
 
-typedef struct Silence {
+typedef struct SimSilence {
         uint64_t revision;   /* of the check */
         usec_t without;      /* for how long no verdict has been possible */
         usec_t with;         /* for how long it has been certain */
         GHashTable *told;    /* ID of an alert -> ID of the incident whose CANNOT PROBE was made for it */
         GHashTable *overdue; /* ID of an alert -> usec_t *, how long nothing has held that message back */
-} Silence;
+} SimSilence;
 
 /* How many voters may vote so, and how many surely vote for the committed state. */
 typedef struct Chances {
         size_t n, ok, failed, agree;
 } Chances;
 
-void silence_free(void *data) {
-        Silence *silence = data;
+void sim_silence_free(void *data) {
+        SimSilence *silence = data;
 
         g_hash_table_unref(silence->told);
         g_hash_table_unref(silence->overdue);
         g_free(silence);
 }
 
-static Silence *silence_of(Sim *sim, const char *check_id) {
-        Silence *silence = g_hash_table_lookup(sim->oracle->silences, check_id);
+static SimSilence *silence_of(Sim *sim, const char *check_id) {
+        SimSilence *silence = g_hash_table_lookup(sim->oracle->silences, check_id);
 
         if (!silence) {
-                silence = g_new0(Silence, 1);
+                silence = g_new0(SimSilence, 1);
                 silence->told = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, g_free);
                 silence->overdue = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, g_free);
                 g_hash_table_insert(sim->oracle->silences, g_strdup(check_id), silence);
@@ -114,7 +114,7 @@ static bool knows_cause(Sim *sim, const Moment *at, const Check *check, const Al
         return n_known > 0 && (n - n_known) * 2 <= n;
 }
 
-static bool is_told(Sim *sim, const Silence *silence, const Alert *alert) {
+static bool is_told(Sim *sim, const SimSilence *silence, const Alert *alert) {
         const char *id = g_hash_table_lookup(silence->told, alert->id);
         const Incident *incident = id ? value_object(sim->oracle->newest, RECORD_INCIDENT, id) : NULL;
 
@@ -122,7 +122,7 @@ static bool is_told(Sim *sim, const Silence *silence, const Alert *alert) {
 }
 
 static bool waits_as_later_level(
-                const Moment *at, const Silence *silence, const Check *check, const Alert *alert) {
+                const Moment *at, const SimSilence *silence, const Check *check, const Alert *alert) {
         return moment_has_earlier_level(at, check, alert, check) &&
                silence->without <=
                                delay_of(check, alert) * 11 / 10 +
@@ -131,7 +131,7 @@ static bool waits_as_later_level(
 }
 
 static void expect_messages(
-                Sim *sim, const SimNode *master, const Check *check, Silence *silence, usec_t passed) {
+                Sim *sim, const SimNode *master, const Check *check, SimSilence *silence, usec_t passed) {
         const Moment at = moment_now(sim, master);
         g_autoptr(GPtrArray) alerts = value_in_order(at.value, RECORD_ALERT);
 
@@ -155,7 +155,7 @@ static void expect_messages(
 }
 
 static void watch_check(Sim *sim, const SimNode *master, const Check *check, usec_t passed) {
-        Silence *silence = silence_of(sim, check->id);
+        SimSilence *silence = silence_of(sim, check->id);
         Chances chances = count_chances(sim, master, check);
         usec_t wait = MAX(sim->rules.cannot_probe, 2 * check_interval(check));
         bool is_steady = passed > 0 && !sim->faults && !check->disabled &&

@@ -113,7 +113,7 @@ struct Oracle {
         usec_t failure_unreported_for; /* oracle-failures.c */
 
         /* oracle-silence.c */
-        GHashTable *silences; /* check id -> Silence */
+        GHashTable *silences; /* check id -> SimSilence */
 
         /* oracle-recoveries.c; true time */
         GHashTable *seen_up; /* "node check" -> usec_t *, its last probe that was ok */
@@ -224,7 +224,7 @@ void episodes_follow(Sim *sim, const Value *after);
 void episodes_watch(Sim *sim, const SimNode *master, usec_t passed); /* passed: 0 for a new master */
 
 /* oracle-silence.c */
-void silence_free(void *silence);
+void sim_silence_free(void *silence);
 void silences_watch(Sim *sim, const SimNode *master, usec_t passed); /* passed: 0 for a new master */
 void silences_note(Sim *sim, const char *alert_id, const NoticeItem *item);
 void silences_follow(Sim *sim, const Incident *opened);
