@@ -109,10 +109,11 @@ static char *describe_lateness(
                 const NoticeItem *item, const char *note, const GPtrArray *zones, bool in_parentheses) {
         const bool has_total = item->changed == 0 && item->down > 0;
         const usec_t down = has_total ? item->down : time_until_event(item, item->changed ?: item->since);
+        const char *more = item->onset == ONSET_UNKNOWN ? " or more" : "";
         g_autofree char *span = plain_span_text(down - down % USEC_PER_SEC), *outages = NULL, *since = NULL;
 
         if (item->outages <= 1 && !item->is_uncounted)
-                return text_is_set(item->note) ? with_note(g_strconcat("down for ", span, NULL), note,
+                return text_is_set(item->note) ? with_note(g_strconcat("down for ", span, more, NULL), note,
                                                                  in_parentheses)
                                                : NULL;
 

@@ -126,7 +126,7 @@ static void test_power_cut(void) {
         begin(1);
         due = cluster_second();
         assert_run(SILENT, 30, "11 DOWN host; 15 DOWN host; 25 DOWN host");
-        assert_last_says("or earlier");
+        assert_last_says("down for 25 min or more");
         assert_run(HEALTHY, 2, ALL_RECOVERED);
         assert_last_says("30 min");
         assert_last_says("or more");
