@@ -2,6 +2,7 @@
 #include "alerts/change-warnings.h"
 
 #include "alerts/alerts.h"
+#include "alerts/taken-warnings.h"
 #include "base/limits.h"
 #include "base/list.h"
 #include "cluster/warning-scope.h"
@@ -85,6 +86,7 @@ static void warn_of_losses(
                                                         dropped_text(alert, document_alert(after, alert->id),
                                                                         n)));
         }
+        taken_warnings_report(old, after, warnings);
         warn_of_election_timeout(old->election_timeout, after->election_timeout, warnings);
 }
 

@@ -71,7 +71,7 @@ Holds *holds_new(const Value *value, const RuleTiming *timing, const MasterInput
                 .period_by_check = g_hash_table_new(g_str_hash, g_str_equal),
                 .period_by_tag = g_hash_table_new(g_str_hash, g_str_equal),
                 .hours = hours_new(),
-                .unstable_fits = g_hash_table_new(NULL, NULL),
+                .precedence = precedence_new(),
         };
         if (master) {
                 holds->skipped = master->skipped;
@@ -93,7 +93,7 @@ Holds *holds_free(Holds *holds) {
         g_hash_table_unref(holds->period_by_check);
         g_hash_table_unref(holds->period_by_tag);
         (void) hours_free(holds->hours);
-        g_hash_table_unref(holds->unstable_fits);
+        (void) precedence_free(holds->precedence);
         g_free(holds);
         return NULL;
 }

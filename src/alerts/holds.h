@@ -5,6 +5,7 @@
  * (docs/notification-rules.md). */
 
 #include "alerts/hours.h"
+#include "alerts/precedence.h"
 #include "alerts/wakeup.h"
 #include "cluster/dependencies.h"
 #include "verdict/verdict.h"
@@ -84,8 +85,8 @@ typedef struct Holds {
         GHashTable *period_by_check;
         GHashTable *period_by_tag;
         Hours *hours;
-        GHashTable *unstable_fits; /* Alert -> UnstableFit, for those that were asked for */
-        const Check *listed;       /* the last argument of holds_alerts_of() */
+        Precedence *precedence;
+        const Check *listed; /* the last argument of holds_alerts_of() */
         GPtrArray *alerts_of_listed;
 } Holds;
 

@@ -1,8 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "alerts/instability.h"
 
-#include "config/unstable-fit.h"
-
 #define FAILURES_POLL_USEC (5 * USEC_PER_SEC) /* one more failed probe causes no pass by itself */
 
 /* A voter that has restarted knows only since when it has seen no failure. That is the best date unless an
@@ -92,36 +90,14 @@ bool instability_yields_to_outage(const Value *value, const Check *check, const 
         return (outage && outage->phase == INCIDENT_OPEN) || find_knowing(outage, alert);
 }
 
-/* Finding the fit may parse a preset, and a pass asks for each check and each pair of alerts. */
-static UnstableFit fit_of(Holds *holds, const Alert *alert) {
-        void *fit;
-
-        if (!g_hash_table_lookup_extended(holds->unstable_fits, alert, NULL, &fit)) {
-                fit = GINT_TO_POINTER(alert_unstable_fit(alert));
-                (void) g_hash_table_insert(holds->unstable_fits, (void *) alert, fit);
-        }
-        return (UnstableFit) GPOINTER_TO_INT(fit);
-}
-
-/* Alerts that might misread UNSTABLE are passed over, so they come last. Otherwise only the alerts' own
- * delays count. A long delay of the check makes all levels equal for DOWN, and must not make a warning reach
- * more people. */
-static bool comes_before(Holds *holds, const Alert *one, const Alert *other) {
-        const bool one_fits = fit_of(holds, one) == UNSTABLE_FITS;
-        const bool other_fits = fit_of(holds, other) == UNSTABLE_FITS;
-
-        if (fit_of(holds, one) == UNSTABLE_DECLINED)
-                return false;
-        return one_fits != other_fits ? one_fits : one->after_usec < other->after_usec;
-}
-
 bool instability_is_for(Holds *holds, const Check *check, const Alert *alert) {
         const GPtrArray *others = holds_alerts_of(holds, check);
 
         FOREACH (const Alert, other, others)
-                if (comes_before(holds, other, alert) && !holds_is_off_duty(holds, other))
+                if (precedence_takes_unstable(holds->precedence, other, alert) &&
+                                !holds_is_off_duty(holds, other))
                         return false;
-        return fit_of(holds, alert) != UNSTABLE_DECLINED;
+        return !precedence_declines_unstable(holds->precedence, alert);
 }
 
 /* A bad deployment of five minutes keeps its mark for ten more. So the delay is over only if a probe fails

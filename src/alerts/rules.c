@@ -97,7 +97,7 @@ static bool leaves_warning_to_earlier_level(
         const usec_t last = certificate ? MAX(certificate_last_warning(certificate), incident->since) : 0;
 
         FOREACH (const Alert, other, others)
-                if (down_delay(check, other) < down_delay(check, alert) &&
+                if (precedence_takes_expiring(holds->precedence, check, other, alert) &&
                                 holds_hours_start(holds, other, holds->now) <= last)
                         return holds_wait_until(holds, usec_add(last, down_delay(check, alert)));
         return false;

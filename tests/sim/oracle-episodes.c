@@ -6,6 +6,7 @@
  * events wait for an outage, and for the calm time after the alert's last one. oracle-marks.c judges the
  * mark itself. */
 
+#include "config/report-fit.h"
 #include "model/item-note.h"
 #include "oracle.h"
 
@@ -90,10 +91,12 @@ static bool is_behind_dependency(const Moment *at, const Check *check, const Ale
                has_known_dependency(at, check, alert, /* also_settling= */ sent && sent->behind);
 }
 
-/* The delay of the check plays no part here. */
+/* The delay of the check plays no part here. Nor does a minute, unless the alert wakes people. */
 static bool has_earlier_alert(const Moment *at, const Check *check, const Alert *alert) {
         Check undelayed = *check;
 
+        if (alert->after_usec <= USEC_PER_MINUTE && alert_takes_reports(alert))
+                return false;
         undelayed.after_usec = 0;
         return moment_has_earlier_level(at, &undelayed, alert, check);
 }

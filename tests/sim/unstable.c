@@ -9,7 +9,7 @@
 #define TCP_CHECK "\"type\":\"tcp\",\"target\":\"192.0.2.0:80\",\"interval\":\"1s\",\"timeout\":\"1s\""
 #define LATER_LEVEL                                                                                         \
         "{\"name\":\"later\",\"type\":\"discord\",\"url\":\"https://relay-0.example/hook\","                \
-        "\"default\":true,\"after\":\"30s\"}"
+        "\"default\":true,\"after\":\"61s\"}"
 #define MARK_USEC (3 * USEC_PER_MINUTE)   /* 5 drops take 25 probes on average */
 #define STEADY_USEC (3 * USEC_PER_MINUTE) /* 120 probes by a slow clock, and an election */
 #define DOWN_USEC (70 * USEC_PER_SEC)     /* 20 rounds by a slow clock, and an election */

@@ -334,6 +334,15 @@ static void test_many_checks(void) {
         cluster_end();
 }
 
+static void test_a_minute_is_no_escalation(void) {
+        begin(1);
+        add_alert("chat", "");
+        add_alert("boss", ",'after':'5m'");
+        break_one_of_three();
+        assert_mails(15 * MINUTE, "UNSTABLE web; UNSTABLE web");
+        cluster_end();
+}
+
 static void test_delay_of_check(void) {
         begin(3);
         add_alert("boss", ",'after':'5m'");
@@ -685,6 +694,7 @@ int main(int argc, char **argv) {
         g_test_add_func("/unstable/true-period", test_true_period);
         g_test_add_func("/unstable/cause/timeouts", test_lone_node_with_timeouts);
         g_test_add_func("/unstable/quiet/many-checks", test_many_checks);
+        g_test_add_func("/unstable/a-minute-is-no-escalation", test_a_minute_is_no_escalation);
         g_test_add_func("/unstable/quiet/delay-of-check", test_delay_of_check);
         g_test_add_func("/unstable/quiet/stable-is-overtaken", test_stable_is_overtaken);
         g_test_add_func("/unstable/outage/then-dies", test_then_dies);
