@@ -193,19 +193,30 @@ static void end_unheard(const Holds *holds, const Check *check, Beat *beat) {
         beat->unheard_from = 0;
 }
 
-void missed_beats_follow_receivers(Holds *holds, Receivers receivers, Delta *delta) {
+static Receivers receivers_after(const Value *value, const JobReceivers *of_jobs, const Beat *last) {
+        const char *node_id = beat_has_details(last) ? last->node_id : NULL;
+        size_t n;
+        Record *const *peers = value_slice(value, RECORD_PEER, &n);
+
+        for (size_t i = 0; i < MIN(n, G_N_ELEMENTS(of_jobs->by_last_node)); i++)
+                if (g_strcmp0(peers[i]->id, node_id) == 0)
+                        return of_jobs->by_last_node[i];
+        return of_jobs->anywhere;
+}
+
+void missed_beats_follow_receivers(Holds *holds, const JobReceivers *of_jobs, Delta *delta) {
         size_t n;
         Record *const *records = value_slice(holds->value, RECORD_BEAT, &n);
 
-        if (receivers == RECEIVERS_UNKNOWN)
-                return;
         for (size_t i = 0; i < n && delta->ops->len < TRANSITION_OPS_MAX; i++) {
                 const Beat *last = records[i]->object;
+                const Receivers receivers = receivers_after(holds->value, of_jobs, last);
                 const Check *check;
                 Beat beat;
 
-                if (!last->over_http || beat_is_unheard(last) == (receivers == RECEIVERS_NONE) ||
-                                has_put(delta, last))
+                if (!last->over_http || receivers == RECEIVERS_UNKNOWN)
+                        continue;
+                if (beat_is_unheard(last) == (receivers == RECEIVERS_NONE) || has_put(delta, last))
                         continue;
                 check = value_object(holds->value, RECORD_CHECK, last->check_id);
                 if (!check || (receivers == RECEIVERS_NONE && !may_be_reporting(holds, check, last)))

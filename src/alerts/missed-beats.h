@@ -22,6 +22,13 @@
  * follows as for any check. Its end makes it an absence like the one above. */
 
 #include "alerts/holds.h"
+#include "base/limits.h"
+
+/* Whether a live node takes beats over HTTP, among the nodes that a job can reach. */
+typedef struct JobReceivers {
+        Receivers by_last_node[PEERS_MAX]; /* of the job's last beat, in the order of value_slice() */
+        Receivers anywhere;                /* if that node is no member */
+} JobReceivers;
 
 /* These add the excused beats to the delta, for what has ended within RuleTiming.grace. */
 void missed_beats_excuse(Holds *holds, Delta *delta); /* by windows */
@@ -29,7 +36,7 @@ void missed_beats_excuse_absence(Holds *holds, Absence absence, Delta *delta);
 /* By the last time without a master. resumed: as in notifier_set_resumed(). */
 void missed_beats_excuse_gap(Holds *holds, usec_t resumed, Delta *delta);
 /* Begins and ends the absences of the jobs that report over HTTP. */
-void missed_beats_follow_receivers(Holds *holds, Receivers receivers, Delta *delta);
+void missed_beats_follow_receivers(Holds *holds, const JobReceivers *of_jobs, Delta *delta);
 
 /* Whether the absence can excuse the next beat, which is expected at that instant. */
 bool absence_excuses(Absence absence, const Check *check, const Beat *beat, usec_t expected);

@@ -634,7 +634,7 @@ static void run_pass(Pass *pass) {
         missed_beats_excuse(pass->holds, pass->delta);
         missed_beats_excuse_gap(pass->holds, pass->notifier->resumed, pass->delta);
         missed_beats_excuse_absence(pass->holds, pass->notifier->offline, pass->delta);
-        missed_beats_follow_receivers(pass->holds, pass->notifier->inputs.receivers, pass->delta);
+        missed_beats_follow_receivers(pass->holds, &pass->notifier->inputs.receivers, pass->delta);
         if (delta_is_empty(pass->delta)) /* an excuse moves the deadline */
                 silences_update(pass->holds, pass->delta);
         incidents_update(pass->holds, pass->awake, &by, pass->delta);
@@ -760,7 +760,9 @@ void notifier_set_offline(Notifier *notifier, usec_t from, usec_t to) {
 }
 
 void notifier_set_inputs(Notifier *notifier, const NotifierInputs *inputs) {
-        if (notifier->inputs.may_mark != inputs->may_mark || notifier->inputs.receivers != inputs->receivers)
+        if (notifier->inputs.may_mark != inputs->may_mark ||
+                        memcmp(&notifier->inputs.receivers, &inputs->receivers, sizeof inputs->receivers) !=
+                                        0)
                 notifier->hash = (RecordDigest){}; /* the last pass is outdated */
         notifier->inputs = *inputs;
 }

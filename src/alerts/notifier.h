@@ -8,6 +8,7 @@
  * new master continues where the old one stopped. */
 
 #include "alerts/holds.h"
+#include "alerts/missed-beats.h"
 #include "delivery/outbox.h"
 
 typedef struct Notifier Notifier;
@@ -23,7 +24,7 @@ DEFINE_CLEANUP(Notifier, notifier_free);
 typedef struct NotifierInputs {
         Skipped skipped;   /* until now */
         bool lacks_uplink; /* this is the only node, and it has none now */
-        Receivers receivers;
+        JobReceivers receivers;
         /* A node lacks the corrected presets. That counts for the incidents that alerts learn of from now
          * on. */
         bool has_older_nodes;

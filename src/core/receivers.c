@@ -81,21 +81,16 @@ bool receivers_share_one_url(const Core *core) {
         return meta && text_is_set(meta->beat_url) && !feature_is_lacked(core, FEATURE_RECEIVERS);
 }
 
-/* With beat_url, the jobs have only that address. For example, it is a proxy on alpha, and then the socket
- * of bravo is of no use to them. The last beats show which nodes they reach. */
-Receivers receivers_of_jobs(const Core *core, Instant now) {
-        Receivers found = RECEIVERS_NONE;
+/* With beat_url, a job has only that address. For example, it is a proxy on alpha, and then the socket of
+ * bravo is of no use to the job. Only its own last beat shows which node it reaches. */
+JobReceivers receivers_of_jobs(const Core *core, Instant now) {
+        JobReceivers receivers = { .anywhere = core_receivers(core, now) };
+        const bool has_one_url = receivers_share_one_url(core);
         size_t n;
-        Record *const *records = value_slice(core->value, RECORD_BEAT, &n);
+        Record *const *peers = value_slice(core->value, RECORD_PEER, &n);
 
-        if (!receivers_share_one_url(core))
-                return core_receivers(core, now);
-        for (size_t i = 0; i < n && found != RECEIVERS_SOME; i++) {
-                const Beat *beat = records[i]->object;
-
-                if (beat->over_http && beat_has_details(beat) &&
-                                value_peer(core->value, beat->node_id ?: ""))
-                        found = count_node(core, now, beat->node_id, found);
-        }
-        return found;
+        for (size_t i = 0; i < MIN(n, G_N_ELEMENTS(receivers.by_last_node)); i++)
+                receivers.by_last_node[i] = has_one_url ? count_node(core, now, peers[i]->id, RECEIVERS_NONE)
+                                                        : receivers.anywhere;
+        return receivers;
 }

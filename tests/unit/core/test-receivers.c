@@ -133,12 +133,20 @@ static void test_one_url(void) {
         assert_mails(15 * MINUTE, "DOWN c; DOWN job");
         cluster_end();
 
-        begin_behind_proxy(); /* the beat of another job shows that the URL also leads to b */
+        begin_behind_proxy(); /* another job reaches b, perhaps by an address of its own */
         lose_a();
         assert_done(cluster_change(CHANGE_ADD, "check", NULL,
                         "{'id':'other','name':'other','type':'beat','every':'1h'}"));
         submit((Beat){ .check_id = (char *) "other", .over_http = true });
-        assert_mails(12 * MINUTE, "UP other; DOWN job");
+        assert_mails(HOUR, "UP other; CANNOT PROBE job");
+        assert_mails(10 * MINUTE, "DOWN other");
+        cluster_end();
+
+        begin_behind_proxy(); /* a node that is no member excuses nothing */
+        lose_a();
+        assert_done(cluster_change(CHANGE_REMOVE, "peer", "id-0", NULL));
+        cluster_play(15 * MINUTE);
+        g_assert_cmpint(cluster_state("job"), ==, CHECK_DOWN);
         cluster_end();
 }
 
