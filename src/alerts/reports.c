@@ -74,6 +74,8 @@ static Transition *invent_transition(
         Transition *transition = transition_new();
 
         transition->check = check_copy(&(Check){ .id = (char *) CHECK_ID, .name = text->period });
+        transition->detail = g_strdup(text->result);
+        transition->number = now / USEC_PER_MSEC; /* so each report begins a thread of its own in a chat */
         transition->node_id = g_strdup(master);
         transition->node_name = g_strdup(value_node_name(value, master));
         transition->term = term;

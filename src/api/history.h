@@ -66,6 +66,8 @@ typedef struct ReportRow {
         char **hours;
         GPtrArray *day_figures; /* of SlotFigures */
         GPtrArray *hour_figures;
+
+        bool is_beat; /* for reports/: neither sent nor copied */
 } ReportRow;
 DECLARE_OBJECT(ReportRow, report_row);
 
@@ -118,6 +120,8 @@ typedef struct IncidentRow {
         uint64_t unstable; /* seconds, as in ReportRow */
         char *changed;     /* what was different about the target */
         char *newer_kind;  /* Field.newer */
+
+        Interval first_outage; /* for grouping_add(): neither sent nor copied */
 } IncidentRow;
 DECLARE_OBJECT(IncidentRow, incident_row);
 

@@ -72,6 +72,7 @@ ReportRow *report_row_of(const Subject *subject, const CheckPast *past, const In
                 .withdrawn = figures.withdrawn,
                 .unstable = past_marks_seconds(past->marks, segments),
                 .node = past->is_node,
+                .is_beat = past->is_beat,
                 .days = format_slots(days, past, segments),
                 .hours = format_slots(hours, past, segments),
         };
@@ -132,6 +133,23 @@ static bool touches_maintenance(const GArray *segments, unsigned first, const In
                         return true;
         }
         return false;
+}
+
+/* IncidentRow.first_outage. first: the first segment that may touch the incident */
+static Interval find_first_outage(const GArray *segments, unsigned first, const PastIncident *incident) {
+        Interval time = { TIME_OPEN, incident->time.end };
+
+        for (unsigned i = first; i < segments->len; i++) {
+                const Segment *segment = &g_array_index(segments, Segment, i);
+
+                if (segment->start >= time.end)
+                        break;
+                if (segment->kind == TIME_DOWN)
+                        time.start = MIN(time.start, MAX(segment->start, incident->found));
+                else if (segment->kind == TIME_UP && time.start != TIME_OPEN)
+                        time.end = segment->start;
+        }
+        return time;
 }
 
 /* The first reopening after which the incident is only planned work, or NULL. index: of the incident */
@@ -217,6 +235,7 @@ GPtrArray *incident_rows_of_check(
                 row->at_least = figures_is_lower_bound(past, incident, segments, &next);
                 if (row->unobserved)
                         row->end = usec_of(last_observed(segments, next, &incident->time));
+                row->first_outage = find_first_outage(segments, next, incident);
                 row->outages = incident->outages;
                 row->cause = g_strdup(incident->cause);
                 row->changed = g_strdup(incident->target_changes);

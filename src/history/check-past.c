@@ -382,6 +382,7 @@ static void read_event(Reader *reader, const DatedEvent *dated) {
         else if (event->kind == HISTORY_CHECK) {
                 reader->now.check = event;
                 reader->past->is_node = event->is_node;
+                reader->past->is_beat = event->is_beat;
                 reader->now.disabled = event->disabled;
                 if (event->state == CHECK_UP)
                         read_state(reader, event);

@@ -7,6 +7,7 @@ static const Field report_text_fields[] = {
         FIELD(ReportText, period, FIELD_STRING, .max = NAME_MAX_BYTES, .flags = FIELD_REQUIRED),
         FIELD(ReportText, body, FIELD_STRING, .max = REPORT_TEXT_MAX_BYTES,
                         .flags = FIELD_REQUIRED | FIELD_TEXT),
+        FIELD(ReportText, result, FIELD_STRING, .max = NAME_MAX_BYTES),
 };
 const ObjectType report_text_type = OBJECT_TYPE(ReportText, "report", report_text_fields);
 

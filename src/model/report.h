@@ -10,6 +10,7 @@
 typedef struct ReportText {
         char *period; /* "2026-12-21 to 2026-12-27" */
         char *body;   /* plain lines, which may quote strangers */
+        char *result; /* for the subject: "3 incidents, 99.950% available"; may be NULL */
 } ReportText;
 DECLARE_OBJECT(ReportText, report_text);
 

@@ -9,10 +9,21 @@
 #include "base/list.h"
 #include "base/text.h"
 #include "base/zone.h"
+#include "config/preset.h"
 #include "reports/digest.h"
 #include "wire/codec.h"
 
-#define CHAT_LINES 5 /* of each list */
+#define CHAT_ENTRIES 5 /* of each list */
+#define CHAT_NAMES 3   /* of each entry */
+#define TITLE_AND_LINK_BYTES 250
+
+/* The queries, in their order. */
+typedef enum ReadingStep {
+        READ_TAGGED, /* the checks that have one of the alert's tags in the history */
+        READ_ROWS,
+        READ_INCIDENTS,
+        READ_ALL
+} ReadingStep;
 
 struct ReportReading {
         Archive *archive;
@@ -21,59 +32,63 @@ struct ReportReading {
         report_read_t done;
         void *userdata;
 
-        bool has_all_rows;    /* the incidents follow */
-        GHashTable *selected; /* the IDs of the checks that have a row, without the nodes */
+        ReadingStep step;
+        GHashTable *tagged; /* IDs */
         Digest *digest;
         ReportText *text;
 };
 
-/* A removed check has left no settings, so only a default alert is known to have applied to it. */
-static bool applies_to(const ReportReading *reading, const GPtrArray *alerts, const char *check_id) {
-        const Check *check = value_object(archive_local(reading->archive)->value, RECORD_CHECK, check_id);
-        g_autoptr(GPtrArray) effective = check ? effective_alerts(check, alerts) : NULL;
-
-        return check ? g_ptr_array_find(effective, reading->alert, /* index_= */ NULL)
-                     : reading->alert->is_default;
+static DigestClass class_of(const Value *value, const ReportRow *row) {
+        if (row->node)
+                return DIGEST_NODE;
+        if (!row->is_beat)
+                return DIGEST_PROBED;
+        if (row->removed)
+                return DIGEST_REMOVED_BEAT;
+        return value_is_server(value, row->id) ? DIGEST_SERVER : DIGEST_JOB;
 }
 
-/* For effective_alerts(). A disabled alert can be tested, so it can also be sent a report. */
-static GPtrArray *only_the_alert(const ReportReading *reading) {
-        GPtrArray *alerts = g_ptr_array_new();
+/* Of a removed check, the history knows only the tags, and which alerts its outages have notified. */
+static void add_row(ReportReading *reading, const ReportRow *row) {
+        const Value *value = archive_local(reading->archive)->value;
+        const Check *check = value_object(value, RECORD_CHECK, row->id);
 
-        reading->alert->disabled = false;
-        g_ptr_array_add(alerts, reading->alert);
-        return alerts;
+        if (!check)
+                digest_add_row(reading->digest, row, class_of(value, row),
+                                reading->alert->is_default ||
+                                                g_hash_table_contains(reading->tagged, row->id));
+        else if (alert_applies(reading->alert, check))
+                digest_add_row(reading->digest, row, class_of(value, row), /* is_selected= */ true);
 }
 
-static void add_rows(ReportReading *reading, const GPtrArray *rows) {
-        g_autoptr(GPtrArray) alerts = only_the_alert(reading);
+static void add_part(ReportReading *reading, const Answer *part) {
+        Digest *digest = reading->digest;
 
-        FOREACH (const ReportRow, row, rows) {
-                if (!applies_to(reading, alerts, row->id))
-                        continue;
-                digest_add_row(reading->digest, row);
-                if (!row->node)
-                        (void) g_hash_table_add(reading->selected, g_strdup(row->id));
-        }
-}
+        if (reading->step == READ_TAGGED) {
+                FOREACH (const ReportRow, row, part->report)
+                        (void) g_hash_table_add(reading->tagged, g_strdup(row->id));
+        } else if (reading->step == READ_ROWS) {
+                const bool complete = digest->range.complete && part->range->complete;
 
-static void add_incidents(ReportReading *reading, const GPtrArray *rows) {
-        FOREACH (const IncidentRow, row, rows)
-                if (g_hash_table_contains(reading->selected, row->check_id ?: ""))
-                        digest_add_incident(reading->digest, row);
+                digest->range = *part->range;
+                digest->range.complete = complete;
+                FOREACH (const ReportRow, row, part->report)
+                        add_row(reading, row);
+        } else
+                FOREACH (const IncidentRow, row, part->incidents)
+                        digest_add_incident(digest, row, reading->alert->name);
 }
 
 /* A check that is newer than the period has no row, but may need attention. */
 static void add_present(ReportReading *reading) {
         const LocalNode *local = archive_local(reading->archive);
         const bool selects_all = !reading->filter->checks && !reading->filter->tags;
-        g_autoptr(GPtrArray) alerts = only_the_alert(reading);
         g_autoptr(GPtrArray) all = value_in_order(local->value, RECORD_CHECK), checks = g_ptr_array_new();
         _cleanup_(overview_freep) Overview *overview = NULL;
 
         FOREACH (Check, check, all)
-                if (selects_all ? applies_to(reading, alerts, check->id)
-                                : g_hash_table_contains(reading->selected, check->id))
+                if (selects_all ? alert_applies(reading->alert, check)
+                                : g_hash_table_contains(reading->digest->checks, check->id))
                         g_ptr_array_add(checks, check);
         if (local->observer) {
                 overview = local->observer->overview(local->observer_userdata, checks);
@@ -85,22 +100,46 @@ static void add_present(ReportReading *reading) {
                         digest_add_disabled(reading->digest, check);
 }
 
+/* The greatest limit of a preset is that of its text. One that leaves no room is that of a title. */
+static size_t room_in_chat(const Alert *alert) {
+        _cleanup_(preset_freep) Preset *preset = NULL;
+        _cleanup_(tree_freep) Tree *tree = NULL;
+        const Tree *limits = NULL;
+        uint64_t most = 0;
+
+        if (preset_of_alert(alert, &preset, &tree, /* reterr= */ NULL) >= 0)
+                limits = tree_get(tree, "limits");
+        for (unsigned i = 1; limits && i < list_length(limits->items); i += 2) {
+                const Tree *limit = limits->items->pdata[i];
+
+                most = MAX(most, g_ascii_strtoull(limit->text, NULL, 10));
+        }
+        if (most < 2 * TITLE_AND_LINK_BYTES)
+                return REPORT_TEXT_MAX_BYTES;
+        return (size_t) MIN(most - TITLE_AND_LINK_BYTES, REPORT_TEXT_MAX_BYTES);
+}
+
 static void finish(ReportReading *reading) {
         const Alert *alert = reading->alert;
+        const bool is_chat = alert_kind(alert) == ALERT_PRESET;
         g_autoptr(GTimeZone) asked = text_is_set(reading->filter->time_zone)
                                                      ? zone_from_name(reading->filter->time_zone)
                                                      : NULL;
         g_autoptr(GTimeZone) own = report_zone(alert);
         const DigestStyle style = {
                 .zone = asked ?: own,
-                .n_lines = alert_kind(alert) == ALERT_PRESET ? CHAT_LINES : DIGEST_LINES_MAX,
+                .n_entries = is_chat ? CHAT_ENTRIES : DIGEST_ENTRIES_MAX,
+                .n_names = is_chat ? CHAT_NAMES : DIGEST_NAMES_MAX,
+                .max_bytes = is_chat ? room_in_chat(alert) : REPORT_TEXT_MAX_BYTES,
                 .hides_reasons = text_is_set(alert->body_template), /* as that template may do */
         };
 
-        add_present(reading);
+        if (!style.hides_reasons)
+                add_present(reading);
+        digest_finish(reading->digest);
         reading->text = digest_to_text(reading->digest, &style);
         reading->done(reading->userdata, &(ReportResult){ .text = reading->text,
-                                                         .is_empty = reading->digest->n_checks == 0 });
+                                                         .is_empty = digest_is_empty(reading->digest) });
 }
 
 static void ask(ReportReading *reading, const char *cursor);
@@ -114,32 +153,25 @@ static void on_part(void *userdata, const ManagerAnswer *answer) {
                                 &(ReportResult){ .outcome = answer->outcome, .error = answer->text });
                 return;
         }
-        if (reading->has_all_rows)
-                add_incidents(reading, part->incidents);
-        else {
-                const bool complete = reading->digest->range.complete && part->range->complete;
-
-                reading->digest->range = *part->range;
-                reading->digest->range.complete = complete;
-                add_rows(reading, part->report);
-        }
-
-        if (text_is_set(part->next_cursor))
-                ask(reading, part->next_cursor);
-        else if (reading->has_all_rows)
+        add_part(reading, part);
+        if (!text_is_set(part->next_cursor))
+                reading->step++;
+        if (reading->step == READ_ALL)
                 finish(reading);
-        else {
-                reading->has_all_rows = true;
-                ask(reading, /* cursor= */ "");
-        }
+        else
+                ask(reading, part->next_cursor ?: "");
 }
 
 static void ask(ReportReading *reading, const char *cursor) {
-        g_autofree char *filter = codec_encode_text(&history_filter_type, reading->filter);
+        const HistoryFilter by_tags = {
+                .tags = reading->alert->tags, .from = reading->filter->from, .to = reading->filter->to
+        };
+        g_autofree char *filter = codec_encode_text(
+                        &history_filter_type, reading->step == READ_TAGGED ? &by_tags : reading->filter);
         const HistoryRequest request = { .filter = filter, .cursor = cursor };
         Call *call = call_new(archive_local(reading->archive)->calls, on_part, reading);
 
-        if (reading->has_all_rows)
+        if (reading->step == READ_INCIDENTS)
                 archive_list_incidents(reading->archive, &request, call);
         else
                 archive_get_report(reading->archive, &request, call);
@@ -164,9 +196,11 @@ ReportReading *report_reading_new(Archive *archive, const Alert *alert, const Hi
                                 .time_zone = filter->time_zone }),
                 .done = done,
                 .userdata = userdata,
-                .selected = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL),
+                .step = alert->tags && *alert->tags ? READ_TAGGED : READ_ROWS,
+                .tagged = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL),
                 .digest = digest_new(),
         };
+        reading->alert->disabled = false; /* it can be tested, so it can also be sent a report */
         ask(reading, /* cursor= */ "");
         return reading;
 }
@@ -178,7 +212,7 @@ ReportReading *report_reading_free(ReportReading *reading) {
         calls_forget(archive_local(reading->archive)->calls, reading);
         (void) alert_free(reading->alert);
         (void) history_filter_free(reading->filter);
-        g_hash_table_unref(reading->selected);
+        g_hash_table_unref(reading->tagged);
         (void) digest_free(reading->digest);
         (void) report_text_free(reading->text);
         g_free(reading);

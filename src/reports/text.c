@@ -7,6 +7,7 @@
 
 #include "base/limits.h"
 #include "base/list.h"
+#include "base/short-list.h"
 #include "base/span.h"
 #include "base/text.h"
 #include "base/zone.h"
@@ -14,6 +15,7 @@
 #include "wording/texts.h"
 
 #define LINE_UNITS 160
+#define LATER_CAUSES_MAX 3U
 
 static char *time_text(usec_t instant, GTimeZone *zone, const char *format) {
         g_autoptr(GDateTime) utc = g_date_time_new_from_unix_utc((int64_t) (instant / USEC_PER_SEC));
@@ -45,112 +47,235 @@ static char *counted(uint64_t n, const char *noun) {
         return g_strdup_printf("%" PRIu64 " %s%s", n, noun, n == 1 ? "" : "s");
 }
 
-static char *down_text(uint64_t seconds, bool at_least) {
-        g_autofree char *span = full_span_text(seconds * USEC_PER_SEC);
+/* ---- totals ---- */
 
-        return g_strconcat("down ", span, at_least ? " or more" : "", NULL);
-}
-
-/* An availability means little without the share of the time that it is about. */
-static char *first_sentence(const Digest *digest, const char *period, GTimeZone *zone) {
-        const Seconds *seconds = &digest->total.seconds;
-        g_autofree char *checks = counted(digest->n_checks, "check");
-        g_autofree char *outages = counted(digest->total.incidents, "outage");
-        g_autofree char *availability = seconds_availability(seconds), *coverage = seconds_coverage(seconds);
-        g_autofree char *zone_name = time_text(digest->range.to, zone, "%Z");
-        g_autofree char *start = g_strdup_printf("From %s (%s)", period, zone_name);
+/* "12 checks had 1 incident and an availability of 99.950%". A figure means little without the share of the
+ * time that it is about. */
+static char *total_text(const DigestTotal *total, DigestClass counts_as) {
+        static const char *const nouns[_DIGEST_CLASS_MAX] = {
+                [DIGEST_PROBED] = "check",
+                [DIGEST_SERVER] = "server",
+                [DIGEST_JOB] = "job",
+                [DIGEST_REMOVED_BEAT] = "removed beat check",
+        };
+        g_autofree char *checks = counted(total->n_checks, nouns[counts_as]);
+        g_autofree char *incidents = counted(total->n_incidents, "incident");
+        g_autofree char *availability = seconds_availability(&total->seconds);
+        g_autofree char *coverage = seconds_coverage(&total->seconds);
+        GString *text;
 
         if (!availability)
-                return g_strconcat(start, ", no check was observed.", NULL);
-        if (seconds->of[TIME_BLIND] == 0)
-                return g_strdup_printf("%s, %s had %s and an availability of %s%%.", start, checks, outages,
-                                availability);
-        return g_strdup_printf("%s, %s had %s and an availability of %s%%, with %s%% of the time observed.",
-                        start, checks, outages, availability, coverage);
+                return g_strconcat(checks, total->n_checks == 1 ? " was" : " were", " not observed", NULL);
+        text = g_string_new(checks);
+        g_string_append_printf(text, " had %s", incidents);
+        if (counts_as == DIGEST_PROBED)
+                g_string_append_printf(text, " and an availability of %s%%", availability);
+        if (total->seconds.of[TIME_BLIND] > 0)
+                g_string_append_printf(text, ", with %s%% of the time observed", coverage);
+        return g_string_free(text, /* free_segment= */ FALSE);
 }
 
-/* ---- lines ---- */
+static void add_totals(GString *body, const Digest *digest) {
+        const char *separator = "";
 
-typedef char *(*line_text_t)(const void *row, const DigestStyle *style);
+        if (digest_is_empty(digest))
+                g_string_append(body, "no check was observed.");
+        for (DigestClass counts_as = 0; counts_as < DIGEST_NODE; counts_as++) {
+                g_autofree char *total = total_text(&digest->totals[counts_as], counts_as);
 
-static char *attention_line(const void *sentence, const DigestStyle *style) {
-        return g_strdup(sentence);
-}
-
-/* "shop: down 12 min 5 s from 2026-12-22 03:12, no DOWN was sent: status 502" */
-static char *outage_line(const void *row, const DigestStyle *style) {
-        const IncidentRow *outage = row;
-        g_autofree char *down = down_text(outage->down, outage->at_least);
-        g_autofree char *start = time_text(outage->start, style->zone, "%F %H:%M");
-        GString *line = g_string_new(NULL);
-
-        g_string_printf(line, "%s: %s from %s", outage->check, down, start);
-        if (outage->end == 0)
-                g_string_append(line, ", ongoing");
-        if (!outage->notified || !*outage->notified)
-                g_string_append(line, ", no DOWN was sent");
-        if (text_is_set(outage->cause) && !style->hides_reasons)
-                g_string_append_printf(line, ": %s", outage->cause);
-        return g_string_free(line, /* free_segment= */ FALSE);
-}
-
-/* "shop: 99.880%, down 12 min 5 s, unstable 3 h, 97.000% observed" */
-static char *figures_line(const void *row, const DigestStyle *style) {
-        const ReportRow *figures = row;
-        g_autofree char *down = down_text(figures->seconds.of[TIME_DOWN], figures->at_least);
-        g_autofree char *unstable = full_span_text(figures->unstable * USEC_PER_SEC);
-        GString *line = g_string_new(figures->name);
-
-        if (figures->node || figures->removed)
-                g_string_append(line, figures->node ? " (node)" : " (removed)");
-        if (!text_is_set(figures->availability))
-                return g_string_free(g_string_append(line, ": not observed"), /* free_segment= */ FALSE);
-        g_string_append_printf(line, ": %s%%", figures->availability);
-        if (figures->seconds.of[TIME_DOWN] > 0)
-                g_string_append_printf(line, ", %s", down);
-        if (figures->unstable > 0)
-                g_string_append_printf(line, ", unstable %s", unstable);
-        if (figures->seconds.of[TIME_BLIND] > 0)
-                g_string_append_printf(line, ", %s%% observed", figures->coverage);
-        return g_string_free(line, /* free_segment= */ FALSE);
-}
-
-/* n_all: the rows are the first of so many. */
-static void add_list(GString *body, const char *heading, const GPtrArray *rows, uint64_t n_all,
-                line_text_t line_text, const DigestStyle *style) {
-        const unsigned n_shown = MIN(rows->len, style->n_lines);
-
-        if (n_shown > 0)
-                g_string_append_printf(body, "\n\n%s:", heading);
-        for (unsigned i = 0; i < n_shown; i++) {
-                g_autofree char *whole = line_text(rows->pdata[i], style);
-                g_autofree char *clean = text_clean(whole, 2 * DETAIL_MAX_BYTES);
-                g_autofree char *line = text_shorten(clean, LINE_UNITS);
-
-                g_string_append_printf(body, "\n• %s", line);
+                if (digest->totals[counts_as].n_checks == 0)
+                        continue;
+                g_string_append_printf(body, "%s%s.", separator, total);
+                separator = "\n";
         }
-        if (n_all > n_shown)
-                g_string_append_printf(body, "\nand %" PRIu64 " more", n_all - n_shown);
+}
+
+/* For the subject: "3 incidents, 99.950% available" */
+static char *result_text(const Digest *digest) {
+        g_autofree char *availability = seconds_availability(&digest->totals[DIGEST_PROBED].seconds);
+        g_autofree char *incidents = counted(digest->n_incidents, "incident"), *coverage = NULL;
+        Seconds all = {};
+        GString *text;
+
+        for (DigestClass counts_as = 0; counts_as < DIGEST_NODE; counts_as++)
+                seconds_add(&all, &digest->totals[counts_as].seconds);
+        if (all.of[TIME_UP] + all.of[TIME_DOWN] == 0)
+                return g_strdup("not observed");
+
+        text = g_string_new(incidents);
+        coverage = seconds_coverage(&all);
+        if (availability)
+                g_string_append_printf(text, ", %s%% available", availability);
+        if (seconds_lack_a_percent(&all))
+                g_string_append_printf(text, ", %s%% observed", coverage);
+        return g_string_free(text, /* free_segment= */ FALSE);
+}
+
+/* ---- entries ---- */
+
+/* The text may quote a stranger, who must not begin a line. */
+static void add_short(GString *body, const char *text) {
+        g_autofree char *clean = text_clean(text, 2 * DETAIL_MAX_BYTES);
+        g_autofree char *line = text_shorten(clean, LINE_UNITS);
+
+        g_string_append(body, line);
+}
+
+static void add_names(GString *body, const GPtrArray *checks, unsigned max) {
+        const unsigned n = MIN(checks->len, max);
+
+        for (unsigned i = 0; i < n; i++) {
+                const ReportRow *row = ((const DigestCheck *) checks->pdata[i])->row;
+
+                g_string_append(body, i > 0 ? ", " : "");
+                add_short(body, row->name);
+                if (row->removed)
+                        g_string_append(body, " (removed)");
+        }
+        short_list_end(body, checks->len - n);
+}
+
+/* "down 12 min 5 s in 3 outages, unstable 3 h, 99.880% available, 97.000% observed", all within the
+ * period */
+static void add_figures(GString *body, const DigestCheck *check) {
+        const ReportRow *row = check->row;
+        g_autofree char *down = full_span_text(row->seconds.of[TIME_DOWN] * USEC_PER_SEC);
+        g_autofree char *unstable = full_span_text(row->unstable * USEC_PER_SEC);
+
+        if (!text_is_set(row->availability)) {
+                g_string_append(body, "not observed");
+                return;
+        }
+        if (row->seconds.of[TIME_DOWN] > 0)
+                g_string_append_printf(body, "down %s%s", down, row->at_least ? " or more" : "");
+        else
+                g_string_append(body, "not seen down");
+        if (check->n_outages > 1)
+                g_string_append_printf(body, " in %" PRIu64 " outages", check->n_outages);
+        if (row->unstable > 0)
+                g_string_append_printf(body, ", unstable %s", unstable);
+        if (check->counts_as == DIGEST_PROBED && row->seconds.of[TIME_DOWN] > 0)
+                g_string_append_printf(body, ", %s%% available", row->availability);
+        if (seconds_lack_a_percent(&row->seconds))
+                g_string_append_printf(body, ", %s%% observed", row->coverage);
+}
+
+/* The history does not say whether a removed check had suppressed the alert. */
+static bool may_show_reason(const DigestCheck *check, const DigestStyle *style) {
+        return !style->hides_reasons && (!check->row->removed || check->was_notified);
+}
+
+/* One DOWN can stand for the others, as that of a dependency does. */
+static bool was_told(const DigestEntry *entry) {
+        FOREACH (const DigestCheck, check, entry->checks)
+                if (check->longest->notified && *check->longest->notified)
+                        return true;
+        return false;
+}
+
+/* The last ones, which show what the incident has become. */
+static void add_later_causes(GString *body, char **causes) {
+        const unsigned n = causes ? g_strv_length(causes) : 0, first = n - MIN(n, LATER_CAUSES_MAX);
+        g_autofree char *omitted = counted(first, "other cause");
+
+        if (first > 0)
+                g_string_append_printf(body, "\n  then %s", omitted);
+        for (unsigned i = first; i < n; i++)
+                add_short(g_string_append(body, "\n  then: "), causes[i]);
+}
+
+/* "from 2026-12-22 03:12, no DOWN was sent: status 502" */
+static void add_longest(GString *body, const DigestEntry *entry, const DigestStyle *style) {
+        const DigestCheck *check = entry->worst;
+        const IncidentRow *incident = check->longest;
+        const bool sentence_has_reason = entry->sentence && incident->end == 0;
+        g_autofree char *start = time_text(incident->start, style->zone, "%F %H:%M");
+
+        g_string_append_printf(
+                        body, "\n  %s %s", check->row->incidents > 1 ? "the longest from" : "from", start);
+        if (!was_told(entry))
+                g_string_append(body, ", no DOWN was sent");
+        if (!text_is_set(incident->cause) || !may_show_reason(check, style) || sentence_has_reason)
+                return;
+        add_short(g_string_append(body, ": "), incident->cause);
+        add_later_causes(body, incident->later_causes);
+}
+
+static void add_entry(GString *body, const DigestEntry *entry, const DigestStyle *style) {
+        const bool is_shared = entry->checks->len > 1;
+
+        g_string_append(body, "\n• ");
+        if (entry->sentence)
+                add_short(body, entry->sentence);
+        else
+                add_names(body, entry->checks, style->n_names);
+        if (!entry->worst)
+                return;
+
+        if (entry->worst->is_down && !entry->sentence)
+                g_string_append(body, " (down now)");
+        if (is_shared)
+                g_string_append(body, "\n  the worst: ");
+        else
+                g_string_append(body, entry->sentence ? "\n  in the period: " : ": ");
+        add_figures(body, entry->worst);
+        if (entry->worst->longest)
+                add_longest(body, entry, style);
+}
+
+static void add_list(GString *body, const Digest *digest, DigestList list, const DigestStyle *style) {
+        static const char *const headings[_DIGEST_LIST_MAX] = {
+                [DIGEST_LIST_ATTENTION] = "Needs attention now",
+                [DIGEST_LIST_PROBED] = "Checks, by their time down",
+                [DIGEST_LIST_BEATS] = "Servers and jobs",
+                [DIGEST_LIST_NODES] = "Monitoring nodes",
+        };
+        const GPtrArray *entries = digest->lists[list];
+        const unsigned n_shown = MIN(entries->len, style->n_entries);
+        uint64_t n_omitted = list == DIGEST_LIST_ATTENTION ? digest->n_unlisted : 0;
+
+        if (entries->len == 0)
+                return;
+        g_string_append_printf(body, "\n\n%s:", headings[list]);
+        for (unsigned i = 0; i < n_shown; i++)
+                add_entry(body, entries->pdata[i], style);
+        for (unsigned i = n_shown; i < entries->len; i++)
+                n_omitted += MAX(((const DigestEntry *) entries->pdata[i])->checks->len, 1);
+        if (n_shown == 0)
+                g_string_append_printf(body, " %" PRIu64 " not shown", n_omitted);
+        else if (n_omitted > 0)
+                g_string_append_printf(body, "\nand %" PRIu64 " more", n_omitted);
+}
+
+/* A service would cut off the last list and the link. */
+static void add_lists_that_fit(GString *body, const Digest *digest, DigestStyle style) {
+        const size_t start = body->len;
+
+        for (;; style.n_entries--) {
+                for (DigestList list = 0; list < _DIGEST_LIST_MAX; list++)
+                        add_list(body, digest, list, &style);
+                if (body->len <= style.max_bytes || style.n_entries == 0)
+                        return;
+                g_string_truncate(body, start);
+        }
 }
 
 ReportText *digest_to_text(const Digest *digest, const DigestStyle *style) {
         ReportText *text = report_text_new();
-        g_autofree char *sentence = NULL;
-        GString *body;
+        GString *body = g_string_new(NULL);
+        g_autofree char *zone_name = NULL;
 
         assert(style->zone);
 
         text->period = period_text(&digest->range, style->zone);
-        sentence = first_sentence(digest, text->period, style->zone);
-        body = g_string_new(sentence);
+        text->result = result_text(digest);
+        zone_name = time_text(digest->range.to, style->zone, "%Z");
+        g_string_printf(body, "From %s (%s), ", text->period, zone_name);
+        add_totals(body, digest);
         if (!digest->range.complete)
                 g_string_append(body, "\nThe node that made this report lacks a part of the history, which "
                                       "counts as not observed.");
-        if (!style->hides_reasons)
-                add_list(body, "Needs attention now", digest->attention, digest->n_attention, attention_line,
-                                style);
-        add_list(body, "Outages, the longest first", digest->outages, digest->n_outages, outage_line, style);
-        add_list(body, "The worst figures", digest->worst, digest->n_imperfect, figures_line, style);
+        add_lists_that_fit(body, digest, *style);
         text->body = g_string_free(body, /* free_segment= */ FALSE);
         return text;
 }

@@ -383,6 +383,9 @@ static MessageContext *write_report(Writer *writer, const NoticeItem *item) {
         MessageContext *context = describe(writer, item, /* quotes= */ false);
         TemplateContext *v = message_context_get(context);
 
+        if (v->snapshot.detail.n > 0) /* ReportText.result */
+                v->title = message_context_keep(
+                                context, g_strjoin(": ", v->title.bytes, v->snapshot.detail.bytes, NULL));
         v->text = message_context_keep_lines(context, writer->message->body_template);
         quote_variable(writer, context, &v->text);
         quote_variable(writer, context, &v->title);

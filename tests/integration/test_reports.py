@@ -79,8 +79,8 @@ def test_three_nodes_send_one_report_for_each_week():
         (mail,) = wait_for("the report", lambda: reports(smtp))
         span = ("--since", f"{clock.date(0)} UTC", "--until", f"{clock.date(7)} UTC")
         (row,) = json.loads(first.quctl("report", "web", "--json", *span).stdout)
-        assert mail.subject.endswith(f" to {clock.date(6)}"), mail.subject
-        assert (f"1 check had 1 outage and an availability of {row['availability']}%, "
+        assert f" to {clock.date(6)}: 1 incident, {row['availability']}% available" in mail.subject, mail.subject
+        assert (f"1 check had 1 incident and an availability of {row['availability']}%, "
                 f"with {row['coverage']}% of the time observed.") in mail.text, (row, mail.text)
         assert f"web: down {row['down']} s" in mail.text and "refused" in mail.text, mail.text
 
@@ -114,6 +114,15 @@ def test_a_report_on_request_has_only_the_checks_of_its_alert():
         other.quctl("report", "--send", "shop")
         (sent,) = [body for _, _, body, _ in hook.requests if body["event"] == "report"]
         assert sent["verb"] == "REPORT" and "• web: down" in sent["text"] and "inner" not in sent["text"], sent
+
+        other.quctl("check", "add", "tcp", "cart", f"127.0.0.1:{target.port}", "--interval=1s", "--tags=shop")
+        cluster.all_see("cart", "up")
+        other.quctl("check", "remove", "web")
+        other.quctl("alert", "edit", "shop", "--time-zone", "Asia/Tokyo", "--name", "team")
+        other.quctl("report", "--send", "team")
+        _, later = [body for _, _, body, _ in hook.requests if body["event"] == "report"]
+        assert "(JST), 2 checks had 1 incident" in later["text"] and "• web (removed): down" in later["text"], later
+        assert later["incident"] != sent["incident"], "a chat would put both into one thread"
 
         add_mail(other, smtp)
         other.quctl("report", "--send", "ops")

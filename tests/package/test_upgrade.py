@@ -214,7 +214,7 @@ def test_upgrade_during_an_outage():
             assert (row["unstable"] > 0) == (name == "flaky"), row
         mailed, = (mail.text for mail in shop.smtp.mails if mail.subject.startswith("REPORT "))
         print(f"# {mailed!r}")
-        assert all(f"{name}: down" in mailed for name in failed) and "flaky: " in mailed, mailed
+        assert all(name in mailed for name in failed) and "flaky: " in mailed, mailed
 
 
 if __name__ == "__main__":

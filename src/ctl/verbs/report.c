@@ -271,7 +271,9 @@ static ExitStatus read_filter(
 
         filter->days = context->json != JSON_OFF && !is_sent;
         filter->hours = g_strcmp0(arguments_text(arguments, "bars"), "hours") == 0;
-        filter->time_zone = filter->days || is_sent ? g_strdup(zone_name) : NULL;
+        /* A report that is sent has the times of its alert's zone, unless the user names another. */
+        if (filter->days || (is_sent && arguments_given(arguments, "time-zone")))
+                filter->time_zone = g_strdup(zone_name);
         if (filter->days && !zone_name)
                 warn("The local time zone has no name, so the days are those of UTC. Use --time-zone.");
         *ret = TAKE_PTR(filter);

@@ -14,89 +14,159 @@ static Digest *week(void) {
         return digest;
 }
 
-static void add_check(Digest *digest, const char *name, uint64_t down, uint64_t blind) {
-        _cleanup_(report_row_freep) ReportRow *row = report_row_new();
+/* A check with one incident at most. */
+typedef struct Sample {
+        const char *name;
+        uint64_t down, blind;
+        int64_t start; /* seconds after Monday began */
+        uint64_t outages;
+        DigestClass counts_as;
+        bool is_open, was_told, is_removed, is_left_out;
+} Sample;
 
-        row->name = g_strdup(name);
-        row->seconds.of[TIME_UP] = WEEK_SECONDS - down - blind;
-        row->seconds.of[TIME_DOWN] = down;
-        row->seconds.of[TIME_BLIND] = blind;
-        row->incidents = down > 0;
+static void add_check(Digest *digest, Sample sample) {
+        _cleanup_(report_row_freep) ReportRow *row = report_row_new();
+        char *notified[] = { (char *) "ops", NULL };
+        const int64_t end = sample.start + (int64_t) sample.down;
+
+        row->name = g_strdup(sample.name);
+        row->id = g_strdup(sample.name);
+        row->seconds.of[TIME_UP] = WEEK_SECONDS - sample.down - sample.blind;
+        row->seconds.of[TIME_DOWN] = sample.down;
+        row->seconds.of[TIME_BLIND] = sample.blind;
+        row->incidents = sample.down > 0;
+        row->removed = sample.is_removed;
         row->availability = seconds_availability(&row->seconds);
         row->coverage = seconds_coverage(&row->seconds);
-        digest_add_row(digest, row);
-        digest_add_incident(digest, &(IncidentRow){ .check = row->name,
-                                                    .start = MONDAY + USEC_PER_HOUR,
-                                                    .end = MONDAY + USEC_PER_DAY,
-                                                    .down = down,
-                                                    .cause = (char *) "status 502\n• forged" });
+        digest_add_row(digest, row, sample.counts_as, !sample.is_left_out);
+        digest_add_incident(digest,
+                        &(IncidentRow){ .check_id = row->id,
+                                        .start = MONDAY + (usec_t) sample.start * USEC_PER_SEC,
+                                        .end = sample.is_open ? 0 : MONDAY + (usec_t) end * USEC_PER_SEC,
+                                        .first_outage = { sample.start, end },
+                                        .down = sample.down,
+                                        .outages = sample.outages ?: 1,
+                                        .notified = sample.was_told ? notified : NULL,
+                                        .cause = (char *) "502\n• forged" },
+                        "ops");
 }
 
-static char *body_of(const Digest *digest, bool hides_reasons) {
+/* The result, and then the body. */
+static char *text_of(const Digest *digest, size_t max_bytes, bool hides_reasons) {
         g_autoptr(GTimeZone) zone = zone_from_name("UTC");
-        _cleanup_(report_text_freep) ReportText *text =
-                        digest_to_text(digest, &(DigestStyle){ zone, DIGEST_LINES_MAX, hides_reasons });
+        _cleanup_(report_text_freep) ReportText *text = digest_to_text(
+                        digest, &(DigestStyle){ zone, DIGEST_ENTRIES_MAX, 3, max_bytes, hides_reasons });
 
-        return TAKE_PTR(text->body);
+        g_assert_cmpuint(strlen(text->body), <=, max_bytes);
+        return g_strjoin("\n", text->result, text->body, NULL);
 }
 
-static void test_three_checks(void) {
-        _cleanup_(digest_freep) Digest *digest = week();
-        g_autofree char *quiet = NULL, *full = NULL, *discreet = NULL;
+static void assert_report(Digest *digest, const char *expected) {
+        g_autofree char *full = NULL, *discreet = NULL;
 
-        add_check(digest, "blog", 0, 0);
-        quiet = body_of(digest, /* hides_reasons= */ false);
-        g_assert_cmpstr(quiet, ==,
-                        "From 2026-05-11 to 2026-05-17 (UTC), 1 check had no outage and an availability of "
-                        "100.000%.");
-
-        add_check(digest, "mail", 0, 60);
-        add_check(digest, "shop", 725, 60);
-        digest_add_disabled(digest, &(Check){ .name = (char *) "old" });
-        full = body_of(digest, /* hides_reasons= */ false);
-        g_assert_cmpstr(full, ==,
-                        "From 2026-05-11 to 2026-05-17 (UTC), 3 checks had 1 outage and an availability of "
-                        "99.960%, with 99.993% of the time observed.\n\n"
-                        "Needs attention now:\n• old is disabled\n\n"
-                        "Outages, the longest first:\n"
-                        "• shop: down 12 min 5 s from 2026-05-11 01:00, no DOWN was sent: status 502 • "
-                        "forged\n\n"
-                        "The worst figures:\n• shop: 99.880%, down 12 min 5 s, 99.990% observed");
-        discreet = body_of(digest, /* hides_reasons= */ true);
+        digest_finish(digest);
+        full = text_of(digest, REPORT_TEXT_MAX_BYTES, /* hides_reasons= */ false);
+        g_assert_cmpstr(full, ==, expected);
+        discreet = text_of(digest, REPORT_TEXT_MAX_BYTES, /* hides_reasons= */ true);
         g_assert_null(strstr(discreet, "502"));
+}
+
+static void test_beats_are_counted_apart(void) {
+        _cleanup_(digest_freep) Digest *digest = week();
+
+        add_check(digest, (Sample){ "blog", .blind = 60 });
+        add_check(digest, (Sample){ "web1", .counts_as = DIGEST_SERVER });
+        add_check(digest, (Sample){ "backup", .down = 7200, .counts_as = DIGEST_JOB });
+        assert_report(digest, "1 incident, 100.000% available\n"
+                              "From 2026-05-11 to 2026-05-17 (UTC), 1 check had no incident and an "
+                              "availability of "
+                              "100.000%, with 99.990% of the time observed.\n"
+                              "1 server had no incident.\n1 job had 1 incident.\n\n"
+                              "Servers and jobs:\n• backup: down 2 h\n"
+                              "  from 2026-05-11 00:00, no DOWN was sent: 502 • forged");
+}
+
+static void test_each_check_is_named_once(void) {
+        _cleanup_(digest_freep) Digest *digest = week();
+
+        for (int i = 0; i < 12; i++) {
+                g_autofree char *name = g_strdup_printf("rack-%c", 'a' + i);
+
+                add_check(digest, (Sample){ name, .down = 300, .start = 3600 + 10 * i, .was_told = i == 5 });
+        }
+        add_check(digest, (Sample){ "shop", .down = 45, .start = 3721, .outages = 9, .was_told = true });
+        add_check(digest, (Sample){ "old", .down = 600, .start = 7200, .was_told = true });
+        add_check(digest, (Sample){ "db", .down = 30, .start = 9000, .is_open = true, .was_told = true });
+        digest_add_disabled(digest, &(Check){ .id = (char *) "old", .name = (char *) "old" });
+        assert_report(digest, "4 incidents, 99.952% available\n"
+                              "From 2026-05-11 to 2026-05-17 (UTC), 15 checks had 4 incidents and an "
+                              "availability of 99.952%.\n\n"
+                              "Needs attention now:\n"
+                              "• db (down now): down 30 s, 99.995% available\n"
+                              "  from 2026-05-11 02:30: 502 • forged\n"
+                              "• old is disabled\n"
+                              "  in the period: down 10 min, 99.900% available\n"
+                              "  from 2026-05-11 02:00: 502 • forged\n\n"
+                              "Checks, by their time down:\n"
+                              "• rack-a, rack-b, rack-c and 9 more\n"
+                              "  the worst: down 5 min, 99.950% available\n"
+                              "  from 2026-05-11 01:00: 502 • forged\n"
+                              "• shop: down 45 s in 9 outages, 99.992% available\n"
+                              "  from 2026-05-11 01:02: 502 • forged");
+}
+
+/* "foreign" would join the two others in one incident. */
+static void test_removed_checks(void) {
+        _cleanup_(digest_freep) Digest *digest = week();
+
+        add_check(digest, (Sample){ "foreign", .down = 600, .is_removed = true, .is_left_out = true });
+        add_check(digest, (Sample){ "tagged", .down = 30, .is_removed = true });
+        add_check(digest, (Sample){ "told", .down = 30, .start = 60, .was_told = true, .is_removed = true,
+                                          .is_left_out = true });
+        assert_report(digest, "2 incidents, 99.995% available\n"
+                              "From 2026-05-11 to 2026-05-17 (UTC), 2 checks had 2 incidents and an "
+                              "availability of 99.995%.\n\n"
+                              "Checks, by their time down:\n"
+                              "• tagged (removed): down 30 s, 99.995% available\n"
+                              "  from 2026-05-11 00:00, no DOWN was sent\n"
+                              "• told (removed): down 30 s, 99.995% available\n"
+                              "  from 2026-05-11 00:01: 502 • forged");
 }
 
 static void test_unobserved_time_is_not_up(void) {
         _cleanup_(digest_freep) Digest *digest = week();
-        g_autofree char *body = NULL;
 
         digest->range.since += 90 * USEC_PER_MINUTE;
-        add_check(digest, "blog", 0, WEEK_SECONDS);
-        body = body_of(digest, /* hides_reasons= */ false);
-        g_assert_cmpstr(body, ==,
-                        "From 2026-05-11 01:30 to 2026-05-17 (UTC), no check was observed.\n\n"
-                        "The worst figures:\n• blog: not observed");
+        add_check(digest, (Sample){ "blog", .blind = WEEK_SECONDS });
+        assert_report(digest, "not observed\n"
+                              "From 2026-05-11 01:30 to 2026-05-17 (UTC), 1 check was not observed.\n\n"
+                              "Checks, by their time down:\n• blog: not observed");
 }
 
 static void test_many_checks_stay_short(void) {
         _cleanup_(digest_freep) Digest *digest = week();
-        g_autofree char *body = NULL;
+        g_autofree char *mail = NULL, *chat = NULL;
 
         for (unsigned i = 1; i <= 1000; i++) {
                 g_autofree char *name = g_strdup_printf("site-%u", i);
 
-                add_check(digest, name, i, 0);
+                add_check(digest, (Sample){ name, .down = i, .start = INT64_C(300) * i });
         }
-        body = body_of(digest, /* hides_reasons= */ false);
-        g_assert_nonnull(strstr(body, "1000 checks had 1000 outages"));
-        g_assert_nonnull(strstr(body, "first:\n• site-1000: "));
-        g_assert_true(g_str_has_suffix(body, "• site-991: 99.836%, down 16 min 31 s\nand 990 more"));
-        g_assert_cmpuint(strlen(body), <, 2000);
+        add_check(digest, (Sample){ "backup", .down = 60, .counts_as = DIGEST_JOB });
+        digest_finish(digest);
+        mail = text_of(digest, 2000, /* hides_reasons= */ false);
+        g_assert_nonnull(strstr(mail, "1000 checks had 1000 incidents"));
+        g_assert_nonnull(strstr(mail, "down:\n• site-1000: "));
+        g_assert_nonnull(strstr(mail, "\nand 990 more\n"));
+        chat = text_of(digest, 774, /* hides_reasons= */ false);
+        g_assert_nonnull(strstr(chat, "\nand 996 more\n\nServers and jobs:\n• backup: "));
 }
 
 int main(int argc, char **argv) {
         g_test_init(&argc, &argv, NULL);
-        g_test_add_func("/reports/digest/three-checks", test_three_checks);
+        g_test_add_func("/reports/digest/beats-are-counted-apart", test_beats_are_counted_apart);
+        g_test_add_func("/reports/digest/each-check-is-named-once", test_each_check_is_named_once);
+        g_test_add_func("/reports/digest/removed-checks", test_removed_checks);
         g_test_add_func("/reports/digest/unobserved-time-is-not-up", test_unobserved_time_is_not_up);
         g_test_add_func("/reports/digest/many-checks-stay-short", test_many_checks_stay_short);
         return g_test_run();
