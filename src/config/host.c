@@ -8,6 +8,8 @@
 
 #include "base/text.h"
 #include "base/url-login.h"
+#include "model/kinds.h"
+#include "model/peer.h"
 
 static bool is_host_name(const char *host, size_t length) {
         if (length == 0 || length > 253 || host[0] == '.' || host[0] == '-')
@@ -128,4 +130,17 @@ bool text_is_wildcard(const char *host) {
 bool text_is_loopback(const char *host) {
         return g_ascii_strcasecmp(host, "localhost") == 0 || strcmp(host, "::1") == 0 ||
                (g_str_has_prefix(host, "127.") && strspn(host, "0123456789.") == strlen(host));
+}
+
+char *check_target_host(const Check *check) {
+        const char *target = check->target ?: "";
+        char *host = NULL;
+
+        if (check->type == CHECK_ICMP)
+                return g_strdup(target);
+        if (check->type == CHECK_HTTP)
+                (void) text_split_url(target, NULL, &host, &(const char *){ NULL });
+        else if (check->type != CHECK_NODE && check_kinds[check->type].form == TARGET_ADDRESS)
+                (void) address_split(target, &host, NULL);
+        return host;
 }

@@ -17,3 +17,7 @@ int text_split_url(const char *url, bool *ret_tls, char **ret_host, const char *
 char *domain_to_ascii(const char *text);
 bool text_is_loopback(const char *host);
 bool text_is_wildcard(const char *host); /* 0.0.0.0 or :: */
+
+struct Check;
+/* The host to which the probes of the check connect, or NULL. The caller frees. */
+char *check_target_host(const struct Check *check);

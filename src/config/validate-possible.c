@@ -25,21 +25,8 @@
 /* ---- the target ---- */
 
 /* NULL: the kind connects to no host of its target. */
-static char *host_of(const Check *check) {
-        const char *target = check->target ?: "";
-        char *host = NULL;
-
-        if (check->type == CHECK_ICMP)
-                return g_strdup(target);
-        if (check->type == CHECK_HTTP)
-                (void) text_split_url(target, NULL, &host, &(const char *){ NULL });
-        else if (check->type != CHECK_NODE && check_kinds[check->type].form == TARGET_ADDRESS)
-                (void) address_split(target, &host, NULL);
-        return host;
-}
-
 static Diagnostic *other_family(const Check *check) {
-        g_autofree char *host = host_of(check);
+        g_autofree char *host = check_target_host(check);
         const unsigned family = host && strchr(host, ':') ? 6 : 4;
 
         if (!host || check->ip == 0 || check->ip == family ||
@@ -66,7 +53,8 @@ static Diagnostic *impossible_name(const char *host) {
 }
 
 static Diagnostic *impossible_host(const Check *check) {
-        g_autofree char *host = host_of(check), *bare = host ? g_strndup(host, strcspn(host, "%")) : NULL;
+        g_autofree char *host = check_target_host(check),
+                        *bare = host ? g_strndup(host, strcspn(host, "%")) : NULL;
         bool is_group;
         uint8_t bytes[16];
 

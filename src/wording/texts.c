@@ -6,9 +6,11 @@
 #include "base/limits.h"
 #include "base/short-list.h"
 #include "base/text.h"
+#include "config/host.h"
 #include "config/unstable-fit.h"
 #include "model/incident.h"
 #include "template/template.h"
+#include "wording/event-list.h"
 #include "wording/footer.h"
 #include "wording/note.h"
 #include "wording/reason.h"
@@ -102,7 +104,7 @@ static bool shares_its_event(const Writer *writer, const NoticeItem *item) {
         return false;
 }
 
-/* In a message about several events, the footer is about the first. Each line of a mail has its own time. */
+/* In a message about several events, the footer is about the first. A mail has the times in its list. */
 static void add_footer(const Writer *writer, MessageContext *context, const NoticeItem *item) {
         const char *name = message_context_get(context)->check->name.bytes;
         const bool is_single = writer->message->notice->items->len == 1;
@@ -454,37 +456,68 @@ static char *shorten_summary(const NoticeItem *item, const char *summary, size_t
         return text_shorten(shorter, max);
 }
 
-/* "DOWN disk: 2 % free (on alpha, down since 2026-05-12 18:23:05 UTC)" */
-static char *default_line(const Writer *writer, const NoticeItem *item, MessageContext *context) {
-        const TemplateContext variables = plain_variables(writer, item, context), *v = &variables;
-        g_autofree char *summary = shorten_summary(item, v->summary.bytes,
-                        writer->options->names_all ? LINE_UNITS : GATHERED_LINE_UNITS);
-        g_autoptr(GString) remarks = g_string_new(NULL);
+/* NULL: the target has no host, or the event is no outage. */
+static char *server_text(const NoticeItem *item, MessageContext *context) {
+        g_autofree char *host =
+                        item->event == NOTICE_DOWN ? check_target_host(item->transition->check) : NULL;
 
-        add_part(remarks, ", ", v->host.n > 0 ? g_strconcat("on ", v->host.bytes, NULL) : NULL);
-        add_part(remarks, ", ", writer->options->is_mail ? footer_time_text(item, writer->zones) : NULL);
-        if (writer->options->is_mail && item->event == NOTICE_DOWN)
-                add_part(remarks, ", ", shorten_line(lateness_remark(item, v->note.bytes, writer->zones)));
-        else if (item_note_has(item, NOTED_UNCONFIRMED))
-                add_part(remarks, ", ", g_strdup(NOTE_UNCONFIRMED));
-        add_part(remarks, ", ", writer->options->is_mail ? calm_text(item) : NULL);
-        add_part(remarks, ", ", writer->options->is_mail ? changed_text(item, v) : NULL);
-        add_part(remarks, ", ", writer->options->is_mail ? footer_beat_text(item, writer->zones) : NULL);
-        add_part(remarks, ", ", sequel_text(item, v));
-        add_part(remarks, ", ", unwatched_text(item, writer->zones));
-        if (v->note.n > 0 && (item->event == NOTICE_RECOVERED || item->event == NOTICE_UNSTABLE))
-                add_part(remarks, ", ", g_strdup(v->note.bytes));
-        return remarks->len > 0 ? g_strdup_printf("%s (%s)", summary, remarks->str) : TAKE_PTR(summary);
+        return text_is_set(host) ? g_strconcat("on ", message_context_keep_name(context, host).bytes, NULL)
+                                 : NULL;
 }
 
-/* Indents the description under the line of its check. */
-static void add_description(GString *text, const NoticeItem *item, const TemplateContext *variables) {
+static void fill_remarks(
+                const Writer *writer, MessageContext *context, const TemplateContext *v, EventLine *line) {
+        const NoticeItem *item = line->item;
+        char **remarks = line->remarks;
+
+        remarks[REMARK_SERVER] = server_text(item, context);
+        remarks[REMARK_NODE] = v->host.n > 0 ? g_strconcat("on ", v->host.bytes, NULL) : NULL;
+        remarks[REMARK_SEQUEL] = sequel_text(item, v);
+        remarks[REMARK_UNWATCHED] = unwatched_text(item, writer->zones);
+        if (writer->options->is_mail) {
+                remarks[REMARK_WITNESS] = witness_text(item, context);
+                remarks[REMARK_TIME] = footer_time_text(item, writer->zones);
+                remarks[REMARK_CALM] = calm_text(item);
+                remarks[REMARK_CHANGED] = changed_text(item, v);
+                remarks[REMARK_BEAT] = footer_beat_text(item, writer->zones);
+        }
+        if (writer->options->is_mail && item->event == NOTICE_DOWN)
+                remarks[REMARK_LATENESS] = shorten_line(lateness_remark(item, v->note.bytes, writer->zones));
+        else if (item_note_has(item, NOTED_UNCONFIRMED))
+                remarks[REMARK_LATENESS] = g_strdup(NOTE_UNCONFIRMED);
+        if (v->note.n > 0 && (item->event == NOTICE_RECOVERED || item->event == NOTICE_UNSTABLE))
+                remarks[REMARK_NOTE] = g_strdup(v->note.bytes);
+}
+
+static EventLine *default_line(const Writer *writer, const NoticeItem *item, MessageContext *context) {
+        const TemplateContext v = plain_variables(writer, item, context);
+        const bool gives_reason = item->event == NOTICE_DOWN || item->event == NOTICE_REMINDER ||
+                                  item->event == NOTICE_CANNOT_PROBE;
+        EventLine *line = g_new0(EventLine, 1);
+
+        line->item = item;
+        line->summary = shorten_summary(item, v.summary.bytes,
+                        writer->options->names_all ? LINE_UNITS : GATHERED_LINE_UNITS);
+        if (gives_reason && v.snapshot.detail.n > 0)
+                line->reason = shorten_summary(item, v.snapshot.detail.bytes, LINE_UNITS);
+        if (item->event == NOTICE_REMINDER)
+                line->bare = g_strconcat(v.title.bytes, ": down for ", v.downtime.bytes, NULL);
+        else
+                line->bare = g_strdup(v.title.bytes);
+        fill_remarks(writer, context, &v, line);
+        return line;
+}
+
+/* EventLine.description */
+static char *indented_description(const NoticeItem *item, const TemplateContext *variables) {
         g_autofree char *description = description_text(item, variables);
         g_auto(GStrv) lines = description ? g_strsplit(description, "\n", -1) : NULL;
+        GString *text = g_string_new(NULL);
 
         for (char **p = lines; p && *p; p++)
                 if (**p)
-                        add_part(text, "\n  ", g_strdup(*p));
+                        g_string_append_printf(text, "\n  %s", *p);
+        return g_string_free(text, /* free_segment= */ FALSE);
 }
 
 /* In a chat, descriptions must not crowd out the names of further checks, or the link. */
@@ -526,9 +559,24 @@ static bool has_room_for_line(const GString *text, unsigned n, bool names_follow
         return n < GATHERED_LINES && (!names_follow || text->len < NAMES_AFTER_BYTES);
 }
 
+/* Returns the parts of the line, which the caller frees. */
+static EventLine *add_default_line(const Writer *writer, GString *text, const GPtrArray *items,
+                const NoticeItem *item, MessageContext *context) {
+        EventLine *line = default_line(writer, item, context);
+
+        add_part(text, "\n", event_line_text(line, writer->options->markdown));
+        if (writer->options->names_all || has_room_in_chat(text, items, message_context_get(context))) {
+                line->description = indented_description(item, message_context_get(context));
+                g_string_append(text, line->description);
+        }
+        return line;
+}
+
+/* The lines are first written whole, which shows how many fit. They stay so beside those of a template. */
 static char *gather_lines(Writer *writer, const GPtrArray *items, bool *ret_used_template) {
         const bool names_all = writer->options->names_all, names_follow = must_name_all(writer, items);
         GString *text = g_string_new(NULL);
+        g_autoptr(GPtrArray) defaults = g_ptr_array_new_with_free_func(event_line_free_item);
         unsigned n;
 
         *ret_used_template = false;
@@ -545,14 +593,14 @@ static char *gather_lines(Writer *writer, const GPtrArray *items, bool *ret_used
                 if (line) {
                         *ret_used_template = true;
                         g_string_append(separate(text, "\n"), line);
-                } else {
-                        add_part(text, "\n", quote(writer, default_line(writer, item, context)));
-                        if (names_all || has_room_in_chat(text, items, message_context_get(context)))
-                                add_description(text, item, message_context_get(context));
-                }
+                } else
+                        g_ptr_array_add(defaults, add_default_line(writer, text, items, item, context));
                 while (text->str[text->len - 1] == '\n')
                         g_string_truncate(text, text->len - 1);
         }
+        if (!*ret_used_template)
+                add_part(g_string_truncate(text, 0), "",
+                                event_list_text(defaults, writer->options->markdown));
         if (names_follow) {
                 add_part(text, "\n", quote(writer, names_line(writer, items, n, NOTICE_UNSTABLE)));
                 add_part(text, "\n", quote(writer, names_line(writer, items, n, NOTICE_STABLE)));

@@ -304,22 +304,21 @@ static void test_a_cause_comes_first(void) {
         assert_done(cluster_change(CHANGE_EDIT, "alert", "ops", "{'disabled':false}"));
         cluster_play(15 * SEC);
         assert_matches(mail_with("DOWN uplink and 3 more")->body,
-                        "^DOWN uplink: .* \\(down since " MOMENT
-                        "\\)\nDOWN gateway: .*\nDOWN api: .*\nDOWN db: .*\n\n"
+                        "^these 4 checks: .*\nseen by a\ndown since " MOMENT
+                        ".*\nDOWN uplink\nDOWN gateway\nDOWN api\nDOWN db\n\n"
                         "for details, run: quctl why uplink\n$");
         cluster_end();
 }
 
-static void test_each_line_says_if_it_is_down_again(void) {
+static void test_several_are_down_again(void) {
         begin(1);
         add_check("api", "");
         add_check("db", "");
         play_targets(/* fail= */ true, MINUTE);
         play_targets(/* fail= */ false, MINUTE);
         play_targets(/* fail= */ true, MINUTE);
-        assert_matches(mail_with("DOWN")->body,
-                        "^(DOWN \\w+: .* \\(down since " MOMENT ", second outage since " CLOCK
-                        " UTC, a recovery message .*\\)\n){2,3}\n");
+        assert_matches(mail_with("DOWN")->body, "\ndown since " MOMENT ".*\nsecond outage since " CLOCK
+                                                " UTC\na recovery message .*\n(DOWN \\w+\n){2,3}\n");
         cluster_end();
 }
 
@@ -452,7 +451,7 @@ int main(int argc, char **argv) {
         g_test_add_func("/mails/gaps/late-report", test_a_late_report_is_ignored);
         g_test_add_func("/mails/no-quorum", test_the_thread_of_a_lost_quorum);
         g_test_add_func("/mails/cause-first", test_a_cause_comes_first);
-        g_test_add_func("/mails/several/down-again", test_each_line_says_if_it_is_down_again);
+        g_test_add_func("/mails/several/down-again", test_several_are_down_again);
         g_test_add_func("/mails/open-note", test_recovered_points_out_an_open_note);
         g_test_add_func("/mails/host", test_the_host_of_a_unit);
         g_test_add_func("/mails/skipped/released-words", test_a_released_node_skips_in_words);

@@ -866,9 +866,9 @@ static void test_descriptions_leave_room(void) {
         edit("alert", "ops", "{'disabled':true}");
         set_failing(true);
         assert_sent(until_hour(9) + MINUTE, "day: DOWN api, db, web");
-        assert_matches(body(0), "x{400}\nDOWN db: .*\n  x{400}\nDOWN web: ");
+        assert_matches(body(0), "x{400}\nDOWN db\n  x{400}\nDOWN web\n");
         context = texts_render(cluster.mails->pdata[0], &(TextOptions){}); /* as for a chat */
-        assert_matches(message_context_get(context)->text.bytes, "x{400}\nDOWN db: .*\nDOWN web: ");
+        assert_matches(message_context_get(context)->text.bytes, "x{400}\nDOWN db\nDOWN web\n");
         cluster_end();
 }
 

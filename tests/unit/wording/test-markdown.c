@@ -107,7 +107,9 @@ static void test_default_texts(void) {
         assert_request("telegram", notice, NULL, "DOWN _web\\nno *.gz\\n");
 
         g_ptr_array_add(notice->items, notice_item_copy(notice_first(notice)));
-        assert_request("discord", notice, NULL, "DOWN \\\\_web and 1 more\\nDOWN \\\\_web: no \\\\*.gz\\n");
+        assert_request("discord", notice, NULL,
+                        "DOWN \\\\_web and 1 more\\nthese 2 checks: no \\\\*.gz\\non example.com\\nDOWN "
+                        "\\\\_web\\n");
 }
 
 static void test_own_template(void) {

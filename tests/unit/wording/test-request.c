@@ -159,7 +159,7 @@ static void assert_cut_body(unsigned n_events, const char *body_template, const 
 static void test_limit_keeps_count(void) {
         assert_cut_body(2, "{{.Check.Name}}", "{\"a\":\"database\\ndatabase\"}");
         assert_cut_body(12, "{{.Check.Name}}", "{\"a\":\"database\\ndatabase\\nda… (12 events in all)\"}");
-        assert_cut_body(12, NULL, "{\"a\":\"DOWN database and 11 more\\nDOWN database…\"}");
+        assert_cut_body(12, NULL, "{\"a\":\"DOWN database and 11 more\\nthese 12 chec…\"}");
 }
 
 /* expected: NULL if nothing is sent */
