@@ -171,6 +171,8 @@ static void update_reason(Holds *holds, const Due *due, const CheckView *view, N
                 transition_explain_unprobed(holds, due->check, transition);
         if (incident->kind != INCIDENT_OUTAGE || incident->phase != INCIDENT_OPEN || !due->check)
                 return;
+        verdict_drop_undone(holds->master->verdict, due->check->id, holds->master->boottime,
+                        transition->changes);
         if (view && view->not_ok > 0) {
                 if (text_is_set(view->detail) && g_strcmp0(view->detail, transition->detail) == 0)
                         return;

@@ -11,9 +11,20 @@
 #include "model/findings.h"
 #include "model/to-phrase.h"
 
-/* Why the vote is not for "up", or NULL. */
-static const char *objection_of(const ExplainedVote *vote, const char *result) {
-        return vote->counts && g_strcmp0(vote->result, result) == 0 ? vote->detail ?: "" : NULL;
+static bool has_result(const ExplainedVote *vote, const char *result) {
+        return vote->counts && g_strcmp0(vote->result, result) == 0;
+}
+
+/* Why the vote is not for "up", in the words of the first vote with that cause. NULL: it has another
+ * result. */
+static const char *objection_of(const Explanation *e, const ExplainedVote *vote, const char *result) {
+        if (!has_result(vote, result))
+                return NULL;
+        FOREACH (const ExplainedVote, first, e->votes)
+                if (has_result(first, result) &&
+                                votes_share_cause(first->detail, first->reason, vote->detail, vote->reason))
+                        return first->detail ?: "";
+        return NULL;
 }
 
 /* "timeout (alpha, bravo); no route (charlie)", or "". After the error of a job or server, the names of
@@ -23,7 +34,7 @@ static char *reasons_text(const Explanation *e, const char *result) {
         GString *text = g_string_new(NULL);
 
         FOREACH (const ExplainedVote, vote, e->votes) {
-                const char *reason = objection_of(vote, result), *separator = " (";
+                const char *reason = objection_of(e, vote, result), *separator = " (";
 
                 if (!reason || !g_hash_table_add(said, (char *) reason))
                         continue;
@@ -31,7 +42,7 @@ static char *reasons_text(const Explanation *e, const char *result) {
                 if (why_is_about_beats(e))
                         continue;
                 FOREACH (const ExplainedVote, other, e->votes)
-                        if (g_strcmp0(objection_of(other, result), reason) == 0) {
+                        if (g_strcmp0(objection_of(e, other, result), reason) == 0) {
                                 g_string_append_printf(text, "%s%s", separator, other->name ?: "");
                                 separator = ", ";
                         }

@@ -11,13 +11,13 @@ static char *cause_text(const Reason *reason) {
         return reason_to_phrase(&bare);
 }
 
-static bool is_first_cause(const Incident *incident, const char *cause) {
+static bool is_first_cause(const Incident *incident, const char *cause, const Reason *told) {
         g_autoptr(GPtrArray) reasons = transition_reasons(incident->transition);
 
         FOREACH (const Reason, reason, reasons) {
                 g_autofree char *first = cause_text(reason);
 
-                if (g_str_equal(first, cause))
+                if (votes_share_cause(first, reason, cause, told))
                         return true;
         }
         return false;
@@ -36,7 +36,7 @@ static void add_causes(Entries *entries, const Incident *incident, const Transit
                         .detail = cause,
                 };
 
-                if (!reason->abstains && !is_first_cause(incident, cause))
+                if (!reason->abstains && !is_first_cause(incident, cause, reason))
                         entries_add(entries, &event);
         }
 }

@@ -47,6 +47,20 @@ Fault reason_fault(const Reason *reason) {
         return reason->fault != FAULT_UNKNOWN ? reason->fault : kinds[reason->kind].fault;
 }
 
+bool reason_measures_time(const Reason *reason) {
+        if (!reason)
+                return false;
+        return reason->kind == REASON_TOO_SLOW ||
+               (reason->kind == REASON_WRONG_ANSWER && g_strcmp0(reason->subject, REASON_SUBJECT_RTT) == 0);
+}
+
+/* An older node sends only the detail, and counts with the others by that. */
+bool votes_share_cause(
+                const char *detail, const Reason *reason, const char *other_detail, const Reason *other) {
+        return g_str_equal(detail ?: "", other_detail ?: "") ||
+               (reason_measures_time(reason) && reason_measures_time(other));
+}
+
 bool reason_lacks_network(const Reason *reason) {
         return reason->kind == REASON_NO_INTERNET || reason->kind == REASON_NO_ROUTE ||
                reason->kind == REASON_RESOLVER_FAILS || reason->kind == REASON_RESOLVER_SILENT;

@@ -79,7 +79,8 @@ DECLARE_STRTAB(fault, Fault);
 typedef enum ReasonKind { REASON_KINDS(REASON_KIND_VALUE) _REASON_KIND_MAX } ReasonKind;
 DECLARE_STRTAB(reason_kind, ReasonKind);
 
-#define REASON_LIST_MAX 80 /* in a list: one for each voter, and a few for all of them */
+#define REASON_SUBJECT_RTT "rtt" /* of a wrong answer: that condition has failed */
+#define REASON_LIST_MAX 80       /* in a list: one for each voter, and a few for all of them */
 
 /* Its sentence is: the text, the addition, the quote, the hint. */
 typedef struct Reason {
@@ -115,6 +116,11 @@ DECLARE_OBJECT(Reason, reason);
 Fault reason_fault(const Reason *reason);
 /* The node cannot reach the internet, or no resolver answers it. */
 bool reason_lacks_network(const Reason *reason);
+/* Whether its sentence has a response time, which differs from one probe to the next. Accepts NULL. */
+bool reason_measures_time(const Reason *reason);
+/* Whether two votes on one check have the same cause. Each argument may be NULL. */
+bool votes_share_cause(
+                const char *detail, const Reason *reason, const char *other_detail, const Reason *other);
 size_t reason_size(const Reason *reason); /* an upper bound of its JSON; G_MAXINT: a text is too long */
 
 /* The row for a member `reasons`. */

@@ -69,10 +69,16 @@ static void icmp_judge(Icmp *icmp) {
         observation->first_byte = ping->round_trips_usec / ping->n_answered;
         if (icmp->measures_loss) /* the time between the requests is not the target's */
                 observation->total = observation->resolve + observation->first_byte;
-        failure = conditions_failure(probe->check, SUBJECT_LOSS, 100 - 100 * ping->n_answered / ping->n_sent)
-                                  ?: conditions_failure(probe->check, SUBJECT_RTT, observation->first_byte);
+        failure = conditions_failure(
+                        probe->check, SUBJECT_LOSS, 100 - 100 * ping->n_answered / ping->n_sent);
         if (failure)
-                probe_finish_as(probe, OBSERVATION_FAILED, REASON_WRONG_ANSWER, failure);
+                return probe_finish_as(probe, OBSERVATION_FAILED, REASON_WRONG_ANSWER, failure);
+        failure = conditions_failure(probe->check, SUBJECT_RTT, observation->first_byte);
+        if (failure)
+                probe_finish_with(probe, OBSERVATION_FAILED,
+                                &(Reason){ .kind = REASON_WRONG_ANSWER,
+                                                .text = failure,
+                                                .subject = (char *) REASON_SUBJECT_RTT });
         else
                 probe_finish(probe, OBSERVATION_OK, "");
 }

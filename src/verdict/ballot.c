@@ -243,7 +243,7 @@ GPtrArray *ballot_failing_answer(const Ballot *ballot, bool may_quote) {
         return NULL;
 }
 
-/* Votes are the same if their details are. So a node that sends only that counts with the others. */
+/* The first vote with a cause words it for all. */
 static void add_reasons(
                 const Ballot *ballot, ObservationResult result, usec_t fresh_after, GPtrArray **reasons) {
         const char *details[PEERS_MAX];
@@ -256,7 +256,7 @@ static void add_reasons(
 
                 if (!ballot_is_fresh(ballot, i, fresh_after) || vote->result != result)
                         continue;
-                while (j < n_groups && !g_str_equal(details[j], vote->detail ?: ""))
+                while (j < n_groups && !votes_share_cause(details[j], groups[j], vote->detail, vote->reason))
                         j++;
                 if (j == n_groups) {
                         details[n_groups] = vote->detail ?: "";

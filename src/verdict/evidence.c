@@ -102,12 +102,12 @@ static bool reports_change(const Ballot *ballot, size_t i, usec_t fresh_after, c
         return false;
 }
 
-static bool is_agreed(const Ballot *ballot, usec_t fresh_after, const TargetChange *change) {
+size_t ballot_count_change(const Ballot *ballot, usec_t fresh_after, const TargetChange *change) {
         size_t n = 0;
 
         for (size_t i = 0; i < ballot->n; i++)
                 n += reports_change(ballot, i, fresh_after, change);
-        return n >= majority_of(ballot->n);
+        return n;
 }
 
 /* Two majorities share a voter, so the voter with the most agreed changes nearly always has them all. */
@@ -122,7 +122,7 @@ GPtrArray *ballot_agreed_changes(const Ballot *ballot, usec_t fresh_after) {
                         continue;
                 agreed = g_ptr_array_new_with_free_func(target_change_free_item);
                 FOREACH (const TargetChange, change, vote->changes)
-                        if (is_agreed(ballot, fresh_after, change))
+                        if (ballot_count_change(ballot, fresh_after, change) >= majority_of(ballot->n))
                                 g_ptr_array_add(agreed, target_change_copy(change));
                 if (agreed->len > list_length(most)) {
                         g_clear_pointer(&most, g_ptr_array_unref);

@@ -28,5 +28,7 @@ FailedProbe *evidence_last_failure(const Evidence *evidence); /* or NULL; the ca
  * between. Otherwise NULL. The caller frees it. */
 char *evidence_bad_server(const Evidence *evidence, unsigned n_failed);
 
+/* The fresh votes that report the change. */
+size_t ballot_count_change(const Ballot *ballot, usec_t fresh_after, const TargetChange *change);
 /* Of TargetChange: those that a majority of the fresh votes has. NULL: none. The caller frees the list. */
 GPtrArray *ballot_agreed_changes(const Ballot *ballot, usec_t fresh_after);

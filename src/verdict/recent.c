@@ -3,6 +3,8 @@
 
 #include <assert.h>
 
+#include "model/reason.h"
+
 #define WINDOW_MASK ((UINT64_C(1) << UNSTABLE_WINDOW) - 1)
 #define REASONS_MAX 4
 #define BLIP_PROBES_MAX 2 /* an outage has a failed probe and two failed rounds */
@@ -228,7 +230,9 @@ void recent_add(Recent *recent, const Observation *observation, RecentFlags flag
         if (observation->result == OBSERVATION_FAILED) {
                 extend_run(recent, flags, now_usec);
                 shift_sets(recent, /* has_failed= */ true);
-                note_reason(recent, observation->detail ?: "");
+                /* The ring has the time of each probe. In the text, it would make each a reason of its
+                 * own. */
+                note_reason(recent, reason_measures_time(observation->reason) ? "too slow" : observation->detail ?: "");
                 return;
         }
 

@@ -186,6 +186,8 @@ static usec_t time_to_confirm(const Verdict *verdict, const CheckVotes *votes, u
 /* Such a reason changes no word of a message, and clients read its kind from the votes. In the records of a
  * mass outage it would cost a tenth more memory. */
 static bool only_labels_its_text(const Reason *reason) {
+        if (reason_measures_time(reason)) /* the history needs the kind to recognize that cause */
+                return false;
         return reason->text && !reason->quote && !reason->hint && !reason->subject && reason->status == 0;
 }
 

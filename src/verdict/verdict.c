@@ -460,6 +460,22 @@ bool verdict_has_failed_since(const Verdict *verdict, const char *check_id, usec
                votes->past[0].said == CHECK_DOWN;
 }
 
+usec_t verdict_failure_age(const Verdict *verdict, const char *check_id, usec_t now_usec) {
+        const CheckVotes *votes = verdict_find(verdict, check_id);
+        const usec_t failed_at = votes ? ballot_agreed_at(&votes->ballot, CHECK_DOWN) : 0;
+
+        return failed_at > 0 ? usec_sub(vote_instant(now_usec, 0), failed_at) : USEC_INFINITY;
+}
+
+void verdict_drop_undone(const Verdict *verdict, const char *check_id, usec_t now_usec, GPtrArray *changes) {
+        const CheckVotes *votes = verdict_find(verdict, check_id);
+
+        for (unsigned i = list_length(changes); votes && i-- > 0;)
+                if (ballot_count_change(&votes->ballot, check_votes_fresh_after(verdict, votes, now_usec),
+                                    changes->pdata[i]) == 0)
+                        g_ptr_array_remove_index(changes, i);
+}
+
 uint64_t verdict_progress(const Verdict *verdict) {
         return verdict->n_changes + verdict->n_rounds + verdict->n_restarts;
 }
