@@ -3,6 +3,9 @@
 /* A job and its beat check. A punctual job causes no DOWN, whatever happens to the nodes. A missed beat
  * causes one, unless no node could take it. */
 
+#include <string.h>
+
+#include "base/text.h"
 #include "model/beat.h"
 #include "oracle.h"
 #include "scene.h"
@@ -19,6 +22,8 @@
 void jobs_decides(Sim *sim, const CheckStatus *status) {
         usec_t age = sim->now - sim->scene->beat_at;
 
+        if (text_is_set(sim->scene->findings))
+                return;
         /* The clocks of the nodes run up to 5 % fast. */
         if (status->state == CHECK_DOWN && age < (EVERY_USEC + GRACE_USEC) * 95 / 100)
                 sim_fail(sim, "a beat is overdue %.1f s after the last one", (double) age / 1e6);
@@ -29,6 +34,9 @@ static bool report(Sim *sim, SimNode *node) {
         Change *change = operators_change(sim, CHANGE_BEAT, "");
         usec_t at = sim->now;
 
+        beat.lists_findings = sim->scene->findings;
+        beat.failed = text_is_set(sim->scene->findings);
+        beat.message = (char *) sim->scene->findings;
         change->body = codec_encode_text(&beat_type, &beat);
         if (!scene_ask(sim, node, change, CALL_USEC))
                 return false;
@@ -157,7 +165,53 @@ static void play(Sim *sim) {
         scene_end(sim);
 }
 
+/* ---- a server ---- */
+
+/* Each silence is news once to an alert that has the DOWN of a finding. */
+bool jobs_silence_is_news(const Sim *sim, const NoticeItem *item, usec_t told_at) {
+        const Scene *scene = sim->scene;
+
+        if (!scene || !text_is_set(scene->findings) || !g_str_equal(notice_item_check_id(item), SCENE_CHECK))
+                return false;
+        return sim->now - scene->beat_at >= (EVERY_USEC + GRACE_USEC) * 95 / 100 &&
+               told_at < WALL_USEC + scene->beat_at + EVERY_USEC + GRACE_USEC;
+}
+
+static void run_server(Sim *sim, const char *findings) {
+        sim->scene->findings = findings;
+        for (unsigned i = 0; i < 3; i++)
+                run_job(sim);
+}
+
+/* The master's restart may excuse one report. */
+static void fall_silent(Sim *sim) {
+        scene_pass(sim, sim_random(sim, 2 * GRACE_USEC));
+        restart_master(sim);
+        scene_pass(sim, EVERY_USEC + GRACE_USEC + SCENE_DECIDE_USEC + 2 * sim->rules.gather);
+        if (!strstr(sim->scene->detail, "within"))
+                sim_fail(sim, "the last word about a dead server is: %s", sim->scene->detail);
+}
+
+static void play_server(Sim *sim) {
+        scene_begin(sim, "\"type\":\"beat\"," TIMES);
+        sim->scene->beat_at = sim->now - USEC_PER_SEC;
+        run_server(sim, "");
+        for (unsigned i = 1; i <= 2; i++) {
+                run_server(sim, "/var is full");
+                scene_expect(sim, NOTICE_DOWN, 1, "a server has a finding");
+                fall_silent(sim);
+                scene_expect(sim, NOTICE_REMINDER, i, "a server dies behind a finding");
+        }
+        run_server(sim, "");
+        scene_expect(sim, NOTICE_RECOVERED, 1, "a server is healthy again");
+        fall_silent(sim);
+        scene_expect(sim, NOTICE_DOWN, 2, "a healthy server dies");
+        scene_end(sim);
+}
+
 const Script job_scripts[] = {
         { "job", "A job is punctual through failovers, then misses beats", 40, 0, play },
+        { "server", "A server dies with and without a finding, while the master restarts", 15, 0,
+                        play_server },
         {},
 };
