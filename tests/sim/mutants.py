@@ -784,7 +784,7 @@ MUTANTS = {
     "ALERT FAILING waits for the hours": (
         "alerts/rules.c", "incident->kind == INCIDENT_ALERT || !holds_is_off_duty", "!holds_is_off_duty"),
     "EXPIRING goes to all levels": (
-        "alerts/rules.c", "down_delay(check, other) < down_delay(check, alert)", "false"),
+        "alerts/rules.c", "precedence_takes_expiring(holds->precedence, check, other, alert)", "false"),
     "the last EXPIRING does not escalate": (
         "alerts/rules.c", "holds_wait_until(holds, usec_add(last, down_delay(check, alert)))", "true"),
     "a dead uplink is the alert's fault": (
@@ -857,6 +857,40 @@ MUTANTS = {
         "alerts/waits.c", "if (sent->again && !sent->knows &&", "if (false &&"),
     "a failed job waits for the first delay": (
         "alerts/waits.c", "return job_has_reported_failure(value, check) ?", "return false ?"),
+    "a finding skips the delay": (
+        "alerts/waits.c", "|| beat_is_from_server(beat)", ""),
+    "one bad look outlasts a minute": (
+        "alerts/waits.c", "length = wait_for_finding(wait.delay);", ";"),
+    "a further finding skips the delay": (
+        "alerts/further.c", "wait_for_finding(down_delay(check, alert))", "0"),
+    "silence waits like a finding": (
+        "alerts/waits.c", "&& !server_is_silent(holds->value, check->id)", ""),
+    "a dead server is up until its deadline": (
+        "alerts/incidents.c", "silence_lead(value, check, down)", "0"),
+    "the start of a silence is certain": (
+        "alerts/account.c", "transition_is_silence(value, down)", "false"),
+    "the grace time counts for the delays": (
+        "alerts/incidents.c", "ladder_from, patience)", "ladder_from, 0)"),
+    "a planned silence prolongs the delays": (
+        "alerts/account.c", "MIN(account.ladder_from, account.down)", "account.ladder_from"),
+    "a long gap counts as up": (
+        "history/recorder.c", "late_reports_add(&entries, accepted, next);", ""),
+    "a silence wakes all levels together": (
+        "alerts/waits.c", "usec_add(silence->down, wait.delay)", "wait.delay"),
+    "acknowledged findings hide a silence": (
+        "alerts/silence.c", "incident->ack_until = 0;", ""),
+    "a silence ends an acknowledgement for good": (
+        "alerts/silence.c", "incident->ack_until = old->silence->ack_until;", ";"),
+    "a silence is stored with an older node": (
+        "alerts/silence.c", "holds->master->has_new_facts &&", ""),
+    "a finding holds back a dependent": (
+        "cluster/silent.c", "return server_is_silent(value, check_id);", ";"),
+    "a finding excuses brief failures": (
+        "verdict/own-probes.c", "dependency_is_down(", "value_is_down("),
+    "a minute is an escalation": (
+        "alerts/precedence.c", "alert->after_usec > NO_ESCALATION_USEC", "alert->after_usec > 0"),
+    "a pager with a minute gets warnings": (
+        "alerts/precedence.c", "!alert_takes_reports(alert)", "false"),
     "a step of the clock is time down": (
         "history/recorder.c", "skipped.total += now->realtime - watched;", ""),
     "a node's own trouble is NO QUORUM": (
@@ -910,7 +944,8 @@ MUTANTS = {
     "UNSTABLE goes to all levels": (
         "alerts/rules.c", "!instability_is_for(holds, q->check, q->alert)", "false"),
     "a check's delay makes all levels the first": (
-        "alerts/instability.c", "comes_before(holds, other, alert)",
+        "alerts/instability.c",
+        "precedence_takes_unstable(holds->precedence, other, alert)",
         "down_delay(check, other) < down_delay(check, alert)"),
     "UNSTABLE has no delay": (
         "alerts/instability.c", "usec_add(status->unstable_since, down_delay(check, alert))", "status->unstable_since"),
