@@ -79,6 +79,10 @@ const char *core_older_root_server(const Core *core) {
         return name_of_member_without(core, FEATURE_ONLY_BY_NAME);
 }
 
+const char *core_older_receiver(const Core *core) {
+        return name_of_member_without(core, FEATURE_NEW_FACTS);
+}
+
 const FailedTest *core_failed_test(const Core *core, const char *alert_id) {
         if (feature_is_lacked_by(core, FEATURE_FAILED_TESTS, consensus_leader(core->consensus)))
                 return NULL;
