@@ -237,7 +237,7 @@ def test_the_past_shows_an_unstable_check():
     quctl("check", "remove", "flaky")
 
 
-def test_the_url_of_a_beat_is_shown_once():
+def test_the_url_of_a_beat_is_shown_only_on_request():
     page = visit("checks")
     page.click("Add check")
     page.fill(type="beat")
@@ -246,7 +246,7 @@ def test_the_url_of_a_beat_is_shown_once():
     page.sees("0 2 * * * quptime-beat run --url-file FILE -- PROGRAM")
     page.sees("0 2 * * * quptime-beat run --url-file FILE --shell 'LINE'")
     page.sees("0 2 * * * your-job; (s=$?; ")
-    url = page.text("pre")
+    pin, url = page.text("pre").splitlines()
     page.submit("Done")
     page.received.clear()
     world.hosts.nodes[1].run("curl", "-fsS", url)
@@ -258,6 +258,9 @@ def test_the_url_of_a_beat_is_shown_once():
     world.node.run("curl", "-fsS", url, "--data-binary", "one\n<b>two")
     page.sees("one\n<b>two", ".output")
     assert "Votes" not in page.text("main")
+    page.click("Show URLs")
+    page.sees(f"{pin}\n{url}", "dialog")
+    page.submit("Done")
 
 
 def test_the_cron_line_has_the_times_of_its_check():

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
-// The URL of a beat check. quctl generates the token and knows the address, and the page shows both once.
+// The URL of a beat check. quctl generates or reads the token, and knows the addresses and the pin.
 
 import { needsRoot } from "../access.js";
 import { list, run } from "../host.js";
@@ -25,7 +25,10 @@ function copyable(title, text) {
     return [el("div", { class: "spread" }, el("b", {}, title), isSecureContext && copyButton), code];
 }
 
-/** @typedef {{urls: string[], terminal_command: string, server_commands: string}} Printed by quctl */
+/**
+ * What quctl prints.
+ * @typedef {{urls: string[], pin: string, url_file: string, terminal_command: string, server_commands: string}} Printed
+ */
 
 /**
  * Returns why other hosts may not reach the URLs, and a function that puts this host's public name into a text.
@@ -57,24 +60,27 @@ function cronLines(check, curlCommand) {
     const title = times ? `For crontab -e${zone && `, on a host with the time zone ${zone}`}` : "For one program";
     return [
         el("p", { class: "small dim" },
-            "Install quptime-beat on the job's host. Save the URLs there, in a FILE that only its user can read."),
+            "Install quptime-beat on the job's host. Save these lines there, in a FILE that only its user can read."),
         ...copyable(title, `${wrapper} -- PROGRAM`),
         ...copyable("For a line with cd, && or |", `${wrapper} --shell 'LINE'`),
-        ...copyable("With curl alone", `${start}your-job; ${curlCommand}`),
+        ...copyable("With curl alone, which does not use a pin", `${start}your-job; ${curlCommand}`),
     ];
 }
 
 /**
  * Returns when the user has closed the dialog.
  * @param {string} id
- * @param {boolean} isNewServer the check is for the disks and units of a server, and not for a job
+ * @param {string[]} verb of quctl
+ * @param {{asRoot: boolean, isNewServer: boolean}} options
  */
-export async function showNewBeatUrl(id, isNewServer = false) {
+async function showPrinted(id, verb, { asRoot, isNewServer }) {
     const check = rowWithId(await list("FindChecks", id), id);
     const isServer = isNewServer || check.beat_source === "server";
-    const argv = ["quctl", "--system", "--json=short", "check", "edit", "--new-token", "--", id];
+    const argv = ["quctl", "--system", "--json=short", "check", ...verb, "--", id];
     /** @type {Printed} */
-    const printed = JSON.parse(await run(argv, { asRoot: needsRoot("configure") }));
+    const printed = JSON.parse(await run(argv, { asRoot }));
+    const inClear = !printed.pin && printed.urls[0].startsWith("http:") &&
+        callout("notice", "These lines have no pin, so the beats are not encrypted.");
     const details = el("div", { class: "stack" });
 
     async function describe() {
@@ -82,25 +88,32 @@ export async function showNewBeatUrl(id, isNewServer = false) {
         const forServer = copyable("On the server, install the package quptime-beat, and paste this as root",
             named(printed.server_commands));
         const forJob = [
-            copyable(printed.urls.length > 1 ? "URLs, one for each node" : "URL", named(printed.urls.join("\n"))),
+            copyable("URL file", named(printed.url_file.trimEnd())),
             cronLines(check, named(printed.terminal_command)),
             !check.beat_source && // only the first beat shows what the check is for
                 el("details", {}, el("summary", {}, "For the disks and services of a server"), forServer),
         ];
-        update(details, [isServer ? forServer : forJob, notes]);
+        update(details, [isServer ? forServer : forJob, inClear, notes]);
     }
 
     await describe();
     const purpose = isServer
-        ? "The server then reports its failed services and full disks. Copy these lines now, because they are"
-        : "The job requests this URL after each run. Copy it now, because it is";
+        ? "The server then reports its failed services and full disks."
+        : "The job reports to one of these URLs after each run.";
     const { dialog } = openForm({
         title: isServer ? `Watch ${check.name}` : `The URL of ${check.name}`,
         verb: "Done",
-        intro: [el("p", {}, `${purpose} not shown again.`), details],
+        intro: [el("p", {}, `${purpose} Only an administrator can show these lines again.`), details],
     });
     await new Promise(resolve => dialog.addEventListener("close", resolve));
 }
+
+/** @param {string} id @param {boolean} isNewServer the check is for a server, and not for a job */
+export const showNewBeatUrl = (id, isNewServer = false) =>
+    showPrinted(id, ["edit", "--new-token"], { asRoot: needsRoot("configure"), isNewServer });
+
+/** @param {Check} check */
+export const showBeatUrls = check => showPrinted(check.id, ["urls"], { asRoot: true, isNewServer: false });
 
 /** @param {Check} check */
 export function replaceBeatUrl(check) {
