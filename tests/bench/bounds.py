@@ -82,6 +82,10 @@ BOUNDS: dict[str, dict[str, float]] = {
         "stall against `GetManagedObjects`": 1.1,
         "new terms": 0,
     },
+    "beats": {
+        "handshake against nginx": 2,
+        "peak memory": 64,
+    },
     "commands": {
         "slowest command against one check": 1.5,
         "failover against one check": 1.2,

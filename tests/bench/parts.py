@@ -29,6 +29,7 @@ PARTS = {
     "import": Part("importing Gatus endpoints", "importer.py", "--endpoints 100 --rounds 1", one_core=True),
 
     "apply": Part("10,000 new checks in one change, in four ways", "apply.py", "--checks 300 --rounds 1"),
+    "beats": Part("a beat with and without TLS, and beside nginx", "beats.py", "--beats 10 --rounds 3", one_core=True),
     "commands": Part("commands on one check among 10,000", "commands.py", "--checks 200 --rounds 3 --failovers 1"),
     "commit": Part("changes, and 30 kills of the master with each of three timeouts", "commit.py",
                    "--changes 10 --runs 1"),

@@ -77,6 +77,9 @@ def test_a_node_with_its_web_server():
         beat = re.search(r"http://127.0.0.1:9902/beat/[\w/-]+", said)[0]
         wait_for("the page", lambda: "backup" in get(f"http://{WORLD}:9902/status/")[1], 60)
         assert (get(beat)[0], get(beat + "0")[0]) == (200, 404)
+        lines = subprocess.check_output("podman exec quptime quctl check urls backup".split(), text=True)
+        run("curl", "-fsS", "--noproxy", "*", "--insecure", "--pinnedpubkey", lines.split()[2],
+            beat.replace("http:", "https:"))
         wait_for("the beat in the metrics", lambda: re.search(
             r'quptime_check_up{.*name="backup".*} 1', get("http://127.0.0.1:9900/metrics")[1]))
         assert get("http://localhost:9903/check/backup")[0] == 200

@@ -71,6 +71,11 @@ def watch_a_server(hosts, page):
     server = hosts.alpha
     pasted = re.search(r"(?ms)^mkdir .*\.timer$", hosts.run(page.take("Watch the disks and services of a server")))[0]
     assert server.run("sh", "-s", input=pasted).stdout.count(": OK\n") == 3 and server.is_active("quptime-beat.timer")
+    assert "\n# pin sha256//" in pasted
+    for command, why in (("busctl call org.quptime1 /org/quptime1 org.quptime1.Manager GetBeatKey", "Access denied"),
+                         ("quctl check urls web1", "as root")):
+        refused = server.run("runuser", "-u", "nobody", "--", *command.split(), check=False)
+        assert not refused.stdout and why in refused.stderr, refused
     server.sh("""mount -t tmpfs -o size=64k none /mnt; head -c 64k /dev/zero >/mnt/file
                  systemd-run --unit=dump --wait sh -c 'exit 2'; systemctl start quptime-beat.service""")
     wait_for("both findings", lambda: all(

@@ -14,6 +14,17 @@ foreach t : ['notifications', 'bus', 'cluster', 'nodes', 'host', 'loadcredential
         )
 endforeach
 
+test(
+        'systemd-beats',
+        python,
+        args: ['-B', files('test_beats.py')],
+        suite: ['systemd', 'release'],
+        protocol: 'tap',
+        timeout: 3000,
+        depends: installed,
+        env: {'QUPTIME_BUILD': meson.project_build_root(), 'QUPTIME_PATIENCE': patience},
+)
+
 # the same files without root and without systemd
 test(
         'installed-files',

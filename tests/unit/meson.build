@@ -41,6 +41,15 @@ test(
         timeout: 300,
 )
 test(
+        'beat-nodes',
+        python,
+        args: ['-B', files('beat/test_nodes.py')],
+        suite: ['unit', 'plain', 'slow'],
+        protocol: 'tap',
+        timeout: 900,
+        env: {'QUPTIME_BUILD': meson.project_build_root(), 'QUPTIME_PATIENCE': patience},
+)
+test(
         'beat-script',
         python,
         args: ['-B', files('beat/test_script.py')],
