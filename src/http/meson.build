@@ -34,6 +34,7 @@ if libsoup_server.found()
                 '../../docs/examples/grafana-dashboard.json',
                 '../../docs/examples/nginx.conf',
                 '../../docs/examples/prometheus-rules.yml',
+                '../../docs/examples/quptime.caddy',
                 install_dir: get_option('datadir') / 'doc/quptime-http/examples',
         )
 endif

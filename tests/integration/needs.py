@@ -33,6 +33,7 @@ PACKAGES = {
     "apt-ftparchive": "apt-utils",
     "borg": "borgbackup",
     "busctl": "systemd",
+    "caddy": "caddy",
     "cryptography": "python3-cryptography",
     "desktop-file-validate": "desktop-file-utils",
     "dnsmasq": "dnsmasq-base",

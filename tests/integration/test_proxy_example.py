@@ -41,7 +41,8 @@ def test_nginx():
     with Cluster(1) as cluster, tls_servers.Servers() as servers:
         node = cluster.up().nodes[0]
         token = node.quctl("--quiet", "check", "add", "beat", "job", "--every", "1d", "--new-token").stdout.strip()
-        node.quctl("page", "add", "public", "--title", "Our jobs", "--checks", "job")
+        node.quctl("page", "add", "public", "--title", "Our jobs", "--checks", "job", "--url", f"https://{HOST}/")
+        node.quctl("page", "add", "second", "--title", "More jobs", "--checks", "job")
 
         def curl(path, *options, body=None):
             """The response with its headers."""
@@ -61,6 +62,7 @@ def test_nginx():
             assert page.startswith("HTTP/1.1 200 ") and "Our jobs" in page and "Content-Encoding: gzip" in page, page
             for path, kind in ("/feed.atom", "application/atom+xml"), ("/badge/job.svg", "image/svg+xml"):
                 assert f"Content-Type: {kind}" in curl(path), path
+            assert "More jobs" in curl("/second/")
             wait_for("an unchanged page", is_not_modified)
             assert curl(f"/beat/job/{token}/0", "--data-binary", "@-", body="x" * (2 << 20)).endswith("\nOK")
             assert curl("/beat/a%2Fb/../../public/", "--path-as-is").startswith("HTTP/1.1 400 ")

@@ -8,18 +8,20 @@ from hosts import booted, harness, main, wait_for
 from page import ROOT, Page
 
 SITE = "status.example.org"
+EXAMPLES = "/usr/share/doc/quptime-http/examples"
 PUBLIC = "quptime-http-public.socket"
 
 
 def get_certificate(hosts):
-    """In place of certbot."""
+    """In place of Let's Encrypt."""
     folder = f"/etc/letsencrypt/live/{SITE}"
     hosts.alpha.sh(f"mkdir -p {folder}; cd {folder}; openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 "
                    f"-nodes -subj /CN={SITE} -addext subjectAltName=DNS:{SITE} -out fullchain.pem -keyout privkey.pem")
     certificate = hosts.alpha.sh(f"cat {folder}/fullchain.pem")
     hosts.bravo.sh("cat >>/etc/ssl/certs/ca-certificates.crt", input=certificate + "\n")
     hosts.bravo.sh(f"echo {hosts.alpha.address} {SITE} >>/etc/hosts")
-    hosts.alpha.systemctl("enable", "--now", "nginx")  # as its package does
+    hosts.alpha.sh(f"chmod -R a+rX /etc/letsencrypt; sed -i '/^{SITE}/a tls {folder}/fullchain.pem {folder}/privkey.pem' "
+                   f"{EXAMPLES}/quptime.caddy")
 
 
 def unit_findings(node):
@@ -35,25 +37,33 @@ def follow_the_pages(hosts, page):
     hosts.run(readme.take("Add a check and an alert", 2), on="alpha")
     get_certificate(hosts)
 
-    # The page was served without TLS before.
-    hosts.alpha.systemctl("enable", "--now", PUBLIC)
+    hosts.run(readme.take("In a browser") + page.take("Prepare the node"), on="alpha")
+    hosts.alpha.systemctl("start", "caddy")  # as its package does
+    hosts.run(page.take("With Caddy"), replace={"hash-password": 'hash-password <<<"$PASSWORD"'})
+    assert_browsers_are_served(hosts)
     hosts.bravo.run("curl", "-sS", f"http://{SITE}:9902/")
 
-    hosts.run(page.take("Serve the page"))
+    hosts.alpha.systemctl("disable", "--now", "caddy")
+    hosts.alpha.systemctl("enable", "--now", "nginx")
+    hosts.run(page.take("With nginx") + page.take("Send beats through the proxy"))
     hosts.run(Page("docs/jobs.md").take("Monitor a cron job or a backup"), on="alpha")
     printed = hosts.alpha.quctl("check", "edit", "backup", "--new-token").stdout
     return re.search(rf"curl .* https://{SITE}/beat/\S+", printed)[0]
 
 
-def assert_all_three_work(hosts, send):
+def assert_browsers_are_served(hosts):
     def curl(*arguments):
-        return hosts.bravo.run("curl", "-sS", "--include", "--max-time", 30, *arguments).stdout
+        return hosts.bravo.run("curl", "-sS", "--http1.1", "--include", "--max-time", 30, *arguments).stdout
 
     login = ("--user", "ann:" + hosts.smtp.passwords["monitor"])
     hosts.wait_until_healthy(["alpha"])
-    wait_for("the page", lambda: "example.org status" in curl("--location", f"http://{SITE}/"), 60, every=0.5)
+    wait_for("the page", lambda: "example.com status" in curl("--location", f"http://{SITE}/"), 60, every=0.5)
     wait_for("the view", lambda: ">website<" in curl(*login, f"https://{SITE}/private/"), 60, every=0.5)
     assert curl(f"https://{SITE}/private/").startswith("HTTP/1.1 401 ")
+
+
+def assert_all_three_work(hosts, send):
+    assert_browsers_are_served(hosts)
     for port in 9902, 9903:
         assert hosts.bravo.run("curl", "-sS", f"http://{SITE}:{port}/", check=False).returncode == 7  # refused
 
@@ -104,11 +114,13 @@ def assert_doctor_and_package_mend_sockets(node):
 def test_web():
     if not (harness.BUILD / "src" / "http" / "quptime-http").exists():
         return "needs the package libsoup-3.0-dev"
+    harness.need("caddy")
     with booted() as hosts, Page("docs/web.md") as page:
         # As the packages leave it. The build may have another prefix.
         hosts.alpha.systemctl("enable", "--now", "quptime")
-        hosts.alpha.sh("install -D -m 644 /dev/stdin /usr/share/doc/quptime-http/examples/nginx.conf",
-                       input=(ROOT / "docs" / "examples" / "nginx.conf").read_text())
+        for name in "nginx.conf", "quptime.caddy":
+            hosts.alpha.sh(f"install -D -m 644 /dev/stdin {EXAMPLES}/{name}",
+                           input=(ROOT / "docs" / "examples" / name).read_text())
         beat = follow_the_pages(hosts, page)
         assert_all_three_work(hosts, beat)
         assert_down_links_to_the_check(hosts)
