@@ -257,7 +257,7 @@ static RuleOutcome decide_open(Holds *holds, const Question *q, RuleResult *deta
         case INCIDENT_ALERT:
                 return decide_failing_alert(q);
         }
-        g_assert_not_reached();
+        return _OUTCOME_UNNAMED; /* not reached; conclude() asserts that */
 }
 
 /* ---- an incident has ended ---- */
