@@ -68,7 +68,7 @@ static char *describe_newest(const GPtrArray *notes, const Value *value, const c
                 return NULL;
         *ret_note = newest;
         text = open_note_text(newest);
-        return n > 1 ? g_strdup_printf("%s, like %u more", text, n - 1) : TAKE_PTR(text);
+        return n > 1 ? g_strdup_printf("%s (%u notes are open)", text, n) : TAKE_PTR(text);
 }
 
 char *open_notes_reminder(const GPtrArray *notes, const Value *value, const char *check_id) {

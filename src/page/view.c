@@ -625,7 +625,8 @@ const char *view_counts(View *view) {
 
         if (view->data->unknown_since > 0)
                 return SAY(view, "interrupted");
-        if (total <= 1)
+        /* Services in maintenance may well work, so "0 of 10 are operational" could be false. */
+        if (total <= 1 || (up == 0 && view->counts[SERVICE_MAINTENANCE] > 0))
                 return "";
         text = SAY_COUNTED(view, "count-up", up, "total", view_number(view, total));
         for (size_t i = 0; i < G_N_ELEMENTS(others); i++) {
