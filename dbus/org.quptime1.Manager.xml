@@ -120,7 +120,8 @@
 
     <!--
       ReadJson: Calls another method, and returns its results as one JSON object, by their names. That is several
-      times faster for long lists. The method is ListChecks, ListProbes, GetReport, ListIncidents or GetResponseTimes.
+      times faster for long lists. The method is ListChecks, ListProbes, ListIncidentCards, GetReport, ListIncidents or
+      GetResponseTimes.
       Others fail with org.freedesktop.DBus.Error.UnknownMethod. The dictionary has the arguments by their names, and a
       missing argument is empty.
 
@@ -710,6 +711,27 @@
     </method>
 
     <!--
+      ListIncidentCards: Lists the open incidents. Each has the checks whose latest outages overlap and began within
+      2 minutes, outside maintenance. It is open while one of them is down, or while a note about it is unresolved.
+      The filter may have checks (as), at most 256 IDs or names. Their cards come first, even if they are not open.
+      At most 20 cards are returned, and total counts all. A card has:
+      - id (s), selected (b): the ID of its first outage, and whether it has a check of the filter
+      - since, until (s): the first verdict, and when the last check stopped being down, or empty
+      - total, down (t): the number of its checks, and of those that are down
+      - checks (aa{sv}): at most 1000, with id, name (s), down, acknowledged, escalates and public (b). A check
+        escalates if it is down, and neither acknowledged nor in maintenance. Such checks are left out last.
+      - changed, runbooks (as): at most 3 changes of targets and 3 descriptions, of the checks that are down
+      - told, undelivered (as): the alerts whose DOWN has arrived, and those whose DOWN has not
+      - next_alert, next_at (s): the next alert to get DOWN, and when; or empty
+      - thread, note (s), may_resolve (b): the unresolved thread, its last text, and whether none of its checks is down
+    -->
+    <method name="ListIncidentCards">
+      <arg type="a{sv}" name="filter" direction="in"/>
+      <arg type="aa{sv}" name="cards" direction="out"/>
+      <arg type="t" name="total" direction="out"/>
+    </method>
+
+    <!--
       Acknowledge: Acknowledges outages in the name of the calling user. Fails if a named check is not down. The result
       lists at most 256 of the acknowledged checks. The request has:
       - checks, tags (as), or all (b): the selected checks
@@ -814,6 +836,19 @@
     </method>
 
     <!--
+      PreviewChange: Returns the result of GetPageHeadline() after a change, for each page whose headline it would
+      alter at once. It stores nothing. The method is EditCheck, EnableCheck, DisableCheck, RemoveCheck, AddWindow,
+      EditWindow, EndWindow, RemoveWindow or EditPage, and the caller needs its polkit action. The change has:
+      - targets (as): at most 200 IDs or names, to each of which the method is applied
+      - fields (a{sv}): of the addition or the edit
+    -->
+    <method name="PreviewChange">
+      <arg type="s" name="method" direction="in"/>
+      <arg type="a{sv}" name="change" direction="in"/>
+      <arg type="aa{sv}" name="previews" direction="out"/>
+    </method>
+
+    <!--
       AddPage: Adds a status page with the fields of quptime-cluster.yaml(5).
 
       Requires the polkit action org.quptime1.configure.
@@ -851,6 +886,18 @@
     -->
     <method name="ListNotes">
       <arg type="aa{sv}" name="notes" direction="out"/>
+    </method>
+
+    <!--
+      FindThreads: Says which thread a new note continues. It reads checks, all, impact and status, as in AddNote().
+      It returns the last note of each unresolved thread about one of these checks, oldest first. If there is none, it
+      returns that of the open incident in which a page shows one of them. The names are those of all checks that
+      the pages show in such incidents. A notice continues only a notice.
+    -->
+    <method name="FindThreads">
+      <arg type="a{sv}" name="note" direction="in"/>
+      <arg type="aa{sv}" name="notes" direction="out"/>
+      <arg type="as" name="names" direction="out"/>
     </method>
 
     <!--

@@ -58,10 +58,7 @@ static bool has_arrived(const Notice *notice) {
         return false;
 }
 
-/* LadderStep.undelivered: why no recipient has the DOWN that was made at sent_at. NULL: one has it. That is
- * also the answer if the notification is gone, because it is deleted when all recipients have it. */
-static const char *find_undelivered(
-                const Value *value, const Check *check, const Alert *alert, usec_t sent_at) {
+const char *ladder_undelivered(const Value *value, const Check *check, const Alert *alert, usec_t sent_at) {
         size_t n;
         Record *const *records = notices_of_alert(value, alert->id, &n);
 
@@ -98,7 +95,7 @@ GPtrArray *ladder_new(Holds *holds, const Check *check) {
         FOREACH (const Alert, alert, alerts) {
                 LadderStep step = find_step(holds, check, alert);
 
-                step.undelivered = (char *) find_undelivered(holds->value, check, alert, step.sent_at);
+                step.undelivered = (char *) ladder_undelivered(holds->value, check, alert, step.sent_at);
                 g_ptr_array_add(steps, ladder_step_copy(&step));
         }
         g_ptr_array_sort(steps, compare_steps); /* stable */

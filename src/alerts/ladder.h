@@ -17,6 +17,10 @@
 /* Of LadderStep, the shortest delay first. The caller owns the list. NULL: no alert has a delay or hours. */
 GPtrArray *ladder_new(Holds *holds, const Check *check);
 
+/* LadderStep.undelivered: why no recipient has the DOWN that was made at sent_at. NULL: one has it. That is
+ * also the answer if the notification is gone, because it is deleted when all recipients have it. */
+const char *ladder_undelivered(const Value *value, const Check *check, const Alert *alert, usec_t sent_at);
+
 /* The next DOWN that waits for a delay or for hours, and for nothing else. It borrows the name of the alert.
  * Returns false if there is none. */
 bool ladder_next(Holds *holds, const Check *check, HoldInfo *ret);

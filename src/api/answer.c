@@ -4,6 +4,7 @@
 #include <assert.h>
 
 #include "cluster/edited-fields.h"
+#include "history/cards.h"
 #include "model/error-parts.h"
 #include "model/remedy.h"
 #include "page/preview.h"
@@ -92,6 +93,8 @@ static const Field answer_fields[] = {
         FIELD(Answer, response_times, FIELD_LIST, .object = &response_time_type),
         FIELD(Answer, next_cursor, FIELD_STRING),
         FIELD(Answer, range, FIELD_OBJECT, .object = &report_range_type, .flags = FIELD_KEEP_EMPTY),
+        FIELD(Answer, cards, FIELD_LIST, .object = &card_type),
+        FIELD(Answer, previews, FIELD_LIST, .object = &page_preview_type),
         FIELD(Answer, pages, FIELD_LIST, .object = &page_type),
         FIELD(Answer, notes, FIELD_LIST, .object = &note_info_type),
         FIELD(Answer, page, FIELD_OBJECT, .object = &page_data_type, .flags = FIELD_KEEP_EMPTY),

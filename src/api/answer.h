@@ -78,6 +78,7 @@ typedef struct Answer {
         GPtrArray *alerts;  /* of AlertInfo */
         GPtrArray *windows; /* of MaintenanceInfo */
         GPtrArray *types;   /* of Preset */
+        GPtrArray *cards;   /* of Card */
         GPtrArray *invitations;
         GPtrArray *entries;
         GPtrArray *findings;
@@ -99,6 +100,7 @@ typedef struct Answer {
         GPtrArray *notes; /* of NoteInfo */
         PageData *page;
         struct PagePreview *preview;
+        GPtrArray *previews; /* of PagePreview */
 } Answer;
 DECLARE_OBJECT(Answer, answer);
 

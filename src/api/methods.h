@@ -18,7 +18,8 @@ typedef enum MethodFlags {
         METHOD_JSON = 1 << 6,
         /* It has no effect at all, and a form calls it while the user types. Only refusals are logged. */
         METHOD_UNLOGGED = 1 << 7,
-        METHOD_PER_USER = 1 << 8 /* It needs no action, but its answer depends on the calling user. */
+        METHOD_PER_USER = 1 << 8,    /* It needs no action, but its answer depends on the calling user. */
+        METHOD_ALTERS_PAGES = 1 << 9 /* It can alter the headline of a status page as a side effect. */
 } MethodFlags;
 
 #define BUS_METHOD_READ_JSON "ReadJson"

@@ -338,6 +338,62 @@ static int get_beat_key(const Request *request, sd_bus_error *reterr) {
         return r <= 0 ? r : reply_beat_key(request, reterr);
 }
 
+typedef struct ChangeDraft {
+        char **targets;
+        char *fields;
+} ChangeDraft;
+DECLARE_OBJECT(ChangeDraft, change_draft);
+
+static const Field draft_fields[] = {
+        FIELD(ChangeDraft, targets, FIELD_STRV, .max = PAGE_CHECKS_MAX),
+        FIELD(ChangeDraft, fields, FIELD_JSON, .max = RECORD_BODY_MAX_BYTES),
+};
+const ObjectType change_draft_type = OBJECT_TYPE(ChangeDraft, "change", draft_fields);
+
+static int pass_draft(
+                const Request *request, const Verb *verb, const ChangeDraft *draft, sd_bus_error *reterr) {
+        _cleanup_(change_freep) Change *change = NULL;
+        const ChangeArguments arguments = {
+                .connection = request->connection,
+                .type = verb->type,
+                .target = draft->targets && *draft->targets ? *draft->targets : "",
+                .json = draft->fields ?: "{}",
+        };
+        BusCall *call;
+        int r;
+
+        r = verb->read_change(&arguments, &change, reterr);
+        if (r >= 0)
+                r = begin(request, &call, reterr);
+        if (r >= 0)
+                manager_ask(request->manager,
+                                &(Question){ .kind = ASK_PREVIEW_CHANGE,
+                                                .change = change,
+                                                .targets = draft->targets },
+                                bus_call_answered, call);
+        return r;
+}
+
+/* It needs the action of the change itself. */
+static int preview_change(const Request *request, sd_bus_error *reterr) {
+        const Method *method = method_find(request->method_name);
+        _cleanup_(change_draft_freep) ChangeDraft *draft = NULL;
+        int r;
+
+        if (!method || !(method->flags & METHOD_ALTERS_PAGES) || !verb_find(method)->read_change)
+                return bus_error_setf(reterr, BUS_ERROR_INVALID,
+                                "\"%.64s\" has no preview. See \"man org.quptime1\" for the methods.",
+                                request->method_name);
+        if (!request->has_second_action) {
+                r = access_check(request->connection, request->message, request->method->name,
+                                method->action, on_call_again, reterr);
+                if (r <= 0)
+                        return r;
+        }
+        r = read_dictionary(request, &change_draft_type, (void **) &draft, reterr);
+        return r < 0 ? r : pass_draft(request, verb_find(method), draft, reterr);
+}
+
 static int get_path(const Request *request, sd_bus_error *reterr) {
         return find_path(request, verb_find(request->method)->type, reterr);
 }
@@ -435,6 +491,7 @@ static const Verb verbs[] = {
         { "ExtendWindow", change_object, .read_change = read_extend, .type = &maintenance_type },
         { "EndWindow", change_object, .read_change = read_end, .type = &maintenance_type },
         { "RemoveWindow", change_object, .read_change = read_remove, .type = &maintenance_type },
+        { "ListIncidentCards", call_manager, .question = ASK_LIST_CARDS },
         { "Acknowledge", change_object, .read_change = read_acknowledge, .type = &check_type },
         { "Unacknowledge", change_object, .read_change = read_unacknowledge, .type = &check_type },
         { "ListIncidents", call_history, .history = HISTORY_LIST_INCIDENTS },
@@ -450,10 +507,12 @@ static const Verb verbs[] = {
         { "GetPage", call_manager, .question = ASK_GET_PAGE },
         { "GetPageHeadline", call_manager, .question = ASK_GET_HEADLINE },
         { "PreviewPage", call_manager, .question = ASK_PREVIEW_PAGE },
+        { "PreviewChange", preview_change },
         { "AddPage", change_object, .read_change = read_add, .type = &page_type },
         { "EditPage", change_object, .read_change = read_edit, .type = &page_type },
         { "RemovePage", change_object, .read_change = read_remove, .type = &page_type },
         { "ListNotes", call_manager, .question = ASK_LIST_NOTES },
+        { "FindThreads", call_manager, .question = ASK_FIND_THREADS },
         { "PreviewNote", call_manager, .question = ASK_PREVIEW_NOTE },
         { "AddNote", change_object, .read_change = read_note, .type = &status_note_type },
         { "EditCluster", change_object, .read_change = read_edit, .type = &document_type },

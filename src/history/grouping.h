@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* Which outages are one incident for a reader: those that begin together and overlap. A status page and a
- * report each group the outages of their own checks. Nothing is stored.
+/* Which outages are one incident for a reader: those that begin together and overlap. A status page, a
+ * report and the cards each group the outages of their own checks. Nothing is stored.
  *
  *   shop    14:00:00 to 14:05:00    begins an incident
  *   cart    14:00:20 to 14:30:00    joins it
@@ -14,6 +14,8 @@
 #include <stdbool.h>
 
 #include "model/availability.h"
+
+#define LATE_NOTE_SEC 1800 /* a thread of notes may begin this long after its outage has ended */
 
 /* All zero at first. */
 typedef struct Grouping {

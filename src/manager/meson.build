@@ -5,6 +5,8 @@ room_sources = files(
         'init.c',
         'manager.c',
         'note-watch.c',
+        'page-reading.c',
+        'page-survey.c',
         'pages.c',
         'peers.c',
         'rebuild.c',

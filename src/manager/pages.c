@@ -1,16 +1,12 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "manager/pages.h"
 
-#include <assert.h>
 #include <errno.h>
 
 #include "api/answer.h"
-#include "archive/reader.h"
-#include "archive/response-table.h"
 #include "core/history.h"
 #include "diagnosis/trial.h"
-#include "page/builder.h"
-#include "page/notes.h"
+#include "manager/page-reading.h"
 #include "page/preview.h"
 
 struct Pages {
@@ -31,10 +27,6 @@ Pages *pages_free(Pages *pages) {
         return NULL;
 }
 
-static Knowledge know(const char *check_id, const void *userdata) {
-        return knowledge_of_check(userdata, check_id, /* ret_view= */ NULL);
-}
-
 /* ---- queries ---- */
 
 typedef enum Wanted { WANTED_NOTES, WANTED_DATA, WANTED_HEADLINE, WANTED_PREVIEW } Wanted;
@@ -43,7 +35,7 @@ typedef enum Wanted { WANTED_NOTES, WANTED_DATA, WANTED_HEADLINE, WANTED_PREVIEW
 typedef struct Query {
         Call *call;
         Wanted wanted;
-        StatusNote *draft;    /* a note that the page shows as if it had just been added, or NULL */
+        NoteInfo *draft;      /* a note that the page shows as if it had just been added, or NULL */
         char **names;         /* of the pages that would show the draft */
         PageBuilder *builder; /* NULL for WANTED_NOTES */
         Present *present;     /* of the builder */
@@ -51,94 +43,14 @@ typedef struct Query {
         Answer *results; /* once they are made */
 } Query;
 
-static int read_hours(HistoryDb *db, PageBuilder *builder, unsigned index) {
-        const usec_t end = (usec_t) page_builder_range(builder).end * USEC_PER_SEC;
-        const ResponseRange range = { .from = usec_sub(end, PAGE_HOURS * USEC_PER_HOUR), .to = end };
-        g_autoptr(GPtrArray) times = NULL;
-        GPtrArray *hours;
-        int r;
-
-        r = response_table_read(db, page_builder_check(builder, index), &range, &times);
-        if (r < 0)
-                return r;
-
-        hours = object_list_new(&page_hour_type);
-        FOREACH (const ResponseTime, time, times)
-                g_ptr_array_add(hours, page_hour_copy(&(PageHour){ time->start, time->sum / time->count }));
-        page_builder_set_hours(builder, index, hours);
-        return 0;
-}
-
-static int read_services(HistoryDb *db, HistoryReader *reader, const History *history, const Query *query) {
-        PageBuilder *builder = query->builder;
-        const char *id;
-
-        for (unsigned i = 0; (id = page_builder_check(builder, i)); i++) {
-                _cleanup_(check_past_freep) CheckPast *past = NULL;
-                int r;
-
-                r = history_reader_check(reader, id, &past);
-                if (r < 0)
-                        return r;
-                present_complete(query->present, id, past);
-                page_builder_set_past(builder, i, past, (int64_t) history->until);
-                r = read_hours(db, builder, i);
-                if (r < 0)
-                        return r;
-        }
-        return 0;
-}
-
-static void add_draft(GArray *events, const Query *query) {
-        const DatedEvent dated = {
-                .at = page_builder_range(query->builder).end - 1, /* this second */
-                .event = history_event_copy(&(HistoryEvent){ .kind = HISTORY_NOTE, .note = query->draft }),
-        };
-
-        g_array_append_val(events, dated);
-}
-
-static int read_notes(HistoryDb *db, const History *history, Query *query) {
-        const int64_t until = (int64_t) history->until;
-        _cleanup_(history_reader_freep) HistoryReader *reader = NULL;
-        g_autoptr(GArray) events = NULL;
-        int r;
-
-        r = history_reader_new(db, history, until, until, &reader);
-        if (r >= 0)
-                r = history_reader_notes(reader, &events);
-        if (r < 0)
-                return r;
-        if (query->draft)
-                add_draft(events, query);
-        g_clear_pointer(&query->notes, g_ptr_array_unref);
-        query->notes = notes_current(events);
-        return 0;
-}
-
 static int read_past(HistoryDb *db, const History *recorded, Query *query) {
-        _cleanup_(history_reader_freep) HistoryReader *reader = NULL;
-        History history;
-        Interval range;
         int r;
 
-        if (recorded->first == recorded->next)
-                return 0;
-        r = read_notes(db, recorded, query);
+        g_clear_pointer(&query->notes, g_ptr_array_unref);
+        r = page_reading_notes(db, recorded, query->draft, &query->notes);
         if (r < 0 || !query->builder)
                 return r;
-
-        page_builder_set_notes(query->builder, TAKE_PTR(query->notes));
-        range = page_builder_range(query->builder);
-        history = present_history(query->present, recorded);
-        r = history_reader_new(db, &history, range.start, range.end, &reader);
-        if (r < 0)
-                return r;
-        page_builder_set_announcements(query->builder, history_reader_cluster(reader));
-        r = read_services(db, reader, &history, query);
-        page_builder_set_history(query->builder, (int64_t) history.since,
-                        r >= 0 && history_reader_cluster(reader)->complete);
-        return r;
+        return page_reading_past(db, recorded, query->present, query->notes, query->builder);
 }
 
 static Answer *results_of(Query *query) {
@@ -159,7 +71,7 @@ static Answer *results_of(Query *query) {
                 results->preview = page_preview_headline(page);
                 break;
         case WANTED_PREVIEW:
-                results->preview = page_preview_render(page, query->draft ? query->draft->id : NULL);
+                results->preview = page_preview_render(page, query->draft ? query->draft->note.id : NULL);
                 results->names = TAKE_PTR(query->names);
                 break;
         }
@@ -186,7 +98,7 @@ static void on_query_done(void *userdata, int r) {
         else
                 archive_fail_call(query->call, r);
         (void) answer_free(query->results);
-        (void) status_note_free(query->draft);
+        (void) note_info_free(query->draft);
         g_strfreev(query->names);
         (void) page_builder_free(query->builder);
         (void) present_free(query->present);
@@ -212,17 +124,8 @@ static void ask(Pages *pages, Query *query_consumed) {
 /* value: the cluster state that has the page */
 static void ask_for_page(Pages *pages, const Value *value, const Page *page, Query *query_consumed) {
         const KnowledgeNow now = local_knowledge(pages->local);
-        const PagePresent present = {
-                .value = value,
-                .now = now.realtime,
-                .unknown_since = knowledge_of_cluster(&now).stale_since,
-                .know = know,
-                .userdata = &now,
-        };
 
-        assert(page);
-
-        query_consumed->builder = page_builder_new(page, &present);
+        query_consumed->builder = page_reading_begin(&now, value, page);
         query_consumed->present = core_history_present(pages->local->core, &now);
         ask(pages, query_consumed);
 }
@@ -295,7 +198,10 @@ void pages_preview_note(Pages *pages, const char *id_or_name, const char *note, 
                 return;
 
         query = query_new(WANTED_PREVIEW, call);
-        query->draft = status_note_copy(value_object(planned, RECORD_NOTE, outcome->object_id));
+        query->draft = note_info_copy(&(NoteInfo){
+                        .note = *(const StatusNote *) value_object(planned, RECORD_NOTE, outcome->object_id),
+                        .at = local_time(pages->local),
+        });
         query->names = TAKE_PTR(outcome->affected);
         ask_for_page(pages, pages->local->value, page, query);
 }

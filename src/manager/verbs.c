@@ -9,8 +9,11 @@
 #include "archive/requests.h"
 #include "base/limits.h"
 #include "base/text.h"
+#include "history/cards.h"
+#include "loop/timing.h"
 #include "manager/core-loop.h"
 #include "manager/internal.h"
+#include "manager/page-survey.h"
 #include "manager/parts.h"
 #include "manager/recent-changes.h"
 #include "membership/invitations.h"
@@ -18,6 +21,7 @@
 #include "node/identity-files.h"
 #include "reports/reporter.h"
 #include "transport/identity.h"
+#include "wire/codec.h"
 
 #define CHANGE_DEADLINE_USEC (10 * USEC_PER_SEC)
 
@@ -248,6 +252,22 @@ static void list_edited_fields(const Manager *m, const Question *q, Call *call) 
         call_answer_results(call, answer_copy(&results));
 }
 
+static void list_cards(const LocalNode *local, const char *json, Call *call) {
+        _cleanup_(card_filter_freep) CardFilter *filter = NULL;
+        _cleanup_(holds_freep) Holds *holds = NULL;
+        g_autofree char *error = NULL;
+        Answer *results;
+
+        if (codec_decode_as(&card_filter_type, json, strlen(json), CODEC_PEOPLE, (void **) &filter, &error) <
+                        0)
+                return call_fail(call, CHANGE_INVALID, "%s", error);
+
+        holds = holds_new(local->value, &timing()->rules, /* master= */ NULL, local_time(local));
+        results = answer_new();
+        results->cards = cards_list(holds, core_open_notes(local->core), filter, &results->total);
+        call_answer_results(call, results);
+}
+
 void manager_ask(Manager *m, const Question *q, manager_answer_t done, void *userdata) {
         Call *call = call_new(m->local.calls, done, userdata);
 
@@ -284,6 +304,12 @@ void manager_ask(Manager *m, const Question *q, manager_answer_t done, void *use
                 return pages_preview_page(m->pages, q->id, q->fields, call);
         case ASK_PREVIEW_NOTE:
                 return pages_preview_note(m->pages, q->id, q->fields, call);
+        case ASK_PREVIEW_CHANGE:
+                return page_survey_change(m->archive, q->change, q->targets, call);
+        case ASK_FIND_THREADS:
+                return page_survey_note(m->archive, q->fields, call);
+        case ASK_LIST_CARDS:
+                return list_cards(&m->local, q->fields, call);
         case ASK_LIST_NOTES:
                 return pages_list_notes(m->pages, call);
         case ASK_PROBE_NODE:

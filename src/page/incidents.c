@@ -12,7 +12,6 @@
 #include "page/notes.h"
 #include "page/sources.h"
 
-#define LATE_NOTE_SEC 1800 /* a thread may begin this long after its outage has ended */
 #define PAST_INCIDENTS_MAX 50
 #define DETAILED_OUTAGES_MAX 2000 /* the newest ones, which incidents list one by one */
 #define COMPARISONS_MAX 4000000U  /* of an outage with a note */

@@ -31,6 +31,7 @@ room_sources = files(
         'notes.c',
         'page.c',
         'preview.c',
+        'sequel.c',
         'summary.c',
         'view-time.c',
         'view-words.c',

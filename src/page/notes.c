@@ -137,21 +137,22 @@ static GHashTable *ids_open_on_pages(const GPtrArray *notes, const Value *value)
 }
 
 /* Copying the 200 checks of 1,000 notes would hold the loop. */
-static StatusNote *copy_taking_checks(StatusNote *note) {
-        char **checks = g_steal_pointer(&note->checks);
-        StatusNote *copy = status_note_copy(note);
+static NoteInfo *copy_taking_checks(NoteInfo *info) {
+        char **checks = g_steal_pointer(&info->note.checks);
+        NoteInfo *copy = note_info_copy(info);
 
-        copy->checks = checks;
+        copy->note.checks = checks;
         return copy;
 }
 
-static StatusNote *summary_of(const NoteThread *thread) {
+static NoteInfo *summary_of(const NoteThread *thread) {
         g_autoptr(GHashTable) ids = g_hash_table_new(g_str_hash, g_str_equal);
         g_autofree char **checks = NULL;
+        NoteInfo *first = thread->notes->pdata[0];
         StatusNote summary = *last_note(thread);
 
         if (thread->notes->len == 1)
-                return copy_taking_checks(thread->notes->pdata[0]);
+                return copy_taking_checks(first);
         FOREACH (const StatusNote, note, thread->notes) {
                 summary.title = text_is_set(note->title) ? note->title : summary.title;
                 summary.all |= note->all;
@@ -160,12 +161,12 @@ static StatusNote *summary_of(const NoteThread *thread) {
         }
         checks = (char **) g_hash_table_get_keys_as_array(ids, /* length= */ NULL);
         summary.checks = checks;
-        return status_note_copy(&summary);
+        return note_info_copy(&(NoteInfo){ .note = summary, .at = first->at });
 }
 
 GPtrArray *notes_open(GPtrArray *notes, const Value *value) {
         g_autoptr(GPtrArray) threads = notes_threads(notes, /* shown= */ NULL);
-        GPtrArray *open = g_ptr_array_new_with_free_func(status_note_free_item);
+        GPtrArray *open = g_ptr_array_new_with_free_func(note_info_free_item);
         g_autoptr(GHashTable) ids = NULL;
 
         FOREACH (const NoteThread, thread, threads) {

@@ -18,6 +18,6 @@ typedef struct NoteThread {
 
 /* shown: the IDs of the page's checks, or NULL for all checks. The array frees its elements. */
 GPtrArray *notes_threads(const GPtrArray *notes, GHashTable *shown);
-/* A StatusNote for each thread that is open on a page: its last note, with the title and all checks of the
- * thread. The array frees them. notes may be NULL, and loses lists of checks. */
+/* A NoteInfo for each thread that is open on a page: its last note, with the start, the title and all checks
+ * of the thread. The array frees them. notes may be NULL, and loses lists of checks. */
 GPtrArray *notes_open(GPtrArray *notes, const Value *value);

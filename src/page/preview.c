@@ -37,6 +37,10 @@ PagePreview *page_preview_headline(const PageData *data) {
         return preview;
 }
 
+bool page_preview_differs(const PagePreview *a, const PagePreview *b) {
+        return g_strcmp0(a->state, b->state) != 0 || g_strcmp0(a->headline, b->headline) != 0;
+}
+
 static char *anchor_of(const PageData *data, const char *note_id) {
         g_autofree char *id = public_note_id(data, note_id);
 

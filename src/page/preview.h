@@ -19,3 +19,5 @@ DECLARE_OBJECT(PagePreview, page_preview);
 /* The caller frees both results. The first lacks html and anchor. note_id may be NULL. */
 PagePreview *page_preview_headline(const PageData *data);
 PagePreview *page_preview_render(const PageData *data, const char *note_id);
+/* Whether visitors would read another headline. */
+bool page_preview_differs(const PagePreview *a, const PagePreview *b);

@@ -1,0 +1,60 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+/* The incidents for the person on call: the result of ListIncidentCards(). A card has the checks whose
+ * latest outages belong together by history/grouping.h. It is open while one of them is down, or while a
+ * note about it is unresolved.
+ *
+ * Cards are a view: they store nothing, and decide no notification. They are made from the cluster state
+ * alone, so a slow or damaged history file cannot delay an acknowledgement. */
+
+#include "alerts/holds.h"
+
+#define CARDS_MAX 20
+#define CARD_CHECKS_MAX 1000
+#define CARD_TEXTS_MAX 3
+
+typedef struct CardCheck {
+        char *id;
+        char *name;
+        bool is_down;
+        bool escalates; /* it is down, and neither acknowledged nor in maintenance */
+        bool is_acknowledged;
+        bool is_public;
+} CardCheck;
+DECLARE_OBJECT(CardCheck, card_check);
+
+typedef struct Card {
+        char *id;
+        usec_t since; /* the first verdict */
+        usec_t until; /* 0: a check is down */
+        uint64_t n_checks;
+        uint64_t n_down;
+        GPtrArray *checks; /* of CardCheck, at most CARD_CHECKS_MAX; those that escalate are left out last */
+        bool is_selected;  /* it has a check of the filter */
+
+        /* of the listed checks that are down */
+        char **changed; /* at most CARD_TEXTS_MAX, like the next */
+        char **runbooks;
+        char **told; /* names of alerts */
+        char **undelivered;
+        char *next_alert;
+        usec_t next_at; /* 0: not known */
+
+        /* of its newest unresolved note */
+        char *thread;
+        char *note;
+        bool may_resolve; /* no check of that thread is down */
+} Card;
+DECLARE_OBJECT(Card, card);
+
+typedef struct CardFilter {
+        char **checks; /* IDs or names; their cards are listed even if they are not open */
+} CardFilter;
+DECLARE_OBJECT(CardFilter, card_filter);
+
+/* Of Card, for a field of an object: the selected ones, then those with a check that is down, and within
+ * these the newest first. *ret_total includes those beyond CARDS_MAX. open_notes: of notes_open(); may be
+ * NULL. */
+GPtrArray *cards_list(
+                Holds *holds, const GPtrArray *open_notes, const CardFilter *filter, uint64_t *ret_total);

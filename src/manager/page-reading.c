@@ -1,0 +1,132 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "manager/page-reading.h"
+
+#include <assert.h>
+
+#include "archive/reader.h"
+#include "archive/response-table.h"
+#include "page/notes.h"
+
+/* ---- on the loop ---- */
+
+typedef struct Knower {
+        const KnowledgeNow *now;
+        const Value *value;
+} Knower;
+
+/* The votes do not know that a planned change disables or enables the check. */
+static Knowledge know(const char *check_id, const void *userdata) {
+        const Knower *knower = userdata;
+        const Check *check = value_object(knower->value, RECORD_CHECK, check_id);
+        Knowledge known = knowledge_of_check(knower->now, check_id, /* ret_view= */ NULL);
+
+        if (check->disabled)
+                known.doubt = DOUBT_DISABLED;
+        else if (known.doubt == DOUBT_DISABLED)
+                known.doubt = DOUBT_WAITING;
+        return known;
+}
+
+PageBuilder *page_reading_begin(const KnowledgeNow *now, const Value *value, const Page *page) {
+        const PagePresent present = {
+                .value = value,
+                .now = now->realtime,
+                .unknown_since = knowledge_of_cluster(now).stale_since,
+                .know = know,
+                .userdata = &(Knower){ now, value },
+        };
+
+        assert(page);
+
+        return page_builder_new(page, &present);
+}
+
+/* ---- on the thread of the history ---- */
+
+static int read_hours(HistoryDb *db, PageBuilder *builder, unsigned index) {
+        const usec_t end = (usec_t) page_builder_range(builder).end * USEC_PER_SEC;
+        const ResponseRange range = { .from = usec_sub(end, PAGE_HOURS * USEC_PER_HOUR), .to = end };
+        g_autoptr(GPtrArray) times = NULL;
+        GPtrArray *hours;
+        int r;
+
+        r = response_table_read(db, page_builder_check(builder, index), &range, &times);
+        if (r < 0)
+                return r;
+
+        hours = object_list_new(&page_hour_type);
+        FOREACH (const ResponseTime, time, times)
+                g_ptr_array_add(hours, page_hour_copy(&(PageHour){ time->start, time->sum / time->count }));
+        page_builder_set_hours(builder, index, hours);
+        return 0;
+}
+
+static int read_services(HistoryDb *db, HistoryReader *reader, const History *history,
+                const Present *present, PageBuilder *builder) {
+        const char *id;
+
+        for (unsigned i = 0; (id = page_builder_check(builder, i)); i++) {
+                _cleanup_(check_past_freep) CheckPast *past = NULL;
+                int r;
+
+                r = history_reader_check(reader, id, &past);
+                if (r < 0)
+                        return r;
+                present_complete(present, id, past);
+                page_builder_set_past(builder, i, past, (int64_t) history->until);
+                r = read_hours(db, builder, i);
+                if (r < 0)
+                        return r;
+        }
+        return 0;
+}
+
+int page_reading_notes(HistoryDb *db, const History *recorded, const NoteInfo *draft, GPtrArray **ret) {
+        const int64_t until = (int64_t) recorded->until;
+        _cleanup_(history_reader_freep) HistoryReader *reader = NULL;
+        g_autoptr(GArray) events = NULL;
+        int r;
+
+        if (recorded->first == recorded->next) {
+                *ret = g_ptr_array_new();
+                return 0;
+        }
+        r = history_reader_new(db, recorded, until, until, &reader);
+        if (r >= 0)
+                r = history_reader_notes(reader, &events);
+        if (r < 0)
+                return r;
+
+        if (draft) {
+                const HistoryEvent event = { .kind = HISTORY_NOTE, .note = (StatusNote *) &draft->note };
+                const DatedEvent dated = { .at = (int64_t) (draft->at / USEC_PER_SEC),
+                        .event = history_event_copy(&event) };
+
+                g_array_append_val(events, dated);
+        }
+        *ret = notes_current(events);
+        return 0;
+}
+
+int page_reading_past(HistoryDb *db, const History *recorded, const Present *present, GPtrArray *notes,
+                PageBuilder *builder) {
+        _cleanup_(history_reader_freep) HistoryReader *reader = NULL;
+        History history;
+        Interval range;
+        int r;
+
+        if (recorded->first == recorded->next)
+                return 0;
+
+        page_builder_set_notes(builder, g_ptr_array_ref(notes));
+        range = page_builder_range(builder);
+        history = present_history(present, recorded);
+        r = history_reader_new(db, &history, range.start, range.end, &reader);
+        if (r < 0)
+                return r;
+        page_builder_set_announcements(builder, history_reader_cluster(reader));
+        r = read_services(db, reader, &history, present, builder);
+        page_builder_set_history(builder, (int64_t) history.since,
+                        r >= 0 && history_reader_cluster(reader)->complete);
+        return r;
+}

@@ -1,0 +1,16 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+/* Fills a PageBuilder: with the present on the loop, and with the past in a query of archive/archive.h. */
+
+#include "archive/database.h"
+#include "history/present.h"
+#include "page/builder.h"
+
+/* value: the cluster state that has the page; it may be only planned. The caller frees the result. */
+PageBuilder *page_reading_begin(const KnowledgeNow *now, const Value *value, const Page *page);
+
+/* *ret: as from notes_current(). draft: a note that is not stored, or NULL. */
+int page_reading_notes(HistoryDb *db, const History *recorded, const NoteInfo *draft, GPtrArray **ret);
+int page_reading_past(HistoryDb *db, const History *recorded, const Present *present, GPtrArray *notes,
+                PageBuilder *builder);

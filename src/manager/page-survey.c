@@ -1,0 +1,234 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "manager/page-survey.h"
+
+#include <string.h>
+
+#include "api/answer.h"
+#include "base/text.h"
+#include "cluster/page-checks.h"
+#include "core/history.h"
+#include "manager/page-reading.h"
+#include "page/preview.h"
+#include "page/sequel.h"
+#include "wire/codec.h"
+
+/* It owns its members, except for the first two. */
+typedef struct Survey {
+        Archive *archive;
+        Call *call;
+        Present *present;
+        GPtrArray *builders; /* of PageBuilder; for a change in pairs, before and after it */
+        StatusNote *draft;   /* NULL: it is about a change */
+        Sequel sequel;
+        Answer *results;
+} Survey;
+
+/* ---- on the thread of the history ---- */
+
+static PagePreview *finish_headline(PageBuilder *builder) {
+        _cleanup_(page_data_freep) PageData *data = page_builder_finish(builder);
+
+        return page_preview_headline(data);
+}
+
+static void compare_headlines(const Survey *survey) {
+        survey->results->previews = object_list_new(&page_preview_type);
+        for (unsigned i = 0; i < survey->builders->len; i += 2) {
+                _cleanup_(page_preview_freep) PagePreview *before =
+                                finish_headline(survey->builders->pdata[i]);
+                _cleanup_(page_preview_freep) PagePreview *after =
+                                finish_headline(survey->builders->pdata[i + 1]);
+
+                if (page_preview_differs(before, after))
+                        g_ptr_array_add(survey->results->previews, TAKE_PTR(after));
+        }
+}
+
+static void find_threads(Survey *survey, const GPtrArray *notes) {
+        g_autoptr(GPtrArray) found = NULL;
+
+        FOREACH (PageBuilder, builder, survey->builders) {
+                _cleanup_(page_data_freep) PageData *data = page_builder_finish(builder);
+
+                sequel_add_page(&survey->sequel, builder, data, survey->draft->checks);
+        }
+        found = sequel_find_threads(&survey->sequel, notes, survey->draft);
+        survey->results->notes = object_list_new(&note_info_type);
+        FOREACH (const NoteInfo, info, found)
+                g_ptr_array_add(survey->results->notes, note_info_copy(info));
+}
+
+static int run_survey(HistoryDb *db, const History *history, void *userdata) {
+        Survey *survey = userdata;
+        g_autoptr(GPtrArray) notes = NULL;
+        int r;
+
+        r = page_reading_notes(db, history, /* draft= */ NULL, &notes);
+        for (unsigned i = 0; r >= 0 && i < survey->builders->len; i++)
+                r = page_reading_past(db, history, survey->present, notes, survey->builders->pdata[i]);
+        if (r < 0)
+                return r;
+
+        if (survey->draft)
+                find_threads(survey, notes);
+        else
+                compare_headlines(survey);
+        return 0;
+}
+
+/* ---- on the loop ---- */
+
+static char **names_of(const Value *value, GHashTable *ids) {
+        g_autoptr(GStrvBuilder) names = g_strv_builder_new();
+        GHashTableIter iter;
+        void *id;
+
+        for (g_hash_table_iter_init(&iter, ids); g_hash_table_iter_next(&iter, &id, NULL);) {
+                const Check *check = value_object(value, RECORD_CHECK, id);
+
+                if (check)
+                        g_strv_builder_add(names, check->name);
+        }
+        return g_strv_builder_end(names);
+}
+
+static void on_done(void *userdata, int r) {
+        Survey *survey = userdata;
+
+        if (r < 0)
+                archive_fail_call(survey->call, r);
+        else {
+                survey->results->names =
+                                names_of(archive_local(survey->archive)->value, survey->sequel.checks);
+                call_answer_results(survey->call, TAKE_PTR(survey->results));
+        }
+        FOREACH (PageBuilder, builder, survey->builders)
+                (void) page_builder_free(builder);
+        g_ptr_array_unref(survey->builders);
+        (void) present_free(survey->present);
+        (void) status_note_free(survey->draft);
+        (void) answer_free(survey->results);
+        sequel_done(&survey->sequel);
+        g_free(survey);
+}
+
+static Survey *survey_new(Archive *archive, const KnowledgeNow *now, Call *call) {
+        Survey *survey = g_new(Survey, 1);
+
+        *survey = (Survey){
+                .archive = archive,
+                .call = call,
+                .present = core_history_present(archive_local(archive)->core, now),
+                .builders = g_ptr_array_new(),
+                .results = answer_new(),
+        };
+        sequel_init(&survey->sequel);
+        return survey;
+}
+
+static void ask(Survey *survey_consumed) {
+        const int r = archive_query(
+                        survey_consumed->archive, WORKER_NOTES, run_survey, on_done, survey_consumed);
+
+        if (r < 0)
+                on_done(survey_consumed, r);
+}
+
+/* ---- a change ---- */
+
+static char *next_id(void *userdata) {
+        return g_uuid_string_random();
+}
+
+/* Replaces *value. If the change is refused, this fails the call and returns false. */
+static bool plan_for(const LocalNode *local, Change change, char *target, Value **value, Call *call) {
+        _cleanup_(change_answer_freep) ChangeAnswer *answer = NULL;
+        _cleanup_(value_unrefp) Value *before = TAKE_PTR(*value);
+        _cleanup_(delta_freep) Delta *delta = NULL;
+        g_autofree char *id = g_uuid_string_random();
+
+        change.id = id;
+        change.target = target;
+        change.asked_at = local_time(local);
+        change_plan(before, &change, change.asked_at, local_node_id(local), next_id, /* userdata= */ NULL,
+                        &delta, &answer);
+        if (!delta) {
+                call_answer(call, &(ManagerAnswer){ .outcome = answer->outcome,
+                                                  .text = answer->text,
+                                                  .error = answer->error });
+                return false;
+        }
+        *value = value_apply(before, delta);
+        return true;
+}
+
+void page_survey_change(Archive *archive, const Change *change, char *const *targets, Call *call) {
+        const LocalNode *local = archive_local(archive);
+        _cleanup_(value_unrefp) Value *planned = value_ref(local->value);
+        g_autoptr(GPtrArray) pages = value_in_order(local->value, RECORD_PAGE);
+        KnowledgeNow now;
+        Survey *survey;
+
+        if (change->kind == CHANGE_ADD && !plan_for(local, *change, /* target= */ NULL, &planned, call))
+                return;
+        for (char *const *target = targets; change->kind != CHANGE_ADD && target && *target; target++)
+                if (!plan_for(local, *change, *target, &planned, call))
+                        return;
+
+        now = local_knowledge(local); /* after the planning, so that a new window has begun */
+        survey = survey_new(archive, &now, call);
+        FOREACH (const Page, page, pages) {
+                const Page *changed = value_object(planned, RECORD_PAGE, page->id);
+
+                g_ptr_array_add(survey->builders, page_reading_begin(&now, local->value, page));
+                g_ptr_array_add(survey->builders, page_reading_begin(&now, planned, changed));
+        }
+        ask(survey);
+}
+
+/* ---- a note ---- */
+
+static void replace_names(const Value *value, char **checks) {
+        for (char **name = checks; name && *name; name++) {
+                const Check *check = value_check(value, *name);
+
+                if (check) {
+                        g_free(*name);
+                        *name = g_strdup(check->id);
+                }
+        }
+}
+
+static bool shows_any(const Value *value, const Page *page, char *const *ids) {
+        g_autoptr(GArray) shown = page_checks(value, page, /* ret_omitted= */ NULL);
+
+        for (unsigned i = 0; i < shown->len; i++)
+                if (strv_has(ids, g_array_index(shown, PageCheck, i).check->id))
+                        return true;
+        return false;
+}
+
+void page_survey_note(Archive *archive, const char *note, Call *call) {
+        const LocalNode *local = archive_local(archive);
+        const KnowledgeNow now = local_knowledge(local);
+        g_autoptr(GPtrArray) pages = value_in_order(local->value, RECORD_PAGE);
+        g_autofree char *error = NULL;
+        StatusNote *draft;
+        Survey *survey;
+
+        if (codec_decode_as(&status_note_type, note, strlen(note), CODEC_PEOPLE, (void **) &draft, &error) <
+                        0)
+                return call_fail(call, CHANGE_INVALID, "%s", error);
+
+        replace_names(local->value, draft->checks);
+        survey = survey_new(archive, &now, call);
+        survey->draft = draft;
+        FOREACH (const Page, page, pages) {
+                Page whole = *page;
+
+                whole.after_usec = 0; /* a note also publishes an incident that is still too short */
+                if (shows_any(local->value, page, draft->checks))
+                        g_ptr_array_add(survey->builders, page_reading_begin(&now, local->value, &whole));
+        }
+        ask(survey);
+}

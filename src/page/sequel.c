@@ -1,0 +1,105 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "page/sequel.h"
+
+#include "base/text.h"
+#include "page/notes.h"
+#include "page/sources.h"
+#include "page/view.h"
+
+void sequel_init(Sequel *sequel) {
+        sequel->checks = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
+        sequel->threads = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
+}
+
+void sequel_done(Sequel *sequel) {
+        g_clear_pointer(&sequel->checks, g_hash_table_unref);
+        g_clear_pointer(&sequel->threads, g_hash_table_unref);
+}
+
+/* ---- what pages show ---- */
+
+/* A note for all pages may affect every service, but it is about those that were down. */
+static bool is_about(const PageIncident *incident, const Source *source) {
+        if (!incident->all)
+                return strv_has(incident->services, source->service->id);
+        FOREACH (const PageOutage, outage, incident->outages)
+                if (g_str_equal(outage->service, source->service->id))
+                        return true;
+        return false;
+}
+
+static bool is_about_any(const PageIncident *incident, const PageBuilder *builder, char *const *checks) {
+        FOREACH (const Source, source, builder->sources)
+                if (strv_has(checks, source->check_id) && is_about(incident, source))
+                        return true;
+        return false;
+}
+
+void sequel_add_page(Sequel *sequel, const PageBuilder *builder, const PageData *data, char *const *checks) {
+        g_autoptr(GHashTable) updates = g_hash_table_new(g_str_hash, g_str_equal);
+
+        FOREACH (const PageIncident, incident, data->incidents) {
+                if (incident->until > 0 || incident_impact(incident) == IMPACT_NONE ||
+                                !is_about_any(incident, builder, checks))
+                        continue;
+                FOREACH (const Source, source, builder->sources)
+                        if (is_about(incident, source))
+                                (void) g_hash_table_add(sequel->checks, g_strdup(source->check_id));
+                FOREACH (const PageUpdate, update, incident->updates)
+                        (void) g_hash_table_add(updates, update->id);
+        }
+        FOREACH (const NoteInfo, info, builder->notes) {
+                g_autofree char *id = public_note_id(data, info->note.id);
+
+                if (g_hash_table_contains(updates, id))
+                        (void) g_hash_table_add(sequel->threads, g_strdup(info->note.thread));
+        }
+}
+
+/* ---- threads ---- */
+
+static StatusNote *last_note(const NoteThread *thread) {
+        return thread->notes->pdata[thread->notes->len - 1];
+}
+
+static bool has_subject(const StatusNote *note) {
+        return note->all || (note->checks && *note->checks);
+}
+
+static void add_same_subject(
+                const GPtrArray *threads, const StatusNote *draft, bool is_notice, GPtrArray *found) {
+        FOREACH (const NoteThread, thread, threads) {
+                StatusNote *last = last_note(thread);
+                const bool is_same = draft->all ? last->all : strv_overlap(draft->checks, last->checks);
+
+                if (thread->resolved == 0 && note_is_notice(last) == is_notice &&
+                                (is_same || !has_subject(draft)))
+                        g_ptr_array_add(found, last);
+        }
+}
+
+/* Only the newest, because the writer has named none of them. If it was resolved too early, its incident is
+ * still open, and the note reopens it. */
+static void add_same_incident(const GPtrArray *threads, const Sequel *sequel, GPtrArray *found) {
+        for (unsigned i = threads->len; i > 0 && found->len == 0; i--) {
+                StatusNote *last = last_note(threads->pdata[i - 1]);
+
+                if (!note_is_notice(last) && g_hash_table_contains(sequel->threads, last->thread))
+                        g_ptr_array_add(found, last);
+        }
+}
+
+/* A note about an outage must not become a part of a notice, and a notice must not end an incident. */
+GPtrArray *sequel_find_threads(const Sequel *sequel, const GPtrArray *notes, const StatusNote *draft) {
+        const bool may_mean_notice = !text_is_set(draft->impact) &&
+                                     (draft->status == NOTE_RESOLVED || !has_subject(draft));
+        g_autoptr(GPtrArray) threads = notes_threads(notes, /* shown= */ NULL);
+        GPtrArray *found = g_ptr_array_new();
+
+        add_same_subject(threads, draft, note_is_notice(draft), found);
+        if (found->len == 0 && sequel && !note_is_notice(draft))
+                add_same_incident(threads, sequel, found);
+        if (found->len == 0 && may_mean_notice)
+                add_same_subject(threads, draft, /* is_notice= */ true, found);
+        return found;
+}

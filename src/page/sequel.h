@@ -1,0 +1,29 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+/* Which thread a new note continues, so that one outage stays one public incident.
+ *
+ * For example, cart and login fail together, and a page shows them as one incident. A first note about cart
+ * has no thread yet, and is proposed for both checks. A second note continues that thread, even if the first
+ * named only cart and the second names only login. */
+
+#include "model/page-data.h"
+#include "model/status-note.h"
+
+/* The open incidents that pages show for some checks. Both sets own their IDs. */
+typedef struct Sequel {
+        GHashTable *checks;
+        GHashTable *threads;
+} Sequel;
+
+void sequel_init(Sequel *sequel);
+void sequel_done(Sequel *sequel);
+
+/* data: what the builder has returned. checks: the IDs that the new note names. */
+struct PageBuilder;
+void sequel_add_page(Sequel *sequel, const struct PageBuilder *builder, const PageData *data,
+                char *const *checks);
+
+/* Of NoteInfo, borrowed from `notes`: the last note of each thread that the draft may continue, oldest
+ * first. The caller frees the array. sequel: NULL if the pages are not known. */
+GPtrArray *sequel_find_threads(const Sequel *sequel, const GPtrArray *notes, const StatusNote *draft);
