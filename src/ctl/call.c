@@ -3,6 +3,7 @@
 #include "api/methods.h"
 #include "base/names.h"
 #include "client/join-progress.h"
+#include "ctl/headlines.h"
 #include "ctl/json.h"
 #include "ctl/verbs.h"
 
@@ -106,6 +107,7 @@ ExitStatus daemon_try(
         if (status != STATUS_DONE)
                 return status;
 
+        headlines_remember(context, method);
         if (call_with_progress(context, method, json, ret, &error) >= 0) {
                 if (!context->verb->method || !g_str_has_prefix(method, context->verb->method))
                         return STATUS_DONE;

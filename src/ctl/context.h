@@ -47,6 +47,7 @@ struct Context {
         bool lookup;                   /* for completion: short timeout, never starts the daemon */
         pid_t pager;                   /* the child that shows the output (ctl/pager.h); 0: none */
         uint64_t changed_version;      /* that the verb's own method returned; 0: none */
+        GPtrArray *headlines;          /* of PagePreview, for ctl/headlines.h; or NULL */
         char *new_token;               /* of --new-token; NULL: none */
         char *subject_name;            /* for people, if the first argument is an ID; or NULL */
         const struct Verb *verb;       /* the one that runs */

@@ -18,6 +18,7 @@ room_sources = files(
         'edited.c',
         'editor.c',
         'fields.c',
+        'headlines.c',
         'history-filter.c',
         'id-prefix.c',
         'json.c',

@@ -11,6 +11,7 @@
 #include "ctl/document.h"
 #include "ctl/edited.h"
 #include "ctl/fields.h"
+#include "ctl/headlines.h"
 #include "ctl/id-prefix.h"
 #include "ctl/json.h"
 #include "ctl/output.h"
@@ -31,6 +32,7 @@ void context_done(Context *context) {
         g_free(context->host);
         g_free(context->machine);
         g_free(context->subject_name);
+        g_clear_pointer(&context->headlines, g_ptr_array_unref);
         (void) secret_free(context->new_token);
 }
 
@@ -215,11 +217,13 @@ static ExitStatus complete_and_run(Context *context, const Verb *verb, Arguments
 
         short_add_name(verb, arguments);
         status = verb->run(context, arguments);
-        if (status != STATUS_DONE)
-                return status;
-        edited_show(context);
-        warnings_show_of_change(context);
-        return STATUS_DONE;
+        if (status == STATUS_DONE) {
+                edited_show(context);
+                warnings_show_of_change(context);
+        }
+        if (status == STATUS_DONE || status == STATUS_DIFFERENT)
+                headlines_show_changed(context);
+        return status;
 }
 
 static ExitStatus run_verb(Context *context, const Verb *verb, char *const *argv) {

@@ -151,6 +151,53 @@ def check_previews(node):
     assert node.quctl("note", "add", "It is open.", "--all", "--status=resolved", "--impact=none").stderr == ""
 
 
+def test_one_outage_stays_one_incident():
+    def on_terminal(words):
+        return subprocess.run(["script", "-qec", f"{harness.QUCTL} {words}", "/dev/null"], stdin=subprocess.DEVNULL,
+                              env={**os.environ, "QUPTIME_SOCKET": str(node.socket), "COLUMNS": "200"},
+                              capture_output=True, text=True, check=True).stdout
+
+    def coming(method, *change):
+        done = subprocess.run(["busctl", "--json=short", f"--address=unix:path={node.socket}", "call", "org.quptime1",
+                               "/org/quptime1", "org.quptime1.Manager", "PreviewChange", "sa{sv}", method, "1",
+                               *map(str, change)], capture_output=True, text=True, check=False)
+        return done.stderr or [row["headline"]["data"] for row in json.loads(done.stdout)["data"][0]]
+
+    with Cluster(1, timing="confirm-delay=200ms") as cluster, tempfile.TemporaryDirectory() as www:
+        node, = cluster.up().nodes
+        for name in "cart", "login", "hidden":
+            node.quctl("check", "add", "tcp", name, "127.0.0.1:1", "--interval=1s")
+        node.quctl("page", "add", "public", "--checks=cart,login")
+        wait_for("the outage", lambda: "3 of 3 checks are down" in node.quctl("status", "--summary", check=False).stdout)
+        said = node.quctl("ack", "cart", "hidden")
+        assert said.stdout.count("\n") == 1 and "login failed at the same time, and still escalates" in said.stderr, said
+        assert node.quctl("ack", "login").stderr == ""
+
+        for words in ("On it.", "cart"), ("Found it.", "login"), ("Done.", "cart", "--status=resolved"), ("No.", "login"):
+            node.quctl("note", "add", *words)
+            files = shows(node, www, words[0])
+            assert len(json.loads(files["api/v2/incidents.json"])["incidents"]) == 1, words
+        node.quctl("note", "add", "Over.", "login", "--status=resolved")
+
+        assert coming("DisableCheck", "targets", "as", 1, "hidden") == []
+        assert coming("DisableCheck", "targets", "as", 1, "cart") == ["login is down"]
+        assert coming("RemoveCheck", "targets", "as", 2, "cart", "login") == ["No services are listed"]
+        assert 'no check "nope"' in coming("RemoveCheck", "targets", "as", 2, "cart", "nope")
+        assert "has no preview" in coming("RemoveNode", "targets", "as", 1, "cart")
+        said = on_terminal("check disable cart")
+        assert 'The headline of page public is now "login is down".' in said and "quctl ack" in said, said
+        assert "headline" not in on_terminal("check remove hidden")
+        assert 'is now "All services are paused"' in on_terminal("check disable login")
+
+        node.quctl("check", "edit", "cart", "--invert")
+        node.quctl("check", "enable", "cart")
+        shows(node, www, "All monitored services are operational")
+        assert coming("AddWindow", "fields", "a{sv}", 1, "all", "b", "true") == ["cart is in maintenance"]
+        assert 'is now "cart is in maintenance"' in on_terminal("maintenance start --all")
+        assert "0 of 2" not in shows(node, www, "cart is in maintenance")["index.html"]
+        assert "1 check is up" in node.quctl("status", "--summary", check=False).stdout
+
+
 def check_failed_write(node, www):
     """One file that cannot be written leaves no other one out of date."""
     index, badge = pathlib.Path(www, "index.html"), pathlib.Path(www, "badge/web.svg")

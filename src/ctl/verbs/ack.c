@@ -1,9 +1,48 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "base/limits.h"
+#include "base/text.h"
+#include "ctl/call.h"
 #include "ctl/change.h"
 #include "ctl/confirm.h"
 #include "ctl/output.h"
 #include "ctl/selection.h"
+#include "history/cards.h"
+
+#define OTHERS_NAMED_MAX 10
+
+/* NULL: the daemon is older, or does not answer. The acknowledgement is made, so that is no error. */
+static Answer *read_cards(Context *context, char *const *checks) {
+        g_autoptr(GString) json = g_string_new("{\"filter\":{");
+        _cleanup_(client_error_done) ClientError error = {};
+        Answer *answer = NULL;
+
+        append_list(json, "checks", checks);
+        g_string_append(json, "}}");
+        return client_call(context->client, "ListIncidentCards", json->str, &answer, &error) < 0 ? NULL
+                                                                                                 : answer;
+}
+
+static void warn_of_others(Context *context, char *const *acknowledged) {
+        _cleanup_(answer_freep) Answer *answer = read_cards(context, acknowledged);
+        g_autoptr(GString) names = g_string_new(NULL);
+        unsigned n = 0;
+
+        if (!answer)
+                return;
+        FOREACH (const Card, card, answer->cards)
+                FOREACH (const CardCheck, check, card->checks) {
+                        if (!card->is_selected || !check->escalates || !check->name ||
+                                        strv_has(acknowledged, check->name))
+                                continue;
+                        if (n++ < OTHERS_NAMED_MAX)
+                                g_string_append_printf(names, "%s%s", n > 1 ? ", " : "", check->name);
+                }
+        if (n > 0)
+                warn("%s%s failed at the same time, and still %s. \"quctl ack\" takes several checks, "
+                     "--tags or --all.",
+                                names->str, n > OTHERS_NAMED_MAX ? " and more" : "",
+                                n == 1 ? "escalates" : "escalate");
+}
 
 static ExitStatus run(Context *context, const Arguments *arguments) {
         g_autoptr(GString) json = g_string_new("{\"request\":{");
@@ -25,6 +64,8 @@ static ExitStatus run(Context *context, const Arguments *arguments) {
         names = g_strjoinv(", ", answer->names);
         confirm_phrase(context, "%s %s%s", context->verb->done, names,
                         g_strv_length(answer->names) < CHANGE_AFFECTED_MAX ? "" : ", …");
+        if (context->verb == &verb_ack)
+                warn_of_others(context, answer->names);
         return STATUS_DONE;
 }
 

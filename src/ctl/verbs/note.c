@@ -9,6 +9,7 @@
 #include "client/hold-text.h"
 #include "ctl/call.h"
 #include "ctl/confirm.h"
+#include "ctl/headlines.h"
 #include "ctl/history-filter.h"
 #include "ctl/id-prefix.h"
 #include "ctl/json.h"
@@ -16,6 +17,7 @@
 #include "ctl/pager.h"
 #include "ctl/verbs.h"
 #include "display/text.h"
+#include "page/sequel.h"
 #include "page/view.h"
 #include "wire/codec.h"
 
@@ -72,7 +74,7 @@ static bool report_headline(Context *context, const char *name, bool is_added) {
                 return false;
         view_init(&view, page);
         view_translate(&view);
-        sentence = view_text(&view, "The headline of page %s is now \"%s\".", name, view_headline(&view));
+        sentence = view_text(&view, HEADLINE_FORMAT, name, view_headline(&view));
         is_by_note = is_added && view.open && view.counts[SERVICE_DOWN] == 0 && page->unknown_since == 0;
         if (is_for_people(context))
                 inform(context, "%s", sentence);
@@ -268,37 +270,31 @@ static const StatusNote *last_of_thread(const GPtrArray *notes, const char *thre
         return last;
 }
 
-/* *ret: the last note of the one unresolved notice, or other thread, about the same subject. Or NULL. */
-static ExitStatus find_open_thread(
-                const GPtrArray *notes, const StatusNote *new, bool is_notice, const StatusNote **ret) {
-        const bool has_subject = new->all || new->checks;
+/* Of NoteInfo. If the daemon is older or cannot read its pages, the notes alone decide. */
+static GPtrArray *find_threads(Context *context, const GPtrArray *notes, const StatusNote *draft) {
+        g_autofree char *body = codec_encode_text_as(&status_note_type, draft, CODEC_PEOPLE);
+        g_autofree char *json = g_strdup_printf("{\"note\":%s}", body);
+        _cleanup_(client_error_done) ClientError error = {};
+        _cleanup_(answer_freep) Answer *answer = NULL;
 
-        FOREACH (const StatusNote, note, notes) {
-                if (note->status == NOTE_RESOLVED || note_is_notice(note) != is_notice ||
-                                note != last_of_thread(notes, note->thread) ||
-                                (has_subject && !(new->all ? note->all
-                                                           : strv_overlap(new->checks, note->checks))))
-                        continue;
-                if (*ret)
-                        return fail(STATUS_USAGE, "Several threads are unresolved. Choose one with "
-                                                  "--thread, or use --new. "
-                                                  "\"quctl note list\" shows their IDs.");
-                *ret = note;
-        }
-        return STATUS_DONE;
+        if (client_call(context->client, "FindThreads", json, &answer, &error) < 0)
+                return sequel_find_threads(/* sequel= */ NULL, notes, draft);
+        return answer_take(&answer->notes, note_info_free_item);
 }
 
-/* A note about an outage must not become a part of a notice, and a notice must not end an incident. */
-static ExitStatus guess_thread(const GPtrArray *notes, const Arguments *arguments, const StatusNote *new,
-                const StatusNote **ret) {
-        const char *impact = arguments_text(arguments, "impact");
-        const bool resolves = note_status_from_string(arguments_text(arguments, "status")) == NOTE_RESOLVED;
-        ExitStatus status;
+static ExitStatus guess_thread(Context *context, const GPtrArray *notes, const Arguments *arguments,
+                const StatusNote *new, const StatusNote **ret) {
+        _cleanup_(status_note_freep) StatusNote *draft = status_note_copy(new);
+        g_autoptr(GPtrArray) found = NULL;
 
-        status = find_open_thread(notes, new, note_impact_of(impact) == IMPACT_NONE, ret);
-        if (status != STATUS_DONE || *ret || impact || (!resolves && (new->all || new->checks)))
-                return status;
-        return find_open_thread(notes, new, /* is_notice= */ true, ret);
+        apply_options(draft, arguments);
+        found = find_threads(context, notes, draft);
+        if (found->len > 1)
+                return fail(STATUS_USAGE,
+                                "Several threads are unresolved. Choose one with --thread, or use --new. "
+                                "\"quctl note list\" shows their IDs.");
+        *ret = found->len > 0 ? last_of_thread(notes, ((const StatusNote *) found->pdata[0])->thread) : NULL;
+        return STATUS_DONE;
 }
 
 /* *ret_last: the last note of the thread, if there is one. The caller frees it. */
@@ -313,14 +309,16 @@ static ExitStatus choose_thread(
         if (status == STATUS_DONE && typed)
                 status = find_note(notes, typed, &earlier);
         else if (status == STATUS_DONE && !note->incidents)
-                status = guess_thread(notes, arguments, note, &earlier);
+                status = guess_thread(context, notes, arguments, note, &earlier);
         if (status != STATUS_DONE || !earlier)
                 return status;
 
         earlier = last_of_thread(notes, earlier->thread);
         note->thread = g_strdup(earlier->thread);
-        note->status = earlier->status;
-        note->keeps_state = true;
+        if (typed || earlier->status != NOTE_RESOLVED) { /* otherwise the outage has outlasted its thread */
+                note->status = earlier->status;
+                note->keeps_state = true;
+        }
         *ret_last = status_note_copy(earlier);
         if (!note->all && !note->checks) {
                 note->all = earlier->all;
@@ -401,8 +399,8 @@ const Verb verb_note_add = {
         .name = "note add",
         .args = "TEXT [CHECK]",
         .help = "Publish a note on the status pages",
-        .more = "A note continues the unresolved thread about the same checks, and keeps its status and "
-                "impact.",
+        .more = "A note continues the unresolved thread of its checks or their incident, and keeps its "
+                "status and impact.",
         .flags = add_flags,
         .method = "AddNote",
         .done = "added",

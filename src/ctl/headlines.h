@@ -1,0 +1,14 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+/* Tells a person at a terminal if a command has altered the headline of a status page. It compares the pages
+ * before and after the command, so it needs no rule about which change has which effect. A page that cannot
+ * be read is left out. */
+
+#include "ctl/context.h"
+
+#define HEADLINE_FORMAT "The headline of page %s is now \"%s\"."
+
+/* Call this before each call of the daemon. It reads the headlines before the first change of a command. */
+void headlines_remember(Context *context, const char *method);
+void headlines_show_changed(Context *context);
