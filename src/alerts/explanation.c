@@ -76,7 +76,7 @@ static void fill_beat(Explanation *e, const ExplanationSources *from) {
         e->beat_duration = beat->duration;
         e->beat_message = text_clean(beat->message, SIZE_MAX);
         e->beat_source = g_strdup(beat_source(beat));
-        e->beat_output = beat_is_from_server(beat) ? NULL : g_strdup(beat->message);
+        e->beat_output = g_strdup(beat_output(beat));
         e->findings = beat_findings(beat);
         e->running_since = beat->started_at;
         e->next_beat = beat_expected_after(from->check, calendar, beat, beat->at);

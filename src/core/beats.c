@@ -389,8 +389,10 @@ static void vote_unknown(const Beat *beat, Observation *observation) {
         g_autofree char *until = moment_text(beat->absent_until, /* zones= */ NULL);
         g_autofree char *why =
                         g_strdup_printf(": quptime could not receive reports from %s to %s", from, until);
+        const char *text = beat_is_from_server(beat) ? "waiting for the server's next report" : NULL;
 
-        vote(observation, OBSERVATION_ABSTAINED, &(Reason){ .kind = REASON_RUN_UNKNOWN, .addition = why });
+        vote(observation, OBSERVATION_ABSTAINED,
+                        &(Reason){ .kind = REASON_RUN_UNKNOWN, .text = (char *) text, .addition = why });
 }
 
 /* An older master would never end that absence. */
@@ -399,16 +401,29 @@ static bool is_unheard(const Core *core, const Beat *beat) {
                !feature_is_lacked_by(core, FEATURE_RECEIVERS, consensus_leader(core->consensus));
 }
 
+static const char *sender_noun(const Beat *beat) {
+        return beat_source(beat) ?: BEAT_SOURCE_JOB;
+}
+
 static void vote_unheard(const Core *core, const Beat *beat, Observation *observation) {
         const Peer *peer = value_peer(core->value, beat->node_id ?: "");
         g_autofree char *last =
                         peer ? g_strdup_printf("; node %s took the last one", peer_name(peer)) : NULL;
-        const char *text = "the job cannot report, because no live node takes beats over HTTP";
+        const char *trouble = "cannot report, because no live node takes beats over HTTP";
+        g_autofree char *text = NULL;
 
         if (receivers_share_one_url(core))
-                text = "the job may be unable to report, because no live node is known to get the beats";
+                trouble = "may be unable to report, because no live node is known to get the beats";
+        text = g_strdup_printf("the %s %s", sender_noun(beat), trouble);
         vote(observation, OBSERVATION_ABSTAINED,
-                        &(Reason){ .fault = FAULT_NODE, .text = (char *) text, .addition = last });
+                        &(Reason){ .fault = FAULT_NODE, .text = text, .addition = last });
+}
+
+static void vote_offline(const Beat *beat, Observation *observation) {
+        g_autofree char *effect = g_strdup_printf(", so the %s may be unable to report", sender_noun(beat));
+
+        vote(observation, OBSERVATION_ABSTAINED,
+                        &(Reason){ .kind = REASON_NO_INTERNET, .addition = effect });
 }
 
 static void vote_failed(const Beat *beat, Observation *observation) {
@@ -437,10 +452,7 @@ static void judge_missing(const Core *core, const BeatWatch *watch, Instant now,
                 return vote_unheard(core, beat, observation);
         if (offline_since > 0 &&
                         absence_excuses((Absence){ offline_since, now.realtime }, check, beat, expected))
-                return vote(observation, OBSERVATION_ABSTAINED,
-                                &(Reason){ .kind = REASON_NO_INTERNET,
-                                                .addition = (char *) ", so the job may be unable to "
-                                                                     "report" });
+                return vote_offline(beat, observation);
         if (runs_too_long(watch, now) && !end_may_be_lost)
                 return vote_missing(core, beat, now, beat->started_at,
                                 (Reason){ .kind = REASON_JOB_TOO_LONG, .limit = check->max_runtime },

@@ -163,16 +163,26 @@ char *beat_message(const char *text, bool failed, size_t max) {
         return g_strdelimit(beat_lines(text, failed, max), "\n", ' ');
 }
 
+static uint64_t exit_status_of(const Beat *beat) {
+        return beat->exit_number == beat->number ? beat->exit_status : 0;
+}
+
+/* A job without output has its status as its message, which is all that older nodes show. */
+const char *beat_output(const Beat *beat) {
+        g_autofree char *exit = exit_status_to_phrase((int64_t) exit_status_of(beat));
+        const bool is_status = exit_status_of(beat) != 0 && g_strcmp0(beat->message, exit) == 0;
+
+        return is_status || beat_is_from_server(beat) ? NULL : beat->message;
+}
+
 static Reason *job_failure(const Beat *beat) {
-        const uint64_t status = beat->exit_number == beat->number ? beat->exit_status : 0;
+        const uint64_t status = exit_status_of(beat);
         g_autofree char *exit = status != 0 ? exit_status_to_phrase((int64_t) status) : NULL;
         Reason *reason = reason_copy(&(Reason){ .kind = REASON_JOB_FAILED, .status = status });
         const size_t room = BEAT_REASON_MAX_BYTES - (exit ? strlen(exit) + strlen(": ") : 0);
 
-        /* A job without output has its status as its message, which is all that older nodes show. */
-        if (exit && g_strcmp0(beat->message, exit) == 0)
-                return reason;
-        reason->quote = beat_message(beat->message, /* failed= */ true, room);
+        if (beat_output(beat))
+                reason->quote = beat_message(beat->message, /* failed= */ true, room);
         return reason;
 }
 

@@ -63,6 +63,7 @@ bool beat_is_unheard(const Beat *beat); /* see unheard_from */
 /* Whether the check is down for as long as this is its last beat, whenever the next one is due. */
 bool beat_is_failed_run(const Beat *beat);
 
+const char *beat_output(const Beat *beat);  /* of a job; NULL: it had none */
 GPtrArray *beat_findings(const Beat *beat); /* all, of ListedFinding; may be empty; the caller frees */
 /* Both make it the beat of a server, and replace its message and its findings. */
 void beat_set_findings(Beat *beat, const char *text);
