@@ -137,6 +137,16 @@ def test_jobs_and_servers_try_each_node():
     return None
 
 
+def shows_long_list(node, url, check_id):
+    findings = [f"{n:0150}.service: <b>failed" for n in range(40)]
+    assert get(url + "/fail?findings=1", "; ".join(findings).encode())[0] == 200
+    why = json.loads(node.quctl("--json=short", "why", check_id).stdout)
+    assert [row["text"] for row in why["findings"]] == findings[:23] + ["and more"] and why["beat_source"] == "server"
+    with served(node, private=True) as root:
+        html = get(f"{root}/check/{check_id}")[1]
+    assert findings[22].replace("<b>", "&lt;b&gt;") in html and "reset-failed" in html and "Votes" not in html
+
+
 def test_a_job_needs_a_node_that_takes_its_beats():
     if not os.path.exists(HTTP):
         return "needs the package libsoup-3.0-dev"
@@ -159,6 +169,8 @@ def test_a_job_needs_a_node_that_takes_its_beats():
             for n, findings in enumerate(("a.service: timeout", "/var is full; a.service: timeout")):
                 assert get(url + "/fail?findings=1", findings.encode())[0] == 200
                 assert findings in wait_for("a message", lambda n=n: receiver.requests[n:])[0][2]["detail"]
+            wait_for("the later cause", lambda: "then the server reports: /var" in node.quctl("history", "job").stdout)
+            shows_long_list(node, url, shown()["id"])
             # Restored, the findings would be a failed job, and the server's next report a further failure.
             assert not json.loads(node.quctl("backup", "-").stdout.splitlines()[0]).get("jobs")
             assert get(url)[0] == 200
