@@ -16,7 +16,7 @@ const CheckKindInfo check_kinds[_CHECK_KIND_MAX] = {
                                         "certificate is valid" } },
         [CHECK_DNS] = { "dns", "Monitor a DNS record", TARGET_HOST,
                         { "zone", "example.com", "rcode SERVFAIL", "answer as expected" } },
-        [CHECK_BEAT] = { "beat", "Monitor a job, or a server's disks and units (--for-server)", TARGET_NONE,
+        [CHECK_BEAT] = { "beat", "Monitor a job, or a server's disks and units", TARGET_NONE,
                         { "backup", "", "no beat within 25h0m0s", "reported in time" } },
         [CHECK_UNIT] = { "unit", "Monitor a systemd unit or timer", TARGET_UNIT,
                         { "nginx", "nginx.service", "failed (exit-code)", "active" } },
