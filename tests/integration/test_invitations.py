@@ -402,6 +402,7 @@ def recover(node, typed):
 
 def test_a_reset_is_a_removal():
     with hosts(3, 1, timing=QUICK) as (a, b, c, copy):
+        c.node_id = c.status()["node_id"]
         said = c.quctl("node", "reset", input="y\n").stdout
         assert f"removes node node3 ({c.advertise})" in said and "has left its cluster" in said, said
         healthy(a, b)

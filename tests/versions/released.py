@@ -30,4 +30,4 @@ def report_findings(node, check, n):
     """As quptime-http does for a server with n failed services."""
     findings = "; ".join(f"worker-{i}.service: exit status 2" for i in range(n))
     busctl(node, "call", *MANAGER, "Beat", "sa{sv}", check, 3, "fail", "b", "true", "findings", "b", "true",
-           "message", "s", findings)
+           "message" if len(findings) <= 400 else "all_findings", "s", findings)

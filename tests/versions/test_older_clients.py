@@ -42,8 +42,12 @@ CHANGING = ("ack db", "unack db", "check edit shop --description Runbook", "chec
 CLEANUP = contextlib.ExitStack()
 
 
+def problems_of(node):
+    return json.loads(node.quctl("--json=short", "status", "--summary", check=False).stdout)["problems"]
+
+
 def problem_kinds(node):
-    return {problem["kind"] for problem in node.status()["problems"]}
+    return {problem["kind"] for problem in problems_of(node)}
 
 
 @functools.cache
@@ -126,7 +130,7 @@ def test_a_kind_of_problem_that_1_2_0_lacks():
         lone.start()
         wait_for("the second cluster", lambda: "second-cluster" in problem_kinds(lone))
         for version in released.COMMITS:
-            problems = with_quctl_of(version, lone).status()["problems"]
+            problems = problems_of(with_quctl_of(version, lone))
             assert "second-cluster" in [problem["id"] for problem in problems], problems
 
 

@@ -55,6 +55,7 @@ def test_upgrade_from_1_3_0():
 def test_a_node_returns():
     with Cluster(3) as cluster:
         first, second, last = cluster.up().nodes
+        last.stop()
         first.quctl("check", "add", "beat", "server", "--for-server")
         assert keeps_new_fact(first)
         term = first.status()["term"]

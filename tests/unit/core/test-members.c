@@ -446,6 +446,37 @@ static void test_unknown_level(void) {
         cluster_end();
 }
 
+/* Reports a finding beyond the short sentence, and returns the level that the cluster state then needs. */
+static uint64_t level_after_new_fact(void) {
+        g_autofree char *id = g_strdup(value_check(cluster_value(), "server")->id);
+        g_autofree char *body = g_strdup_printf(
+                        "{'check_id':'%s','at':%" G_GUINT64_FORMAT ",'failed':true,'message':'one',"
+                        "'lists_findings':true,'findings':[{'omitted':[{'text':'two'}]}]}",
+                        id, cluster_now().realtime);
+
+        (void) cluster_change(CHANGE_BEAT, "check", id, body);
+        cluster_play(20 * SEC);
+        assert_done(cluster.outcome);
+        return value_level_min(cluster_value());
+}
+
+static void test_new_fact_waits(void) {
+        cluster_begin(3);
+        assert_done(cluster_change(
+                        CHANGE_ADD, "check", NULL, "{'name':'server','type':'beat','every':'1h'}"));
+        host_pose_as(2, LEVEL_SEVENTH_RELEASE);
+        g_assert_cmpuint(level_after_new_fact(), ==, LEVEL_NONE);
+
+        cluster.hosts[0].levels[0] = 'x'; /* so c was never connected */
+        restart_without_c();
+        g_assert_cmpuint(level_after_new_fact(), ==, LEVEL_NONE);
+
+        host_start(2);
+        host_pose_as(2, LEVEL_OWN);
+        g_assert_cmpuint(level_after_new_fact(), ==, LEVEL_SEVENTH_RELEASE);
+        cluster_end();
+}
+
 /* A node that lags gets the hellos of members before the value that has them. */
 static void test_levels_of_coming_members(void) {
         cluster_begin(1);
@@ -473,6 +504,7 @@ int main(int argc, char **argv) {
         g_test_add_func("/core/members/accepted-loss-needs-a-level", test_accepted_loss_needs_a_level);
         g_test_add_func("/core/members/withdrawal-needs-a-level", test_withdrawal_needs_a_level);
         g_test_add_func("/core/members/unknown-level", test_unknown_level);
+        g_test_add_func("/core/members/new-fact-waits", test_new_fact_waits);
         g_test_add_func("/core/members/pages-need-a-level", test_pages_need_a_level);
         g_test_add_func("/core/members/only-by-name-needs-a-level", test_only_by_name_needs_a_level);
         g_test_add_func("/core/members/fields-need-a-level", test_fields_need_a_level);
