@@ -34,7 +34,8 @@ Reason *rejection_reason(Rejection rejection, bool has_quorum) {
                 [REJECTION_CLUSTER] = { "it has joined another cluster", "; replace it" },
                 [REJECTION_WRONG_KEY] = { "another key answers at its address",
                                 "; replace the node, or correct its address" },
-                [REJECTION_TOO_OLD] = { "its version of quptime is too old for this cluster", "; upgrade it" },
+                [REJECTION_TOO_OLD] = { "its version of quptime is too old for this cluster",
+                                "; upgrade it" },
         };
         Reason *reason = reason_new();
 

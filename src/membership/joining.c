@@ -335,7 +335,8 @@ static void offer(Addition *addition) {
         addition->node_id = g_strdup(join_session_node_id(addition->session));
         if (join_session_level(addition->session) < value_level_min(addition->joining->local->value)) {
                 addition_failed(addition, CHANGE_REFUSED,
-                                "The version of quptime on the new node is too old for this cluster. Upgrade "
+                                "The version of quptime on the new node is too old for this cluster. "
+                                "Upgrade "
                                 "it, and repeat the command. Nothing was changed.");
                 return;
         }

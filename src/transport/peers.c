@@ -234,8 +234,9 @@ static void refuse_hello(Link *link, Connection *connection, Rejection rejection
         }
 }
 
-/* Released nodes write the reason of a REFUSAL_OTHER to their journal, and change nothing. They also log each
- * dial of this node as a new connection. So this node dials rarely: the peer dials after its upgrade. */
+/* Released nodes write the reason of a REFUSAL_OTHER to their journal, and change nothing. They also log
+ * each dial of this node as a new connection. So this node dials rarely: the peer dials after its
+ * upgrade. */
 static void refuse_too_old(Link *link, Connection *connection) {
         static const Refusal refusal = {
                 .kind = REFUSAL_OTHER,
@@ -244,7 +245,8 @@ static void refuse_too_old(Link *link, Connection *connection) {
 
         transport_log(link->transport, TRANSPORT_EVENT_REFUSED, connection->address_text, link->node_id,
                         &link->fingerprint,
-                        "connection rejected: its version of quptime is too old for this cluster; upgrade it");
+                        "connection rejected: its version of quptime is too old for this cluster; upgrade "
+                        "it");
         rejected(link, REJECTION_TOO_OLD);
         handshake_reject(connection, &refusal, /* barred= */ NULL);
         if (link->dialling == connection) {
