@@ -35,7 +35,7 @@ def release(commit: str, programs: list[str], level: str) -> pathlib.Path:
     """Builds these programs of a commit, with that level of optimization. The build stays in build/bench/."""
     source = OWN / "bench" / commit
     if not source.exists():
-        archive = subprocess.check_output(["git", "archive", commit], cwd=ROOT)
+        archive = subprocess.check_output(["git", "-c", f"safe.directory={ROOT}", "archive", commit], cwd=ROOT)
         source.mkdir(parents=True)
         subprocess.run(["tar", "-x", "-C", source], input=archive, check=True)
     build = source / f"build-O{level}"

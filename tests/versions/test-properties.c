@@ -74,7 +74,8 @@ int main(int argc, char *argv[]) {
 
         g_assert_true(argc == 2 &&
                         g_file_get_contents(argv[1], &text, /* length= */ NULL, /* error= */ NULL));
-        comparison.accepted = lines = g_strsplit(text, "\n", /* max_tokens= */ -1);
+        lines = g_strsplit(text, "\n", /* max_tokens= */ -1);
+        comparison.accepted = lines;
         compare_properties(&comparison, &node_info_type);
         compare_properties(&comparison, &check_info_type);
         return comparison.n_compared > 0 && comparison.n_rejected == 0 ? EXIT_SUCCESS : EXIT_FAILURE;

@@ -4,6 +4,7 @@
 
 #include <string.h>
 
+#include "base/limits.h"
 #include "cluster.h"
 #include "core/state.h"
 
@@ -449,10 +450,12 @@ static void test_unknown_level(void) {
 /* Reports a finding beyond the short sentence, and returns the level that the cluster state then needs. */
 static uint64_t level_after_new_fact(void) {
         g_autofree char *id = g_strdup(value_check(cluster_value(), "server")->id);
-        g_autofree char *body = g_strdup_printf(
-                        "{'check_id':'%s','at':%" G_GUINT64_FORMAT ",'failed':true,'message':'one',"
-                        "'lists_findings':true,'findings':[{'omitted':[{'text':'two'}]}]}",
-                        id, cluster_now().realtime);
+        g_autofree char *long_text = g_strnfill(BEAT_MESSAGE_MAX_BYTES - 10, 'x');
+        g_autofree char *body =
+                        g_strdup_printf("{'check_id':'%s','at':%" G_GUINT64_FORMAT
+                                        ",'failed':true,'message':'one short finding',"
+                                        "'lists_findings':true,'findings':[{'omitted':[{'text':'%s'}]}]}",
+                                        id, cluster_now().realtime, long_text);
 
         (void) cluster_change(CHANGE_BEAT, "check", id, body);
         cluster_play(20 * SEC);
