@@ -294,8 +294,11 @@ static void widen(Range *range, usec_t at) {
 }
 
 /* The master takes each date from one of the voters. It may move a date up to that of the other end. If all
- * voters have restarted, the end is their first probe, or the start of the last time without a master. */
-static void check_date(Sim *sim, const char *check_id, usec_t date, bool is_start, usec_t not_before) {
+ * voters have restarted, the end is the last failure that was committed. Without one, it is their first
+ * probe, or the start of the last time without a master. */
+static void check_date(Sim *sim, const char *check_id, usec_t date, bool is_start, usec_t not_before,
+                usec_t committed) {
+        const bool may_guess = !is_start && committed < not_before;
         const usec_t at = usec_sub(date, WALL_USEC);
         Range range = { USEC_INFINITY, usec_sub(not_before, WALL_USEC) };
 
@@ -303,9 +306,10 @@ static void check_date(Sim *sim, const char *check_id, usec_t date, bool is_star
                 const Witness *witness = witness_of(sim, sim->nodes[i].id, check_id);
 
                 widen(&range, is_start ? witness->episode_at : witness->failed_at);
-                widen(&range, is_start ? 0 : witness->counts_from);
+                widen(&range, may_guess ? witness->counts_from : 0);
         }
-        if (!is_start)
+        widen(&range, usec_sub(committed, WALL_USEC));
+        if (may_guess)
                 widen(&range, usec_sub(history_skipped(value_history(sim->oracle->newest)).from, WALL_USEC));
         if (at + date_error(sim, at) < range.earliest || at > range.latest + date_error(sim, range.latest))
                 sim_fail(sim, "the mark of %s is dated to %s at %.3f s, and no voter saw that", check_id,
@@ -313,6 +317,23 @@ static void check_date(Sim *sim, const char *check_id, usec_t date, bool is_star
 }
 
 /* One commit can disable a check and enable it again. So any edit may end the mark, but without STABLE. */
+static usec_t last_failure_of(const Value *value, const char *check_id) {
+        const CheckStatus *status = value_object(value, RECORD_STATUS, check_id);
+
+        return status ? status->unstable_until : 0;
+}
+
+static void follow_last_failure(Sim *sim, const Value *before, const CheckStatus *status) {
+        const usec_t stored = last_failure_of(before, status->check_id);
+
+        if (status->instability != INSTABILITY_NONE && status->unstable_until > stored)
+                check_date(sim, status->check_id, status->unstable_until, /* is_start= */ false,
+                                status->unstable_since,
+                                MAX(stored, status->instability == INSTABILITY_FAILING
+                                                                ? status->unstable_since
+                                                                : 0));
+}
+
 static void follow_end(Sim *sim, const Value *before, const Value *after, const char *check_id) {
         const Incident *incident = value_object(after, RECORD_INCIDENT, mark_of(before, check_id));
         const Record *check = value_find(after, RECORD_CHECK, check_id);
@@ -324,7 +345,7 @@ static void follow_end(Sim *sim, const Value *before, const Value *after, const 
                 sim_fail(sim, "%s counts as stable, and no majority had enough good probes", check_id);
         if (is_stable)
                 check_date(sim, check_id, transition_began(incident->transition), /* is_start= */ false,
-                                incident->since);
+                                incident->since, last_failure_of(before, check_id));
         if (!is_stable && !is_edited && marks_is_watched(check->object))
                 sim_fail(sim, "%s loses its mark for no reason", check_id);
 }
@@ -340,7 +361,7 @@ static void follow_beginning(Sim *sim, const Value *before, const Value *after, 
         if (!value_find(after, RECORD_INCIDENT, mark_of(after, check_id)))
                 sim_fail(sim, "%s is marked without an incident", check_id);
         check_date(sim, check_id, status->unstable_since, /* is_start= */ true,
-                        old ? old->unstable_until : 0);
+                        old ? old->unstable_until : 0, /* committed= */ 0);
 }
 
 static bool is_settling(const Value *value, const char *check_id) {
@@ -358,6 +379,7 @@ void marks_follow(Sim *sim, const Value *before, const Value *after) {
 
                 if (is_settling(after, id) && !is_settling(before, id) && !was_found(sim, id, READING_CALM))
                         sim_fail(sim, "%s is settling, and no majority has waited for half the time", id);
+                follow_last_failure(sim, before, states[i]->object);
                 if (g_strcmp0(old, new) == 0)
                         continue;
                 if (old)
