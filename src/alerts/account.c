@@ -88,6 +88,39 @@ Balance account_balance(const Holds *holds, const Incident *incident) {
         return balance_at(incident, &holds->skipped, holds->now);
 }
 
+usec_t account_down_at(const Holds *holds, const Incident *incident, usec_t instant) {
+        return balance_at(incident, &holds->skipped, instant).down;
+}
+
+/* A plain duration may be off by a short pause. One that is called a lower bound anyway may not. */
+usec_t account_unconfirmed(
+                const Incident *incident, const Skipped *skipped, usec_t instant, bool is_left_down) {
+        const Account *account = incident_account(incident);
+        Balance balance;
+        bool is_bound;
+
+        if (!account || !account->evidence)
+                return 0;
+        balance = balance_at(incident, skipped, instant);
+        is_bound = is_left_down || balance.unobserved.total > 0 || account->onset == ONSET_UNKNOWN;
+        if (usec_sub(instant, account->evidence->at) <=
+                        (is_bound ? HISTORY_BLIND_MIN_USEC : account->evidence->trusted_for))
+                return 0;
+        return usec_sub(balance.down, account->evidence->down);
+}
+
+Balance account_certain_balance(const Holds *holds, const Incident *incident) {
+        const Account account = account_of(incident, &holds->skipped);
+        const usec_t unconfirmed = account_unconfirmed(
+                        incident, &holds->skipped, holds->now, /* is_left_down= */ false);
+        Balance balance = account_balance(holds, incident);
+
+        balance.down = usec_sub(balance.down, usec_add(account.unconfirmed, unconfirmed));
+        if (account.evidence)
+                add_unobserved(&balance.unobserved, account.evidence->at, holds->now, unconfirmed);
+        return balance;
+}
+
 usec_t account_reaches(const Holds *holds, const Incident *incident, usec_t down) {
         const Account account = account_of(incident, &holds->skipped);
 
@@ -122,7 +155,7 @@ static void set_unobserved(Incident *incident, Unwatched unobserved) {
 
 /* Ends the present stretch at `since`, and adds it to the sums. A new incident has none to end. */
 static void begin_stretch(Incident *incident, TimeClass kind, const Skipped *skipped, usec_t since) {
-        Account account = {};
+        Account account = {}, *old = incident->account;
 
         if (incident->transition) {
                 const Balance balance = balance_at(incident, skipped, since);
@@ -138,8 +171,8 @@ static void begin_stretch(Incident *incident, TimeClass kind, const Skipped *ski
         account.since = since;
         account.skipped = skipped->total;
         account.repeated = skipped->repeated;
-        (void) account_free(incident->account);
         incident->account = account_copy(&account);
+        (void) account_free(old);
 }
 
 /* Blind.since is a date of the history, which never runs backwards. After the clock was set back, such dates
@@ -199,18 +232,28 @@ void account_open(Incident *incident, const Value *value, const Transition *down
 }
 
 void account_close(Incident *incident, const Transition *end) {
+        const usec_t unconfirmed = account_unconfirmed(
+                        incident, &end->skipped, end->when, /* is_left_down= */ end->to != CHECK_UP);
         Account *account;
 
         assert(incident->phase == INCIDENT_OPEN);
 
         begin_stretch(incident, TIME_UP, &end->skipped, end->when);
         account = incident->account;
+        if (account->evidence) {
+                Unwatched unobserved = incident->unwatched ? *incident->unwatched : (Unwatched){};
+
+                add_unobserved(&unobserved, account->evidence->at, end->when, unconfirmed);
+                set_unobserved(incident, unobserved);
+                (void) last_evidence_free(account->evidence);
+        }
         /* An older node keeps only STATE_EXTRA_MAX_BYTES of the fields that it does not know, and an outage
          * that has ended may need most of these bytes for its PastDown. So the members that describe the
          * present stretch are cleared. */
         *account = (Account){ .number = end->number,
                 .down = account->down,
                 .planned = account->planned,
+                .unconfirmed = usec_add(account->unconfirmed, unconfirmed),
                 .ladder_from = account->ladder_from,
                 .onset = account->onset };
 }

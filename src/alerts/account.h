@@ -43,6 +43,13 @@ typedef struct Balance {
 } Balance;
 
 Balance account_balance(const Holds *holds, const Incident *incident);
+usec_t account_down_at(const Holds *holds, const Incident *incident, usec_t instant); /* of this stretch */
+/* For a message: the time down that lacks evidence was not observed (alerts/last-evidence.h). */
+Balance account_certain_balance(const Holds *holds, const Incident *incident);
+/* The time down between the last evidence of an open outage and the instant, or 0 if it is trusted.
+ * is_left_down: the monitoring ends at that instant. */
+usec_t account_unconfirmed(
+                const Incident *incident, const Skipped *skipped, usec_t instant, bool is_left_down);
 /* When the time down reaches or has reached that sum. USEC_INFINITY: it does not grow now. */
 usec_t account_reaches(const Holds *holds, const Incident *incident, usec_t down);
 /* The same, but earlier gaps of the stretch count as time down, and only the last one is left out. This is

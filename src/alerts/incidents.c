@@ -190,7 +190,7 @@ static bool was_planned(const Incident *incident, const RuleTiming *timing) {
 
         if (!account || account->planned == 0)
                 return false;
-        return usec_add(account->down, unobserved) <
+        return usec_add(usec_sub(account->down, account->unconfirmed), unobserved) <
                (was_sent_recovered(incident) ? USEC_PER_SEC : timing->grace);
 }
 
@@ -743,7 +743,7 @@ static void update_mark(Holds *holds, const Check *check, const CheckStatus *com
 
         if (has_incident && (check_can_be_unstable(check) || must_wait))
                 (void) g_hash_table_remove(open, check->id);
-        if (mark.instability == committed->instability || must_wait)
+        if (!instability_differs(&mark, committed) || must_wait)
                 return;
 
         status = check_status_copy(committed);

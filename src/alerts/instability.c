@@ -8,8 +8,7 @@
  * failure since that time began. */
 static usec_t find_last_failure(
                 const Holds *holds, const Check *check, const FailureAges *ages, const CheckStatus *status) {
-        const usec_t committed = status->instability == INSTABILITY_SETTLING ? status->unstable_until : 0;
-        const usec_t seen = MAX(committed, usec_sub(holds->now, ages->end));
+        const usec_t seen = MAX(status->unstable_until, usec_sub(holds->now, ages->end));
         const usec_t first_probe = usec_add(holds->skipped.to, check_interval(check) + check_timeout(check));
         usec_t clean_since = usec_sub(holds->now, ages->clean);
 
@@ -20,7 +19,19 @@ static usec_t find_last_failure(
         return MAX(clean_since, status->unstable_since);
 }
 
-Mark instability_next(const Holds *holds, const Check *check, const CheckStatus *status) {
+/* An open period counts only up to its last failed probe, and voters that restart forget that probe. So the
+ * mark keeps its time, in steps of a minute. stored: that time so far, or 0. */
+static Mark failing_mark(Holds *holds, usec_t since, usec_t stored, const FailureAges *ages) {
+        const usec_t step = MAX(holds->timing->calm / 10, USEC_PER_SEC);
+        const usec_t seen = usec_sub(holds->now, ages->last);
+
+        if (!holds->master->has_new_facts)
+                return (Mark){ INSTABILITY_FAILING, since };
+        holds_wake_at(holds, holds->now - holds->now % step + step);
+        return (Mark){ INSTABILITY_FAILING, since, seen >= usec_add(stored, step) ? seen : stored };
+}
+
+Mark instability_next(Holds *holds, const Check *check, const CheckStatus *status) {
         const Mark mark = { status->instability, status->unstable_since, status->unstable_until };
         const Steadiness steadiness =
                         verdict_steadiness(holds->master->verdict, check->id, holds->master->boottime);
@@ -36,13 +47,13 @@ Mark instability_next(const Holds *holds, const Check *check, const CheckStatus 
 
                 if (!may_begin || steadiness != STEADINESS_UNSTABLE)
                         return mark;
-                return (Mark){ INSTABILITY_FAILING, MIN(since, holds->now) };
+                return failing_mark(holds, MIN(since, holds->now), /* stored= */ 0, &ages);
         }
 
         switch (steadiness) {
         case STEADINESS_UNSTABLE:
         case STEADINESS_FAILING:
-                return (Mark){ INSTABILITY_FAILING, mark.since };
+                return failing_mark(holds, mark.since, mark.until, &ages);
         case STEADINESS_CALM:
                 return (Mark){ INSTABILITY_SETTLING, mark.since,
                         find_last_failure(holds, check, &ages, status) };
@@ -52,6 +63,11 @@ Mark instability_next(const Holds *holds, const Check *check, const CheckStatus 
                 break;
         }
         return mark;
+}
+
+bool instability_differs(const Mark *mark, const CheckStatus *status) {
+        return mark->instability != status->instability ||
+               (mark->instability == INSTABILITY_FAILING && mark->until != status->unstable_until);
 }
 
 void instability_clear(CheckStatus *status) {

@@ -14,7 +14,8 @@ typedef struct Mark {
         usec_t since, until;
 } Mark;
 /* The mark that the check should have now. status: its committed one. Only for the notifier. */
-Mark instability_next(const Holds *holds, const Check *check, const CheckStatus *status);
+Mark instability_next(Holds *holds, const Check *check, const CheckStatus *status);
+bool instability_differs(const Mark *mark, const CheckStatus *status); /* enough for a commit */
 void instability_clear(CheckStatus *status);
 
 /* Whether the alert waits for the STABLE of the check. */

@@ -133,7 +133,9 @@ static char *join_thread(IncidentAlert *sent, const Notice *notice) {
 }
 
 static void describe_outages(const Holds *holds, NoticeItem *item, const Incident *incident) {
-        const Balance balance = account_balance(holds, incident);
+        /* DOWN states no bound: its time is the delay that has passed. */
+        const Balance balance = item->event == NOTICE_DOWN ? account_balance(holds, incident)
+                                                           : account_certain_balance(holds, incident);
         usec_t changed = transition_began(incident->transition);
 
         item->changed = changed != item->since ? changed : 0;
@@ -215,7 +217,7 @@ static NoticeItem *make_late_down(Holds *holds, const Incident *incident, const 
         if (down.check->type != CHECK_BEAT)
                 item_note_add(item, NOTED_LONG_QUEUE);
         item->transition->when = incident->transition->when;
-        item->down = MAX(account_balance(holds, incident).down, 1);
+        item->down = MAX(account_certain_balance(holds, incident).down, 1);
         return item;
 }
 

@@ -16,6 +16,7 @@ room_sources = files(
         'instability.c',
         'items.c',
         'ladder.c',
+        'last-evidence.c',
         'missed-beats.c',
         'notifier.c',
         'open-notes.c',

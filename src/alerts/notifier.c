@@ -9,6 +9,7 @@
 #include "alerts/incidents.h"
 #include "alerts/inherited.h"
 #include "alerts/instability.h"
+#include "alerts/last-evidence.h"
 #include "alerts/missed-beats.h"
 #include "alerts/rests.h"
 #include "alerts/rules.h"
@@ -352,6 +353,17 @@ static void collect_for_others(Pass *pass, const Record *record, const Check *ch
         }
 }
 
+static void follow_evidence(Pass *pass, const Record *record, const Check *check) {
+        LastEvidence *evidence;
+        Account *account;
+
+        if (!last_evidence_find(pass->holds, record->object, check, &evidence))
+                return;
+        account = ((Incident *) draft_edit(pass->draft, record))->account;
+        (void) last_evidence_free(account->evidence);
+        account->evidence = evidence;
+}
+
 /* The end of a window asks for a round. Its time stays planned until that round fails. */
 static void follow_account(Pass *pass, const Record *record, const Check *check) {
         Holds *holds = pass->holds;
@@ -360,6 +372,7 @@ static void follow_account(Pass *pass, const Record *record, const Check *check)
 
         if (!has_room(pass))
                 return;
+        follow_evidence(pass, record, check);
         if (!account_is_current(holds, record->object, check))
                 account_update(holds, draft_edit(pass->draft, record), check);
         if (window_end == 0)

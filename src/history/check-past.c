@@ -370,6 +370,16 @@ static void read_restart(Reader *reader, const Restart *restart) {
         }
 }
 
+/* The end of an outage can name the time after its last evidence: alerts/last-evidence.h. */
+static void read_doubt(Reader *reader, const HistoryEvent *event) {
+        const bool is_removal = event->kind == HISTORY_CHECK && event->removed;
+        const bool is_other_state = event->kind == HISTORY_STATE && event->state != CHECK_DOWN;
+
+        if ((is_removal || is_other_state) && reader->before.state == CHECK_DOWN && event->since > 0)
+                timeline_cover(reader->past->timeline, TIME_BLIND,
+                                MAX((int64_t) event->since, reader->down_since + 1), reader->at);
+}
+
 static void read_event(Reader *reader, const DatedEvent *dated) {
         const HistoryEvent *event = dated->event;
 
@@ -377,6 +387,7 @@ static void read_event(Reader *reader, const DatedEvent *dated) {
                 begin_step(reader, dated->number,
                                 cluster_past_date(reader->cluster, dated->number, dated->at));
 
+        read_doubt(reader, event);
         if (event->kind == HISTORY_CHECK && event->removed)
                 reader->now = no_status;
         else if (event->kind == HISTORY_CHECK) {

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "alerts/excuse.h"
+#include "alerts/last-evidence.h"
 #include "cluster/events.h"
 #include "cluster/hosts.h"
 #include "cluster/periods.h"
@@ -135,6 +136,9 @@ static void add_check(Entries *entries, const Value *before, const Value *after,
 
         if (ends_mark && status->unstable_until >= was.unstable_since)
                 event.unstable_until = status->unstable_until;
+        if (event.removed)
+                event.since = last_evidence_doubt(
+                                before, id, entries->at * USEC_PER_SEC, /* is_left_down= */ true);
         if (!history_event_equal(&was, &event))
                 entries_add(entries, &event);
 }
@@ -186,6 +190,18 @@ static void add_state(Entries *entries, const Value *value, const char *check_id
                 event.until = (uint64_t) excuse.time.end;
         }
         entries_add(entries, &event);
+}
+
+static void add_new_state(Entries *entries, const Value *before, const Value *after, const char *check_id) {
+        const CheckStatus *status = value_object(after, RECORD_STATUS, check_id);
+        HistoryEvent end = { .kind = HISTORY_STATE, .check = (char *) check_id };
+
+        if (!status || status->state == CHECK_DOWN)
+                return add_state(entries, after, check_id, entries->at, lead_of(entries, after, check_id));
+        end.state = status->state;
+        end.since = last_evidence_doubt(
+                        before, check_id, status->since, /* is_left_down= */ status->state != CHECK_UP);
+        entries_add(entries, &end);
 }
 
 static bool differs_in_state(const CheckStatus *old, const CheckStatus *new) {
@@ -288,8 +304,7 @@ static void add_change(
                 if (has_mark(event->old) || has_mark(event->new))
                         add_check(entries, before, after, event->id);
                 if (differs_in_state(event->old, event->new) && value_find(after, RECORD_CHECK, event->id))
-                        add_state(entries, after, event->id, entries->at,
-                                        lead_of(entries, after, event->id));
+                        add_new_state(entries, before, after, event->id);
                 break;
         case CLUSTER_BLIND:
                 if (value_find(after, RECORD_CHECK, event->id))

@@ -112,6 +112,13 @@ PastMark *past_marks_follow(GPtrArray *marks, const MarkStep *step) {
         return last_of(marks);
 }
 
+void past_marks_end_at(GPtrArray *marks, int64_t last_failure) {
+        PastMark *mark = last_of(marks);
+
+        if (mark && mark->time.end == TIME_OPEN)
+                mark->time.end = MAX(last_failure, mark->time.start);
+}
+
 /* ---- figures ---- */
 
 static void add_time_up(GArray *stretches, const Interval *time, const GArray *segments, unsigned *next) {

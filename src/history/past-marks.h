@@ -31,6 +31,7 @@ typedef struct MarkStep {
 GPtrArray *past_marks_new(void); /* of PastMark, oldest first; it frees them */
 /* Returns the mark that the check has after the step, or NULL. */
 PastMark *past_marks_follow(GPtrArray *marks, const MarkStep *step);
+void past_marks_end_at(GPtrArray *marks, int64_t last_failure); /* the open period, if there is one */
 
 /* The counted seconds that have the class up. segments: of Segment. Ask oldest first, beginning with
  * *next = 0. No segment before *next touches a later mark. */

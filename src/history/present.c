@@ -1,6 +1,37 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "history/present.h"
 
+#include "alerts/last-evidence.h"
+
+/* Of two seconds for one check, the earlier one stays. */
+static void put_second(GHashTable *table, const char *check_id, int64_t second) {
+        const int64_t *known = g_hash_table_lookup(table, check_id);
+
+        if (!known || second < *known)
+                g_hash_table_insert(table, g_strdup(check_id), g_memdup2(&second, sizeof second));
+}
+
+static void find_last_evidence(Present *present, const KnowledgeNow *now) {
+        const Value *value = consensus_committed(now->consensus);
+        size_t n;
+        Record *const *records = value_slice(value, RECORD_STATUS, &n);
+
+        for (size_t i = 0; i < n; i++) {
+                const CheckStatus *status = records[i]->object;
+                uint64_t doubt = 0;
+
+                if (status->state == CHECK_DOWN)
+                        doubt = last_evidence_doubt(value, status->check_id, now->realtime,
+                                        /* is_left_down= */ !present->is_current);
+                if (doubt > 0)
+                        put_second(present->stale, status->check_id, (int64_t) doubt);
+                if (status->instability == INSTABILITY_FAILING &&
+                                status->unstable_until >= status->unstable_since)
+                        put_second(present->failed, status->check_id,
+                                        (int64_t) (status->unstable_until / USEC_PER_SEC));
+        }
+}
+
 /* The master records some seconds later that a check has no verdict. The state "unknown" needs no record. */
 static void find_stale(Present *present, const KnowledgeNow *now, int64_t recorded_until) {
         g_autoptr(GArray) list = verdict_unprobed(now->verdict, now->boottime);
@@ -11,7 +42,7 @@ static void find_stale(Present *present, const KnowledgeNow *now, int64_t record
                 const int64_t since = MAX((int64_t) (known.stale_since / USEC_PER_SEC), recorded_until);
 
                 if (doubt_is_stale(known.doubt) && known.state != CHECK_UNKNOWN)
-                        g_hash_table_insert(present->stale, g_strdup(id), g_memdup2(&since, sizeof since));
+                        put_second(present->stale, id, since);
         }
 }
 
@@ -26,7 +57,9 @@ Present *present_new(const KnowledgeNow *now, const Skipped *skipped) {
                               knowledge_of_cluster(now).doubt == DOUBT_NONE,
                 .until = history ? (int64_t) history->until : 0,
                 .stale = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, g_free),
+                .failed = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, g_free),
         };
+        find_last_evidence(present, now);
         if (!present->is_current)
                 return present;
 
@@ -40,6 +73,7 @@ Present *present_free(Present *present) {
                 return NULL;
 
         g_hash_table_unref(present->stale);
+        g_hash_table_unref(present->failed);
         g_free(present);
         return NULL;
 }
@@ -53,8 +87,11 @@ History present_history(const Present *present, const History *recorded) {
 
 void present_complete(const Present *present, const char *check_id, CheckPast *past) {
         const int64_t *stale_since = g_hash_table_lookup(present->stale, check_id);
+        const int64_t *last_failure = g_hash_table_lookup(present->failed, check_id);
 
         past->is_outdated = !present->is_current;
         if (stale_since)
                 timeline_cover(past->timeline, TIME_BLIND, *stale_since, TIME_OPEN);
+        if (last_failure)
+                past_marks_end_at(past->marks, *last_failure);
 }

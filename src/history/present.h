@@ -8,6 +8,9 @@
  * next commit will. With a record until 14:00:00 and an outage from 13:59:56, the history, the report and
  * the page all have 25 s at 14:00:21.
  *
+ * Nothing is continued beyond its evidence: neither an outage in a long pause between its probes
+ * (alerts/last-evidence.h), nor an unstable period after its last failed probe.
+ *
  * A Present borrows nothing, so it may pass to another thread. Instants are Unix seconds. */
 
 #include "history/check-past.h"
@@ -15,8 +18,9 @@
 
 typedef struct Present {
         bool is_current;
-        int64_t until;     /* readers end here: now, or History.until unless it is current */
-        GHashTable *stale; /* ID of a check -> int64_t, from when on its state is not continued */
+        int64_t until;      /* readers end here: now, or History.until unless it is current */
+        GHashTable *stale;  /* ID of a check -> int64_t, from when on its state is not continued */
+        GHashTable *failed; /* ID of an unstable check -> int64_t, its last failed probe */
 } Present;
 
 /* skipped: recorder_skipped(), which includes a gap that is not committed yet. */

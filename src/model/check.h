@@ -168,8 +168,8 @@ typedef struct CheckStatus {
         Instability instability;
         usec_t unstable_since;   /* while it has the mark: its first counted drop */
         char *unstable_incident; /* likewise: the ID of its INCIDENT_UNSTABLE */
-        /* The last failed probe of a mark that is settling or has ended; otherwise 0. An older master leaves
-         * it unchanged, so it may lie before unstable_since. */
+        /* The last failed probe of the mark; until that is settling, it may lag by a minute or two. An older
+         * master may leave it 0 or unchanged, so it may lie before unstable_since. */
         usec_t unstable_until;
         /* of the check of a node: core/shutdown.c */
         uint64_t reboots;        /* announced in a row */

@@ -53,7 +53,7 @@ typedef enum HistoryEventKind {
         /* check, state; if it is down also incident, detail, keeps_ids and onset. A check
          * is unknown before its first one. An outage began `lead` seconds before the entry, but not before
          * the previous state. With since and until, an excuse covers that time, up to the next such
-         * event. */
+         * event. If this event or the removal of a check ends an outage, that was blind from `since`. */
         HISTORY_STATE,
         /* period, name (of its window), checks, tags, all, since, until, detail (the reason), announced,
          * changed, first_start: it replaces the period with that ID. Seconds before the entry stay as they

@@ -43,6 +43,13 @@ static const Field past_down_fields[] = {
 };
 const ObjectType past_down_type = OBJECT_TYPE(PastDown, "past_down", past_down_fields);
 
+static const Field last_evidence_fields[] = {
+        FIELD(LastEvidence, at, FIELD_USEC),
+        FIELD(LastEvidence, trusted_for, FIELD_USEC),
+        FIELD(LastEvidence, down, FIELD_USEC),
+};
+const ObjectType last_evidence_type = OBJECT_TYPE(LastEvidence, "evidence", last_evidence_fields);
+
 static const Field account_fields[] = {
         FIELD(Account, number, FIELD_UINT),
         FIELD(Account, down, FIELD_USEC),
@@ -54,6 +61,8 @@ static const Field account_fields[] = {
         FIELD(Account, repeated, FIELD_USEC),
         FIELD(Account, failed_at, FIELD_USEC),
         FIELD(Account, onset, FIELD_ENUM, .names = &onset_table),
+        FIELD(Account, unconfirmed, FIELD_USEC, .flags = FIELD_NEW_FACT),
+        FIELD(Account, evidence, FIELD_OBJECT, .object = &last_evidence_type, .flags = FIELD_NEW_FACT),
 };
 const ObjectType account_type = OBJECT_TYPE(Account, "account", account_fields);
 

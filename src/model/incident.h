@@ -70,10 +70,19 @@ typedef struct PastDown {
 } PastDown;
 DECLARE_OBJECT(PastDown, past_down);
 
+/* The last failed probe or report of an outage: alerts/last-evidence.h. */
+typedef struct LastEvidence {
+        usec_t at;
+        usec_t trusted_for; /* an end within this time needs no doubt */
+        usec_t down;        /* of the incident until then */
+} LastEvidence;
+DECLARE_OBJECT(LastEvidence, last_evidence);
+
 /* The time of an outage by class, which alerts/account.h keeps. Incident.unwatched is the third class. */
 typedef struct Account {
         uint64_t number;      /* of the last transition that it includes */
         usec_t down, planned; /* before the present stretch */
+        usec_t unconfirmed;   /* the part of `down` that counts only for the delays */
         usec_t ladder_from;   /* the time down from which the delays count */
         Onset onset;          /* the least certain one of its outages */
         /* The present stretch. TIME_UP: the outage has ended. */
@@ -81,6 +90,7 @@ typedef struct Account {
         usec_t since;
         usec_t skipped, repeated; /* the sums of Skipped at that time */
         usec_t failed_at;         /* a probe that began then or later has failed */
+        LastEvidence *evidence;   /* NULL: the outage has ended, or is confirmed all the time */
 } Account;
 DECLARE_OBJECT(Account, account);
 

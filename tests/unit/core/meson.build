@@ -14,6 +14,7 @@ unit_tests += [
         ['core-history-marks', files('test-history-marks.c', 'archives.c', '../../sim/history-file.c', '../../sim/history-replay.c'), cluster_dep],
         ['core-mails', files('test-mails.c'), cluster_dep],
         ['core-large-change', files('test-large-change.c'), cluster_dep],
+        ['core-last-evidence', files('test-last-evidence.c', 'archives.c', '../../sim/history-file.c', '../../sim/history-replay.c'), cluster_dep],
         ['core-lines', files('test-lines.c'), cluster_dep],
         ['core-look-again', files('test-look-again.c'), cluster_dep],
         ['core-members', files('test-members.c'), cluster_dep],

@@ -1,0 +1,230 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+/* No figure goes beyond the last failed probe or report: alerts/last-evidence.h. */
+
+#include <string.h>
+
+#include "archives.h"
+#include "core/history.h"
+#include "model/beat.h"
+#include "model/level.h"
+#include "wire/codec.h"
+
+#define HOURLY "'type':'tcp','target':'web:80','interval':'1h'"
+#define SERVER "'type':'beat','every':'10m','grace':'10m'"
+
+static CheckPast *past_on(unsigned i) {
+        const Host *host = &cluster.hosts[i];
+        const Instant instant = core_now(host->core, host_now(host));
+        const KnowledgeNow now = { core_consensus(host->core), core_verdict(host->core), instant.boottime,
+                instant.realtime };
+        _cleanup_(present_freep) Present *present = core_history_present(host->core, &now);
+        const History history = present_history(present, host_history(i));
+        CheckPast *past = history_file_past(archives[i].file, &history, "web");
+
+        present_complete(present, "web", past);
+        return past;
+}
+
+/* On each node, in rounded minutes. */
+static void assert_history(const char *expected) {
+        for (unsigned i = 0; cluster.hosts[i].core; i++) {
+                _cleanup_(check_past_freep) CheckPast *past = past_on(i);
+                g_autoptr(GArray) segments =
+                                timeline_segments(past->timeline, 0, (int64_t) cluster_second());
+                const Seconds seconds = figures_of(segments).seconds;
+                g_autofree char *text = g_strdup_printf("down %u%s, not observed %u",
+                                (unsigned) (seconds.of[TIME_DOWN] + 30) / 60,
+                                figures_have_lower_bound(past, segments) ? " or more" : "",
+                                (unsigned) (seconds.of[TIME_BLIND] + 30) / 60);
+
+                g_assert_cmpstr(text, ==, expected);
+        }
+}
+
+static void assert_last_mail(const char *pattern) {
+        const Message *mail = cluster.mails->pdata[cluster.mails->len - 1];
+
+        g_assert_cmpstr(g_regex_match_simple(pattern, mail->body, 0, 0) ? pattern : mail->body, ==, pattern);
+}
+
+/* Then no probe of the interval falls into the outage that follows. */
+static void await_probe(void) {
+        const unsigned n = cluster.hosts[0].n_probes;
+
+        while (cluster.hosts[0].n_probes == n)
+                cluster_play(10 * SEC);
+}
+
+static void begin(unsigned n_nodes, const char *settings) {
+        g_autofree char *json = g_strdup_printf("{'id':'web','name':'web',%s}", settings);
+
+        archives_begin();
+        cluster_begin(n_nodes);
+        assert_done(cluster_change(CHANGE_ADD, "check", NULL, json));
+        cluster_play(MINUTE);
+}
+
+static void end(void) {
+        cluster_end();
+        archives_end();
+}
+
+static void set_failing(bool fails) {
+        for (size_t i = 0; i < G_N_ELEMENTS(cluster.hosts); i++)
+                cluster.hosts[i].probes_fail = fails;
+}
+
+/* The nodes see the start at once, and the end only at their next probe. */
+static void fail_for(usec_t lasts) {
+        await_probe();
+        set_failing(true);
+        cluster_probe_now();
+        cluster_play(lasts);
+        set_failing(false);
+}
+
+static void test_long_pause(void) {
+        for (unsigned n_nodes = 1; n_nodes <= 3; n_nodes += 2) {
+                begin(n_nodes, HOURLY);
+                fail_for(8 * MINUTE);
+                assert_history("down 8, not observed 0");
+                cluster_play(4 * MINUTE);
+                assert_history("down 7 or more, not observed 5");
+                cluster_play(4 * MINUTE);
+                assert_history("down 7 or more, not observed 8");
+                assert_last_mail("^was down for 7 min( \\d s)? or more\nweb:80\nnot observed from ");
+                end();
+        }
+}
+
+static void test_short_pause(void) {
+        begin(1, HOURLY);
+        fail_for(30 * SEC);
+        cluster_play(5 * USEC_PER_HOUR);
+        assert_history("down 1, not observed 0");
+        assert_last_mail("^was down for 6\\d s\n");
+        end();
+}
+
+static void test_reboot_in_a_pause(void) {
+        begin(1, HOURLY);
+        fail_for(8 * MINUTE);
+        cluster_play(6 * MINUTE);
+        host_stop_cleanly(0);
+        cluster_play(MINUTE);
+        host_start(0);
+        cluster_play(5 * MINUTE);
+        assert_history("down 7 or more, not observed 8");
+        assert_last_mail("^was down for 7 min( \\d s)? or more\n");
+        end();
+}
+
+/* These outages are lower bounds anyway, so even a short pause is left out. */
+static void test_monitoring_ends_in_a_pause(void) {
+        for (int removes = 0; removes <= 1; removes++) {
+                begin(1, HOURLY);
+                fail_for(8 * MINUTE);
+                assert_done(removes ? cluster_change(CHANGE_REMOVE, "check", "web", NULL)
+                                    : cluster_change(CHANGE_EDIT, "check", "web", "{'disabled':true}"));
+                cluster_play(MINUTE);
+                assert_history("down 7 or more, not observed 1");
+                assert_last_mail("was down for 7 min( \\d s)? or more before");
+                end();
+        }
+}
+
+static void test_delay_counts_the_pause(void) {
+        begin(1, "'type':'http','method':'POST','target':'http://web/','interval':'1h'");
+        assert_done(cluster_change(CHANGE_EDIT, "alert", "ops", "{'after':'5m'}"));
+        fail_for(6 * MINUTE);
+        assert_last_mail("\ndown for 5 min");
+        end();
+}
+
+static void test_older_node(void) {
+        begin(3, HOURLY);
+        host_pose_as(2, LEVEL_SEVENTH_RELEASE);
+        fail_for(2 * MINUTE);
+        g_assert_null(value_incident(cluster_value(), "web")->account->evidence);
+        end();
+}
+
+static void report(bool has_failed, bool is_server, usec_t then_wait) {
+        const Beat beat = { .check_id = (char *) "web",
+                .at = cluster_now().realtime,
+                .failed = has_failed,
+                .lists_findings = is_server,
+                .over_http = true,
+                .message = (char *) (has_failed ? "a.service: timeout" : "") };
+        g_autofree char *body = codec_encode_text(&beat_type, &beat);
+
+        core_set_takes_beats(cluster.hosts[0].core, cluster_now(), true);
+        assert_done(cluster_change(CHANGE_BEAT, "", NULL, body));
+        cluster_play(then_wait);
+}
+
+/* After two failed beats, no node takes beats for that time. */
+static void play_beats(bool is_server, usec_t unheard, const char *history, const char *mail) {
+        begin(1, SERVER);
+        report(/* has_failed= */ false, is_server, MINUTE);
+        report(/* has_failed= */ true, is_server, 10 * MINUTE + 5 * SEC);
+        report(/* has_failed= */ true, is_server, SEC);
+        core_set_takes_beats(cluster.hosts[0].core, cluster_now(), false);
+        cluster_play(unheard);
+        report(/* has_failed= */ false, is_server, MINUTE);
+        assert_history(history);
+        assert_last_mail(mail);
+        end();
+}
+
+static void test_beats(void) {
+        play_beats(/* is_server= */ true, 5 * MINUTE, "down 15, not observed 0",
+                        "was down for 15 min \\d+ s\n");
+        play_beats(/* is_server= */ true, 25 * MINUTE, "down 10 or more, not observed 25",
+                        "was down for 10 min \\d s or more\n");
+        play_beats(/* is_server= */ false, 25 * MINUTE, "down 35, not observed 0",
+                        "was down for 35 min \\d+ s\n");
+}
+
+static void assert_period_ends_before(int64_t repaired) {
+        _cleanup_(check_past_freep) CheckPast *past = past_on(0);
+
+        g_assert_cmpuint(past->marks->len, ==, 1);
+        FOREACH (const PastMark, mark, past->marks) {
+                g_assert_cmpint(mark->time.end, <=, repaired);
+                g_assert_cmpint(mark->time.end, >=, repaired - 120);
+        }
+}
+
+static void test_open_unstable_period(void) {
+        int64_t repaired;
+
+        begin(1, "'type':'tcp','target':'web:80'");
+        for (unsigned i = 0; i < 20; i++) {
+                fail_for(SEC);
+                cluster_play(10 * SEC);
+        }
+        repaired = (int64_t) cluster_second();
+        cluster_play(3 * MINUTE);
+        host_stop_cleanly(0);
+        host_start(0);
+        cluster_play(20 * MINUTE);
+        assert_period_ends_before(repaired);
+        assert_mails(USEC_PER_HOUR, "STABLE web");
+        assert_period_ends_before(repaired);
+        end();
+}
+
+int main(int argc, char **argv) {
+        g_test_init(&argc, &argv, NULL);
+        g_test_add_func("/last-evidence/long-pause", test_long_pause);
+        g_test_add_func("/last-evidence/short-pause", test_short_pause);
+        g_test_add_func("/last-evidence/reboot-in-a-pause", test_reboot_in_a_pause);
+        g_test_add_func("/last-evidence/monitoring-ends-in-a-pause", test_monitoring_ends_in_a_pause);
+        g_test_add_func("/last-evidence/delay-counts-the-pause", test_delay_counts_the_pause);
+        g_test_add_func("/last-evidence/older-node", test_older_node);
+        g_test_add_func("/last-evidence/beats", test_beats);
+        g_test_add_func("/last-evidence/open-unstable-period", test_open_unstable_period);
+        return g_test_run();
+}
