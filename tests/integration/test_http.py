@@ -134,6 +134,11 @@ def test_jobs_and_servers_try_each_node():
             "quptime-beat host", f"{script} host --url-file {place}/host.url --state-dir {place}"))
         assert done.stdout.endswith(": OK\nsystemctl enable --now quptime-beat.timer\n"), done
         assert (place / "host.url").stat().st_mode & 0o777 == 0o600 and shown("web1")["last_beat"]
+
+        released = os.path.join(os.path.dirname(__file__), "../versions/format6/quptime-beat")
+        assert run(f"sh {released} host --url-file {place}/host.url --state-dir {place}/released").returncode == 0
+        assert run(f"sh {released} run --url-file {place}.url -- sh -c 'echo locked; exit 4'").returncode == 4
+        wait_for("the released script's report", lambda: "exit status 4: locked" in shown("job")["detail"])
     return None
 
 
