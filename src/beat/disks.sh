@@ -79,7 +79,8 @@ check_file_system() { # TYPE DEVICE STATE MOUNT_POINT
         fi
 
         # A dead XFS or ext4 still has figures, but ls cannot read the attributes of its root.
-        if ! answer=$(unless_hanging stat -f -c '%b %f %a %c %d' "$mount") || ! listing=$(unless_hanging ls -dn "$mount"); then
+        if ! answer=$(unless_hanging stat -f -c '%b %f %a %c %d' "$mount") ||
+                ! listing=$(unless_hanging ls -dn "$mount"); then
                 print_finding "$mount" " does not answer"
                 return
         fi

@@ -37,7 +37,9 @@ read_journal() { # ARGUMENT...
         entries=$(ask journalctl --quiet --boot --output=export _PID=1 "$@") || return
         printf '%s\n\n' "$entries" | awk -F= '
                 { field[$1] = $2 }
-                $0 == "" && field["UNIT"] != "" { print field["UNIT"], field["__MONOTONIC_TIMESTAMP"], field["JOB_RESULT"] }
+                $0 == "" && field["UNIT"] != "" {
+                        print field["UNIT"], field["__MONOTONIC_TIMESTAMP"], field["JOB_RESULT"]
+                }
                 $0 == "" { split("", field) }'
 }
 
@@ -153,7 +155,8 @@ has_run_since() { # UNIT MICROSECONDS
 
 # Podman's containers and init scripts are enabled by a generator. This replaces the loaded properties.
 is_meant_to_run() {
-        if has 'UnitFileState=enabled.*' || { has UnitFileState=generated && has '(WantedBy|RequiredBy)=.*\.target.*'; }; then
+        ! has 'UnitFileState=enabled.*' || return 0
+        if has UnitFileState=generated && has '(WantedBy|RequiredBy)=.*\.target.*'; then
                 return 0
         fi
         for timer in $(property TriggeredBy | tr ' ' '\n' | unquote | grep '\.timer$'); do
