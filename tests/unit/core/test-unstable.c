@@ -591,7 +591,7 @@ static void test_templates(void) {
         /* No other alert would get it. The first one keeps its end although the other returns. */
         edit("alert", "own", "{'disabled':true}");
         break_one_of_three();
-        assert_mails(15 * MINUTE, "expiring certificate");
+        assert_mails(15 * MINUTE, "unstable certificate");
         world = (World){};
         cluster_play(8 * MINUTE);
         edit("alert", "own", "{'disabled':false}");
