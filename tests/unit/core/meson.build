@@ -8,6 +8,7 @@ unit_tests += [
         ['core-departure', files('test-departure.c'), cluster_dep],
         ['core-cost', files('test-cost.c'), cluster_dep],
         ['core-forwarding', files('test-forwarding.c'), cluster_dep],
+        ['core-findings', files('test-findings.c'), cluster_dep],
         ['core-further', files('test-further.c'), cluster_dep],
         ['core-guard', files('test-guard.c'), cluster_dep],
         ['core-history', files('test-history.c', 'archives.c', '../../sim/history-file.c', '../../sim/history-replay.c'), cluster_dep],
