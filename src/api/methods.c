@@ -51,7 +51,8 @@ const Method methods[] = {
         { "BeatWithToken", "s id_or_name, s token, a{sv} options", "", NULL, METHOD_SENSITIVE },
         { "ServeBeats", "", "", NULL, METHOD_BEFORE_INIT },
         { "GetBeatRoute", "", "as hosts, s pin", NULL, 0 },
-        { "GetBeatKey", "", "s secret", NULL, 0 }, /* only for the web server: bus/access.h */
+        /* Its handler admits only the web server: bus/access.h. */
+        { "GetBeatKey", "", "s secret", NULL, 0 },
         { "CreateBeatKey", "", "", BUS_ACTION_CONFIGURE, 0 },
         { "RotateBeatKey", "", "t version", BUS_ACTION_TRUST, 0 },
         { "AddAlert", "a{sv} alert", "s id, t version", BUS_ACTION_CONFIGURE, METHOD_SENSITIVE },

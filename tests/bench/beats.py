@@ -40,12 +40,14 @@ def start_nginx(servers: tls_servers.Servers) -> int:
     """Returns its process ID."""
     subprocess.run("openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=beats "
                    "-out beats.crt -keyout beats.key".split(), cwd=servers.dir, check=True, capture_output=True)
+    (servers.dir / "beats.key").chmod(0o644)  # nginx runs as another user
     paths = "".join(f"{kind}_temp_path {servers.dir};" for kind in ("client_body", "proxy", "fastcgi", "uwsgi", "scgi"))
     servers.run("tls", "/usr/sbin/nginx", "-e", "stderr", "-c", servers.write("nginx.conf", f"""
         daemon off; master_process off; pid {servers.dir}/nginx.pid; error_log stderr; events {{}}
         http {{ access_log off; {paths} server {{
             listen {HOST}:{servers.port("plain")}; listen {HOST}:{servers.port("tls")} ssl; return 200 OK;
             ssl_certificate beats.crt; ssl_certificate_key beats.key; ssl_protocols TLSv1.3; ssl_session_tickets off;
+            ssl_ecdh_curve X25519; ssl_conf_command NumTickets 0;
         }} }}"""))
     send(servers.port("tls"), "/", with_tls=True)
     return int((servers.dir / "nginx.pid").read_text())

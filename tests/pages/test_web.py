@@ -20,8 +20,7 @@ def get_certificate(hosts):
     certificate = hosts.alpha.sh(f"cat {folder}/fullchain.pem")
     hosts.bravo.sh("cat >>/etc/ssl/certs/ca-certificates.crt", input=certificate + "\n")
     hosts.bravo.sh(f"echo {hosts.alpha.address} {SITE} >>/etc/hosts")
-    hosts.alpha.sh(f"chmod -R a+rX /etc/letsencrypt; sed -i '/^{SITE}/a tls {folder}/fullchain.pem {folder}/privkey.pem' "
-                   f"{EXAMPLES}/quptime.caddy")
+    hosts.alpha.sh(f"sed -i '/^{SITE}/a tls internal' {EXAMPLES}/quptime.caddy")
 
 
 def unit_findings(node):
@@ -40,6 +39,8 @@ def follow_the_pages(hosts, page):
     hosts.run(readme.take("In a browser") + page.take("Prepare the node"), on="alpha")
     hosts.alpha.systemctl("start", "caddy")  # as its package does
     hosts.run(page.take("With Caddy"), replace={"hash-password": 'hash-password <<<"$PASSWORD"'})
+    authority = hosts.alpha.sh("cat /var/lib/caddy/.local/share/caddy/pki/authorities/local/root.crt")
+    hosts.bravo.sh("cat >>/etc/ssl/certs/ca-certificates.crt", input=authority + "\n")
     assert_browsers_are_served(hosts)
     hosts.bravo.run("curl", "-sS", f"http://{SITE}:9902/")
 

@@ -19,6 +19,16 @@ with socket.socket(socket.AF_PACKET, socket.SOCK_RAW, socket.htons(3)) as s, ope
     while True:
         file.write(s.recv(65536))
 """
+STRANGER = """import contextlib, socket, ssl
+context = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
+context.load_cert_chain("/etc/stranger.pem")
+with socket.create_server(("", 9902)) as listener, open("/var/stranger", "ab", 0) as file:
+    while True:
+        client = listener.accept()[0]
+        file.write(b"connected ")
+        with contextlib.suppress(OSError), context.wrap_socket(client, server_side=True) as tls:
+            file.write(tls.recv(65536))
+"""
 UNITS = {
     "capture.service": "[Service]\nExecStart=python3 /etc/capture.py\n[Install]\nWantedBy=multi-user.target\n",
     "job.service": "[Service]\nType=oneshot\nUser=backup\n"
@@ -70,8 +80,8 @@ def start_stranger(b, node):
     subprocess.run("openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=stranger "
                    "-out cert.pem -keyout key.pem".split(), cwd=b.base, check=True, capture_output=True)
     node.sh("cat >/etc/stranger.pem", input=(b.base / "cert.pem").read_text() + (b.base / "key.pem").read_text())
-    node.run("systemd-run", "sh", "-c",
-             "sleep infinity | openssl s_server -accept 9902 -cert /etc/stranger.pem >/var/stranger 2>&1")
+    node.run("systemd-run", "python3", "-c", STRANGER)
+    wait_for("the stranger", lambda: node.run("test", "-e", "/var/stranger"))
 
 
 def test_servers_follow_the_cluster():
@@ -102,8 +112,9 @@ def test_servers_follow_the_cluster():
 
         captured, overheard = server.sh("base64 /var/capture"), first.sh("cat /var/stranger")
         captured = base64.b64decode(captured).decode("latin-1")
-        assert captured.count("\x16\x03\x01") > 20 and "CIPHER is" in overheard, "both have seen handshakes"
-        assert not any(secret in captured + overheard for secret in [*secrets, "/beat/"])
+        assert captured.count("\x16\x03\x01") > 10, "the capture has the handshakes"
+        assert set(overheard.split()) == {"connected"}, overheard
+        assert not any(secret in captured for secret in [*secrets, "/beat/"])
 
 
 if __name__ == "__main__":

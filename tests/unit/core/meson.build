@@ -28,6 +28,7 @@ unit_tests += [
         ['core-probers', files('test-probers.c'), cluster_dep],
         ['core-probing', files('test-probing.c'), cluster_dep],
         ['core-rate-limit', files('test-rate-limit.c'), cluster_dep],
+        ['core-beat-key', files('test-beat-key.c'), cluster_dep],
         ['core-receivers', files('test-receivers.c'), cluster_dep],
         ['core-self-watch', files('test-self-watch.c'), cluster_dep],
         ['core-servers', files('test-servers.c', 'archives.c', '../../sim/history-file.c', '../../sim/history-replay.c'), cluster_dep],
