@@ -106,8 +106,15 @@ static const char *advice_for_job(const GPtrArray *reasons) {
         return "check the job and its log";
 }
 
-static char *advice_for_findings(const Reason *reason) {
-        g_autoptr(GPtrArray) findings = findings_parse(reason->quote);
+static void collect_findings(const NoticeItem *item, GPtrArray *findings) {
+        g_autoptr(GPtrArray) reasons = transition_reasons(item->transition);
+        const Reason *reason = reasons_find(reasons, REASON_SERVER_FINDINGS);
+
+        if (reason)
+                g_ptr_array_extend_and_steal(findings, findings_parse(reason->quote));
+}
+
+static char *advice_for_findings(const GPtrArray *findings) {
         g_auto(GStrv) remedies = findings_remedies(findings);
 
         return *remedies ? g_strjoinv("\n", remedies) : NULL;
@@ -115,12 +122,21 @@ static char *advice_for_findings(const Reason *reason) {
 
 /* NULL also if no reason is that of a server. */
 static char *advice_for_server(const NoticeItem *item) {
-        g_autoptr(GPtrArray) reasons = transition_reasons(item->transition);
-        const Reason *findings = reasons_find(reasons, REASON_SERVER_FINDINGS);
+        g_autoptr(GPtrArray) findings = findings_new();
 
-        if (reasons_find(reasons, REASON_SERVER_LATE))
+        if (item_has_reason(item, REASON_SERVER_LATE))
                 return g_strdup("check the server and its network");
-        return findings ? advice_for_findings(findings) : NULL;
+        collect_findings(item, findings);
+        return advice_for_findings(findings);
+}
+
+static char *advice_for_servers(const Notice *notice) {
+        g_autoptr(GPtrArray) findings = findings_new();
+
+        FOREACH (const NoticeItem, item, notice->items)
+                if (item->event == NOTICE_DOWN)
+                        collect_findings(item, findings);
+        return advice_for_findings(findings);
 }
 
 static char *advice_for_outage(const NoticeItem *item) {
@@ -266,6 +282,8 @@ char *footer_common_advice(const Notice *notice, const NoticeItem *item) {
 
         if (item->is_test)
                 return NULL;
+        if (item->event == NOTICE_DOWN && item_has_reason(item, REASON_SERVER_FINDINGS))
+                return advice_for_servers(notice);
         if (item->event == NOTICE_EXPIRING)
                 return g_strdup("renew or replace each one that is listed as EXPIRING");
         if (item->event != NOTICE_CANNOT_PROBE || wording_is_about_unknown_run(item))
