@@ -58,6 +58,8 @@ typedef struct Problem {
         usec_t due_at;         /* when it is worth a notification; 0: it is held back, or never is */
         bool is_due;           /* that time has come */
         usec_t retry_at;       /* when quptime tries again, if waiting may end the problem; or 0 */
+
+        bool has_expired; /* of PROBLEM_CHECK_EXPIRING, for the headline: neither sent nor copied */
 } Problem;
 DECLARE_OBJECT(Problem, problem);
 

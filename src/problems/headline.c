@@ -42,6 +42,13 @@ static ProblemKind find_wording(const Overview *overview, ProblemKind kind) {
         return kind;
 }
 
+static bool has_expired(const Overview *overview, ProblemKind kind, Severity least) {
+        FOREACH (const Problem, problem, overview->problems)
+                if (problem->kind == kind && problem->severity >= least && problem->has_expired)
+                        return true;
+        return false;
+}
+
 /* NULL: no problem of this kind has that severity or a higher one. */
 static char *state_kind(const Overview *overview, ProblemKind kind, Severity least) {
         const unsigned n = (unsigned) overview_count(overview, kind, least);
@@ -52,6 +59,9 @@ static char *state_kind(const Overview *overview, ProblemKind kind, Severity lea
                 return NULL;
         if (!statements[kind].many || !text_is_set(worst->subject))
                 return g_strdup(worst->fact);
+        if (has_expired(overview, kind, least))
+                return n == 1 ? g_strdup(worst->fact)
+                              : g_strdup_printf("%u checks have expired or expire soon", n);
         if (n == 1)
                 return g_strconcat(statements[as].before, worst->subject, " ", statements[as].one, NULL);
         return g_strdup_printf("%u %s", n, statements[as].many);

@@ -208,10 +208,11 @@ static void add_expiring(const Subject *subject) {
         char *fact = g_strdup_printf("The %s of %s %s",
                         check->check.type == CHECK_DOMAIN ? "registration" : "certificate", subject->name,
                         end);
+        Problem *problem = add_warning(
+                        subject, PROBLEM_CHECK_EXPIRING, fact, first_warning(check), /* delay= */ 0);
 
-        set_episode_by_time(add_warning(subject, PROBLEM_CHECK_EXPIRING, fact, first_warning(check),
-                                            /* delay= */ 0),
-                        check->certificate_expires);
+        problem->has_expired = check->certificate_expires <= subject->reading->at;
+        set_episode_by_time(problem, check->certificate_expires);
 }
 
 static bool is_disputed(const Subject *subject) {

@@ -203,6 +203,10 @@ static void test_checks_that_are_up(void) {
         g_assert_cmpstr(w.overview->text, ==, "All 2 checks are up.");
         g_assert_cmpint(w.overview->state, ==, CHECK_UP);
 
+        mail->certificate_expires = NOW - 1;
+        assert_list(&w, "warning check-expiring mail!, warning check-disputed blog");
+        g_assert_true(g_str_has_prefix(w.overview->attention, "The certificate of mail has expired. "));
+
         (void) add_hold(mail, HOLD_MAINTENANCE);
         blog->check.disabled = true;
         assert_list(&w, "info check-expiring mail");
