@@ -4,43 +4,21 @@
 /* The one list of what nodes send and keep, for the fuzzers and for formats.txt. A test in
  * versions/test_versions.py fails if a method or a type of the sources is missing here. */
 
-#include "consensus/messages.h"
 #include "core/levels.h"
 #include "core/messages.h"
 #include "core/quorum-turns.h"
 #include "core/quorum.h"
 #include "history/copier.h"
+#include "message-types-consensus.h"
 #include "node/messages.h"
 #include "transport/handshake.h"
 #include "transport/joining.h"
 #include "verdict/messages.h"
 #include "wire/codec.h"
 
-typedef struct MessageType {
-        const char *method; /* or the name of a file, or of the body of a change */
-        const ObjectType *type;
-        bool is_result;
-} MessageType;
-
 static const ObjectType empty_type = { .name = "nothing", .size = 1, .fields = &(const Field){} };
 
 /* clang-format off */
-#define CONSENSUS_MESSAGE_TYPES \
-        { CONSENSUS_METHOD_PING, &ping_type }, \
-        { CONSENSUS_METHOD_PONG, &pong_type }, \
-        { CONSENSUS_METHOD_VOTE, &vote_request_type }, \
-        { CONSENSUS_METHOD_VOTED, &vote_answer_type }, \
-        { CONSENSUS_METHOD_OFFER, &offer_type }, \
-        { CONSENSUS_METHOD_HANDOVER, &handover_type }, \
-        { CONSENSUS_METHOD_CHANGE, &forward_type }, \
-        { CONSENSUS_METHOD_ANSWER, &forward_answer_type }, \
-        { CONSENSUS_METHOD_HEARTBEAT, &heartbeat_type }, \
-        { CONSENSUS_METHOD_FETCH, &fetch_type }, \
-        { CONSENSUS_METHOD_VALUE, &offer_type }, \
-        { CONSENSUS_METHOD_REMOVED, &removed_type }, \
-        { CONSENSUS_METHOD_DIAL, &dial_request_type }, \
-        { CONSENSUS_METHOD_DIALLED, &dial_answer_type }
-
 #define ALL_MESSAGE_TYPES \
         { "envelope", &envelope_type }, \
         { "node.yaml", &node_config_type }, \

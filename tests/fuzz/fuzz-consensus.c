@@ -9,7 +9,7 @@
  *     s {"id":"a",…}               a change is asked for on this node (the line is a Change)
  *
  * The first line is how many nodes the cluster has, and which of them this one is. */
-#include "../message-types.h"
+#include "../message-types-consensus.h"
 #include "base/limits.h"
 #include "config/validate.h"
 #include "consensus/state.h"

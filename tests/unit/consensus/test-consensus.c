@@ -6,7 +6,7 @@
 #include <glib.h>
 #include <string.h>
 
-#include "../../message-types.h"
+#include "../../message-types-consensus.h"
 #include "base/limits.h"
 #include "consensus/consensus.h"
 #include "consensus/messages.h"
