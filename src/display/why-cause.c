@@ -119,7 +119,7 @@ static char *findings_text(const Explanation *e) {
 
 static char *down_text(const Explanation *e, const char *age, const char *failures) {
         const Reason *failed_run = why_find_reason(e, REASON_JOB_FAILED);
-        const char *reason = *failures ? failures : e->decided_detail;
+        const char *reason = *failures ? failures : (e->decided_detail ?: "");
         g_autofree char *text = NULL;
 
         if (why_has_current_findings(e))
@@ -130,9 +130,8 @@ static char *down_text(const Explanation *e, const char *age, const char *failur
                                 "%s may be off: it has not reported since %s (%s)", e->name, text, failures);
         }
         if (failed_run && strchr(e->beat_output ?: "", '\n')) /* the lines follow below */
-                reason = text = reason_to_phrase(
-                                &(Reason){ .kind = failed_run->kind, .status = failed_run->status });
-        return g_strdup_printf("%s has been down for %s: %s", e->name, age, reason ?: "");
+                text = reason_to_phrase(&(Reason){ .kind = failed_run->kind, .status = failed_run->status });
+        return g_strdup_printf("%s has been down for %s: %s", e->name, age, text ?: reason);
 }
 
 char *why_cause(const Explanation *e, usec_t now_realtime) {
