@@ -61,7 +61,7 @@ typedef enum HistoryEventKind {
          * period, removed: it was removed. */
         HISTORY_PERIOD,
         /* check, since: it is blind from `since`, at most HISTORY_BACKDATE_MAX_SEC before the entry. In a
-         * snapshot, `since` may be older.
+         * snapshot or for a server (history/late-reports.h), `since` may be older.
          * check, removed: it is no longer blind. */
         HISTORY_BLIND,
         /* since, until: all checks were blind. It lies between the previous entry and this one. */
