@@ -4,6 +4,8 @@
 #include "api/answer.h"
 #include "api/methods.h"
 #include "base/list.h"
+#include "ctl/call.h"
+#include "ctl/id-prefix.h"
 #include "ctl/output.h"
 #include "ctl/verbs.h"
 #include "page/preview.h"
@@ -33,6 +35,31 @@ void headlines_remember(Context *context, const char *method) {
                 if (headline)
                         g_ptr_array_add(context->headlines, headline);
         }
+}
+
+void headlines_show_planned(Context *context, const char *window) {
+        g_autoptr(GString) json = g_string_new("{\"method\":\"AddWindow\",\"change\":{\"fields\":{");
+        _cleanup_(client_error_done) ClientError error = {};
+        _cleanup_(answer_freep) Answer *answer = NULL;
+        g_autoptr(GPtrArray) windows = NULL;
+        const MaintenanceInfo *info;
+
+        if (list_length(context->headlines) == 0 ||
+                        client_read(context->client, "ListWindows", &windows, &error) < 0)
+                return;
+        info = row_find(windows, &maintenance_info_type, window);
+        if (!info || info->active)
+                return;
+
+        append_field(json, "all", info->window.all ? "true" : "false");
+        append_list(json, "checks", info->window.checks);
+        append_list(json, "tags", info->window.tags);
+        g_string_append(json, "}}}");
+        if (client_call(context->client, "PreviewChange", json->str, &answer, &error) < 0)
+                return;
+        FOREACH (const PagePreview, preview, answer->previews)
+                inform(context, "During the window, page %s will say \"%s\".", preview->name ?: "",
+                                preview->headline ?: "");
 }
 
 void headlines_show_changed(Context *context) {

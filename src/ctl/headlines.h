@@ -12,3 +12,5 @@
 /* Call this before each call of the daemon. It reads the headlines before the first change of a command. */
 void headlines_remember(Context *context, const char *method);
 void headlines_show_changed(Context *context);
+/* For a stored window that has not begun: the headlines that it would cause if it began now. */
+void headlines_show_planned(Context *context, const char *window);

@@ -193,6 +193,7 @@ def test_one_outage_stays_one_incident():
         node.quctl("check", "enable", "cart")
         shows(node, www, "All monitored services are operational")
         assert coming("AddWindow", "fields", "a{sv}", 1, "all", "b", "true") == ["cart is in maintenance"]
+        assert 'will say "cart is in maintenance"' in on_terminal("maintenance start cart --at +2h")
         assert 'is now "cart is in maintenance"' in on_terminal("maintenance start --all")
         assert "0 of 2" not in shows(node, www, "cart is in maintenance")["index.html"]
         assert "1 check is up" in node.quctl("status", "--summary", check=False).stdout

@@ -10,6 +10,7 @@
 #include "ctl/call.h"
 #include "ctl/change.h"
 #include "ctl/confirm.h"
+#include "ctl/headlines.h"
 #include "ctl/history-filter.h"
 #include "ctl/id-prefix.h"
 #include "ctl/json.h"
@@ -53,6 +54,7 @@ static ExitStatus print_window(Context *context, const char *id_or_name, uint64_
         confirm_change(context, version, "%s maintenance %s%s%s%s%s", done,
                         info ? info->window.name : id_or_name, from ? " from " : "", from ?: "",
                         until ? " until " : "", until ?: "");
+        headlines_show_planned(context, id_or_name);
         return STATUS_DONE;
 }
 
@@ -200,10 +202,11 @@ static ExitStatus run_add(Context *context, const Arguments *arguments) {
                                 arguments_text(arguments, "for"));
         if (status == STATUS_DONE)
                 status = change_call(context, TAKE_PTR(json), arguments, &answer);
-        if (status == STATUS_DONE)
-                confirm_change(context, answer->version, "added maintenance %s",
-                                arguments_word(arguments, 0));
-        return status;
+        if (status != STATUS_DONE)
+                return status;
+        confirm_change(context, answer->version, "added maintenance %s", arguments_word(arguments, 0));
+        headlines_show_planned(context, answer->id ?: "");
+        return STATUS_DONE;
 }
 
 static const Flag add_flags[] = {
