@@ -718,10 +718,11 @@
       - id (s), selected (b): the ID of its first outage, and whether it has a check of the filter
       - since, until (s): the first verdict, and when the last check stopped being down, or empty
       - total, down (t): the number of its checks, and of those that are down
+      - current (b): one of them is down now, and not only last seen down
       - checks (aa{sv}): at most 1000, with id, name (s), down, acknowledged, escalates and public (b). A check
         escalates if it is down, and neither acknowledged nor in maintenance. Such checks are left out last.
       - changed, runbooks (as): at most 3 changes of targets and 3 descriptions, of the checks that are down
-      - told, undelivered (as): the alerts whose DOWN has arrived, and those whose DOWN has not
+      - notified, undelivered (as): the alerts whose DOWN has arrived, and those whose DOWN has not
       - next_alert, next_at (s): the next alert to get DOWN, and when; or empty
       - thread, note (s), may_resolve (b): the unresolved thread, its last text, and whether none of its checks is down
     -->
@@ -892,7 +893,7 @@
       FindThreads: Says which thread a new note continues. It reads checks, all, impact and status, as in AddNote().
       It returns the last note of each unresolved thread about one of these checks, oldest first. If there is none, it
       returns that of the open incident in which a page shows one of them. The names are those of all checks that
-      the pages show in such incidents. A notice continues only a notice.
+      the pages show in such incidents. A note with the impact none continues only a thread with that impact.
     -->
     <method name="FindThreads">
       <arg type="a{sv}" name="note" direction="in"/>

@@ -30,9 +30,10 @@ static const Field card_fields[] = {
         FIELD_AS("down", Card, n_down, FIELD_UINT),
         FIELD(Card, checks, FIELD_LIST, .object = &card_check_type),
         FIELD_AS("selected", Card, is_selected, FIELD_BOOL),
+        FIELD_AS("current", Card, is_current, FIELD_BOOL),
         FIELD(Card, changed, FIELD_STRV),
         FIELD(Card, runbooks, FIELD_STRV),
-        FIELD(Card, told, FIELD_STRV),
+        FIELD(Card, notified, FIELD_STRV),
         FIELD(Card, undelivered, FIELD_STRV),
         FIELD(Card, next_alert, FIELD_STRING),
         FIELD(Card, next_at, FIELD_TIME),
@@ -245,24 +246,24 @@ static void add_text(char ***list, const char *text, unsigned max) {
 }
 
 /* For each alert, the first check that it was sent decides. */
-static void add_told(const Value *value, const Outage *outage, Card *card) {
+static void add_notified(const Value *value, const Outage *outage, Card *card) {
         FOREACH (const IncidentAlert, sent, outage->incident->alerts) {
                 const Alert *alert = value_object(value, RECORD_ALERT, sent->alert_id);
 
-                if (!alert || !sent->knows || strv_has(card->told, alert->name) ||
+                if (!alert || !sent->knows || strv_has(card->notified, alert->name) ||
                                 strv_has(card->undelivered, alert->name))
                         continue;
                 if (ladder_undelivered(value, outage->check, alert, sent->down_at))
                         add_text(&card->undelivered, alert->name, ALERTS_MAX);
                 else
-                        add_text(&card->told, alert->name, ALERTS_MAX);
+                        add_text(&card->notified, alert->name, ALERTS_MAX);
         }
 }
 
 static void add_next(Holds *holds, const Check *check, Card *card) {
         HoldInfo next;
 
-        if (!ladder_next(holds, check, &next) || !next.name || strv_has(card->told, next.name))
+        if (!ladder_next(holds, check, &next) || !next.name || strv_has(card->notified, next.name))
                 return;
         if (card->next_alert && (card->next_at ?: USEC_INFINITY) <= (next.until ?: USEC_INFINITY))
                 return;
@@ -289,7 +290,7 @@ static void add_check(const Survey *survey, const Outage *outage, Card *card) {
         changed = target_changes_text(outage->incident->transition->changes);
         add_text(&card->changed, changed, CARD_TEXTS_MAX);
         add_text(&card->runbooks, outage->check->description, CARD_TEXTS_MAX);
-        add_told(survey->holds->value, outage, card);
+        add_notified(survey->holds->value, outage, card);
         add_next(survey->holds, outage->check, card);
 }
 
@@ -344,4 +345,11 @@ GPtrArray *cards_list(
         }
         *ret_total = total;
         return cards;
+}
+
+void card_add_knowledge(Card *card, const KnowledgeNow *now) {
+        FOREACH (const CardCheck, check, card->checks)
+                if (check->is_down && !card->is_current)
+                        card->is_current = knowledge_of_check(now, check->id, /* ret_view= */ NULL).doubt ==
+                                           DOUBT_NONE;
 }

@@ -9,6 +9,7 @@
  * alone, so a slow or damaged history file cannot delay an acknowledgement. */
 
 #include "alerts/holds.h"
+#include "verdict/knowledge.h"
 
 #define CARDS_MAX 20
 #define CARD_CHECKS_MAX 1000
@@ -32,11 +33,12 @@ typedef struct Card {
         uint64_t n_down;
         GPtrArray *checks; /* of CardCheck, at most CARD_CHECKS_MAX; those that escalate are left out last */
         bool is_selected;  /* it has a check of the filter */
+        bool is_current;   /* a check is down, and not only last seen down */
 
         /* of the listed checks that are down */
         char **changed; /* at most CARD_TEXTS_MAX, like the next */
         char **runbooks;
-        char **told; /* names of alerts */
+        char **notified; /* names of alerts */
         char **undelivered;
         char *next_alert;
         usec_t next_at; /* 0: not known */
@@ -58,3 +60,5 @@ DECLARE_OBJECT(CardFilter, card_filter);
  * NULL. */
 GPtrArray *cards_list(
                 Holds *holds, const GPtrArray *open_notes, const CardFilter *filter, uint64_t *ret_total);
+/* Sets is_current, which the cluster state alone does not say. */
+void card_add_knowledge(Card *card, const KnowledgeNow *now);

@@ -253,6 +253,7 @@ static void list_edited_fields(const Manager *m, const Question *q, Call *call) 
 }
 
 static void list_cards(const LocalNode *local, const char *json, Call *call) {
+        const KnowledgeNow now = local_knowledge(local);
         _cleanup_(card_filter_freep) CardFilter *filter = NULL;
         _cleanup_(holds_freep) Holds *holds = NULL;
         g_autofree char *error = NULL;
@@ -265,6 +266,8 @@ static void list_cards(const LocalNode *local, const char *json, Call *call) {
         holds = holds_new(local->value, &timing()->rules, /* master= */ NULL, local_time(local));
         results = answer_new();
         results->cards = cards_list(holds, core_open_notes(local->core), filter, &results->total);
+        FOREACH (Card, card, results->cards)
+                card_add_knowledge(card, &now);
         call_answer_results(call, results);
 }
 

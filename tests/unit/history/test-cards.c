@@ -10,7 +10,8 @@
 
 /* selected and note may be NULL. */
 static GPtrArray *list(const Master *m, const char *selected, NoteInfo *note) {
-        _cleanup_(holds_freep) Holds *holds = holds_new(m->value, &rule_timing_default, /* master= */ NULL, WALL + m->now);
+        _cleanup_(holds_freep) Holds *holds =
+                        holds_new(m->value, &rule_timing_default, /* master= */ NULL, WALL + m->now);
         const CardFilter filter = { .checks = (char *[]){ (char *) selected, NULL } };
         g_autoptr(GPtrArray) notes = g_ptr_array_new();
         GPtrArray *cards;
@@ -33,7 +34,8 @@ static void expect(const Master *m, const char *selected, NoteInfo *note, const 
                 const char *separator = text->len > 0 ? " [" : "[";
 
                 FOREACH (const CardCheck, check, card->checks) {
-                        g_string_append_printf(text, "%s%s%s", separator, check->id + strlen("check-000"), check->escalates ? "!" : "");
+                        g_string_append_printf(text, "%s%s%s", separator, check->id + strlen("check-000"),
+                                        check->escalates ? "!" : "");
                         separator = " ";
                 }
                 g_string_append(text, card->may_resolve ? " resolve]" : "]");
@@ -78,7 +80,8 @@ static void test_a_note_keeps_it_open(void) {
         char *checks[] = { (char *) CHECK, NULL };
         NoteInfo note = { .note = { .thread = (char *) "t", .checks = checks }, .at = WALL + MINUTE };
 
-        fixture_put(&m.value, RECORD_PAGE, page_copy(&(Page){ .id = (char *) "p", .name = (char *) "p", .checks = checks }));
+        fixture_put(&m.value, RECORD_PAGE,
+                        page_copy(&(Page){ .id = (char *) "p", .name = (char *) "p", .checks = checks }));
         master_go_down(&m, CHECK);
         master_go_down(&m, SECOND);
         master_wait(&m, 5 * MINUTE);
@@ -95,13 +98,17 @@ static void test_planned_work_has_none(void) {
 
         master_go_down(&m, CHECK);
         master_wait(&m, MINUTE);
-        fixture_put(&m.value, RECORD_PERIOD, period_copy(&(Period){ .id = (char *) "w", .all = true, .start = WALL + m.now, .end = WALL + USEC_PER_DAY }));
+        fixture_put(&m.value, RECORD_PERIOD,
+                        period_copy(&(Period){ .id = (char *) "w",
+                                        .all = true,
+                                        .start = WALL + m.now,
+                                        .end = WALL + USEC_PER_DAY }));
         master_wait(&m, 10 * SEC);
         master_go_down(&m, SECOND);
         expect(&m, NULL, NULL, "[0]");
 }
 
-static void test_told_only_after_delivery(void) {
+static void test_notified_only_after_delivery(void) {
         _cleanup_(master_done) Master m = master_begin(1, 1);
         g_autoptr(GPtrArray) waiting = NULL, pending = NULL, delivered = NULL;
 
@@ -114,12 +121,13 @@ static void test_told_only_after_delivery(void) {
         master_set_delay(&m, 0);
         master_wait(&m, MINUTE);
         pending = list(&m, NULL, NULL);
-        g_assert_null(((Card *) pending->pdata[0])->told);
+        g_assert_null(((Card *) pending->pdata[0])->notified);
         g_assert_cmpstr(((Card *) pending->pdata[0])->undelivered[0], ==, "ops-name");
 
-        (void) fixture_outcome(&m.value, fixture_summary(m.value, "ops", NULL).oldest_owed, "webhook", ATTEMPT_DELIVERED, WALL + m.now);
+        (void) fixture_outcome(&m.value, fixture_summary(m.value, "ops", NULL).oldest_owed, "webhook",
+                        ATTEMPT_DELIVERED, WALL + m.now);
         delivered = list(&m, NULL, NULL);
-        g_assert_cmpstr(((Card *) delivered->pdata[0])->told[0], ==, "ops-name");
+        g_assert_cmpstr(((Card *) delivered->pdata[0])->notified[0], ==, "ops-name");
 }
 
 static void test_too_many_checks(void) {
@@ -129,9 +137,11 @@ static void test_too_many_checks(void) {
 
         for (unsigned i = 0; i <= CARD_CHECKS_MAX; i++) {
                 g_autofree char *id = g_strdup_printf("check-%04u", i);
-                _cleanup_(transition_freep) Transition *down = fixture_transition(m.value, id, CHECK_DOWN, WALL);
+                _cleanup_(transition_freep) Transition *down =
+                                fixture_transition(m.value, id, CHECK_DOWN, WALL);
 
-                fixture_apply(&m.value, incidents_on_transitions(m.value, &down, 1, &rule_timing_default, NULL));
+                fixture_apply(&m.value,
+                                incidents_on_transitions(m.value, &down, 1, &rule_timing_default, NULL));
         }
         acknowledge(&m, CHECK);
         cards = list(&m, NULL, NULL);
@@ -147,7 +157,7 @@ int main(int argc, char **argv) {
         g_test_add_func("/history/cards/together-and-apart", test_together_and_apart);
         g_test_add_func("/history/cards/a-note-keeps-it-open", test_a_note_keeps_it_open);
         g_test_add_func("/history/cards/planned-work-has-none", test_planned_work_has_none);
-        g_test_add_func("/history/cards/told-only-after-delivery", test_told_only_after_delivery);
+        g_test_add_func("/history/cards/notified-only-after-delivery", test_notified_only_after_delivery);
         g_test_add_func("/history/cards/too-many-checks", test_too_many_checks);
         return g_test_run();
 }
