@@ -7,10 +7,13 @@ type Content = Node | string | false | null | undefined | Content[];
 type Tone = "good" | "bad" | "notice" | "dim" | "";
 type Action = "configure" | "pause" | "test" | "on-call" | "announce" | "manage-trust";
 
-/** A row of ListCheckNames(). */
-interface CheckName {
+interface Named {
     id: string;
     name: string;
+}
+
+/** A row of ListCheckNames(). */
+interface CheckName extends Named {
     tags: string[];
 }
 
@@ -27,6 +30,34 @@ interface Check extends CheckName {
     response: string;
     severity: string;
     fact: string;
+}
+
+interface CardCheck extends Named {
+    down: boolean;
+    escalates: boolean;
+    acknowledged: boolean;
+    public: boolean;
+}
+
+/** A row of ListIncidentCards(). Its empty texts and false values are undefined. */
+interface Card {
+    id: string;
+    since: string;
+    until: string;
+    total: number;
+    down: number;
+    checks: CardCheck[];
+    selected: boolean;
+    current: boolean;
+    changed: string[];
+    runbooks: string[];
+    notified: string[];
+    undelivered: string[];
+    next_alert: string;
+    next_at: string;
+    thread: string;
+    note: string;
+    may_resolve: boolean;
 }
 
 interface Remedy {

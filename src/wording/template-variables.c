@@ -6,6 +6,7 @@
 #include "base/limits.h"
 #include "base/text.h"
 #include "model/evidence.h"
+#include "model/incident.h"
 #include "wording/time-text.h"
 #include "wording/wording.h"
 
@@ -146,8 +147,27 @@ static TemplateString keep_link(MessageContext *context, const Notice *notice, c
         return keep_copy(context, link->str);
 }
 
+/* NULL: the message is about no outage. */
+static const NoticeItem *first_outage(const Notice *notice) {
+        FOREACH (const NoticeItem, item, notice->items)
+                if (text_is_set(item->incident) && incident_kind_of_item(item) == INCIDENT_OUTAGE)
+                        return item;
+        return NULL;
+}
+
+/* The list in Cockpit begins with the card that the link names, also after the recovery. */
 void message_context_link_to_list(MessageContext *context, const Message *message) {
-        context->context.link = keep_link(context, message->notice, /* item= */ NULL);
+        const NoticeItem *outage = first_outage(message->notice);
+        const char *base = message->notice->private_url ?: "";
+
+        if (outage && g_str_has_suffix(base, "/quptime#/")) {
+                g_autofree char *id = g_uri_escape_string(notice_item_check_id(outage),
+                                /* reserved_chars_allowed= */ NULL, /* allow_utf8= */ FALSE);
+
+                context->context.link = message_context_keep(
+                                context, g_strconcat(base, "checks?incident=", id, NULL));
+        } else
+                context->context.link = keep_link(context, message->notice, /* item= */ NULL);
 }
 
 static TemplateTime to_time(usec_t when) {

@@ -32,6 +32,7 @@ def start_cockpit(node):
     with Page("docs/cockpit.md") as manual:
         for block in manual.take("Install") + manual.take("Give a colleague a role"):
             node.run("sh", "-ec", block.text.replace("/usr/share/doc/quptime", examples), input=f"{PASSWORD}\n" * 2)
+        manual.take("Reach Cockpit from a phone")  # phone.py runs it
     node.sh("useradd -ms /bin/bash -G sudo admin1 && useradd -ms /bin/bash reader1 && chpasswd",
             input=f"admin1:{PASSWORD}\nreader1:{PASSWORD}\n")
     # Loading Cockpit's own pages in the background would cost more than the tests.
@@ -45,8 +46,9 @@ class CockpitPage(Browser):
         super().__init__(f"/proc/{node.bed.testbed('leader', node.name).stdout.strip()}/ns/net")
         self.user = None
 
-    def log_in(self, user):
-        self.open(f"{URL}/quptime")
+    def log_in(self, user, link=f"{URL}/quptime", size=(1280, 800)):
+        self.open(link)
+        self.resize(*size)
         wait_for("login", lambda: self.evaluate("document.activeElement.id == 'login-user-input'"), PATIENCE_SECONDS)
         self.evaluate(f"""
             localStorage.setItem("superuser:{user}", "none");

@@ -138,9 +138,12 @@ class Journey:
         page.resize(360, 740)
         self.use("Checks")
         self.use("Acknowledge")
+        self.submit("Acknowledge")
         page.sees("acknowledged by admin1", ".check")
+        assert "shop is down" not in page.text(".check")
         self.use("Undo")
         self.use("Acknowledge")
+        self.submit("Acknowledge")
         page.sees("acknowledged by admin1", ".check")
         page.resize(1280, 800)
 

@@ -15,6 +15,22 @@ test(
         },
 )
 
+# A night with the default times, through a VPN. Needs root.
+test(
+        'cockpit-phone',
+        python,
+        args: ['-B', files('test_phone.py')],
+        suite: ['systemd', 'plain', 'release'],
+        protocol: 'tap',
+        timeout: 1800,
+        depends: installed,
+        env: {
+                'QUPTIME_BUILD': meson.project_build_root(),
+                'QUPTIME_PATIENCE': patience,
+                'PYTHONPATH': '@0@/systemd:@0@/pages'.format(meson.project_source_root() / 'tests'),
+        },
+)
+
 # The public status page in Chromium, with a real daemon.
 test(
         'public-page',

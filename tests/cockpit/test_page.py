@@ -11,6 +11,7 @@ import types
 import alert_form
 import bed
 import harness
+import phone
 import preview
 import samples
 import yaml
@@ -57,6 +58,19 @@ def test_from_an_empty_host_to_a_report():
     assert "quptime_secret_" not in "".join(world.page.received)
 
 
+def test_one_outage_is_one_incident_on_a_phone():
+    visit("checks", world.page.user or "admin1")
+    night = phone.Night(world)
+    night.set_up(("5s", "30m", "1h"), "--interval 3s --timeout 3s")
+    night.follow_the_mail()
+    night.acknowledge()
+    night.leave_one_out_by_keyboard()
+    night.tell_customers()
+    night.resolve()
+    night.silence_everything()
+    night.clean_up()
+
+
 def shop_is_down():
     world.http.status = 503
     world.node.quctl("check", "probe", "shop")
@@ -73,6 +87,8 @@ def test_a_reader_changes_nothing():
     page.go("checks/shop")
     page.click("Settings")
     page.sees("Check every", "[data-key=Settings]")
+    page.sees("shop is down", ".incident")
+    assert re.search("AccessDenied|AuthorizationRequired", page.call("PreviewChange", "DisableCheck", {}))
     refusal = page.call("DisableCheck", "shop")
     assert re.search("AccessDenied|AuthorizationRequired", refusal) and not check("shop")["disabled"]
 
@@ -115,7 +131,10 @@ def test_a_failing_check_by_keyboard():
     assert MARKUP not in [row["name"] for row in quctl("check", "list")]
     page.submit("Add anyway")
     page.click(MARKUP)
+    page.click("Probe now")
+    page.sees("has been down", ".overview")
     page.click("Disable")
+    page.submit("Disable")
     page.sees("disabled", ".overview")
     page.click("Remove")
     page.sees(f"Remove {MARKUP}?")
@@ -350,6 +369,7 @@ def test_rows_stay_still_under_the_pointer():
     quctl("check", "edit", "two", "--target", f"{bed.WORLD}:1")
     page.until("return document.querySelectorAll('.check button[data-key=Acknowledge]').length == 2")
     order = names()
+    page.run("document.querySelector('.checks').scrollIntoView()")
     x, y = page.position_of(".check button")
     page.press_mouse(x, y)
     page.sees("acknowledged by ann", ".check")
@@ -367,6 +387,8 @@ def test_several_checks_at_once():
     page.until("return document.querySelectorAll('.check').length == 2 && !!document.querySelector('.bars .d')")
     page.activate("Select all")
     page.click("Disable")
+    page.sees("one, two are down", "dialog")
+    page.submit("Disable")
     page.sees("Disabled 2 checks")
     assert [row["name"] for row in quctl("check", "list") if row["disabled"]] == ["one", "two"]
 

@@ -10,8 +10,12 @@ import { resultText } from "../ui/words.js";
 import { SERVER_TIMES, showNewBeatUrl } from "./beat-url.js";
 import { isSame } from "./control.js";
 import { openForm } from "./form.js";
+import { followHeadlines } from "./headlines.js";
 import { addTryButton, editObject, fieldsOfNew, formFieldsOf, reportSaved, rowWithId } from "./object.js";
 import { followTarget } from "./target.js";
+
+/** They decide whether and how a page shows a check. */
+const PUBLIC_FIELDS = ["name", "tags", "disabled", "depends_on"];
 
 /** @typedef {import("./form.js").Form} Form */
 
@@ -67,6 +71,10 @@ async function openSaved(id) {
     }
 
     offerTrial(form, tryChanges);
+    followHeadlines(form, "configure", () => {
+        const fields = form.values(({ isChanged, field }) => isChanged && PUBLIC_FIELDS.includes(field.name));
+        return isSame(fields, {}) ? null : { draft: { method: "EditCheck", targets: [id], fields } };
+    });
     form.dialog.addEventListener("input", () => {
         tried = null;
         form.mainButton.replaceChildren("Save");

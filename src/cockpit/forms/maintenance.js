@@ -7,6 +7,7 @@ import { el } from "../ui/dom.js";
 import { showMessage } from "../ui/messages.js";
 import { isSame } from "./control.js";
 import { openForm } from "./form.js";
+import { followHeadlines, headlinesBlock, readHeadlines } from "./headlines.js";
 import { rowWithId } from "./object.js";
 import { DURATION, REASON } from "./on-call.js";
 
@@ -52,7 +53,10 @@ const FIELDS = [
     { name: "checks", label: "Checks", input: "commas", refers_to: "checks", isShown: values => !values.all },
     { name: "tags", label: "Or tags", input: "commas", refers_to: "tags", isShown: values => !values.all },
     REASON,
-    { name: "announce", label: "Announcement", input: "text", help: "Status pages publish this text" },
+    {
+        name: "announce", label: "Announcement", input: "text",
+        help: "Status pages publish this text. They show the maintenance without it, too",
+    },
     { name: "name", label: "Name", input: "line", help: "By default, that of the first check or tag" },
 ];
 const usualTimes = async () => ({ days: "Sun", time: "03:00", zone: await timeZoneName() });
@@ -89,9 +93,29 @@ function windowOf({ when, days, time, zone, ...fields }) {
 /** @param {Row} fields an announcement needs a second right */
 const actionFor = fields => fields.announce && needsRoot("announce") ? "announce" : "on-call";
 
+/**
+ * A window that has not begun is previewed as if it began now.
+ * @param {import("./form.js").Form} form
+ * @param {Row} [row] the window that is edited
+ */
+function showPublicEffect(form, row) {
+    followHeadlines(form, "on-call", () => {
+        const { all = false, checks = [], tags = [], when } = form.values();
+        const fields = { all, checks, tags };
+        if (!all && checks.length + tags.length === 0)
+            return null;
+        if (row?.active)
+            return { draft: { method: "EditWindow", targets: [row.id], fields: { ...fields, ...timesOf(form) } } };
+        return { draft: { method: "AddWindow", fields }, when: when === "now" ? "" : " during the maintenance" };
+    });
+}
+
+/** @param {import("./form.js").Form} form a later start or a shorter duration can end an active window */
+const timesOf = form => form.values(({ isChanged, field }) => isChanged && ["start", "duration"].includes(field.name));
+
 /** @param {string[]} checks their names */
 export async function startMaintenance(checks) {
-    openForm({
+    const form = openForm({
         title: "Maintenance",
         intro: el("p", { class: "dim" }, "An outage during maintenance sends no message, and does not count as down."),
         fields: allowedFields(),
@@ -102,6 +126,7 @@ export async function startMaintenance(checks) {
             showMessage(values.when === "now" ? "Started the maintenance." : "Planned the maintenance.");
         },
     });
+    showPublicEffect(form);
 }
 
 /** @param {string} id or the name */
@@ -109,7 +134,7 @@ export async function editMaintenance(id) {
     const row = rowWithId(await list("ListWindows"), id);
     const times = row.schedule ? { when: "repeating", ...partsOf(row.schedule) } : { when: "later" };
     const when = { ...FIELDS[0], choices: ["later", "repeating"], titles: ["Once", "Repeating"] };
-    return openForm({
+    const opened = openForm({
         title: `Edit the maintenance ${row.name}`,
         fields: [when, ...allowedFields().slice(1)],
         values: { ...row, ...await usualTimes(), ...times },
@@ -125,6 +150,8 @@ export async function editMaintenance(id) {
             showMessage("Saved the maintenance.");
         },
     });
+    showPublicEffect(opened, row);
+    return opened;
 }
 
 /** @param {string} name */
@@ -141,10 +168,14 @@ export function extendMaintenance(name) {
 }
 
 /** @param {string} name */
-export function endMaintenance(name) {
+export async function endMaintenance(name) {
+    const headlines = await readHeadlines("on-call", { method: "EndWindow", targets: [name] });
     openForm({
         title: `End the maintenance ${name}?`,
-        intro: "It ends for all its checks. Those that are still down send notifications.",
+        intro: [
+            el("p", {}, "It ends for all its checks. Those that are still down send notifications."),
+            headlinesBlock(headlines),
+        ],
         verb: "End",
         async submit() {
             await change("on-call", "EndWindow", name);

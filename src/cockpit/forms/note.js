@@ -2,11 +2,10 @@
 // Notes for the visitors of status pages.
 
 import { change } from "../access.js";
-import { list, quctl } from "../host.js";
+import { call, list, quctl } from "../host.js";
 import { showMessage } from "../ui/messages.js";
 import { button } from "../ui/parts.js";
-import { timeText } from "../ui/words.js";
-import { isSame } from "./control.js";
+import { namesText, timeText } from "../ui/words.js";
 import { openForm } from "./form.js";
 import { previewNote } from "./preview.js";
 import { makeWidget } from "./widgets.js";
@@ -20,6 +19,9 @@ const STATUS = {
     name: "status", label: "Status", input: "choice",
     choices: ["investigating", "identified", "monitoring", "resolved"],
 };
+/** @type {Field} */
+const CHECKS =
+    { name: "checks", label: "Checks", input: "commas", refers_to: "checks", isShown: values => !values.all };
 const IMPACTS = { none: "none: only a notice", minor: "minor: degraded", major: "major: disrupted" };
 
 /** @param {Record<string, string>} titles of the choices @returns {Field} */
@@ -87,47 +89,74 @@ async function publish(note) {
 }
 
 /**
+ * A note continues the public incident of its checks, also if a colleague has begun its thread just now.
+ * @param {Row} note
+ */
+async function withThread(note) {
+    const standsAlone = note.impact === "none" || !note.checks;
+    const last = standsAlone ? null : (await list("FindThreads", { checks: note.checks })).pop();
+    return last ? { ...note, thread: last.thread } : note;
+}
+
+/**
  * A form that shows the pages as they will be.
  * @param {Omit<import("./form.js").FormSpec, "verb">} spec
  * @param {(values: Row) => Row} noteOf
+ * @param {(note: Row) => Row | Promise<Row>} complete
  */
-function openNoteForm(spec, noteOf) {
+function openNoteForm(spec, noteOf, complete = note => note) {
     const form = openForm({
         ...spec,
         verb: "Publish",
         async submit(values) {
             if (!values.text) // which would withdraw a stored note
                 throw Object.assign(new Error("Enter the text"), { field: "text" });
-            await publish(noteOf(values));
+            await publish(await complete(noteOf(values)));
         },
     });
-    previewNote(form, () => noteOf({ text: "…", ...form.values() }));
-}
-
-/** @param {Row} last the newest note of the thread @param {string} nextStatus */
-export function continueThread(last, nextStatus = last.status) {
-    const { thread, checks, all, status } = last;
-    openNoteForm({
-        title: nextStatus === last.status ? "Add an update" : "Resolve",
-        intro: `The last note says: ${last.text}`,
-        fields: updateFields(last.impact),
-        values: { status: nextStatus },
-    }, values => {
-        const addsOnlyText = values.status === status && !values.impact;
-        return { ...values, thread, checks, all, keeps_state: addsOnlyText };
-    });
+    previewNote(form, () => noteOf({ text: "…", ...form.values() }), complete);
 }
 
 /**
- * Continues the unresolved thread about this check alone. One with further checks may be on further pages.
- * @param {{id: string, name: string}} [check]
+ * @param {Row} last the newest note of the thread
+ * @param {string} nextStatus
+ * @param {string[]} [names] the checks that the writer may choose from; without them, those of the last note
  */
-export async function writeNote(check) {
-    const threads = check ? await readThreads() : [];
-    const unresolved = threads.map(([last]) => last)
-        .find(last => last.status !== "resolved" && last.impact !== "none" && isSame(last.checks, [check?.id]));
-    if (unresolved) {
-        continueThread(unresolved);
+export function continueThread(last, nextStatus = last.status, names = undefined) {
+    const { thread, checks, all, status } = last;
+    const hasChoice = names && !all;
+    openNoteForm({
+        title: nextStatus === "resolved" && status !== "resolved" ? "Resolve" : "Add an update",
+        intro: `The last note says: ${last.text}`,
+        fields: [...updateFields(last.impact), ...hasChoice ? [CHECKS] : []],
+        values: { status: nextStatus, checks: names },
+    }, values => {
+        // Naming the cause does not say that a service which has recovered fails again.
+        const namesCause = status === "investigating" && values.status === "identified";
+        const keepsState = (values.status === status || namesCause) && !values.impact;
+        return { ...values, ...!hasChoice && { checks, all }, thread, keeps_state: keepsState };
+    });
+}
+
+/** @param {string} prefix of the ID of a thread */
+export async function resolveThread(prefix) {
+    const last = (await readThreads()).map(([note]) => note).find(note => note.thread.startsWith(prefix));
+    if (!last || last.status === "resolved")
+        throw new Error("Another user has resolved or withdrawn this note.");
+    continueThread(last, "resolved");
+}
+
+/**
+ * The daemon says which thread the note continues, and which further checks visitors see in that incident.
+ * @param {Named[]} checks
+ */
+export async function writeNote(checks = []) {
+    const [notes, together] =
+        checks.length > 0 ? await call("FindThreads", { checks: checks.map(check => check.id) }) : [[], []];
+    const names = [...new Set([...checks.map(check => check.name), ...together])].sort();
+    const last = notes.pop();
+    if (last) {
+        continueThread(last, last.status === "resolved" ? "investigating" : last.status, names);
         return;
     }
     const [down, unstable] = await Promise.all([namesIn("down"), namesIn("unstable")]);
@@ -137,23 +166,27 @@ export async function writeNote(check) {
             TITLE,
             TEXT,
             { name: "all", label: "All pages", input: "bool" },
-            { name: "checks", label: "Checks", input: "commas", refers_to: "checks", isShown: values => !values.all },
+            CHECKS,
             { ...impactField(IMPACTS), make: impactWidget(down, unstable) },
             STATUS,
         ],
-        values: { checks: check ? [check.name] : [] },
-    }, values => values);
+        values: { checks: names },
+    }, values => values, withThread);
 }
 
-/** @param {Row} incident a row of ListIncidents() */
-export function explainOutage({ id, start, end, check: name, check_id: checkId }) {
-    if (!end)
-        return writeNote({ id: checkId, name });
+/** @param {Row[]} outages rows of ListIncidents() */
+export function explainOutages(outages) {
+    const checks = outages.map(outage => ({ id: outage.check_id, name: outage.check }));
+    const incidents = outages.map(({ id, start }) => ({ id, since: start }));
+    if (outages.length === 0)
+        throw new Error("The history on this node lacks the outage.");
+    if (outages.some(outage => !outage.end))
+        return writeNote(checks);
     return openNoteForm({
-        title: `Explain the outage of ${name}`,
-        intro: `Status pages show this note with the outage of ${timeText(start)}.`,
+        title: `Explain the outage of ${namesText(checks, 1)}`,
+        intro: `Status pages show this note with the outage of ${timeText(outages[0].start)}.`,
         fields: [TITLE, TEXT],
-    }, values => ({ ...values, status: "resolved", checks: [checkId], incidents: [{ id, since: start }] }));
+    }, values => ({ ...values, status: "resolved", checks: checks.map(check => check.id), incidents }));
 }
 
 /**
@@ -162,7 +195,7 @@ export function explainOutage({ id, start, end, check: name, check_id: checkId }
  */
 export function explainUnstablePeriod({ start, end, check: name, check_id: checkId }) {
     if (!end)
-        return writeNote({ id: checkId, name });
+        return writeNote([{ id: checkId, name }]);
     return openNoteForm({
         title: `Explain why ${name} was unstable`,
         intro: `Status pages list this note under today's date, so mention the time: ${timeText(start)}.`,

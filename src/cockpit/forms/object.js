@@ -7,6 +7,7 @@ import { el } from "../ui/dom.js";
 import { clearMessages, showError, showMessage, takeEdited, withEdited } from "../ui/messages.js";
 import { button, callout } from "../ui/parts.js";
 import { openForm } from "./form.js";
+import { headlinesBlock, readHeadlines } from "./headlines.js";
 import { withOneListOfAlerts } from "./notified.js";
 
 /** @typedef {import("./form.js").Form} Form */
@@ -157,14 +158,18 @@ export async function setEnabled(noun, object, isEnabled) {
 }
 
 /** @param {Noun | "Window" | "Page"} noun @param {Row} object @param {Content} furtherEffects */
-export function removeObject(noun, object, furtherEffects = null) {
+export async function removeObject(noun, object, furtherEffects = null) {
+    const action = noun === "Window" ? "on-call" : "configure";
+    const method = `Remove${noun}`;
+    const isOnPages = noun === "Check" || noun === "Window";
+    const headlines = isOnPages ? await readHeadlines(action, { method, targets: [object.id] }) : [];
     openForm({
         title: `Remove ${object.name}?`,
-        intro: [el("p", {}, REMOVAL_EFFECTS[noun]), furtherEffects],
+        intro: [el("p", {}, REMOVAL_EFFECTS[noun]), furtherEffects, headlinesBlock(headlines)],
         verb: "Remove",
         isDangerous: true,
         async submit() {
-            await change(noun === "Window" ? "on-call" : "configure", `Remove${noun}`, object.id);
+            await change(action, method, object.id);
             showMessage(`Removed ${object.name}.`);
             cockpit.location.go(cockpit.location.path.slice(0, 1));
         },

@@ -2,9 +2,11 @@
 // Acknowledgements.
 
 import { change, needsRoot } from "../access.js";
+import { NAMED_PER_CALL, readCards } from "../cards.js";
+import { el } from "../ui/dom.js";
 import { showMessage } from "../ui/messages.js";
-import { button } from "../ui/parts.js";
-import { countText } from "../ui/words.js";
+import { button, callout } from "../ui/parts.js";
+import { countText, namesText } from "../ui/words.js";
 import { openForm } from "./form.js";
 
 /** @type {Field} */
@@ -20,29 +22,75 @@ export const holdOf = (check, kind) => check.holds.find(hold => hold.kind === ki
 export const needsAcknowledgement = check =>
     check.state === "down" && !holdOf(check, "acknowledged") && !holdOf(check, "maintenance");
 
-/** @param {Check[]} checks */
-const namesText = checks => checks.length === 1 ? checks[0].name : countText(checks.length, "check");
+/** @param {Named[]} checks */
+const subjectText = checks => checks.length === 1 ? checks[0].name : countText(checks.length, "check");
+/** @param {Named[]} checks */
+const escalationText = checks => `${namesText(checks)} still ${checks.length === 1 ? "escalates" : "escalate"}.`;
 
-/** @param {Check[]} checks */
-export async function unacknowledge(checks) {
-    await change("on-call", "Unacknowledge", { checks: checks.map(check => check.id) });
-    showMessage(`Ended the acknowledgement of ${namesText(checks)}.`);
+/** @param {string} method @param {Named[]} checks @param {Row} values */
+async function changeAll(method, checks, values = {}) {
+    const ids = checks.map(check => check.id);
+    for (let first = 0; first < ids.length; first += NAMED_PER_CALL)
+        await change("on-call", method, { ...values, checks: ids.slice(first, first + NAMED_PER_CALL) });
 }
 
-/** @param {Check[]} checks @param {Row} values */
+/** @param {Named[]} checks */
+export async function unacknowledge(checks) {
+    await changeAll("Unacknowledge", checks);
+    showMessage(`Ended the acknowledgement of ${subjectText(checks)}.`);
+}
+
+/**
+ * On a card, this takes the place of Acknowledge, perhaps by a colleague and just before the user's tap.
+ * @param {Named[]} checks
+ */
+export function askAndUnacknowledge(checks) {
+    openForm({
+        title: "End the acknowledgement?",
+        intro: `The reminders and the escalation of ${namesText(checks)} resume.`,
+        verb: "Unacknowledge",
+        isDangerous: true,
+        submit: () => unacknowledge(checks),
+    });
+}
+
+/**
+ * Covers only these checks, and names the others of their incidents. One that has recovered meanwhile is left out,
+ * because the daemon would refuse all.
+ * @param {Named[]} checks
+ * @param {Row} values
+ */
 export async function acknowledge(checks, values = {}) {
     const onBehalf = needsRoot("on-call") ? { user: (await cockpit.user()).name } : {};
-    await change("on-call", "Acknowledge", { ...values, ...onBehalf, checks: checks.map(check => check.id) });
-    showMessage(`Acknowledged ${namesText(checks)}.`, "good", button("Undo", () => unacknowledge(checks), "quiet"));
+    const ids = new Set(checks.map(check => check.id));
+    const related = (await readCards([...ids])).cards.filter(card => card.selected).flatMap(card => card.checks);
+    const recovered = new Set(related.filter(check => !check.down).map(check => check.id));
+    const down = checks.filter(check => !recovered.has(check.id));
+    const others = related.filter(check => check.escalates && !ids.has(check.id));
+    if (down.length === 0)
+        throw new Error("The outage has ended, so there is nothing to acknowledge.");
+
+    await changeAll("Acknowledge", down, { ...values, ...onBehalf });
+    showMessage(`Acknowledged ${subjectText(down)}.`, "good", button("Undo", () => unacknowledge(down), "quiet"),
+        others.length > 0 ? [escalationText(others)] : []);
 }
 
-/** @param {Check} check */
-export function askAndAcknowledge(check) {
-    openForm({
-        title: `Acknowledge ${check.name}`,
-        intro: "This pauses the reminders and the escalation of this outage.",
+/**
+ * The dialog keeps its list, so a check that fails while it is open is not covered.
+ * @param {Named[]} checks
+ * @param {Named[]} others of the same incident
+ */
+export function askAndAcknowledge(checks, others = []) {
+    const form = openForm({
+        title: `Acknowledge ${subjectText(checks)}`,
+        intro: [
+            el("p", {}, `This pauses the reminders and the escalation of ${namesText(checks)}. ` +
+                "A check that fails later is not covered."),
+            others.length > 0 && callout("notice", escalationText(others)),
+        ],
         fields: [REASON, { ...DURATION, default: "12h" }],
         verb: "Acknowledge",
-        submit: values => acknowledge([check], values),
+        submit: values => acknowledge(checks, values),
     });
+    form.mainButton.focus(); // or the keyboard of a phone would cover it
 }

@@ -25,6 +25,20 @@ const TONES = { up: "good", down: "bad", degraded: "notice" };
 export const headlineOf = (state, ...content) =>
     el("p", { class: "page-headline" }, icon(TONES[state] ?? "dim"), el("span", {}, content));
 
+/** @param {Preview[]} previews @param {string} when such as " during the maintenance" */
+export const headlineRows = (previews, when = "") => previews.map(({ name, state, headline }) =>
+    headlineOf(state, `Visitors of page ${name} will read${when}: `, el("b", {}, headline)));
+
+/**
+ * The place is above the buttons, so a phone shows it without scrolling.
+ * @param {Form} form
+ */
+export function addHeadlines(form) {
+    const headlines = el("div", { class: "headlines", role: "status" });
+    form.outcome.before(headlines);
+    return headlines;
+}
+
 /**
  * The sandbox runs no script, sends no form and opens no link. It has Cockpit's policy against inline styles. So the
  * styles go in as an object, and that needs the same origin.
@@ -68,7 +82,7 @@ function addPane(form) {
     const chips = el("div", { class: "actions" });
     const pane = el("section", { class: "preview", "aria-label": "Preview" },
         el("div", { class: "spread" }, el("h3", {}, "Preview"), sizeButton), chips, frame);
-    const headlines = el("div", { class: "headlines", role: "status" });
+    const headlines = addHeadlines(form);
     const isLarge = () => pane.classList.contains("large");
     let chosen = "";
 
@@ -87,8 +101,7 @@ function addPane(form) {
             draw(previews, problem);
         })));
         update(headlines, [
-            previews.map(({ name, state, headline }) =>
-                headlineOf(state, `Visitors of page ${name} will read: `, el("b", {}, headline))),
+            headlineRows(previews),
             problem && el("p", { class: "dim" }, `No preview. ${problem}`),
         ]);
         frame.classList.toggle("vacant", !shown);
@@ -104,7 +117,6 @@ function addPane(form) {
     });
     setLarge(false);
     form.fields.after(pane);
-    form.outcome.before(headlines);
     return draw;
 }
 
@@ -112,18 +124,16 @@ function addPane(form) {
  * @template T
  * @param {Form} form
  * @param {() => T} read
- * @param {(draft: T) => Promise<Preview[]>} render
+ * @param {(draft: T) => Promise<unknown>} show
  */
-async function keepPreview(form, read, render) {
-    const draw = addPane(form);
+export async function followDraft(form, read, show) {
     let drawn = "";
     let drawnAt = 0;
     while (form.dialog.isConnected) {
         const draft = read();
         const text = JSON.stringify(draft);
         if (text !== drawn || (Date.now() - drawnAt > FRESH_MS && !cockpit.hidden)) {
-            await render(draft)
-                .then(previews => draw(previews, ""), error => draw([], sentenceOf(error.fact || error.message)));
+            await show(draft);
             drawn = text;
             drawnAt = Date.now();
         }
@@ -131,14 +141,22 @@ async function keepPreview(form, read, render) {
     }
 }
 
+/** @param {Form} form @param {() => Row} read @param {(draft: Row) => Promise<Preview[]>} render */
+function keepPreview(form, read, render) {
+    const draw = addPane(form);
+    followDraft(form, read, draft => render(draft)
+        .then(previews => draw(previews, ""), error => draw([], sentenceOf(error.fact || error.message))));
+}
+
 /** @param {Form} form @param {string} id "" for a new page @param {() => Row} readFields */
 export function previewPage(form, id, readFields) {
     keepPreview(form, readFields, fields => ask("configure", "PreviewPage", id, fields));
 }
 
-/** @param {Form} form @param {() => Row} readNote */
-export function previewNote(form, readNote) {
-    keepPreview(form, readNote, async note => {
+/** @param {Form} form @param {() => Row} readNote @param {(note: Row) => Row | Promise<Row>} complete */
+export function previewNote(form, readNote, complete = note => note) {
+    keepPreview(form, readNote, async draft => {
+        const note = await complete(draft);
         const [first, names] = await ask("announce", "PreviewNote", "", note);
         const previews = [first];
         for (const name of names.slice(1))

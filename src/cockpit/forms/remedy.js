@@ -7,9 +7,10 @@ import { button } from "../ui/parts.js";
 import { addAlert, editAlert, testAlert } from "./alert.js";
 import { addCheck, editCheck } from "./check.js";
 import { editMaintenance } from "./maintenance.js";
-import { continueThread, readThreads } from "./note.js";
+import { resolveThread } from "./note.js";
 import { setEnabled } from "./object.js";
 import { editPage } from "./page.js";
+import { switchCheck } from "./switch.js";
 
 /** @param {string[]} path */
 const go = (...path) => cockpit.location.go(path);
@@ -20,14 +21,6 @@ const objectNamed = name => ({ id: name, name });
 const showLogOf = unit => cockpit.jump(`/system/logs#/?priority=info&service=${encodeURIComponent(unit)}.service`);
 export const showLog = () => showLogOf("quptime");
 
-/** @param {string} prefix of the ID of a thread */
-async function resolveNote(prefix) {
-    const last = (await readThreads()).map(([note]) => note).find(note => note.thread.startsWith(prefix));
-    if (!last || last.status === "resolved")
-        throw new Error("Another user has resolved or withdrawn this note.");
-    continueThread(last, "resolved");
-}
-
 /**
  * `act` gets the subject. If it returns a form, that shows the remedy's field.
  * @type {Record<string, {label: string, needs?: Action, tab?: string, act: (subject: string) => unknown}>}
@@ -35,7 +28,7 @@ async function resolveNote(prefix) {
 const BUTTONS = {
     "add-check": { label: "Add a check", needs: "configure", act: () => addCheck() },
     "edit-check": { label: "Edit the check", needs: "configure", tab: "checks", act: name => editCheck(name) },
-    "enable-check": { label: "Enable", needs: "pause", act: name => setEnabled("Check", objectNamed(name), true) },
+    "enable-check": { label: "Enable", needs: "pause", act: name => switchCheck(objectNamed(name), "Enable") },
     "explain-check": { label: "Details", act: name => go("checks", name) },
     acknowledge: { label: "Details", act: name => go("checks", name) },
     "add-alert": { label: "Add an alert", needs: "configure", act: () => addAlert() },
@@ -48,7 +41,7 @@ const BUTTONS = {
     "edit-window": { label: "Edit the maintenance", needs: "on-call", act: name => editMaintenance(name) },
     "remove-window": { label: "Show the maintenance", act: () => go("maintenance") },
     "edit-page": { label: "Edit the page", needs: "configure", tab: "pages", act: name => editPage(name) },
-    "resolve-note": { label: "Resolve", needs: "announce", tab: "pages", act: resolveNote },
+    "resolve-note": { label: "Resolve", needs: "announce", tab: "pages", act: resolveThread },
     "show-log": { label: "Show the log", act: unit => showLogOf(unit || "quptime") },
 };
 /** The other remedies concern the hosts, and the doctor explains them. */

@@ -37,6 +37,9 @@ export const callout = (tone, text, action = null) =>
     el("div", { class: `callout ${tone}` }, el("p", {}, text), action);
 /** @param {Content[]} content */
 export const actions = (...content) => el("div", { class: "actions" }, content);
+/** @param {string} title @param {Content[]} values of a <dl> */
+export const entry = (title, values) =>
+    values.length > 0 && [el("dt", {}, title), values.map(value => el("dd", {}, value))];
 /** @param {string} url with another scheme than http or https, it stays text */
 export const link = url =>
     /^https?:/i.test(url) ? el("a", { href: url, target: "_blank", rel: "noopener noreferrer" }, url) : url;

@@ -26,6 +26,18 @@ export const dayText = time => DAYS.format(new Date(time));
 export const periodText = (from, until) => TIMES.formatRange(new Date(from), new Date(until));
 /** @param {number} n @param {string} noun */
 export const countText = (n, noun) => `${n} ${noun}${n === 1 ? "" : "s"}`;
+/** @param {string} time @param {string} now the date is left out if it is today's */
+export const nearTimeText = (time, now) => dayText(time) === dayText(now) ? clockText(time) : timeText(time);
+
+/**
+ * "cart, login and 3 more"
+ * @param {{name: string}[]} objects
+ */
+export function namesText(objects, max = 10) {
+    const rest = objects.length > max ? ` and ${objects.length - max} more` : "";
+    return objects.slice(0, max).map(({ name }) => name).join(", ") + rest;
+}
+
 /** @param {number} ms */
 export const millisecondsText = ms => ms < 1000 ? `${Number(ms.toPrecision(ms < 100 ? 2 : 3))}ms`
     : `${Number((ms / 1000).toPrecision(3))}s`;

@@ -4,19 +4,20 @@
 import { change, may } from "../access.js";
 import { PAGE_SIZE, filterOptions, readSummary } from "../checks.js";
 import { openForm } from "../forms/form.js";
+import { headlinesBlock, readHeadlinesOfChecks } from "../forms/headlines.js";
 import { startMaintenance } from "../forms/maintenance.js";
 import { readNames } from "../forms/names.js";
+import { writeNote } from "../forms/note.js";
 import { fieldsOf } from "../forms/object.js";
 import { acknowledge, needsAcknowledgement } from "../forms/on-call.js";
 import { servicesOf } from "../forms/page-layout.js";
+import { confirmSwitch } from "../forms/switch.js";
 import { list } from "../host.js";
 import { redraw } from "../live.js";
 import { el, update } from "../ui/dom.js";
 import { showError, showMessage } from "../ui/messages.js";
 import { actions, button, callout } from "../ui/parts.js";
-import { countText } from "../ui/words.js";
-
-const NAMED_MAX = 10;
+import { countText, namesText } from "../ui/words.js";
 
 /** @type {Set<string>} */
 const selected = new Set();
@@ -104,12 +105,6 @@ async function changeEach(checks, verb, action) {
     showMessage(`${verb} ${countText(checks.length, "check")}.`);
 }
 
-/** @param {CheckName[]} checks */
-function namesText(checks) {
-    const rest = checks.length > NAMED_MAX ? ` and ${checks.length - NAMED_MAX} more` : "";
-    return checks.slice(0, NAMED_MAX).map(check => check.name).join(", ") + rest;
-}
-
 /** @param {CheckName[]} checks @param {CheckName[]} others */
 const without = (checks, others) => checks.filter(check => !others.some(other => other.id === check.id));
 
@@ -178,7 +173,8 @@ export async function lossesOfPages(checks) {
 
 /** @param {Check[]} checks */
 async function remove(checks) {
-    const effects = await lossesOfPages(checks);
+    const headlines = await readHeadlinesOfChecks("configure", "RemoveCheck", checks);
+    const effects = [await lossesOfPages(checks), headlinesBlock(headlines)];
     openForm({
         title: `Remove ${countText(checks.length, "check")}?`,
         intro: [el("p", {}, `This ends the monitoring of ${namesText(checks)}. The settings are lost.`), effects],
@@ -191,8 +187,8 @@ async function remove(checks) {
 /** @param {Check[]} checks @param {"Enable" | "Disable"} verb */
 function switchButton(checks, verb) {
     const others = checks.filter(check => (check.group === "disabled") === (verb === "Enable"));
-    return may("pause") && others.length > 0 &&
-        button(verb, () => changeEach(others, `${verb}d`, check => change("pause", `${verb}Check`, check.id)));
+    const submit = () => changeEach(others, `${verb}d`, check => change("pause", `${verb}Check`, check.id));
+    return may("pause") && others.length > 0 && button(verb, () => confirmSwitch(others, verb, submit));
 }
 
 /** @param {Check[]} checks the selected ones */
@@ -203,6 +199,7 @@ export function selectionBar(checks) {
             el("b", {}, `${checks.length} selected`),
             may("on-call") && down.length > 0 && button("Acknowledge", () => acknowledge(down)),
             may("on-call") && button("Start maintenance", () => startMaintenance(checks.map(check => check.name))),
+            may("announce") && button("Write a note", () => writeNote(checks)),
             switchButton(checks, "Disable"),
             switchButton(checks, "Enable"),
             may("configure") && [

@@ -2,27 +2,27 @@
 // One check. It begins with what a person needs at night: the cause, who saw it, who was told, and the runbook.
 
 import { change, may } from "../access.js";
+import { readCards } from "../cards.js";
 import { readSummary } from "../checks.js";
 import { replaceBeatUrl } from "../forms/beat-url.js";
 import { copyCheck, editCheck } from "../forms/check.js";
 import { endMaintenance, startMaintenance } from "../forms/maintenance.js";
 import { writeNote } from "../forms/note.js";
-import { removeObject, setEnabled } from "../forms/object.js";
+import { removeObject } from "../forms/object.js";
 import * as onCall from "../forms/on-call.js";
+import { switchCheck } from "../forms/switch.js";
 import { list, quctl } from "../host.js";
 import { cached } from "../past.js";
 import { offerServing, readServing } from "../serving.js";
 import { el } from "../ui/dom.js";
 import { showMessage } from "../ui/messages.js";
-import { actions, badge, button, callout, emptyState, toneOfCheck, withLinks } from "../ui/parts.js";
+import { actions, badge, button, callout, emptyState, entry, toneOfCheck, withLinks } from "../ui/parts.js";
+import { incidentCards } from "./cards.js";
 import { detailCards } from "./check-details.js";
 import { pastCards, readPast } from "./check-past.js";
 import { reportCard } from "./check-report.js";
 import { lossesOfPages } from "./check-selection.js";
-import { otherProblems, problemRow, problemsOf } from "./problems.js";
-
-/** The cause says the same as these. */
-const TOLD_BY_THE_CAUSE = ["check-down", "check-stale", "check-unstable", "check-disputed"];
+import { TOLD_BY_THE_STATE, otherProblems, problemRow, problemsOf } from "./problems.js";
 
 /** @param {Check} check */
 async function probe(check) {
@@ -30,12 +30,15 @@ async function probe(check) {
     showMessage(`Probing ${check.name} from ${nodes.join(", ")}.`);
 }
 
-/** @param {Check} check */
-function onCallButtons(check) {
+/** @param {Check} check @param {Card | undefined} card which has the buttons for the whole incident */
+function onCallButtons(check, card) {
+    const isLeftToCard = card?.total === 1;
     const maintenance = onCall.holdOf(check, "maintenance");
     return [
-        onCall.needsAcknowledgement(check) && button("Acknowledge", () => onCall.askAndAcknowledge(check), "primary"),
-        onCall.holdOf(check, "acknowledged") && button("Unacknowledge", () => onCall.unacknowledge([check])),
+        !card && onCall.needsAcknowledgement(check) &&
+            button("Acknowledge", () => onCall.askAndAcknowledge([check]), "primary"),
+        !isLeftToCard && onCall.holdOf(check, "acknowledged") &&
+            button("Unacknowledge", () => onCall.unacknowledge([check])),
         maintenance
             ? button("End maintenance", () => endMaintenance(maintenance.name))
             : button("Start maintenance", () => startMaintenance([check.name])),
@@ -44,13 +47,12 @@ function onCallButtons(check) {
 
 /** @param {Check} check */
 function settingsButtons(check) {
-    const isDisabled = check.group === "disabled";
-    const toggle = () => setEnabled("Check", check, isDisabled);
+    const verb = check.group === "disabled" ? "Enable" : "Disable";
     const mayAddAndRemove = may("configure") && check.type !== "node";
     return actions(
         may("configure") && button("Edit", () => editCheck(check.id), "quiet"),
         mayAddAndRemove && button("Copy", () => copyCheck(check.id), "quiet"),
-        may("pause") && button(isDisabled ? "Enable" : "Disable", toggle, "quiet"),
+        may("pause") && button(verb, () => switchCheck(check, verb), "quiet"),
         mayAddAndRemove && button("Remove",
             async () => removeObject("Check", check, await lossesOfPages([check])), "quiet danger"));
 }
@@ -83,24 +85,22 @@ function whoWasTold({ explanation, past }) {
     ];
 }
 
-/** @param {CheckPage} page @param {Why} why */
-function facts(page, why) {
+/** @param {CheckPage} page @param {Why} why @param {Card | undefined} card */
+function facts(page, why, card) {
     const { check, explanation } = page;
     // The escalation names the delays.
     const isHeld = check.holds.some(hold => !["waiting", "escalating"].includes(hold.kind));
     const reasons = check.holds.map(hold => hold.reason).filter(Boolean);
-    /** @param {string} title @param {Content[]} values */
-    const entry = (title, values) =>
-        values.length > 0 && [el("dt", {}, title), values.map(value => el("dd", {}, value))];
+    const hasRunbook = explanation.description && !card?.runbooks.includes(explanation.description);
     return el("dl", {},
         whoWasTold(page),
         entry("Escalation", why.escalation),
         entry("On hold", isHeld ? [[check.held, ...reasons].join(": ")] : []),
-        entry("Runbook", explanation.description ? [withLinks(explanation.description)] : []));
+        entry("Runbook", hasRunbook ? [withLinks(explanation.description)] : []));
 }
 
-/** @param {CheckPage} page @param {Why} why */
-function overview(page, why) {
+/** @param {CheckPage} page @param {Why} why @param {Card | undefined} card */
+function overview(page, why, card) {
     const { check, problems } = page;
     const tone = toneOfCheck(check);
     const isProbed = check.group !== "disabled" && !["beat", "node"].includes(check.type);
@@ -112,13 +112,23 @@ function overview(page, why) {
                     check.tags.map(tag => badge(tag)))),
             settingsButtons(check)),
         callout(tone, why.cause),
-        problems.filter(problem => !TOLD_BY_THE_CAUSE.includes(problem.kind)).map(problemRow),
-        facts(page, why),
+        problems.filter(problem => !TOLD_BY_THE_STATE.includes(problem.kind)).map(problemRow),
+        facts(page, why, card),
         actions(
-            may("on-call") && onCallButtons(check),
+            may("on-call") && onCallButtons(check, card),
             may("test") && isProbed && button("Probe now", () => probe(check)),
             may("configure") && check.type === "beat" && button("New URL", () => replaceBeatUrl(check)),
-            may("announce") && button("Write a note", () => writeNote(check))));
+            may("announce") && button("Write a note", () => writeNote([check]))));
+}
+
+/**
+ * Messages link to "check/ID". Their reader also gets an incident that is over, unless the check has a new problem.
+ * @param {Cluster} cluster
+ * @param {string} id
+ */
+async function cardsOf(cluster, id) {
+    const isLinked = cockpit.location.path[0] === "check" && problemsOf(cluster, id).length === 0;
+    return (await readCards([id])).cards.filter(card => card.selected && (card.down > 0 || card.thread || isLinked));
 }
 
 /** @param {Cluster} cluster @param {string} id or the name */
@@ -129,11 +139,12 @@ export async function checkView(cluster, id) {
             el("a", { href: "#/checks" }, "All checks"));
 
     const now = cluster.summary.time;
-    /** @type {[Summary, Why, CheckPage["past"]]} */
-    const [{ checks: [check] }, why, past] = await Promise.all([
+    /** @type {[Summary, Why, CheckPage["past"], Card[]]} */
+    const [{ checks: [check] }, why, past, incidents] = await Promise.all([
         readSummary(cluster.summaries, ["--", found.id]),
         quctl("why", "--summary", "--", found.id),
         readPast(found.id, now),
+        cardsOf(cluster, found.id),
     ]);
     /** @type {CheckPage} */
     const page = {
@@ -149,10 +160,11 @@ export async function checkView(cluster, id) {
     const [serving, ...cards] =
         await Promise.all([needsServer && cached("serving", readServing), pastCards(page), detailCards(page)]);
     return [
+        await incidentCards(cluster, incidents),
         serving && offerServing(serving, "This host takes no beats by URL."),
-        overview(page, why),
+        overview(page, why, incidents[0]),
         reportCard(why),
-        otherProblems(cluster, [check], "Other problems"),
+        otherProblems(cluster, [check], incidents, "Other problems"),
         cards,
     ];
 }

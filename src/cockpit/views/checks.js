@@ -3,6 +3,7 @@
 
 import { may } from "../access.js";
 import { addressOfCheck, option, setOptions } from "../address.js";
+import { readCards } from "../cards.js";
 import { PAGE_SIZE, pageInAddress, pageOptions, readSummary } from "../checks.js";
 import { acknowledge, needsAcknowledgement } from "../forms/on-call.js";
 import { remedyButton } from "../forms/remedy.js";
@@ -12,9 +13,10 @@ import { historyBars, probeBars } from "../ui/charts.js";
 import { el } from "../ui/dom.js";
 import { actions, badge, button, chip, emptyState, icon, toneOfCheck } from "../ui/parts.js";
 import { percentText, secondsText } from "../ui/words.js";
+import { incidentCards } from "./cards.js";
 import { areControlsFolded, groupButtons, toolbar } from "./check-filter.js";
 import { maySelect, readSelected, selectAllBox, selectionBar, selectionBox } from "./check-selection.js";
-import { otherProblems, problemsOf, problemsOfHiddenChecks } from "./problems.js";
+import { TOLD_BY_THE_STATE, otherProblems, problemsOf, problemsOfHiddenChecks } from "./problems.js";
 import { firstSteps } from "./welcome.js";
 
 const PROBES_SHOWN = 30;
@@ -92,11 +94,21 @@ function actionOf(check, problems) {
     return (lack && remedyButton(lack.remedy)) || el("p", { class: "small dim" }, check.response);
 }
 
+/**
+ * What the name and the state of a row do not say. The daemon lists only some of many problems.
+ * @param {Check} check
+ * @param {Problem[]} problems
+ */
+function factsOf(check, problems) {
+    const further = problems.filter(({ kind }) => !TOLD_BY_THE_STATE.includes(kind)).map(({ fact }) => fact);
+    const isUnlisted = problems.length === 0 && !check.reason && ["up", "waiting"].includes(check.group);
+    return [check.reason, ...further, isUnlisted && check.fact].filter(Boolean).join(". ");
+}
+
 /** @param {Check} check @param {Cluster} cluster */
 function row(check, cluster) {
     const problems = problemsOf(cluster, check.id);
     const tone = toneOfCheck(check);
-    const facts = (problems.length > 0 ? problems : [check]).map(({ fact }) => fact).filter(Boolean).join(". ");
     return el("li", { class: "check", "data-key": check.id },
         maySelect() && selectionBox(check),
         icon(tone),
@@ -109,7 +121,7 @@ function row(check, cluster) {
             el("p", { class: "clipped", title: check.held || undefined },
                 el("span", { class: tone }, check.text),
                 check.held && el("span", { class: "small dim" }, ` · ${check.held}`)),
-            el("p", { class: facts ? "small" : "small dim" }, facts || check.reason)),
+            el("p", { class: check.fact ? "small" : "small dim" }, factsOf(check, problems))),
         pastOf(check),
         el("div", { class: "action" }, actionOf(check, problems)));
 }
@@ -163,7 +175,8 @@ function readPage(cluster) {
 
 /** @param {Cluster} cluster */
 export async function checksView(cluster) {
-    const summary = await readPage(cluster);
+    const linked = option("incident") ? [option("incident")] : [];
+    const [summary, { cards, total }] = await Promise.all([readPage(cluster), readCards(linked)]);
     const lastPage = Math.max(Math.ceil(summary.counts.total / PAGE_SIZE) - 1, 0);
     const isPastTheEnd = summary.checks.length === 0 && pageInAddress() > lastPage;
     if (isPastTheEnd)
@@ -171,7 +184,8 @@ export async function checksView(cluster) {
 
     const [shown, selected] = await Promise.all([keepStill(cluster, summary.checks), readSelected(cluster, summary)]);
     return [
-        otherProblems(cluster, shown),
+        await incidentCards(cluster, cards, total),
+        otherProblems(cluster, shown, cards),
         firstSteps(cluster),
         cluster.overview.checks > 0 && checkList(cluster, summary, shown, selected),
         problemsOfHiddenChecks(cluster, shown),

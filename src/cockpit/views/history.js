@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
-// One month: the incidents of all checks by day, and the report.
+// The incidents of all checks by day, and the report of a month.
 
 import { addressOfCheck, option, setOptions } from "../address.js";
 import { quctl, quctlText } from "../host.js";
@@ -10,6 +10,7 @@ import { clockText, countText, dayText, percentText, secondsText } from "../ui/w
 import { incidentRow, incompleteHistory } from "./incidents.js";
 
 const MONTHS_OFFERED = 24;
+const RECENT_DAYS = 30;
 const ROWS_STEP = 100;
 const MONTH_NAMES = new Intl.DateTimeFormat(undefined, { month: "long", year: "numeric" });
 
@@ -24,6 +25,14 @@ function recentMonths(now) {
         from: startOf(back).toISOString(),
         to: startOf(back - 1).toISOString(),
     }));
+}
+
+/** @param {string} now the incidents open with these days, so that yesterday is there on the first of a month too */
+function recentDays(now) {
+    const today = new Date(now);
+    /** @param {number} back */
+    const startOf = back => new Date(today.getFullYear(), today.getMonth(), today.getDate() - back).toISOString();
+    return { name: "", title: `Last ${RECENT_DAYS} days`, from: startOf(RECENT_DAYS - 1), to: startOf(-1) };
 }
 
 const rowsShown = () => Number(option("rows")) || ROWS_STEP;
@@ -57,7 +66,7 @@ async function incidentsByDay({ from, to }, now) {
     const outage = option("check") ? `outage of ${option("check")}` : "outage";
     const content = [
         !isComplete && incompleteHistory(),
-        rows.length > 0 ? rows : emptyState("No incidents", `No ${outage} is recorded in this month.`),
+        rows.length > 0 ? rows : emptyState("No incidents", `No ${outage} is recorded in this period.`),
         showMore(incidents.length),
     ];
     return { names: all.map(incident => incident.check), content };
@@ -112,9 +121,9 @@ async function monthlyReport(month) {
 
 /** @param {Cluster} cluster */
 export async function historyView({ summary }) {
-    const months = recentMonths(summary.time);
-    const month = months.find(({ name }) => name === option("month")) ?? months[0];
     const isReport = option("show") === "report";
+    const months = [...isReport ? [] : [recentDays(summary.time)], ...recentMonths(summary.time)];
+    const month = months.find(({ name }) => name === option("month")) ?? months[0];
     const { names, content } = await (isReport ? monthlyReport(month.name) : incidentsByDay(month, summary.time));
     const controls = actions(
         chip("incidents", "Incidents", !isReport, () => setOptions({ show: "", rows: "" })),

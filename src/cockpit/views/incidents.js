@@ -4,7 +4,7 @@
 import { change, may } from "../access.js";
 import { addressOfCheck } from "../address.js";
 import { openForm } from "../forms/form.js";
-import { explainOutage, explainUnstablePeriod } from "../forms/note.js";
+import { explainOutages, explainUnstablePeriod } from "../forms/note.js";
 import { el } from "../ui/dom.js";
 import { showMessage } from "../ui/messages.js";
 import { badge, button, callout, icon, item } from "../ui/parts.js";
@@ -86,7 +86,7 @@ function buttonsOf(incident) {
     if (isWithdrawn(incident))
         return may("configure") && button("It was real", () => reinstate(incident), "quiet");
     return [
-        may("announce") && button("Write a note", () => explainOutage(incident), "quiet"),
+        may("announce") && button("Write a note", () => explainOutages([incident]), "quiet"),
         may("configure") && incident.end && button("False alarm", () => withdraw(incident), "quiet"),
     ];
 }

@@ -8,6 +8,9 @@ import { clockText } from "../ui/words.js";
 
 const UNFOLDED_MAX = 4;
 
+/** The state and the reason of a check say the same as these problems. */
+export const TOLD_BY_THE_STATE = ["check-down", "check-stale", "check-unstable", "check-disputed"];
+
 /** @param {Cluster} cluster @param {string} id of a check, an alert or a node */
 export const problemsOf = (cluster, id) => cluster.overview.problems.filter(problem => problem.subject_id === id);
 
@@ -37,13 +40,18 @@ const isOfCheck = ({ kind, subject_id: id }) => kind.startsWith("check-") || (ki
 const withoutRow = (cluster, shown) =>
     cluster.overview.problems.filter(problem => !shown.some(check => check.id === problem.subject_id));
 
+/** @param {Problem} problem @param {Card[]} cards a note needs no attention while its outage lasts */
+const isLeftToCard = ({ kind, subject_id: thread, remedy }, cards) =>
+    kind === "note-open" && ((remedy?.action ?? "none") === "none" || cards.some(each => each.thread === thread));
+
 /**
- * Each problem is in a row of `shown`, in this card, or in that of problemsOfHiddenChecks().
+ * Each problem is in a row of `shown`, in the card of an incident, in this card, or in problemsOfHiddenChecks().
  * @param {Cluster} cluster
  * @param {Check[]} shown
+ * @param {Card[]} cards
  */
-export const otherProblems = (cluster, shown, title = "Needs attention") =>
-    problemsCard(title, withoutRow(cluster, shown).filter(problem => !isOfCheck(problem)));
+export const otherProblems = (cluster, shown, cards, title = "Needs attention") =>
+    problemsCard(title, withoutRow(cluster, shown).filter(each => !isOfCheck(each) && !isLeftToCard(each, cards)));
 
 /**
  * This card changes with each letter of a search, so it belongs below the list.

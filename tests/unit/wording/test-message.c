@@ -339,7 +339,7 @@ static void test_link_to_cockpit(void) {
 
 static void test_link(void) {
         _cleanup_(notice_freep) Notice *notice = sample_event(CHECK_TCP, NOTICE_DOWN, "n", WALL);
-        _cleanup_(message_freep) Message *own = NULL, *several = NULL;
+        _cleanup_(message_freep) Message *own = NULL, *several = NULL, *in_cockpit = NULL;
         Check *check = notice_first(notice)->transition->check;
 
         notice->private_url = g_strdup("https://example.org/");
@@ -350,6 +350,12 @@ static void test_link(void) {
         (void) add_event(notice, NOTICE_DOWN, "web", NULL);
         several = mail_of(notice, NULL);
         g_assert_true(g_str_has_suffix(several->body, "\nhttps://example.org/\n"));
+
+        g_free(notice->private_url);
+        notice->private_url = g_strdup("https://a/quptime#/");
+        in_cockpit = mail_of(notice, NULL);
+        g_assert_true(g_str_has_suffix(
+                        in_cockpit->body, "\nhttps://a/quptime#/checks?incident=a%2Fb%20%3Cc%3E\n"));
 }
 
 static void test_the_message_id(void) {
