@@ -915,6 +915,18 @@ MUTANTS = {
         "alerts/instability.c", "MIN(since, holds->now)", "holds->now"),
     "a period ends with its mark": (
         "alerts/instability.c", "if (seen >= status->unstable_since) return seen;", "return holds->now;"),
+    "a long pause counts as down": (
+        "alerts/account.c", "return usec_sub(balance.down, account->evidence->down);", "return 0;"),
+    "a lower bound includes a short pause": (
+        "alerts/account.c", "is_bound = is_left_down ||", "is_bound ="),
+    "the history ignores the last evidence": (
+        "history/check-past.c", "&& event->since > 0)", "&& false)"),
+    "an open period counts until now": (
+        "history/present.c", "if (last_failure)", "if (false)"),
+    "each slow vote is a reason": (
+        "model/reason.c", "&& reason_measures_time(other)", "&& false"),
+    "an undone change is named": (
+        "verdict/verdict.c", "g_ptr_array_remove_index(changes, i);", "continue;"),
     "a marked check goes down after two rounds": (
         "verdict/rounds.c", "? ERRATIC_ROUNDS_UP : ERRATIC_ROUNDS_DOWN", "? ERRATIC_ROUNDS_UP : ROUNDS_NEEDED"),
     "a marked check comes up after two rounds": (
