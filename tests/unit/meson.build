@@ -53,7 +53,7 @@ test(
         'beat-script',
         python,
         args: ['-B', files('beat/test_script.py')],
-        suite: ['unit', 'plain'],
+        suite: ['unit', 'plain', 'slow'],
         protocol: 'tap',
         timeout: 900,
         env: {'QUPTIME_BUILD': meson.project_build_root(), 'QUPTIME_PATIENCE': patience},
