@@ -41,7 +41,7 @@ static const char *const scenes[] = {
                 "{'services':['1'],'updates':[" NOTE("resolved", "none") "]" ENDED "},"
                 "{'updates':[" NOTE("identified", "minor") "]" ENDED "},"
                 "{'updates':[{'edited':" T("13:06") "}]" ENDED "}]",
-        "'services':[" SERVICE("1", "'state':'down','at_least':true," FIGURES) "," UP("2") "," UP("3") ","
+        "'services':[" SERVICE("1", "'state':'down','at_least':true," FIGURES) "," UP("2") "," UP("3") "," UP("6") ","
                 SERVICE("4", "'state':'maintenance','group':'0','folded':true") ","
                 SERVICE("5", "'waiting':true,'group':'0','folded':true") "],'incidents':["
                 "{'confirmed':2,'locations':3,'outages':[" OUTAGE("1", ",'again':" T("13:20")) "]},"
