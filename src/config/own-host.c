@@ -113,7 +113,9 @@ static Signs read_arguments(char *const *arguments) {
                         continue;
                 if (is_socket || names_own_host(word)) {
                         signs.names_own_host = true;
-                        signs.targets_own_host |= is_host_option(option);
+                        /* In "ssh db check_http -H localhost", localhost is db. */
+                        if (is_host_option(option) && signs.of_other_host == SIGN_NONE)
+                                signs.targets_own_host = true;
                 } else
                         signs.of_other_host = MAX(signs.of_other_host, sign_of(option, word));
                 previous = word;

@@ -394,6 +394,8 @@ static void test_own_host_of_commands(void) {
                 { "check_shop --timeout 5", UNCLEAR },
                 { "check_api --proxy localhost:3128 shop", UNCLEAR },
                 { "check_replica -H localhost --master db.example.com", UNCLEAR },
+                { "ssh db check_http -H localhost", UNCLEAR },
+                { "on_host monitor@db pg_isready -h /run/postgresql", UNCLEAR },
                 { "check_load -H db", OTHER },
                 { "check_backups localhost", OWN },
                 { "mariadb-admin -h localhost ping", OWN },
