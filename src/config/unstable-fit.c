@@ -13,6 +13,20 @@ bool template_may_misread_unstable(const char *text) {
         return text && strstr(text, ".Event") && !template_names_unstable(text);
 }
 
+/* The first stem also fits "Zertifikat" and "certificado". */
+static bool mentions_certificate(const char *text) {
+        return g_regex_match_simple("ertifi|\\bcert\\b|expir[ey]", text, G_REGEX_CASELESS | G_REGEX_RAW,
+                        /* match_options= */ 0);
+}
+
+bool template_has_misread_unstable(const char *text, const char *result) {
+        const bool is_sentence = strchr(result, ' '); /* a receiver may rely on a single word */
+
+        if (!is_sentence || !template_may_misread_unstable(text))
+                return false;
+        return mentions_certificate(text) && mentions_certificate(result);
+}
+
 static const Tree *block_of(const Tree *preset, const char *event) {
         return tree_get(tree_get(preset, "events"), event);
 }

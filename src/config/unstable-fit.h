@@ -22,6 +22,8 @@ UnstableFit alert_unstable_fit(const Alert *alert);
 bool template_names_unstable(const char *text);
 /* It tells events apart by .Event, but does not name UNSTABLE. */
 bool template_may_misread_unstable(const char *text);
+/* It may, and its result for UNSTABLE is a sentence about a certificate: "{{else}}The certificate ends". */
+bool template_has_misread_unstable(const char *text, const char *result);
 
 /* What UNSTABLE changes in the request of a preset: NULL, a mapping, or the scalar "none". */
 const Tree *preset_unstable_block(const Tree *preset);

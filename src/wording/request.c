@@ -193,6 +193,13 @@ static char *shorten_keeping_count(const Builder *builder, const char *text, siz
         return g_strconcat(shorter, count, NULL);
 }
 
+/* A preset sees UNSTABLE as the event "expiring", which its receiver may rely on. */
+static bool misreads_unstable(const Builder *builder, const Tree *leaf, const char *result) {
+        if (builder->event || message_context_event(builder->variables->storage) != NOTICE_UNSTABLE)
+                return false;
+        return template_has_misread_unstable(leaf->text, result);
+}
+
 /* NULL: the template is empty, so the member is left out. key: selects the limit; may be NULL. */
 static char *render_leaf(Builder *builder, const Tree *leaf, const char *key) {
         const Tree *limit = key ? tree_get(tree_get(builder->tree, "limits"), key) : NULL;
@@ -201,6 +208,10 @@ static char *render_leaf(Builder *builder, const Tree *leaf, const char *key) {
         if (!strstr(leaf->text, "{{"))
                 return g_strdup(leaf->text);
         text = render(builder, leaf, leaf->text);
+        if (misreads_unstable(builder, leaf, text)) {
+                (void) secret_free(text);
+                text = g_strdup(builder->variables->message.title.bytes);
+        }
         if (!*text)
                 return NULL;
         if (!limit)

@@ -346,10 +346,14 @@ static char *own_text(
         quoted = describe_quoted(writer, item, source);
         if ((is_subject ? template_render_subject : template_render_body)(
                             source, quoted ?: context, &text, &fault) >= 0) {
-                if (!is_blank(text))
+                const bool is_misread = item->event == NOTICE_UNSTABLE &&
+                                        template_has_misread_unstable(source, text);
+
+                if (!is_blank(text) && !is_misread)
                         return TAKE_PTR(text);
                 fault = diagnostic_new(1, 1, is_subject ? FIELD_SUBJECT_TEMPLATE : FIELD_BODY_TEMPLATE,
-                                g_strdup("the result is empty"));
+                                g_strdup(is_misread ? "the result for UNSTABLE is about a certificate"
+                                                    : "the result is empty"));
         }
         if (writer->options->faults && !*failed)
                 g_ptr_array_add(writer->options->faults, TAKE_PTR(fault));

@@ -581,7 +581,7 @@ static void test_hours(void) {
 
 static void test_templates(void) {
         begin(1);
-        edit("alert", "ops", "{'subject_template':'{{.Event}} certificate'}");
+        edit("alert", "ops", "{'subject_template':'{{.Event}} site'}");
         add_alert("own", ",'after':'5m','subject_template':'{{/* UNSTABLE */}}{{.Verb}} as {{.Event}}'");
         break_one_of_three();
         assert_mails(15 * MINUTE, "UNSTABLE as expiring");
@@ -591,11 +591,11 @@ static void test_templates(void) {
         /* No other alert would get it. The first one keeps its end although the other returns. */
         edit("alert", "own", "{'disabled':true}");
         break_one_of_three();
-        assert_mails(15 * MINUTE, "unstable certificate");
+        assert_mails(15 * MINUTE, "unstable site");
         world = (World){};
         cluster_play(8 * MINUTE);
         edit("alert", "own", "{'disabled':false}");
-        assert_mails(15 * MINUTE, "recovered certificate");
+        assert_mails(15 * MINUTE, "recovered site");
         cluster_end();
 }
 

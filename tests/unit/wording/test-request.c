@@ -203,6 +203,16 @@ static void test_block_for_unstable(void) {
         }
 }
 
+static void test_unstable_is_no_certificate(void) {
+        const Alert alert = { .type_name = "own",
+                .preset = BODY "{a: '{{if eq .Event \"expiring\"}}The certificate ends{{end}}', "
+                               "b: '{{if eq .Event \"expiring\"}}certificate{{end}}', c: '{{.Event}}'}" };
+
+        assert_request(&alert, NOTICE_EXPIRING, "The certificate ends");
+        assert_request(&alert, NOTICE_UNSTABLE,
+                        "{\"a\":\"UNSTABLE database\",\"b\":\"certificate\",\"c\":\"expiring\"}");
+}
+
 /* A built-in preset treats both warnings alike. */
 static void test_built_in_has_both_blocks(void) {
         for (const BuiltInPreset *p = built_in_presets; p->name; p++) {
@@ -240,5 +250,6 @@ int main(int argc, char **argv) {
         g_test_add_func("/wording/request/unstable-block", test_block_for_unstable);
         g_test_add_func("/wording/request/unstable-built-in", test_built_in_has_both_blocks);
         g_test_add_func("/wording/request/stable-promised", test_stable_is_promised_only_if_sent);
+        g_test_add_func("/wording/request/unstable-is-no-certificate", test_unstable_is_no_certificate);
         return g_test_run();
 }

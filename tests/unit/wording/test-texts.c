@@ -308,6 +308,10 @@ static void test_template_is_not_bypassed(void) {
         assert_template_gives(ALERT_PRESET, "{{if eq .Event \"expiring\"}}certificate{{end}}", "UNSTABLE");
         assert_template_gives(ALERT_PRESET, "{{if eq .Verb \"UNSTABLE\"}}flaky{{end}}", "flaky");
         assert_template_gives(ALERT_PRESET, "{{if eq .Event \"down\"}}trouble{{end}}", "UNSTABLE");
+        assert_template_gives(ALERT_SMTP, "{{if eq .Event \"down\"}}x{{else}}The certificate ends{{end}}",
+                        "UNSTABLE");
+        assert_template_gives(ALERT_SMTP, "{{if ne .Event \"down\"}}{{.Check.Name}} expires{{end}}",
+                        "UNSTABLE database");
         g_assert_cmpstr(message_replacement(notice), ==, "another");
         assert_template_gives(ALERT_PRESET, "{{if eq .Event \"down\"}}{{.Check.Name}}{{end}}",
                         "UNSTABLE database");
