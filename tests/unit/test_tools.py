@@ -71,6 +71,15 @@ def test_each_test_is_in_a_run():
     }.items()
 
 
+def test_a_log_that_lacks_a_test_is_incomplete():
+    with tempfile.TemporaryDirectory() as folder:
+        log = parts.Log(pathlib.Path(folder, "testlog.json"), n_tests=2)
+        assert not log.is_complete()
+        for n_lines in 1, 2:
+            log.path.write_text('{"result": "OK"}\n' * n_lines)
+            assert log.is_complete() == (n_lines == 2)
+
+
 def test_the_workflows_run_each_part():
     import yaml
 
