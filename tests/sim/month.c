@@ -285,7 +285,10 @@ static void play_older_master(Known *web, Known *db) {
 
         at(12, 3, 0);
         fails(NULL);
-        add_down(web, HOUR);
+        /* That outage is a lower bound, so it ends with the second of its last failed probe. The probe was
+         * 20 s before the repair, and the rounds take 4 s more. */
+        add_down(web, HOUR - 23);
+        web->blind += 23;
 }
 
 /* The survivor is the new node, which has fetched all its history. */
