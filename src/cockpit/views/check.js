@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
 // One check. It begins with what a person needs at night: the cause, who saw it, who was told, and the runbook.
 
-import { change, may } from "../access.js";
+import { change, isAdministrator, may } from "../access.js";
 import { readCards } from "../cards.js";
 import { readSummary } from "../checks.js";
-import { replaceBeatUrl } from "../forms/beat-url.js";
+import { replaceBeatUrl, showBeatUrls } from "../forms/beat-url.js";
 import { copyCheck, editCheck } from "../forms/check.js";
 import { endMaintenance, startMaintenance } from "../forms/maintenance.js";
 import { writeNote } from "../forms/note.js";
@@ -117,6 +117,7 @@ function overview(page, why, card) {
         actions(
             may("on-call") && onCallButtons(check, card),
             may("test") && isProbed && button("Probe now", () => probe(check)),
+            isAdministrator() && check.type === "beat" && button("Show URLs", () => showBeatUrls(check)),
             may("configure") && check.type === "beat" && button("New URL", () => replaceBeatUrl(check)),
             may("announce") && button("Write a note", () => writeNote([check]))));
 }
