@@ -304,6 +304,7 @@ KINDS = [
     no(REFUSED, "check urls backup", "has no token"),
     ok("check edit backup --token-file -", r"updated check backup .*\n", input="a token/of my own choice"),
     ok("check urls backup --quiet", r"# pin sha256//\S+\n(http://\S+/a%20token%2Fof%20my%20own%20choice\n)+"),
+    ok("check edit backup --token=", r"updated check backup .*\n", err="stops working"),
     no(REFUSED, "beat mx", "takes no beats"),
     no(USAGE, "beat backup --start --fail", "cannot be combined"),
     ok("check add udp ntp 127.0.0.1:{closed} --send x --match y", r"added check ntp \(udp\) id=.*\n", err="no alert applies"),
@@ -490,7 +491,7 @@ ALERTS = [
 
 DOCUMENT = [
     ok("config show", r"(?s)# .*\nversion: \d+\n.*peers:\n.*checks:\n.*alerts:\n.*"),
-    ok("--json=short config show", keys=["version", "updated_at", "updated_by", "peers", "checks", "alerts"]),
+    ok("--json=short config show", keys=["version", "updated_at", "updated_by", "beat_key", "peers", "checks", "alerts"]),
     no(USAGE, "config show all", "Unexpected argument"),
     ok("config check {document}", r"(?s).*"),
     no(REFUSED, "config check {broken}", "broken"),
