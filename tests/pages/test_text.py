@@ -10,8 +10,10 @@ from hosts import harness
 from page import PAGES, PART, ROOT, Page, blocks_of
 
 
-def test_the_readme_is_short():
-    assert len((ROOT / "README.md").read_text().splitlines()) <= 150
+def test_the_first_screen_of_the_readme_has_its_commands():
+    first_screen = "\n".join((ROOT / "README.md").read_text().splitlines()[:30])
+    for command in "tools/quickstart", "tools/test", "sudo tools/package":
+        assert f"\n{command} " in first_screen, command
 
 
 def test_every_page_is_listed_for_its_readers():
