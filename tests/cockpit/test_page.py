@@ -277,6 +277,8 @@ def test_the_url_of_a_beat_is_shown_only_on_request():
     world.node.run("curl", "-fsS", url, "--data-binary", "one\n<b>two")
     page.sees("one\n<b>two", ".output")
     assert "Votes" not in page.text("main")
+    assert "Show URLs" not in page.text("main")
+    visit("checks/backup", "admin1").turn_on_administrative_access()
     page.click("Show URLs")
     page.sees(f"{pin}\n{url}", "dialog")
     page.submit("Done")
