@@ -5,6 +5,7 @@
 #include "core/history.h"
 #include "page/builder.h"
 #include "page/view.h"
+#include "reports/digest.h"
 
 /* archive/rows.c asks these about the range of a query. Here it is the whole history. */
 bool history_reader_touches(const HistoryReader *reader, const Interval *time) {
@@ -172,7 +173,31 @@ static int second_of(usec_t instant, usec_t began) {
         return instant > 0 ? (int) (instant / SEC) - (int) (began / SEC) : PLAY_MAX;
 }
 
-void outputs_read_periods(const Host *host, usec_t began, Evidence *evidence) {
+static void read_seconds(const CheckPast *past, usec_t began, int end, Outputs *outputs) {
+        const int64_t zero = (int64_t) (began / SEC);
+        g_autoptr(GArray) segments = timeline_segments(past->timeline, zero, zero + end);
+
+        for (unsigned i = 0; i < segments->len; i++) {
+                const Segment *segment = &g_array_index(segments, Segment, i);
+
+                if (segment->kind == TIME_UP || segment->kind == TIME_DOWN)
+                        memset(outputs->counts_as + (segment->start - zero),
+                                        segment->kind == TIME_UP ? GREEN : RED,
+                                        segment->end - segment->start);
+        }
+}
+
+static void read_causes(const CheckPast *past, Outputs *outputs) {
+        g_autoptr(GPtrArray) rows = incident_rows_of_check(/* reader= */ NULL, /* subject= */ NULL, past);
+
+        FOREACH (const IncidentRow, row, rows) {
+                (void) g_strlcat(outputs->causes, row->cause ?: "", sizeof outputs->causes);
+                for (char **cause = row->later_causes; cause && *cause; cause++)
+                        (void) g_strlcat(outputs->causes, *cause, sizeof outputs->causes);
+        }
+}
+
+void outputs_read_past(const Host *host, usec_t began, Evidence *evidence) {
         _cleanup_(query_done) Query query = {};
 
         query_init(&query, host);
@@ -182,6 +207,9 @@ void outputs_read_periods(const Host *host, usec_t began, Evidence *evidence) {
                 g_autoptr(GPtrArray) rows =
                                 incident_rows_of_marks(/* reader= */ NULL, /* subject= */ NULL, past);
 
+                read_seconds(past, began, evidence->end, &evidence->of[what]);
+                read_causes(past, &evidence->of[what]);
+                evidence->of[what].report_up = (int) report->seconds.of[TIME_UP];
                 evidence->of[what].report_unstable = (int) report->unstable;
                 FOREACH (const IncidentRow, row, rows) {
                         const UnstableTime period = { second_of(row->start, began),
@@ -220,4 +248,45 @@ Totals outputs_read_totals(const Host *host, Watched what) {
                 .page = total_of_page(host, what, &query.history, past),
                 .report = total_of_report(&query.history, past),
         };
+}
+
+static DigestClass class_of(Watched what) {
+        if (what >= NODE_A)
+                return DIGEST_NODE;
+        if (what == SERVER)
+                return DIGEST_SERVER;
+        return what >= JOB ? DIGEST_JOB : DIGEST_PROBED;
+}
+
+static void add_to_digest(Digest *digest, const Query *query, const Subject *subject, Watched what) {
+        const Interval range = { (int64_t) query->history.since, (int64_t) query->history.until };
+        _cleanup_(check_past_freep) CheckPast *past = query_check(query, subject->check_id);
+        _cleanup_(report_row_freep) ReportRow *figures =
+                        report_row_of(subject, past, &range, &(SlotLabels){}, &(SlotLabels){});
+        g_autoptr(GPtrArray) rows = incident_rows_of_check(/* reader= */ NULL, subject, past);
+
+        digest_add_row(digest, figures, class_of(what), /* is_selected= */ true);
+        FOREACH (const IncidentRow, row, rows)
+                digest_add_incident(digest, row, watched_names[FIRST_ALERT]);
+}
+
+/* As reports/reading.c does it for a default alert that sends mail. */
+char *outputs_read_report(const Host *host) {
+        g_autoptr(GTimeZone) zone = g_time_zone_new_utc();
+        const DigestStyle style = { zone, DIGEST_ENTRIES_MAX, DIGEST_NAMES_MAX, REPORT_TEXT_MAX_BYTES };
+        _cleanup_(digest_freep) Digest *digest = digest_new();
+        _cleanup_(report_text_freep) ReportText *text = NULL;
+        _cleanup_(query_done) Query query = {};
+
+        query_init(&query, host);
+        digest->range.from = digest->range.since = query.history.since * SEC;
+        digest->range.to = digest->range.until = query.history.until * SEC;
+        for (Watched what = next_check(host, 0); what < FIRST_ALERT; what = next_check(host, what + 1))
+                add_to_digest(digest, &query,
+                                &(Subject){ .check_id = id_of(host, what),
+                                                .name = (char *) watched_names[what] },
+                                what);
+        digest_finish(digest);
+        text = digest_to_text(digest, &style);
+        return TAKE_PTR(text->body);
 }

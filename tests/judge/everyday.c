@@ -261,9 +261,42 @@ static void report_beat(Watched job) {
         command_on(host, CHANGE_BEAT, "", NULL, body);
 }
 
+/* In the stories, the unit is the newer finding. */
+static void report_findings(void) {
+        static const char *const lists[] = { "", [DISK_IS_FULL] = DISK_FINDING,
+                [UNIT_HAS_FAILED] = UNIT_FINDING, [FINDINGS] = (UNIT_FINDING "; " DISK_FINDING) };
+        const unsigned findings = world.day->server[world.t] & FINDINGS;
+        Host *host = &cluster.hosts[day_cron_node(world.day)];
+        const Beat beat = {
+                .check_id = (char *) watched_names[SERVER],
+                .at = host_now(host).realtime,
+                .over_http = world.day->has_one_receiver,
+                .failed = findings != 0,
+                .lists_findings = true,
+                .message = (char *) lists[findings],
+        };
+        g_autofree char *body = codec_encode_text(&beat_type, &beat);
+
+        command_on(host, CHANGE_BEAT, "", NULL, body);
+}
+
+static void open_window(void) {
+        g_autofree char *body = g_strdup_printf(
+                        "{'checks':['%s'],'duration':'12h'}", watched_names[day_window_covers(world.day)]);
+
+        command(CHANGE_ADD, "window", NULL, body);
+}
+
+static void probe_now(Watched what) {
+        for (Host *host = cluster.hosts; host < cluster.hosts + world.day->n_nodes; host++)
+                if (host->core)
+                        core_hasten(host->core, host_now(host),
+                                        value_check(core_value(host->core), watched_names[what])->id);
+}
+
 static void run_commands(void) {
         if (begins(IN_WINDOW))
-                command(CHANGE_ADD, "window", NULL, "{'checks':['website'],'duration':'12h'}");
+                open_window();
         else if (changes(IN_WINDOW)) {
                 g_autoptr(GPtrArray) windows = value_in_order(core_value(users_host()->core), RECORD_WINDOW);
 
@@ -277,9 +310,12 @@ static void run_commands(void) {
                 report_beat(JOB);
         if (day_cron_reports(world.day, world.t))
                 report_beat(CRON);
-        for (int i = 0; begins(HOURLY_FAILS) && i < world.day->n_nodes; i++)
-                if (cluster.hosts[i].core)
-                        core_hasten(cluster.hosts[i].core, host_now(&cluster.hosts[i]), "hourly");
+        if (world.day->server[world.t] & SERVER_REPORTS)
+                report_findings();
+        if (begins(HOURLY_FAILS))
+                probe_now(HOURLY);
+        if (begins(SITE_IS_FLAKY) && world.day->percent == 100)
+                probe_now(WEBSITE);
         if (begins(ACKNOWLEDGING)) {
                 g_autofree char *body =
                                 g_strdup_printf("{'all':true,'by':'root','until':%" G_GUINT64_FORMAT "}",
@@ -303,6 +339,15 @@ static void add_special_checks(const Day *day) {
 
                 assert_done(cluster_change(CHANGE_ADD, "check", NULL, check));
         }
+}
+
+static void add_server(void) {
+        g_autofree char *check = g_strdup_printf(
+                        "{'name':'server','id':'server','type':'beat','every':'%ds','grace':'%ds'}",
+                        SERVER_EVERY, SERVER_GRACE);
+
+        assert_done(cluster_change(CHANGE_ADD, "check", NULL, check));
+        assert_done(cluster_change(CHANGE_EDIT, "check", "website", "{'depends_on':['server']}"));
 }
 
 static void delay_flaky_checks(const Day *day) {
@@ -339,11 +384,15 @@ static void set_up(const Day *day) {
         if (day->n_nodes > 1)
                 assert_done(cluster_change(CHANGE_EDIT, "check", "printer", "{'nodes':['c']}"));
         add_special_checks(day);
+        if (day->has_server)
+                add_server();
         delay_flaky_checks(day);
         report_beat(JOB);
         cluster_play(30 * SEC);
         if (day->has_cron)
                 report_beat(CRON);
+        if (day->has_server)
+                report_findings();
         world.began = cluster_now().realtime;
 }
 
@@ -408,6 +457,10 @@ static bool is_over(void) {
                (g_hash_table_size(world.undelivered) == 0 || since_end > RETRY_PAUSE) && !awaits_an_end();
 }
 
+static bool was_just_red(Watched what) {
+        return world.evidence->of[what].colour[world.t - world.t % LOOK_EVERY] == RED;
+}
+
 static void look(uint64_t *n_entries) {
         const Host *host = users_host();
 
@@ -416,7 +469,7 @@ static void look(uint64_t *n_entries) {
         if (world.t == world.day->end + TO_NORMAL || world.t % LOOK_EVERY == 0)
                 world.is_degraded = outputs_read_present(host, world.day, world.evidence, world.t);
         for (Watched what = 0; world.t % MOMENT_EVERY == 0 && what < FIRST_ALERT; what++)
-                if (day_is_down(world.day, what, world.t))
+                if (day_is_down(world.day, what, world.t) || was_just_red(what))
                         world.evidence->of[what].moments[world.t / MOMENT_EVERY] =
                                         outputs_read_totals(host, what);
         if (*n_entries != value_history(core_value(host->core))->next)
@@ -450,9 +503,10 @@ Evidence *everyday_play(const Day *day) {
         }
         world.evidence->end = world.t;
         outputs_read_history(users_host(), world.evidence);
-        outputs_read_periods(users_host(), world.began, world.evidence);
+        outputs_read_past(users_host(), world.began, world.evidence);
         for (Watched what = 0; what < FIRST_ALERT; what++)
                 world.evidence->of[what].last = outputs_read_totals(users_host(), what);
+        world.evidence->report = outputs_read_report(users_host());
         cluster_end();
         archives_end();
         cluster_options = (ClusterOptions){};

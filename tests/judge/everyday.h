@@ -8,6 +8,7 @@
 
 /* Returns whether any check is degraded. */
 bool outputs_read_present(const Host *host, const Day *day, Evidence *evidence, int t);
-void outputs_read_periods(const Host *host, usec_t began, Evidence *evidence); /* began: second 0 */
+void outputs_read_past(const Host *host, usec_t began, Evidence *evidence); /* began: second 0 */
 void outputs_read_history(const Host *host, Evidence *evidence);
+char *outputs_read_report(const Host *host);
 Totals outputs_read_totals(const Host *host, Watched what); /* not read, if there is no such check */

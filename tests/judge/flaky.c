@@ -142,29 +142,75 @@ static int longest_time_up(const Trial *trial, int from, int to) {
         return longest;
 }
 
-/* outage_unnamed() accepts any DOWN that has had no end. But a person cannot take a DOWN for news of an
- * outage that begins after the check has long been up. */
-char *outage_hidden(const Trial *trial) {
-        if (!day_is_ever_flaky(trial->day, trial->what))
-                return NULL;
-        for (int t = 1; t < trial->end; t++) {
-                const int due = t + TO_DOWN_IF_FLAKY + time_for_timeouts(trial, t);
-                const Line *last = NULL;
+/* When the first level must know of an outage that begins in that second. 0: none begins that lasts so
+ * long. */
+static int news_is_due(const Trial *trial, int t) {
+        const int due = t + TO_DOWN_IF_FLAKY + time_for_timeouts(trial, t);
 
-                if (is(trial, IS_VISIBLE, t - 1) || !is(trial, IS_VISIBLE, t) ||
-                                count(trial, IS_VISIBLE, t, due) <= due - t)
-                        continue;
-                EACH (const Line, line, trial->lines)
-                        if (line->level == 0 && line->at <= due)
-                                last = line;
-                if (!last || last->verb != DOWN)
+        if (is(trial, IS_VISIBLE, t - 1) || !is(trial, IS_VISIBLE, t))
+                return 0;
+        return count(trial, IS_VISIBLE, t, due) > due - t ? due : 0;
+}
+
+/* NULL: the first level's last word is no DOWN. */
+static const Line *last_down(const Trial *trial, int until) {
+        const Line *last = NULL;
+
+        EACH (const Line, line, trial->lines)
+                if (line->level == 0 && line->at <= until)
+                        last = line;
+        return last && last->verb == DOWN ? last : NULL;
+}
+
+char *outage_hidden(const Trial *trial) {
+        for (int t = 1; day_is_ever_flaky(trial->day, trial->what) && t < trial->end; t++) {
+                const int due = news_is_due(trial, t);
+
+                if (due > 0 && !last_down(trial, due))
                         return g_strdup_printf(
                                         "no answer since %d, and DOWN is not the last word at %d", t, due);
-                /* RECOVERED is due after CALM, and an outage may still cancel it while it is gathered. */
-                if (longest_time_up(trial, last->at, t) > CALM + TO_NOTIFY)
+        }
+        return NULL;
+}
+
+int time_up_since_down(const Trial *trial) {
+        int longest = 0;
+
+        for (int t = 1; day_is_ever_flaky(trial->day, trial->what) && t < trial->end; t++) {
+                const int due = news_is_due(trial, t);
+                const Line *down = due > 0 ? last_down(trial, due) : NULL;
+
+                if (down)
+                        longest = MAX(longest, longest_time_up(trial, down->at, t));
+        }
+        return longest;
+}
+
+/* outage_unnamed() accepts any DOWN that has had no end. But a person cannot take a DOWN for news of an
+ * outage that begins after the check has long been up. RECOVERED is due after CALM, and an outage may still
+ * cancel it while it is gathered. */
+char *down_is_old(const Trial *trial) {
+        const int up = time_up_since_down(trial);
+
+        if (up > CALM + TO_NOTIFY)
+                return g_strdup_printf(
+                                "it has stopped answering, and the last DOWN came before %d s up", up);
+        return NULL;
+}
+
+/* Earlier failures may delay the news of two minutes without an answer, but must not swallow it. */
+char *hang_vanishes(const Trial *trial) {
+        int lasted = 0;
+
+        for (int t = 0; day_is_ever_flaky(trial->day, trial->what) && t < trial->end; t++) {
+                lasted = is(trial, IS_VISIBLE, t) ? lasted + 1 : 0;
+                if (lasted != TO_SHOW)
+                        continue;
+                if (!is_named(trial, trial->what, DOWN, ANY_LEVEL, t, t + TO_DOWN_IF_FLAKY - TO_SHOW))
+                        return g_strdup_printf("no answer for %d s at %d, and no DOWN follows", lasted, t);
+                if (trial->outputs->counts_as[t] != RED)
                         return g_strdup_printf(
-                                        "no answer since %d, and the last DOWN came at %d, before %d s up",
-                                        t, last->at, longest_time_up(trial, last->at, t));
+                                        "no answer for %d s at %d, which does not count as down", lasted, t);
         }
         return NULL;
 }
@@ -200,9 +246,12 @@ char *frequent_warnings(const Trial *trial) {
         return NULL;
 }
 
+int count_page_changes(const Trial *trial) {
+        return count_turns_to(trial, GREEN) + count_turns_to(trial, YELLOW) + count_turns_to(trial, RED);
+}
+
 char *page_flickers(const Trial *trial) {
-        const int n = count_turns_to(trial, GREEN) + count_turns_to(trial, YELLOW) +
-                      count_turns_to(trial, RED);
+        const int n = count_page_changes(trial);
 
         if (day_is_ever_flaky(trial->day, trial->what) && n > FEW_CHANGES * count_causes(trial))
                 return g_strdup_printf("the page changes %d times for %d causes", n, count_causes(trial));

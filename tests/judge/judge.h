@@ -42,10 +42,17 @@ enum {
         TO_STEADY_IF_MANY = MINUTES(40), /* likewise */
         FEW_CHANGES = 6,                 /* of the page, for one cause */
         ONE_CAUSE = MINUTES(60),         /* each further hour of such failures counts as another cause */
+
+        /* For a server. */
+        FOR_FINDINGS = 30,        /* more until DOWN, so that the next look can come first */
+        LATE_REPORT = MINUTES(2), /* may count as up */
 };
 
 /* The set-up. */
 enum { CRON_EVERY = MINUTES(3), CRON_GRACE = MINUTES(5), RACK_SIZE = 12 };
+enum { SERVER_LOOK = MINUTES(1), SERVER_EVERY = MINUTES(10), SERVER_GRACE = MINUTES(10) };
+#define DISK_FINDING "/var is over 90 % full"
+#define UNIT_FINDING "logrotate.service: exit status 2"
 
 /* What is true in one second. */
 typedef enum Fact {
@@ -60,8 +67,8 @@ typedef enum Fact {
         CLOCKS_JUMP = 1 << 8,      /* ahead, by an hour */
         LAST_NODE_OFF = 1 << 9,
         /* These are commands, so they wait for a cluster that can take them. */
-        IN_WINDOW = 1 << 10, /* the website */
-        DISABLED = 1 << 11,  /* likewise */
+        IN_WINDOW = 1 << 10, /* the server if the day has one, or else the website */
+        DISABLED = 1 << 11,  /* the website */
         JOB_FAILED = 1 << 12,
         ACKNOWLEDGING = 1 << 13, /* "quctl ack --all" */
         HOURLY_FAILS = 1 << 14,  /* its probe comes in the first second */
@@ -83,6 +90,18 @@ typedef enum Fact {
         FIRST_NODE_DEAD = 1 << 28, /* it has lost its power */
 } Fact;
 
+typedef enum ServerFact {
+        DISK_IS_FULL = 1 << 0,
+        UNIT_HAS_FAILED = 1 << 1,
+        SERVER_IS_DEAD = 1 << 2,
+        /* These follow from the others. */
+        SERVER_REPORTS = 1 << 3,        /* and a node takes the beat */
+        HAS_REPORTED_FINDINGS = 1 << 4, /* in its last report */
+        REPORT_IS_MISSING = 1 << 5,
+        SERVER_IS_SILENT = 1 << 6, /* it has died, and the deadline has passed */
+        FINDINGS = DISK_IS_FULL | UNIT_HAS_FAILED,
+} ServerFact;
+
 /* The hourly check and the website have public names. Only the last node probes the printer. */
 typedef enum Watched {
         WEBSITE,
@@ -92,6 +111,7 @@ typedef enum Watched {
         RACK,
         JOB = RACK + RACK_SIZE, /* reports its failures */
         CRON,                   /* only reports that it has run */
+        SERVER,                 /* the website depends on it */
         NODE_A,
         NODE_B,
         NODE_C,
@@ -109,8 +129,8 @@ typedef struct Day {
         char name[96];
         int n_nodes, n_levels;
         bool has_dependency; /* of the website on the gateway */
-        bool has_cron;
-        /* the job reports over HTTP to the first node, and no other takes such beats */
+        bool has_cron, has_server;
+        /* the job or the server reports over HTTP to the first node, and no other takes such beats */
         bool has_one_receiver;
         bool is_night;  /* each request fails by chance; by day, each ten have the same number of failures */
         int percent;    /* of the requests that a flaky target fails */
@@ -119,6 +139,8 @@ typedef struct Day {
         int end;         /* of the last event */
         unsigned all_facts;
         unsigned facts[PLAY_MAX];
+        guint8 server[PLAY_MAX]; /* of ServerFact */
+        int n_incidents;         /* of the probed checks, as a person counts them; 0: not stated */
 } Day;
 
 /* A day's number has a digit for each choice. */
@@ -138,13 +160,18 @@ int day_first(const Day *day, Fact fact); /* PLAY_MAX: never */
 bool day_node_runs(const Day *day, int node, int t);
 bool day_node_is_online(const Day *day, int node, int t);
 bool day_node_is_linked(const Day *day, int node, int t); /* to the other nodes */
+int day_count_linked(const Day *day, int t);
 bool day_has_quorum(const Day *day, int t);
-int day_cron_node(const Day *day);            /* to which the job reports */
+int day_cron_node(const Day *day);            /* to which job and server report */
 bool day_cron_reports(const Day *day, int t); /* and a node takes the beat */
 bool day_mail_fails(const Day *day, int level, int t);
 bool day_is_down(const Day *day, Watched what, int t);
 bool day_hangs(const Day *day, Watched what, int t); /* it is down, and its requests time out */
 int day_delay(const Day *day, Watched what, int level);
+
+static inline Watched day_window_covers(const Day *day) {
+        return day->has_server ? SERVER : WEBSITE;
+}
 
 static inline unsigned flakiness_of(Watched what) {
         if (what == WEBSITE)
@@ -160,10 +187,15 @@ static inline bool day_is_ever_flaky(const Day *day, Watched what) {
         return day->all_facts & flakiness_of(what);
 }
 
-/* nights.c: the last days by number */
+/* nights.c: by number, they follow the days of script.c */
 unsigned night_count(void);
 void night_name(Day *day, unsigned number);
 void night_write(Day *day, unsigned number, int start); /* the facts, after night_name() */
+
+/* stories.c: they follow the nights */
+unsigned story_count(void);
+void story_name(Day *day, unsigned number);
+void story_write(Day *day, unsigned number, int start);
 
 typedef struct Mail {
         int at, level;
@@ -198,14 +230,17 @@ typedef struct Outputs {
         guint8 colour[PLAY_MAX];     /* on the page; read every few seconds while anything is wrong */
         GArray *ended;               /* of Duration: each ended incident, whenever the history grew */
         Totals moments[PLAY_MAX / MOMENT_EVERY];
-        Totals last;         /* after the play */
-        GArray *periods;     /* of UnstableTime, likewise */
-        int report_unstable; /* likewise */
+        Totals last;                    /* after the play */
+        GArray *periods;                /* of UnstableTime, likewise */
+        int report_up, report_unstable; /* likewise */
+        guint8 counts_as[PLAY_MAX];     /* likewise: GREEN for up, RED for down */
+        char causes[512];               /* likewise: all that the history gives */
 } Outputs;
 
 typedef struct Evidence {
         int end;       /* of the play */
         GArray *mails; /* of Mail, as they arrived */
+        char *report;  /* the body of a mailed report about the whole day */
         Outputs of[N_WATCHED];
 } Evidence;
 
@@ -222,6 +257,7 @@ typedef struct Breach {
         const char *clause; /* "late-down" */
         Watched what;
         char *sentence;
+        int amount; /* such as mails or seconds; 0: the clause has no measure, so nothing excuses it */
 } Breach;
 
 /* laws.c */
@@ -229,12 +265,13 @@ GArray *laws_broken(const Day *day, const Evidence *evidence); /* of Breach: one
 
 /* known.c: known-failures.txt */
 typedef struct KnownFailure {
-        char **words; /* patterns of days, the law, the clause, and patterns of checks */
-        bool was_seen;
+        char **words; /* patterns of days, the law, the clause, patterns of checks, and the ceiling */
+        guint64 ceiling;
+        int worst; /* amount so far; 0: it was not seen */
 } KnownFailure;
 GArray *known_failures_read(const char *path, GError **error); /* of KnownFailure */
 bool known_failure_is_about(const KnownFailure *failure, const Day *day);
-bool known_failures_note(GArray *known, const Day *day, const Breach *breach); /* whether it is listed */
+bool known_failures_note(GArray *known, const Day *day, const Breach *breach); /* whether it is excused */
 
 /* spoil.c */
 bool spoiled_days_are_convicted(GArray *known);

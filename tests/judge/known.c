@@ -5,7 +5,7 @@
 
 #include "mails.h"
 
-enum { DAYS, LAW, CLAUSE, CHECKS, N_WORDS };
+enum { DAYS, LAW, CLAUSE, CHECKS, CEILING, N_WORDS };
 
 static void known_failure_done(void *failure) {
         g_strfreev(((KnownFailure *) failure)->words);
@@ -26,10 +26,13 @@ GArray *known_failures_read(const char *path, GError **error) {
                 if (!*g_strstrip(*p) || **p == '#')
                         continue;
                 failure.words = g_regex_split_simple(" +", *p, 0, 0);
+                if (g_strv_length(failure.words) == N_WORDS)
+                        (void) g_ascii_string_to_unsigned(
+                                        failure.words[CEILING], 10, 1, G_MAXINT, &failure.ceiling, NULL);
                 g_array_append_val(known, failure);
-                if (g_strv_length(failure.words) != N_WORDS) {
+                if (failure.ceiling == 0) {
                         g_set_error(error, G_FILE_ERROR, G_FILE_ERROR_INVAL,
-                                        "%s: expected days, law, clause and checks: %s", path, *p);
+                                        "%s: expected days, law, clause, checks and ceiling: %s", path, *p);
                         return NULL;
                 }
         }
@@ -52,12 +55,13 @@ bool known_failure_is_about(const KnownFailure *failure, const Day *day) {
 
 bool known_failures_note(GArray *known, const Day *day, const Breach *breach) {
         g_autofree char *law = g_strdup_printf("%d", breach->law);
-        bool is_listed = false;
 
         EACH (KnownFailure, failure, known)
                 if (known_failure_is_about(failure, day) && g_str_equal(failure->words[LAW], law) &&
                                 g_str_equal(failure->words[CLAUSE], breach->clause) &&
-                                matches_any(failure->words[CHECKS], watched_names[breach->what]))
-                        is_listed = failure->was_seen = true;
-        return is_listed;
+                                matches_any(failure->words[CHECKS], watched_names[breach->what])) {
+                        failure->worst = MAX(failure->worst, breach->amount);
+                        return breach->amount > 0 && breach->amount <= (int) failure->ceiling;
+                }
+        return false;
 }

@@ -1,11 +1,13 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
 /* The five laws, clause by clause. A clause returns a sentence about its first breach, or NULL.
- * flaky.c has those that only a flaky target can break. */
+ * flaky.c, servers.c and report.c have those about flaky targets, servers and the mailed report. */
 
 #include <string.h>
 
 #include "flaky.h"
+#include "report.h"
+#include "servers.h"
 
 #define MAY_BE_DOWN (IS_OUTAGE | SEEMS_DOWN)
 
@@ -245,6 +247,31 @@ static char *mail_differs(const Trial *trial) {
         return NULL;
 }
 
+/* By how much a mail about an open outage exceeds the next reading of the history. */
+static int lead_of_mails(const Trial *trial) {
+        int most = 0;
+
+        EACH (const Line, line, trial->lines) {
+                const unsigned next = (unsigned) line->at / MOMENT_EVERY + 1;
+                const Totals *moments = trial->outputs->moments;
+                Span span;
+
+                if (next >= G_N_ELEMENTS(trial->outputs->moments) || !moments[next].is_read)
+                        continue;
+                if ((line->verb == DOWN || line->verb == STILL_DOWN) && first_span(line, &span))
+                        most = MAX(most, span.duration.down - moments[next].history.down);
+        }
+        return most;
+}
+
+/* For the other checks, the truth limits both figures closely enough. */
+static char *mail_is_ahead(const Trial *trial) {
+        const int lead = trial->what == SERVER || trial->what == HOURLY ? lead_of_mails(trial) : 0;
+
+        return lead > PRECISION ? g_strdup_printf("a mail says %d s more than the history after it", lead)
+                                : NULL;
+}
+
 static bool totals_agree(const Totals *totals) {
         return totals->history.down == totals->report && totals->history.down == totals->page.down &&
                totals->history.is_bound == totals->page.is_bound;
@@ -307,7 +334,8 @@ static int total_precision(const Trial *trial) {
 }
 
 static char *too_long(const Trial *trial) {
-        const int truth = count_all(trial, MAY_BE_DOWN), shown = trial->outputs->last.history.down;
+        const int truth = count_all(trial, MAY_BE_DOWN | IS_BROKEN),
+                  shown = trial->outputs->last.history.down;
 
         if (shown > truth + total_precision(trial))
                 return g_strdup_printf("%d s count as down, instead of %d s", shown, truth);
@@ -315,27 +343,39 @@ static char *too_long(const Trial *trial) {
 }
 
 static bool loses_record(const Trial *trial, int from, int to) {
+        const unsigned power_cut = trial->day->n_nodes == 1 ? POWER_FAILS | FIRST_NODE_DEAD : POWER_FAILS;
+
         for (int t = from; t <= to; t++)
-                if (trial->day->facts[t] & (POWER_FAILS | CLOCKS_JUMP))
+                if (trial->day->facts[t] & (power_cut | CLOCKS_JUMP))
                         return true;
         return false;
+}
+
+static bool is_surely_down(const Trial *trial, int t) {
+        return is(trial, IS_VISIBLE, t) && !is(trial, IS_UNCONFIRMED, t) && !loses_record(trial, t, t);
+}
+
+/* The hourly check is probed in the first second of its outage, and then after pauses that double. */
+static int most_unrecorded(const Trial *trial, int lasted) {
+        if (trial->what == HOURLY)
+                return (lasted + FIRST_PAUSE) / 2 + PRECISION;
+        return PRECISION + (is_node(trial) ? NODE_SILENCE : 0);
 }
 
 /* The time down that the nodes must have recorded. They may miss the start of an outage, and all of it if
  * they lose sight of it before they have confirmed it. */
 static int surely_recorded(const Trial *trial) {
-        const int error = precision_of(trial) + (is_node(trial) ? NODE_SILENCE : 0);
         int total = 0, lasted = 0;
 
         for (int t = 0; t <= trial->day->end; t++) {
-                if (is(trial, IS_VISIBLE, t) && !loses_record(trial, t, t)) {
+                if (is_surely_down(trial, t)) {
                         lasted++;
                         continue;
                 }
                 if (lasted > 0 && loses_record(trial, t, t + PRECISION))
                         lasted -= UNRECORDED;
                 if (lasted > TO_SHOW || !is(trial, IS_DOWN, t))
-                        total += MAX(lasted - error, 0);
+                        total += MAX(lasted - most_unrecorded(trial, lasted), 0);
                 lasted = 0;
         }
         return total;
@@ -355,20 +395,21 @@ static char *too_short(const Trial *trial) {
 static int surely_lasted(const Trial *trial, int until) {
         int t = until;
 
-        while (is(trial, IS_VISIBLE, t) && !loses_record(trial, t, t))
+        while (is_surely_down(trial, t))
                 t--;
         return until - t - precision_of(trial) - (is_node(trial) ? NODE_SILENCE : 0);
 }
 
 static int lasted_at_most(const Trial *trial, int until) {
-        return count(trial, MAY_BE_DOWN, 0, until) + total_precision(trial);
+        return count(trial, MAY_BE_DOWN | IS_BROKEN, 0, until) + total_precision(trial);
 }
 
 /* The other two outputs are compared with the page. */
 static char *wrong_meanwhile(const Trial *trial) {
         for (int t = 0; is_check(trial) && t < trial->end; t += MOMENT_EVERY) {
                 const Totals *totals = &trial->outputs->moments[t / MOMENT_EVERY];
-                const bool is_shown = surely_lasted(trial, t) > TO_SHOW - PRECISION;
+                const bool is_shown =
+                                surely_lasted(trial, t) > TO_SHOW + time_for_timeouts(trial, t) - PRECISION;
 
                 if ((totals->is_read && totals->page.down > lasted_at_most(trial, t)) ||
                                 (is_shown && totals->page.down < surely_lasted(trial, t)))
@@ -454,8 +495,60 @@ static char *missing_doubt(const Trial *trial) {
         return NULL;
 }
 
+/* The true time down until then. Each outage may end a usual interval before a probe or a look shows that,
+ * but a longer pause is no evidence. */
+static int longest_true_bound(const Trial *trial, int until) {
+        const unsigned down = trial->what == SERVER ? IS_BROKEN : MAY_BE_DOWN;
+        const int error = trial->what == SERVER ? SERVER_LOOK : PRECISION;
+
+        return count(trial, down, 0, until) + count_stretches(trial, down, 0, until) * error;
+}
+
+static bool is_false_bound(const Trial *trial, Duration duration, int t) {
+        return duration.is_bound && duration.down > longest_true_bound(trial, t);
+}
+
+/* Other clauses compare the report and the page with the history. */
+static char *false_bound(const Trial *trial) {
+        const Outputs *outputs = trial->outputs;
+
+        EACH (const Line, line, trial->lines) {
+                const bool is_about_outage = line->verb == DOWN || line->verb == STILL_DOWN ||
+                                             line->verb == RECOVERED || line->verb == UNWATCHED;
+                Span span;
+
+                if (is_about_outage && first_span(line, &span) &&
+                                is_false_bound(trial, span.duration, line->at))
+                        return accuse(line, "with a bound above the truth");
+        }
+        for (int t = 0; t < trial->end; t += MOMENT_EVERY)
+                if (is_false_bound(trial, outputs->moments[t / MOMENT_EVERY].history, t))
+                        return describe_totals(&outputs->moments[t / MOMENT_EVERY], t);
+        return is_false_bound(trial, outputs->last.history, trial->end)
+                               ? describe_totals(&outputs->last, trial->end)
+                               : NULL;
+}
+
+/* An exact duration must not consist of a long wait for the next probe or report. */
+static char *pause_counts_as_down(const Trial *trial) {
+        const Duration shown = trial->outputs->last.history;
+
+        if (!shown.is_bound && shown.down > longest_true_bound(trial, trial->end) + FIRST_PAUSE)
+                return g_strdup_printf(
+                                "%d s count as down, and its end was seen only after a pause", shown.down);
+        return NULL;
+}
+
+static bool has_long_pause(const Trial *trial) {
+        for (int t = 0; trial->what == SERVER && t < trial->end; t++)
+                if (trial->day->server[t] & SERVER_IS_DEAD)
+                        return true;
+        return trial->what == HOURLY;
+}
+
 static char *needless_doubt(const Trial *trial) {
-        const bool has_reason = count_all(trial, NODE_TROUBLE | IS_DISABLED | IS_FLAKY) > 0 ||
+        const bool has_reason = has_long_pause(trial) ||
+                                count_all(trial, NODE_TROUBLE | IS_DISABLED | IS_FLAKY) > 0 ||
                                 (trial->day->all_facts & (CLOCKS_JUMP | LINES_ARE_POOR));
 
         if (trial->outputs->last.history.is_bound && !has_reason)
@@ -469,6 +562,8 @@ static char *needless_doubt(const Trial *trial) {
 static bool is_behind_named_dependency(const Trial *trial, int t) {
         int by = t;
 
+        if (trial->what == WEBSITE && (trial->day->server[t] & SERVER_IS_SILENT))
+                return is_named(trial, SERVER, DOWN, ANY_LEVEL, t, t + level_delays[0] + TO_NOTIFY);
         if (trial->what != WEBSITE || !trial->day->has_dependency)
                 return false;
         if (day_is_down(trial->day, GATEWAY, t))
@@ -511,6 +606,8 @@ static int time_to_down(const Trial *trial, int level) {
         const int usual = day_delay(trial->day, trial->what, level) + TO_NOTIFY +
                           (is_node(trial) ? NODE_SILENCE : 0);
 
+        if (trial->what == SERVER)
+                return usual + FOR_FINDINGS;
         if (!day_is_ever_flaky(trial->day, trial->what))
                 return usual;
         return MAX(usual, TO_DOWN_IF_FLAKY + time_for_timeouts(trial, trial->day->end - 1));
@@ -554,6 +651,16 @@ static char *flakiness_unnamed(const Trial *trial) {
                                        t);
 }
 
+static int seconds_of_untold_flakiness(const Trial *trial) {
+        int lasted = 0, n = 0;
+
+        for (int t = 0; t < trial->end; t++) {
+                lasted = is(trial, IS_FLAKY, t) ? lasted + 1 : 0;
+                n += lasted >= TO_UNSTABLE + time_for_spacing(trial) && !flakiness_is_told(trial, 0, t, t);
+        }
+        return n;
+}
+
 static bool blindness_is_told(const Trial *trial, int level, int from, int to) {
         return is_named(trial, trial->what, CANNOT_PROBE, ANY_LEVEL, from, to) ||
                is_named(trial, NODE_C, DOWN, ANY_LEVEL, from, to);
@@ -567,6 +674,22 @@ static char *blindness_unnamed(const Trial *trial) {
         return t < 0 ? NULL : g_strdup_printf("not watched at %d, and no mail says so", t);
 }
 
+/* Two nodes can keep their master although the lines choke. They have shown that if they have recorded a
+ * verdict for minutes without a gap. A loss can only have begun after that. */
+static bool has_worked_despite_choking(const Trial *trial, int until) {
+        const Day *day = trial->day;
+        int worked = 0;
+
+        for (int t = 0; t <= until; t++) {
+                const bool may_work = (day->facts[t] & LINES_CHOKE) && day_count_linked(day, t) >= 2;
+
+                worked = may_work && trial->evidence->of[GATEWAY].counts_as[t] != UNSEEN ? worked + 1 : 0;
+                if (worked > TO_SHOW && t > until - WITHOUT_QUORUM - TO_NOTIFY)
+                        return true;
+        }
+        return false;
+}
+
 static bool lost_quorum_is_told(const Trial *trial, int level, int from, int to) {
         const bool can_send = day_node_is_online(trial->day, 2, from - TO_NOTIFY) &&
                               day_node_is_online(trial->day, 2, from);
@@ -575,7 +698,7 @@ static bool lost_quorum_is_told(const Trial *trial, int level, int from, int to)
         for (Watched node = all_are_witnesses ? NODE_A : NODE_C; node <= NODE_C; node++)
                 if (is_named(trial, node, NO_QUORUM, ANY_LEVEL, from, can_send ? to : PLAY_MAX))
                         return true;
-        return false;
+        return has_worked_despite_choking(trial, from);
 }
 
 static char *lost_quorum_unnamed(const Trial *trial) {
@@ -620,7 +743,8 @@ static char *green_page(const Trial *trial) {
         int lasted = 0;
 
         for (int t = 0; t < trial->end; t++) {
-                const bool counts = is(trial, trial->what == CRON ? IS_VISIBLE : IS_OUTAGE, t);
+                const bool counts = is(trial,
+                                trial->what == CRON || trial->what == SERVER ? IS_VISIBLE : IS_OUTAGE, t);
 
                 lasted = counts && page_is_served(trial, t) ? lasted + 1 : 0;
                 if (lasted > patience + time_for_timeouts(trial, t) && trial->outputs->colour[t] == GREEN)
@@ -688,6 +812,9 @@ static int trouble_before(const Trial *trial, const Line *news) {
         for (int t = from; t <= news->at; t++) {
                 is_acknowledged |= news->level > 0 && trial->outputs->acknowledged[t];
                 is_acknowledged &= is(trial, IS_DOWN | IS_FLAKY, t);
+                if (trial->what == SERVER && t > 0 &&
+                                (trial->day->server[t] & ~trial->day->server[t - 1] & SERVER_IS_SILENT))
+                        is_acknowledged = false; /* that was about a finding */
                 n += is(trial, MAY_BE_DOWN, t) && !is_acknowledged;
                 n += is(trial, MAY_BE_DOWN, t - 1) && !is(trial, MAY_BE_DOWN, t) ? PRECISION : 0;
         }
@@ -701,15 +828,28 @@ static bool is_its_news(const Trial *trial, const Line *line) {
         return line->what == trial->what && line->verb == DOWN;
 }
 
+static int seconds_early(const Trial *trial, const Line *line) {
+        /* A run that has failed stays failed, so waiting would tell nothing new. */
+        const bool is_final = trial->what == JOB && line->level == 0;
+
+        if (!is_its_news(trial, line) || is_final || count(trial, MAY_BE_DOWN, 0, line->at) == 0)
+                return 0;
+        return day_delay(trial->day, trial->what, line->level) - trouble_before(trial, line);
+}
+
+static int most_seconds_early(const Trial *trial) {
+        int most = 0;
+
+        EACH (const Line, line, trial->all_lines)
+                most = MAX(most, seconds_early(trial, line));
+        return most;
+}
+
 static char *before_delay(const Trial *trial) {
         EACH (const Line, line, trial->all_lines) {
-                /* A run that has failed stays failed, so waiting would tell nothing new. */
-                const bool is_final = trial->what == JOB && line->level == 0;
                 g_autofree char *charge = NULL;
 
-                if (!is_its_news(trial, line) || is_final || count(trial, MAY_BE_DOWN, 0, line->at) == 0 ||
-                                trouble_before(trial, line) >=
-                                                day_delay(trial->day, trial->what, line->level))
+                if (seconds_early(trial, line) <= 0)
                         continue;
                 charge = g_strdup_printf(
                                 "after %d s of unacknowledged trouble", trouble_before(trial, line));
@@ -719,12 +859,23 @@ static char *before_delay(const Trial *trial) {
 }
 
 /* The mail of the earlier level may be stuck, but it must have been written. */
+static bool skips_a_level(const Trial *trial, const Line *line) {
+        return is_its_news(trial, line) && line->level > 0 &&
+               !is_named(trial, trial->what, DOWN, line->level - 1, written_from(trial, line),
+                               trial->arrives_by[line->level - 1][line->at]);
+}
+
+static int count_skipped_levels(const Trial *trial) {
+        int n = 0;
+
+        EACH (const Line, line, trial->all_lines)
+                n += skips_a_level(trial, line);
+        return n;
+}
+
 static char *before_earlier_level(const Trial *trial) {
         EACH (const Line, line, trial->all_lines)
-                if (is_its_news(trial, line) && line->level > 0 &&
-                                !is_named(trial, trial->what, DOWN, line->level - 1,
-                                                written_from(trial, line),
-                                                trial->arrives_by[line->level - 1][line->at]))
+                if (skips_a_level(trial, line))
                         return accuse(line, "before the level below it");
         return NULL;
 }
@@ -792,9 +943,9 @@ static char *said_twice(const Trial *trial) {
 
 /* The checks of the rack have one cause, and are judged together. Their marks begin and end far apart, so
  * frequent_warnings() limits those mails. */
-static char *find_more_mails(const Trial *trial, int per_cause) {
+static int most_mails(const Trial *trial) {
         const Watched last = trial->what == RACK ? RACK + RACK_SIZE - 1 : trial->what;
-        const int n_causes = count_causes(trial);
+        int most = 0;
 
         for (int level = 0; level < trial->day->n_levels; level++) {
                 unsigned mail = G_MAXUINT;
@@ -810,20 +961,17 @@ static char *find_more_mails(const Trial *trial, int per_cause) {
                         n += line->mail != mail;
                         mail = line->mail;
                 }
-                if (n > per_cause * MAX(n_causes, 1))
-                        return g_strdup_printf(
-                                        "level %d gets %d mails for %d causes", level + 1, n, n_causes);
+                most = MAX(most, n);
         }
-        return NULL;
+        return most;
 }
 
 static char *too_many_mails(const Trial *trial) {
-        return find_more_mails(trial, FEW_MAILS);
-}
+        const int n = most_mails(trial), n_causes = count_causes(trial);
 
-/* So that a known failure of the clause above does not excuse any number. */
-static char *flood_of_mails(const Trial *trial) {
-        return find_more_mails(trial, 2 * FEW_MAILS);
+        if (n > FEW_MAILS * MAX(n_causes, 1))
+                return g_strdup_printf("one level gets %d mails for %d causes", n, n_causes);
+        return NULL;
 }
 
 /* ---- 5. Back to normal ---- */
@@ -866,6 +1014,7 @@ static const struct {
         int law;
         const char *name;
         char *(*find_breach)(const Trial *trial);
+        int (*measure)(const Trial *trial); /* the worst breach; only a known failure needs it */
 } clauses[] = {
         { 0, "unread-duration", unread_duration },
         { 0, "unread-votes", unread_votes },
@@ -877,6 +1026,7 @@ static const struct {
         { 1, "false-red", false_red },
         { 1, "false-incident", false_incident },
         { 2, "mail-differs", mail_differs },
+        { 2, "mail-is-ahead", mail_is_ahead, lead_of_mails },
         { 2, "outputs-differ", outputs_differ },
         { 2, "history-lags", history_lags },
         { 2, "status-differs", status_differs },
@@ -886,13 +1036,25 @@ static const struct {
         { 2, "too-short", too_short },
         { 2, "missing-doubt", missing_doubt },
         { 2, "needless-doubt", needless_doubt },
+        { 2, "false-bound", false_bound },
+        { 2, "pause-counts-as-down", pause_counts_as_down },
+        { 2, "gap-counts-as-up", gap_counts_as_up },
+        { 2, "silence-too-short", silence_too_short },
+        { 2, "cause-forgotten", cause_forgotten },
         { 2, "period-too-long", period_too_long },
         { 2, "period-too-short", period_too_short },
         { 2, "period-differs", period_differs },
         { 2, "period-not-shown", period_not_shown },
+        { 2, "report-miscounts", report_miscounts },
+        { 2, "report-availability", report_availability },
+        { 2, "report-differs", report_differs },
+        { 3, "report-omits", report_omits },
         { 3, "outage-unnamed", outage_unnamed },
         { 3, "outage-hidden", outage_hidden },
-        { 3, "flakiness-unnamed", flakiness_unnamed },
+        { 3, "down-is-old", down_is_old, time_up_since_down },
+        { 3, "hang-vanishes", hang_vanishes },
+        { 3, "silence-unnamed", silence_unnamed },
+        { 3, "flakiness-unnamed", flakiness_unnamed, seconds_of_untold_flakiness },
         { 3, "blindness-unnamed", blindness_unnamed },
         { 3, "lost-quorum-unnamed", lost_quorum_unnamed },
         { 3, "failing-alert-unnamed", failing_alert_unnamed },
@@ -900,15 +1062,17 @@ static const struct {
         { 3, "green-page", green_page },
         { 3, "never-red", never_red },
         { 3, "never-degraded", never_degraded },
-        { 4, "before-delay", before_delay },
-        { 4, "before-earlier-level", before_earlier_level },
+        { 4, "before-delay", before_delay, most_seconds_early },
+        { 4, "silence-before-delay", silence_before_delay },
+        { 4, "passing-finding-told", passing_finding_told },
+        { 4, "before-earlier-level", before_earlier_level, count_skipped_levels },
         { 4, "all-levels-at-once", all_levels_at_once },
         { 4, "said-twice", said_twice },
-        { 4, "too-many-mails", too_many_mails },
-        { 4, "flood-of-mails", flood_of_mails },
+        { 4, "report-repeats", report_repeats },
+        { 4, "too-many-mails", too_many_mails, most_mails },
         { 4, "loud-warning", loud_warning },
         { 4, "frequent-warnings", frequent_warnings },
-        { 4, "page-flickers", page_flickers },
+        { 4, "page-flickers", page_flickers, count_page_changes },
         { 5, "not-normal", not_normal },
         { 5, "still-degraded", still_degraded },
         { 5, "stable-missing", stable_missing },
@@ -932,9 +1096,14 @@ static void try_one(Trial *trial, GArray *breaches) {
                         g_array_append_val(lines, *line);
         trial->lines = lines;
         trial_find_traits(trial);
-        for (size_t i = 0; i < G_N_ELEMENTS(clauses); i++)
-                add_breach(breaches, (Breach){ clauses[i].law, clauses[i].name, trial->what,
-                                                     clauses[i].find_breach(trial) });
+        for (size_t i = 0; i < G_N_ELEMENTS(clauses); i++) {
+                Breach breach = { clauses[i].law, clauses[i].name, trial->what,
+                        clauses[i].find_breach(trial) };
+
+                if (breach.sentence && clauses[i].measure)
+                        breach.amount = clauses[i].measure(trial);
+                add_breach(breaches, breach);
+        }
         trial->lines = NULL;
 }
 
@@ -950,6 +1119,7 @@ GArray *laws_broken(const Day *day, const Evidence *evidence) {
                                 (Breach){ 0, "unread-mail", FIRST_ALERT + unread->level,
                                                 g_strdup_printf("at %d: %s", unread->at, unread->subject) });
         trial->day = day;
+        trial->evidence = evidence;
         trial->all_lines = lines;
         trial->end = evidence->end;
         trial_find_arrivals(trial);

@@ -41,6 +41,7 @@ Evidence *evidence_new(void) {
 Evidence *evidence_copy(const Evidence *evidence) {
         Evidence *copy = g_memdup2(evidence, sizeof *evidence);
 
+        copy->report = g_strdup(evidence->report);
         copy->mails = mails_new();
         EACH (const Mail, mail, evidence->mails)
                 evidence_add_mail(copy, mail->at, mail->level, mail->subject, mail->body);
@@ -57,6 +58,7 @@ void evidence_free(Evidence *evidence) {
                 g_array_unref(evidence->of[what].periods);
         }
         g_array_unref(evidence->mails);
+        g_free(evidence->report);
         g_free(evidence);
 }
 
@@ -154,6 +156,21 @@ bool text_votes(const char *text, int *ret_agreeing, int *ret_voters) {
         return true;
 }
 
+int text_incidents(const char *text) {
+        static GRegex *regex;
+        g_autoptr(GMatchInfo) match = search(&regex, "\\b(no|\\d+) (?:incident|outage)", text);
+
+        return g_match_info_matches(match) ? number_in(match, 1) : -1;
+}
+
+double text_percentage(const char *text) {
+        static GRegex *regex;
+        g_autoptr(GMatchInfo) match = search(&regex, "\\d+\\.\\d+ ?%", text);
+        g_autofree char *number = g_match_info_matches(match) ? g_match_info_fetch(match, 0) : NULL;
+
+        return number ? g_ascii_strtod(number, NULL) : -1;
+}
+
 static bool text_says_unstable(const char *text) {
         static GRegex *regex;
         g_autoptr(GMatchInfo) match = search(&regex, "(?i)unstable", text);
@@ -193,6 +210,28 @@ static bool names_watched(const GMatchInfo *title) {
         return name_in(title, 2, watched_names, N_WATCHED) < N_WATCHED;
 }
 
+/* The line of that title, and what it shares with others: the head of its paragraph, "these 2 checks: …",
+ * and the paragraph "all 3 checks: …". */
+static char *text_of_event(const char *body, const GMatchInfo *title) {
+        static GRegex *regex;
+        g_autoptr(GMatchInfo) shared = search(&regex,
+                        "^(?:(these \\d+)|all \\d+) \\w+:.*(?:\\n(?!" TITLE "(?:$|:| \\())(?:.+))*", body);
+        g_autofree char *own = g_match_info_fetch(title, 0);
+        GString *text = g_string_new(own);
+        int at, from, to;
+
+        (void) g_match_info_fetch_pos(title, 0, &at, NULL);
+        for (; g_match_info_matches(shared); (void) g_match_info_next(shared, NULL)) {
+                bool is_its_head;
+
+                (void) g_match_info_fetch_pos(shared, 0, &from, &to);
+                is_its_head = from < at && !g_strstr_len(body + from, at - from, "\n\n");
+                if (is_its_head || !has_group(shared, 1))
+                        g_string_append_printf(text, "\n%.*s", to - from, body + from);
+        }
+        return g_strdelimit(g_string_free(text, /* free_segment= */ FALSE), "\n", '|');
+}
+
 /* A mail about several events has a line for each, which begins with a title. Otherwise the subject is the
  * title, and names nothing else. */
 static bool read_mail(GArray *lines, const Mail *mail, unsigned index) {
@@ -203,7 +242,7 @@ static bool read_mail(GArray *lines, const Mail *mail, unsigned index) {
         const unsigned before = lines->len;
 
         for (; g_match_info_matches(match); (void) g_match_info_next(match, NULL))
-                if (names_watched(match) && !add_line(lines, line, match, g_match_info_fetch(match, 0)))
+                if (names_watched(match) && !add_line(lines, line, match, text_of_event(mail->body, match)))
                         return false;
         if (lines->len > before + 1)
                 return true;

@@ -62,3 +62,6 @@ typedef struct Span {
 GArray *text_spans(const char *text); /* of Span */
 /* "2 of 3 nodes", or "all 3 nodes". Returns false if the text has no such count. */
 bool text_votes(const char *text, int *ret_agreeing, int *ret_voters);
+/* The first of their kind, or -1: "3 incidents" or "no outage"; "99.950%". */
+int text_incidents(const char *text);
+double text_percentage(const char *text);

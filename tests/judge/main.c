@@ -27,6 +27,8 @@ static void tell_story(const Day *day, const Evidence *evidence) {
         for (int t = 1; t < evidence->end; t++) {
                 if (day->facts[t] != day->facts[t - 1])
                         (void) printf("%5d  facts: %#x\n", t, day->facts[t]);
+                if (day->server[t] != day->server[t - 1])
+                        (void) printf("%5d  server: %#x\n", t, day->server[t]);
                 EACH (const Mail, mail, evidence->mails) {
                         g_autofree char *body = mail->at == t ? g_strdup(mail->body) : NULL;
 
@@ -39,6 +41,7 @@ static void tell_story(const Day *day, const Evidence *evidence) {
                 EACH (const UnstableTime, period, evidence->of[what].periods)
                         (void) printf("%s was unstable from %d to %d\n", watched_names[what], period->from,
                                         period->to);
+        (void) printf("%s\n", evidence->report);
 }
 
 static void play(Run *run, Day *day, unsigned number) {
@@ -79,23 +82,35 @@ static void play_matching(Run *run, Day *day, char **patterns, int every) {
         }
 }
 
-/* Plays the days of each listed failure until one shows it. */
-static bool known_failures_remain(Run *run, Day *day) {
+/* Plays the days of each listed failure until one shows it. Nights take long, so their lines can be left
+ * out. */
+static bool known_failures_remain(Run *run, Day *day, bool with_nights) {
         bool all_remain = true;
 
         EACH (const KnownFailure, failure, run->known) {
                 g_autofree char *line = g_strjoinv(" ", failure->words);
 
-                for (unsigned number = 0; number < day_count() && !failure->was_seen; number++) {
+                if (!with_nights && g_str_has_prefix(line, "night/"))
+                        continue;
+                for (unsigned number = 0; number < day_count() && failure->worst == 0; number++) {
                         day_name(day, number);
                         if (known_failure_is_about(failure, day))
                                 play(run, day, number);
                 }
-                if (!failure->was_seen)
+                if (failure->worst == 0)
                         (void) printf("This no longer fails. Remove it from known-failures.txt: %s\n", line);
-                all_remain &= failure->was_seen;
+                all_remain &= failure->worst > 0;
         }
         return all_remain;
+}
+
+static void print_worst(const Run *run) {
+        EACH (const KnownFailure, failure, run->known) {
+                g_autofree char *line = g_strjoinv(" ", failure->words);
+
+                if (failure->worst > 0)
+                        (void) printf("At most %d for the known failure %s\n", failure->worst, line);
+        }
 }
 
 static bool parse_part(Run *run, const char *text, GError **error) {
@@ -112,7 +127,7 @@ static bool parse_part(Run *run, const char *text, GError **error) {
 
 int main(int argc, char **argv) {
         Run run = {};
-        gboolean spoil = FALSE;
+        gboolean spoil = FALSE, only_known = FALSE;
         int every = 1;
         g_autofree char *part = NULL;
         const GOptionEntry options[] = {
@@ -120,6 +135,8 @@ int main(int argc, char **argv) {
                                 "Play only every Nth day, unless QUPTIME_LONG is set", "N" },
                 { "part", 0, 0, G_OPTION_ARG_STRING, &part, "Play only the Kth of N parts", "K/N" },
                 { "tell", 0, 0, G_OPTION_ARG_NONE, &run.tell, "Show facts, mails and known failures", NULL },
+                { "known", 0, 0, G_OPTION_ARG_NONE, &only_known, "Check that each known failure remains",
+                                NULL },
                 { "spoil", 0, 0, G_OPTION_ARG_NONE, &spoil, "Test the judge with spoiled evidence", NULL },
                 {},
         };
@@ -140,8 +157,10 @@ int main(int argc, char **argv) {
         if (spoil)
                 return spoiled_days_are_convicted(known) ? EXIT_SUCCESS : EXIT_FAILURE;
 
-        play_matching(&run, day, argv + 1, every < 1 || g_getenv("QUPTIME_LONG") ? 1 : every);
-        is_list_true = argc > 1 || known_failures_remain(&run, day);
+        if (!only_known)
+                play_matching(&run, day, argv + 1, every < 1 || g_getenv("QUPTIME_LONG") ? 1 : every);
+        is_list_true = argc > 1 || known_failures_remain(&run, day, only_known);
+        print_worst(&run);
         (void) printf("%d days, %d of them against a law, %d more with known failures\n", run.n_played,
                         run.n_failed, run.n_known);
         return run.n_played > 0 && run.n_failed == 0 && is_list_true ? EXIT_SUCCESS : EXIT_FAILURE;

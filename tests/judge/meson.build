@@ -2,9 +2,10 @@
 quptime_judge = executable(
         'quptime-judge',
         files('main.c', 'flaky.c', 'known.c', 'laws.c', 'mails.c', 'nights.c'),
-        files('script.c', 'spoil.c', 'truth.c'),
+        files('report.c', 'script.c', 'servers.c', 'spoil.c', 'stories.c', 'truth.c'),
         files('everyday.c', 'everyday-outputs.c', '../sim/history-file.c', '../sim/history-replay.c'),
         files('../unit/core/archives.c', '../unit/core/cluster.c', '../../src/archive/rows.c'),
+        files('../../src/reports/digest.c', '../../src/reports/text.c'),
         c_args: '-DKNOWN_FAILURES="@0@"'.format(meson.current_source_dir() / 'known-failures.txt'),
         link_with: [libquptime_api, inside],
         dependencies: [pure_dep, libsystemd],
@@ -15,6 +16,7 @@ foreach t : [
         ['judge-alone', ['plain'], ['three+ladder/*/alone']],
         ['judge-spoiled', ['plain'], ['--spoil']],
         ['judge-one-node', ['plain'], ['one*']],
+        ['judge-stories', ['plain'], ['story/one/*', 'story/three/*/1']],
         ['judge-nights', ['plain'], ['--every', '7', 'night/one/*']],
 ]
         test(t[0], quptime_judge, suite: ['sim'] + t[1], args: t[2], timeout: 900)
@@ -28,3 +30,4 @@ foreach part : ['1', '2', '3', '4']
                 timeout: 3600,
         )
 endforeach
+test('judge-known', quptime_judge, suite: ['sim', 'release', 'days'], args: '--known', timeout: 900)

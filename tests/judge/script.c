@@ -10,7 +10,7 @@
 
 const char *const watched_names[N_WATCHED] = { "website", "gateway", "hourly", "printer", "rack-a", "rack-b",
         "rack-c", "rack-d", "rack-e", "rack-f", "rack-g", "rack-h", "rack-i", "rack-j", "rack-k", "rack-l",
-        "job", "cron", "a", "b", "c", "level1", "level2", "level3" };
+        "job", "cron", "server", "a", "b", "c", "level1", "level2", "level3" };
 const int level_delays[N_LEVELS] = { MINUTES(1), MINUTES(5), MINUTES(15) };
 
 typedef struct Stretch {
@@ -105,8 +105,12 @@ static unsigned first_night(void) {
         return n;
 }
 
-unsigned day_count(void) {
+static unsigned first_story(void) {
         return first_night() + night_count();
+}
+
+unsigned day_count(void) {
+        return first_story() + story_count();
 }
 
 static Plot special_plot(unsigned number) {
@@ -172,7 +176,9 @@ static void follow_cron(Day *day) {
 void day_name(Day *day, unsigned number) {
         Plot plot;
 
-        day->is_night = number >= first_night();
+        day->is_night = number >= first_night() && number < first_story();
+        if (number >= first_story())
+                return story_name(day, number - first_story());
         if (day->is_night)
                 return night_name(day, number - first_night());
         plot = plot_of(number);
@@ -206,6 +212,8 @@ void day_write(Day *day, unsigned number) {
         day_name(day, number);
         if (day->is_night)
                 night_write(day, number - first_night(), start);
+        else if (number >= first_story())
+                story_write(day, number - first_story(), start);
         else
                 add_events(day, number, start);
         postpone_commands(day);
@@ -222,6 +230,8 @@ bool day_watches(const Day *day, Watched what) {
                 return day->n_nodes > 1;
         if (watched_is_in_rack(what))
                 return day->all_facts & (RACK_FAILS | RACK_IS_FLAKY);
+        if (what == SERVER)
+                return day->has_server;
         return what != CRON || day->has_cron;
 }
 
@@ -252,14 +262,18 @@ bool day_node_is_linked(const Day *day, int node, int t) {
         return day_node_is_online(day, node, t) && !(node == 2 && (day->facts[t] & TUNNEL_FAILS));
 }
 
-bool day_has_quorum(const Day *day, int t) {
-        int n_linked = 0;
+int day_count_linked(const Day *day, int t) {
+        int n = 0;
 
+        for (int node = 0; node < day->n_nodes; node++)
+                n += day_node_is_linked(day, node, t);
+        return n;
+}
+
+bool day_has_quorum(const Day *day, int t) {
         if (day->n_nodes == 1)
                 return day_node_runs(day, 0, t);
-        for (int node = 0; node < day->n_nodes; node++)
-                n_linked += day_node_is_linked(day, node, t);
-        return 2 * n_linked > day->n_nodes && !(day->facts[t] & LINES_CHOKE);
+        return 2 * day_count_linked(day, t) > day->n_nodes && !(day->facts[t] & LINES_CHOKE);
 }
 
 /* The second of three nodes is there whenever the cluster has a quorum. */
@@ -291,6 +305,8 @@ bool day_is_down(const Day *day, Watched what, int t) {
                 return day_mail_fails(day, (int) what - FIRST_ALERT, t);
         if (what >= NODE_A)
                 return day->n_nodes > 1 && !day_node_is_linked(day, (int) what - NODE_A, t);
+        if (what == SERVER)
+                return day->server[t] & (HAS_REPORTED_FINDINGS | SERVER_IS_SILENT);
         return day->facts[t] & (watched_is_in_rack(what) ? RACK_FAILS | RACK_HANGS : causes[what]);
 }
 

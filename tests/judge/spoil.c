@@ -407,6 +407,68 @@ static bool page_blinks(const Day *day, const GArray *lines, Evidence *evidence)
         return is_changed;
 }
 
+static bool no_news_of_silence(const Day *day, const GArray *lines, Evidence *evidence) {
+        EACH (const Line, line, lines)
+                if (line->verb == STILL_DOWN && (day->server[line->at] & SERVER_IS_SILENT))
+                        mail_of(evidence, line)->level = N_LEVELS;
+        return drop_mails(evidence, N_LEVELS);
+}
+
+static bool silence_wakes_all(const Day *day, const GArray *lines, Evidence *evidence) {
+        EACH (const Line, line, lines)
+                if (line->verb == STILL_DOWN && line->level == 2 &&
+                                (day->server[line->at] & SERVER_IS_SILENT)) {
+                        move_mail(evidence, line, line->at - level_delays[2] + level_delays[0]);
+                        return true;
+                }
+        return false;
+}
+
+static bool up_until_the_deadline(const Day *day, const GArray *lines, Evidence *evidence) {
+        int n = 0;
+
+        for (int t = 0; t < evidence->end; t++)
+                if ((day->server[t] & REPORT_IS_MISSING) && !(day->server[t] & SERVER_IS_SILENT)) {
+                        evidence->of[SERVER].counts_as[t] = GREEN;
+                        n++;
+                }
+        return n > MINUTES(3);
+}
+
+static bool no_causes(const Day *day, const GArray *lines, Evidence *evidence) {
+        *evidence->of[SERVER].causes = '\0';
+        return day->has_server && lines->len > 0;
+}
+
+/* While the page waits for the next probe. */
+static bool hourly_bound_grows(const Day *day, const GArray *lines, Evidence *evidence) {
+        const Duration bound = { day->end + MINUTES(5), .is_bound = true };
+
+        evidence->of[HOURLY].moments[day->end / MOMENT_EVERY] = (Totals){ true, bound, bound, bound.down };
+        return day->all_facts & HOURLY_FAILS;
+}
+
+static bool reword_report(Evidence *evidence, const char *find, const char *replace) {
+        GString *report = g_string_new(evidence->report);
+        const unsigned n = g_string_replace(report, find, replace, /* limit= */ 0);
+
+        g_free(evidence->report);
+        evidence->report = g_string_free(report, /* free_segment= */ FALSE);
+        return n > 0;
+}
+
+static bool more_incidents(const Day *day, const GArray *lines, Evidence *evidence) {
+        return day->n_incidents > 0 && reword_report(evidence, " incident", "2 incident");
+}
+
+static bool jobs_in_the_average(const Day *day, const GArray *lines, Evidence *evidence) {
+        return (day->all_facts & JOB_FAILED) && reword_report(evidence, "100.000", "95.000");
+}
+
+static bool report_without_doubt(const Day *day, const GArray *lines, Evidence *evidence) {
+        return day->n_nodes == 1 && reword_report(evidence, " or more", "");
+}
+
 static const struct {
         const char *name;
         Spoiler spoil;
@@ -444,6 +506,14 @@ static const struct {
         { "No STABLE", no_stable },
         { "RECOVERED promises a later level STABLE", empty_promise },
         { "Page green for one minute in five", page_blinks, .is_rare = true },
+        { "No news of a death behind findings", no_news_of_silence, .is_rare = true },
+        { "Such a death wakes the last level with the first", silence_wakes_all, .is_rare = true },
+        { "A dead server is up until its deadline", up_until_the_deadline },
+        { "No causes of a server in the history", no_causes },
+        { "A bound of the hourly check exceeds the truth", hourly_bound_grows, .is_rare = true },
+        { "The report counts 12 incidents for one", more_incidents, .is_rare = true },
+        { "A failed job lowers the report's availability", jobs_in_the_average, .is_rare = true },
+        { "The report drops \"or more\"", report_without_doubt },
 };
 
 /* ---- the table ---- */
@@ -453,13 +523,16 @@ typedef struct Row {
 } Row;
 
 /* Apart from the known failures, so the table also shows if their list hides too much. */
-static bool is_lawful(GArray *known, const Day *day, const Evidence *evidence) {
+static bool is_convicted(GArray *known, const Day *day, const Evidence *evidence, bool reads_report) {
         g_autoptr(GArray) breaches = laws_broken(day, evidence);
 
-        EACH (const Breach, breach, breaches)
-                if (!known_failures_note(known, day, breach))
-                        return false;
-        return true;
+        EACH (const Breach, breach, breaches) {
+                const bool counts = reads_report || !g_str_has_prefix(breach->clause, "report-");
+
+                if (counts && !known_failures_note(known, day, breach))
+                        return true;
+        }
+        return false;
 }
 
 /* Returns whether the day was lawful. */
@@ -468,7 +541,7 @@ static bool spoil_day(GArray *known, const Day *day, Row *rows) {
         g_autoptr(Evidence) evidence = everyday_play(day);
         g_autoptr(GArray) lines = mails_read(evidence, &unread);
 
-        if (!is_lawful(known, day, evidence))
+        if (is_convicted(known, day, evidence, /* reads_report= */ true))
                 return false;
         for (size_t i = 0; i < G_N_ELEMENTS(ways); i++) {
                 g_autoptr(Evidence) spoiled = evidence_copy(evidence);
@@ -476,7 +549,8 @@ static bool spoil_day(GArray *known, const Day *day, Row *rows) {
                 if (!ways[i].spoil(day, lines, spoiled))
                         continue;
                 rows[i].n_changed++;
-                if (is_lawful(known, day, spoiled))
+                /* A way that spoils all other outputs alike must not be convicted by the true report. */
+                if (!is_convicted(known, day, spoiled, !g_str_equal(spoiled->report, evidence->report)))
                         (void) printf("acquitted: %s: %s\n", ways[i].name, day->name);
                 else
                         rows[i].n_convicted++;
@@ -490,7 +564,7 @@ static unsigned sampled_every(const Day *day) {
                 return g_str_has_prefix(day->name, "night/one/site/") ? 3 : G_MAXUINT;
         if (day->n_nodes > 1)
                 return 331;
-        if (g_str_has_suffix(day->name, "/alone"))
+        if (g_str_has_suffix(day->name, "/alone") || g_str_has_prefix(day->name, "story/"))
                 return 1;
         return day->n_levels > 1 ? 7 : 43;
 }

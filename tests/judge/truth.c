@@ -63,7 +63,10 @@ static bool is_out_of_sight(const Trial *trial, int t) {
 
         if (!day_has_quorum(day, t))
                 return false;
-        if (day->n_nodes > 1 && trial->what == CRON) /* until its deadline, nothing is missing */
+        if (trial->what == SERVER) /* until its deadline, nothing is missing */
+                return (day->server[t] & day->server[MAX(t - SERVER_GRACE, 0)] & REPORT_IS_MISSING) &&
+                       !day_node_is_linked(day, day_cron_node(day), t);
+        if (day->n_nodes > 1 && trial->what == CRON) /* likewise */
                 return (day->facts[t] & CRON_OVERDUE) && !day_node_is_linked(day, day_cron_node(day), t);
         if (day->n_nodes > 1)
                 return trial->what == PRINTER && !day_node_is_linked(day, 2, t);
@@ -76,7 +79,7 @@ static unsigned traits_of(const Trial *trial, int t) {
         unsigned traits = 0;
 
         traits |= day_is_down(trial->day, trial->what, t) ? IS_DOWN : 0;
-        traits |= site & IN_WINDOW ? IS_PLANNED : 0;
+        traits |= (facts & IN_WINDOW) && trial->what == day_window_covers(trial->day) ? IS_PLANNED : 0;
         traits |= site & DISABLED ? IS_DISABLED : 0;
         traits |= day_is_flaky(trial->day, trial->what, t) ? IS_FLAKY : 0;
         traits |= day_has_quorum(trial->day, t) ? 0 : NO_MAJORITY;
@@ -104,6 +107,37 @@ static void excuse_cron(Trial *trial) {
                         trial->traits[t] &= ~(IS_DOWN | IS_OUTAGE | HAS_FAILED);
                 if (!has_skipped || t < known_from)
                         trial->traits[t] &= ~IS_VISIBLE;
+        }
+}
+
+/* If a report is missing in a window, the server gets its whole time again, as a job does. And while no node
+ * takes reports, the nodes cannot know whether a finding lasts. */
+static void add_server_traits(Trial *trial) {
+        const Day *day = trial->day;
+        int known_from = 0;
+
+        for (int t = 0; t < trial->end; t++) {
+                if (!(day->server[t] & REPORT_IS_MISSING))
+                        known_from = 0;
+                else if (is(trial, IS_PLANNED, t))
+                        known_from = t + SERVER_EVERY + SERVER_GRACE;
+                if (t < known_from || !day_node_is_linked(day, day_cron_node(day), t))
+                        trial->traits[t] &= ~IS_VISIBLE;
+                if ((day->server[t] & (FINDINGS | SERVER_IS_DEAD)) && !is(trial, IS_PLANNED, t))
+                        trial->traits[t] |= IS_BROKEN;
+        }
+}
+
+static void find_unconfirmed(Trial *trial) {
+        bool will_be_missing = false;
+
+        for (int t = trial->end - 1; t >= 0; t--) {
+                const unsigned facts = trial->day->server[t];
+
+                will_be_missing = !(facts & SERVER_REPORTS) &&
+                                  (will_be_missing || (facts & REPORT_IS_MISSING));
+                if (will_be_missing && (facts & HAS_REPORTED_FINDINGS) && !(facts & SERVER_IS_SILENT))
+                        trial->traits[t] |= IS_UNCONFIRMED;
         }
 }
 
@@ -148,6 +182,10 @@ void trial_find_traits(Trial *trial) {
                 trial->traits[t] = traits_of(trial, t);
         if (trial->what == CRON)
                 excuse_cron(trial);
+        if (trial->what == SERVER) {
+                add_server_traits(trial);
+                find_unconfirmed(trial);
+        }
         if (day_is_ever_flaky(trial->day, trial->what))
                 find_seeming_outages(trial);
         find_acknowledged(trial);
@@ -203,8 +241,19 @@ int count_turns_to(const Trial *trial, Colour colour) {
         return n;
 }
 
+/* A finding or a death that joins another one. */
+static int count_further_faults(const Trial *trial) {
+        const unsigned faults = FINDINGS | SERVER_IS_DEAD;
+        const guint8 *server = trial->day->server;
+        int n = 0;
+
+        for (int t = 1; trial->what == SERVER && t < trial->end; t++)
+                n += (server[t - 1] & faults) && (server[t] & ~server[t - 1] & faults);
+        return n;
+}
+
 int count_causes(const Trial *trial) {
-        return count_stretches(trial, IS_DOWN, 0, trial->end) +
+        return count_further_faults(trial) + count_stretches(trial, IS_DOWN, 0, trial->end) +
                count_stretches(trial, IS_FLAKY, 0, trial->end) +
                count_stretches(trial, IS_BLIND, 0, trial->end) +
                (count(trial, IS_FLAKY, 0, trial->end) - 1) / ONE_CAUSE;

@@ -22,6 +22,8 @@ typedef enum Trait {
         NODE_TROUBLE = 1 << 9, /* of any node */
         IS_ACKNOWLEDGED = 1 << 10,
         SEEMS_DOWN = 1 << 11, /* it is flaky, and so many probes fail in a row that the page is red */
+        IS_BROKEN = 1 << 12,  /* a server is dead or has a finding, whether or not the nodes can know yet */
+        IS_UNCONFIRMED = 1 << 13, /* a server has reported findings, and its next report will be missing */
         IS_BLIND = NO_MAJORITY | OUT_OF_SIGHT | IS_DISABLED,
 } Trait;
 
@@ -29,7 +31,8 @@ typedef enum Trait {
 typedef struct Trial {
         const Day *day;
         Watched what;
-        const Outputs *outputs;
+        const Evidence *evidence;
+        const Outputs *outputs;  /* about it */
         const GArray *lines;     /* about it */
         const GArray *all_lines; /* of the day */
         int end;                 /* of the play */
