@@ -23,6 +23,7 @@ quptime-beat host [OPTION...]
   --test              host: Report now, to every node, and print the results
   --limit PERCENT     host: Report file systems that are fuller than this (default: 90)
   --ignore-file FILE  host: Skip the units and mount points in this file (default: /etc/quptime-beat/ignore)
+  --finder-dir DIR    host: Report each line that the programs here print (default: /etc/quptime-beat/finders)
   --state-dir DIR     host: Remember the last report here (default: /run/quptime-beat)'
 }
 

@@ -10,6 +10,7 @@ run_finder() { # SUBJECT COMMAND
 find_all() {
         run_finder units find_in_units
         run_finder "file systems" find_in_disks
+        run_finder finders find_with_programs
 }
 
 # New findings come first, and the others keep their order.
@@ -20,9 +21,9 @@ order_findings() {
                 END { for (i = 1; i <= n; i++) if (old[i] in remains) print old[i] }'
 }
 
-# The nodes keep 30 findings. One more tells them that the list goes on.
+# The nodes keep 30 findings. One more tells them that the list goes on. curl would take a leading @ for a file.
 join_findings() {
-        sed '1!s/^/; /; 31q' | tr -d '\n'
+        sed '1s/^@/ @/; 1!s/^/; /; 31q' | tr -d '\n'
 }
 
 send_findings() { # send | send_to URL
@@ -60,8 +61,9 @@ matches_any() ( # LINE PATTERN, with the names as the input
 
 test_ignore_file() {
         if [ -n "$ignored" ]; then
-                names=$(list_unit_names && list_mount_points)
+                names=$(list_unit_names && list_mount_points && list_program_subjects)
                 printf '%s\n' "$ignored" | while read -r line && read -r pattern; do
+                        [ "$pattern" = "${pattern#container }" ] || continue # only broken ones are known
                         printf '%s\n' "$names" 2>/dev/null | matches_any "$line" "$pattern" ||
                                 warn "$beat_ignore_file: \"$pattern\" ignores nothing. No unit or watched mount point matches it."
                 done
@@ -76,6 +78,7 @@ print_advice() {
                 echo "To skip a unit or a mount point, add its name as a line to $beat_ignore_file."
                 ! has_systemd || echo 'To clear an old failure of a unit, run "systemctl reset-failed".'
         fi
+        advise_on_programs
         if list_mounts | grep -q '^zfs '; then
                 warn "ZFS pools are not measured, only their datasets. A pool can be almost full without a finding."
         fi

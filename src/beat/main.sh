@@ -10,6 +10,7 @@ set_option() { # NAME VALUE
         *://*) refuse "$1 takes no URL. Save the URL in a file that only this user can read." ;;
         *--url-file:*) beat_url_file=$2 ;;
         host--ignore-file:*) beat_ignore_file=$2 ;;
+        host--finder-dir:*) beat_finder_dir=$2 ;;
         host--state-dir:*) beat_state_dir=$2 ;;
         host--limit:[1-9] | host--limit:[1-9][0-9]) beat_limit=$2 ;;
         host--limit:*) refuse "--limit takes a number from 1 to 99." ;;
@@ -18,7 +19,7 @@ set_option() { # NAME VALUE
 }
 
 beat_verb=${1:-} beat_url_file='' beat_line='' beat_no_output='' beat_test='' beat_limit=90
-beat_ignore_file=/etc/quptime-beat/ignore beat_state_dir=/run/quptime-beat
+beat_ignore_file=/etc/quptime-beat/ignore beat_state_dir=/run/quptime-beat beat_finder_dir=/etc/quptime-beat/finders
 case $beat_verb in
 run) shift ;;
 host) shift && beat_url_file=/etc/quptime-beat/host.url ;;
@@ -34,7 +35,9 @@ while [ $# -gt 0 ]; do
         run:--no-output) beat_no_output=yes ;;
         host:--test) beat_test=yes ;;
         "$beat_verb":--*=*) set_option "${1%%=*}" "${1#*=}" ;;
-        *:--url-file | *:--shell | *:--ignore-file | *:--state-dir | *:--limit) set_option "$1" "${2:-}" && shift ;;
+        *:--url-file | *:--shell | *:--ignore-file | *:--state-dir | *:--finder-dir | *:--limit)
+                set_option "$1" "${2:-}" && shift
+                ;;
         "$beat_verb":-*) refuse "\"$beat_verb\" has no option $1." ;;
         *) break ;;
         esac

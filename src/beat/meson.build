@@ -6,3 +6,8 @@ configure_file(
         install_dir: get_option('bindir'),
         install_mode: 'rwxr-xr-x',
 )
+install_data(
+        'finders/containers',
+        install_dir: get_option('datadir') / 'quptime-beat' / 'finders',
+        install_mode: 'rwxr-xr-x',
+)

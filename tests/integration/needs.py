@@ -14,7 +14,7 @@ import sys
 PACKAGES = {
     **{name: name for name in (
         "apprise", "borgmatic", "curl", "dbus-daemon", "fish", "glewlwyd", "gpg", "mandoc", "microsocks", "openssl",
-        "busybox", "cron", "dash",
+        "busybox", "cron", "dash", "podman",
         "prometheus", "prometheus-blackbox-exporter", "slapd", "squid", "strace", "tmux", "wireguard-go", "xdotool",
         "zsh", "chromium-headless-shell", "cockpit-bridge", "sudo")},
     "/usr/lib/dovecot/imap-login": "dovecot-imapd",

@@ -192,6 +192,7 @@ def server_without_a_daemon(suite):
         run(DEBIAN_ROOT, root, build(suite, NEW), "sh", "-ec", f"""
             apt-get -qq update; apt-get -qq install ./quptime-beat_*.deb
             test "$(quptime-beat --version)" = "quptime-beat {NEW}"; command -v curl; test ! -e /usr/bin/quptimed
+            test -x /usr/share/quptime-beat/finders/containers
             test -e /lib/systemd/system/quptime-beat.timer; test -z "$(find /etc -name 'quptime*')"
             apt-get -qq install ./quptime_*.deb; mkdir /etc/quptime-beat
             apt-get -qq purge quptime-beat; test -z "$(find /etc /usr /lib/ -name '*quptime-beat*')" """)

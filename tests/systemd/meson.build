@@ -25,6 +25,17 @@ test(
         env: {'QUPTIME_BUILD': meson.project_build_root(), 'QUPTIME_PATIENCE': patience},
 )
 
+test(
+        'systemd-containers',
+        python,
+        args: ['-B', files('test_containers.py')],
+        suite: ['systemd', 'release'],
+        protocol: 'tap',
+        timeout: 3000,
+        depends: installed,
+        env: {'QUPTIME_BUILD': meson.project_build_root(), 'QUPTIME_PATIENCE': patience},
+)
+
 # the same files without root and without systemd
 test(
         'installed-files',

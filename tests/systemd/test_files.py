@@ -50,6 +50,7 @@ def test_every_file_has_its_place():
         files = {str(path.relative_to(place)) for path in place.rglob("*") if path.is_file()}
         for pattern in (
             r".*/bin/quptime-import", r".*/man1/quptime-import\.1", r".*/share/quptime/quptime_import/main\.py",
+            r".*/share/quptime-beat/finders/containers",
             r".*/bin/quptime-beat", r".*/man1/quptime-beat\.1", r".*/system-preset/80-quptime-beat\.preset",
             r".*lib/systemd/system/quptime-beat\.service", r".*lib/systemd/system/quptime-beat\.timer",
             r".*/bin/quptimed", r".*/bin/quctl", r".*/man1/quctl\.1", r".*/man8/quptimed\.8", r".*/man8/quptime\.service\.8",
