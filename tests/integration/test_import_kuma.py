@@ -114,6 +114,15 @@ def test_monitors():
     assert all(notice in about_the_file(done) for notice in ("index for each array", "the escapes", "the quotes"))
 
 
+def test_docker_monitors_become_lists():
+    monitors = {"shop": {}, "/db": {}, "blog": {"docker_host": 2}, "old": {"active": False}, "no": {"upsideDown": True}}
+    done = convert("uptime-kuma", {"monitorList": [{**NEW, "id": 9, "name": "web"}] + [
+        {**NEW, "id": i, "name": name, "type": "docker", "docker_container": name, "docker_host": 1, **more}
+        for i, (name, more) in enumerate(monitors.items(), 1)]})
+    for host, names in (1, "db shop"), (2, "blog"):
+        assert f"host {host}, write this to /etc/quptime-beat/containers: {names}\n" in done.stderr, done.stderr
+
+
 URL = "https://a.test/hunter"
 MAIL = {"smtpHost": "a.test", "smtpFrom": "q@a.test", "smtpTo": "a@a.test"}
 PAGERDUTY = {"pagerdutyIntegrationKey": "k" * 32}

@@ -28,7 +28,7 @@ SITES = [
     ({"url": "https://a.test/$KEY"}, {"target": "https://a.test/hunter"}, "all local users"),
     ({"url": "$QUPTIME_UNSET"}, None, "QUPTIME_UNSET is not set"),
     ({"url": "https://a.test/?$top=1&a=$DYNAMIC_RANDOM_NUMBER"}, {"target": "https://a.test/?$top=1&a=1"}, "fixed"),
-    ({"maxResponseTime": 800}, {"slower_than": "800ms"}, "degraded"),
+    ({"maxResponseTime": 800, "tags": ["a"]}, {"slower_than": None}, "second check"),
     ({"__dangerous__insecure": True}, {"insecure": True}, None),
     ({"__dangerous__disable_verify_host": True}, {"insecure": True}, "neither"),
     ({"__dangerous__body_down": "a", "__dangerous__body_down_if_text_missing": "b"},
@@ -44,7 +44,7 @@ SITES = [
     ({"check": "ws", "url": "wss://a.test"}, {"target": "https://a.test", "expect_status": "101"}, None),
     ({"type": "globalping", "url": "a.test", "location": "Oslo"}, {"target": "https://a.test", "ip": 4}, "location"),
     ({"type": "globalping", "check": "tcp-ping", "maxResponseTime": 90},
-     {"type": "icmp", "target": "a.test", "conditions": ["rtt <= 90ms"]}, "degraded"),
+     {"type": "icmp", "target": "a.test", "conditions": None}, "second check"),
 ]
 
 
@@ -54,6 +54,9 @@ def test_upptime():
     with folder({".upptimerc.yml": content}) as place:
         done = run("upptime", place, KEY="hunter")
     expect(done, numbered(SITES))
+    web, ping = (site["name"] for site in sites if "maxResponseTime" in site)
+    expect(done, {f"{web}-slow": ({"slower_than": "800ms", "depends_on": [web], "after": "8m", "tags": None}, None),
+                  f"{ping}-slow": ({"conditions": ["rtt <= 90ms"], "depends_on": [ping]}, None)})
     lines = about_the_file(done).splitlines()
     assert "add an alert" in lines[0] and "owner and status-website" in lines[-1], lines
 

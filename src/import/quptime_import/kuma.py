@@ -7,6 +7,7 @@ import json
 import pathlib
 import time
 import zoneinfo
+from typing import Any
 
 from . import alerts, kuma_checks, kuma_data
 from .fields import Entry, duration, mapped, tag
@@ -188,6 +189,21 @@ def from_family(result: Result, family: list[Row], alert_names: dict[str, str]) 
             "disabled": not all(member.get("active", True) for member in family)}
 
 
+def list_containers(result: Result, monitors: dict[Any, Row]) -> None:
+    """A monitor that is paused or upside down names no container that must run."""
+    by_host = collections.defaultdict(set)
+    for row in (row for row in monitors.values() if row.get("type") == "docker"):
+        with result.converting(row.get("name")):
+            is_active = all(Source(member).flag("active", True) for member in family_of(row, monitors))
+            monitor = Source(row)
+            if is_active and not monitor.flag("upside_down") and "docker_container" in monitor:
+                by_host[monitor.text("docker_host")].add(monitor.text("docker_container").strip("/ "))
+    for host, containers in by_host.items():
+        server = f"Kuma's Docker host {host}" if len(by_host) > 1 else "the Docker host"
+        result.note(f"on {server}, write this to /etc/quptime-beat/containers: {' '.join(sorted(containers))}",
+                    Rank.LOST)
+
+
 def convert(result: Result, path: pathlib.Path) -> None:
     data = kuma_data.read(path)
     monitors, proxies = ({row["id"]: row for row in rows} for rows in (data.monitors, data.proxies))
@@ -207,6 +223,7 @@ def convert(result: Result, path: pathlib.Path) -> None:
             name = result.add_check(row.get("name") or "", check, interval, timeout)
             for member in family:
                 checks_below[member["id"]].append(name)
+    list_containers(result, monitors)
     for window in data.windows or []:
         with result.converting(window.get("title")):
             checks = dict.fromkeys(name for member in window["monitors"] for name in checks_below[member])

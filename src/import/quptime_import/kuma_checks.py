@@ -222,6 +222,8 @@ def convert_kind(result: Result, kind: str, monitor: Source, row: Row) -> Entry:
         return ntp(result, monitor)
     if kind == "push":
         return push(monitor, row)
+    if kind == "docker":
+        raise Skip('the type docker is not supported; watch its server with the finder "containers" of quptime-beat(1)')
     if kind == "system-service":
         raise Skip("the node of the service is not known; add a check of the type unit")
     raise unsupported("type", kind)

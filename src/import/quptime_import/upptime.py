@@ -100,19 +100,24 @@ def derived_name(site: dict[str, Any]) -> tuple[str, str]:
     return names.of_target(url), " ".join([url, *(str(site[key]) for key in ("check", "port") if site.get(key))])
 
 
+def second_check(name: str, check: Entry, limit: str) -> Entry:
+    """As in "Slow, but working" of docs/checks.md."""
+    stricter: Entry = {"conditions": [f"rtt <= {limit}"]} if check["type"] == "icmp" else {"slower_than": limit}
+    return {**check, **stricter, "tags": [], "depends_on": [name], "after": "8m",
+            "ignore_expiry": check["type"] == "http"}
+
+
 def convert_site(result: Result, site: Source, name: str, interval: float) -> None:
     name = site.text("name") or site.text("slug") or name
     check: Entry = {**probe(result, site), "tags": [tag(text) for text in site.texts("tags")]}
     limit_ms = site.number("maxResponseTime")
     has_time = check["type"] != "tls" and check.get("expect_status") != "101"
     timeout = (site.number("requestTimeout") or 60) if has_time and check["type"] == "http" else 0
-    if has_time and 0 < limit_ms < (timeout or TIMEOUT_DEFAULT) * 1000:
-        result.note(DEGRADED)
-        if check["type"] == "icmp":
-            check["conditions"] = [f"rtt <= {duration(limit_ms / 1000)}"]
-        else:
-            check["slower_than"] = duration(limit_ms / 1000)
-    result.add_check(name, check, interval, timeout or (5 if check["type"] == "tcp" else 0))
+    timeout = timeout or (5 if check["type"] == "tcp" else 0)
+    name = result.add_check(name, check, interval, timeout)
+    if has_time and 0 < limit_ms < min(timeout or TIMEOUT_DEFAULT, interval) * 1000:
+        result.add_check(f"{name}-slow", second_check(name, check, duration(limit_ms / 1000)), interval, timeout)
+        result.note("maxResponseTime is now a second check, NAME-slow; to show it on a page, use --degraded-by")
     result.note_keys((key for key in PAGE_KEYS if site.values.pop(key, None)), Rank.SERVER)
     result.note_keys(key for key in ("connectTimeout", "maxRetries") if site.values.pop(key, None))
     site.ignore("verbose")

@@ -18,7 +18,7 @@ from .source import Skip, Unreadable
 DISPENSABLE = {"subject_template", "body_template", "tags", "token", "slower_than", "smtp_port", "priority",
                "remind", "description"}
 REFERENCES = (("checks", "alert_ids", "alerts"), ("checks", "suppress_alert_ids", "alerts"),
-              ("maintenance", "checks", "checks"))
+              ("checks", "depends_on", "checks"), ("maintenance", "checks", "checks"))
 BATCH_CHARACTERS = 2 * 1024 * 1024  # so that a batch stays below what quctl reads
 
 
@@ -34,7 +34,8 @@ def run(quctl: str, text: str, *options: str) -> subprocess.CompletedProcess[str
 
 def as_line(kind: str, entry: Entry) -> str:
     """A configuration with only this entry, and so without references."""
-    alone = {key: value for key, value in entry.items() if key not in ("alert_ids", "suppress_alert_ids", "checks")}
+    references = {field for _, field, _ in REFERENCES}
+    alone = {key: value for key, value in entry.items() if key not in references}
     line = json.dumps({kind: [{**alone, "all": True} if kind == "maintenance" else alone]}, ensure_ascii=False)
     return re.sub(r"[\x7f-\x9f\u2028\u2029\ud800-\udfff\ufeff\ufffe\uffff]",
                   lambda unprintable: f"\\u{ord(unprintable[0]):04x}", line) + "\n"
