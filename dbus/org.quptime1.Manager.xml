@@ -780,9 +780,9 @@
       - folded (b): its group is shown as one row
       - state (s): up, down, maintenance, paused or unknown
       - waiting (b): the state is unknown, but the first result is not overdue
-      - degraded (b): the state is up, but the check has the mark "unstable"
+      - degraded (b): the state is up, but the check has the mark "unstable", or its check in degraded_by is down
       - up, down, maintenance, blind, longest (t): seconds in 90 days; blind is the time that was not observed
-      - unstable (t): the part of up in which the check was unstable
+      - unstable (t): the part of up in which the service was degraded in this way
       - incidents (t): their number
       - at_least (b): down and longest are lower bounds
       - days (aa{sv}): runs of equal days, with count (t), up (b), and the seconds of one day in down, maintenance,

@@ -3,7 +3,7 @@
 <!-- SPDX-License-Identifier: LGPL-2.1-or-later -->
 <!--
   The settings of a status page. Its path is /org/quptime1/page/ID, escaped by sd_bus_path_encode(3). Use
-  Manager.ListPages() to read its labels, logo and style sheet, and Manager.GetPage() to read what it shows.
+  Manager.ListPages() to read its labels, degraded_by, logo and style sheet, and Manager.GetPage() to read what it shows.
 -->
 <node>
   <interface name="org.quptime1.Page">

@@ -47,7 +47,8 @@ static bool holds_recipients_or_conditions(const Difference *difference) {
 static bool is_of_page_items(const Difference *difference) {
         const ObjectType *item = difference->field->object;
 
-        return item == &page_group_type || item == &page_label_type || item == &page_link_type;
+        return item == &page_group_type || item == &page_label_type || item == &page_link_type ||
+               item == &page_degrader_type;
 }
 
 static bool is_list(const Difference *difference) {
@@ -107,6 +108,10 @@ static void add_page_items(
                 FOREACH (const PageLabel, label, page->labels)
                         g_ptr_array_add(entries, g_strconcat(check_name_of(value, label->check), "=",
                                                                  label->label, NULL));
+        } else if (type == &page_degrader_type) {
+                FOREACH (const PageDegrader, degrader, page->degraded_by)
+                        g_ptr_array_add(entries, g_strconcat(check_name_of(value, degrader->check), "=",
+                                                                 check_name_of(value, degrader->by), NULL));
         } else {
                 FOREACH (const PageLink, link, page->links)
                         g_ptr_array_add(entries, g_strconcat(link->text, "=", link->url, NULL));

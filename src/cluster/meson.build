@@ -33,6 +33,7 @@ room_sources = files(
         'plan.c',
         'record.c',
         'recent-versions.c',
+        'second-checks.c',
         'shared-checks.c',
         'side-effects.c',
         'silent.c',

@@ -89,6 +89,14 @@ GArray *page_checks(const Value *value, const Page *page, size_t *ret_omitted) {
         return shown;
 }
 
+const Check *page_degrader_of(const Value *value, const Page *page, const Check *check) {
+        FOREACH (const PageDegrader, degrader, page->degraded_by)
+                if (g_strcmp0(degrader->check, check->id) == 0 ||
+                                g_strcmp0(degrader->check, check->name) == 0)
+                        return dependencies_find(value, degrader->by ?: "");
+        return NULL;
+}
+
 GPtrArray *page_badges(const Page *page, const GArray *shown) {
         GPtrArray *badges = g_ptr_array_new_with_free_func(page_badge_free_item);
         g_autoptr(GHashTable) owners = g_hash_table_new(g_str_hash, g_str_equal);

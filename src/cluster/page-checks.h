@@ -16,6 +16,8 @@ typedef struct PageCheck {
 /* Of PageCheck, in the order of the page, at most PAGE_CHECKS_MAX: tagged checks give way to named ones.
  * The caller frees the array. ret_omitted may be NULL. */
 GArray *page_checks(const Value *value, const Page *page, size_t *ret_omitted);
+/* The second check that degrades this one on the page, or NULL. */
+const Check *page_degrader_of(const Value *value, const Page *page, const Check *check);
 /* Of PageBadge: an address for the label of each shown check, then the other ones that the page keeps. Equal
  * labels get "api", "api-2" and so on. The array frees its elements. */
 GPtrArray *page_badges(const Page *page, const GArray *shown);

@@ -148,6 +148,15 @@ static void follow_all(Renaming *renaming, char **references) {
                 *end = NULL;
 }
 
+static void follow_degraders(Renaming *renaming, GPtrArray *degraders) {
+        for (unsigned i = list_length(degraders); i > 0; i--) {
+                PageDegrader *degrader = degraders->pdata[i - 1];
+
+                if (!follow(renaming, &degrader->check) || !follow(renaming, &degrader->by))
+                        (void) page_degrader_free(g_ptr_array_remove_index(degraders, i - 1));
+        }
+}
+
 /* A page stays, even if it shows nothing any more, because visitors know its address. */
 static void update_pages(Plan *plan, Renaming *renaming) {
         g_autoptr(GPtrArray) pages = value_in_order(renaming->after, RECORD_PAGE);
@@ -161,6 +170,7 @@ static void update_pages(Plan *plan, Renaming *renaming) {
                 for (unsigned i = list_length(page->labels); i > 0; i--)
                         if (!follow(renaming, &((PageLabel *) page->labels->pdata[i - 1])->check))
                                 (void) page_label_free(g_ptr_array_remove_index(page->labels, i - 1));
+                follow_degraders(renaming, page->degraded_by);
                 if (page_equal(page, old))
                         continue;
                 page->revision = plan->meta->version;

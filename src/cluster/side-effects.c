@@ -13,6 +13,7 @@
 #include "cluster/dependencies.h"
 #include "cluster/hosts.h"
 #include "cluster/page-checks.h"
+#include "cluster/second-checks.h"
 #include "config/diagnostic.h"
 #include "config/own-host.h"
 #include "model/page-css.h"
@@ -611,7 +612,7 @@ bool side_effects_are_possible(const Value *before) {
         for (size_t i = 0; i < n; i++) {
                 const Check *check = records[i]->object;
 
-                if (check->type == CHECK_BEAT || check->nodes)
+                if (check->type == CHECK_BEAT || check->nodes || check_may_be_second(check))
                         return true;
         }
         records = value_slice(before, RECORD_ALERT, &n);
@@ -635,6 +636,15 @@ static bool matters(const Changed *changed) {
         return false;
 }
 
+/* Adding a check must not cost a pass over all checks. */
+static bool has_lost_a_target(const Comparison *c) {
+        FOREACH (const Changed, changed, c->changed)
+                if (changed->old && (!changed->new || g_strcmp0(changed->old->target,
+                                                                      changed->new->target) != 0))
+                        return true;
+        return false;
+}
+
 void side_effects_warn(const Value *before, const Value *after, GPtrArray *warnings) {
         g_autoptr(GPtrArray) changed = g_ptr_array_new_with_free_func(g_free);
         Comparison c = { before, after, changed, warnings };
@@ -653,6 +663,8 @@ void side_effects_warn(const Value *before, const Value *after, GPtrArray *warni
         compare_windows(&c);
         compare_alerts(&c);
         compare_dependencies(&c);
+        if (has_lost_a_target(&c))
+                second_checks_warn(before, after, warnings);
         compare_beats(&c);
         compare_receivers(&c);
         compare_beat_keys(&c);

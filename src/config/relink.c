@@ -225,6 +225,11 @@ static void relink_section(const Relink *relink, const Page *page, char *const *
         }
 }
 
+/* A name stays a name, unless the check was renamed. */
+static char *reference_to(const Check *target, const char *saved) {
+        return g_str_equal(saved, target->name) ? target->name : target->id;
+}
+
 static void relink_label(const Relink *relink, const PageLabel *saved, Page *page) {
         const Check *target = lost_target(relink, &relink->checks, saved->check);
 
@@ -238,10 +243,29 @@ static void relink_label(const Relink *relink, const PageLabel *saved, Page *pag
 
         page->labels = page->labels ?: object_list_new(&page_label_type);
         g_ptr_array_add(page->labels,
-                        page_label_copy(&(PageLabel){ .check = g_str_equal(saved->check, target->name)
-                                                                               ? target->name
-                                                                               : target->id,
+                        page_label_copy(&(PageLabel){ .check = reference_to(target, saved->check),
                                         .label = saved->label }));
+}
+
+static void relink_degrader(const Relink *relink, const PageDegrader *saved, Page *page) {
+        const Targets *checks = &relink->checks;
+        const Check *check = target_of(relink, checks, saved->check),
+                    *by = target_of(relink, checks, saved->by);
+        const bool was_lost =
+                        lost_target(relink, checks, saved->check) || lost_target(relink, checks, saved->by);
+
+        if (!was_lost || !check || !by)
+                return;
+        FOREACH (const PageDegrader, degrader, page->degraded_by)
+                if (g_hash_table_lookup(checks->after, degrader->check ?: "") == check)
+                        return;
+        if (list_length(page->degraded_by) >= PAGE_DEGRADERS_MAX)
+                return leave_out(relink, checks, by, "the page has no room for another second check");
+
+        page->degraded_by = page->degraded_by ?: object_list_new(&page_degrader_type);
+        g_ptr_array_add(page->degraded_by,
+                        page_degrader_copy(&(PageDegrader){
+                                        reference_to(check, saved->check), reference_to(by, saved->by) }));
 }
 
 static void relink_page(const Relink *relink, const Page *saved, Page *page) {
@@ -256,6 +280,8 @@ static void relink_page(const Relink *relink, const Page *saved, Page *page) {
         }
         FOREACH (const PageLabel, label, saved->labels)
                 relink_label(relink, label, page);
+        FOREACH (const PageDegrader, degrader, saved->degraded_by)
+                relink_degrader(relink, degrader, page);
 }
 
 /* ---- the document ---- */

@@ -137,6 +137,25 @@ static int validate_label(const Page *page, unsigned index, Diagnostic **reterr)
         return 0;
 }
 
+static int validate_degrader(const Page *page, unsigned index, Diagnostic **reterr) {
+        const PageDegrader *degrader = page->degraded_by->pdata[index];
+        char *text;
+
+        if (name_validate(degrader->check, &text) < 0)
+                return refuse(reterr, "check", text);
+        if (name_validate(degrader->by, &text) < 0)
+                return refuse(reterr, "by", text);
+        if (g_str_equal(degrader->check, degrader->by))
+                return refuse(reterr, "by", g_strdup("a check cannot degrade itself; name a second check"));
+        for (unsigned i = 0; i < index; i++)
+                if (g_str_equal(((const PageDegrader *) page->degraded_by->pdata[i])->check,
+                                    degrader->check))
+                        return refuse(reterr, "check",
+                                        g_strdup_printf("\"%s\" can have only one second check",
+                                                        degrader->check));
+        return 0;
+}
+
 /* NULL: there is none. */
 static const char *link_problem(const char *url) {
         const size_t scheme = page_link_scheme(url);
@@ -190,6 +209,8 @@ int page_validate(const Page *page, Diagnostic **reterr) {
                 r = in_list(validate_group(page, i, reterr), reterr, "groups", i);
         for (unsigned i = 0; r >= 0 && i < list_length(page->labels); i++)
                 r = in_list(validate_label(page, i, reterr), reterr, "labels", i);
+        for (unsigned i = 0; r >= 0 && i < list_length(page->degraded_by); i++)
+                r = in_list(validate_degrader(page, i, reterr), reterr, "degraded_by", i);
         return r;
 }
 
@@ -222,6 +243,14 @@ int page_validate_references(
                 char *const names[] = { ((const PageLabel *) page->labels->pdata[i])->check, NULL };
 
                 r = in_list(find_unknown(names, "check", base, known, reterr), reterr, "labels", i);
+        }
+        for (unsigned i = 0; r >= 0 && i < list_length(page->degraded_by); i++) {
+                const PageDegrader *degrader = page->degraded_by->pdata[i];
+
+                r = find_unknown((char *[]){ degrader->check, NULL }, "check", base, known, reterr);
+                if (r >= 0)
+                        r = find_unknown((char *[]){ degrader->by, NULL }, "by", base, known, reterr);
+                r = in_list(r, reterr, "degraded_by", i);
         }
         return r;
 }

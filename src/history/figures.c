@@ -179,6 +179,11 @@ void slots_fill(GArray *slots, const GArray *segments) {
 
 void slots_add_marks(GArray *slots, const GArray *segments, const GPtrArray *marks) {
         g_autoptr(GArray) stretches = past_marks_stretches(marks, segments);
+
+        slots_add_unstable(slots, stretches);
+}
+
+void slots_add_unstable(GArray *slots, const GArray *stretches) {
         unsigned next = 0;
 
         for (unsigned i = 0; i < slots->len; i++) {

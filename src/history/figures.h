@@ -46,3 +46,4 @@ GArray *slots_of_hours(GTimeZone *zone, int64_t from, int64_t to);
 void slots_fill(GArray *slots, const GArray *segments);
 /* Then adds Seconds.unstable. marks: of PastMark. */
 void slots_add_marks(GArray *slots, const GArray *segments, const GPtrArray *marks);
+void slots_add_unstable(GArray *slots, const GArray *stretches); /* of Interval, in order and apart */

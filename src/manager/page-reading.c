@@ -61,6 +61,23 @@ static int read_hours(HistoryDb *db, PageBuilder *builder, unsigned index) {
         return 0;
 }
 
+static int read_degrader(HistoryReader *reader, const History *history, const Present *present,
+                PageBuilder *builder, unsigned index) {
+        const char *id = page_builder_degrader(builder, index);
+        _cleanup_(check_past_freep) CheckPast *past = NULL;
+        int r;
+
+        if (!id)
+                return 0;
+        r = history_reader_check(reader, id, &past);
+        if (r < 0)
+                return r;
+
+        present_complete(present, id, past);
+        page_builder_set_degrader_past(builder, index, past, (int64_t) history->until);
+        return 0;
+}
+
 static int read_services(HistoryDb *db, HistoryReader *reader, const History *history,
                 const Present *present, PageBuilder *builder) {
         const char *id;
@@ -69,6 +86,9 @@ static int read_services(HistoryDb *db, HistoryReader *reader, const History *hi
                 _cleanup_(check_past_freep) CheckPast *past = NULL;
                 int r;
 
+                r = read_degrader(reader, history, present, builder, i);
+                if (r < 0)
+                        return r;
                 r = history_reader_check(reader, id, &past);
                 if (r < 0)
                         return r;

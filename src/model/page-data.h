@@ -56,7 +56,7 @@ typedef struct PageService {
         char **badges; /* names, the preferred one first */
         ServiceState state;
         bool waiting;  /* the state is unknown, but the first result is not overdue */
-        bool degraded; /* the state is up, but the check has the mark "unstable" */
+        bool degraded; /* the state is up, but the check is unstable or its second check is down */
         usec_t since;  /* of the last change between up and down; 0: none */
         /* of all days */
         uint64_t up;

@@ -21,6 +21,12 @@ static const Field label_fields[] = {
 };
 const ObjectType page_label_type = OBJECT_TYPE(PageLabel, "label", label_fields);
 
+static const Field degrader_fields[] = {
+        FIELD(PageDegrader, check, FIELD_STRING, .max = NAME_MAX_BYTES),
+        FIELD(PageDegrader, by, FIELD_STRING, .max = NAME_MAX_BYTES),
+};
+const ObjectType page_degrader_type = OBJECT_TYPE(PageDegrader, "degrader", degrader_fields);
+
 static const Field link_fields[] = {
         FIELD(PageLink, text, FIELD_STRING, .max = NAME_MAX_BYTES),
         FIELD(PageLink, url, FIELD_STRING, .max = PAGE_LINK_MAX_BYTES),
@@ -89,6 +95,8 @@ static const Field page_fields[] = {
         FIELD(Page, folded, FIELD_STRV, .max = PAGE_GROUPS_MAX,
                         .gate = { LEVEL_SIXTH_RELEASE, "A page can fold groups" }),
         FIELD(Page, labels, FIELD_LIST, .object = &page_label_type, .max = PAGE_CHECKS_MAX),
+        FIELD(Page, degraded_by, FIELD_LIST, .object = &page_degrader_type, .max = PAGE_DEGRADERS_MAX,
+                        .gate = { LEVEL_EIGHTH_RELEASE, "A second check can degrade a service" }),
         FIELD(Page, badges, FIELD_LIST, .object = &page_badge_type, .max = PAGE_BADGES_MAX),
         FIELD(Page, logo, FIELD_STRING, .max = PAGE_ASSET_MAX_BYTES),
         FIELD(Page, css, FIELD_STRING, .max = PAGE_ASSET_MAX_BYTES, .flags = FIELD_TEXT),
@@ -142,6 +150,9 @@ bool page_names_check(const Page *page, const char *id_or_name) {
                         return true;
         FOREACH (const PageLabel, label, page->labels)
                 if (g_strcmp0(label->check, id_or_name) == 0)
+                        return true;
+        FOREACH (const PageDegrader, degrader, page->degraded_by)
+                if (g_strcmp0(degrader->check, id_or_name) == 0 || g_strcmp0(degrader->by, id_or_name) == 0)
                         return true;
         return strv_has(page->checks, id_or_name);
 }

@@ -19,6 +19,15 @@ typedef struct PageLabel {
 } PageLabel;
 DECLARE_OBJECT(PageLabel, page_label);
 
+#define PAGE_DEGRADERS_MAX 100 /* they fit EXTRA_FIELDS_MAX_BYTES, also with every byte escaped */
+
+/* The service of `check` is degraded while it is up and `by` is down. This puts neither on the page. */
+typedef struct PageDegrader {
+        char *check; /* ID or name, like `by` */
+        char *by;
+} PageDegrader;
+DECLARE_OBJECT(PageDegrader, page_degrader);
+
 /* A link in the header of the page. */
 typedef struct PageLink {
         char *text;
@@ -58,6 +67,8 @@ typedef struct Page {
         GPtrArray *groups; /* of PageGroup */
         char **folded;     /* names of the groups that are shown as one row; others are ignored */
         GPtrArray *labels; /* of PageLabel */
+        /* of PageDegrader */
+        GPtrArray *degraded_by;
         /* of PageBadge: addresses that the labels no longer give; cluster/plan-badges.c */
         GPtrArray *badges;
         char *logo; /* a data URL */
@@ -79,5 +90,5 @@ const Page *page_root_owner(const GPtrArray *pages, const Page *page);
 
 bool page_has_group(const Page *page, const char *name);
 
-/* Whether a list of checks or a label has exactly this text. */
+/* Whether a list of checks, a label or `degraded_by` has exactly this text. */
 bool page_names_check(const Page *page, const char *id_or_name);

@@ -9,6 +9,7 @@
 #include "cluster/page-checks.h"
 #include "cluster/periods.h"
 #include "history/figures.h"
+#include "page/degraded.h"
 #include "page/sources.h"
 
 char *public_id(const char *format, ...) {
@@ -35,6 +36,8 @@ static void source_free(void *p) {
         Source *source = p;
 
         g_free(source->check_id);
+        g_free(source->degrader_id);
+        g_clear_pointer(&source->degrader_past, g_array_unref);
         (void) history_incident_free(source->open);
         g_ptr_array_unref(source->outages);
         g_free(source);
@@ -110,6 +113,16 @@ static void add_service(
                 source->locations = known.voters;
         }
         g_ptr_array_add(builder->sources, source);
+}
+
+/* As in the bars, the second check does not count during its own maintenance, or without a verdict. */
+static void set_degrader(Source *source, const PagePresent *present, Holds *holds, const Check *degrader) {
+        const Knowledge known = present->know(degrader->id, present->userdata);
+        const bool is_covered = covered_since(holds, degrader, &known) != TIME_OPEN;
+
+        source->degrader_id = g_strdup(degrader->id);
+        if (source->service->state == SERVICE_UP && state_of(&known, is_covered) == SERVICE_DOWN)
+                source->service->degraded = true;
 }
 
 static void set_badges(const PageBuilder *builder, const Page *page, const GArray *shown) {
@@ -249,8 +262,14 @@ PageBuilder *page_builder_new(const Page *page, const PagePresent *present) {
         builder->sources = g_ptr_array_new_with_free_func(source_free);
         builder->announcements = g_ptr_array_new_with_free_func(announcement_free);
 
-        for (unsigned i = 0; i < shown->len; i++)
-                add_service(builder, present, holds, &g_array_index(shown, PageCheck, i));
+        for (unsigned i = 0; i < shown->len; i++) {
+                const PageCheck *entry = &g_array_index(shown, PageCheck, i);
+                const Check *degrader = page_degrader_of(present->value, page, entry->check);
+
+                add_service(builder, present, holds, entry);
+                if (degrader)
+                        set_degrader(builder->sources->pdata[i], present, holds, degrader);
+        }
         FOREACH (PageService, service, builder->data->services)
                 service->folded = strv_has(page->folded, service->group);
         set_badges(builder, page, shown);
@@ -280,6 +299,10 @@ const char *page_builder_check(const PageBuilder *builder, unsigned index) {
                                              : NULL;
 }
 
+const char *page_builder_degrader(const PageBuilder *builder, unsigned index) {
+        return ((const Source *) builder->sources->pdata[index])->degrader_id;
+}
+
 /* ---- the past ---- */
 
 static bool is_open(const Source *source, const PastIncident *incident) {
@@ -301,16 +324,18 @@ static GArray *segments_until_now(
         return segments;
 }
 
-static void set_days(const PageBuilder *builder, PageService *service, const CheckPast *past,
-                const GArray *segments) {
+static void set_days(const PageBuilder *builder, PageService *service, const GArray *segments,
+                const GArray *degraded) {
         g_autoptr(GArray) slots = slots_of_days(builder->zone, builder->range.start, builder->range.end);
         PageDays days[PAGE_DAYS] = {}, *run = NULL;
 
         slots_fill(slots, segments);
-        slots_add_marks(slots, segments, past->marks);
+        slots_add_unstable(slots, degraded);
+        service->unstable = 0;
         for (unsigned i = 0; i < slots->len; i++) {
                 const Slot *slot = &g_array_index(slots, Slot, i);
 
+                service->unstable += slot->seconds.unstable;
                 if (slot->day >= builder->first_day && slot->day < builder->first_day + PAGE_DAYS)
                         days[slot->day - builder->first_day] = page_days_of(&slot->seconds);
         }
@@ -458,23 +483,32 @@ void page_builder_set_announcements(PageBuilder *builder, const ClusterPast *pas
                 recall_announcement(builder->data, announcement->work, announcement->period, past->events);
 }
 
+void page_builder_set_degrader_past(
+                PageBuilder *builder, unsigned index, const CheckPast *past, int64_t until) {
+        const int64_t end = CLAMP(until, builder->range.start, builder->range.end);
+        Source *source = builder->sources->pdata[index];
+
+        g_clear_pointer(&source->degrader_past, g_array_unref);
+        source->degrader_past = timeline_segments(past->timeline, builder->range.start, end);
+}
+
 void page_builder_set_past(PageBuilder *builder, unsigned index, const CheckPast *past, int64_t until) {
         const int64_t end = CLAMP(until, builder->range.start, builder->range.end);
         Source *source = builder->sources->pdata[index];
         PageService *service = source->service;
         g_autoptr(GArray) segments =
                         segments_until_now(builder, source, past, (Interval){ builder->range.start, end });
+        g_autoptr(GArray) degraded = degraded_stretches(segments, past->marks, source->degrader_past);
         const Figures figures = figures_of(segments);
 
         service->up = figures.seconds.of[TIME_UP];
         service->down = figures.seconds.of[TIME_DOWN];
         service->maintenance = figures.seconds.of[TIME_MAINTENANCE];
         service->blind = figures.seconds.of[TIME_BLIND];
-        service->unstable = past_marks_seconds(past->marks, segments);
         service->incidents = figures.incidents;
         service->longest = figures.longest;
         service->at_least = figures_have_lower_bound(past, segments);
-        set_days(builder, service, past, segments);
+        set_days(builder, service, segments, degraded);
         if (builder->outages_from < builder->range.start) {
                 g_array_unref(segments);
                 segments = segments_until_now(

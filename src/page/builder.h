@@ -27,11 +27,16 @@ DEFINE_CLEANUP(PageBuilder, page_builder_free);
 /* What to read from the history. Set the notes first, because an open thread can make it longer. */
 Interval page_builder_range(const PageBuilder *builder);
 const char *page_builder_check(const PageBuilder *builder, unsigned index); /* its ID; NULL after the last */
+const char *page_builder_degrader(
+                const PageBuilder *builder, unsigned index); /* its second check, or NULL */
 
 /* Each of these replaces what an earlier call has set. until: that of present_history(). */
 void page_builder_set_history(PageBuilder *builder, int64_t since, bool complete);
 /* A restored window is new to its cluster, but the history has the ID and dates that readers have seen. */
 void page_builder_set_announcements(PageBuilder *builder, const ClusterPast *past);
+/* Call this before page_builder_set_past(). */
+void page_builder_set_degrader_past(
+                PageBuilder *builder, unsigned index, const CheckPast *past, int64_t until);
 void page_builder_set_past(PageBuilder *builder, unsigned index, const CheckPast *past, int64_t until);
 void page_builder_set_hours(
                 PageBuilder *builder, unsigned index, GPtrArray *hours); /* of PageHour, consumed */

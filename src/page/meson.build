@@ -23,6 +23,7 @@ script = custom_target(
 room_sources = files(
         'badge.c',
         'builder.c',
+        'degraded.c',
         'feed.c',
         'html-services.c',
         'html.c',

@@ -33,7 +33,9 @@ typedef struct Source {
         int64_t covered_since; /* by its own window or that of a dependency; TIME_OPEN: there is none */
         uint64_t confirmed;
         uint64_t locations;
-        GPtrArray *outages; /* of Outage */
+        GPtrArray *outages;    /* of Outage */
+        char *degrader_id;     /* of its second check, or NULL */
+        GArray *degrader_past; /* of Segment, or NULL */
 } Source;
 
 typedef struct Announcement {

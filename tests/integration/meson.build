@@ -77,6 +77,17 @@ foreach t : [
         )
 endforeach
 
+test(
+        'slow_site',
+        python,
+        args: ['-B', files('test_slow_site.py')],
+        suite: ['integration', 'release'],
+        protocol: 'tap',
+        timeout: 3000,
+        depends: [quptimed, quctl],
+        env: {'QUPTIME_BUILD': meson.project_build_root(), 'QUPTIME_PATIENCE': patience},
+)
+
 # These run alone, after all others. The first takes all processors for some seconds; the second compares delays.
 foreach t : ['overload', 'silent_targets']
         test(

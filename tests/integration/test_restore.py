@@ -131,7 +131,8 @@ def test_missing_undoes_a_removal() -> None:
         node.quctl("check", "edit", "gone", "--depends-on", "other")
         for name in "app", node.name:
             node.quctl("check", "edit", name, "--alerts", "pager")
-        node.quctl("page", "add", "shop", "--checks", "other,gone,app", "--label", "gone=Database")
+        node.quctl("page", "add", "shop", "--checks", "other,gone,app", "--label", "gone=Database",
+                   "--degraded-by", "app=gone")
         node.quctl("maintenance", "start", "gone", "--for", "1d")
         node.quctl("cluster", "edit", "--beat-url", "https://old.example.com")
         text, before = backup(node), configuration()

@@ -83,6 +83,10 @@ static void *new_label(const char *check, const char *text) {
         return page_label_copy(&(PageLabel){ .check = (char *) check, .label = (char *) text });
 }
 
+static void *new_degrader(const char *check, const char *by) {
+        return page_degrader_copy(&(PageDegrader){ .check = (char *) check, .by = (char *) by });
+}
+
 static void *new_link(const char *text, const char *url) {
         return page_link_copy(&(PageLink){ .text = (char *) text, .url = (char *) url });
 }
@@ -98,6 +102,7 @@ typedef struct ListOption {
 static const ListOption list_options[] = {
         { "group", "groups", "Shop=web,pay," TAG_PREFIX "shop", new_group },
         { "label", "labels", "pay-prod=Checkout", new_label },
+        { "degraded-by", "degraded_by", "shop=shop-slow", new_degrader },
         { "link", "links", "Support=https://example.org/help", new_link },
 };
 
@@ -290,6 +295,8 @@ static const Flag edit_flags[] = {
           .max = PAGE_ASSET_MAX_BYTES, .help = "Show each of these groups as one row with its worst state" },
         { .name = "label", .type = FLAG_LIST, .bits = FLAG_REPEATED, .value = "CHECK=TEXT",
           .help = "Show a check under another name" },
+        { .name = "degraded-by", .type = FLAG_LIST, .bits = FLAG_REPEATED, .value = "CHECK=OTHER",
+          .max = 2 * NAME_MAX_BYTES + 1, .help = "Show a check as Degraded while the other check is down" },
         { .name = "after", .type = FLAG_TEXT, .value = "DURATION", .field = "after",
           .help = "List an outage as an incident only after this time, such as 2m" },
         { .name = "url", .type = FLAG_TEXT, .value = "URL", .field = "url", .max = TARGET_MAX_BYTES,
@@ -322,8 +329,8 @@ const Verb verb_page_edit = {
         .name = "page edit",
         .args = "ID|NAME",
         .help = "Change a status page",
-        .more = "--group, --label and --link change one entry each. Nothing after the \"=\" removes the "
-                "entry.",
+        .more = "--group, --label, --degraded-by and --link change one entry each. Nothing after the "
+                "\"=\" removes the entry.",
         .flags = edit_flags,
         .listed_by = "ListPages",
         .method = "EditPage",

@@ -73,6 +73,40 @@ static void test_root_of_a_host(void) {
         assert_page_edit(&p, "a", "{'only_by_name':false}", TAKEN_HOST);
 }
 
+#define TWO_TARGETS "name-0 and its second check slow now have different targets; also edit the target of "
+
+static void test_second_check(void) {
+        PLANNER(p, 3);
+
+        assert_edit(&p, "name-0", "{'target':'a:80'}", "");
+        assert_edit(&p, "name-1",
+                        "{'name':'slow','target':'a:80','slower_than':'1s','depends_on':['name-0']}", "");
+        g_assert_true(side_effects_are_possible(p.value));
+        assert_edit(&p, "name-0", "{'target':'b:80'}", TWO_TARGETS "slow");
+        assert_edit(&p, "slow", "{'target':'b:80'}", "");
+        assert_done(planner_ask(&p, CHANGE_ADD_PAGE, "page", NULL,
+                        "{'name':'a','degraded_by':[{'check':'name-0','by':'slow'}]}"));
+        assert_edit(&p, "slow", "{'target':'c:80'}", TWO_TARGETS "name-0");
+        assert_edit(&p, "slow", "{'name':'replica','target':'d:80'}", "");
+        assert_removal(&p, "replica",
+                        "page a no longer shows name-0 as degraded by replica, also in the past");
+        g_assert_false(page_names_check(
+                        value_listed(p.value, &document_lists[DOCUMENT_PAGES], "a"), "name-0"));
+}
+
+static void test_invalid_second_checks(void) {
+        static const char *const entries[] = { "{'check':'name-0'}", "{'check':'name-0','by':'name-0'}",
+                "{'check':'name-0','by':'typo'}", "{'check':'typo','by':'name-0'}",
+                "{'check':'name-0','by':'name-1'},{'check':'name-0','by':'name-2'}" };
+        PLANNER(p, 3);
+
+        for (size_t i = 0; i < G_N_ELEMENTS(entries); i++) {
+                g_autofree char *json = g_strdup_printf("{'name':'a','degraded_by':[%s]}", entries[i]);
+
+                assert_refused(planner_ask(&p, CHANGE_ADD_PAGE, "page", NULL, json), "degraded_by");
+        }
+}
+
 static void test_folded_without_a_group(void) {
         PLANNER(p, 1);
 
@@ -260,6 +294,8 @@ int main(int argc, char **argv) {
         g_test_init(&argc, &argv, NULL);
         g_test_add_func("/side-effects/pages", test_pages);
         g_test_add_func("/side-effects/root-of-a-host", test_root_of_a_host);
+        g_test_add_func("/side-effects/second-check", test_second_check);
+        g_test_add_func("/side-effects/invalid-second-checks", test_invalid_second_checks);
         g_test_add_func("/side-effects/folded-without-a-group", test_folded_without_a_group);
         g_test_add_func("/side-effects/words-of-another-language", test_words_of_another_language);
         g_test_add_func("/side-effects/limit", test_limit);

@@ -134,6 +134,10 @@ static const PageData *build(Scene *scene) {
                         page_builder_new(value_object(present.value, RECORD_PAGE, "p"), &present);
 
         page_builder_set_notes(builder, g_ptr_array_ref(scene->notes));
+        if (page_builder_check(builder, A) && page_builder_degrader(builder, A)) {
+                g_assert_cmpstr(page_builder_degrader(builder, A), ==, ids[PRIVATE]);
+                page_builder_set_degrader_past(builder, A, &scene->pasts[PRIVATE], scene->until);
+        }
         for (unsigned i = 0; scene->until > 0 && page_builder_check(builder, i); i++)
                 for (unsigned check = 0; check < N_CHECKS; check++)
                         if (g_str_equal(page_builder_check(builder, i), ids[check]))
@@ -1026,6 +1030,37 @@ static void test_unstable(Scene *scene, const void *unused) {
         assert_states(scene, "Problems with A: Disrupted, Operational");
 }
 
+static void test_second_check(Scene *scene, const void *unused) {
+        const HistoryEvent began = { .unstable_since = USEC_AT(-70), .dates_mark = true };
+        const HistoryEvent ended = { .unstable_until = USEC_AT(-50) };
+        g_autoptr(GPtrArray) marks = past_marks_new();
+        const uint64_t up = service(scene, A)->up;
+
+        assert_done(planner_ask(&scene->planner, CHANGE_EDIT_PAGE, "page", "shop",
+                        "{'degraded_by':[{'check':'name-0','by':'name-2'}]}"));
+        g_assert_false(service(scene, A)->degraded);
+        outage(scene, PRIVATE, -60, OPEN);
+        assert_states(scene, "A is degraded: Degraded, Operational");
+        assert_incidents(scene, "");
+        g_assert_cmpuint(service(scene, A)->up, ==, up);
+        g_assert_cmpuint(service(scene, A)->unstable / 60, ==, 60);
+
+        /* Ten of these 20 unstable minutes are also slow. */
+        (void) past_marks_follow(marks, &(MarkStep){ .now = &began, .at = AT(-65) });
+        (void) past_marks_follow(marks, &(MarkStep){ .before = &began, .now = &ended, .at = AT(-45) });
+        scene->pasts[A].marks = marks;
+        g_assert_cmpuint(service(scene, A)->unstable / 60, ==, 70);
+
+        assert_done(planner_ask(&scene->planner, CHANGE_EDIT, "check", "name-2", "{'disabled':true}"));
+        g_assert_false(service(scene, A)->degraded);
+        assert_done(planner_ask(&scene->planner, CHANGE_EDIT, "check", "name-2", "{'disabled':false}"));
+
+        timeline_cover(scene->pasts[A].timeline, TIME_MAINTENANCE, AT(-30), AT(-20));
+        outage(scene, A, -5, OPEN);
+        g_assert_false(service(scene, A)->degraded);
+        g_assert_cmpuint(service(scene, A)->unstable / 60, ==, 55);
+}
+
 static void test_unstable_days(Scene *scene, const void *unused) {
         const HistoryEvent began = { .unstable_since = USEC_AT(-13 * 60), .dates_mark = true };
         const HistoryEvent ended = { .unstable_until = USEC_AT(-10 * 60) };
@@ -1560,6 +1595,7 @@ int main(int argc, char **argv) {
         ADD("/page/builder/states", test_states);
         ADD("/page/builder/unstable", test_unstable);
         ADD("/page/builder/unstable-days", test_unstable_days);
+        ADD("/page/builder/second-check", test_second_check);
         ADD("/page/builder/unstable-but-not-up", test_unstable_but_not_up);
         ADD("/page/builder/days", test_days);
         ADD("/page/builder/unrecorded-time", test_unrecorded_time);

@@ -1,0 +1,13 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+/* A second check probes the target of another check, with a stricter limit. No field ties the two. They are
+ * a pair if the second has `slower_than` and depends on the first, or degrades it on a page. */
+
+#include "cluster/value.h"
+
+bool check_may_be_second(const Check *check); /* without regard to pages */
+
+/* Adds a Diagnostic for each pair that had one target and now has two, and for each service of a page whose
+ * second check is removed. */
+void second_checks_warn(const Value *before, const Value *after, GPtrArray *warnings);
