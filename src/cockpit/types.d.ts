@@ -125,6 +125,7 @@ interface Why {
 
 /** What the cards of one check are drawn from. */
 interface CheckPage {
+    mayGetLimit: boolean; // for its response time
     check: Check;
     explanation: Row;
     hours: Row[];

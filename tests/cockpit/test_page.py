@@ -505,6 +505,36 @@ def test_every_field_of_every_alert_survives_its_form():
     assert "off report" not in page.text()
 
 
+def test_warn_when_slow():
+    page = visit("checks")
+    for name, delay in ("desk", "0s"), ("chief", "30m"):
+        quctl("alert", "add", "webhook", name, "--url", world.http.url, "--tags", "till", "--after", delay)
+    quctl("check", "add", "http", "till", world.http.url, "--expect", "200,503", "--tags", "till")
+    quctl("page", "add", "tills", "--tags", "till")
+    wait_for("a response time", lambda: check("till")["state"] == "up")
+    page.go("checks/till")
+    page.click("Warn when slow")
+    page.sees("It suppresses today's later alerts:", "dialog")
+    assert re.fullmatch(r"\d+00ms", page.run("return input('slower_than').value"))
+    page.submit("Add", slower_than="9s")  # the trial must pass on a busy machine
+    second = check("till-slow")
+    assert (second["depends_on"], second["tags"], second["after"]) == (["till"], [], "8m0s"), second
+    assert second["slower_than"] == "9s" and second["ignore_expiry"], second
+    assert second["alert_ids"] == ["desk"] and "chief" in second["suppress_alert_ids"], second
+
+    page.go("pages")
+    page.click("Edit", row="tills")
+    page.click("Slow services")
+    for label, name in ("Shown check 1", "till"), ("Second check 1", "till-slow"):
+        page.activate(label)
+        page.type(name)
+    page.submit("Save")
+    assert [{"check": "till", "by": "till-slow"}] in [row["degraded_by"] for row in quctl("page", "list")]
+    for noun, names in ("page", ["tills"]), ("check", ["till-slow", "till"]), ("alert", ["desk", "chief"]):
+        for name in names:
+            quctl(noun, "remove", name)
+
+
 def test_a_copy_asks_for_its_secrets():
     page = visit("checks")
     quctl("check", "add", "http", "api", world.http.url, "--expect", "200,503", "--bearer", samples.SECRET)

@@ -12,10 +12,13 @@ import { isSame } from "./control.js";
 import { openForm } from "./form.js";
 import { followHeadlines } from "./headlines.js";
 import { addTryButton, editObject, fieldsOfNew, formFieldsOf, reportSaved, rowWithId } from "./object.js";
+import { secondCheckOf } from "./second-check.js";
 import { followTarget } from "./target.js";
 
 /** They decide whether and how a page shows a check. */
 const PUBLIC_FIELDS = ["name", "tags", "disabled", "depends_on"];
+/** "Warn when slow" shows them above the sections. */
+const SLOW_FIELDS = ["slower_than", "after"];
 
 /** @typedef {import("./form.js").Form} Form */
 
@@ -101,8 +104,8 @@ function requireSecrets(form) {
 }
 
 /** @param {string} title @param {Field[]} fields @param {Row} initial */
-function openNewCheck(title, fields, initial, isServer = false) {
-    const form = openForm({ title, fields, values: initial, verb: "Add", submit });
+function openNewCheck(title, fields, initial, { isServer = false, intro = "" } = {}) {
+    const form = openForm({ title, intro, fields, values: initial, verb: "Add", submit });
     const values = () => ({ type: initial.type, ...form.values() });
     const awaitSuggestions = form.control("type") && followTarget(form); // a copy has no choice of the kind
     /** @type {Row?} */
@@ -156,15 +159,30 @@ export async function addServer() {
  * The browser has no stored secret, so the user enters it again. A beat check gets a new token.
  * @param {string} id
  */
-export async function copyCheck(id) {
+async function readForCopy(id) {
     const row = await readCheck(id);
     const fields = (await formFieldsOf("Check", row)).map(field =>
         row[field.name]?.kept && row.type !== "beat" ? { ...field, required: true, example: "Enter it again" } : field);
     const copied = fields.filter(field => !row[field.name]?.kept && row[field.name] !== field.default);
     const values = Object.fromEntries(copied.flatMap(field => field.parts ?? field.name)
         .map(name => [name, row[name]]));
-    openNewCheck(`Copy ${row.name}`, fields, { ...values, type: row.type, name: `${row.name}-copy` },
-        row.beat_source === "server");
+    return { row, fields, values: { ...values, type: row.type } };
+}
+
+/** @param {string} id */
+export async function copyCheck(id) {
+    const { row, fields, values } = await readForCopy(id);
+    openNewCheck(`Copy ${row.name}`, fields, { ...values, name: `${row.name}-copy` },
+        { isServer: row.beat_source === "server" });
+}
+
+/** @param {CheckPage} page */
+export async function warnWhenSlow(page) {
+    const { row, fields, values } = await readForCopy(page.check.id);
+    const second = secondCheckOf(page, row);
+    const shown = fields.map(field => SLOW_FIELDS.includes(field.name)
+        ? { ...field, section: "", required: field.name === "slower_than" } : field);
+    openNewCheck(`Warn when ${row.name} is slow`, shown, { ...values, ...second.values }, { intro: second.intro });
 }
 
 /** @param {string} idOrName */

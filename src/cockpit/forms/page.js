@@ -5,6 +5,7 @@ import { change } from "../access.js";
 import { list, timeZoneName } from "../host.js";
 import { showMessage } from "../ui/messages.js";
 import { callout } from "../ui/parts.js";
+import { degradersWidget } from "./degraders.js";
 import { openForm } from "./form.js";
 import { linksWidget } from "./links.js";
 import { logoWidget } from "./logo.js";
@@ -32,6 +33,11 @@ const fieldsOf = checks => [
     {
         name: "language", label: "Language", input: "choice", help: "The translations were made by a machine",
         choices: ["", "de", "fr", "es"], titles: ["English", "Deutsch", "Français", "Español"],
+    },
+    {
+        name: "degraded_by", label: "Degraded by", input: "lines", section: "Slow services",
+        make: degradersWidget(checks),
+        help: "A service is Degraded while it is up and its second check is down. That check is not published",
     },
     { name: "description", label: "Description", input: "text", section: LOOKS },
     { name: "links", label: "Links", input: "lines", section: LOOKS, make: linksWidget },

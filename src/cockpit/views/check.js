@@ -5,11 +5,12 @@ import { change, isAdministrator, may } from "../access.js";
 import { readCards } from "../cards.js";
 import { readSummary } from "../checks.js";
 import { replaceBeatUrl, showBeatUrls } from "../forms/beat-url.js";
-import { copyCheck, editCheck } from "../forms/check.js";
+import { copyCheck, editCheck, warnWhenSlow } from "../forms/check.js";
 import { endMaintenance, startMaintenance } from "../forms/maintenance.js";
 import { writeNote } from "../forms/note.js";
 import { removeObject } from "../forms/object.js";
 import * as onCall from "../forms/on-call.js";
+import { TIMED_KINDS } from "../forms/second-check.js";
 import { switchCheck } from "../forms/switch.js";
 import { list, quctl } from "../host.js";
 import { cached } from "../past.js";
@@ -119,6 +120,7 @@ function overview(page, why, card) {
             may("test") && isProbed && button("Probe now", () => probe(check)),
             isAdministrator() && check.type === "beat" && button("Show URLs", () => showBeatUrls(check)),
             may("configure") && check.type === "beat" && button("New URL", () => replaceBeatUrl(check)),
+            may("configure") && isProbed && page.mayGetLimit && button("Warn when slow", () => warnWhenSlow(page)),
             may("announce") && button("Write a note", () => writeNote([check]))));
 }
 
@@ -152,6 +154,7 @@ export async function checkView(cluster, id) {
         check,
         explanation: why.explanation,
         hours: why.response_times,
+        mayGetLimit: TIMED_KINDS.includes(found.type) && found.slower_than === "0s" && !found.invert,
         problems: problemsOf(cluster, check.id),
         nodes: cluster.summary.nodes,
         past,

@@ -1,0 +1,69 @@
+// SPDX-License-Identifier: LGPL-2.1-or-later
+// The settings of a second check, which goes down while the target of the first one is slow.
+
+import { currentCluster } from "../live.js";
+import { millisecondsOf, millisecondsText } from "../ui/words.js";
+
+export const TIMED_KINDS = ["http", "tcp", "tls", "dns", "udp"];
+
+const DELAY = "8m"; // tests/unit/core/test-slow-sites.c counts the messages that it gives
+const LIMIT_FACTOR = 3;
+const LIMIT_MIN_MS = 500;
+const PROMPT_MS = 60 * 1000; // such a delay only bridges a restart, and is no escalation
+
+/** @param {number[]} values */
+const median = values => [...values].sort((a, b) => a - b)[Math.floor(values.length / 2)] ?? 0;
+
+/**
+ * The hours are only those of this node, so a distant node counts with its last probes. 0: no probe has passed.
+ * @param {CheckPage} page
+ */
+function usualMilliseconds({ hours, explanation }) {
+    /** @param {{recent: Row[]}} vote */
+    const ofNode = ({ recent }) =>
+        median(recent.filter(probe => probe.result === "ok").map(probe => millisecondsOf(probe.total)));
+    return Math.max(median(hours.map(hour => hour.sum / hour.count / 1000)), ...explanation.votes.map(ofNode));
+}
+
+/** @param {number} usualMs @param {Row} row */
+function limitOf(usualMs, row) {
+    const rounded = Math.ceil(Math.max(LIMIT_FACTOR * usualMs, LIMIT_MIN_MS) / 100) * 100;
+    return `${Math.min(rounded, Math.floor(0.9 * millisecondsOf(row.timeout)))}ms`;
+}
+
+/** @param {string[]} names of the alerts of the first check */
+function splitAlerts(names) {
+    const alerts = (currentCluster()?.alerts ?? []).filter(alert => names.includes(alert.name));
+    const delays = alerts.filter(alert => !alert.disabled).map(alert => millisecondsOf(alert.after));
+    const later = alerts.filter(alert => millisecondsOf(alert.after) > Math.max(Math.min(...delays), PROMPT_MS));
+    return { first: alerts.filter(alert => !later.includes(alert)), later };
+}
+
+/**
+ * How the second check differs from a copy. A tag could publish it, so it names the alerts that tags gave the first.
+ * @param {CheckPage} page
+ * @param {Row} row
+ */
+export function secondCheckOf(page, row) {
+    const usualMs = usualMilliseconds(page);
+    const { first, later } = splitAlerts(page.explanation.alerts);
+    const values = {
+        name: `${row.name}-slow`,
+        slower_than: usualMs > 0 ? limitOf(usualMs, row) : "",
+        after: DELAY,
+        depends_on: [row.name],
+        tags: [],
+        alert_ids: first.filter(alert => !alert.default).map(alert => alert.name),
+        suppress_alert_ids: [...row.suppress_alert_ids, ...later.map(alert => alert.name)],
+        unstable: undefined, // without the mark, a target at the limit would alternate
+        ignore_expiry: true, // the first check warns
+        conditions: row.conditions.filter((/** @type {string} */ condition) => !/^\s*expiry\b/.test(condition)),
+    };
+    const sentences = [
+        `This second check goes down while ${row.name} is slow.`,
+        usualMs > 0 ? `An answer usually takes ${millisecondsText(usualMs)}.` : "No probe has passed. Enter a limit.",
+        later.length > 0 && `It suppresses today's later alerts: ${later.map(alert => alert.name).join(", ")}.`,
+        "A default alert that you add later will apply to it.",
+    ];
+    return { values, intro: sentences.filter(Boolean).join(" ") };
+}
