@@ -43,6 +43,8 @@ def test_readme():
 def add_checks_and_alerts(hosts):
     with Page("docs/checks.md") as page:
         hosts.run(page.take("Checks"))
+        hosts.run(page.take("Slow, but working"))
+    hosts.alpha.quctl("check", "remove", "shop-slow")
     for check in "shop", "db", "gateway", "certificate":
         hosts.bed.all_see(check, "up", [hosts.alpha])
     with Page("docs/channels.md") as page:
