@@ -31,7 +31,7 @@ static bool must_be_secure(void) {
         return sd_pid_get_owner_uid(0, &uid) >= 0 && uid != geteuid();
 }
 
-/* NULL: the standard ones */
+/* NULL: less */
 static const char *chosen_pager(void) {
         const char *pager = getenv("SYSTEMD_PAGER");
 
@@ -56,7 +56,7 @@ static void set_environment(bool secure) {
                 (void) g_setenv("LESSSECURE", "1", /* overwrite= */ TRUE);
 }
 
-/* the fallback if no pager is installed */
+/* the fallback if less is not installed */
 static void copy_through(void) {
         char buffer[4096];
         ssize_t n;
@@ -70,7 +70,6 @@ static void copy_through(void) {
 }
 
 G_NORETURN static void run_pager(int input, pid_t parent) {
-        static const char *const standard[] = { "pager", "less", "more" };
         const bool secure = must_be_secure();
         const char *chosen = chosen_pager();
 
@@ -84,9 +83,8 @@ G_NORETURN static void run_pager(int input, pid_t parent) {
 
                 (void) execvp(words[0], words);
         }
-        for (size_t i = 0; i < G_N_ELEMENTS(standard); i++)
-                if (!secure || strcmp(standard[i], "less") == 0)
-                        (void) execlp(standard[i], standard[i], (char *) NULL);
+        /* No other pager is tried, because it may wait for a key after short output. */
+        (void) execlp("less", "less", (char *) NULL);
         copy_through();
         _exit(EXIT_SUCCESS);
 }

@@ -1441,6 +1441,15 @@ class Pager(Terminal):
         self.assertNotIn("PAGER", self.read_until(master, "Quorum"))
         self.assertEqual(process.wait(WAIT), 6)
 
+    def test_only_less_is_a_default(self):
+        for name in "pager", "more":
+            shutil.copy(self.pager, os.path.join(self.dir, name))
+        self.env.update(PATH=self.dir)
+        self.daemon()
+        process, master = self.terminal("status", pager="missing")
+        self.assertNotIn("PAGER", self.read_until(master, "Quorum"))
+        self.assertEqual(process.wait(WAIT), 6)
+
     def test_quits_early(self):
         self.daemon("--checks=2000")
         process, master = self.terminal("check", "list", pager="true")
