@@ -348,10 +348,33 @@ void html_key(Writer *out) {
         view_done(&english);
 }
 
+/* PAGE_DAYS: the service has none. */
+static unsigned first_bar_with_data(const PageService *service) {
+        unsigned bar = 0;
+
+        FOREACH (const PageDays, days, service->days) {
+                if (days->up || days->down > 0 || days->maintenance > 0 || days->blind > 0)
+                        return bar;
+                bar += (unsigned) MIN(days->count, PAGE_DAYS - bar);
+        }
+        return PAGE_DAYS;
+}
+
+/* On a page of one day, "76%" under "The last 90 days" would read as three weeks of outage. */
+static const char *period_of_figures(View *view) {
+        unsigned first = PAGE_DAYS;
+
+        FOREACH (const PageService, service, view->data->services)
+                first = MIN(first, first_bar_with_data(service));
+        if (first == 0 || first == PAGE_DAYS)
+                return SAY_COUNTED(view, "last-days", PAGE_DAYS);
+        return SAY(view, "since", "time", view_bar_date(view, first));
+}
+
 void html_services(Writer *out, View *view) {
         const PageService *first = NULL; /* of the current group */
 
-        emit(out, "<div class=\"head\"><h2>%s</h2>", SAY_COUNTED(view, "last-days", PAGE_DAYS));
+        emit(out, "<div class=\"head\"><h2>%s</h2>", period_of_figures(view));
         put_key(out, view, SAY(view, "state-degraded"));
         emit(out, "</div>\n");
         FOREACH (const PageService, service, view->data->services) {

@@ -111,11 +111,16 @@ static void test_end_of_monitoring(void) {
                         "Website was still down when the monitoring stopped.", "!no longer down");
 }
 
+#define NEW_SERVICE "{'id':'n','days':[{'count':88},{'count':1,'down':5},{'count':1,'up':true}]}"
+
 static void test_missing_data(void) {
         const char *young = NOW ",'recorded_since':'2026-11-16T10:00:00Z'";
 
         EXPECT(NOW, PAGE_INDEX, "No past incidents in the last 90 days.");
         EXPECT(young, PAGE_INDEX, "No past incidents since 16 Nov 2026.");
+        EXPECT(NOW ",'services':[" NEW_SERVICE "," PAY "]", PAGE_INDEX, "<h2>Since 16 Nov</h2>");
+        EXPECT(NOW ",'services':[" NEW_SERVICE ",{'id':'o','days':[{'count':90,'up':true}]}]", PAGE_INDEX,
+                        "<h2>The last 90 days</h2>");
         EXPECT(young, PAGE_FEED, "<updated>2026-11-16T10:00:00Z</updated>");
         EXPECT(NOW ",'incomplete':true,'services':[{'state':'up'}]", PAGE_INDEX, "notes may be missing",
                         "!No past", "!<dd>none", "!<dd>0");
