@@ -80,7 +80,9 @@ def is_marked(check):
 
 def upgrade_by_the_manual(node):
     block, = Page("docs/operations.md", "package test").take("Upgrade")
-    node.sh(f"set -e; cd /root; ln -s /srv/{NEW} build-packages\n{block.text}", input="y\n", timeout=600)
+    said = node.sh(f"set -e; exec 2>&1; cd /root; ln -s /srv/{NEW} build-packages\n{block.text}", input="y\n",
+                   timeout=600)
+    assert "Could not execute systemctl" not in said, said
 
 
 class Shop:
