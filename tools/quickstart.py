@@ -16,17 +16,19 @@ import subprocess
 import sys
 import tempfile
 import time
-import urllib.request
 
 TOP = pathlib.Path(__file__).resolve().parents[1]
 sys.path.insert(0, str(TOP / "tests" / "integration"))
 import harness  # noqa: E402
+import quickstart_company as company  # noqa: E402
+from made_up_past import import_history  # noqa: E402
 
 harness.PATIENCE = max(harness.PATIENCE, 5)  # a busy machine is slow, which is no failure
 
 # The control sockets' paths must be short (unix(7): 108 bytes), so not below the clone. A run with --once has a folder
 # of its own, so that it neither ends a cluster that was left running nor another run.
 BASE = pathlib.Path(tempfile.gettempdir()) / f"quptime-quickstart-{os.getuid()}"
+NOTE_TITLE = "The website was unreachable"
 BOLD, PLAIN = ("\033[1m", "\033[0m") if sys.stdout.isatty() and not os.environ.get("NO_COLOR") else ("", "")
 
 
@@ -59,11 +61,16 @@ class World:
         self.targets = {"http": harness.HttpTarget().start(), "tcp": harness.TcpTarget().start()}
         self.smtp = harness.SmtpReceiver().start()
         self.webhook = harness.Webhook().start()
+        self.flaky_url = company.start_flaky_site()
 
     def answer(self, word, *rest):
         if word == "where":
             return {"http": self.targets["http"].url, "tcp": f"127.0.0.1:{self.targets['tcp'].port}",
-                    "smtp": self.smtp.port, "webhook": self.webhook.url}
+                    "smtp": self.smtp.port, "webhook": self.webhook.url, "flaky": self.flaky_url}
+        if word == "report-to":
+            self.targets["server"] = company.Server(rest[0])
+        if word in ("stop", "start") and rest[0] not in self.targets:
+            return {}
         if word == "stop":
             self.targets[rest[0]].stop()
         if word == "start":
@@ -209,13 +216,14 @@ def demo(cluster, processes, once):
     master = waiting("all three agree on a master", cluster._one_master, 40)
     print(f"    the master is {master.name}")
 
-    say("Add two alerts and three checks. This works on any node")
+    say("Add two alerts and four checks. This works on any node")
     other = cluster.nodes[-1]
     for args in (
             ("alert", "add", "smtp", "ops", "--host", "127.0.0.1", "--port", where["smtp"], "--from",
              "quptime@example.com", "--to", "ops@example.com", "--starttls=false", "--default"),
             ("alert", "add", "discord", "oncall", "--webhook", where["webhook"], "--default"),
             ("check", "add", "http", "homepage", where["http"], "--interval", "2s", "--timeout", "2s"),
+            ("check", "add", "http", "search", where["flaky"], "--interval", "1s", "--timeout", "1s"),
             ("check", "add", "tcp", "db", where["tcp"], "--interval", "2s", "--timeout", "2s"),
             ("check", "add", "icmp", "gateway", "127.0.0.1", "--interval", "2s", "--timeout", "2s")):
         command(other, *args)
@@ -270,33 +278,50 @@ def demo(cluster, processes, once):
 def page_text(address):
     """Empty while the page is not served."""
     try:
-        with urllib.request.build_opener(urllib.request.ProxyHandler({})).open(address, timeout=20) as response:
-            return response.read().decode()
+        return company.request(address)
     except OSError:
         return ""
 
 
-def publish_page(node, processes, once):
-    """Returns the address of a status page that shows both outages."""
-    say("Publish a status page, and explain the first outage")
-    title = "The homepage was unreachable"
-    for args in (("page", "add", "demo", "--title", "quptime demo", "--checks", "homepage,db,gateway"),
-                 ("note", "add", "The demo stopped the server.", "homepage", "--title", title, "--status", "resolved")):
-        command(node, *args)
-
-    listen = f"127.0.0.1:{harness.free_port()}"
+def serve_pages(node, processes, once):
+    """Returns the addresses of the public and the private port."""
+    public, private = (f"127.0.0.1:{harness.free_port()}" for _ in range(2))
     with open(BASE / "http.log", "w") as log:
         server = subprocess.Popen(
-            ["systemd-socket-activate", f"--listen={listen}", "--fdname=public",
-             f"--setenv=QUPTIME_SOCKET={node.socket}", harness.BUILD / "src/http/quptime-http"],
-            stdin=subprocess.DEVNULL, stdout=log, stderr=log, start_new_session=True,
-            preexec_fn=harness.die_with_parent if once else None)
+            [harness.BUILD / "src/http/quptime-http", "--public", public, "--private", private],
+            env={**os.environ, "QUPTIME_SOCKET": str(node.socket)}, stdin=subprocess.DEVNULL, stdout=log, stderr=log,
+            start_new_session=True, preexec_fn=harness.die_with_parent if once else None)
     processes.append(server.pid)
     remember(processes)
-    address = f"http://{listen}/demo/"
-    waiting(f"{address} shows the outages", lambda: all(
-        text in page_text(address) for text in (title, "homepage is down.", "db is down.")), 40)
-    return address
+    return f"http://{public}/", f"http://{private}/"
+
+
+def add_company(node, public):
+    say("A small company: add a server, a job and a status page. Their reports and the last 90 days are made up")
+    command(node, "check", "add", "beat", "web1", "--for-server")
+    command(node, "check", "add", "beat", "backup", "--every", "1d")
+    url = harness.wait_for("the URL of web1", lambda: node.quctl("check", "urls", "web1").stdout.split()[-1], 40)
+    ask_world("report-to", f"{public}beat/{url.partition('/beat/')[2]}")
+    command(node, "beat", "backup", "--fail", "--message", company.JOB_OUTPUT)
+    command(node, "page", "add", "demo", "--title", "Example Shop", "--checks", "homepage,search,db")
+    change(node, "page", "edit", "demo", "--description", company.PAGE_DESCRIPTION,
+           "--label", "homepage=Website", "--label", "search=Search", "--label", "db=Orders")
+    change(node, "note", "add", "The demo stopped the server.", "homepage", "--title", NOTE_TITLE,
+           "--status", "resolved")
+    harness.wait_for("the import of the past", lambda: import_history(node, company.PAST_OUTAGES) or True, 20, every=1)
+
+
+def wait_for_pages(node, page, private):
+    def shows(address, *texts):
+        served = page_text(address)
+        return all(served.count(text) >= texts.count(text) for text in texts)
+
+    waiting("search fails some of its requests, and is marked unstable",
+            lambda: node.check_state("search").get("unstable_detail"), 40)
+    outages = ["Website is down.", "Orders is down."] * 2  # a real one and a made-up one
+    waiting(f"{page} shows the outages", lambda: shows(
+        page, NOTE_TITLE, *outages, "The last 90 days", company.PAGE_DESCRIPTION), 40)
+    waiting(f"{private} shows why web1 and backup are down", lambda: shows(private, "/var is over", "pg_dump"), 40)
 
 
 def reports(mail, verb, check):
@@ -339,11 +364,14 @@ def run(once):
     processes = []
     try:
         killed = demo(cluster, processes, once)
-        page = publish_page(cluster.running()[-1], processes, once)
-        if not once:
-            killed.start()
-            processes.append(killed.process.pid)
-            remember(processes)
+        node = cluster.running()[-1]
+        public, private = serve_pages(node, processes, once)
+        page = f"{public}demo/"
+        add_company(node, public)
+        killed.start()
+        processes.append(killed.process.pid)
+        remember(processes)
+        wait_for_pages(node, page, private)
     except (Exception, KeyboardInterrupt) as error:  # whatever it is: nothing may be left running
         print(f"\nquickstart: failed: {error or type(error).__name__}", file=sys.stderr)
         for node in cluster.nodes:
@@ -354,19 +382,21 @@ def run(once):
         stop_all()
         print("\nquickstart: Every step succeeded. The demo cluster was removed.")
         return 0
-    node = cluster.nodes[-1]
     print(f"""
-All three nodes are running again. Try next:
-    export QUPTIME_SOCKET={node.socket}
-    {harness.QUCTL} status             # and: why homepage, monitor, tui
-    {harness.QUCTL} alert test ops && tools/quickstart mail
-    tools/quickstart break http     # stop the target, then watch `quctl status` or the page
-    tools/quickstart fix http
-    {harness.QUCTL} edit               # in $EDITOR; editing {node.dir}/cluster.yaml does the same
-    busctl --address=unix:path={node.socket} tree org.quptime1
+All three nodes are running again. Open these in a browser:
+    {page:<34}# the status page, for customers
+    {private:<34}# the private view, with all checks and their causes
+
+Then try:
+    export QUPTIME_SOCKET={node.socket} PATH={shlex.quote(str(pathlib.Path(harness.QUCTL).parent))}:"$PATH"
+    quctl tui                         # the dashboard
+    quctl why search                  # what each node sees; also try web1 and backup
+    tools/quickstart break http       # stop the website, and watch the pages; "fix http" starts it
+    tools/quickstart fix server       # free the disk of web1
+    tools/quickstart mail             # the notifications so far
     tools/quickstart stop
 
-The status page shows the outages: {page}""")
+An installed node can also be managed in a browser, with Cockpit: see docs/cockpit.md.""")
     return 0
 
 
@@ -384,10 +414,10 @@ def main(args):
                     print(f"mail     {mail['subject']}")
                 for content in got["webhooks"]:
                     print(f"webhook  {content.splitlines()[0] if content else ''}")
-            elif args[1:] in (["http"], ["tcp"]):
+            elif args[1:] in (["http"], ["tcp"], ["server"]):
                 ask_world({"break": "stop", "fix": "start"}[args[0]], args[1])
             else:
-                print('Name a target: "http" or "tcp".', file=sys.stderr)
+                print('Name a target: "http", "tcp" or "server".', file=sys.stderr)
                 return 2
         except OSError:
             print('The demo is not running. Start it with "tools/quickstart".', file=sys.stderr)

@@ -58,11 +58,11 @@ def test_an_outage_across_a_failover_is_in_mail_bus_and_page():
 def test_the_demo_tells_its_story_briefly():
     if not (harness.BUILD / "src/http/quptime-http").exists():
         return "needs the package libsoup-3.0-dev"
-    harness.need("systemd-socket-activate")
     SmtpReceiver().start().stop()  # skips without its library
     done = subprocess.run([sys.executable, "-B", TOP / "tools/quickstart.py", "--once"], capture_output=True, text=True)
     assert done.returncode == 0, done.stdout + done.stderr
-    story = "three nodes", "Subject: DOWN homepage", "connection refused\n", "is the new master", "/demo/ shows"
+    story = ("three nodes", "Subject: DOWN homepage", "connection refused\n", "is the new master", "are made up",
+             "is marked unstable", "/demo/ shows", "shows why web1 and backup are down")
     rest = done.stdout
     for words in story:
         assert words in rest, done.stdout

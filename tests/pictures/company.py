@@ -2,13 +2,13 @@
 """The shop example.com on a bad day: three booted nodes probe real servers, and import a made-up history."""
 
 import contextlib
-import json
 import ssl
 import time
 
 import bed
 import harness
 from cockpit import start_cockpit
+from made_up_past import import_history
 from tls_servers import Certificate
 
 NODES = ("alpha", "bravo", "charlie")
@@ -39,7 +39,6 @@ COMMANDS = """
 # (check, hours ago, minutes, cause)
 OUTAGES = [("api", 9, 12, "status 502"), ("vpn", 17, 70, "no reply"), ("smtp", 100, 25, "connection refused"),
            ("checkout", 19 * 24, 94, "status 503"), ("website", 42 * 24, 6, "status 502")]
-HISTORY_DAYS = 90
 OUTAGE_SECONDS = 180  # until the pictures are taken
 
 
@@ -80,24 +79,6 @@ def form_cluster(world):
     world.settled()
 
 
-def import_history(node):
-    now = int(time.time())
-    ids = {check["name"]: check["id"] for check in node.status()["checks"]}
-    events = {now - HISTORY_DAYS * 86400: [
-        {"kind": "snapshot", "entries": 1, "monthly": True},
-        *({"kind": "check", "check": check, "name": name} for name, check in ids.items()),
-        *({"kind": "state", "check": check, "state": "up"} for check in ids.values())]}
-    for name, hours, minutes, cause in OUTAGES:
-        at, state = now - hours * 3600, {"kind": "state", "check": ids[name]}
-        down = {**state, "state": "down", "detail": cause, "incident": {"id": name, "since": at}}
-        events.setdefault(at, []).append(down)
-        events.setdefault(at + minutes * 60, []).append({**state, "state": "up"})
-    entries = [{"id": str(number), "number": number, "at": at, "events": events[at]}
-               for number, at in enumerate(sorted(events), 1)]
-    lines = [{"quptime_history": 1, "next": len(entries) + 1, "until": now}, *reversed(entries), {"end": True}]
-    node.quctl("history", "import", "-", input="".join(json.dumps(line, separators=",:") + "\n" for line in lines))
-
-
 @contextlib.contextmanager
 def bad_day():
     """Yields alpha, which has Cockpit. Checkout is down, search is unstable, and the certificate of imap expires."""
@@ -107,7 +88,7 @@ def bad_day():
         form_cluster(world)
         alpha.run("sh", "-ec", COMMANDS)
         harness.wait_until("all are up", lambda: {check["state"] for check in alpha.status()["checks"]} == {"up"}, 1)
-        import_history(alpha)
+        import_history(alpha, OUTAGES)
         alpha.quctl("maintenance", "start", "webmail", "--for", "1h", "--reason", "new version")
         sites["search"].is_flaky = True
         sites["shop"].status = 503
