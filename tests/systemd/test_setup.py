@@ -36,6 +36,20 @@ chmod +x DEBIAN/postinst etc/init.d/*
 dpkg-deb --build . /repository && cd /repository && apt-ftparchive packages . >Packages
 """
 
+# lock, command. Without time to wait, the command fails. Otherwise the lock is released when it says that it waits.
+WHILE_LOCKED = """
+import fcntl, subprocess, sys
+pipes = dict(stdin=subprocess.DEVNULL, stderr=subprocess.PIPE, text=True)
+with open(sys.argv[1], "w") as lock:
+    fcntl.lockf(lock, fcntl.LOCK_EX)
+    done = subprocess.run(["env", "QUPTIME_APT_WAIT=0", *sys.argv[2:]], **pipes)
+    assert done.returncode != 0 and done.stderr.count("still busy") == 1 and sys.argv[1] in done.stderr, done
+    waiting = subprocess.Popen(sys.argv[2:], **pipes)
+    assert any("Waiting for up to 600 s" in line for line in waiting.stderr)
+rest = waiting.stderr.read()
+assert waiting.wait() == 0, rest
+"""
+
 
 def offer(node, name, version=1, depends="dash"):
     node.run("sh", "-c", MAKE_PACKAGE, "sh", name, version, depends)
@@ -47,7 +61,7 @@ def machine():
     harness.need("apt-ftparchive")
     with bed.Bed(1) as one:
         node = one.nodes[0]
-        for tool in "install-packages", "progress":
+        for tool in "install-packages", "patient-apt", "progress":
             node.sh(f"cat >/opt/{tool}; chmod +x /opt/{tool}", input=(bed.ROOT / "tools" / tool).read_text())
         node.sh("rm -rf /etc/apt/sources.list.d/* /usr/sbin/policy-rc.d;"
                 "echo 'deb [trusted=yes] file:/repository ./' >/etc/apt/sources.list")
@@ -69,6 +83,11 @@ def assert_only_the_old_server_runs(node):
     assert running(node) == ["q-old", "q-old-sysv"], running(node)
 
 
+def assert_it_waits_for_apt(node):
+    for lock in "/var/lib/apt/lists/lock", "/var/lib/dpkg/lock-frontend", "/var/cache/apt/archives/lock":
+        node.run("python3", "-c", WHILE_LOCKED, lock, INSTALL, "--reinstall", "q-new", timeout=120)
+
+
 def test_it_asks_on_a_terminal():
     with machine() as node:
         def answer(text):
@@ -84,6 +103,7 @@ def test_it_asks_on_a_terminal():
         assert node.sh("dpkg-query -W 'q-*'").split() == ["q-new", "1", "q-old", "2"]
         assert node.show("MainPID", "q-old") != pid, "an upgraded server is restarted"
         assert_only_the_old_server_runs(node)
+        assert_it_waits_for_apt(node)
 
 
 def test_a_failed_run_leaves_no_server_enabled():

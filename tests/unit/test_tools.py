@@ -148,6 +148,17 @@ def test_setup_accepts_a_package_that_provides_another():
         assert "podman" in done.stdout.split() and ("runc" in done.stdout.split()) == is_missing, done
 
 
+def test_setup_without_apt_names_all_that_is_missing():
+    with tempfile.TemporaryDirectory() as folder:
+        pathlib.Path(folder, "aiosmtpd.py").write_text("raise ImportError")
+        for purpose in "--quickstart", "--basic":
+            done = subprocess.run([TOP / "tools/setup", purpose], capture_output=True, text=True,
+                                  env={"PATH": folder, "PYTHONPATH": folder, "TZDIR": folder})
+            assert done.returncode == 1, done
+            assert all(name in done.stderr for name in ("meson", "libsoup-3.0", "aiosmtpd", "tzdata")), done
+            assert ("mandoc" in done.stderr) == (purpose == "--basic"), done
+
+
 def test_a_wrong_tag_publishes_nothing():
     import yaml
 
