@@ -120,8 +120,7 @@ class Night:
     def resolve(self):
         page = self.page
         self.become("up")
-        page.send("Page.navigate", url="about:blank")  # or Cockpit may keep its address
-        page.send("Page.navigate", url=self.link)
+        page.log_in("ann", self.link, size=(360, 640))
         page.sees("3 checks are up again", CARD)
         page.click("Tell customers")
         page.submit("Publish", text="A disk was full.", status="identified")

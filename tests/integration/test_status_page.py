@@ -168,12 +168,13 @@ def test_one_outage_stays_one_incident():
         for name in "cart", "login", "hidden":
             node.quctl("check", "add", "tcp", name, "127.0.0.1:1", "--interval=1s")
         node.quctl("page", "add", "public", "--checks=cart,login")
-        wait_for("the outage", lambda: "3 of 3 checks are down" in node.quctl("status", "--summary", check=False).stdout)
+        wait_for("all", lambda: "3 of 3 checks are down" in node.quctl("status", "--summary", check=False).stdout)
         said = node.quctl("ack", "cart", "hidden")
-        assert said.stdout.count("\n") == 1 and "login failed at the same time, and still escalates" in said.stderr, said
+        assert said.stdout.count("\n") == 1 and "login failed at the same time, and still escalates" in said.stderr
         assert node.quctl("ack", "login").stderr == ""
 
-        for words in ("On it.", "cart"), ("Found it.", "login"), ("Done.", "cart", "--status=resolved"), ("No.", "login"):
+        too_early = "Done.", "cart", "--status=resolved"
+        for words in ("On it.", "cart"), ("Found it.", "login"), too_early, ("Not yet.", "login"):
             node.quctl("note", "add", *words)
             files = shows(node, www, words[0])
             assert len(json.loads(files["api/v2/incidents.json"])["incidents"]) == 1, words

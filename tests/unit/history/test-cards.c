@@ -111,6 +111,7 @@ static void test_planned_work_has_none(void) {
 static void test_notified_only_after_delivery(void) {
         _cleanup_(master_done) Master m = master_begin(1, 1);
         g_autoptr(GPtrArray) waiting = NULL, pending = NULL, delivered = NULL;
+        const Notice *down;
 
         master_set_delay(&m, MINUTE);
         master_go_down(&m, CHECK);
@@ -124,8 +125,9 @@ static void test_notified_only_after_delivery(void) {
         g_assert_null(((Card *) pending->pdata[0])->notified);
         g_assert_cmpstr(((Card *) pending->pdata[0])->undelivered[0], ==, "ops-name");
 
-        (void) fixture_outcome(&m.value, fixture_summary(m.value, "ops", NULL).oldest_owed, "webhook",
-                        ATTEMPT_DELIVERED, WALL + m.now);
+        down = fixture_summary(m.value, "ops", NULL).oldest_owed;
+        g_assert(down);
+        (void) fixture_outcome(&m.value, down, "webhook", ATTEMPT_DELIVERED, WALL + m.now);
         delivered = list(&m, NULL, NULL);
         g_assert_cmpstr(((Card *) delivered->pdata[0])->notified[0], ==, "ops-name");
 }
