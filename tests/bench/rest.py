@@ -162,7 +162,7 @@ def measure(sides: list[Side], options: argparse.Namespace) -> None:
         record(name, UNITS[name][0], *(rates(found, name) for found in samples))
     figures.amount("new terms", bench.term_of(sides[0].cluster) - sides[0].first_term)
     if page:
-        for name in ("disk", "traffic"):  # docs/deployment.md has these bounds
+        for name in ("disk", "traffic"):  # performance.md has these bounds
             figures.amount(f"promised {name}", statistics.median(rates(samples[0], name)), UNITS[name][0])
         a_day = page_update * (DAY // 60 - PAGE_REFRESHES) + page.write("--refresh", "0") * PAGE_REFRESHES
         figures.amount("disk of the static page", a_day / 1e6, "MB/day")

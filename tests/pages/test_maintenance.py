@@ -22,8 +22,9 @@ def test_maintenance():
         smtp = harness.SmtpReceiver().start()
         node.quctl("alert", "add", "smtp", "ops", "--host=127.0.0.1", f"--port={smtp.port}", "--starttls=false",
                    "--from=q@example.com", "--to=o@example.com", "--default")
-        for name in ("website", "database", "gateway"):
+        for name in ("website", "db", "gateway"):
             node.quctl("check", "add", "tcp", name, f"127.0.0.1:{harness.free_port()}", "--interval=1s")
+        node.quctl(*shlex.split(Page("README.md").take("In a browser")[0].text)[1:])
         cluster.all_see("website", "down")
 
         planned = run("Planned work")
@@ -47,11 +48,12 @@ def test_maintenance():
             assert query.text.replace("website", "homepage") in (ROOT / "man/quptime-journal.7").read_text()
 
         with Page("docs/status-page.md") as page:
-            assert "/public/feed.atom" in run("Add a page")
+            assert "/customers/feed.atom" in run("Add a page")
             run("Explain an outage with a note")
             run("Change the page")
             for text in ("Shop: ", "mailto:help@example.org", "The shop is slow.", "Support is closed"):
-                harness.wait_for(f'"{text}" on the page', lambda: text in node.quctl("page", "show", "public").stdout)
+                harness.wait_for(f'"{text}" on the page',
+                                 lambda: text in node.quctl("page", "show", "customers").stdout)
 
 
 if __name__ == "__main__":

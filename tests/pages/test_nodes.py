@@ -32,11 +32,13 @@ def keep_secrets_off_home(page):
             node.set_credentials(**secrets)
             node.start()
             harness.wait_until("the name", lambda: node.quctl("node", "edit", node.node_id, "--name", name))
+        alpha.quctl("alert", "add", "smtp", "ops", "--default", "--smtp-host=127.0.0.1", f"--smtp-port={smtp.port}",
+                    "--starttls=false", "--smtp-from=monitor@example.com", "--smtp-to=ops@example.com",
+                    "--smtp-user=monitor", "--smtp-password-file=-", input="the password of the README")
+        run(alpha, "Keep secrets off that host", ("https://api.example.com/health", f"{web.url} --interval 1s"))
         run(home, "A node behind NAT", ("TOKEN", alpha.quctl("-q", "node", "invite").stdout.strip()))
         harness.wait_until("home is the master", lambda: {n.status()["master"] for n in cluster.nodes} == {home.node_id})
         web.status = 500
-        run(home, "Keep secrets off that host", ("https://api.example.com/health", f"{web.url} --interval 1s"),
-            ("mail.example.com", f"127.0.0.1 --smtp-port {smtp.port} --starttls=false"))
         harness.wait_until("DOWN", lambda: smtp.subjects("DOWN"))
         assert home.check_state("api")["total"] == 2
         home.stop()
@@ -95,7 +97,7 @@ def run_the_other_sections(page):
         run("The heartbeat URL")
         wait_for("no hint", lambda: "heartbeat_url" not in shown("status"))
 
-        node.quctl("check", "add", "tcp", "homepage", f"127.0.0.1:{web.port}")
+        node.quctl("check", "add", "tcp", "website", f"127.0.0.1:{web.port}")
         run("Fewer probes in a large cluster")
         text = node.quctl("config", "show").stdout
         assert re.search(r"(?m)^probes: \W?3\W?$", text) and "    probes: all\n" in text, text

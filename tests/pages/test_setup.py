@@ -23,8 +23,8 @@ def as_installed():
     return Page("docs/installation.md").take("Verify the installation")
 
 
-def test_readme():
-    with booted() as hosts, Page("README.md") as page:
+def follow_the_readme(hosts):
+    with Page("README.md") as page:
         hosts.run(as_installed() + page.take("Create a cluster"))
         hosts.run(page.take("Add a check and an alert"), on="alpha")
         assert len(hosts.smtp.subjects("TEST")) == 1
@@ -53,9 +53,8 @@ def add_checks_and_alerts(hosts):
 
 
 def escalate(hosts):
-    for name in "sms", "manager":
-        hosts.bravo.quctl("alert", "add", "webhook", name, "--url", "https://example.com:8443/token")
     with Page("docs/notifications.md") as page:
+        hosts.run(page.take("Notifications"))
         hosts.run(page.take("Choose the alerts of a check") + page.take("Delays and escalation"))
         ladder = r"(?s)ops after 5m.*sms after 10m.*manager after 30m"
         wait_for("the ladder", lambda: re.search(ladder, hosts.bravo.quctl("why", "db").stdout), 60)
@@ -68,14 +67,14 @@ def escalate(hosts):
 def watch_a_server(hosts, page):
     """The server is alpha here."""
     def reported():
-        return hosts.bravo.sh("quctl why web1 || true")
+        return hosts.bravo.sh("quctl why web2 || true")
 
     server = hosts.alpha
     pasted = re.search(r"(?ms)^mkdir .*\.timer$", hosts.run(page.take("Watch the disks and services of a server")))[0]
     assert server.run("sh", "-s", input=pasted).stdout.count(": OK\n") == 3 and server.is_active("quptime-beat.timer")
     assert "\n# pin sha256//" in pasted
     for command, why in (("busctl call org.quptime1 /org/quptime1 org.quptime1.Manager GetBeatKey", "Access denied"),
-                         ("quctl check urls web1", "as root")):
+                         ("quctl check urls web2", "as root")):
         refused = server.run("runuser", "-u", "nobody", "--", *command.split(), check=False)
         assert not refused.stdout and why in refused.stderr, refused
     server.sh("""mount -t tmpfs -o size=64k none /mnt; head -c 64k /dev/zero >/mnt/file
@@ -83,7 +82,7 @@ def watch_a_server(hosts, page):
     wait_for("both findings", lambda: all(
         text in reported() for text in ("/mnt is over 90 % full", "dump.service: exit status 2")), 60)
     server.sh("systemctl disable --now quptime-beat.timer; systemctl reset-failed dump; umount /mnt")
-    server.quctl("check", "remove", "web1")
+    server.quctl("check", "remove", "web2")
 
 
 def monitor_jobs(hosts):
@@ -91,13 +90,14 @@ def monitor_jobs(hosts):
         hosts.run(page.take("Servers and jobs"))
         watch_a_server(hosts, page)
         hosts.run(page.take("Monitor a cron job or a backup") + page.take("On a node") + page.take("Watch a timer"))
-    hosts.bravo.run("runuser", "-u", "backup", "--", "quctl", "beat", "backup", "--token-file", "/etc/backup.token")
+    hosts.bravo.run("runuser", "-u", "backup", "--", "quctl", "beat", "db-backup",
+                    "--token-file", "/etc/db-backup.token")
     line = re.search(r"(?m)^0 2 \* \* \* root (if .+)", (ROOT / page.path).read_text())[1]
     for job, state in ("false", "down"), ("true", "up"):
         hosts.bravo.sh(line.replace("/usr/local/bin/backup", job))
-        hosts.bed.all_see("backup", state, [hosts.alpha])
+        hosts.bed.all_see("db-backup", state, [hosts.alpha])
         if state == "down":
-            assert "exit status 1 on " in hosts.alpha.sh("quctl why backup || true")
+            assert "exit status 1 on " in hosts.alpha.sh("quctl why db-backup || true")
 
 
 def enable_targets(hosts):
@@ -106,13 +106,16 @@ def enable_targets(hosts):
     wait_for("the target", lambda: hosts.alpha.systemctl("is-active", "quptime-up@website.target"), 120)
 
 
-def test_overview_and_its_pages():
+def test_readme_and_its_recipes():
     with booted() as hosts, Page("docs/overview.md") as page:
+        # The overview begins with a set-up of its own.
         hosts.run(as_installed())
         hosts.run(page.take("A first alert"), on="alpha")
         assert len(hosts.smtp.subjects("TEST")) == 1
-        hosts.run(Page("README.md").take("Grow to three hosts"))
-        hosts.wait_until_healthy()
+        hosts.alpha.fresh()
+        hosts.smtp.mails.clear()
+
+        follow_the_readme(hosts)
         add_checks_and_alerts(hosts)
 
         wait_for("all is well", lambda: hosts.bravo.sh("quctl status && quctl history website"), 60)
@@ -122,6 +125,10 @@ def test_overview_and_its_pages():
 
         escalate(hosts)
         monitor_jobs(hosts)
+        # test_maintenance.py checks what these print.
+        for path, sections in (("docs/status-page.md", ("Add a page", "Change the page")),
+                               ("docs/maintenance.md", ("Planned work", "Reminders", "Dependencies"))):
+            hosts.run([block for section in sections for block in Page(path).take(section)])
         enable_targets(hosts)
 
         manuals = set(re.findall(r"((?:org\.)?qu[\w.-]+)\((\d)\)", (ROOT / page.path).read_text()))

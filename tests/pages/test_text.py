@@ -30,6 +30,17 @@ def test_no_block_removes_checks_or_packages():
     assert not found, found
 
 
+def test_no_recipe_adds_a_name_of_the_readme():
+    def added(path):
+        text = "".join(block.text for block in blocks_of(path) if "quctl init" not in block.text)
+        return set(re.findall(r"(?m)^quctl (check|alert|page) add (?:\S+ --name |[a-z]+ )?(\w[\w-]*)", text))
+
+    taken = added("README.md")
+    assert {("check", "website"), ("check", "backup"), ("alert", "ops"), ("page", "public")} <= taken, taken
+    for path in set(PAGES) - {"README.md"}:
+        assert not added(path) & taken, (path, added(path) & taken)
+
+
 def test_each_page_with_commands_has_a_test():
     tests = "".join(path.read_text() for path in (ROOT / "tests" / "pages").glob("test_*.py"))
     for path in set(PAGES) - {"docs/dbus.md", "docs/cockpit.md"}:  # test_busctl.py and tests/cockpit/ run these

@@ -48,7 +48,7 @@ def follow_the_pages(hosts, page):
     hosts.alpha.systemctl("enable", "--now", "nginx")
     hosts.run(page.take("With nginx") + page.take("Send beats through the proxy"))
     hosts.run(Page("docs/jobs.md").take("Monitor a cron job or a backup"), on="alpha")
-    printed = hosts.alpha.quctl("check", "edit", "backup", "--new-token").stdout
+    printed = hosts.alpha.quctl("check", "edit", "db-backup", "--new-token").stdout
     return re.search(rf"curl .* https://{SITE}/beat/\S+", printed)[0]
 
 
@@ -69,7 +69,7 @@ def assert_all_three_work(hosts, send):
         assert hosts.bravo.run("curl", "-sS", f"http://{SITE}:{port}/", check=False).returncode == 7  # refused
 
     def last_beat():
-        return json.loads(hosts.alpha.quctl("--json=short", "check", "list", "backup").stdout)[0]["last_beat"]
+        return json.loads(hosts.alpha.quctl("--json=short", "check", "list", "db-backup").stdout)[0]["last_beat"]
 
     before = last_beat()
     hosts.bravo.sh(send)
