@@ -109,12 +109,19 @@ usec_t account_unconfirmed(
         return usec_sub(balance.down, account->evidence->down);
 }
 
+bool account_awaits_report(const Incident *incident) {
+        return incident && incident_account(incident) && incident->account->kind == TIME_DOWN &&
+               incident->transition->check->type == CHECK_BEAT;
+}
+
 Balance account_certain_balance(const Holds *holds, const Incident *incident) {
         const Account account = account_of(incident, &holds->skipped);
-        const usec_t unconfirmed = account_unconfirmed(
-                        incident, &holds->skipped, holds->now, /* is_left_down= */ false);
         Balance balance = account_balance(holds, incident);
+        usec_t unconfirmed = 0;
 
+        if (!account_awaits_report(incident))
+                unconfirmed = account_unconfirmed(
+                                incident, &holds->skipped, holds->now, /* is_left_down= */ false);
         balance.down = usec_sub(balance.down, usec_add(account.unconfirmed, unconfirmed));
         if (account.evidence)
                 add_unobserved(&balance.unobserved, account.evidence->at, holds->now, unconfirmed);

@@ -50,6 +50,9 @@ Balance account_certain_balance(const Holds *holds, const Incident *incident);
  * is_left_down: the monitoring ends at that instant. */
 usec_t account_unconfirmed(
                 const Incident *incident, const Skipped *skipped, usec_t instant, bool is_left_down);
+/* Whether the open outage counts on without evidence: a server reports a repair at once, and is down too if
+ * its report stays away. That ends when the check is not observed. Accepts NULL. */
+bool account_awaits_report(const Incident *incident);
 /* When the time down reaches or has reached that sum. USEC_INFINITY: it does not grow now. */
 usec_t account_reaches(const Holds *holds, const Incident *incident, usec_t down);
 /* The same, but earlier gaps of the stretch count as time down, and only the last one is left out. This is

@@ -54,8 +54,9 @@ bool last_evidence_find(Holds *holds, const Incident *incident, const Check *che
         at = find_last_failure(holds, check);
         if (at == 0 || holds_wait_until(holds, at))
                 return false;
-        if (!account->evidence) /* a server's outage begins after its report */
-                at = MIN(MAX(at, incident->transition->when), holds->now);
+        /* The outage has just begun, or an older master has recorded its time so far. That figure stays. */
+        if (!account->evidence)
+                at = holds->now;
         if (!is_outdated(holds, account->evidence, at))
                 return false;
 

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "history/present.h"
 
+#include "alerts/account.h"
 #include "alerts/last-evidence.h"
 
 /* Of two seconds for one check, the earlier one stays. */
@@ -20,7 +21,8 @@ static void find_last_evidence(Present *present, const KnowledgeNow *now) {
                 const CheckStatus *status = records[i]->object;
                 uint64_t doubt = 0;
 
-                if (status->state == CHECK_DOWN)
+                if (status->state == CHECK_DOWN &&
+                                !account_awaits_report(value_incident(value, status->check_id)))
                         doubt = last_evidence_doubt(value, status->check_id, now->realtime,
                                         /* is_left_down= */ !present->is_current);
                 if (doubt > 0)

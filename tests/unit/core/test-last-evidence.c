@@ -216,6 +216,27 @@ static void test_open_unstable_period(void) {
         end();
 }
 
+static void test_server_dies_with_findings(void) {
+        begin(1, SERVER);
+        report(/* has_failed= */ false, /* is_server= */ true, MINUTE);
+        report(/* has_failed= */ true, /* is_server= */ true, 15 * MINUTE);
+        assert_history("down 15, not observed 0");
+        cluster_play(15 * MINUTE);
+        report(/* has_failed= */ false, /* is_server= */ true, MINUTE);
+        assert_history("down 30, not observed 0");
+        end();
+}
+
+static void test_stored_figure_stays(void) {
+        begin(3, HOURLY);
+        host_pose_as(2, LEVEL_SEVENTH_RELEASE);
+        fail_for(11 * MINUTE);
+        host_pose_as(2, LEVEL_EIGHTH_RELEASE);
+        cluster_play(10 * MINUTE);
+        assert_last_mail("^was down for 11 min");
+        end();
+}
+
 int main(int argc, char **argv) {
         g_test_init(&argc, &argv, NULL);
         g_test_add_func("/last-evidence/long-pause", test_long_pause);
@@ -226,5 +247,7 @@ int main(int argc, char **argv) {
         g_test_add_func("/last-evidence/older-node", test_older_node);
         g_test_add_func("/last-evidence/beats", test_beats);
         g_test_add_func("/last-evidence/open-unstable-period", test_open_unstable_period);
+        g_test_add_func("/last-evidence/server-dies-with-findings", test_server_dies_with_findings);
+        g_test_add_func("/last-evidence/stored-figure-stays", test_stored_figure_stays);
         return g_test_run();
 }
