@@ -25,12 +25,6 @@ NoticeEvent rules_first_event(IncidentKind kind) {
         return events[kind].begins;
 }
 
-#define OUTCOME_ROW(outcome, action, message) [outcome] = { action, message },
-static const struct {
-        RuleAction action;
-        RuleMessage message;
-} outcomes[_OUTCOME_MAX] = { RULE_OUTCOMES(OUTCOME_ROW) };
-
 /* What is due about one incident for one alert? */
 typedef struct Question {
         const Incident *incident;
@@ -40,11 +34,11 @@ typedef struct Question {
 } Question;
 
 static void conclude(RuleResult *result, IncidentKind kind, RuleOutcome outcome) {
-        assert(outcome > _OUTCOME_UNNAMED && outcome < _OUTCOME_MAX);
+        assert(outcome.name);
 
         result->outcome = outcome;
-        result->action = outcomes[outcome].action;
-        switch (outcomes[outcome].message) {
+        result->action = outcome.action;
+        switch (outcome.message) {
         case RULE_NO_MESSAGE:
                 break;
         case RULE_FIRST_MESSAGE:
@@ -257,7 +251,7 @@ static RuleOutcome decide_open(Holds *holds, const Question *q, RuleResult *deta
         case INCIDENT_ALERT:
                 return decide_failing_alert(q);
         }
-        return _OUTCOME_UNNAMED; /* not reached; conclude() asserts that */
+        return (RuleOutcome){}; /* not reached; conclude() asserts that */
 }
 
 /* ---- an incident has ended ---- */
