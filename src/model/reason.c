@@ -54,10 +54,42 @@ bool reason_measures_time(const Reason *reason) {
                (reason->kind == REASON_WRONG_ANSWER && g_strcmp0(reason->subject, REASON_SUBJECT_RTT) == 0);
 }
 
+/* The text after a time such as "0.012 second" or "80ms", or the whole text if it begins with none. */
+static const char *skip_time(const char *text) {
+        static const char *const units[] = { "ms", "s", "sec", "secs", "second", "seconds" };
+        const char *unit = text + strspn(text, "0123456789.");
+
+        if (!g_ascii_isdigit(*text))
+                return text;
+        if (*unit == ' ')
+                unit++;
+        for (size_t i = 0; i < G_N_ELEMENTS(units); i++)
+                if (g_str_has_prefix(unit, units[i]) && !g_ascii_isalpha(unit[strlen(units[i])]))
+                        return unit + strlen(units[i]);
+        return text;
+}
+
+/* Many plug-ins print their response time, whatever has failed. */
+static bool plugins_say_the_same(const Reason *a, const Reason *b) {
+        const char *p, *q;
+
+        if (!a || !b || a->kind != REASON_PLUGIN_FAILED || b->kind != REASON_PLUGIN_FAILED)
+                return false;
+        if (a->status != b->status || !a->quote || !b->quote)
+                return false;
+        p = skip_time(a->quote);
+        q = skip_time(b->quote);
+        while (*p && *p == *q) {
+                p = skip_time(p + 1);
+                q = skip_time(q + 1);
+        }
+        return *p == *q;
+}
+
 /* An older node sends only the detail, and counts with the others by that. */
 bool votes_share_cause(
                 const char *detail, const Reason *reason, const char *other_detail, const Reason *other) {
-        return g_str_equal(detail ?: "", other_detail ?: "") ||
+        return g_str_equal(detail ?: "", other_detail ?: "") || plugins_say_the_same(reason, other) ||
                (reason_measures_time(reason) && reason_measures_time(other));
 }
 

@@ -124,6 +124,22 @@ static void test_undone_change(void) {
         cluster_end();
 }
 
+static bool outputs_share_cause(const char *a, const char *b) {
+        const Reason first = { .kind = REASON_PLUGIN_FAILED, .status = 2, .quote = (char *) a };
+        const Reason second = { .kind = REASON_PLUGIN_FAILED, .status = 2, .quote = (char *) b };
+
+        return votes_share_cause(a, &first, b, &second);
+}
+
+static void test_times_of_a_plugin(void) {
+        g_assert_true(outputs_share_cause(
+                        "503 in 0.012 second response time", "503 in 10.2 second response time"));
+        g_assert_true(outputs_share_cause("RTA = 812.10 ms", "RTA = 90.00 ms"));
+        g_assert_false(outputs_share_cause("503 in 0.1s", "502 in 0.1s"));
+        g_assert_false(outputs_share_cause("2 services failed", "3 services failed"));
+        g_assert_false(outputs_share_cause("took 1s", "took 1s, and failed"));
+}
+
 int main(int argc, char **argv) {
         g_test_init(&argc, &argv, NULL);
         cluster_options.intercept = probe;
@@ -132,5 +148,6 @@ int main(int argc, char **argv) {
         g_test_add_func("/one-cause/slow-votes", test_slow_votes);
         g_test_add_func("/one-cause/slow-drops", test_slow_drops);
         g_test_add_func("/one-cause/undone-change", test_undone_change);
+        g_test_add_func("/one-cause/times-of-a-plugin", test_times_of_a_plugin);
         return g_test_run();
 }
