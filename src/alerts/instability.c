@@ -39,7 +39,7 @@ Mark instability_next(Holds *holds, const Check *check, const CheckStatus *statu
                         verdict_failure_ages(holds->master->verdict, check->id, holds->master->boottime);
 
         if (!check_can_be_unstable(check))
-                return (Mark){};
+                return (Mark){ .until = mark.until };
         if (mark.instability == INSTABILITY_NONE) {
                 const bool may_begin = holds->master->may_mark && status->state != CHECK_UNKNOWN;
                 /* Two periods neither overlap nor share their start, which is their key. */
@@ -72,7 +72,7 @@ bool instability_differs(const Mark *mark, const CheckStatus *status) {
 
 void instability_clear(CheckStatus *status) {
         status->instability = INSTABILITY_NONE;
-        status->unstable_since = status->unstable_until = 0;
+        status->unstable_since = 0;
         g_clear_pointer(&status->unstable_incident, g_free);
 }
 

@@ -16,7 +16,7 @@ typedef struct Mark {
 /* The mark that the check should have now. status: its committed one. Only for the notifier. */
 Mark instability_next(Holds *holds, const Check *check, const CheckStatus *status);
 bool instability_differs(const Mark *mark, const CheckStatus *status); /* enough for a commit */
-void instability_clear(CheckStatus *status);
+void instability_clear(CheckStatus *status); /* its last failure stays, and ends the period */
 
 /* Whether the alert waits for the STABLE of the check. */
 bool instability_is_known(const Value *value, const char *check_id, const Alert *alert);

@@ -35,6 +35,7 @@ typedef struct Reader {
         bool ends_loss;     /* the step is a complete snapshot */
         char **warned;      /* the alerts that the step names for UNSTABLE; it may also begin the mark */
         int64_t absent_since, disabled_since, tagged_since, unknown_since, down_since, state_since;
+        usec_t last_failure; /* as in MarkStep */
 } Reader;
 
 /* ---- incidents ---- */
@@ -257,6 +258,7 @@ static void settle_mark(Reader *reader) {
         const MarkStep step = {
                 .before = reader->before.check,
                 .now = reader->now.check,
+                .last_failure = reader->last_failure,
                 .at = reader->at,
                 .is_snapshot = reader->ends_loss,
                 .follows_hole = reader->lost_since != TIME_OPEN,
@@ -309,6 +311,7 @@ static void settle(Reader *reader) {
         if (reader->ends_loss)
                 reader->lost_since = TIME_OPEN;
         reader->ends_loss = false;
+        reader->last_failure = 0;
         reader->before = *now;
 }
 
@@ -388,10 +391,12 @@ static void read_event(Reader *reader, const DatedEvent *dated) {
                                 cluster_past_date(reader->cluster, dated->number, dated->at));
 
         read_doubt(reader, event);
-        if (event->kind == HISTORY_CHECK && event->removed)
+        if (event->kind == HISTORY_CHECK && event->removed) {
                 reader->now = no_status;
-        else if (event->kind == HISTORY_CHECK) {
+                reader->last_failure = event->unstable_until;
+        } else if (event->kind == HISTORY_CHECK) {
                 reader->now.check = event;
+                reader->last_failure = event->unstable_until;
                 reader->past->is_node = event->is_node;
                 reader->past->is_beat = event->is_beat;
                 reader->now.disabled = event->disabled;

@@ -129,10 +129,10 @@ static HistoryEvent event_in(const Value *value, const char *check_id) {
 }
 
 static void add_check(Entries *entries, const Value *before, const Value *after, const char *id) {
-        const CheckStatus *status = value_object(after, RECORD_STATUS, id);
         const HistoryEvent was = event_in(before, id);
         HistoryEvent event = event_in(after, id);
-        const bool ends_mark = was.unstable_since > 0 && status && !has_mark(status);
+        const CheckStatus *status = value_object(event.removed ? before : after, RECORD_STATUS, id);
+        const bool ends_mark = was.unstable_since > 0 && status && (event.removed || !has_mark(status));
 
         if (ends_mark && status->unstable_until >= was.unstable_since)
                 event.unstable_until = status->unstable_until;

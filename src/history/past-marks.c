@@ -80,12 +80,12 @@ static void continue_mark(PastMark *mark, const MarkStep *step) {
 
 /* If the event does not name the last failed probe, a mark that was settling keeps its end. */
 static void end_mark(PastMark *mark, const MarkStep *step) {
-        if (step->now && key_of(step->now) == 0 && step->now->unstable_until > 0)
-                mark->time.end = date_of(step->now->unstable_until, mark->time.start, step);
-        else if (mark->time.end == TIME_OPEN) {
+        if (mark->time.end == TIME_OPEN) {
                 mark->time.end = step->at;
                 mark->unobserved = step->is_snapshot || !step->now || step->now->disabled;
         }
+        if (key_of(step->now) == 0 && step->last_failure > 0)
+                mark->time.end = date_of(step->last_failure, mark->time.start, step);
 }
 
 PastMark *past_marks_follow(GPtrArray *marks, const MarkStep *step) {

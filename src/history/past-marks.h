@@ -26,6 +26,7 @@ typedef struct MarkStep {
         int64_t at;
         bool is_snapshot;
         bool follows_hole;
+        usec_t last_failure; /* unstable_until of the event in this step, which may be a removal; or 0 */
 } MarkStep;
 
 GPtrArray *past_marks_new(void); /* of PastMark, oldest first; it frees them */

@@ -309,7 +309,8 @@ static GArray *committed_marks(const GPtrArray *values, const char *check_id, co
         CommittedMark *mark = NULL;
 
         for (unsigned v = 0; v < values->len; v++) {
-                const CheckStatus *stored = value_object(values->pdata[v], RECORD_STATUS, check_id);
+                const CheckStatus *stored =
+                                value_object(values->pdata[v], RECORD_STATUS, check_id) ?: before;
                 const CheckStatus *status = marked_status(values->pdata[v], check_id);
                 const int64_t at = (int64_t) value_history(values->pdata[v])->until;
                 const bool continues = before && status && before->unstable_since == status->unstable_since;

@@ -244,9 +244,15 @@ static void test_edit_keeps_the_period(void) {
 /* A NULL edit removes the check. */
 static void test_end_by_user(const void *edit) {
         const int64_t start = begin_unstable(3);
-        const int64_t second = (int64_t) cluster_second();
+        const int64_t repaired = (int64_t) cluster_second();
+        int64_t second;
         Reading reading;
 
+        targets = TARGETS_WORK;
+        cluster_play(2 * MINUTE);
+        g_assert_cmpint(status()->instability, ==, INSTABILITY_FAILING);
+        second = (int64_t) (status()->unstable_until / SEC);
+        g_assert_cmpint(second, <=, repaired);
         assert_done(cluster_change(edit ? CHANGE_EDIT : CHANGE_REMOVE, "check", "web", edit));
         cluster_play(5 * MINUTE);
         reading = read_on(0);
