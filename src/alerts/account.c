@@ -92,6 +92,10 @@ usec_t account_down_at(const Holds *holds, const Incident *incident, usec_t inst
         return balance_at(incident, &holds->skipped, instant).down;
 }
 
+static bool is_lower_bound(const Account *account, const Balance *balance) {
+        return balance->unobserved.total > 0 || account->onset == ONSET_UNKNOWN;
+}
+
 /* A plain duration may be off by a short pause. One that is called a lower bound anyway may not. */
 usec_t account_unconfirmed(
                 const Incident *incident, const Skipped *skipped, usec_t instant, bool is_left_down) {
@@ -102,7 +106,7 @@ usec_t account_unconfirmed(
         if (!account || !account->evidence)
                 return 0;
         balance = balance_at(incident, skipped, instant);
-        is_bound = is_left_down || balance.unobserved.total > 0 || account->onset == ONSET_UNKNOWN;
+        is_bound = is_left_down || is_lower_bound(account, &balance);
         if (usec_sub(instant, account->evidence->at) <=
                         (is_bound ? HISTORY_BLIND_MIN_USEC : account->evidence->trusted_for))
                 return 0;
@@ -222,6 +226,7 @@ void account_open(Incident *incident, const Value *value, const Transition *down
 
         begin_stretch(incident, TIME_DOWN, &down->skipped, began);
         incident->account->number = down->number;
+        incident->account->doubted_from = 0;
         incident->account->failed_at = usec_sub(began, down->cut_lead);
         incident->account->onset = find_onset(value, incident, before, down);
 
@@ -238,7 +243,29 @@ void account_open(Incident *incident, const Value *value, const Transition *down
         set_unobserved(incident, unobserved);
 }
 
+/* Frequent probes commit no evidence, so the verdict says how much of a lower bound lacks it. That time may
+ * enclose a gap: with 34 s, and no master from 14:10:00 until 4 s before the end, it begins at 14:09:30.
+ * The probes that opened the outage always count. */
+static Unwatched find_unconfirmed_end(const Incident *incident, const Transition *end) {
+        const Skipped *gap = &end->skipped;
+        const Account account = account_of(incident, gap);
+        const Balance balance = balance_at(incident, gap, end->when);
+        const usec_t confirmed = usec_add(stretch_start(&account, gap), incident->transition->lead);
+        const usec_t gaps = usec_sub(gap->total, account.skipped);
+        Unwatched part = { .from = MAX(usec_sub(end->when, end->unconfirmed), confirmed), .to = end->when };
+
+        if (account.evidence || account.kind != TIME_DOWN || !is_lower_bound(&account, &balance))
+                return (Unwatched){};
+        if (gaps > usec_sub(gap->to, gap->from)) /* an earlier gap has no date */
+                part.from = MAX(part.from, gap->to);
+        part.total = usec_sub(part.to, part.from);
+        if (part.from < gap->to)
+                part.from = usec_sub(part.from, gaps);
+        return part.total > HISTORY_BLIND_MIN_USEC ? part : (Unwatched){};
+}
+
 void account_close(Incident *incident, const Transition *end) {
+        const Unwatched last_part = find_unconfirmed_end(incident, end);
         const usec_t unconfirmed = account_unconfirmed(
                         incident, &end->skipped, end->when, /* is_left_down= */ end->to != CHECK_UP);
         Account *account;
@@ -260,7 +287,8 @@ void account_close(Incident *incident, const Transition *end) {
         *account = (Account){ .number = end->number,
                 .down = account->down,
                 .planned = account->planned,
-                .unconfirmed = usec_add(account->unconfirmed, unconfirmed),
+                .unconfirmed = usec_add(account->unconfirmed, unconfirmed + last_part.total),
+.doubted_from = last_part.from,
                 .ladder_from = account->ladder_from,
                 .onset = account->onset };
 }

@@ -69,6 +69,16 @@ bool last_evidence_find(Holds *holds, const Incident *incident, const Check *che
         return true;
 }
 
+uint64_t last_evidence_of_recovery(const Value *value, const char *check_id) {
+        const Incident *incident = value_incident(value, check_id);
+        const Account *account = incident ? incident_account(incident) : NULL;
+        const History *history = value_history(value);
+
+        if (!history || !account || incident->phase != INCIDENT_UP || account->doubted_from == 0)
+                return 0;
+        return usec_add(account->doubted_from, history->ahead) / USEC_PER_SEC;
+}
+
 /* The second of the evidence itself is down, so that no outage is left without one. */
 uint64_t last_evidence_doubt(const Value *value, const char *check_id, usec_t instant, bool is_left_down) {
         const Incident *incident = value_incident(value, check_id);

@@ -24,3 +24,5 @@ bool last_evidence_find(Holds *holds, const Incident *incident, const Check *che
 /* The second of the history from which the check's outage was not observed, if it has lasted until that
  * instant. 0: it is certain, or there is none. is_left_down: as for account_unconfirmed(). */
 uint64_t last_evidence_doubt(const Value *value, const char *check_id, usec_t instant, bool is_left_down);
+/* The same for a check with frequent probes that has just come up. Only its verdict knew the evidence. */
+uint64_t last_evidence_of_recovery(const Value *value, const char *check_id);

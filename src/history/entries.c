@@ -201,6 +201,8 @@ static void add_new_state(Entries *entries, const Value *before, const Value *af
         end.state = status->state;
         end.since = last_evidence_doubt(
                         before, check_id, status->since, /* is_left_down= */ status->state != CHECK_UP);
+        if (end.since == 0)
+                end.since = last_evidence_of_recovery(after, check_id);
         entries_add(entries, &end);
 }
 

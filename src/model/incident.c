@@ -62,6 +62,7 @@ static const Field account_fields[] = {
         FIELD(Account, failed_at, FIELD_USEC),
         FIELD(Account, onset, FIELD_ENUM, .names = &onset_table),
         FIELD(Account, unconfirmed, FIELD_USEC, .flags = FIELD_NEW_FACT),
+        FIELD(Account, doubted_from, FIELD_USEC, .flags = FIELD_NEW_FACT),
         FIELD(Account, evidence, FIELD_OBJECT, .object = &last_evidence_type, .flags = FIELD_NEW_FACT),
 };
 const ObjectType account_type = OBJECT_TYPE(Account, "account", account_fields);

@@ -63,6 +63,7 @@ typedef struct Transition {
         Skipped skipped;    /* until `when` */
         usec_t cut_lead;    /* the part of the lead that lay before a step of the clock */
         usec_t unknown_for; /* from the state unknown: how long the check has had no verdict */
+        usec_t unconfirmed; /* from down: the watched time since the last failed probe; 0: not known */
         bool from_contact;  /* of a node: the lead begins at the last contact */
 } Transition;
 DECLARE_OBJECT(Transition, transition);

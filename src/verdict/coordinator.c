@@ -274,6 +274,8 @@ static void decide(Coordinator *coordinator, VerdictEffect *effect, const Coordi
         transition->skipped = now->skipped;
         if (now->omits_reasons)
                 transition_drop_reasons(transition);
+        if (!now->has_new_facts)
+                transition->unconfirmed = 0;
         if (!now->dates_back)
                 transition->lead = 0;
         else if (transition->to == CHECK_DOWN && transition->check->type == CHECK_NODE)

@@ -191,6 +191,17 @@ static bool only_labels_its_text(const Reason *reason) {
         return reason->text && !reason->quote && !reason->hint && !reason->subject && reason->status == 0;
 }
 
+/* A new master may have seen no failed probe. The last was then at most an interval before the good one. */
+static usec_t time_since_failure(const CheckVotes *votes, usec_t now_usec) {
+        const usec_t interval = check_interval(votes->check);
+        const bool is_probed = votes->check->type != CHECK_BEAT && votes->check->type != CHECK_NODE;
+
+        if (!is_probed || interval > PACE_FIRST_PAUSE_USEC)
+                return 0;
+        return MIN(usec_sub(vote_instant(now_usec, 0), votes->failed_at),
+                        usec_sub(now_usec, votes->first_unrefuted_at) + interval);
+}
+
 static void propose(Verdict *verdict, CheckVotes *votes, const Tally *tally, usec_t now_usec) {
         g_autoptr(GPtrArray) reasons = ballot_failing_answer(
                         &votes->ballot, /* may_quote= */ votes->candidate == CHECK_DOWN);
@@ -206,6 +217,7 @@ static void propose(Verdict *verdict, CheckVotes *votes, const Tally *tally, use
         transition->abstained = tally->abstained;
         transition->lead = transition->to == CHECK_DOWN ? time_to_confirm(verdict, votes, now_usec) : 0;
         transition->unknown_for = transition->from == CHECK_UNKNOWN ? unprobed_duration(votes, now_usec) : 0;
+        transition->unconfirmed = transition->from == CHECK_DOWN ? time_since_failure(votes, now_usec) : 0;
         transition_set_reasons(transition, reasons);
         if (reasons && only_labels_its_text(reasons->pdata[0]))
                 transition_drop_reasons(transition);

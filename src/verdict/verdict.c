@@ -283,6 +283,8 @@ static void take_vote(Verdict *verdict, CheckVotes *votes, size_t voter, Observa
 
                 votes->majority_at = MAX(votes->majority_at, majority_at);
         }
+        if (contradicts && observation->result == OBSERVATION_OK)
+                votes->failed_at = ballot_agreed_at(&votes->ballot, CHECK_DOWN) ?: votes->failed_at;
         slot->refuted = contradicts && (slot->refuted || to_refuted);
         if (contradicts && !slot->refuted)
                 votes->first_unrefuted_at = MIN(votes->first_unrefuted_at, now_usec);

@@ -237,6 +237,49 @@ static void test_stored_figure_stays(void) {
         end();
 }
 
+static void reboot(void) {
+        host_stop_cleanly(0);
+        cluster_play(2 * MINUTE);
+        host_start(0);
+}
+
+/* The target is repaired just after a probe, so most of a minute passes until the next. */
+static void test_frequent_probes(void) {
+        for (int ends_in_gap = 0; ends_in_gap <= 1; ends_in_gap++) {
+                _cleanup_(check_past_freep) CheckPast *past = NULL;
+                g_autoptr(GArray) segments = NULL;
+                g_autofree char *mail = NULL;
+                uint64_t began, lasted, down;
+
+                begin(1, "'type':'tcp','target':'web:80','interval':'1m'");
+                set_failing(true);
+                if (ends_in_gap)
+                        cluster_probe_now();
+                else
+                        reboot();
+                began = cluster_second();
+                cluster_play(5 * MINUTE);
+                await_probe();
+                set_failing(false);
+                lasted = cluster_second() - began;
+                cluster_play(45 * SEC);
+                if (ends_in_gap)
+                        reboot();
+                cluster_play(5 * MINUTE);
+
+                past = past_on(0);
+                segments = timeline_segments(past->timeline, 0, (int64_t) cluster_second());
+                down = figures_of(segments).seconds.of[TIME_DOWN];
+                g_assert_true(figures_have_lower_bound(past, segments));
+                g_assert_cmpuint(down, <=, lasted);
+                g_assert_cmpuint(down, >=, lasted - 60);
+                mail = g_strdup_printf("^was down for %u min (%u|%u) s or more\n", (unsigned) down / 60,
+                                (unsigned) down % 60 - 1, (unsigned) down % 60);
+                assert_last_mail(mail);
+                end();
+        }
+}
+
 int main(int argc, char **argv) {
         g_test_init(&argc, &argv, NULL);
         g_test_add_func("/last-evidence/long-pause", test_long_pause);
@@ -249,5 +292,6 @@ int main(int argc, char **argv) {
         g_test_add_func("/last-evidence/open-unstable-period", test_open_unstable_period);
         g_test_add_func("/last-evidence/server-dies-with-findings", test_server_dies_with_findings);
         g_test_add_func("/last-evidence/stored-figure-stays", test_stored_figure_stays);
+        g_test_add_func("/last-evidence/frequent-probes", test_frequent_probes);
         return g_test_run();
 }
