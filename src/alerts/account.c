@@ -288,7 +288,7 @@ void account_close(Incident *incident, const Transition *end) {
                 .down = account->down,
                 .planned = account->planned,
                 .unconfirmed = usec_add(account->unconfirmed, unconfirmed + last_part.total),
-.doubted_from = last_part.from,
+                .doubted_from = last_part.from,
                 .ladder_from = account->ladder_from,
                 .onset = account->onset };
 }

@@ -133,9 +133,11 @@ static char *join_thread(IncidentAlert *sent, const Notice *notice) {
 }
 
 static void describe_outages(const Holds *holds, NoticeItem *item, const Incident *incident) {
-        /* DOWN states no bound: its time is the delay that has passed. */
-        const Balance balance = item->event == NOTICE_DOWN ? account_balance(holds, incident)
-                                                           : account_certain_balance(holds, incident);
+        /* The time of a DOWN is the delay that has passed, unless it is called a bound. */
+        const Account *account = incident_account(incident);
+        const bool is_delay = item->event == NOTICE_DOWN && (!account || account->onset != ONSET_UNKNOWN);
+        const Balance balance = is_delay ? account_balance(holds, incident)
+                                         : account_certain_balance(holds, incident);
         usec_t changed = transition_began(incident->transition);
 
         item->changed = changed != item->since ? changed : 0;

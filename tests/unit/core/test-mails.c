@@ -167,7 +167,7 @@ static void test_an_outage_that_began_in_a_gap(void) {
         cluster_play(5 * MINUTE);
         assert_matches(mail_with("DOWN web")->body, "\ndown since " MOMENT " or earlier\n");
         play_targets(/* fail= */ false, MINUTE);
-        assert_matches(mail_with("RECOVERED web")->body, "^was down for [45] min or more\n");
+        assert_matches(mail_with("RECOVERED web")->body, "^was down for 4 min [345]\\d s or more\n");
         cluster_end();
 }
 
