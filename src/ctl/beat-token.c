@@ -130,34 +130,47 @@ typedef enum Obstacle {
         OBSTACLE_NO_ADDRESS, /* the socket is open, but the node advertises only loopback */
 } Obstacle;
 
-static const char *advice_about(const Context *context, Obstacle obstacle) {
+#define ADVICE_FOR_PROXY                                                                                    \
+        "\nThis address works only on the node itself. Other hosts need that of your reverse proxy.\n"      \
+        "To have it printed, run \"quctl cluster edit --beat-url https://HOST/beat/\".\n"
+
+static bool is_in_container(void) {
+        return text_is_set(g_getenv(ENV_UNPRIVILEGED_SOCKET));
+}
+
+static const char *how_to_serve(const Context *context) {
+        if (is_in_container())
+                return "The node accepts it while \"quptime-http --public\" runs.";
+        if (unit_is_installed(client_message_bus(context->client), PUBLIC_SOCKET_UNIT))
+                return "The node accepts it after you run\n\"systemctl enable --now " PUBLIC_SOCKET_UNIT
+                       "\".";
+        return "The node accepts it after you install the package quptime-http and run\n"
+               "\"systemctl enable --now " PUBLIC_SOCKET_UNIT "\".";
+}
+
+/* For the curl command in a pipe and in JSON, which uses no pin. */
+static char *advice_for_curl(const Context *context, Obstacle obstacle) {
         switch (obstacle) {
         case OBSTACLE_NOT_SERVED:
-                if (text_is_set(g_getenv(ENV_UNPRIVILEGED_SOCKET))) /* as in a container */
-                        return "\nThe node accepts it while \"quptime-http --public\" runs. To have another "
-                               "address\nprinted, run \"quctl cluster edit --beat-url "
-                               "https://HOST/beat/\".\n";
-                if (unit_is_installed(client_message_bus(context->client), PUBLIC_SOCKET_UNIT))
-                        return "\nThe node accepts it after you run\n\"systemctl enable "
-                               "--now " PUBLIC_SOCKET_UNIT "\". For TLS, see quptime-web(7).\n";
-                return "\nThe node accepts it after you install the package quptime-http and run\n"
-                       "\"systemctl enable --now " PUBLIC_SOCKET_UNIT "\". For TLS, see quptime-web(7).\n";
+                if (is_in_container())
+                        return g_strdup_printf("\n%s To have another address\nprinted, run "
+                                               "\"quctl cluster edit --beat-url https://HOST/beat/\".\n",
+                                        how_to_serve(context));
+                return g_strdup_printf("\n%s For TLS, see quptime-web(7).\n", how_to_serve(context));
         case OBSTACLE_LOOPBACK_SOCKET:
-                return "\nThis address works only on the node itself. Other hosts need that of your reverse "
-                       "proxy.\nTo have it printed, run \"quctl cluster edit --beat-url "
-                       "https://HOST/beat/\".\n";
+                return g_strdup(ADVICE_FOR_PROXY);
         case OBSTACLE_NO_ADDRESS:
-                return "\nThis address works only on the node itself. On another host, replace it with the "
-                       "node's name.\nTo have that printed, run \"quctl cluster edit --beat-url "
-                       "http://HOST:" G_STRINGIFY(PUBLIC_PORT) "/beat/\".\n";
+                return g_strdup("\nThis address works only on the node itself. On another host, replace it "
+                                "with the node's name.\nTo have that printed, run \"quctl cluster edit "
+                                "--beat-url http://HOST:" G_STRINGIFY(PUBLIC_PORT) "/beat/\".\n");
         default:
-                return "";
+                return g_strdup("");
         }
 }
 
 static bool is_loopback(const char *host_or_address) {
         return g_str_has_prefix(host_or_address, "[::1]") || g_str_has_prefix(host_or_address, "127.") ||
-               g_str_equal(host_or_address, "localhost");
+               g_str_equal(host_or_address, "localhost") || g_str_has_prefix(host_or_address, "localhost:");
 }
 
 /* The URL of this node, up to the ID. address: of its socket, or NULL. */
@@ -221,14 +234,21 @@ static int read_route(Context *context, Answer **route, ClientError *reterr) {
 }
 
 /* The cluster gets its key when a pin is first needed. NULL: the URLs are used as they are. */
-static char *obtain_pin(Context *context) {
+static char *obtain_pin(Context *context, char *const *urls) {
         _cleanup_(client_error_done) ClientError error = {};
         _cleanup_(answer_freep) Answer *route = NULL;
         int r;
 
-        r = read_route(context, &route, &error);
-        if (r >= 0 && !(route->hosts && *route->hosts)) /* beat_url names a proxy, which lacks the key */
+        if (g_str_has_prefix(urls[0], "https:"))
                 return NULL;
+        r = read_route(context, &route, &error);
+        if (r >= 0 && !(route->hosts &&
+                                      *route->hosts)) { /* beat_url may name a proxy, which lacks the key */
+                warn("With the setting beat_url, these beats are not encrypted, and find no other node. "
+                     "Unless it names a proxy, run \"quctl cluster edit --beat-url=\", and then "
+                     "\"quctl check urls\".");
+                return NULL;
+        }
         if (r >= 0 && !text_is_set(route->pin)) {
                 r = client_call(context->client, "CreateBeatKey", "{}", /* ret= */ NULL, &error);
                 if (r >= 0)
@@ -236,9 +256,8 @@ static char *obtain_pin(Context *context) {
         }
         if (r >= 0)
                 return TAKE_PTR(route->pin);
-        warn("These lines have no pin, so beats to an http:// URL are not encrypted. %s Then print the "
-             "lines "
-             "again with \"quctl check urls\".",
+        warn("These lines have no pin, so the beats are not encrypted. %s "
+             "Then print the lines again with \"quctl check urls\".",
                         error.text);
         return NULL;
 }
@@ -261,9 +280,9 @@ static void print_json(Context *context, const Answer *answer, char *token, char
         static const char *const members[] = { "id", "version", "token", "url", "command", "advice",
                 "terminal_command", "urls", "server_commands", "pin", "url_file", NULL };
         const size_t n_omitted = text_is_set(answer->id) ? 0 : answer->version > 0 ? 1 : 2;
-        g_autofree char *pin = obtain_pin(context), *url_file = beat_url_file(urls, pin);
+        g_autofree char *pin = obtain_pin(context, urls), *url_file = beat_url_file(urls, pin);
         g_autofree char *advice_line =
-                        g_strstrip(g_strdelimit(g_strdup(advice_about(context, obstacle)), "\n", ' '));
+                        g_strstrip(g_strdelimit(advice_for_curl(context, obstacle), "\n", ' '));
         g_autofree char *command = beat_command_for_scripts(urls[0]);
         g_autofree char *terminal_command = beat_command_for_people(urls);
         g_autofree char *server_commands = beat_commands_for_server(urls, pin);
@@ -284,16 +303,25 @@ static void print_json(Context *context, const Answer *answer, char *token, char
         json_print_object(&new_token_type, &shown, members + n_omitted, context->json);
 }
 
+/* For a URL file. It must not get its address from beat_url, which would take away the pin. */
 static void print_advice(const Context *context, char *const *urls, Obstacle obstacle, FILE *stream) {
-        (void) fputs(advice_about(context, obstacle), stream);
-        if (urls[1])
+        if (obstacle == OBSTACLE_NOT_SERVED)
+                (void) fprintf(stream, "\n%s\n", how_to_serve(context));
+        if (obstacle == OBSTACLE_LOOPBACK_SOCKET)
+                (void) fputs(ADVICE_FOR_PROXY, stream);
+        else if (obstacle != OBSTACLE_NONE && is_loopback(urls[0] + strlen("http://")))
+                (void) fputs("\nThis address works only on the node itself. For other hosts, run\n"
+                             "\"quctl node edit NODE --advertise HOST:9901\", and then \"quctl check "
+                             "urls\".\n",
+                                stream);
+        if (urls[1] && !is_in_container())
                 (void) fputs("\nEach of the other nodes takes beats only if it runs " PUBLIC_SOCKET_UNIT
                              ".\n",
                                 stream);
 }
 
 static void print_for_server(Context *context, char *const *urls, Obstacle obstacle) {
-        g_autofree char *pin = obtain_pin(context), *commands = beat_commands_for_server(urls, pin);
+        g_autofree char *pin = obtain_pin(context, urls), *commands = beat_commands_for_server(urls, pin);
 
         if (!context->quiet)
                 (void) puts("\nOn the server, install the package quptime-beat, and paste these lines as "
@@ -307,7 +335,7 @@ static void print_for_server(Context *context, char *const *urls, Obstacle obsta
 
 static void print_for_people(Context *context, char *const *urls, Obstacle obstacle) {
         g_autofree char *command = beat_command_for_people(urls);
-        g_autofree char *pin = obtain_pin(context), *file = beat_url_file(urls, pin);
+        g_autofree char *pin = obtain_pin(context, urls), *file = beat_url_file(urls, pin);
         g_auto(GStrv) lines = g_strsplit(g_strchomp(file), "\n", /* max_tokens= */ 0);
 
         (void) puts("\nOn the job's host, save these lines in a file that only the job's user can read.\n"
@@ -327,11 +355,12 @@ static void print_for_people(Context *context, char *const *urls, Obstacle obsta
 }
 
 static void print_for_scripts(const Context *context, const char *url, Obstacle obstacle) {
-        g_autofree char *command = beat_command_for_scripts(url);
+        g_autofree char *command = beat_command_for_scripts(url),
+                        *advice = advice_for_curl(context, obstacle);
 
         (void) printf("\nRun this after the job, for example in its crontab line. The token is not shown "
                       "again. To report a failed job too, append /$? to the URL.\n\n  %s\n%s",
-                        command, advice_about(context, obstacle));
+                        command, advice);
 }
 
 void beat_token_print(
@@ -373,10 +402,10 @@ void beat_token_print_again(Context *context, const Check *check, bool is_for_se
         if (context->json != JSON_OFF)
                 return print_json(context, &(Answer){}, check->token, urls, obstacle);
 
-        pin = obtain_pin(context);
+        pin = obtain_pin(context, urls);
         lines = is_for_server ? beat_commands_for_server(urls, pin) : beat_url_file(urls, pin);
         (void) fputs(lines, stdout);
         (void) fflush(stdout);
         if (!context->quiet)
-                (void) fputs(advice_about(context, obstacle), stderr);
+                print_advice(context, urls, obstacle, stderr);
 }

@@ -116,6 +116,10 @@ def test_the_port():
         new_pin = pin_of(node)
         assert curl(pin).returncode == 90 and curl(new_pin).stdout.endswith("\nOK")
 
+        advice = node.quctl("check", "urls", "job").stderr
+        assert "--advertise" in advice and "--beat-url" not in advice and "TLS" not in advice, advice
+        node.quctl("cluster", "edit", "--beat-url", "http://alpha.example.org:9902/")
+        assert "not encrypted" in node.quctl("check", "urls", "job").stderr
         node.quctl("cluster", "edit", "--beat-url", "https://status.example.org/")
         assert node.quctl("check", "urls", "job").stdout == f"https://status.example.org{path}\n"
         accepted = curl(new_pin).stdout
