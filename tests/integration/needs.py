@@ -56,6 +56,7 @@ PACKAGES = {
     "sysctl": "procps",
     "systemd-nspawn": "systemd-container",
     "systemd-socket-activate": "systemd",
+    "systemd-tmpfiles": "systemd",
     "tinyproxy": "tinyproxy-bin",
     "wg": "wireguard-tools",
     "xwininfo": "x11-utils",
