@@ -74,8 +74,10 @@ check_file_system() { # TYPE DEVICE STATE MOUNT_POINT
         if [ "$3" = read-only ]; then
                 print_finding "$mount" " has become read-only"
                 return
-        elif [ "$3" = shut-down ] || has_recorded_errors "$1" "$2"; then
+        elif [ "$3" = shut-down ]; then
                 print_finding "$mount" " gives errors"
+        elif has_recorded_errors "$1" "$2"; then
+                print_finding "$mount" " has recorded errors and needs fsck"
         fi
 
         # A dead XFS or ext4 still has figures, but ls cannot read the attributes of its root.

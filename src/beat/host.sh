@@ -93,6 +93,22 @@ save_state() { # SECONDS_SINCE_BOOT | never
         (umask 077 && mkdir -p "$beat_state_dir" && printf '%s\n' "$1" "$findings" >"$state_file") 2>/dev/null
 }
 
+# A reboot empties /run. A service that still crashes must not look recovered until it has failed three times again.
+name_lasting_copy() {
+        [ "$beat_state_dir" = /run/quptime-beat ] && echo "/var/lib/quptime-beat/findings-${state_file##*/}"
+}
+
+# Call it after the report, because that disk may hang.
+update_lasting_copy() (
+        umask 077
+        copy=$(name_lasting_copy) && [ "$findings" != "$(cat "$copy")" ] || exit 0
+        mkdir -p "${copy%/*}" && printf '%s\n' "$findings" >"$copy"
+) 2>/dev/null
+
+read_previous_findings() {
+        sed 1d "$state_file" || cat "$(name_lasting_copy)"
+} 2>/dev/null
+
 # Each beat costs every node a write to its disk. The half minute makes it the tenth look, and not the eleventh.
 is_due() {
         case $sent_at in
@@ -106,7 +122,7 @@ host() {
         can_send || exit 1
         state_file=$beat_state_dir/$(list_urls | md5sum | cut -c 1-16)
         sent_at=$(sed -n 1p "$state_file" 2>/dev/null)
-        previous=$(sed 1d "$state_file" 2>/dev/null)
+        previous=$(read_previous_findings)
         ignored=$(read_ignore_file)
         now=$(seconds_since_boot)
         found=$(find_all)
@@ -115,7 +131,7 @@ host() {
 
         # Units often fail while they are being stopped.
         [ "$(timeout 20 systemctl is-system-running 2>/dev/null)" != stopping ] || exit 0
-        if [ -n "$beat_test" ] || [ "$findings" != "$previous" ]; then
+        if [ -n "$beat_test" ] || [ "$findings" != "${sent_at:+$previous}" ]; then # also once after a reboot
                 printf '%s\n' "${findings:-No unit has failed, and no file system is full.}"
         fi
         [ -z "$beat_test" ] || print_advice
@@ -129,5 +145,6 @@ host() {
                 exit 1
         fi
         save_state "$now"
+        update_lasting_copy
         exit 0
 }

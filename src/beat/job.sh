@@ -4,11 +4,16 @@
 
 beat_signals='HUP INT QUIT TERM USR1 USR2'
 
+# After su, a job must still be able to open /dev/stderr. The directory keeps other processes out.
+make_work_files() {
+        mkfifo -m 622 messages && mkfifo onward copy last status intact && echo >pid
+}
+
 # A job must also run if /tmp is full or read-only.
 make_work_dir() {
         for beat_dir in "${TMPDIR:-/tmp}" /dev/shm /var/tmp; do
                 beat_dir=$(mktemp -d "$beat_dir/quptime-beat.XXXXXXXX") || continue
-                (cd "$beat_dir" && mkfifo messages onward copy last status intact && echo >pid) && return
+                (cd "$beat_dir" && make_work_files) && return
                 rm -rf "$beat_dir"
         done 2>/dev/null
         warn "Cannot report, because no temporary directory is writable."

@@ -77,7 +77,7 @@ find_failed_units() {
 # -- restarting --
 
 # Prints the services that may be failing. Each has three numbers: in how many of the last 10 minutes it has failed, at
-# how many looks in a row it has waited for a restart, and until when its last wait counts.
+# how many looks in a row its restart was pending, and until when its last wait counts.
 list_restarts() { # FAILURES
         {
                 printf '%s\n' "$1" | sed 's/^/failure /'
@@ -116,6 +116,8 @@ find_restarting_services() {
                         load_properties "$unit" ActiveState,SubState,Result,NRestarts
                         if waits_after_failure; then
                                 looks=$((looks + 1)) counts_until=$((now + 600))
+                        elif is_being_restarted && has SubState=start; then # a slow try that has not succeeded yet
+                                looks=$((looks + 1))
                         elif is_being_restarted && may_fail_again; then
                                 looks=0
                         else
@@ -137,9 +139,14 @@ find_restarting_services() {
 
 # -- not started --
 
-# Prints each service whose start has failed on a dependency, and the last time. The notes outlast the journal.
+# Prints each service whose start has failed on a dependency, and the last time. The notes outlast the journal,
+# and the findings a reboot.
 list_missed_starts() { # ENTRIES
-        { recall starts; printf '%s\n' "$1"; } | awk '
+        {
+                printf '%s\n' "$previous" | sed -n "s/$missed_start\$/ 0/p"
+                recall starts
+                printf '%s\n' "$1"
+        } | awk '
                 $1 ~ /\.service$/ { at[$1] = $2 }
                 END { for (unit in at) print unit, at[unit] }'
 }
@@ -173,17 +180,18 @@ unquote() {
 
 # systemd leaves such a service inactive for good, even with Restart=always.
 find_missed_starts() {
+        missed_start=" did not start, because a dependency failed"
         missed=$(read_journal --lines=1000 JOB_TYPE=start JOB_RESULT=dependency) || report_unreadable_journal
         list_missed_starts "$missed" | (
-                text=" did not start, because a dependency failed" notes=
+                notes=
                 times=InactiveExitTimestampMonotonic,ActiveExitTimestampMonotonic,ConditionTimestampMonotonic
                 while read -r unit missed_at; do
                         ! is_ignored "$unit" || continue
                         load_properties "$unit" "ActiveState,UnitFileState,WantedBy,RequiredBy,TriggeredBy,$times"
                         if has ActiveState=activating; then # it has not recovered yet
-                                was_found "$unit" "$text"
+                                was_found "$unit" "$missed_start"
                         elif has ActiveState=inactive && ! has_run_since "$unit" "$missed_at" && is_meant_to_run; then
-                                print_finding "$unit" "$text"
+                                print_finding "$unit" "$missed_start"
                         else
                                 continue
                         fi

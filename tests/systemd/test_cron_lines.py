@@ -25,6 +25,7 @@ LINES = (
     ("RUN -- dump >/dev/null", True, True),
     (f"RUN -- tar -C {TOP} -cf - rows | gzip -1 >out", True, False),
     (f"RUN -- cp {TOP}/rows out >/dev/null 2>&1", True, False),
+    ("RUN -- setpriv --reuid=nobody sh -c 'echo done >/dev/stderr' >/dev/null 2>&1", True, True),
     ("dump | RUN -- gzip -1 >out", True, False),
     ("RUN -- flock -n lock dump >out && touch finished", True, False),
     ("RUN -- seq 3 >>log 2>&1", True, False),
@@ -142,8 +143,12 @@ def test_lines_in_a_shell():
 def test_lines_under_cron():
     def run_all(node, lines):
         """At its first start, cron runs the lines with @reboot. This machine's own jobs must not run."""
+        # cron ends the command at a bare %, and makes the rest its input.
+        percent = f"wrapper run --url-file {TOP}/percent.url --shell 'cat >{TOP}/percent' %F"
+        node.sh(f"sed s/good-0/percent/ {TOP}/good-0.url >{TOP}/percent.url")
         node.sh("rm -f /etc/cron.d/* /var/spool/cron/crontabs/*; cat >/etc/crontab; systemctl start cron",
-                input='MAILTO=""\n' + "".join(f"@reboot root {line}\n" for line in lines))
+                input='MAILTO=""\n' + "".join(f"@reboot root {line}\n" for line in [percent, *lines]))
+        bed.wait_for("the job has read the rest", lambda: node.sh(f"cat {TOP}/percent") == "F", 120)
 
     bed.harness.need("cron")
     try:

@@ -11,6 +11,7 @@ from test_cron_lines import receiver
 from test_units import write
 
 WANTED = "\n[Install]\nWantedBy=multi-user.target"
+FORGET_AS_IN_A_REBOOT = "rm -r /run/quptime-beat; journalctl --rotate; journalctl --vacuum-time=1us"
 
 
 @contextlib.contextmanager
@@ -31,7 +32,8 @@ def server(prefix):
             yield node, look
         finally:
             node.sh("systemctl stop 'my-*'; systemctl reset-failed 'my-*'; umount -l /srv/disk-*;"
-                    "find /run/systemd/system -name 'my-*' -delete; rm -r /etc/quptime-beat /run/quptime-beat")
+                    "find /run/systemd/system -name 'my-*' -delete;"
+                    "rm -rf /etc/quptime-beat /run/quptime-beat /var/lib/quptime-beat")
             node.drop_in("quptime-beat.service", None)
 
 
@@ -41,8 +43,16 @@ def test_a_service_that_waits_for_its_restart():
             write(node, {f"my-{name}.service": f"[Service]\nRestart=always\nRestartSec=1h\nExecStart={program}"})
             node.systemctl("start", f"my-{name}")
             bed.wait_for("it waits", lambda: node.show("SubState", f"my-{name}") == "auto-restart")
+        write(node, {"my-slow.service": "[Service]\nType=oneshot\nRestart=on-failure\n"
+                                        'ExecStart=sh -c "! mkdir /run/systemd/system/my-try && sleep infinity"'})
+        node.systemctl("start", "--no-block", "my-slow")
+        bed.wait_for("its second try", lambda: node.show("NRestarts", "my-slow") == "1")
+        node.sh("journalctl --sync")
+        dead, slow = (f"{name}.service has failed and is being restarted" for name in ("dead", "slow"))
         assert look() == look() == []
-        assert look() == ["dead.service has failed and is being restarted"]
+        assert look() == [dead, slow]
+        node.sh("systemctl stop my-slow; systemctl reset-failed my-slow; " + FORGET_AS_IN_A_REBOOT)
+        assert look() == [dead]
         node.systemctl("stop", "my-dead")
         assert look() == []
 
@@ -63,11 +73,13 @@ def test_a_start_that_fails_on_a_dependency():
         assert look() == missed("blog", "job", "shop")
         node.sh("touch /run/systemd/system/my-cure; systemctl start my-shop; systemctl stop my-shop")
         assert look() == missed("blog", "job")
+        node.sh(FORGET_AS_IN_A_REBOOT)
+        assert look() == missed("blog", "job")
         node.sh("systemctl disable --runtime my-blog; systemctl stop my-job.timer")
         assert look() == []
 
 
-def mount_disk(node, name, kind):
+def mount_disk(node, name, kind, old_errors=0):
     """Returns the disk, which is a file in memory."""
     disk = open(os.memfd_create(name, os.MFD_ALLOW_SEALING), "wb")
     disk.truncate(320 << 20)
@@ -75,6 +87,8 @@ def mount_disk(node, name, kind):
     device = subprocess.check_output(["losetup", "--find", "--show", path], text=True).strip()
     try:
         subprocess.run([f"mkfs.{kind}", "-q", device], check=True, stdout=subprocess.DEVNULL)
+        if old_errors:
+            subprocess.run(["debugfs", "-w", "-R", f"ssv error_count {old_errors}", device], check=True)
         number = os.stat(device).st_rdev
         node.sh(f"set -e; mknod {device} b {os.major(number)} {os.minor(number)}; mkdir /srv/disk-{name};"
                 f"mount -t {kind} {device} /srv/disk-{name}")
@@ -99,8 +113,9 @@ def test_broken_file_systems():
         findings = look()
         print("#", findings)
         assert {finding.split()[0] for finding in findings} == set(kinds) and look() == findings
-        node.sh("umount /srv/disk-*")
-        assert look() == []
+        mount_disk(node, "old", "ext4", old_errors=1).close()
+        node.sh("umount /srv/disk-[!o]*")
+        assert look() == ["old has recorded errors and needs fsck"]
 
 
 if __name__ == "__main__":
