@@ -8,7 +8,8 @@
 
 #define NEXT_RUN_SOON_USEC USEC_PER_HOUR
 #define EARLY_MAX_USEC USEC_PER_MINUTE
-#define VOTES_FOLLOW_USEC USEC_PER_MINUTE /* after a beat or a deadline, with their rounds */
+#define VOTES_FOLLOW_USEC USEC_PER_MINUTE         /* after a beat or a deadline, with their rounds */
+#define SERVER_RETRIES_USEC (3 * USEC_PER_MINUTE) /* for two attempts, also if each waits for dead nodes */
 
 static bool is_excused(const Beat *beat) {
         return beat->excused_number == beat->number + 1;
@@ -32,6 +33,12 @@ static bool was_missed_in(const Holds *holds, const Period *period, const Check 
         return outage && outage->phase == INCIDENT_OPEN && account_balance(holds, outage).down == 0;
 }
 
+/* A new deadline would bring a dead server up. */
+static bool is_silent_at_end(
+                const Holds *holds, const Period *period, const Check *check, const Beat *beat) {
+        return beat_is_from_server(beat) && missed_beat_deadline(check, beat, holds->now) <= period->end;
+}
+
 void missed_beats_excuse(Holds *holds, Delta *delta) {
         size_t n;
         Record *const *records = value_slice(holds->value, RECORD_BEAT, &n);
@@ -51,6 +58,8 @@ void missed_beats_excuse(Holds *holds, Delta *delta) {
                 if (!period || !has_succeeded || is_rescheduled)
                         continue;
                 if (holds_wait_until(holds, period->end) || !was_missed_in(holds, period, check, &beat))
+                        continue;
+                if (is_silent_at_end(holds, period, check, &beat))
                         continue;
                 beat.rescheduled_at = period->end;
                 delta_put_object(delta, RECORD_BEAT, beat_copy(&beat));
@@ -78,11 +87,16 @@ static usec_t earliest_of(const Check *check, const Beat *beat, usec_t expected)
         return MIN(usec_sub(expected, early_margin(check)), beat->started_at ?: USEC_INFINITY);
 }
 
+static bool has_time_to_retry(const Beat *beat, usec_t from, usec_t deadline) {
+        return beat_is_from_server(beat) && usec_add(from, SERVER_RETRIES_USEC) <= deadline;
+}
+
 bool absence_excuses(Absence absence, const Check *check, const Beat *beat, usec_t expected) {
-        if (beat_is_failed_run(beat) || is_excused(beat))
+        const usec_t deadline = deadline_of(check, beat, expected);
+
+        if (beat_is_failed_run(beat) || is_excused(beat) || has_time_to_retry(beat, absence.to, deadline))
                 return false;
-        return earliest_of(check, beat, expected) < absence.to &&
-               absence.from <= deadline_of(check, beat, expected);
+        return earliest_of(check, beat, expected) < absence.to && absence.from <= deadline;
 }
 
 static usec_t expected_by_record(const Check *check, const Calendar *calendar, const Beat *beat) {
@@ -188,7 +202,10 @@ static bool may_be_reporting(Holds *holds, const Check *check, const Beat *beat)
 
 /* A second absence since the last beat counts only if it has lasted beyond the deadline. */
 static void end_unheard(const Holds *holds, const Check *check, Beat *beat) {
-        if (!is_excused(beat) || holds->now > missed_beat_deadline(check, beat, holds->now))
+        const usec_t deadline = missed_beat_deadline(check, beat, holds->now);
+        const bool counts = !is_excused(beat) || holds->now > deadline;
+
+        if (counts && !has_time_to_retry(beat, holds->now, deadline))
                 excuse(beat, (Absence){ MIN(beat->unheard_from, holds->now), holds->now });
         beat->unheard_from = 0;
 }

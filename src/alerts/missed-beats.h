@@ -19,7 +19,11 @@
  *
  * A job that reports over HTTP also needs a live node that takes such beats. That absence has no end in
  * sight, so the master stores its start too, in Beat.unheard_from. The nodes then abstain, and CANNOT PROBE
- * follows as for any check. Its end makes it an absence like the one above. */
+ * follows as for any check. Its end makes it an absence like the one above.
+ *
+ * A server has no next run to wait for: it tries every minute until a node takes its report. So an absence
+ * that leaves it time for that excuses nothing, and neither does a window at whose end it is still
+ * silent. */
 
 #include "alerts/holds.h"
 #include "base/limits.h"

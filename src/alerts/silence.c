@@ -129,7 +129,7 @@ static void end(const Holds *holds, const Incident *old, Delta *delta) {
         delta_put_object(delta, RECORD_INCIDENT, incident);
 }
 
-/* A window gives the server a new deadline: alerts/missed-beats.h. Without findings, the check comes up. */
+/* An edit of its times gives the server a new deadline. Without findings, the check comes up. */
 static bool is_excused(const Holds *holds, const Check *check, const Beat *beat) {
         return beat_has_findings(beat) && beat->rescheduled_at > 0 &&
                holds->now < missed_beat_deadline(check, beat, holds->now);

@@ -156,7 +156,7 @@ static void test_long_gap(void) {
         end();
 }
 
-/* The node's absence excuses one report, so the outage is dated from the next. */
+/* A live server would have repeated its report. */
 static void test_node_reboots_meanwhile(void) {
         uint64_t due;
 
@@ -164,10 +164,26 @@ static void test_node_reboots_meanwhile(void) {
         due = cluster_second();
         assert_run(SILENT, 4, "");
         restart(0, MINUTE);
+        assert_run(SILENT, 12, "6 DOWN host; 10 DOWN host");
+        assert_run(HEALTHY, 1, "0 RECOVERED host; 0 RECOVERED host");
+        assert_last_says("12 min");
+        g_assert_cmpuint(minutes_of(TIME_UP, due), ==, 0);
+        g_assert_cmpuint(minutes_of(TIME_DOWN, due), ==, 12);
+        end();
+}
+
+/* This absence excuses one report, so the outage is dated from the next. */
+static void test_node_reboots_at_the_deadline(void) {
+        uint64_t due;
+
+        begin(1);
+        due = cluster_second();
+        assert_run(SILENT, 8, "");
+        restart(0, MINUTE);
         assert_run(SILENT, 27, "21 DOWN host; 25 DOWN host");
         assert_run(HEALTHY, 1, "0 RECOVERED host; 0 RECOVERED host");
         assert_last_says("17 min");
-        g_assert_cmpuint(minutes_of(TIME_BLIND, due), ==, 15);
+        g_assert_cmpuint(minutes_of(TIME_BLIND, due), ==, 19);
         g_assert_cmpuint(minutes_of(TIME_DOWN, due), ==, 17);
         end();
 }
@@ -236,7 +252,7 @@ static void test_older_node(void) {
         end();
 }
 
-/* The next report is due 10 minutes after the window. */
+/* A server that does not return is treated like any target that is down after its window. */
 static void test_window(void) {
         uint64_t due;
 
@@ -244,13 +260,30 @@ static void test_window(void) {
         due = cluster_second();
         assert_done(cluster_change(CHANGE_ADD, "window", NULL, "{'all':true,'duration':'30m'}"));
         cluster_play(30 * SEC);
-        assert_run(SILENT, 70, "50 DOWN host; 54 DOWN host; 64 DOWN host");
+        assert_run(SILENT, 70, "31 DOWN host; 34 DOWN host; 44 DOWN host");
         g_assert_cmpuint(minutes_of(TIME_UP, due), ==, 0);
 
         (void) run(DISK, 20);
         assert_done(cluster_change(CHANGE_ADD, "window", NULL, "{'all':true,'duration':'30m'}"));
         cluster_play(30 * SEC);
-        assert_run(SILENT, 70, "50 STILL DOWN host; 54 STILL DOWN host; 64 STILL DOWN host");
+        assert_run(SILENT, 70, "31 STILL DOWN host; 34 STILL DOWN host; 44 STILL DOWN host");
+        end();
+}
+
+static void test_window_is_slightly_overrun(void) {
+        begin(1);
+        assert_done(cluster_change(CHANGE_ADD, "window", NULL, "{'all':true,'duration':'30m'}"));
+        assert_run(SILENT, 31, "");
+        assert_run(HEALTHY, 20, "");
+        end();
+}
+
+/* The next report is due 10 minutes after the window. */
+static void test_window_ends_before_the_deadline(void) {
+        begin(1);
+        assert_done(cluster_change(CHANGE_ADD, "window", NULL, "{'all':true,'duration':'5m'}"));
+        cluster_play(30 * SEC);
+        assert_run(SILENT, 30, "25 DOWN host; 29 DOWN host");
         end();
 }
 
@@ -321,12 +354,15 @@ int main(int argc, char **argv) {
         g_test_add_func("/servers/silence-needs-no-allowance", test_silence_needs_no_allowance);
         g_test_add_func("/servers/long-gap", test_long_gap);
         g_test_add_func("/servers/node-reboots-meanwhile", test_node_reboots_meanwhile);
+        g_test_add_func("/servers/node-reboots-at-the-deadline", test_node_reboots_at_the_deadline);
         g_test_add_func("/servers/death-behind-findings", test_death_behind_findings);
         g_test_add_func("/servers/acknowledged-findings", test_acknowledged_findings);
         g_test_add_func("/servers/acknowledged-silence", test_acknowledged_silence);
         g_test_add_func("/servers/failover", test_failover);
         g_test_add_func("/servers/older-node", test_older_node);
         g_test_add_func("/servers/window", test_window);
+        g_test_add_func("/servers/window-is-slightly-overrun", test_window_is_slightly_overrun);
+        g_test_add_func("/servers/window-ends-before-the-deadline", test_window_ends_before_the_deadline);
         g_test_add_func("/servers/findings-after-a-planned-reboot", test_findings_after_a_planned_reboot);
         g_test_add_func("/servers/findings-hold-no-dependent", test_findings_hold_no_dependent);
         g_test_add_func("/servers/findings-excuse-no-brief-failure", test_findings_excuse_no_brief_failure);
