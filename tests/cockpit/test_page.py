@@ -132,7 +132,7 @@ def test_a_failing_check_by_keyboard():
     page.submit("Add anyway")
     page.click(MARKUP)
     page.click("Probe now")
-    page.sees("has been down", ".overview")
+    page.sees("down", ".overview h2 .badge")
     page.click("Disable")
     page.submit("Disable")
     page.sees("disabled", ".overview")
