@@ -3,23 +3,28 @@
 # ---- the nodes: those of the URL file, and those that a node has listed ----
 
 # Accepts what editors and clipboards add: a byte order mark, UTF-16, CR, quotes, and a curl command around the URL.
-read_url_file() {
-        LC_ALL=C tr '\200-\377' ' ' <"$beat_url_file" | tr -d '\000'
+# A beat takes its URLs and its pin from one copy. Otherwise it would go in clear while the file is being rewritten.
+load_url_file() {
+        beat_url_text=$(LC_ALL=C tr '\200-\377' ' ' <"$beat_url_file" | tr -d '\000')
+} 2>/dev/null
+
+print_url_file() {
+        printf '%s\n' "$beat_url_text"
 } 2>/dev/null
 
 list_urls() {
-        read_url_file | grep -v '^[[:space:]]*#' |
+        print_url_file | grep -v '^[[:space:]]*#' |
                 grep -oE "https?://[^[:space:]\"'\\\$?#;<>]+" | sed 's,/*$,,' | grep '://[^/]*/.'
 } 2>/dev/null
 
 # Also succeeds for a damaged pin, which must not mean plain HTTP.
 has_pin() {
-        read_url_file | grep -qiE 'sha256//|pin[[:space:]]+sha'
+        print_url_file | grep -qiE 'sha256//|pin[[:space:]]+sha'
 }
 
 # As curl takes them.
 print_pins() {
-        read_url_file | grep -oE 'sha256//[[:alnum:]+/]{43}=' | tr '\n' ';' | sed 's/;$//'
+        print_url_file | grep -oE 'sha256//[[:alnum:]+/]{43}=' | tr '\n' ';' | sed 's/;$//'
 }
 
 # The learned nodes get the check and token of this URL. An https:// URL leads to a proxy, and teaches nothing.
@@ -69,6 +74,7 @@ recall_nodes() {
         )
 } 2>/dev/null
 
+# The sticky bit keeps systemd-tmpfiles from deleting an old list in /var/tmp.
 remember_nodes() { # ADDRESSES
         [ "$1" != "$(recall_nodes)" ] || return 0
         list_memory_dirs | (
@@ -76,7 +82,10 @@ remember_nodes() { # ADDRESSES
                 name=$(name_memory)
                 while IFS= read -r dir; do
                         { mkdir -p "$dir" && is_own_dir "$dir"; } || continue
-                        printf '%s\n' "$1" >"$dir/$name.$$" && mv -f "$dir/$name.$$" "$dir/$name" && exit
+                        if printf '%s\n' "$1" >"$dir/$name.$$" && mv -f "$dir/$name.$$" "$dir/$name"; then
+                                chmod 1600 "$dir/$name"
+                                exit
+                        fi
                         rm -f "$dir/$name.$$"
                 done
         )
@@ -89,8 +98,12 @@ is_loopback() { # IP_ADDRESS
         return 1
 }
 
-# Whether all addresses of the host belong to a LAN, a VPN or this host. In doubt, they do not.
-is_private() { # NAME | IP_ADDRESS
+print_host() { # HOST:PORT
+        printf '%s\n' "${1%:*}" | tr -d '[]'
+}
+
+# Prints "private" if all addresses of the host belong to a LAN, a VPN or this host, "public" if none does, or "unclear".
+print_scope() { # NAME | IP_ADDRESS
         case $1 in
         *:*) echo "$1" ;;
         *[!0-9.]*) timeout 2 getent ahosts "$1" ;;
@@ -99,35 +112,48 @@ is_private() { # NAME | IP_ADDRESS
                 $1 == 10 || $1 == 127 || /^(192\.168|169\.254)\./ { next }
                 ($1 == 172 && $2 >= 16 && $2 < 32) || ($1 == 100 && $2 >= 64 && $2 < 128) { next }
                 tolower($0) ~ /^(f[cd][^:][^:]:|fe80:|::1$|::1 )/ { next }
-                { is_public = 1 }
-                END { exit is_public || NR == 0 }'
+                { n_public++ }
+                END { print (NR && !n_public) ? "private" : (NR && n_public == NR) ? "public" : "unclear" }'
 }
 
-# The administrator may rely on a VPN, or on a tunnel that begins at a loopback address.
-may_learn() { # HOST IP_ADDRESS_THAT_ANSWERED
-        if is_loopback "$2"; then
-                has_pin || is_private "$1"
-        else
-                ! is_loopback "$1" && { ! is_private "$2" || is_private "$1"; }
-        fi
+is_among() { # LINE LINES
+        printf '%s\n' "$2" | grep -qixF -e "$1"
 }
 
+# The administrator may rely on a VPN, or on a tunnel that begins at a loopback address. That is not so if the script
+# already uses another node at a public address. Then a node in its LAN must not make it forget the others.
+must_stay_private() { # IP_ADDRESS_THAT_ANSWERED OTHER_NODES_IN_USE
+        [ "$(print_scope "$1")" = private ] || return 1
+        if is_loopback "$1" && has_pin; then return 1; fi
+        for other in $2; do
+                [ "$(print_scope "$(print_host "$other")")" != public ] || return 1
+        done
+}
+
+# Prints the nodes that it leaves out for not being private.
 # An answer without a list changes nothing, because an older node sends none.
 learn_nodes() ( # URL NODE ANSWER_OF_CURL
         set -f
         listed=$(printf '%s\n' "$3" | sed -n 's/^Beat-Nodes: //p' | filter_addresses)
         { [ -n "$listed" ] && [ "$1" = "http://$2/$(print_own_path)" ]; } || exit
         # In plain HTTP, an address that the cluster does not know is a way that the administrator has chosen.
-        has_pin || printf '%s\n' "$listed" | grep -qixF -e "$2" || exit
+        has_pin || is_among "$2" "$listed" || exit
 
         answered=$(printf '%s\n' "$3" | sed -n 's/^IP address //p' | tail -n 1)
-        learned=$2
-        for address in $listed; do
-                host=${address%:*} && host=${host#\[} && host=${host%\]}
-                ! may_learn "$host" "$answered" || learned="$learned $address"
+        others=$(printf '%s\n' "$listed" | grep -vixF -e "$2")
+        in_use=$(list_all_urls | sed -n 's,^http://\([^/]*\)/.*,\1,p' | grep -ixF -e "${others:-none}")
+        learned=$2 only_private=
+        ! must_stay_private "$answered" "$in_use" || only_private=yes
+        for address in $others; do
+                host=$(print_host "$address")
+                if [ -n "$only_private" ] && [ "$(print_scope "$host")" != private ]; then
+                        is_among "$address" "$in_use" || printf ' %s' "$address"
+                elif ! is_loopback "$host" || is_loopback "$answered"; then
+                        learned="$learned $address"
+                fi
         done
         remember_nodes "$(echo "$learned" | filter_addresses)"
-) >/dev/null 2>&1
+) 2>/dev/null
 
 # In the order in which to try them. With a pin, the node that answered last comes first, so a dead node delays only
 # one beat. A list that came in plain HTTP may be forged, so it must not displace the file.

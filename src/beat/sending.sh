@@ -7,7 +7,7 @@ can_send() {
                 warn "Cannot report, because curl is not installed."
         elif [ ! -f "$beat_url_file" ] || [ ! -r "$beat_url_file" ]; then
                 warn "Cannot report, because $beat_url_file is not a file that this user can read."
-        elif ! list_urls >/dev/null; then
+        elif ! { load_url_file && list_urls >/dev/null; }; then
                 warn "Cannot report, because $beat_url_file has no URL such as http://NODE:9902/beat/CHECK/TOKEN."
         elif has_pin && [ -z "$(print_pins)" ]; then
                 warn "Cannot report, because the pin in $beat_url_file is damaged. Copy it from \"quctl check urls\"."
@@ -46,23 +46,24 @@ call_curl() ( # URL [CURL_OPTION...]
 
 # Prints the node and its answer.
 send_to() ( # URL SUFFIX [CURL_OPTION...]
-        url=$1 suffix=$2
+        url=$1 suffix=$2 left_out=
         shift 2
         answer=$(call_curl "$url/$suffix" "$@")
         node=${url#*://} && node=${node%%/*} && node=${node##*@}
-        result=$(printf '%s\n' "$answer" | awk '
-                /^curl:/ && !error { error = $0 }
-                { last = $0 }
-                END { print substr(error ? error : last, 1, 300) }' | tr -d '\000-\037')
+        result=$(printf '%s\n' "$answer" | sed -n '/^curl:/ { p; q; }; $p' | cut -c 1-300 | tr -d '\000-\037')
         case $result in
         'HTTP status 2'??)
                 # Nothing is written while a job runs, because tar fails if a directory changes.
-                [ "${suffix%%\?*}" = start ] || learn_nodes "$url" "$node" "$answer"
+                [ "${suffix%%\?*}" = start ] || left_out=$(learn_nodes "$url" "$node" "$answer")
                 echo "$node: OK"
+                if [ -n "$beat_test" ] && [ -n "$left_out" ]; then
+                        warn "That address is private, so these nodes are not learned:$left_out. Add their URLs to use them."
+                fi
                 exit 0
                 ;;
         'HTTP status 404' | 'HTTP status 429') result="$result: the check does not exist, or the token is wrong" ;;
         'curl: (90)'*) result='this host has another key; compare the pin with that of "quctl check urls"' ;;
+        'curl: (60)'*) ! has_pin || result="$result; the pin applies only to URLs with http://" ;;
         'curl: (35)'*) ! has_pin || result="$result; the node may lack the key, or run an older version" ;;
         esac
         printf '%s: %s\n' "$node" "$result"
@@ -72,6 +73,7 @@ send_to() ( # URL SUFFIX [CURL_OPTION...]
 # Tries the nodes in turn. Prints their answers if none takes the beat.
 send() ( # SUFFIX [CURL_OPTION...]
         set -f
+        load_url_file # a long job may have got new lines
         answers=
         for url in $(list_all_urls); do
                 answers="$answers${answers:+; }$(send_to "$url" "$@")" && exit 0

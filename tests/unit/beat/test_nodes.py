@@ -12,6 +12,7 @@ PIN = "sha256//" + "A" * 43 + "="
 CURL = r"""#!/bin/sh
 read -r _ _ url
 printf '%s\n' "$url $*" >>"$HOME/calls"
+[ -z "$EMPTIED" ] || : >"$EMPTIED"
 case $url in
 *"://$LIVE/"*) printf 'HTTP/1.1 200 OK\r\n%s\r\n\r\n\nIP address %s\nHTTP status 200\n' "$HEADER" "$IP" ;;
 *) printf 'curl: (7) refused\n\nIP address \nHTTP status 000\n' ;;
@@ -76,6 +77,27 @@ def a_pin_never_falls_back(server):
     assert tried(server) == [] and "is damaged" in server.said
 
 
+def the_file_is_rewritten_during_a_beat(server):
+    prepare(server, "http://a:1", PIN)
+    answer(server, "a:1", "a:1 b:1")
+    server.env["EMPTIED"] = str(server.urls)
+    assert tried(server) == ["https://a:1", "https://b:1"]
+
+
+def a_node_in_the_lan_keeps_the_public_ones(server):
+    prepare(server, "http://192.0.2.1:1", PIN)
+    answer(server, "192.0.2.1:1", "192.0.2.1:1 vpn:1 192.0.2.3:1")
+    answer(server, "vpn:1", "vpn:1 192.0.2.3:1 192.0.2.4:1", "10.8.0.3")
+    assert tried(server) == [f"https://{host}:1" for host in ("vpn", "192.0.2.3", "192.0.2.4", "192.0.2.1")]
+
+    prepare(server, "http://vpn:1", PIN)
+    answer(server, "vpn:1", "vpn:1 192.0.2.3:1 192.0.2.4:1", "10.8.0.3")
+    assert tried(server) == ["https://vpn:1"]
+    server.env["LIVE"] = "vpn:1"
+    server.look("--test")
+    assert "not learned: 192.0.2.3:1 192.0.2.4:1." in server.said
+
+
 def no_weaker_way_is_learned(server):
     for origin, ip, listed, learned in (
             ("https://a:1", "192.0.2.1", "a:1 b:1", ""),
@@ -89,6 +111,17 @@ def no_weaker_way_is_learned(server):
         prepare(server, origin)
         answer(server, origin.partition("//")[2], listed, ip)
         assert tried(server) == [origin, *("http://" + address for address in learned.split())], listed
+
+
+def test_the_list_outlasts_the_cleaning_of_var_tmp():
+    harness.need("systemd-tmpfiles")
+    with Server("dash") as server:
+        prepare(server, "http://a:1")
+        answer(server, "a:1", "a:1 b:1")
+        other = server.dir / "memory" / "other"
+        other.touch()
+        subprocess.run(["systemd-tmpfiles", "--clean", "-"], input=f"e {other.parent} - - - 0", text=True, check=True)
+        assert not other.exists() and tried(server) == ["http://a:1", "http://b:1"]
 
 
 def test_a_user_without_a_home():
@@ -116,7 +149,8 @@ def with_server(case, shell):
         case(server)
 
 
-CASES = each_answer_replaces_the_list, a_pin_never_falls_back, no_weaker_way_is_learned
+CASES = (each_answer_replaces_the_list, a_pin_never_falls_back, the_file_is_rewritten_during_a_beat,
+         a_node_in_the_lan_keeps_the_public_ones, no_weaker_way_is_learned)
 
 if __name__ == "__main__":
     harness.main(globals() | {f"test_{case.__name__}_{shell}": functools.partial(with_server, case, shell)
