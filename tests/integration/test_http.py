@@ -128,7 +128,9 @@ def test_jobs_and_servers_try_each_node():
         assert done.returncode == 2
         wait_for("the output", lambda: "exit status 2: ls: " in shown("job")["detail"])
 
-        pasted = node.quctl("check", "add", "beat", "web1", "--for-server").stdout
+        added = node.quctl("check", "add", "beat", "web1", "--for-server")
+        assert "quptime-http" in added.stderr and "--advertise HOST" in added.stderr, added.stderr
+        pasted = added.stdout
         assert (shown("web1")["every"], shown("web1")["grace"]) == ("10m0s", "10m0s")
         done = run("systemctl() { echo systemctl $*; }\n" + pasted.replace("/etc/quptime-beat", str(place)).replace(
             "quptime-beat host", f"{script} host --url-file {place}/host.url --state-dir {place}"))
