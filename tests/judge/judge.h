@@ -16,12 +16,14 @@
 
 /* The allowances that the manual states. */
 enum {
-        PRECISION = 40,              /* an interval and a timeout */
-        TO_NOTIFY = 50,              /* beyond the delay */
-        TO_SHOW = MINUTES(2),        /* until the page is no longer green */
-        UNRECORDED = MINUTES(1),     /* what a bound may lack before a power cut or a step of the clock */
-        AFTER_HOLD = MINUTES(2),     /* after a window, or the outage of a dependency */
-        NODE_SILENCE = MINUTES(1),   /* until a node counts as faulty */
+        PRECISION = 40,            /* an interval and a timeout */
+        TO_NOTIFY = 50,            /* beyond the delay */
+        TO_SHOW = MINUTES(2),      /* until the page is no longer green */
+        UNRECORDED = MINUTES(1),   /* what a bound may lack before a power cut or a step of the clock */
+        INTERVAL = 30,             /* what a bound may also lack, because it ends at the last failed probe */
+        SHORTEST_GAP = 5,          /* that the history records */
+        AFTER_HOLD = MINUTES(2),   /* after a window, or the outage of a dependency */
+        NODE_SILENCE = MINUTES(1), /* until a node counts as faulty */
         WITHOUT_QUORUM = MINUTES(5), /* until that is reported */
         WITHOUT_VERDICT = MINUTES(10),
         TO_FAILING = MINUTES(10),  /* until an alert that fails is reported */

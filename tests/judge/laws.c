@@ -359,6 +359,8 @@ static bool is_surely_down(const Trial *trial, int t) {
 static int most_unrecorded(const Trial *trial, int lasted) {
         if (trial->what == HOURLY)
                 return (lasted + FIRST_PAUSE) / 2 + PRECISION;
+        if (trial->what < JOB && trial->outputs->last.history.is_bound)
+                return PRECISION + INTERVAL;
         return PRECISION + (is_node(trial) ? NODE_SILENCE : 0);
 }
 
@@ -526,6 +528,26 @@ static char *false_bound(const Trial *trial) {
                         return describe_totals(&outputs->moments[t / MOMENT_EVERY], t);
         return is_false_bound(trial, outputs->last.history, trial->end)
                                ? describe_totals(&outputs->last, trial->end)
+                               : NULL;
+}
+
+/* Once a probe has passed, the nodes know which one was the last to fail. In a sum of several outages, the
+ * others may be plain durations, which have their error. */
+static int excess_of_final_bound(const Trial *trial) {
+        const Duration shown = trial->outputs->last.history;
+        const int truth = count_all(trial, IS_OUTAGE), n_others = count_all_stretches(trial, IS_OUTAGE) - 1;
+
+        if (trial->what >= JOB || !shown.is_bound ||
+                        count_all(trial, IS_DISABLED | IS_PLANNED | IS_FLAKY) > 0)
+                return 0;
+        return shown.down - truth - n_others * PRECISION;
+}
+
+static char *false_final_bound(const Trial *trial) {
+        const int excess = excess_of_final_bound(trial);
+
+        return excess > SHORTEST_GAP + ROUNDING
+                               ? g_strdup_printf("its lower bound is %d s above the truth", excess)
                                : NULL;
 }
 
@@ -1037,6 +1059,7 @@ static const struct {
         { 2, "missing-doubt", missing_doubt },
         { 2, "needless-doubt", needless_doubt },
         { 2, "false-bound", false_bound },
+        { 2, "false-final-bound", false_final_bound, excess_of_final_bound },
         { 2, "pause-counts-as-down", pause_counts_as_down },
         { 2, "gap-counts-as-up", gap_counts_as_up },
         { 2, "silence-too-short", silence_too_short },

@@ -110,18 +110,12 @@ static void excuse_cron(Trial *trial) {
         }
 }
 
-/* If a report is missing in a window, the server gets its whole time again, as a job does. And while no node
- * takes reports, the nodes cannot know whether a finding lasts. */
+/* While no node takes reports, the nodes cannot know whether a finding lasts. */
 static void add_server_traits(Trial *trial) {
         const Day *day = trial->day;
-        int known_from = 0;
 
         for (int t = 0; t < trial->end; t++) {
-                if (!(day->server[t] & REPORT_IS_MISSING))
-                        known_from = 0;
-                else if (is(trial, IS_PLANNED, t))
-                        known_from = t + SERVER_EVERY + SERVER_GRACE;
-                if (t < known_from || !day_node_is_linked(day, day_cron_node(day), t))
+                if (!day_node_is_linked(day, day_cron_node(day), t))
                         trial->traits[t] &= ~IS_VISIBLE;
                 if ((day->server[t] & (FINDINGS | SERVER_IS_DEAD)) && !is(trial, IS_PLANNED, t))
                         trial->traits[t] |= IS_BROKEN;
