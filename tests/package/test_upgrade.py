@@ -216,7 +216,11 @@ def test_upgrade_during_an_outage():
             assert (row["unstable"] > 0) == (name == "flaky"), row
         mailed, = (mail.text for mail in shop.smtp.mails if mail.subject.startswith("REPORT "))
         print(f"# {mailed!r}")
-        assert all(name in mailed for name in failed) and "flaky: " in mailed, mailed
+        # Checks that failed together share an entry.
+        entries = re.findall(r"• ([\w, -]+)(?:\s+the worst)?: down \d", mailed)
+        named = [name for entry in entries for name in entry.split(", ") if name in rows]
+        assert sorted(named) == sorted(failed), mailed
+        assert re.search(r"• flaky: not seen down, unstable \d", mailed), mailed
 
 
 if __name__ == "__main__":
