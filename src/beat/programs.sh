@@ -16,7 +16,8 @@ list_programs() {
 capture_program() { # NAME
         {
                 {
-                        QUPTIME_NOTES=$state_file.notes-$1 timeout -s KILL 20 "$beat_finder_dir/$1"
+                        QUPTIME_NOTES=$state_file.notes-$1 QUPTIME_FINDINGS=$previous \
+                                timeout -s KILL 20 "$beat_finder_dir/$1"
                         printf '\nquptime-beat-status %s\n' $?
                 } &
         } | timeout 22 cat | head -c 16384 | tr '\000\r\t' '?\n '

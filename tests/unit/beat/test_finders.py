@@ -127,6 +127,15 @@ def troubles_of_containers(server):
     assert [engine.look() for _ in range(9)] == [["loop keeps restarting"]] * 8 + [[]]
 
 
+def a_reboot_is_no_recovery(server):
+    engine = Engine(server)
+    engine.put("sick", health="starting")
+    engine.put("cured", health="healthy")
+    look_with(server, containers="printf 'container %s is unhealthy\\n' sick cured")  # leaves no notes
+    finder = f"DOCKER_HOST=unix://{engine.server_address} sh {CONTAINERS} /dev/null"
+    assert look_with(server, containers=finder) == {"container sick is unhealthy"}
+
+
 def deployments_cause_nothing(server):
     engine = Engine(server)
     (server.dir / "required").write_text("shop\n")
@@ -137,7 +146,7 @@ def deployments_cause_nothing(server):
 
 
 CASES = (each_line_is_a_finding, a_bad_finder_hides_no_other, the_raid_finder_of_the_manual, troubles_of_containers,
-         deployments_cause_nothing)
+         a_reboot_is_no_recovery, deployments_cause_nothing)
 
 if __name__ == "__main__":
     harness.main({f"test_{case.__name__}_{shell}": functools.partial(with_server, case, shell)
