@@ -1047,7 +1047,10 @@ static void test_second_check(Scene *scene, const void *unused) {
 
         /* Ten of these 20 unstable minutes are also slow. */
         (void) past_marks_follow(marks, &(MarkStep){ .now = &began, .at = AT(-65) });
-        (void) past_marks_follow(marks, &(MarkStep){ .before = &began, .now = &ended, .at = AT(-45) });
+        (void) past_marks_follow(marks, &(MarkStep){ .before = &began,
+                                                        .now = &ended,
+                                                        .last_failure = ended.unstable_until,
+                                                        .at = AT(-45) });
         scene->pasts[A].marks = marks;
         g_assert_cmpuint(service(scene, A)->unstable / 60, ==, 70);
 
@@ -1069,7 +1072,10 @@ static void test_unstable_days(Scene *scene, const void *unused) {
         const PageService *a;
 
         (void) past_marks_follow(marks, &(MarkStep){ .now = &began, .at = AT(-12 * 60) });
-        (void) past_marks_follow(marks, &(MarkStep){ .before = &began, .now = &ended, .at = AT(-9 * 60) });
+        (void) past_marks_follow(marks, &(MarkStep){ .before = &began,
+                                                        .now = &ended,
+                                                        .last_failure = ended.unstable_until,
+                                                        .at = AT(-9 * 60) });
         scene->pasts[A].marks = marks;
         a = service(scene, A);
         days = (const PageDays *const *) a->days->pdata;
