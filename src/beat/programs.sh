@@ -98,7 +98,7 @@ advise_on_programs() {
                 echo "Containers are not watched. To enable their finder, run:"
                 [ -e "$shipped" ] || echo "install -D src/beat/finders/containers $shipped   # in the source of quptime"
                 command -v dockerd >/dev/null || echo "systemctl enable --now podman.socket"
-                echo "mkdir -p $beat_finder_dir && ln -s $shipped $beat_finder_dir"
+                echo "mkdir -p $beat_finder_dir && ln -sf $shipped $beat_finder_dir"
         fi
         if [ ! -e "$beat_finder_dir/raid" ] && grep -qs '^md' /proc/mdstat; then
                 echo 'This host has a RAID array. quptime-beat(1) shows the finder "raid" for it.'

@@ -102,6 +102,7 @@ def troubles_of_containers(server):
     engine.put("tired", "exited", policy="on-failure", tries=3, restarts=3)
     engine.put("db", "exited")
     engine.put("stopped", "exited", health="unhealthy", restarts=9)
+    engine.put("stopped-twice", "exited", error="container is stopped")
     engine.put("once", "created", policy="no", error="no such file")
     engine.put("shell", health="unhealthy", policy="no", remove=True)
     engine.put("migration", health="unhealthy", policy="", labels={"com.docker.compose.oneoff": "True"})
@@ -136,6 +137,18 @@ def a_reboot_is_no_recovery(server):
     assert look_with(server, containers=finder) == {"container sick is unhealthy"}
 
 
+def the_advice_replaces_a_broken_link(server):
+    """The path in the manual is that of the package, and the archive has another."""
+    link = server.dir / "finders" / "containers"
+    link.parent.mkdir()
+    link.symlink_to(server.dir / "missing")
+    (server.bin / "dockerd").touch(0o755)
+    server.fail_units()
+    server.look("--test", "--finder-dir", link.parent, status=1)  # one of its nodes is dead
+    subprocess.run(re.search(r"mkdir -p .*", server.said)[0], shell=True, check=True)
+    assert os.readlink(link).endswith("/share/quptime-beat/finders/containers")
+
+
 def deployments_cause_nothing(server):
     engine = Engine(server)
     (server.dir / "required").write_text("shop\n")
@@ -146,7 +159,7 @@ def deployments_cause_nothing(server):
 
 
 CASES = (each_line_is_a_finding, a_bad_finder_hides_no_other, the_raid_finder_of_the_manual, troubles_of_containers,
-         a_reboot_is_no_recovery, deployments_cause_nothing)
+         a_reboot_is_no_recovery, the_advice_replaces_a_broken_link, deployments_cause_nothing)
 
 if __name__ == "__main__":
     harness.main({f"test_{case.__name__}_{shell}": functools.partial(with_server, case, shell)
