@@ -3,6 +3,7 @@
 
 #include "base/list.h"
 #include "cluster/dependencies.h"
+#include "cluster/page-checks.h"
 #include "config/diagnostic.h"
 #include "model/remedy.h"
 
@@ -81,4 +82,33 @@ void second_checks_warn(const Value *before, const Value *after, GPtrArray *warn
         FOREACH (const Page, page, pages)
                 if (value_find(after, RECORD_PAGE, page->id))
                         compare_page(&c, page);
+}
+
+static bool is_shown(const GArray *shown, const Check *check) {
+        for (unsigned i = 0; i < shown->len; i++)
+                if (g_array_index(shown, PageCheck, i).check == check)
+                        return true;
+        return false;
+}
+
+static bool has_entry(const Page *page, const char *reference) {
+        FOREACH (const PageDegrader, degrader, page->degraded_by)
+                if (g_strcmp0(degrader->check, reference) == 0)
+                        return true;
+        return false;
+}
+
+void second_checks_warn_unshown(const Value *value, const Page *old, const Page *page, const GArray *shown,
+                GPtrArray *warnings) {
+        FOREACH (const PageDegrader, degrader, page->degraded_by) {
+                const Check *first = dependencies_find(value, degrader->check ?: "");
+                char *text;
+
+                if (!first || is_shown(shown, first) || has_entry(old, degrader->check))
+                        continue;
+                text = g_strdup_printf("page %s does not show %s, so %s cannot degrade it; name the shown "
+                                       "check first",
+                                page->name, degrader->check, degrader->by);
+                g_ptr_array_add(warnings, diagnostic_new(0, 0, /* field= */ NULL, text));
+        }
 }

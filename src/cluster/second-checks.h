@@ -11,3 +11,7 @@ bool check_may_be_second(const Check *check); /* without regard to pages */
 /* Adds a Diagnostic for each pair that had one target and now has two, and for each service of a page whose
  * second check is removed. */
 void second_checks_warn(const Value *before, const Value *after, GPtrArray *warnings);
+/* Adds one for each new entry of `degraded_by` that has no effect, such as a pair in the wrong order.
+ * shown: page_checks() of the page. */
+void second_checks_warn_unshown(const Value *value, const Page *old, const Page *page, const GArray *shown,
+                GPtrArray *warnings);

@@ -325,6 +325,7 @@ static void compare_page(Comparison *c, const Page *old, const Page *page) {
         compare_css(c, old, page);
         compare_folded(c, old, page);
         compare_words(c, old, page);
+        second_checks_warn_unshown(c->after, old, page, is, c->warnings);
         if (n_omitted <= n_omitted_before)
                 return;
         limit = page_limit_text(page, n_omitted);

@@ -94,6 +94,17 @@ static void test_second_check(void) {
                         value_listed(p.value, &document_lists[DOCUMENT_PAGES], "a"), "name-0"));
 }
 
+static void test_swapped_second_check(void) {
+        PLANNER(p, 2);
+
+        assert_done(planner_ask(&p, CHANGE_ADD_PAGE, "page", NULL, "{'name':'a','checks':['name-0']}"));
+        assert_page_edit(&p, "a", "{'degraded_by':[{'check':'name-1','by':'name-0'}]}",
+                        "page a does not show name-1, so name-0 cannot degrade it; name the shown check "
+                        "first");
+        assert_page_edit(&p, "a", "{'title':'Shop'}", "");
+        assert_page_edit(&p, "a", "{'degraded_by':[{'check':'name-0','by':'name-1'}]}", "");
+}
+
 static void test_invalid_second_checks(void) {
         static const char *const entries[] = { "{'check':'name-0'}", "{'check':'name-0','by':'name-0'}",
                 "{'check':'name-0','by':'typo'}", "{'check':'typo','by':'name-0'}",
@@ -295,6 +306,7 @@ int main(int argc, char **argv) {
         g_test_add_func("/side-effects/pages", test_pages);
         g_test_add_func("/side-effects/root-of-a-host", test_root_of_a_host);
         g_test_add_func("/side-effects/second-check", test_second_check);
+        g_test_add_func("/side-effects/swapped-second-check", test_swapped_second_check);
         g_test_add_func("/side-effects/invalid-second-checks", test_invalid_second_checks);
         g_test_add_func("/side-effects/folded-without-a-group", test_folded_without_a_group);
         g_test_add_func("/side-effects/words-of-another-language", test_words_of_another_language);
