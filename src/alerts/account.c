@@ -264,14 +264,29 @@ static Unwatched find_unconfirmed_end(const Incident *incident, const Transition
         return part.total > HISTORY_BLIND_MIN_USEC ? part : (Unwatched){};
 }
 
+/* Not every failed probe is committed, so the verdict may know a later one. */
+static void advance_evidence(Incident *incident, const Transition *end) {
+        const Account *account = incident_account(incident);
+        const usec_t at = usec_sub(end->when, end->unconfirmed);
+
+        if (!account || !account->evidence || account->kind == TIME_BLIND || end->unconfirmed == 0)
+                return;
+        if (at <= account->evidence->at || at < account->since || at < end->skipped.to)
+                return;
+        account->evidence->at = at;
+        account->evidence->down = balance_at(incident, &end->skipped, at).down;
+}
+
 void account_close(Incident *incident, const Transition *end) {
         const Unwatched last_part = find_unconfirmed_end(incident, end);
-        const usec_t unconfirmed = account_unconfirmed(
-                        incident, &end->skipped, end->when, /* is_left_down= */ end->to != CHECK_UP);
+        usec_t unconfirmed, doubted_from = last_part.from;
         Account *account;
 
         assert(incident->phase == INCIDENT_OPEN);
 
+        advance_evidence(incident, end);
+        unconfirmed = account_unconfirmed(
+                        incident, &end->skipped, end->when, /* is_left_down= */ end->to != CHECK_UP);
         begin_stretch(incident, TIME_UP, &end->skipped, end->when);
         account = incident->account;
         if (account->evidence) {
@@ -279,6 +294,8 @@ void account_close(Incident *incident, const Transition *end) {
 
                 add_unobserved(&unobserved, account->evidence->at, end->when, unconfirmed);
                 set_unobserved(incident, unobserved);
+                if (unconfirmed > 0) /* the second of the evidence itself is down */
+                        doubted_from = usec_add(account->evidence->at, USEC_PER_SEC);
                 (void) last_evidence_free(account->evidence);
         }
         /* An older node keeps only STATE_EXTRA_MAX_BYTES of the fields that it does not know, and an outage
@@ -288,7 +305,7 @@ void account_close(Incident *incident, const Transition *end) {
                 .down = account->down,
                 .planned = account->planned,
                 .unconfirmed = usec_add(account->unconfirmed, unconfirmed + last_part.total),
-                .doubted_from = last_part.from,
+                .doubted_from = doubted_from,
                 .ladder_from = account->ladder_from,
                 .onset = account->onset };
 }

@@ -13,6 +13,7 @@
 /* One more failed probe causes no pass by itself. All outages are polled at the same instants, so that they
  * share a commit. */
 #define POLL_USEC (15 * USEC_PER_SEC)
+#define STEP_PER_OUTAGE_USEC (2 * USEC_PER_SEC)
 
 static bool has_rare_evidence(const Holds *holds, const Check *check) {
         if (check->type == CHECK_BEAT)
@@ -33,9 +34,56 @@ static usec_t find_last_failure(Holds *holds, const Check *check) {
                         verdict_failure_age(holds->master->verdict, check->id, holds->master->boottime));
 }
 
+/* By how much the evidence must advance to be worth a commit. All probed outages together then rewrite at
+ * most 30 incidents a minute. A young outage may do so whenever its time has doubled, so that a crash cannot
+ * take most of it. The report of a server is a commit anyway. */
+static usec_t least_step(const Holds *holds, const Check *check, const LastEvidence *stored) {
+        size_t n_down;
+
+        if (check->type == CHECK_BEAT)
+                return USEC_PER_SEC;
+        (void) value_index(holds->value, RECORD_STATUS, VALUE_DOWN, &n_down);
+        return MAX(MIN(n_down * STEP_PER_OUTAGE_USEC, stored->down), USEC_PER_SEC);
+}
+
 /* Evidence from the future has the date of a wrong clock, and is replaced too. */
-static bool is_outdated(const Holds *holds, const LastEvidence *stored, usec_t at) {
-        return !stored || at >= usec_add(stored->at, USEC_PER_SEC) || stored->at > holds->now;
+static bool is_outdated(const Holds *holds, const Check *check, const LastEvidence *stored, usec_t at) {
+        return !stored || at >= usec_add(stored->at, least_step(holds, check, stored)) ||
+               stored->at > holds->now;
+}
+
+static bool is_out_of_sight(const Holds *holds, const Check *check) {
+        return check->type != CHECK_BEAT && check->type != CHECK_NODE &&
+               value_find(holds->value, RECORD_BLIND, check->id);
+}
+
+/* The last failure before the blind time, while the stretch that it belongs to is still open. NULL if it is
+ * not known, or the stored one is as good. A restart forgets the probes, but a frequent one has failed at
+ * most an interval before that gap. */
+static LastEvidence *find_last_sight(Holds *holds, const Incident *incident, const Check *check) {
+        const Account *account = incident_account(incident);
+        const Skipped *gap = &holds->skipped;
+        usec_t at, later_gap = 0;
+
+        if (account->kind != TIME_DOWN)
+                return NULL;
+        at = find_last_failure(holds, check);
+        if (at <= gap->to) {
+                later_gap = usec_sub(gap->total, account->skipped);
+                if (has_rare_evidence(holds, check) || later_gap == 0)
+                        return NULL;
+                if (later_gap > usec_sub(gap->to, gap->from)) /* an earlier gap has no date */
+                        return NULL;
+                at = usec_sub(gap->from, check_interval(check));
+        }
+        at = MAX(at, MAX(account->since, incident->transition->when));
+        if (!holds_has_happened(holds, at) || (account->evidence && at <= account->evidence->at))
+                return NULL;
+        return last_evidence_copy(&(LastEvidence){
+                        .at = at,
+                        .trusted_for = TRUSTED_USEC,
+                        .down = account_down_at(holds, incident, usec_add(at, later_gap)),
+        });
 }
 
 bool last_evidence_find(Holds *holds, const Incident *incident, const Check *check, LastEvidence **ret) {
@@ -48,6 +96,10 @@ bool last_evidence_find(Holds *holds, const Incident *incident, const Check *che
         *ret = NULL;
         if (!account)
                 return false;
+        if (holds->master->has_new_facts && is_out_of_sight(holds, check)) {
+                *ret = find_last_sight(holds, incident, check);
+                return *ret;
+        }
         if (!holds->master->has_new_facts || !has_rare_evidence(holds, check))
                 return account->evidence;
 
@@ -57,7 +109,7 @@ bool last_evidence_find(Holds *holds, const Incident *incident, const Check *che
         /* The outage has just begun, or an older master has recorded its time so far. That figure stays. */
         if (!account->evidence)
                 at = holds->now;
-        if (!is_outdated(holds, account->evidence, at))
+        if (!is_outdated(holds, check, account->evidence, at))
                 return false;
 
         /* A server reports a repair at once, so its findings hold until the next report is due. */

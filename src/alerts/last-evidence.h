@@ -12,8 +12,9 @@
  * with a long interval would reach no later level.
  *
  * The master commits the evidence (Account.evidence), because a node that restarts forgets its probes. It
- * does so only where evidence is rare: for an interval of over a minute, and for the findings of a server. A
- * failed job needs none, because it stays failed until its next run. */
+ * does so only where evidence is rare: for an interval of over a minute, for the findings of a server, and
+ * when the nodes lose sight of a target. A failed job needs none, because it stays failed until its next
+ * run. */
 
 #include "alerts/holds.h"
 
@@ -24,5 +25,5 @@ bool last_evidence_find(Holds *holds, const Incident *incident, const Check *che
 /* The second of the history from which the check's outage was not observed, if it has lasted until that
  * instant. 0: it is certain, or there is none. is_left_down: as for account_unconfirmed(). */
 uint64_t last_evidence_doubt(const Value *value, const char *check_id, usec_t instant, bool is_left_down);
-/* The same for a check with frequent probes that has just come up. Only its verdict knew the evidence. */
+/* The same for a check that has just come up. Its verdict may have known later evidence. */
 uint64_t last_evidence_of_recovery(const Value *value, const char *check_id);

@@ -199,10 +199,10 @@ static void add_new_state(Entries *entries, const Value *before, const Value *af
         if (!status || status->state == CHECK_DOWN)
                 return add_state(entries, after, check_id, entries->at, lead_of(entries, after, check_id));
         end.state = status->state;
-        end.since = last_evidence_doubt(
-                        before, check_id, status->since, /* is_left_down= */ status->state != CHECK_UP);
-        if (end.since == 0)
+        if (status->state == CHECK_UP)
                 end.since = last_evidence_of_recovery(after, check_id);
+        else
+                end.since = last_evidence_doubt(before, check_id, status->since, /* is_left_down= */ true);
         entries_add(entries, &end);
 }
 

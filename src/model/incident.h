@@ -83,7 +83,7 @@ typedef struct Account {
         uint64_t number;      /* of the last transition that it includes */
         usec_t down, planned; /* before the present stretch */
         usec_t unconfirmed;   /* the part of `down` that counts only for the delays */
-        /* of an outage that has ended without `evidence`: where that part begins, or 0 */
+        /* of an outage that has ended: where that part begins, or 0 */
         usec_t doubted_from;
         usec_t ladder_from; /* the time down from which the delays count */
         Onset onset;        /* the least certain one of its outages */

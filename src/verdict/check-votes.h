@@ -52,7 +52,7 @@ typedef struct CheckVotes {
         Ballot ballot;
         /* The latest ballot_majority_at(), saved whenever an abstention or new voters may lower it. */
         usec_t majority_at;
-        usec_t failed_at;        /* ballot_agreed_at() for down, before good votes replaced those */
+        usec_t failed_at;        /* ballot_agreed_at() for down, before other votes replaced those */
         usec_t unprobed_since;   /* a vote_instant(); 0: it has a verdict, or needs none */
         usec_t first_unprobed;   /* the same, but kept when a master restarts the count */
         usec_t incomplete_since; /* a change of the certificate waits for missing votes; 0: none does */

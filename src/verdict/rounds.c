@@ -195,11 +195,13 @@ static bool only_labels_its_text(const Reason *reason) {
 static usec_t time_since_failure(const CheckVotes *votes, usec_t now_usec) {
         const usec_t interval = check_interval(votes->check);
         const bool is_probed = votes->check->type != CHECK_BEAT && votes->check->type != CHECK_NODE;
+        const usec_t age = usec_sub(vote_instant(now_usec, 0), votes->failed_at);
 
-        if (!is_probed || interval > PACE_FIRST_PAUSE_USEC)
+        if (!is_probed)
                 return 0;
-        return MIN(usec_sub(vote_instant(now_usec, 0), votes->failed_at),
-                        usec_sub(now_usec, votes->first_unrefuted_at) + interval);
+        if (interval > PACE_FIRST_PAUSE_USEC) /* the committed evidence is better than a guess */
+                return votes->failed_at > 0 ? age : 0;
+        return MIN(age, usec_sub(now_usec, votes->first_unrefuted_at) + interval);
 }
 
 static void propose(Verdict *verdict, CheckVotes *votes, const Tally *tally, usec_t now_usec) {

@@ -283,7 +283,7 @@ static void take_vote(Verdict *verdict, CheckVotes *votes, size_t voter, Observa
 
                 votes->majority_at = MAX(votes->majority_at, majority_at);
         }
-        if (contradicts && observation->result == OBSERVATION_OK)
+        if (check_votes_state(votes) == CHECK_DOWN && observation->result != OBSERVATION_FAILED)
                 votes->failed_at = ballot_agreed_at(&votes->ballot, CHECK_DOWN) ?: votes->failed_at;
         slot->refuted = contradicts && (slot->refuted || to_refuted);
         if (contradicts && !slot->refuted)
@@ -464,7 +464,8 @@ bool verdict_has_failed_since(const Verdict *verdict, const char *check_id, usec
 
 usec_t verdict_failure_age(const Verdict *verdict, const char *check_id, usec_t now_usec) {
         const CheckVotes *votes = verdict_find(verdict, check_id);
-        const usec_t failed_at = votes ? ballot_agreed_at(&votes->ballot, CHECK_DOWN) : 0;
+        const usec_t failed_at =
+                        votes ? MAX(ballot_agreed_at(&votes->ballot, CHECK_DOWN), votes->failed_at) : 0;
 
         return failed_at > 0 ? usec_sub(vote_instant(now_usec, 0), failed_at) : USEC_INFINITY;
 }

@@ -100,7 +100,7 @@ bool verdict_is_deciding(const Verdict *verdict, const char *check_id);
 bool verdict_is_contradicted(const Verdict *verdict, const char *check_id);
 /* Whether a round that opened then or later has found the check down. */
 bool verdict_has_failed_since(const Verdict *verdict, const char *check_id, usec_t since);
-/* How long ago a majority has last failed. USEC_INFINITY: the present votes show no such majority. */
+/* How long ago a majority has last failed. USEC_INFINITY: this node knows of no such majority. */
 usec_t verdict_failure_age(const Verdict *verdict, const char *check_id, usec_t now_usec);
 /* Removes each TargetChange that no fresh vote reports any more. changes may be NULL. */
 void verdict_drop_undone(const Verdict *verdict, const char *check_id, usec_t now_usec, GPtrArray *changes);

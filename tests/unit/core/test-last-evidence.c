@@ -280,6 +280,44 @@ static void test_frequent_probes(void) {
         }
 }
 
+static const LastEvidence *stored_evidence(void) {
+        return value_incident(cluster_value(), "web")->account->evidence;
+}
+
+/* The commits leave probes out, but the recovery does not. */
+static void test_many_outages(void) {
+        g_autofree char *expected = NULL;
+        usec_t stored;
+
+        begin(1, "'type':'tcp','target':'web:80','interval':'2m'");
+        for (unsigned i = 0; i < 150; i++) {
+                g_autofree char *json = g_strdup_printf(
+                                "{'name':'c%u','type':'tcp','target':'web:80','interval':'1h'}", i);
+
+                assert_done(cluster_change(CHANGE_ADD, "check", NULL, json));
+        }
+        cluster_play(MINUTE);
+        set_failing(true);
+        cluster_probe_now();
+        cluster_play(6 * MINUTE);
+        stored = stored_evidence()->at;
+        for (unsigned i = 0; i < 30 && stored_evidence()->at == stored; i++)
+                cluster_play(15 * SEC);
+        g_assert_cmpuint(stored_evidence()->at, >, stored);
+        stored = stored_evidence()->at;
+        cluster_play(4 * MINUTE + 15 * SEC);
+        g_assert_cmpuint(stored_evidence()->at, ==, stored);
+
+        expected = g_strdup_printf("down %u, not observed 0",
+                        (unsigned) ((stored_evidence()->down + cluster_now().realtime - stored + 32 * SEC) /
+                                        MINUTE));
+        set_failing(false);
+        cluster_probe_now();
+        cluster_play(MINUTE);
+        assert_history(expected);
+        end();
+}
+
 int main(int argc, char **argv) {
         g_test_init(&argc, &argv, NULL);
         g_test_add_func("/last-evidence/long-pause", test_long_pause);
@@ -293,5 +331,6 @@ int main(int argc, char **argv) {
         g_test_add_func("/last-evidence/server-dies-with-findings", test_server_dies_with_findings);
         g_test_add_func("/last-evidence/stored-figure-stays", test_stored_figure_stays);
         g_test_add_func("/last-evidence/frequent-probes", test_frequent_probes);
+        g_test_add_func("/last-evidence/many-outages", test_many_outages);
         return g_test_run();
 }
