@@ -162,28 +162,84 @@ static bool plan_for(const LocalNode *local, Change change, char *target, Value 
         return true;
 }
 
-void page_survey_change(Archive *archive, const Change *change, char *const *targets, Call *call) {
-        const LocalNode *local = archive_local(archive);
-        _cleanup_(value_unrefp) Value *planned = value_ref(local->value);
-        g_autoptr(GPtrArray) pages = value_in_order(local->value, RECORD_PAGE);
-        KnowledgeNow now;
-        Survey *survey;
+/* A change that is being planned. It owns its members, except for the first two. */
+typedef struct Rehearsal {
+        Archive *archive;
+        Call *call;
+        Change *change;
+        char **targets; /* NULL for an addition */
+        unsigned n_planned;
+        Value *before, *after;
+} Rehearsal;
 
-        if (change->kind == CHANGE_ADD && !plan_for(local, *change, /* target= */ NULL, &planned, call))
-                return;
-        for (char *const *target = targets; change->kind != CHANGE_ADD && target && *target; target++)
-                if (!plan_for(local, *change, *target, &planned, call))
-                        return;
+static Rehearsal *rehearsal_free(Rehearsal *rehearsal) {
+        if (!rehearsal)
+                return NULL;
 
-        now = local_knowledge(local); /* after the planning, so that a new window has begun */
-        survey = survey_new(archive, &now, call);
+        (void) change_free(rehearsal->change);
+        g_strfreev(rehearsal->targets);
+        (void) value_unref(rehearsal->before);
+        (void) value_unref(rehearsal->after);
+        g_free(rehearsal);
+        return NULL;
+}
+DEFINE_CLEANUP(Rehearsal, rehearsal_free);
+
+static void compare_pages(const Rehearsal *rehearsal) {
+        const KnowledgeNow now = local_knowledge(archive_local(rehearsal->archive));
+        g_autoptr(GPtrArray) pages = value_in_order(rehearsal->before, RECORD_PAGE);
+        Survey *survey = survey_new(rehearsal->archive, &now, rehearsal->call);
+
         FOREACH (const Page, page, pages) {
-                const Page *changed = value_object(planned, RECORD_PAGE, page->id);
+                const Page *changed = value_object(rehearsal->after, RECORD_PAGE, page->id);
 
-                g_ptr_array_add(survey->builders, page_reading_begin(&now, local->value, page));
-                g_ptr_array_add(survey->builders, page_reading_begin(&now, planned, changed));
+                g_ptr_array_add(survey->builders, page_reading_begin(&now, rehearsal->before, page));
+                g_ptr_array_add(survey->builders, page_reading_begin(&now, rehearsal->after, changed));
         }
         ask(survey);
+}
+
+static int run_nothing(HistoryDb *db, const History *history, void *userdata) {
+        return 0;
+}
+
+/* One target in a turn of the loop, because planning 200 removals among thousands of checks takes seconds.
+ * An empty query gives the next turn, so the archive limits these calls, and cancels them at the end. */
+static void plan_next(void *rehearsal_consumed, int r) {
+        _cleanup_(rehearsal_freep) Rehearsal *rehearsal = rehearsal_consumed;
+        const LocalNode *local = archive_local(rehearsal->archive);
+        char *target = rehearsal->targets ? rehearsal->targets[rehearsal->n_planned++] : NULL;
+
+        if (r < 0)
+                return archive_fail_call(rehearsal->call, r);
+        if (!plan_for(local, *rehearsal->change, target, &rehearsal->after, rehearsal->call))
+                return;
+        if (!target || !rehearsal->targets[rehearsal->n_planned])
+                return compare_pages(rehearsal);
+
+        r = archive_query(rehearsal->archive, WORKER_NOTES, run_nothing, plan_next, rehearsal);
+        if (r < 0)
+                return archive_fail_call(rehearsal->call, r);
+        (void) TAKE_PTR(rehearsal);
+}
+
+void page_survey_change(Archive *archive, const Change *change, char *const *targets, Call *call) {
+        const LocalNode *local = archive_local(archive);
+        Rehearsal *rehearsal;
+
+        if (change->kind != CHANGE_ADD && (!targets || !*targets))
+                return call_fail(call, CHANGE_INVALID, "The change needs at least one target.");
+
+        rehearsal = g_new(Rehearsal, 1);
+        *rehearsal = (Rehearsal){
+                .archive = archive,
+                .call = call,
+                .change = change_copy(change),
+                .targets = change->kind == CHANGE_ADD ? NULL : g_strdupv((char **) targets),
+                .before = value_ref(local->value),
+                .after = value_ref(local->value),
+        };
+        plan_next(rehearsal, /* r= */ 0);
 }
 
 /* ---- a note ---- */

@@ -90,6 +90,10 @@ def check_rights(node):
     wait_for("the writer's preview", lambda: "Unsaved" in call("writer1", *of_note))
     for user, words in ("writer1", of_page), ("reader1", of_page), ("reader1", of_note):
         assert re.search("Call failed.*(denied|authoriz|authentic)", call(user, *words), re.I), (user, words)
+    of_change = ("PreviewChange", "sa{sv}", "DisableCheck", 1, "targets", "as", 1, "shop")
+    for user in "writer1", "reader1":
+        assert re.search("Call failed.*(denied|authoriz|authentic)", call(user, *of_change), re.I), user
+    assert call("ann", *of_change).startswith("aa{sv}")
     html = call("ann", *of_page)
     assert "<bdi>&lt;script&gt;Unsaved</bdi>" in html, html
     assert node.quctl("config", "show").stdout == before and "Unsaved" not in node.quctl("note", "list").stdout
