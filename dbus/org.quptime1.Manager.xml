@@ -721,6 +721,7 @@
       - current (b): one of them is down now, and not only last seen down
       - checks (aa{sv}): at most 1000, with id, name (s), down, acknowledged, escalates and public (b). A check
         escalates if it is down, and neither acknowledged nor in maintenance. Such checks are left out last.
+        With behind (b), a dependency holds that escalation back for now.
       - changed, runbooks (as): at most 3 changes of targets and 3 descriptions, of the checks that are down
       - notified, undelivered (as): the alerts whose DOWN has arrived, and those whose DOWN has not
       - next_alert, next_at (s): the next alert to get DOWN, and when; or empty

@@ -35,6 +35,7 @@ interface Check extends CheckName {
 interface CardCheck extends Named {
     down: boolean;
     escalates: boolean;
+    behind: boolean;
     acknowledged: boolean;
     public: boolean;
 }

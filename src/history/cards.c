@@ -17,6 +17,7 @@ static const Field check_fields[] = {
         FIELD(CardCheck, name, FIELD_STRING),
         FIELD_AS("down", CardCheck, is_down, FIELD_BOOL),
         FIELD(CardCheck, escalates, FIELD_BOOL),
+        FIELD_AS("behind", CardCheck, is_behind, FIELD_BOOL),
         FIELD_AS("acknowledged", CardCheck, is_acknowledged, FIELD_BOOL),
         FIELD_AS("public", CardCheck, is_public, FIELD_BOOL),
 };
@@ -278,6 +279,7 @@ static void add_check(const Survey *survey, const Outage *outage, Card *card) {
                 .name = outage->check->name,
                 .is_down = outage->time.end == TIME_OPEN,
                 .escalates = outage->escalates,
+                .is_behind = outage->escalates && holds_describe(survey->holds, outage->check).hold.behind,
                 .is_acknowledged = outage->is_acknowledged,
                 .is_public = g_hash_table_contains(survey->public, outage->check->id),
         };

@@ -20,6 +20,7 @@ typedef struct CardCheck {
         char *name;
         bool is_down;
         bool escalates; /* it is down, and neither acknowledged nor in maintenance */
+        bool is_behind; /* a dependency holds its escalation back for now */
         bool is_acknowledged;
         bool is_public;
 } CardCheck;

@@ -66,7 +66,7 @@ export async function acknowledge(checks, values = {}) {
     const related = (await readCards([...ids])).cards.filter(card => card.selected).flatMap(card => card.checks);
     const recovered = new Set(related.filter(check => !check.down).map(check => check.id));
     const down = checks.filter(check => !recovered.has(check.id));
-    const others = related.filter(check => check.escalates && !ids.has(check.id));
+    const others = related.filter(check => check.escalates && !check.behind && !ids.has(check.id));
     if (down.length === 0)
         throw new Error("The outage has ended, so there is nothing to acknowledge.");
 

@@ -106,7 +106,7 @@ async function acknowledgeTicked(card) {
     const ticked = escalating.filter(check => !unticked.has(keyOf(card, check)));
     if (ticked.length === 0)
         throw new Error("Tick the checks that you want to acknowledge.");
-    askAndAcknowledge(ticked, escalating.filter(check => !ticked.includes(check)));
+    askAndAcknowledge(ticked, escalating.filter(check => !check.behind && !ticked.includes(check)));
 }
 
 /** @param {Card} card */

@@ -31,7 +31,7 @@ static void warn_of_others(Context *context, char *const *acknowledged) {
                 return;
         FOREACH (const Card, card, answer->cards)
                 FOREACH (const CardCheck, check, card->checks) {
-                        if (!card->is_selected || !check->escalates || !check->name ||
+                        if (!card->is_selected || !check->escalates || check->is_behind || !check->name ||
                                         strv_has(acknowledged, check->name))
                                 continue;
                         if (n++ < OTHERS_NAMED_MAX)

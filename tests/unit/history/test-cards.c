@@ -108,6 +108,20 @@ static void test_planned_work_has_none(void) {
         expect(&m, NULL, NULL, "[0]");
 }
 
+static void test_behind_a_dependency(void) {
+        _cleanup_(master_done) Master m = master_begin(1, 2);
+        g_autoptr(GPtrArray) cards = NULL;
+
+        master_add_dependency(&m, SECOND);
+        master_go_down(&m, SECOND);
+        master_go_down(&m, CHECK);
+        master_wait(&m, MINUTE);
+        expect(&m, NULL, NULL, "[0! 1!]");
+        cards = list(&m, NULL, NULL);
+        FOREACH (const CardCheck, check, ((Card *) cards->pdata[0])->checks)
+                g_assert_cmpint(check->is_behind, ==, g_str_equal(check->id, CHECK));
+}
+
 static void test_notified_only_after_delivery(void) {
         _cleanup_(master_done) Master m = master_begin(1, 1);
         g_autoptr(GPtrArray) waiting = NULL, pending = NULL, delivered = NULL;
@@ -159,6 +173,7 @@ int main(int argc, char **argv) {
         g_test_add_func("/history/cards/together-and-apart", test_together_and_apart);
         g_test_add_func("/history/cards/a-note-keeps-it-open", test_a_note_keeps_it_open);
         g_test_add_func("/history/cards/planned-work-has-none", test_planned_work_has_none);
+        g_test_add_func("/history/cards/behind-a-dependency", test_behind_a_dependency);
         g_test_add_func("/history/cards/notified-only-after-delivery", test_notified_only_after_delivery);
         g_test_add_func("/history/cards/too-many-checks", test_too_many_checks);
         return g_test_run();
