@@ -62,7 +62,7 @@ static void add_check(Query *query, const Check *listed) {
         row->check = *check;
         row->check.target = target;
         show_check_state(query->bus, check, row);
-        show_check_holds(query->bus, check, row);
+        summary_show_holds(query->bus, &reading, check, row);
         if (query->query->sort == ORDER_RESPONSE)
                 row->response_time = show_response_time(query->bus, check);
         overview_builder_add(query->builder, &reading, row);

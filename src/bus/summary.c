@@ -3,6 +3,7 @@
 
 #include "bus/internal.h"
 #include "problems/advice.h"
+#include "problems/groups.h"
 #include "problems/of-checks.h"
 
 /* ---- the reading ---- */
@@ -15,6 +16,25 @@ ClusterReading summary_begin_reading(Bus *bus) {
         };
 }
 
+static bool is_all_in_maintenance(const Value *value, usec_t now) {
+        size_t n;
+        Record *const *records = value_slice(value, RECORD_PERIOD, &n);
+
+        for (size_t i = 0; i < n; i++) {
+                const Period *period = records[i]->object;
+
+                if (period->all && period->start <= now && now < period->end)
+                        return true;
+        }
+        return false;
+}
+
+void summary_show_holds(Bus *bus, const ClusterReading *reading, const Check *check, CheckInfo *row) {
+        if (check_is_listed(row, reading) ||
+                        !is_all_in_maintenance(snapshot_value(bus->snapshot), reading->at))
+                show_check_holds(bus, check, row);
+}
+
 void summary_add_check(Bus *bus, OverviewBuilder *builder, const Check *check) {
         const ClusterReading reading = summary_begin_reading(bus);
         _cleanup_(check_info_freep) CheckInfo *row = check_info_new();
@@ -22,7 +42,7 @@ void summary_add_check(Bus *bus, OverviewBuilder *builder, const Check *check) {
         row->check = *check; /* borrowed, and with its secrets, which no problem reads */
         show_check_state(bus, check, row);
         if (check->type == CHECK_NODE || check_has_problem(row, &reading))
-                show_check_holds(bus, check, row);
+                summary_show_holds(bus, &reading, check, row);
         overview_builder_add(builder, &reading, row);
         row->check = (Check){};
 }

@@ -7,6 +7,8 @@
 #include "problems/overview.h"
 
 ClusterReading summary_begin_reading(Bus *bus); /* with what overview_builder_add() needs */
+/* show_check_holds(), except that a window on all checks adds no healthy node to the counts. */
+void summary_show_holds(Bus *bus, const ClusterReading *reading, const Check *check, CheckInfo *row);
 /* Copies only the parts of the check that its problems need. */
 void summary_add_check(Bus *bus, OverviewBuilder *builder, const Check *check);
 Overview *summary_finish(Bus *bus, OverviewBuilder *builder); /* the caller frees */

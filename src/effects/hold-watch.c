@@ -46,17 +46,9 @@ static void add(GPtrArray **list, HoldKind kind, const char *name, usec_t until,
         add_copy(list, &(HoldInfo){ kind, (char *) name, until, reason });
 }
 
-/* A hold makes lists show and count the check of a node. A window on everything must not add healthy
- * ones. */
-static const Period *shown_period(const Value *value, const Check *check, const Period *period) {
-        const bool is_healthy_node = check->type == CHECK_NODE && !value_is_down(value, check->id);
-
-        return period && period->all && is_healthy_node ? NULL : period;
-}
-
 static GPtrArray *describe(Holds *holds, const Check *check) {
         const HoldDescription found = check->disabled ? (HoldDescription){} : holds_describe(holds, check);
-        const Period *period = shown_period(holds->value, check, found.hold.maintenance);
+        const Period *period = found.hold.maintenance;
         const Incident *incident = found.acknowledged;
         usec_t recovery = rules_held_recovery(holds, check);
         GPtrArray *list = NULL;
