@@ -8,6 +8,7 @@
 #include "model/kinds.h"
 #include "tui/alert-dialog.h"
 #include "tui/change-report.h"
+#include "tui/headline-report.h"
 #include "tui/hold-dialog.h"
 #include "tui/node-dialog.h"
 #include "tui/object-dialog.h"
@@ -142,7 +143,7 @@ static void toggle_enabled(ActionContext *context, Tab tab, const void *row) {
 
         request->done_text = g_strdup_printf(
                         "%s %s %s.", enable ? "Enabled" : "Disabled", nouns[tab], request->name);
-        client_ask(context->client,
+        headline_report_ask(context,
                         is_check ? (enable ? "EnableCheck" : "DisableCheck")
                                  : (enable ? "EnableAlert" : "DisableAlert"),
                         json, on_done, request);
@@ -170,7 +171,7 @@ static void on_confirmed(bool yes, void *userdata) {
                         request->tab == TAB_PEERS ? "node_id" : "id_or_name", request->id, NULL);
 
         if (yes)
-                client_ask(request->context->client, removers[request->tab], json, on_done,
+                headline_report_ask(request->context, removers[request->tab], json, on_done,
                                 g_rc_box_acquire(request));
 }
 
@@ -270,7 +271,7 @@ static void on_end_window(bool yes, void *userdata) {
         g_autofree char *json = client_arguments("id_or_name", request->name, NULL);
 
         if (yes)
-                client_ask(request->context->client, "EndWindow", json, on_done, g_rc_box_acquire(request));
+                headline_report_ask(request->context, "EndWindow", json, on_done, g_rc_box_acquire(request));
 }
 
 static Dialog *ask_to_end(ActionContext *context, const CheckInfo *check, const HoldInfo *hold) {

@@ -7,6 +7,7 @@
 #include "base/text.h"
 #include "model/error-parts.h"
 #include "tui/change-report.h"
+#include "tui/headline-report.h"
 #include "tui/popup.h"
 
 /* A pending call. It may outlive its dialog. */
@@ -89,7 +90,7 @@ void form_dialog_call(FormDialog *dialog, const char *method, const char *json, 
         dialog->request = request;
         form_set_error(dialog->form, /* name= */ NULL, NULL);
         form_set_busy(dialog->form, busy);
-        client_ask(dialog->context->client, method, json, on_answer, request);
+        headline_report_ask(dialog->context, method, json, on_answer, request);
 }
 
 /* ---- the dialog ---- */

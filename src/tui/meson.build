@@ -9,6 +9,7 @@ room_sources = files(
         'dialogs.c',
         'form-dialog.c',
         'form.c',
+        'headline-report.c',
         'help.c',
         'hold-dialog.c',
         'input.c',

@@ -203,6 +203,11 @@ def test_switches_and_what_others_do():
             wait_until("the first node sees it", lambda: "disabled" in first.quctl("check", "list").stdout)
             terminal.keys("x").wait("Enabled check db.").gone("○ disabled")
 
+            second.quctl("page", "add", "public", "--checks=db")
+            terminal.keys("x").wait("The headline of page public is now", "paused").keys("Escape").gone("The headline")
+            second.quctl("page", "remove", "public")
+            terminal.keys("x").wait("Enabled check db.").gone("○ disabled")
+
             # what is done elsewhere shows, and the cursor stays with its row
             first.quctl("check", "disable", "homepage")
             terminal.wait("○ disabled")
