@@ -107,7 +107,8 @@ ExitStatus daemon_try(
         if (status != STATUS_DONE)
                 return status;
 
-        headlines_remember(context, method);
+        if (method_find(method)->flags & METHOD_ALTERS_PAGES)
+                headlines_remember(context);
         if (call_with_progress(context, method, json, ret, &error) >= 0) {
                 if (!context->verb->method || !g_str_has_prefix(method, context->verb->method))
                         return STATUS_DONE;

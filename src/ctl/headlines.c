@@ -2,7 +2,6 @@
 #include "ctl/headlines.h"
 
 #include "api/answer.h"
-#include "api/methods.h"
 #include "base/list.h"
 #include "ctl/call.h"
 #include "ctl/id-prefix.h"
@@ -19,12 +18,11 @@ static PagePreview *read_headline(Client *client, const char *page) {
                                                                                  : TAKE_PTR(answer->preview);
 }
 
-void headlines_remember(Context *context, const char *method) {
+void headlines_remember(Context *context) {
         _cleanup_(client_error_done) ClientError error = {};
         g_autoptr(GPtrArray) pages = NULL;
 
-        if (context->headlines || !is_for_people(context) ||
-                        !(method_find(method)->flags & METHOD_ALTERS_PAGES))
+        if (context->headlines || !is_for_people(context))
                 return;
 
         context->headlines = g_ptr_array_new_with_free_func(page_preview_free_item);
@@ -35,6 +33,14 @@ void headlines_remember(Context *context, const char *method) {
                 if (headline)
                         g_ptr_array_add(context->headlines, headline);
         }
+}
+
+void headlines_forget(Context *context, const char *page) {
+        FOREACH (PagePreview, before, context->headlines)
+                if (g_strcmp0(before->name, page) == 0) {
+                        (void) g_ptr_array_remove(context->headlines, before);
+                        return;
+                }
 }
 
 void headlines_show_planned(Context *context, const char *window) {

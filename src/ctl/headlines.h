@@ -9,8 +9,9 @@
 
 #define HEADLINE_FORMAT "The headline of page %s is now \"%s\"."
 
-/* Call this before each call of the daemon. It reads the headlines before the first change of a command. */
-void headlines_remember(Context *context, const char *method);
+/* Call this before a change. Only the first call of a command reads the headlines. */
+void headlines_remember(Context *context);
+void headlines_forget(Context *context, const char *page); /* the caller names that headline itself */
 void headlines_show_changed(Context *context);
 /* For a stored window that has not begun: the headlines that it would cause if it began now. */
 void headlines_show_planned(Context *context, const char *window);

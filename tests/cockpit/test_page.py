@@ -236,6 +236,8 @@ def test_a_note_reaches_only_the_pages_of_its_check():
     assert quctl("note", "list")[-1]["checks"] == [check("one")["id"]]
     page.click("Write a note")
     page.sees("The last note says: Only for one")
+    page.fill(status="resolved")
+    page.sees("Visitors of page of-two will read", ".headlines")
 
 
 def test_the_past_shows_an_unstable_check():

@@ -7,6 +7,7 @@ import pathlib
 import re
 import subprocess
 import tempfile
+import time
 
 import harness
 from harness import Cluster, TcpTarget, wait_for
@@ -151,12 +152,13 @@ def check_previews(node):
     assert node.quctl("note", "add", "It is open.", "--all", "--status=resolved", "--impact=none").stderr == ""
 
 
-def test_one_outage_stays_one_incident():
-    def on_terminal(words):
-        return subprocess.run(["script", "-qec", f"{harness.QUCTL} {words}", "/dev/null"], stdin=subprocess.DEVNULL,
-                              env={**os.environ, "QUPTIME_SOCKET": str(node.socket), "COLUMNS": "200"},
-                              capture_output=True, text=True, check=True).stdout
+def on_terminal(node, words):
+    return subprocess.run(["script", "-qec", f"{harness.QUCTL} {words}", "/dev/null"], stdin=subprocess.DEVNULL,
+                          env={**os.environ, "QUPTIME_SOCKET": str(node.socket), "COLUMNS": "200"},
+                          capture_output=True, text=True, check=True).stdout
 
+
+def test_one_outage_stays_one_incident():
     def coming(method, *change):
         done = subprocess.run(["busctl", "--json=short", f"--address=unix:path={node.socket}", "call", "org.quptime1",
                                "/org/quptime1", "org.quptime1.Manager", "PreviewChange", "sa{sv}", method, "1",
@@ -185,19 +187,52 @@ def test_one_outage_stays_one_incident():
         assert coming("RemoveCheck", "targets", "as", 2, "cart", "login") == ["No services are listed"]
         assert 'no check "nope"' in coming("RemoveCheck", "targets", "as", 2, "cart", "nope")
         assert "has no preview" in coming("RemoveNode", "targets", "as", 1, "cart")
-        said = on_terminal("check disable cart")
+        said = on_terminal(node, "check disable cart")
         assert 'The headline of page public is now "login is down".' in said and "quctl ack" in said, said
-        assert "headline" not in on_terminal("check remove hidden")
-        assert 'is now "All services are paused"' in on_terminal("check disable login")
+        assert "headline" not in on_terminal(node, "check remove hidden")
+        assert 'is now "All services are paused"' in on_terminal(node, "check disable login")
 
         node.quctl("check", "edit", "cart", "--invert")
         node.quctl("check", "enable", "cart")
         shows(node, www, "All monitored services are operational")
         assert coming("AddWindow", "fields", "a{sv}", 1, "all", "b", "true") == ["cart is in maintenance"]
-        assert 'will say "cart is in maintenance"' in on_terminal("maintenance start cart --at +2h")
-        assert 'is now "cart is in maintenance"' in on_terminal("maintenance start --all")
+        assert 'will say "cart is in maintenance"' in on_terminal(node, "maintenance start cart --at +2h")
+        assert 'is now "cart is in maintenance"' in on_terminal(node, "maintenance start --all")
         assert "0 of 2" not in shows(node, www, "cart is in maintenance")["index.html"]
-        assert "1 check is up" in node.quctl("status", "--summary", check=False).stdout
+
+
+def test_a_thread_on_two_pages():
+    with Cluster(1, timing="confirm-delay=200ms") as cluster, tempfile.TemporaryDirectory() as www:
+        node, = cluster.up().nodes
+        for page, name, options in ("other", "cart", ["--invert"]), ("public", "api", []):
+            node.quctl("check", "add", "tcp", name, "127.0.0.1:1", "--interval=1s", *options)
+            node.quctl("page", "add", page, "--checks", name)
+        shows(node, www, "api is down")
+        node.quctl("note", "add", "Both fail.", "api", "cart")
+        shows(node, www, "Both fail.")
+        node.quctl("check", "edit", "api", "--invert")
+        shows(node, www, "api is operational")
+        noted = int(time.time())
+        wait_for("a later second than the recovery", lambda: int(time.time()) > noted)
+        said = on_terminal(node, "note add Why. api --status=identified")
+        assert 'page public is now "api is operational"' in said and "page other" not in said, said
+        said = on_terminal(node, "note add Over. api --status=resolved")
+        assert said.count("headline of page public") == said.count("headline of page other") == 1, said
+
+
+def test_a_window_on_everything_holds_the_nodes_without_counting_them():
+    with Cluster(3) as cluster:
+        node = cluster.up().nodes[0]
+        node.quctl("check", "add", "tcp", "cart", "127.0.0.1:1", "--interval=1s", "--invert")
+        node.quctl("maintenance", "start", "--all")
+
+        def rows():
+            listed = json.loads(node.quctl("--json=short", "check", "list").stdout)
+            return [(row["state"], [hold["kind"] for hold in row["holds"]]) for row in listed]
+
+        wait_for("four checks in maintenance", lambda: rows() == [("up", ["maintenance"])] * 4)
+        said = on_terminal(node, "status")
+        assert "1 check is up" in said, said
 
 
 def check_failed_write(node, www):

@@ -8,6 +8,7 @@
 // The function is called a few times a second until the form closes, so a widget need not announce its changes.
 
 import { ask } from "../access.js";
+import { call, list } from "../host.js";
 import { el, update } from "../ui/dom.js";
 import { button, chip, icon } from "../ui/parts.js";
 import { sentenceOf } from "../ui/words.js";
@@ -153,6 +154,22 @@ export function previewPage(form, id, readFields) {
     keepPreview(form, readFields, fields => ask("configure", "PreviewPage", id, fields));
 }
 
+/**
+ * A note resolves its thread also on the pages that do not show its text.
+ * @param {Row} note
+ * @param {string[]} showing the names of the pages that do
+ */
+async function alsoResolved(note, showing) {
+    const previews = [];
+    for (const { name } of (await list("ListPages")).filter(page => !showing.includes(page.name))) {
+        const [[before], [after]] =
+            await Promise.all([call("GetPageHeadline", name), ask("announce", "PreviewNote", name, note)]);
+        if (after.headline !== before.headline)
+            previews.push(after);
+    }
+    return previews;
+}
+
 /** @param {Form} form @param {() => Row} readNote @param {(note: Row) => Row | Promise<Row>} complete */
 export function previewNote(form, readNote, complete = note => note) {
     keepPreview(form, readNote, async draft => {
@@ -161,6 +178,6 @@ export function previewNote(form, readNote, complete = note => note) {
         const previews = [first];
         for (const name of names.slice(1))
             previews.push((await ask("announce", "PreviewNote", name, note))[0]);
-        return previews;
+        return note.thread && note.status === "resolved" ? [...previews, ...await alsoResolved(note, names)] : previews;
     });
 }

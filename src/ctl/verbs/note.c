@@ -72,6 +72,7 @@ static bool report_headline(Context *context, const char *name, bool is_added) {
 
         if (!page)
                 return false;
+        headlines_forget(context, name);
         view_init(&view, page);
         view_translate(&view);
         sentence = view_text(&view, HEADLINE_FORMAT, name, view_headline(&view));
@@ -98,13 +99,16 @@ static void report_headlines(Context *context, const StatusNote *note, const Ans
 }
 
 /* impact: that of its thread, or NULL */
-static ExitStatus send_note(Context *context, const StatusNote *note, const char *impact) {
+static ExitStatus send_note(
+                Context *context, const Arguments *arguments, const StatusNote *note, const char *impact) {
         g_autofree char *kind = kind_of(note->status, text_is_set(note->impact) ? note->impact : impact);
         g_autofree char *body = codec_encode_text_as(&status_note_type, note, CODEC_PEOPLE),
                         *json = g_strdup_printf("{\"note\":%s}", body), *pages = NULL;
         _cleanup_(answer_freep) Answer *answer = NULL;
         ExitStatus status;
 
+        if (note->thread) /* it may end a thread on pages that do not show the note itself */
+                headlines_remember(context);
         status = daemon_call(context, "AddNote", json, &answer);
         if (status == STATUS_NO_QUORUM)
                 warn("Until the quorum returns, you can inform visitors by a static file that your web "
@@ -118,8 +122,8 @@ static ExitStatus send_note(Context *context, const StatusNote *note, const char
         if (!note->id && note->thread)
                 confirm_phrase(context, "it continues the thread %.8s; --new begins another one",
                                 note->thread);
-        if (!note->id && note->keeps_state && note->status < NOTE_MONITORING &&
-                        note_impact_of(impact) != IMPACT_NONE)
+        if (!note->id && note->keeps_state && !arguments_given(arguments, "status") &&
+                        note->status < NOTE_MONITORING && note_impact_of(impact) != IMPACT_NONE)
                 confirm_phrase(context,
                                 "services that have recovered stay operational, unless you give --status or "
                                 "--impact");
@@ -338,6 +342,12 @@ static void warn_of_resolved_notice(const StatusNote *notice) {
                         quote);
 }
 
+/* Naming the cause does not say that a service which has recovered fails again. */
+static bool names_cause(const StatusNote *last, const StatusNote *note) {
+        return last->status == NOTE_INVESTIGATING && note->status == NOTE_IDENTIFIED &&
+               !text_is_set(note->impact);
+}
+
 static ExitStatus run_add(Context *context, const Arguments *arguments) {
         _cleanup_(status_note_freep) StatusNote *note = status_note_new();
         const bool is_new = arguments_bool(arguments, "new");
@@ -359,7 +369,9 @@ static ExitStatus run_add(Context *context, const Arguments *arguments) {
                 note->status = NOTE_RESOLVED;
         note->text = g_strdup(arguments_word(arguments, 0));
         apply_options(note, arguments);
-        status = send_note(context, note, last ? last->impact : NULL);
+        if (last && names_cause(last, note))
+                note->keeps_state = true;
+        status = send_note(context, arguments, note, last ? last->impact : NULL);
         if (status == STATUS_DONE && last && note_is_notice(last) && note->status == NOTE_RESOLVED &&
                         !arguments_given(arguments, "thread") && !arguments_given(arguments, "impact"))
                 warn_of_resolved_notice(last);
@@ -445,7 +457,7 @@ static ExitStatus run_edit(Context *context, const Arguments *arguments) {
                 return status;
         set_text(&note->text, text);
         apply_options(note, arguments);
-        return send_note(context, note, impact);
+        return send_note(context, arguments, note, impact);
 }
 
 const Verb verb_note_edit = {
@@ -469,7 +481,7 @@ static ExitStatus run_withdraw(Context *context, const Arguments *arguments) {
                 return status;
         set_text(&note->text, "");
         set_text(&note->title, "");
-        return send_note(context, note, impact);
+        return send_note(context, arguments, note, impact);
 }
 
 const Verb verb_note_withdraw = {
