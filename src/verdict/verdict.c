@@ -476,7 +476,7 @@ void verdict_drop_undone(const Verdict *verdict, const char *check_id, usec_t no
         for (unsigned i = list_length(changes); votes && i-- > 0;)
                 if (ballot_count_change(&votes->ballot, check_votes_fresh_after(verdict, votes, now_usec),
                                     changes->pdata[i]) == 0)
-                        g_ptr_array_remove_index(changes, i);
+                        (void) target_change_free(g_ptr_array_steal_index(changes, i));
 }
 
 uint64_t verdict_progress(const Verdict *verdict) {
