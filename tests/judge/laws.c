@@ -696,8 +696,16 @@ static char *blindness_unnamed(const Trial *trial) {
         return t < 0 ? NULL : g_strdup_printf("not watched at %d, and no mail says so", t);
 }
 
+static bool down_arrives_at(const Trial *trial, int t) {
+        EACH (const Mail, mail, trial->evidence->mails)
+                if (mail->at == t && g_str_has_prefix(mail->subject, verb_names[DOWN]))
+                        return true;
+        return false;
+}
+
 /* Two nodes can keep their master although the lines choke. They have shown that if they have recorded a
- * verdict for minutes without a gap. A loss can only have begun after that. */
+ * verdict for minutes without a gap, or have sent a DOWN, which needs a master. A loss can only have begun
+ * after that. */
 static bool has_worked_despite_choking(const Trial *trial, int until) {
         const Day *day = trial->day;
         int worked = 0;
@@ -706,7 +714,9 @@ static bool has_worked_despite_choking(const Trial *trial, int until) {
                 const bool may_work = (day->facts[t] & LINES_CHOKE) && day_count_linked(day, t) >= 2;
 
                 worked = may_work && trial->evidence->of[GATEWAY].counts_as[t] != UNSEEN ? worked + 1 : 0;
-                if (worked > TO_SHOW && t > until - WITHOUT_QUORUM - TO_NOTIFY)
+                if (!may_work || t <= until - WITHOUT_QUORUM - TO_NOTIFY)
+                        continue;
+                if (worked > TO_SHOW || down_arrives_at(trial, t))
                         return true;
         }
         return false;

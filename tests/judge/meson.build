@@ -14,6 +14,7 @@ quptime_judge = executable(
 foreach t : [
         ['judge', ['both', 'basic'], ['--every', sanitized ? '769' : '101']],
         ['judge-alone', ['plain'], ['three+ladder/*/alone']],
+        ['judge-poor-lines', ['plain'], ['three/poor-lines/early/acked-gateway', 'three/reboot/early/choked-lines']],
         ['judge-spoiled', ['plain'], ['--spoil']],
         ['judge-one-node', ['plain'], ['one*']],
         ['judge-stories', ['plain'], ['story/one/*', 'story/three/*/1']],

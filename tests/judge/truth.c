@@ -205,9 +205,16 @@ char *accuse(const Line *line, const char *charge) {
 bool first_span(const Line *line, Span *ret) {
         g_autoptr(GArray) spans = text_spans(line->text);
 
-        if (spans->len > 0)
-                *ret = g_array_index(spans, Span, 0);
-        return spans->len > 0;
+        EACH (const Span, span, spans) {
+                g_autofree char *before = g_strndup(line->text, span->from);
+
+                /* A check's own gap can precede the time down that it shares with others. */
+                if (line->verb == DOWN && g_str_has_suffix(before, "not observed for "))
+                        continue;
+                *ret = *span;
+                return true;
+        }
+        return false;
 }
 
 bool is_majority(const Trial *trial, unsigned nodes) {
