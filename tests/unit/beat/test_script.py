@@ -482,7 +482,7 @@ def test_a_full_tmp_with_an_old_bash():
     with Server("bash") as server:
         server.fail_units("old-one.service")
         server.env |= {"BASH_COMPAT": "50", "TMPDIR": "/mnt"}
-        fill = "mount -o remount,size=4k /mnt; head -c 4k /dev/zero >f"
+        fill = "mount -t tmpfs -o size=4k none /mnt; cd /mnt; head -c 4k /dev/zero >f"
         assert server.look(mounts=fill) == ["/mnt is over 90 % full"]
     return None
 
