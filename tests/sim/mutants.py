@@ -926,7 +926,7 @@ MUTANTS = {
     "each slow vote is a reason": (
         "model/reason.c", "&& reason_measures_time(other)", "&& false"),
     "an undone change is named": (
-        "verdict/verdict.c", "g_ptr_array_remove_index(changes, i);", "continue;"),
+        "verdict/verdict.c", "(void) target_change_free(g_ptr_array_steal_index(changes, i));", "continue;"),
     "a marked check goes down after two rounds": (
         "verdict/rounds.c", "? ERRATIC_ROUNDS_UP : ERRATIC_ROUNDS_DOWN", "? ERRATIC_ROUNDS_UP : ROUNDS_NEEDED"),
     "a marked check comes up after two rounds": (
