@@ -53,6 +53,8 @@ def have_an_outage(cluster, target):
     time.sleep(1)  # the history counts whole seconds
     target.start()
     cluster.all_see("web", "up")
+    for node in cluster.nodes:  # until then, a report lists the check among those that need attention
+        wait_for(f"all votes on {node.name}", lambda: node.check_state("web")["ok"] == len(cluster.nodes))
 
 
 def restart_at(cluster, clock, nodes, day, hour):
