@@ -3,6 +3,7 @@
 
 import datetime
 import json
+import re
 import struct
 import time
 
@@ -84,7 +85,9 @@ def test_three_nodes_send_one_report_for_each_week():
         assert f" to {clock.date(6)}: 1 incident, {row['availability']}% available" in mail.subject, mail.subject
         assert (f"1 check had 1 incident and an availability of {row['availability']}%, "
                 f"with {row['coverage']}% of the time observed.") in mail.text, (row, mail.text)
-        assert f"web: down {row['down']} s" in mail.text and "refused" in mail.text, mail.text
+        # With these short times, the report can precede the first votes. Then the check also needs attention.
+        assert re.search(rf"• web( .*\n +in the period)?: down {row['down']} s", mail.text), mail.text
+        assert "refused" in mail.text, mail.text
 
         cluster.nodes[2].start()
         wait_for("the end of the delivery", lambda: not alerts(first)[0]["pending"])
