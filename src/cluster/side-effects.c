@@ -570,7 +570,7 @@ static void compare_beats(Comparison *c) {
         say_lost_names(c, by_name);
 }
 
-/* A script that has learned the nodes goes on, but curl alone may know no other node. */
+/* A script that has learned the nodes keeps reporting, but curl alone may know no other node. */
 static void compare_receiver(Comparison *c, const Peer *removed) {
         g_autoptr(GPtrArray) checks = value_in_order(c->after, RECORD_CHECK), stranded = entries_new();
         g_autofree char *subject = g_strconcat("node ", peer_name(removed), NULL);

@@ -12,7 +12,7 @@ static usec_t tolerance(const Check *check) {
         return CLAMP(check->every / 5, HISTORY_BLIND_MIN_USEC, PUNCTUAL_USEC);
 }
 
-/* When the wait for the beat after `last` has ended, by the cluster's clock. 0: it goes on. */
+/* When the wait for the beat after `last` has ended, by the cluster's clock. 0: it has not ended. */
 static usec_t end_of_wait(const Value *after, const Beat *last) {
         const Beat *beat = value_object(after, RECORD_BEAT, last->check_id);
         const CheckStatus *status = value_object(after, RECORD_STATUS, last->check_id);
