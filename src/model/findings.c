@@ -11,6 +11,9 @@
 #define MORE "and more"       /* also from quptime-beat */
 #define FINDING_MAX_BYTES 390 /* so the first one is whole in the message of a beat */
 
+#define IGNORE_FILE "/etc/quptime-beat/ignore"
+#define HOW_TO_RESET "to clear a harmless failure, run on the server: systemctl reset-failed UNIT"
+
 static const Field listed_finding_fields[] = {
         FIELD(ListedFinding, text, FIELD_STRING, .max = FINDING_MAX_BYTES, .flags = FIELD_REQUIRED),
         FIELD(ListedFinding, since, FIELD_TIME),
@@ -132,26 +135,49 @@ void findings_date(GPtrArray *list, usec_t at, const GPtrArray *known) {
         g_ptr_array_sort(list, compare_newest_first);
 }
 
+/* With these findings, quptime-beat says that it is blind to many others. */
+static bool is_failure_to_look(const char *text) {
+        static const char *const texts[] = { "systemd does not answer", "units cannot be checked",
+                "file systems cannot be checked", "finders cannot be checked", NULL };
+
+        return g_strv_contains(texts, text);
+}
+
+static const char *how_to_skip(const char *text, bool is_unit_or_mount) {
+        if (is_unit_or_mount)
+                return "to stop watching a unit or disk, list it in the server's " IGNORE_FILE;
+        if (g_str_has_prefix(text, "container "))
+                return "to stop watching a container, add \"container NAME\" to the server's " IGNORE_FILE;
+        if (g_str_has_prefix(text, "finder "))
+                return "to stop running a finder, remove it from the server's /etc/quptime-beat/finders";
+        if (is_failure_to_look(text))
+                return "a failure to check the server cannot be skipped; run there: quptime-beat host "
+                       "--test";
+        return "to skip a finder's finding, add its first word to the server's " IGNORE_FILE;
+}
+
 /* The first word is the subject: "/var" or "a.service". A colon after a unit marks the state "failed". */
 char **findings_remedies(const GPtrArray *list) {
-        g_autoptr(GStrvBuilder) remedies = g_strv_builder_new();
-        bool can_reset = false, can_ignore = false;
+        GPtrArray *remedies = g_ptr_array_new();
+        bool can_reset = false;
 
         FOREACH (const ListedFinding, finding, list) {
-                g_autofree char *subject = g_strndup(finding->text, strcspn(finding->text, " "));
+                const char *text = finding->text;
+                g_autofree char *subject = g_strndup(text, strcspn(text, " "));
                 const bool is_mount = *subject == '/';
                 const bool is_unit = !is_mount && strchr(subject, '.');
+                const char *remedy = how_to_skip(text, is_unit || is_mount);
 
+                if (g_str_equal(text, MORE))
+                        continue;
                 can_reset |= is_unit && g_str_has_suffix(subject, ":");
-                can_ignore |= is_unit || is_mount;
+                if (!g_ptr_array_find_with_equal_func(remedies, remedy, g_str_equal, /* index_= */ NULL))
+                        g_ptr_array_add(remedies, g_strdup(remedy));
         }
         if (can_reset)
-                g_strv_builder_add(remedies, "to clear a harmless failure, run on the server: systemctl "
-                                             "reset-failed UNIT");
-        if (can_ignore)
-                g_strv_builder_add(remedies, "to stop watching a unit or disk, list it in the server's "
-                                             "/etc/quptime-beat/ignore");
-        return g_strv_builder_end(remedies);
+                g_ptr_array_insert(remedies, 0, g_strdup(HOW_TO_RESET));
+        g_ptr_array_add(remedies, NULL);
+        return (char **) g_ptr_array_free(remedies, /* free_seg= */ FALSE);
 }
 
 /* ---- in a Beat ---- */

@@ -126,11 +126,15 @@ static void test_remedies(void) {
         static const struct {
                 const char *findings;
                 bool resets, ignores;
+                const char *advice;
         } cases[] = {
-                { DISK "; " UNIT, true, true },
-                { "/srv/a.b: is over 90 % full", false, true },
-                { "a.service keeps failing and restarting", false, true },
-                { "systemd does not answer", false, false },
+                { DISK "; " UNIT, true, true, "a unit or disk" },
+                { "/srv/a.b: is over 90 % full", false, true, "a unit or disk" },
+                { "a.service keeps failing and restarting", false, true, "a unit or disk" },
+                { "systemd does not answer", false, false, "cannot be skipped" },
+                { "container a.b keeps restarting", false, true, "\"container NAME\"" },
+                { "md0 is degraded", false, true, "its first word" },
+                { "finder raid does not finish; and more", false, false, "/etc/quptime-beat/finders" },
         };
 
         for (size_t i = 0; i < G_N_ELEMENTS(cases); i++) {
@@ -139,6 +143,7 @@ static void test_remedies(void) {
                 assert_says_last_beat("the server was still running at ");
                 g_assert_cmpint(last_says("systemctl reset-failed"), ==, cases[i].resets);
                 g_assert_cmpint(last_says("/etc/quptime-beat/ignore"), ==, cases[i].ignores);
+                g_assert_true(last_says(cases[i].advice));
                 cluster_end();
         }
 }
