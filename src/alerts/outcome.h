@@ -26,36 +26,37 @@ typedef struct RuleOutcome {
         RuleMessage message;
 } RuleOutcome;
 
-#define DEFINE_OUTCOME(name, action, message) static const RuleOutcome name = { #name, action, message }
+/* tests/unit/alerts/test-outcomes.c has an example of each. */
+#define RULE_OUTCOMES(X)                                                                                    \
+        /* The incident is open. */                                                                         \
+        X(OUTCOME_ALERT_DISABLED, RULE_NOTHING, RULE_NO_MESSAGE)                                            \
+        X(OUTCOME_CHECK_NOT_WATCHED, RULE_NOTHING, RULE_NO_MESSAGE)                                         \
+        X(OUTCOME_ALERT_DOES_NOT_APPLY, RULE_NOTHING, RULE_NO_MESSAGE)                                      \
+        X(OUTCOME_ALERT_ITSELF_FAILS, RULE_NOTHING, RULE_NO_MESSAGE)                                        \
+        X(OUTCOME_ALREADY_TOLD, RULE_NOTHING, RULE_NO_MESSAGE)                                              \
+        X(OUTCOME_LEFT_TO_EARLIER_LEVEL, RULE_NOTHING, RULE_NO_MESSAGE)                                     \
+        X(OUTCOME_NO_RECENT_FAILURE, RULE_NOTHING, RULE_NO_MESSAGE)                                         \
+        X(OUTCOME_NEWS, RULE_SEND, RULE_FIRST_MESSAGE)                                                      \
+        X(OUTCOME_NEWS_HELD, RULE_HOLD, RULE_FIRST_MESSAGE)                                                 \
+        X(OUTCOME_REMINDER_DUE, RULE_SEND, RULE_REMINDER)                                                   \
+        X(OUTCOME_FURTHER_FAILURE, RULE_SEND, RULE_REMINDER)                                                \
+        X(OUTCOME_SILENCE, RULE_SEND, RULE_REMINDER)                                                        \
+        X(OUTCOME_SILENCE_HELD, RULE_HOLD, RULE_REMINDER)                                                   \
+        /* It has ended. */                                                                                 \
+        X(OUTCOME_NO_END_NEEDED, RULE_NOTHING, RULE_NO_MESSAGE)                                             \
+        X(OUTCOME_END_AWAITS_STATE, RULE_NOTHING, RULE_NO_MESSAGE)                                          \
+        X(OUTCOME_END_AWAITS_CALM, RULE_NOTHING, RULE_NO_MESSAGE)                                           \
+        X(OUTCOME_END_AWAITS_ENABLING, RULE_NOTHING, RULE_NO_MESSAGE)                                       \
+        X(OUTCOME_STAYED_DISABLED, RULE_FORGET, RULE_NO_MESSAGE)                                            \
+        X(OUTCOME_NEVER_RECEIVED, RULE_FORGET, RULE_NO_MESSAGE)                                             \
+        X(OUTCOME_LATE_DOWN_UNWANTED, RULE_FORGET, RULE_NO_MESSAGE)                                         \
+        X(OUTCOME_LATE_DOWN, RULE_SEND, RULE_FIRST_MESSAGE)                                                 \
+        X(OUTCOME_ENDED, RULE_SEND, RULE_LAST_MESSAGE)                                                      \
+        X(OUTCOME_CLOSED, RULE_SEND, RULE_UNWATCHED)                                                        \
+        X(OUTCOME_RECOVERY_OUTDATED, RULE_SEND, RULE_UNWATCHED)                                             \
+        /* Either. Outside the hours, the result keeps the event that would be sent. */                     \
+        X(OUTCOME_YIELDS_TO_OUTAGE, RULE_NOTHING, RULE_NO_MESSAGE)                                          \
+        X(OUTCOME_OUTSIDE_HOURS, RULE_HOLD, RULE_NO_MESSAGE)
 
-/* The incident is open. */
-DEFINE_OUTCOME(OUTCOME_ALERT_DISABLED, RULE_NOTHING, RULE_NO_MESSAGE);
-DEFINE_OUTCOME(OUTCOME_CHECK_NOT_WATCHED, RULE_NOTHING, RULE_NO_MESSAGE);
-DEFINE_OUTCOME(OUTCOME_ALERT_DOES_NOT_APPLY, RULE_NOTHING, RULE_NO_MESSAGE);
-DEFINE_OUTCOME(OUTCOME_ALERT_ITSELF_FAILS, RULE_NOTHING, RULE_NO_MESSAGE);
-DEFINE_OUTCOME(OUTCOME_ALREADY_TOLD, RULE_NOTHING, RULE_NO_MESSAGE);
-DEFINE_OUTCOME(OUTCOME_LEFT_TO_EARLIER_LEVEL, RULE_NOTHING, RULE_NO_MESSAGE);
-DEFINE_OUTCOME(OUTCOME_NO_RECENT_FAILURE, RULE_NOTHING, RULE_NO_MESSAGE);
-DEFINE_OUTCOME(OUTCOME_NEWS, RULE_SEND, RULE_FIRST_MESSAGE);
-DEFINE_OUTCOME(OUTCOME_NEWS_HELD, RULE_HOLD, RULE_FIRST_MESSAGE);
-DEFINE_OUTCOME(OUTCOME_REMINDER_DUE, RULE_SEND, RULE_REMINDER);
-DEFINE_OUTCOME(OUTCOME_FURTHER_FAILURE, RULE_SEND, RULE_REMINDER);
-DEFINE_OUTCOME(OUTCOME_SILENCE, RULE_SEND, RULE_REMINDER);
-DEFINE_OUTCOME(OUTCOME_SILENCE_HELD, RULE_HOLD, RULE_REMINDER);
-
-/* It has ended. */
-DEFINE_OUTCOME(OUTCOME_NO_END_NEEDED, RULE_NOTHING, RULE_NO_MESSAGE);
-DEFINE_OUTCOME(OUTCOME_END_AWAITS_STATE, RULE_NOTHING, RULE_NO_MESSAGE);
-DEFINE_OUTCOME(OUTCOME_END_AWAITS_CALM, RULE_NOTHING, RULE_NO_MESSAGE);
-DEFINE_OUTCOME(OUTCOME_END_AWAITS_ENABLING, RULE_NOTHING, RULE_NO_MESSAGE);
-DEFINE_OUTCOME(OUTCOME_STAYED_DISABLED, RULE_FORGET, RULE_NO_MESSAGE);
-DEFINE_OUTCOME(OUTCOME_NEVER_RECEIVED, RULE_FORGET, RULE_NO_MESSAGE);
-DEFINE_OUTCOME(OUTCOME_LATE_DOWN_UNWANTED, RULE_FORGET, RULE_NO_MESSAGE);
-DEFINE_OUTCOME(OUTCOME_LATE_DOWN, RULE_SEND, RULE_FIRST_MESSAGE);
-DEFINE_OUTCOME(OUTCOME_ENDED, RULE_SEND, RULE_LAST_MESSAGE);
-DEFINE_OUTCOME(OUTCOME_CLOSED, RULE_SEND, RULE_UNWATCHED);
-DEFINE_OUTCOME(OUTCOME_RECOVERY_OUTDATED, RULE_SEND, RULE_UNWATCHED);
-
-/* Either. Outside the hours, the result keeps the event that would be sent. */
-DEFINE_OUTCOME(OUTCOME_YIELDS_TO_OUTAGE, RULE_NOTHING, RULE_NO_MESSAGE);
-DEFINE_OUTCOME(OUTCOME_OUTSIDE_HOURS, RULE_HOLD, RULE_NO_MESSAGE);
+#define DEFINE_OUTCOME(name, action, message) static const RuleOutcome name = { #name, action, message };
+RULE_OUTCOMES(DEFINE_OUTCOME)

@@ -951,6 +951,12 @@ MUTANTS = {
         "alerts/incidents.c", "transition->when / USEC_PER_MSEC", "transition->number"),
     "a disabled alert loses its RECOVERED at once": (
         "alerts/rules.c", "q->alert->disabled && keeps_end(", "false && keeps_end("),
+    "a late DOWN goes to a disabled alert": (
+        "alerts/rules.c", "if (alert->disabled || (check &&", "if ((check &&"),
+    "a disabled alert keeps a false RECOVERED": (
+        "alerts/rules.c", "is_past_outage(incident) && present_state(holds->value, check) == CHECK_DOWN", "false"),
+    "a silence is no further failure": (
+        "alerts/further.c", "item->event == NOTICE_REMINDER && is_new", "false"),
     "an inherited outage ends while its check is down": (
         "alerts/inherited.c", "status && status->state == CHECK_UP", "status"),
     "UNSTABLE goes to all levels": (

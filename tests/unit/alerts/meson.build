@@ -7,6 +7,7 @@ unit_tests += [
         ['alerts-explanation', files('test-explanation.c'), pure_dep],
         ['alerts-incidents', files('test-incidents.c'), pure_dep],
         ['alerts-notifier', files('test-notifier.c'), pure_dep],
+        ['alerts-outcomes', files('test-outcomes.c'), pure_dep],
         ['alerts-precedence', files('test-precedence.c'), pure_dep],
         ['alerts-property', files('test-property.c'), pure_dep],
         ['alerts-reports', files('test-reports.c'), pure_dep],
