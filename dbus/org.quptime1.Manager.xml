@@ -315,13 +315,14 @@
       - findings (aa{sv}): those of a server's last report, the newest first, with text and since (s); a list that was cut ends with the text "and more"
       - next_beat (s): when the next beat is expected
 
-      If an alert of the check has a delay or hours, ladder (aa{sv}) has a row for each alert, shortest delay first:
+      If an alert of the check has a delay or hours, or news about a server waits, ladder (aa{sv}) has a row for each
+      alert, shortest delay first:
       - alert, hours, hours_for (s): the name and the hours of the alert
       - after (s): the longer delay of the check and the alert
       - sent_at (s): the time of its DOWN in the present incident, or empty
       - undelivered (s): "pending" or "failed" if that DOWN has reached no recipient
-      - next, next_at (s): "DOWN" or "RECOVERED" if that message waits, and its time if that is known
-      - held (s): "maintenance", "behind", "acknowledged" or "not observed" if that holds the DOWN back
+      - next, next_at (s): the next message, such as "DOWN", "STILL DOWN" or "RECOVERED", and its time if that is known
+      - held (s): "maintenance", "behind", "acknowledged" or "not observed" if that holds the message back
 
       Each of at most 256 rows of withheld (aa{sv}) is a message that is due, but that the master does not send yet.
       There are none if the master does not answer.
@@ -724,7 +725,7 @@
         With behind (b), a dependency holds that escalation back for now.
       - changed, runbooks (as): at most 3 changes of targets and 3 descriptions, of the checks that are down
       - notified, undelivered (as): the alerts whose DOWN has arrived, and those whose DOWN has not
-      - next_alert, next_at (s): the next alert to get DOWN, and when; or empty
+      - next_alert, next_at (s): the next alert to get DOWN or news about a server, and when; or empty
       - thread, note (s), may_resolve (b): the unresolved thread, its last text, and whether none of its checks is down
     -->
     <method name="ListIncidentCards">

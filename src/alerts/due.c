@@ -1,21 +1,21 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "alerts/due.h"
 
-#include "alerts/waits.h"
+#include "alerts/rules.h"
 
 typedef struct Due {
         usec_t at; /* USEC_INFINITY: it is held back */
         bool is_behind;
 } Due;
 
-static void add_alert(
-                Holds *holds, const Incident *incident, const Check *check, const Alert *alert, Due *due) {
-        const IncidentAlert *sent = alert->id ? incident_find_alert(incident, alert->id) : NULL;
-        const Hold hold = sent && sent->knows ? (Hold){} : holds_find(holds, check, alert, incident->since);
-
-        due->is_behind |= hold.behind != NULL;
-        if (!hold.maintenance && !hold.behind)
-                due->at = MIN(due->at, wait_find(holds, incident, check, alert, sent).due);
+/* next: what the rules say for one alert. */
+static void add_alert(RuleResult next, Due *due) {
+        if (next.message != RULE_FIRST_MESSAGE) /* it has its DOWN */
+                due->at = 0;
+        else if (next.hold.behind)
+                due->is_behind = true;
+        else if (!next.hold.maintenance)
+                due->at = MIN(due->at, next.wait.due);
 }
 
 static bool is_acknowledged(Holds *holds, const Incident *incident) {
@@ -33,9 +33,13 @@ OutageInfo *due_describe(Holds *holds, const Check *check) {
 
         alerts = holds_alerts_of(holds, check);
         FOREACH (const Alert, alert, alerts)
-                add_alert(holds, incident, check, alert, &due);
+                add_alert(rules_forecast(holds, incident, check, alert,
+                                          incident_find_alert(incident, alert->id)),
+                                &due);
         if (alerts->len == 0)
-                add_alert(holds, incident, check, &(Alert){ .is_default = true }, &due);
+                add_alert(rules_plan_first(holds, incident, check, &(Alert){ .is_default = true },
+                                          /* sent= */ NULL),
+                                &due);
 
         outage = outage_info_new();
         outage->id = g_strdup_printf("%" G_GUINT64_FORMAT ".%" G_GUINT64_FORMAT,

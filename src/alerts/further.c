@@ -40,33 +40,38 @@ static bool is_return_untold(const Incident *incident, const Beat *beat, const I
         return silence && sent->told_silence == silence->beat && beat->number != silence->beat;
 }
 
-static bool takes_new_finding(Holds *holds, const Incident *incident, const Check *check, const Alert *alert,
-                const IncidentAlert *sent) {
-        if (holds_wait_out(holds, sent->further_at, FURTHER_EVERY_USEC))
-                return false;
-        /* An acknowledgement is about the failures that were known. It still stops the escalation. */
-        return incident->ack_until == 0 || alert_is_first_level(holds, check, alert);
-}
-
-bool further_failure_is_due(Holds *holds, const Incident *incident, const Check *check, const Alert *alert,
-                const IncidentAlert *sent) {
+RuleOutcome further_decide(Holds *holds, const Incident *incident, const Check *check, const Alert *alert,
+                const IncidentAlert *sent, RuleResult *details) {
         const Beat *beat = beat_with_findings(holds->value, check);
+        usec_t since, delay_end, hour_end = 0;
         bool has_returned;
-        usec_t since;
-        Hold hold;
 
         if (!beat)
-                return false;
+                return OUTCOME_ALREADY_TOLD;
         has_returned = is_return_untold(incident, beat, sent);
-        if (!has_returned && !takes_new_finding(holds, incident, check, alert, sent))
-                return false;
         since = untold_since(holds, beat, sent);
         if (since == 0) /* a return alone is good news, so nothing holds it back */
-                return has_returned;
-        if (holds_wait_out(holds, since, wait_for_finding(down_delay(check, alert))))
-                return false;
-        hold = holds_find(holds, check, alert, since);
-        return !hold.maintenance && !hold.behind;
+                return has_returned ? OUTCOME_REPORTS_AGAIN : OUTCOME_ALREADY_TOLD;
+
+        if (!has_returned) {
+                hour_end = holds_wait_end(holds, sent->further_at, FURTHER_EVERY_USEC);
+                /* An acknowledgement is about the failures that were known. It still stops the
+                 * escalation. */
+                details->wait.is_acknowledged =
+                                incident->ack_until > 0 && !alert_is_first_level(holds, check, alert);
+        }
+        delay_end = holds_wait_end(holds, since, wait_for_finding(down_delay(check, alert)));
+        details->wait.due = MAX(hour_end, delay_end);
+        details->hold = holds_find(holds, check, alert, since);
+        details->hold.is_probing = false; /* only a DOWN waits for that */
+
+        if (details->hold.maintenance || details->hold.behind)
+                return OUTCOME_FURTHER_HELD;
+        if (details->wait.is_acknowledged)
+                return OUTCOME_FURTHER_ACKNOWLEDGED;
+        if (holds->now < hour_end)
+                return OUTCOME_FURTHER_AWAITS_HOUR;
+        return holds->now < delay_end ? OUTCOME_FURTHER_AWAITS_DELAY : OUTCOME_FURTHER_FAILURE;
 }
 
 static void explain(const Holds *holds, NoticeItem *item, Reason *reason_consumed) {

@@ -15,11 +15,11 @@
  * limit: alerts/silence.h. If the host returns with findings, no RECOVERED says that it runs again. So each
  * alert that was told of the silence gets one STILL DOWN, whatever the limit or an acknowledgement. */
 
-#include "alerts/holds.h"
+#include "alerts/rules.h"
 
-/* For an open outage that the alert knows. */
-bool further_failure_is_due(Holds *holds, const Incident *incident, const Check *check, const Alert *alert,
-                const IncidentAlert *sent);
+/* For an open outage that the alert knows. It fills in the hold and the wait of `details`. */
+RuleOutcome further_decide(Holds *holds, const Incident *incident, const Check *check, const Alert *alert,
+                const IncidentAlert *sent, RuleResult *details);
 
 /* For a DOWN or STILL DOWN about an open outage: gives the item the silence or the latest findings, which
  * the votes may still lack, and notes in `sent` what the alert now knows. */

@@ -120,9 +120,12 @@ bool holds_has_happened(Holds *holds, usec_t when) {
         return !holds_wait_until(holds, usec_sub(when, CLOCK_AHEAD_USEC));
 }
 
+usec_t holds_wait_end(Holds *holds, usec_t since, usec_t span) {
+        return span > 0 && holds_has_happened(holds, since) ? usec_add(since, span) : 0;
+}
+
 bool holds_wait_out(Holds *holds, usec_t since, usec_t span) {
-        return span > 0 && holds_has_happened(holds, since) &&
-               holds_wait_until(holds, usec_add(since, span));
+        return holds_wait_until(holds, holds_wait_end(holds, since, span));
 }
 
 bool holds_is_confirmed(Holds *holds, const Check *check, usec_t since) {
@@ -330,53 +333,18 @@ Hold holds_find(Holds *holds, const Check *check, const Alert *alert, usec_t sin
         return hold;
 }
 
-/* The check's only node, if planned work on it holds CANNOT PROBE back. Otherwise NULL. */
-static const Check *find_node_at_work(Holds *holds, const Check *check) {
+const Check *holds_node_at_work(Holds *holds, const Check *check) {
         const Check *node = check_sole_node(holds->value, check);
 
         return node && holds_period(holds, node, holds->timing->grace) ? node : NULL;
 }
 
 Hold holds_find_unprobed(Holds *holds, const Check *check, const Alert *alert, usec_t since) {
-        const Check *node = find_node_at_work(holds, check);
+        const Check *node = holds_node_at_work(holds, check);
         Hold hold = holds_find(holds, check, alert, since);
 
         if (node)
                 add_maintenance(holds, &hold, holds_period(holds, node, holds->timing->grace),
                                 /* status= */ NULL);
         return hold;
-}
-
-HoldDescription holds_describe(Holds *holds, const Check *check) {
-        const Incident *incident = value_incident(holds->value, check->id);
-        HoldDescription shown = { .hold.maintenance = holds_period(holds, check, /* longer= */ 0) };
-
-        if (!incident || incident->phase != INCIDENT_OPEN) {
-                /* Its target is not in maintenance, so the history and pages call this time not observed. */
-                if (!shown.hold.maintenance && value_find(holds->value, RECORD_BLIND, check->id))
-                        shown.hold.behind = find_node_at_work(holds, check);
-                return shown;
-        }
-        if (holds_wait_until(holds, incident->ack_until))
-                shown.acknowledged = incident;
-        shown.no_alert = true;
-        FOREACH (const Alert, alert, holds->alerts) {
-                const IncidentAlert *sent;
-                Hold hold;
-
-                if (!alert_applies(alert, check))
-                        continue;
-                shown.no_alert = false;
-                sent = incident_find_alert(incident, alert->id);
-                if (sent && sent->knows)
-                        continue;
-                hold = holds_find(holds, check, alert, incident->since);
-                shown.hold.maintenance = hold.maintenance;
-                shown.hold.behind = shown.hold.behind ?: hold.behind;
-        }
-        if (shown.no_alert) /* a desktop may be the only recipient */
-                shown.hold.maintenance =
-                                holds_find(holds, check, &(Alert){ .disabled = true }, incident->since)
-                                                .maintenance;
-        return shown;
 }

@@ -109,6 +109,8 @@ G_GNUC_WARN_UNUSED_RESULT bool holds_wait_by_all_clocks(Holds *holds, usec_t ins
 /* Until `span` has passed since an event. If the event seems to be far in the future, there is no wait, so
  * that a wrong clock holds nothing back. */
 G_GNUC_WARN_UNUSED_RESULT bool holds_wait_out(Holds *holds, usec_t since, usec_t span);
+/* The end of that wait, or 0 if there is none. It is for Wait.due, and sets no wake-up for that instant. */
+usec_t holds_wait_end(Holds *holds, usec_t since, usec_t span);
 /* False if an event seems to be far in the future, so that a wrong clock must have stamped it. Then it sets
  * a wake-up too. */
 bool holds_has_happened(Holds *holds, usec_t when);
@@ -146,11 +148,5 @@ Hold holds_find(Holds *holds, const Check *check, const Alert *alert, usec_t sin
 
 /* The same for CANNOT PROBE, which also waits for planned work on the check's only node. */
 Hold holds_find_unprobed(Holds *holds, const Check *check, const Alert *alert, usec_t since);
-
-/* What is shown beside a check's state. Maintenance of the check itself is reported in every state. */
-typedef struct HoldDescription {
-        Hold hold;
-        const Incident *acknowledged;
-        bool no_alert; /* it is down, and no alert applies */
-} HoldDescription;
-HoldDescription holds_describe(Holds *holds, const Check *check);
+/* The check's only node, if planned work on it holds CANNOT PROBE back. Otherwise NULL. */
+const Check *holds_node_at_work(Holds *holds, const Check *check);

@@ -1,20 +1,25 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "alerts/ladder.h"
 
-#include "alerts/rules.h"
-#include "alerts/waits.h"
 #include "base/text.h"
 #include "delivery/notices.h"
 
-static void plan_down(Holds *holds, const Incident *incident, const Check *check, const Alert *alert,
-                LadderStep *step) {
-        const RuleResult down = rules_plan_first(
-                        holds, incident, check, alert, incident_find_alert(incident, alert->id));
+/* About the check's latest outage. */
+static RuleResult forecast(Holds *holds, const Check *check, const Alert *alert) {
+        const Incident *incident = value_incident(holds->value, check->id);
 
-        step->next = (char *) notice_event_to_string(down.event);
-        if (hold_kind_is_in(down.reason, HOLD_IN_LADDER))
-                step->held = (char *) hold_kind_to_string(down.reason);
-        step->next_at = down.at;
+        if (!incident || check->disabled)
+                return (RuleResult){ .reason = HOLD_NONE };
+        return rules_forecast(holds, incident, check, alert, incident_find_alert(incident, alert->id));
+}
+
+static bool is_bad_news(const RuleResult *result) {
+        return result->message == RULE_FIRST_MESSAGE || result->message == RULE_UPDATE;
+}
+
+/* As in the subject of the message. */
+static const char *event_title(NoticeEvent event) {
+        return event == NOTICE_REMINDER ? "STILL DOWN" : notice_event_to_string(event);
 }
 
 /* What the alert was sent about the check's latest outage, and what it gets next. The step borrows its
@@ -22,6 +27,7 @@ static void plan_down(Holds *holds, const Incident *incident, const Check *check
 static LadderStep find_step(Holds *holds, const Check *check, const Alert *alert) {
         const Incident *incident = value_incident(holds->value, check->id);
         const IncidentAlert *sent = incident ? incident_find_alert(incident, alert->id) : NULL;
+        const RuleResult next = forecast(holds, check, alert);
         LadderStep step = {
                 .alert = alert->name,
                 .after = down_delay(check, alert),
@@ -31,16 +37,12 @@ static LadderStep find_step(Holds *holds, const Check *check, const Alert *alert
 
         if (sent && sent->knows)
                 step.sent_at = sent->down_at;
-        if (!incident || check->disabled)
+        if (next.message == RULE_NO_MESSAGE)
                 return step;
-        if (incident->phase == INCIDENT_OPEN && step.sent_at == 0)
-                plan_down(holds, incident, check, alert, &step);
-        else if (incident->phase == INCIDENT_UP && step.sent_at > 0) {
-                step.next = (char *) notice_event_to_string(NOTICE_RECOVERED);
-                step.next_at = rules_on_duty_from(holds, alert,
-                                MAX(rules_recovery_time(holds, incident, check, alert, sent),
-                                                incident->transition->when));
-        }
+        step.next = (char *) event_title(next.event);
+        step.next_at = next.at;
+        if (hold_kind_is_in(next.reason, HOLD_IN_LADDER))
+                step.held = (char *) hold_kind_to_string(next.reason);
         return step;
 }
 
@@ -71,9 +73,9 @@ const char *ladder_undelivered(const Value *value, const Check *check, const Ale
         return NULL;
 }
 
-static bool has_ladder(const Holds *holds, const Check *check) {
-        FOREACH (const Alert, alert, holds->alerts)
-                if (down_may_wait(check, alert) && alert_applies(alert, check))
+static bool has_ladder(Holds *holds, const Check *check, const GPtrArray *alerts) {
+        FOREACH (const Alert, alert, alerts)
+                if (down_may_wait(check, alert) || forecast(holds, check, alert).message == RULE_UPDATE)
                         return true;
         return false;
 }
@@ -85,12 +87,11 @@ static int compare_steps(gconstpointer p, gconstpointer q) {
 }
 
 GPtrArray *ladder_new(Holds *holds, const Check *check) {
-        g_autoptr(GPtrArray) alerts = NULL;
+        g_autoptr(GPtrArray) alerts = effective_alerts(check, holds->alerts);
         GPtrArray *steps;
 
-        if (!has_ladder(holds, check))
+        if (!has_ladder(holds, check, alerts))
                 return NULL;
-        alerts = effective_alerts(check, holds->alerts);
         steps = object_list_new(&ladder_step_type);
         FOREACH (const Alert, alert, alerts) {
                 LadderStep step = find_step(holds, check, alert);
@@ -111,46 +112,84 @@ static bool waits_without_alert(Holds *holds, const Incident *incident, const Ch
         return holds_wait_until(holds, wait.due);
 }
 
-/* Whether the delay is over, and the DOWN is later only because the alert is off duty. The applet then
- * notifies at once: a delay applies to a desktop too, but the hours of an alert do not. step: of a DOWN that
- * is not held. */
-static bool waits_only_for_hours(Holds *holds, const Incident *incident, const Check *check,
-                const Alert *alert, const LadderStep *step) {
-        const Wait wait = wait_find(holds, incident, check, alert, incident_find_alert(incident, alert->id));
-
-        return step->next_at != MAX(wait.due, incident->transition->when) &&
-               !holds_wait_until(holds, wait.due);
+/* Whether the delay is over, and the message is later only because the alert is off duty. The applet then
+ * notifies at once: a delay applies to a desktop too, but the hours of an alert do not. news: not held. */
+static bool waits_only_for_hours(Holds *holds, const Incident *incident, const RuleResult *news) {
+        return news->at != MAX(news->wait.due, incident->transition->when) &&
+               !holds_wait_until(holds, news->wait.due);
 }
 
-/* A DOWN is shown until it is sent, also after its time. So a delay alone needs no timer for each check. */
-bool ladder_next(Holds *holds, const Check *check, HoldInfo *ret) {
+static const Incident *open_outage(const Holds *holds, const Check *check) {
         const Incident *incident = value_incident(holds->value, check->id);
-        HoldInfo next = { .kind = HOLD_WAITING };
-        bool has_alert = false;
 
-        if (!incident || incident->phase != INCIDENT_OPEN || check->disabled)
-                return false;
+        return incident && incident->phase == INCIDENT_OPEN && !check->disabled ? incident : NULL;
+}
+
+RuleResult ladder_next_news(Holds *holds, const Check *check, HoldInfo *ret) {
+        const Incident *incident = open_outage(holds, check);
+        RuleResult first = { .reason = HOLD_NONE };
+
+        *ret = (HoldInfo){ .kind = HOLD_WAITING };
+        if (!incident)
+                return first;
         FOREACH (const Alert, alert, holds->alerts) {
-                LadderStep step;
+                RuleResult next;
+                bool is_immediate;
 
                 if (!alert_applies(alert, check))
                         continue;
-                has_alert = true;
-                step = down_may_wait(check, alert) ? find_step(holds, check, alert) : (LadderStep){};
-                if (!step.next || (step.next_at > 0 && step.next_at <= incident->transition->when)) {
-                        next.kind = HOLD_ESCALATING; /* this alert has its DOWN, or gets it at once */
+                next = forecast(holds, check, alert);
+                is_immediate = next.at > 0 && next.at <= incident->transition->when;
+                if (next.message != RULE_FIRST_MESSAGE || is_immediate)
+                        ret->kind = HOLD_ESCALATING; /* this alert has its DOWN, or gets it at once */
+                if (!is_bad_news(&next) || is_immediate || hold_kind_is_in(next.reason, HOLD_IN_LADDER))
                         continue;
-                }
-                if (step.held)
-                        continue;
-                next.only_hours |= waits_only_for_hours(holds, incident, check, alert, &step);
-                if (!next.name || (step.next_at ?: USEC_INFINITY) < (next.until ?: USEC_INFINITY)) {
-                        next.name = step.alert;
-                        next.until = step.next_at;
+                ret->only_hours |= waits_only_for_hours(holds, incident, &next);
+                if (!ret->name || (next.at ?: USEC_INFINITY) < (ret->until ?: USEC_INFINITY)) {
+                        ret->name = alert->name;
+                        ret->until = next.at;
+                        first = next;
                 }
         }
-        if (!has_alert)
+        return first;
+}
+
+bool ladder_next(Holds *holds, const Check *check, HoldInfo *ret) {
+        const Incident *incident = open_outage(holds, check);
+
+        if (incident && holds_alerts_of(holds, check)->len == 0)
                 return waits_without_alert(holds, incident, check, ret);
-        *ret = next;
-        return next.name;
+        return ladder_next_news(holds, check, ret).message != RULE_NO_MESSAGE;
+}
+
+HoldDescription holds_describe(Holds *holds, const Check *check) {
+        const Incident *incident = value_incident(holds->value, check->id);
+        HoldDescription shown = { .hold.maintenance = holds_period(holds, check, /* longer= */ 0) };
+
+        if (!incident || incident->phase != INCIDENT_OPEN) {
+                /* Its target is not in maintenance, so the history and pages call this time not observed. */
+                if (!shown.hold.maintenance && value_find(holds->value, RECORD_BLIND, check->id))
+                        shown.hold.behind = holds_node_at_work(holds, check);
+                return shown;
+        }
+        if (holds_wait_until(holds, incident->ack_until))
+                shown.acknowledged = incident;
+        shown.no_alert = true;
+        FOREACH (const Alert, alert, holds->alerts) {
+                RuleResult next;
+
+                if (!alert_applies(alert, check))
+                        continue;
+                shown.no_alert = false;
+                next = forecast(holds, check, alert);
+                if (!is_bad_news(&next))
+                        continue;
+                shown.hold.maintenance = next.hold.maintenance ?: shown.hold.maintenance;
+                shown.hold.behind = shown.hold.behind ?: next.hold.behind;
+        }
+        if (shown.no_alert) /* a desktop may be the only recipient */
+                shown.hold.maintenance =
+                                holds_find(holds, check, &(Alert){ .disabled = true }, incident->since)
+                                                .maintenance;
+        return shown;
 }

@@ -7,15 +7,17 @@
 typedef enum RuleAction {
         RULE_NOTHING,
         RULE_SEND,
-        RULE_HOLD,  /* the message is held back */
+        RULE_HOLD,  /* the message is held back, and the notifier stores the cause or pauses the delay */
+        RULE_LATER, /* it waits too, but nothing is stored */
         RULE_FORGET /* the incident has ended, and the alert gets no end of it */
 } RuleAction;
 
 typedef enum RuleMessage {
         RULE_NO_MESSAGE,
         RULE_FIRST_MESSAGE, /* of that kind of incident, such as DOWN */
-        RULE_REMINDER,
-        RULE_LAST_MESSAGE, /* such as RECOVERED */
+        RULE_REMINDER,      /* a STILL DOWN without news */
+        RULE_UPDATE,        /* a STILL DOWN with news about a server */
+        RULE_LAST_MESSAGE,  /* such as RECOVERED */
         RULE_UNWATCHED
 } RuleMessage;
 
@@ -39,13 +41,19 @@ typedef struct RuleOutcome {
         X(OUTCOME_NEWS, RULE_SEND, RULE_FIRST_MESSAGE)                                                      \
         X(OUTCOME_NEWS_HELD, RULE_HOLD, RULE_FIRST_MESSAGE)                                                 \
         X(OUTCOME_REMINDER_DUE, RULE_SEND, RULE_REMINDER)                                                   \
-        X(OUTCOME_FURTHER_FAILURE, RULE_SEND, RULE_REMINDER)                                                \
-        X(OUTCOME_SILENCE, RULE_SEND, RULE_REMINDER)                                                        \
-        X(OUTCOME_SILENCE_HELD, RULE_HOLD, RULE_REMINDER)                                                   \
+        X(OUTCOME_REMINDER_PLANNED, RULE_LATER, RULE_REMINDER)                                              \
+        X(OUTCOME_FURTHER_FAILURE, RULE_SEND, RULE_UPDATE)                                                  \
+        X(OUTCOME_FURTHER_ACKNOWLEDGED, RULE_LATER, RULE_UPDATE)                                            \
+        X(OUTCOME_FURTHER_HELD, RULE_LATER, RULE_UPDATE)                                                    \
+        X(OUTCOME_FURTHER_AWAITS_HOUR, RULE_LATER, RULE_UPDATE)                                             \
+        X(OUTCOME_FURTHER_AWAITS_DELAY, RULE_LATER, RULE_UPDATE)                                            \
+        X(OUTCOME_REPORTS_AGAIN, RULE_SEND, RULE_UPDATE)                                                    \
+        X(OUTCOME_SILENCE, RULE_SEND, RULE_UPDATE)                                                          \
+        X(OUTCOME_SILENCE_HELD, RULE_HOLD, RULE_UPDATE)                                                     \
         /* It has ended. */                                                                                 \
         X(OUTCOME_NO_END_NEEDED, RULE_NOTHING, RULE_NO_MESSAGE)                                             \
         X(OUTCOME_END_AWAITS_STATE, RULE_NOTHING, RULE_NO_MESSAGE)                                          \
-        X(OUTCOME_END_AWAITS_CALM, RULE_NOTHING, RULE_NO_MESSAGE)                                           \
+        X(OUTCOME_END_AWAITS_CALM, RULE_LATER, RULE_LAST_MESSAGE)                                           \
         X(OUTCOME_END_AWAITS_ENABLING, RULE_NOTHING, RULE_NO_MESSAGE)                                       \
         X(OUTCOME_STAYED_DISABLED, RULE_FORGET, RULE_NO_MESSAGE)                                            \
         X(OUTCOME_NEVER_RECEIVED, RULE_FORGET, RULE_NO_MESSAGE)                                             \
@@ -54,7 +62,7 @@ typedef struct RuleOutcome {
         X(OUTCOME_ENDED, RULE_SEND, RULE_LAST_MESSAGE)                                                      \
         X(OUTCOME_CLOSED, RULE_SEND, RULE_UNWATCHED)                                                        \
         X(OUTCOME_RECOVERY_OUTDATED, RULE_SEND, RULE_UNWATCHED)                                             \
-        /* Either. Outside the hours, the result keeps the event that would be sent. */                     \
+        /* Either. Outside the hours, the result keeps the message that would be sent. */                   \
         X(OUTCOME_YIELDS_TO_OUTAGE, RULE_NOTHING, RULE_NO_MESSAGE)                                          \
         X(OUTCOME_OUTSIDE_HOURS, RULE_HOLD, RULE_NO_MESSAGE)
 

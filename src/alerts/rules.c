@@ -33,27 +33,58 @@ typedef struct Question {
         const IncidentAlert *sent; /* may be NULL */
 } Question;
 
-static void conclude(RuleResult *result, IncidentKind kind, RuleOutcome outcome) {
+static HoldKind find_reason(const Holds *holds, const RuleResult *details) {
+        if (details->hold.maintenance)
+                return HOLD_MAINTENANCE;
+        if (details->hold.behind)
+                return HOLD_BEHIND;
+        if (details->wait.is_acknowledged)
+                return HOLD_ACKNOWLEDGED;
+        if (details->wait.due == USEC_INFINITY)
+                return HOLD_NOT_OBSERVED;
+        if (holds->now < details->wait.due)
+                return HOLD_WAITING;
+        return details->hold.is_probing ? HOLD_PROBING : HOLD_NONE;
+}
+
+/* When the hold and the wait are both over. USEC_INFINITY: that is not known. */
+static usec_t find_release(const RuleResult *details) {
+        return details->wait.is_acknowledged ? USEC_INFINITY : MAX(details->wait.due, details->hold.until);
+}
+
+static usec_t find_time(Holds *holds, const Question *q, const RuleResult *details) {
+        usec_t at = MAX(find_release(details), q->incident->transition->when);
+
+        if (at != USEC_INFINITY && q->incident->kind != INCIDENT_ALERT)
+                at = MAX(at, holds_hours_start(holds, q->alert, at));
+        return at == USEC_INFINITY ? 0 : at;
+}
+
+static void conclude(Holds *holds, const Question *q, RuleOutcome outcome, RuleResult *result) {
         assert(outcome.name);
 
         result->outcome = outcome;
         result->action = outcome.action;
         switch (outcome.message) {
         case RULE_NO_MESSAGE:
-                break;
+                return;
         case RULE_FIRST_MESSAGE:
-                result->event = events[kind].begins;
+                result->event = events[q->incident->kind].begins;
                 break;
         case RULE_REMINDER:
+        case RULE_UPDATE:
                 result->event = NOTICE_REMINDER;
                 break;
         case RULE_LAST_MESSAGE:
-                result->event = events[kind].ends;
+                result->event = events[q->incident->kind].ends;
                 break;
         case RULE_UNWATCHED:
                 result->event = NOTICE_CLOSED;
                 break;
         }
+        result->message = outcome.message;
+        result->reason = find_reason(holds, result);
+        result->at = find_time(holds, q, result);
 }
 
 /* ---- an incident is open ---- */
@@ -68,11 +99,18 @@ static usec_t next_reminder(const Alert *alert, const IncidentAlert *sent) {
         return step > 0 ? usec_add(sent->down_at, (passed / step + 1) * step) : USEC_INFINITY;
 }
 
-static bool is_reminder_due(Holds *holds, const Incident *incident, const Check *check, const Alert *alert,
-                const IncidentAlert *sent) {
-        return incident->ack_until == 0 &&
-               (sent->ack_ended || !holds_wait_until(holds, next_reminder(alert, sent))) &&
-               !holds_period(holds, check, holds->timing->grace);
+static RuleOutcome decide_reminder(Holds *holds, const Question *q, RuleResult *details) {
+        const usec_t due = q->sent->ack_ended ? 0 : next_reminder(q->alert, q->sent);
+        const Period *period;
+
+        if (q->incident->ack_until > 0 || due == USEC_INFINITY)
+                return OUTCOME_ALREADY_TOLD;
+        details->wait.due = due;
+        period = holds_period(holds, q->check, holds->timing->grace);
+        if (period)
+                details->hold = (Hold){ .maintenance = period,
+                        .until = usec_add(period->end, holds->timing->grace) };
+        return find_reason(holds, details) == HOLD_NONE ? OUTCOME_REMINDER_DUE : OUTCOME_REMINDER_PLANNED;
 }
 
 static usec_t last_warning(Holds *holds, const Check *check) {
@@ -107,42 +145,23 @@ static usec_t waited_until(Holds *holds, const Incident *incident, const Alert *
         return wait->delay > 0 && incident->ack_by ? down : 0; /* an acknowledgement may have held it */
 }
 
-static HoldKind find_reason(Holds *holds, const RuleResult *down) {
-        if (down->hold.maintenance)
-                return HOLD_MAINTENANCE;
-        if (down->hold.behind)
-                return HOLD_BEHIND;
-        if (down->wait.is_acknowledged)
-                return HOLD_ACKNOWLEDGED;
-        if (down->wait.due == USEC_INFINITY)
-                return HOLD_NOT_OBSERVED;
-        if (holds->now < down->wait.due)
-                return HOLD_WAITING;
-        return down->hold.is_probing ? HOLD_PROBING : HOLD_NONE;
-}
+static RuleOutcome decide_first(Holds *holds, const Question *q, RuleResult *details) {
+        const Incident *incident = q->incident;
 
-usec_t rules_on_duty_from(Holds *holds, const Alert *alert, usec_t due) {
-        const usec_t at = MAX(due, holds_hours_start(holds, alert, due));
-
-        return at == USEC_INFINITY ? 0 : at;
+        details->hold = incident->kind == INCIDENT_UNPROBED
+                                        ? holds_find_unprobed(holds, q->check, q->alert, incident->since)
+                                        : holds_find(holds, q->check, q->alert, incident->since);
+        details->wait = wait_find(holds, incident, q->check, q->alert, q->sent);
+        details->waited_until = waited_until(holds, incident, q->alert, &details->wait);
+        return find_reason(holds, details) == HOLD_NONE ? OUTCOME_NEWS : OUTCOME_NEWS_HELD;
 }
 
 RuleResult rules_plan_first(Holds *holds, const Incident *incident, const Check *check, const Alert *alert,
                 const IncidentAlert *sent) {
-        RuleResult result = {
-                .hold = incident->kind == INCIDENT_UNPROBED
-                                        ? holds_find_unprobed(holds, check, alert, incident->since)
-                                        : holds_find(holds, check, alert, incident->since),
-                .wait = wait_find(holds, incident, check, alert, sent),
-        };
-        usec_t due;
+        const Question question = { incident, check, alert, sent };
+        RuleResult result = {};
 
-        result.reason = find_reason(holds, &result);
-        conclude(&result, incident->kind, result.reason == HOLD_NONE ? OUTCOME_NEWS : OUTCOME_NEWS_HELD);
-        result.waited_until = waited_until(holds, incident, alert, &result.wait);
-        due = MAX(result.wait.due, result.hold.until);
-        if (due != USEC_INFINITY && !result.wait.is_acknowledged)
-                result.at = rules_on_duty_from(holds, alert, MAX(due, incident->transition->when));
+        conclude(holds, &question, decide_first(holds, &question, &result), &result);
         return result;
 }
 
@@ -150,20 +169,26 @@ static bool is_told(const Question *q) {
         return q->sent && q->sent->knows && !q->sent->repeat;
 }
 
-static RuleOutcome decide_first(Holds *holds, const Question *q, RuleResult *details) {
-        *details = rules_plan_first(holds, q->incident, q->check, q->alert, q->sent);
-        holds_wake_at(holds, details->wait.due);
-        return details->outcome;
-}
-
 /* It is held back as a DOWN is. No reminder is sent meanwhile, because that would tell the silence early. */
 static RuleOutcome decide_silence(
                 Holds *holds, const Question *q, const Silence *silence, RuleResult *details) {
         details->hold = holds_find(holds, q->check, q->alert, silence->since);
         details->wait = wait_find_silence(holds, q->incident, q->check, q->alert, q->sent, silence);
-        details->reason = find_reason(holds, details);
-        holds_wake_at(holds, details->wait.due);
-        return details->reason == HOLD_NONE ? OUTCOME_SILENCE : OUTCOME_SILENCE_HELD;
+        return find_reason(holds, details) == HOLD_NONE ? OUTCOME_SILENCE : OUTCOME_SILENCE_HELD;
+}
+
+/* A reminder names the latest findings too, so the earlier of the two messages is the next one. */
+static RuleOutcome decide_still_down(Holds *holds, const Question *q, RuleResult *details) {
+        RuleResult of_reminder = *details;
+        const RuleOutcome reminder = decide_reminder(holds, q, &of_reminder);
+        const RuleOutcome update = further_decide(holds, q->incident, q->check, q->alert, q->sent, details);
+
+        if (update.action == RULE_SEND || reminder.message == RULE_NO_MESSAGE)
+                return update;
+        if (update.message != RULE_NO_MESSAGE && find_release(details) < find_release(&of_reminder))
+                return update;
+        *details = of_reminder;
+        return reminder;
 }
 
 static RuleOutcome decide_outage(Holds *holds, const Question *q, RuleResult *details) {
@@ -174,11 +199,7 @@ static RuleOutcome decide_outage(Holds *holds, const Question *q, RuleResult *de
         if (silence_find(holds, q->incident, q->check, &silence) &&
                         silence_is_untold(holds->value, q->incident, &silence, q->sent))
                 return decide_silence(holds, q, &silence, details);
-        if (is_reminder_due(holds, q->incident, q->check, q->alert, q->sent))
-                return OUTCOME_REMINDER_DUE;
-        if (further_failure_is_due(holds, q->incident, q->check, q->alert, q->sent))
-                return OUTCOME_FURTHER_FAILURE;
-        return OUTCOME_ALREADY_TOLD;
+        return decide_still_down(holds, q, details);
 }
 
 static RuleOutcome decide_certificate(Holds *holds, const Question *q, RuleResult *details) {
@@ -214,7 +235,7 @@ static RuleOutcome decide_unstable(Holds *holds, const Question *q, RuleResult *
 
         details->hold.behind = instability_known_cause(holds, q->check, q->alert, q->sent, status);
         if (details->hold.behind) {
-                details->reason = HOLD_BEHIND;
+                details->hold.until = USEC_INFINITY;
                 return OUTCOME_NEWS_HELD;
         }
         return decide_first(holds, q, details);
@@ -360,7 +381,8 @@ static RuleOutcome decide_last(Holds *holds, const Question *q, RuleResult *deta
         const Incident *incident = q->incident;
         const usec_t delay = recovery_delay(holds, incident, q->check, q->alert, q->sent);
 
-        if (holds_wait_out(holds, incident_up_since(incident), delay))
+        details->wait.due = holds_wait_end(holds, incident_up_since(incident), delay);
+        if (holds->now < details->wait.due)
                 return OUTCOME_END_AWAITS_CALM;
         if (incident->kind == INCIDENT_UNSTABLE && q->check &&
                         instability_yields_to_outage(holds->value, q->check, q->alert))
@@ -419,17 +441,25 @@ static bool waits_for_hours(Holds *holds, const Incident *incident, const Alert 
                holds_hours_start(holds, alert, holds->now) != USEC_INFINITY;
 }
 
-RuleResult rules_apply(Holds *holds, const Incident *incident, const Check *check, const Alert *alert,
+RuleResult rules_forecast(Holds *holds, const Incident *incident, const Check *check, const Alert *alert,
                 const IncidentAlert *sent) {
         const Question question = { incident, check, alert, sent };
         RuleResult result = { .reason = HOLD_NONE };
 
         if (incident->phase == INCIDENT_OPEN)
-                conclude(&result, incident->kind, decide_open(holds, &question, &result));
+                conclude(holds, &question, decide_open(holds, &question, &result), &result);
         else
-                conclude(&result, incident->kind, decide_ended(holds, &question, &result));
+                conclude(holds, &question, decide_ended(holds, &question, &result), &result);
         if (result.action == RULE_SEND && waits_for_hours(holds, incident, alert))
-                conclude(&result, incident->kind, OUTCOME_OUTSIDE_HOURS);
+                conclude(holds, &question, OUTCOME_OUTSIDE_HOURS, &result);
+        return result;
+}
+
+RuleResult rules_apply(Holds *holds, const Incident *incident, const Check *check, const Alert *alert,
+                const IncidentAlert *sent) {
+        const RuleResult result = rules_forecast(holds, incident, check, alert, sent);
+
+        holds_wake_at(holds, result.wait.due);
         return result;
 }
 

@@ -11,12 +11,15 @@
 #include "alerts/waits.h"
 #include "model/hold.h"
 
+/* A rule returns the outcome, and fills in the hold and the wait of its message. The reason, the time and
+ * the wake-up follow from these, so that users see a new rule without further code. */
 typedef struct RuleResult {
         RuleOutcome outcome;
-        RuleAction action; /* this and the event follow from the outcome */
+        RuleAction action;
+        RuleMessage message; /* that is due or waits; with RULE_NO_MESSAGE, the rest means nothing */
         NoticeEvent event;
-        HoldKind reason; /* with RULE_HOLD: why a first message waits; HOLD_NONE: for hours alone */
-        usec_t at;       /* when a first message leaves, with the alert's hours; 0: that is not known */
+        HoldKind reason; /* HOLD_NONE: it is due, or waits for hours alone */
+        usec_t at; /* when it leaves if nothing changes, with the alert's hours; 0: that is not known */
         Hold hold;
         Wait wait;
         usec_t waited_until; /* of a DOWN: the end of its wait for a delay or hours; 0: there was none */
@@ -28,12 +31,13 @@ typedef struct RuleResult {
 RuleResult rules_apply(Holds *holds, const Incident *incident, const Check *check, const Alert *alert,
                 const IncidentAlert *sent);
 
-/* The part of that for an open incident that the alert does not know. A delay does not limit
- * Holds.wakeup. */
+/* The same result, for showing it. Wait.due does not limit Holds.wakeup, because a message is shown until it
+ * is sent. So a delay needs no timer for each check on each node. */
+RuleResult rules_forecast(Holds *holds, const Incident *incident, const Check *check, const Alert *alert,
+                const IncidentAlert *sent);
+/* The part of that for an open incident that the alert does not know. The alert need not exist. */
 RuleResult rules_plan_first(Holds *holds, const Incident *incident, const Check *check, const Alert *alert,
                 const IncidentAlert *sent);
-/* The first instant from `due` on at which the alert is on duty. 0: there is none. */
-usec_t rules_on_duty_from(Holds *holds, const Alert *alert, usec_t due);
 
 /* Whether ACKNOWLEDGED is due. */
 bool rules_acknowledges(

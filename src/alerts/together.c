@@ -86,7 +86,7 @@ static bool note_end(Together *together, Holds *holds, const Incident *incident,
                 return false;
         }
         due = rules_recovery_time(holds, incident, check, alert, sent) ?: incident_up_since(incident);
-        if (end->action == RULE_NOTHING)
+        if (end->action == RULE_LATER || end->action == RULE_NOTHING)
                 expect(together, sent->down_at, due);
         return end->action == RULE_SEND && end->event == NOTICE_RECOVERED &&
                offer(together, holds, sent->down_at, due, PATIENCE_IN_PAUSES * holds->timing->gather);

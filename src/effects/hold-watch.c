@@ -145,6 +145,10 @@ static void enqueue_changed(HoldWatch *watch, const Value *before, const Value *
                 enqueue(watch, incident->transition->check->id);
                 has_silence |= incident->silence != NULL;
         }
+        record_walk_init(&walk, before, after, RECORD_BEAT);
+        while (record_walk_next(&walk))
+                if (walk.new &&value_is_down(after, walk.new->id)) /* its findings may have changed */
+                        enqueue(watch, walk.new->id);
         for (size_t i = 0; (ids->len > 0 || has_silence) && i < n; i++)
                 enqueue(watch, dependents[i]->id);
         if (!covered || have_nodes_changed(before, after) ||

@@ -263,8 +263,9 @@ static void add_notified(const Value *value, const Outage *outage, Card *card) {
 
 static void add_next(Holds *holds, const Check *check, Card *card) {
         HoldInfo next;
+        const RuleResult news = ladder_next_news(holds, check, &next);
 
-        if (!ladder_next(holds, check, &next) || !next.name || strv_has(card->notified, next.name))
+        if (!next.name || (news.message == RULE_FIRST_MESSAGE && strv_has(card->notified, next.name)))
                 return;
         if (card->next_alert && (card->next_at ?: USEC_INFINITY) <= (next.until ?: USEC_INFINITY))
                 return;

@@ -292,7 +292,7 @@ MUTANTS = {
     "a clock that goes back wakes no outage": (
         "alerts/rests.c", "holds->now < rests->now", "false"),
     "the end of a delay wakes no rule": (
-        "alerts/rules.c", "holds_wake_at(holds, details->wait.due);", ""),
+        "alerts/rules.c", "holds_wake_at(holds, result.wait.due);", ""),
     "the end of an excuse wakes no rule": (
         "alerts/account.c", "holds_wake_at(holds, (usec_t) excuse.time.end * USEC_PER_SEC);", ""),
     "a known cause is never examined again": (
@@ -338,9 +338,9 @@ MUTANTS = {
     "RECOVERED at once during work": (
         "alerts/rules.c", "return holds->timing->grace;", "return 0;"),
     "no reminders": (
-        "alerts/rules.c", "|| !holds_wait_until(holds, next_reminder(alert, sent))", ""),
+        "alerts/rules.c", "next_reminder(q->alert, q->sent)", "USEC_INFINITY"),
     "reminders during a window": (
-        "alerts/rules.c", "&& !holds_period(holds, check, holds->timing->grace)", ""),
+        "alerts/rules.c", "holds_period(holds, q->check, holds->timing->grace)", "NULL"),
     "an acknowledgement is not sent": (
         "cluster/plan-acknowledge.c", "sent->ack_begun = sent->knows;", ";"),
     "an acknowledgement never ends": (
@@ -732,7 +732,7 @@ MUTANTS = {
         "alerts/open-notes.c", "if (!newest)", "if (true)"),
     # delays, hours and tags
     "DOWN does not wait": (
-        "alerts/rules.c", "if (holds->now < down->wait.due)", "if (false)"),
+        "alerts/rules.c", "if (holds->now < details->wait.due) return HOLD_WAITING;", ""),
     "the delay of an alert is ignored": (
         "alerts/holds.c", "alert ? alert->after_usec : 0", "0"),
     "the delay of a check is ignored": (

@@ -4,7 +4,7 @@
  * default alert that has been sent nothing. The rules are asked at minute 5. */
 
 #include "alerts/further.h"
-#include "alerts/rules.h"
+#include "alerts/ladder.h"
 #include "master.h"
 #include "model/beat.h"
 #include "model/findings.h"
@@ -72,6 +72,10 @@ static void on_duty_at_60(void) {
 
 static void reminds_at_5(void) {
         s.alert->remind = g_strsplit("5m", ",", -1);
+}
+
+static void reminds_at_30(void) {
+        s.alert->remind = g_strsplit("30m", ",", -1);
 }
 
 /* ---- the check and its incident ---- */
@@ -151,6 +155,10 @@ static void finding_at_4(void) {
         report(2, "db.service: exit status 1", AT(4));
 }
 
+static void further_told_at_2(void) {
+        s.sent.further_at = AT(2);
+}
+
 static void silent_at_3(void) {
         report(1, "/var is full", AT(0));
         s.incident->silence = silence_copy(&(Silence){ .number = s.incident->transition->number,
@@ -170,6 +178,7 @@ static void back_after_that_was_told(void) {
 typedef struct Situation {
         const RuleOutcome *outcome;
         void (*steps[6])(void);
+        const char *next; /* event, reason and minute of the message that waits; NULL: none does */
 } Situation;
 
 static const Situation situations[] = {
@@ -183,16 +192,27 @@ static const Situation situations[] = {
         { &OUTCOME_NO_RECENT_FAILURE, { up_at_1, unstable } },
         { &OUTCOME_YIELDS_TO_OUTAGE, { unstable } },
         { &OUTCOME_NEWS, {} },
-        { &OUTCOME_NEWS_HELD, { second_level_after_10 } },
-        { &OUTCOME_NEWS_HELD, { window_until_20 } },
-        { &OUTCOME_OUTSIDE_HOURS, { on_duty_at_60 } },
+        { &OUTCOME_NEWS_HELD, { second_level_after_10 }, "DOWN waiting 10" },
+        { &OUTCOME_NEWS_HELD, { window_until_20 }, "DOWN maintenance 22" },
+        { &OUTCOME_OUTSIDE_HOURS, { on_duty_at_60 }, "DOWN - 60" },
         { &OUTCOME_REMINDER_DUE, { told, reminds_at_5 } },
+        { &OUTCOME_REMINDER_DUE, { told, reminds_at_5, finding_at_4, second_level_after_10 } },
+        { &OUTCOME_REMINDER_PLANNED, { told, reminds_at_30 }, "REMINDER waiting 30" },
+        { &OUTCOME_REMINDER_PLANNED, { told, reminds_at_5, window_until_20 }, "REMINDER maintenance 22" },
         { &OUTCOME_FURTHER_FAILURE, { told, finding_at_4 } },
-        { &OUTCOME_FURTHER_FAILURE, { told, silent_at_3, back_after_that_was_told } },
+        { &OUTCOME_FURTHER_AWAITS_DELAY, { told, finding_at_4, second_level_after_10 },
+                        "REMINDER waiting 14.5" },
+        { &OUTCOME_FURTHER_AWAITS_DELAY, { told, finding_at_4, second_level_after_10, reminds_at_30 },
+                        "REMINDER waiting 14.5" },
+        { &OUTCOME_FURTHER_AWAITS_HOUR, { told, further_told_at_2, finding_at_4 }, "REMINDER waiting 62" },
+        { &OUTCOME_FURTHER_ACKNOWLEDGED, { told, finding_at_4, second_level_after_10, acknowledged },
+                        "REMINDER acknowledged" },
+        { &OUTCOME_FURTHER_HELD, { told, finding_at_4, window_until_20 }, "REMINDER maintenance 22" },
+        { &OUTCOME_REPORTS_AGAIN, { told, silent_at_3, back_after_that_was_told } },
         { &OUTCOME_SILENCE, { told, silent_at_3 } },
-        { &OUTCOME_SILENCE_HELD, { told, silent_at_3, second_level_after_10 } },
+        { &OUTCOME_SILENCE_HELD, { told, silent_at_3, second_level_after_10 }, "REMINDER waiting 13" },
         { &OUTCOME_ENDED, { told, up_at_4 } },
-        { &OUTCOME_END_AWAITS_CALM, { told, up_at_4, flapped } },
+        { &OUTCOME_END_AWAITS_CALM, { told, up_at_4, flapped }, "RECOVERED waiting 14" },
         { &OUTCOME_LATE_DOWN, { up_at_4, queued } },
         { &OUTCOME_CLOSED, { told, up_at_4, closed } },
         { &OUTCOME_RECOVERY_OUTDATED, { told, up_at_4, ended_for_good, unwatched } },
@@ -232,10 +252,50 @@ static void play(const Situation *situation, void (*examine)(Holds *holds, const
         s = (typeof(s)){};
 }
 
+static char *describe_wait(const RuleResult *result) {
+        GString *text = g_string_new(notice_event_to_string(result->event));
+
+        g_string_append_printf(text, " %s",
+                        result->reason == HOLD_NONE ? "-" : hold_kind_to_string(result->reason));
+        if (result->at > 0)
+                g_string_append_printf(text, " %g", (double) (result->at - START) / MINUTE);
+        return g_string_free(text, /* free_segment= */ FALSE);
+}
+
+/* A node that is not the master shows the same message and time. */
+static void assert_shown(const RuleResult *result) {
+        _cleanup_(value_unrefp) Value *value = value_ref(s.value);
+        _cleanup_(explanation_freep) Explanation *why = explanation_new();
+        _cleanup_(holds_freep) Holds *holds = NULL;
+        Incident *incident = incident_copy(s.incident);
+        const LadderStep *step;
+        HoldInfo status;
+
+        s.sent.alert_id = s.alert->id;
+        incident->alerts = incident->alerts ?: object_list_new(&incident_alert_type);
+        g_ptr_array_add(incident->alerts, incident_alert_copy(&s.sent));
+        fixture_put(&value, RECORD_INCIDENT, incident);
+        holds = holds_new(value, &rule_timing_default, /* master= */ NULL, AT(5));
+
+        why->ladder = ladder_new(holds, s.check);
+        step = why->ladder->pdata[why->ladder->len - 1];
+        g_assert_cmpstr(step->next, ==, "STILL DOWN");
+        g_assert_cmpuint(step->next_at, ==, result->at);
+        g_assert_cmpint(ladder_next(holds, s.check, &status), ==, !step->held);
+        g_assert_cmpuint(status.until, ==, step->held ? 0 : result->at);
+}
+
 static void assert_outcome(Holds *holds, const Situation *expected) {
         const RuleResult result = rules_apply(holds, s.incident, s.check, s.alert, &s.sent);
+        const bool waits = result.action == RULE_HOLD || result.action == RULE_LATER;
+        g_autofree char *next = waits ? describe_wait(&result) : NULL;
 
         g_assert_cmpstr(result.outcome.name, ==, expected->outcome->name);
+        g_assert_cmpstr(next, ==, expected->next);
+        if (waits && result.at > 0)
+                g_assert_cmpuint(holds->wakeup.at, <=, result.at);
+        if (waits && result.message == RULE_UPDATE)
+                assert_shown(&result);
 }
 
 static void test_situations(void) {

@@ -4,7 +4,7 @@
 
 #include <string.h>
 
-#include "alerts/holds.h"
+#include "alerts/ladder.h"
 #include "archives.h"
 #include "core/history.h"
 
