@@ -39,3 +39,48 @@ refuse() {
 seconds_since_boot() {
         cut -d. -f1 /proc/uptime
 }
+
+# The functions below set a variable instead of printing, because each $(...) costs a process.
+
+beat_uid='' beat_newline='
+'
+
+contains() { # TEXT PART
+        case $1 in
+        *"$2"*) return 0 ;;
+        esac
+        return 1
+}
+
+has_word() { # WORDS WORD
+        contains " $1 " " $2 "
+}
+
+# Sets beat_clock, in seconds. The sandbox of a service may hide /proc/uptime.
+read_clock() {
+        IFS=. read -r beat_clock beat_rest </proc/uptime || beat_clock=$(date +%s)
+} 2>/dev/null
+
+is_before() { # SECOND
+        read_clock && [ "$beat_clock" -lt "$1" ]
+}
+
+find_uid() {
+        beat_uid=${beat_uid:-$(id -u)}
+}
+
+# Sets beat_digest to 16 hexadecimal digits.
+make_digest() { # TEXT
+        beat_digest=$(printf %s "$1" | md5sum)
+        beat_digest=${beat_digest%"${beat_digest#????????????????}"}
+}
+
+# Another user could otherwise choose who gets the token.
+is_own_dir() {
+        # shellcheck disable=SC3067
+        [ ! -L "$1" ] && [ -d "$1" ] && [ -O "$1" ]
+}
+
+make_own_dir() {
+        { [ -d "$1" ] || (umask 077 && mkdir -p "$1"); } && is_own_dir "$1"
+}

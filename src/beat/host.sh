@@ -26,31 +26,13 @@ join_findings() {
         sed '1s/^@/ @/; 1!s/^/; /; 31q' | tr -d '\n'
 }
 
-send_findings() { # send | send_to URL
+send_findings() { # send | send_to_each
         if [ -n "$findings" ]; then
                 "$@" 'fail?findings=1' --data-binary "$(printf '%s\n' "$findings" | join_findings)"
         else
                 "$@" '0?findings=1'
         fi
 }
-
-test_nodes() (
-        set -f
-        status=0
-        describe_encryption
-        urls=$(list_urls | tr '\n' ' ')
-        for url in $urls; do
-                send_findings send_to "$url" || status=1
-        done
-        for url in $(list_all_urls); do
-                case " $urls" in
-                *" $url "*) ;;
-                *) printf 'learned node %s\n' "$(send_findings send_to "$url")" ;;
-                esac
-        done
-        [ $status = 0 ] || warn 'Each node must run quptime-http-public.socket, and be reachable. See quptime-jobs(7).'
-        exit $status
-)
 
 matches_any() ( # LINE PATTERN, with the names as the input
         while IFS= read -r name; do
@@ -139,7 +121,7 @@ host() {
 
         save_state never || warn "Cannot write to $beat_state_dir, so each run sends a beat."
         if [ -n "$beat_test" ]; then
-                test_nodes || exit 1
+                send_findings send_to_each || exit 1
         elif ! answers=$(send_findings send); then
                 warn "No node has taken the report. The next run repeats it. $answers"
                 exit 1

@@ -168,8 +168,9 @@ forward() { # SIGNAL
 # A start that arrives after the end would count as a run that never ends.
 send_start() (
         set -f
-        for url in $(list_all_urls); do
-                send_to "$url" "start?rid=$run_id" && break
+        plan_route
+        for beat_next in $beat_route; do
+                ask_node "$beat_next" "start?rid=$run_id" && break
                 [ -e "$beat_dir/pid" ] || break # the job has ended
         done
 )

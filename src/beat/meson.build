@@ -2,7 +2,7 @@
 configure_file(
         input: 'quptime-beat',
         output: 'quptime-beat',
-        configuration: {'VERSION': meson.project_version()},
+        copy: true,
         install_dir: get_option('bindir'),
         install_mode: 'rwxr-xr-x',
 )

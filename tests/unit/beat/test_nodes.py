@@ -10,6 +10,7 @@ from test_script import PATH, TIMEOUT, TOKEN, Server, harness
 
 PIN = "sha256//" + "A" * 43 + "="
 CURL = r"""#!/bin/sh
+[ "$2" != --version ] || exec echo "curl 8.14.1 libcurl/8.14.1 ${TLS:-OpenSSL/3.5.1}"
 read -r _ _ url
 printf '%s\n' "$url $*" >>"$HOME/calls"
 [ -z "$EMPTIED" ] || : >"$EMPTIED"
