@@ -126,8 +126,6 @@ class Server:
     def upgrade(self):
         upgrade_by_the_manual(self.host, UPGRADE.splitlines()[0])
         assert NEW in self.host.sh("quptime-beat --version")
-        assert ENCRYPTED not in self.report_to_each_node()
-        self.host.sh("cat >/etc/quptime-beat/host.url", input=self.node.quctl("check", "urls", "app").stdout)
         assert ENCRYPTED in self.report_to_each_node()
 
 

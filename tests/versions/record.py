@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 """record.py SOURCE NAME: records the release that is built in SOURCE/build, as tests/versions/NAME/.
 
-Run it with tests/alone. The release must be 1.3.0 or later. docs/development/compatibility.md lists the files."""
+Run it with tests/alone. The release must be 1.4.0 or later. docs/development/compatibility.md lists the files."""
 
 import contextlib
 import json
@@ -72,6 +72,9 @@ def fill(node):
     for command in FEATURES:
         run(node, command)
     add_failed_server_and_job(node)
+    node.quctl("cluster", "rotate-beat-key")  # with --beat-url, no other command makes a key
+    node.quctl("ack", "server", "--reason", "trifle")
+    node.quctl("page", "edit", "store", "--degraded-by", "shop=typo")
 
 
 def find_note(node, text):

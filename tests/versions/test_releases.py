@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 """The two promises to the users of every release: its files open whole, and what it offered still works.
 
-record.py made the folders format0/ to format6/ with the programs of the releases."""
+record.py made the folders format0/ to format7/ with the programs of the releases."""
 
 import contextlib
 import hashlib
@@ -22,7 +22,7 @@ from offers import MANAGER, busctl, offers  # noqa: E402
 from pipes import differences, transcript  # noqa: E402
 from tour import output, younger_offers  # noqa: E402
 
-FORMAT0, FORMAT1, FORMAT2, FORMAT3, FORMAT4, FORMAT5, FORMAT6 = (HERE / f"format{number}" for number in range(7))
+FORMAT0, FORMAT1, FORMAT2, FORMAT3, FORMAT4, FORMAT5, FORMAT6, FORMAT7 = (HERE / f"format{n}" for n in range(8))
 
 
 def lines(path):
@@ -46,7 +46,7 @@ def test_what_the_releases_offered():
         node = cluster.up().nodes[0]
         today = offers(node, BUILD / "src", ROOT, SmtpReceiver().start().port) | younger_offers(BUILD / "src")
         promised = lines(FORMAT0 / "offers.txt") - superseded
-        for release in FORMAT1, FORMAT2, FORMAT3, FORMAT4, FORMAT5, FORMAT6:
+        for release in FORMAT1, FORMAT2, FORMAT3, FORMAT4, FORMAT5, FORMAT6, FORMAT7:
             promised |= lines(release / "offers.txt")
         assert not is_accepted(node, "option quctl alert edit --nothing")
         broken = sorted(line for line in promised - today if not is_accepted(node, line))
@@ -213,15 +213,28 @@ def test_the_files_of_format_6():
                 more_pending={"office": 0})
 
 
-def test_the_server_and_the_job_of_format_6():
+def test_the_files_of_format_7():
+    opens_whole(FORMAT7, paused="unknown", status=202, more_states={"shop": "down", "typo": "disabled"},
+                more_pending={"office": 0})
+
+
+def server_and_job_open(release):
     with Cluster(1) as cluster:
         node = cluster.nodes[0]
-        install(FORMAT6, node)
+        install(release, node)
         node.start(QUPTIME_BIND_PORT=str(node.port))
         wait_for("a master", lambda: node.status()["master"])
         for name, text in ("server", "logrotate.service"), ("server", "/var is over"), ("dump", "No space left"):
             assert text in node.quctl("--json=short", "why", name).stdout
             assert text in node.quctl("--json=short", "history", name, "--since", "2026-12-31").stdout
+
+
+def test_the_server_and_the_job_of_format_6():
+    server_and_job_open(FORMAT6)
+
+
+def test_the_server_and_the_job_of_format_7():
+    server_and_job_open(FORMAT7)
 
 
 def answers_as_recorded(release, node):
@@ -270,6 +283,10 @@ def test_the_history_and_the_export_of_format_6():
     history_and_export_open(FORMAT6)
 
 
+def test_the_history_and_the_export_of_format_7():
+    history_and_export_open(FORMAT7)
+
+
 def backup_restores(release):
     def configuration(folder):
         """With its secrets, but without the lines that belong to one cluster."""
@@ -300,6 +317,10 @@ def test_the_backup_of_format_6():
     backup_restores(FORMAT6)
 
 
+def test_the_backup_of_format_7():
+    backup_restores(FORMAT7)
+
+
 def decodes_without_loss(objects):
     """Each object is the name of a method or record, "params" or "result", and JSON."""
     again = subprocess.run([BUILD / "tests" / "versions" / "formats", "-"], check=True, text=True,
@@ -309,17 +330,17 @@ def decodes_without_loss(objects):
         assert json.loads(new) == json.loads(old), f"{name}: {old} became {new}"
 
 
-def test_the_records_of_formats_3_to_6():
+def test_the_records_of_formats_3_to_7():
     """A daemon would not show those that have expired, such as the acknowledgement."""
-    for release in FORMAT3, FORMAT4, FORMAT5, FORMAT6:
+    for release in FORMAT3, FORMAT4, FORMAT5, FORMAT6, FORMAT7:
         with contextlib.closing(sqlite3.connect(":memory:")) as db:
             db.executescript((release / "register.sql").read_text())
             decodes_without_loss(db.execute("SELECT kind, 'params', CAST(body AS TEXT) FROM accepted").fetchall())
 
 
-def test_the_messages_of_formats_3_to_6():
+def test_the_messages_of_formats_3_to_7():
     objects = []
-    releases = FORMAT3, FORMAT4, FORMAT5, FORMAT6
+    releases = FORMAT3, FORMAT4, FORMAT5, FORMAT6, FORMAT7
     for line in sorted({line for release in releases for line in lines(release / "messages.txt")}):
         method, text = line.split(" ", 1)
         message = json.loads(text)
@@ -329,9 +350,9 @@ def test_the_messages_of_formats_3_to_6():
     decodes_without_loss(objects)
 
 
-def test_the_pipes_of_formats_3_to_6():
+def test_the_pipes_of_formats_3_to_7():
     today = transcript(BUILD / "src")
-    for release in FORMAT3, FORMAT4, FORMAT5, FORMAT6:
+    for release in FORMAT3, FORMAT4, FORMAT5, FORMAT6, FORMAT7:
         broken = list(differences((release / "pipes.txt").read_text(), today))
         assert not broken, "see docs/development/compatibility.md:\n" + "\n".join(broken)
     assert "\x1b" not in today

@@ -68,11 +68,14 @@ FAILING = (
 READING_BEATS = (
     "why server", "why dump", "check show server", "check list --tags hosts", "history server", "report server",
 )
+# Since 1.4.0.
+CHANGING_BEATS = ("ack server", "cluster rotate-beat-key")
 CALLS = (
     "ListPeers", "ListChecks tt 0 0", "FindChecks s shop", "ListProbes tt 0 0", "GetCounters", "ListAlerts",
     "ListAlertTypes", "ExplainCheck s shop", "ExplainCheck s job", "ListWindows", "ListPages", "GetPage s store",
     "ListNotes", "ListInvitations", "GetReport a{sv}st 2 days b true structured b true '' 0",
     "ListIncidents a{sv}st 0 '' 0", "GetResponseTimes sa{sv} cache 0", "ExportHistory s ''", "TestAlert s mail",
+    "ListIncidentCards a{sv} 0",
 )
 
 
@@ -133,7 +136,7 @@ def tour(programs, *options):
         play(CHANGING + FAILING, check=False)
         add_failed_server_and_job(node)
         wait_for("the history", lambda: output(node, "report", "server")[0]["down"])
-        play(READING_BEATS, check=True)
+        play(READING_BEATS + CHANGING_BEATS, check=True)
     return results, replies
 
 
