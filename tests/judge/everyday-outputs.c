@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "everyday.h"
 
+#include "alerts/ladder.h"
 #include "archive/rows.h"
 #include "core/history.h"
 #include "page/builder.h"
@@ -171,6 +172,33 @@ static int total_of_report(const History *history, const CheckPast *past) {
 
 static int second_of(usec_t instant, usec_t began) {
         return instant > 0 ? (int) (instant / SEC) - (int) (began / SEC) : PLAY_MAX;
+}
+
+static bool is_new_forecast(const GArray *forecasts, const ShownForecast *forecast) {
+        for (unsigned i = forecasts->len; i-- > 0;) {
+                const ShownForecast *last = &g_array_index(forecasts, ShownForecast, i);
+
+                if (last->level == forecast->level)
+                        return last->verb != forecast->verb || last->due != forecast->due;
+        }
+        return true;
+}
+
+/* As effects/hold-watch.c does it for "quctl why". The steps are in the order of the levels. */
+void outputs_read_forecasts(const Host *host, Watched what, usec_t began, int t, GArray *forecasts) {
+        const Value *value = core_value(host->core);
+        _cleanup_(holds_freep) Holds *holds =
+                        holds_new(value, &rule_timing_default, /* master= */ NULL, now_of(host).realtime);
+        g_autoptr(GPtrArray) ladder = ladder_new(holds, value_check(value, watched_names[what]));
+        int level = 0;
+
+        FOREACH (const LadderStep, step, ladder) {
+                const ShownForecast forecast = { t, level++, g_intern_string(step->next),
+                        second_of(step->next_at, began) };
+
+                if (is_new_forecast(forecasts, &forecast))
+                        g_array_append_val(forecasts, forecast);
+        }
 }
 
 static void read_seconds(const CheckPast *past, usec_t began, int end, Outputs *outputs) {

@@ -27,7 +27,7 @@ typedef struct Probe {
 static struct {
         const Day *day;
         Evidence *evidence;
-        int t, mailed_at;
+        int t, mailed_at, acknowledges_at;
         unsigned n_mails_read;
         bool awaits_an_end;
         bool is_degraded; /* any check, when the page was last read */
@@ -196,6 +196,8 @@ static void deliver(Host *host, const CoreEffect *effect) {
                         core_may_deliver(host->core, host_now(host), effect->number)) {
                 outcome.result = ATTEMPT_DELIVERED;
                 world.mailed_at = world.t;
+                if (world.day->acknowledges_mails && strstr(mail->subject, "DOWN"))
+                        world.acknowledges_at = world.t + MINUTES(1);
                 (void) g_hash_table_remove(world.undelivered, mail->notice_id);
                 evidence_add_mail(world.evidence, world.t, level, mail->subject, mail->body);
         }
@@ -261,23 +263,28 @@ static void report_beat(Watched job) {
         command_on(host, CHANGE_BEAT, "", NULL, body);
 }
 
-/* In the stories, the unit is the newer finding. */
 static void report_findings(void) {
-        static const char *const lists[] = { "", [DISK_IS_FULL] = DISK_FINDING,
-                [UNIT_HAS_FAILED] = UNIT_FINDING, [FINDINGS] = (UNIT_FINDING "; " DISK_FINDING) };
-        const unsigned findings = world.day->server[world.t] & FINDINGS;
+        const char *findings = world.day->findings[world.t];
         Host *host = &cluster.hosts[day_cron_node(world.day)];
-        const Beat beat = {
-                .check_id = (char *) watched_names[SERVER],
-                .at = host_now(host).realtime,
-                .over_http = world.day->has_one_receiver,
-                .failed = findings != 0,
-                .lists_findings = true,
-                .message = (char *) lists[findings],
-        };
-        g_autofree char *body = codec_encode_text(&beat_type, &beat);
+        _cleanup_(beat_freep) Beat *beat = beat_copy(&(Beat){
+                        .check_id = (char *) watched_names[SERVER],
+                        .at = host_now(host).realtime,
+                        .over_http = world.day->has_one_receiver,
+                        .failed = findings,
+        });
+        g_autofree char *body = NULL;
 
+        beat_set_findings(beat, findings);
+        body = codec_encode_text(&beat_type, beat);
         command_on(host, CHANGE_BEAT, "", NULL, body);
+}
+
+static void resolve(void) {
+        g_autofree char *body =
+                        g_strdup_printf("{'checks':['website'%s],'status':'resolved','text':'Repaired.'}",
+                                        world.day->has_server ? ",'server'" : "");
+
+        command(CHANGE_NOTE, "", NULL, body);
 }
 
 static void open_window(void) {
@@ -316,7 +323,9 @@ static void run_commands(void) {
                 probe_now(HOURLY);
         if (begins(SITE_IS_FLAKY) && world.day->percent == 100)
                 probe_now(WEBSITE);
-        if (begins(ACKNOWLEDGING)) {
+        if (begins(RESOLVING))
+                resolve();
+        if (begins(ACKNOWLEDGING) || world.t == world.acknowledges_at) {
                 g_autofree char *body =
                                 g_strdup_printf("{'all':true,'by':'root','until':%" G_GUINT64_FORMAT "}",
                                                 host_now(users_host()).realtime + 12 * USEC_PER_HOUR);
@@ -472,6 +481,9 @@ static void look(uint64_t *n_entries) {
                 if (day_is_down(world.day, what, world.t) || was_just_red(what))
                         world.evidence->of[what].moments[world.t / MOMENT_EVERY] =
                                         outputs_read_totals(host, what);
+        for (Watched what = 0; world.t % LOOK_EVERY == 0 && what < NODE_A; what++)
+                if (day_asks_why(world.day, what))
+                        outputs_read_forecasts(host, what, world.began, world.t, world.evidence->forecasts);
         if (*n_entries != value_history(core_value(host->core))->next)
                 outputs_read_history(host, world.evidence);
         *n_entries = value_history(core_value(host->core))->next;
@@ -483,9 +495,10 @@ Evidence *everyday_play(const Day *day) {
         ClusterTiming timing = CLUSTER_TIMING_DEFAULT;
         uint64_t n_entries = 0;
 
-        world = (typeof(world)){
-                .day = day, .evidence = evidence_new(), .undelivered = undelivered, .chance = chance
-        };
+        world = (typeof(world)){ .day = day,
+                .evidence = evidence_new(day->end + AFTERMATH),
+                .undelivered = undelivered,
+                .chance = chance };
         timing.election_default = ELECTION_NEW_USEC;
         archives_begin();
         cluster_options.intercept = intercept;

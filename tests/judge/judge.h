@@ -10,7 +10,8 @@
 #include <glib.h>
 
 #define MINUTES(n) ((n) *60)
-#define PLAY_MAX MINUTES(225)
+#define PLAY_MAX MINUTES(600)
+#define AFTERMATH MINUTES(90) /* no play and no clause goes further beyond the last event */
 #define N_LEVELS 3
 #define MOMENT_EVERY 100 /* history, report and page are read that often during an outage */
 
@@ -18,6 +19,8 @@
 enum {
         PRECISION = 40,            /* an interval and a timeout */
         TO_NOTIFY = 50,            /* beyond the delay */
+        TO_GATHER = 30,            /* a message may wait for others that are about to be due */
+        FOR_MANY_CHECKS = 15,      /* more, if they belong to one host */
         TO_SHOW = MINUTES(2),      /* until the page is no longer green */
         UNRECORDED = MINUTES(1),   /* what a bound may lack before a power cut or a step of the clock */
         INTERVAL = 30,             /* what a bound may also lack, because it ends at the last failed probe */
@@ -55,6 +58,8 @@ enum { CRON_EVERY = MINUTES(3), CRON_GRACE = MINUTES(5), RACK_SIZE = 12 };
 enum { SERVER_LOOK = MINUTES(1), SERVER_EVERY = MINUTES(10), SERVER_GRACE = MINUTES(10) };
 #define DISK_FINDING "/var is over 90 % full"
 #define UNIT_FINDING "logrotate.service: exit status 2"
+#define DATABASE_FINDING "postgresql.service: exit status 1"
+#define WORD_FOR_SILENCE "within" /* "has not reported within 20 min", "no beat within 20m0s" */
 
 /* What is true in one second. */
 typedef enum Fact {
@@ -90,18 +95,18 @@ typedef enum Fact {
         RACK_IS_FLAKY = 1 << 26,
         RACK_HANGS = 1 << 27,
         FIRST_NODE_DEAD = 1 << 28, /* it has lost its power */
+        RESOLVING = 1 << 29, /* a command: a note calls the trouble of the website and the server resolved */
 } Fact;
 
 typedef enum ServerFact {
-        DISK_IS_FULL = 1 << 0,
-        UNIT_HAS_FAILED = 1 << 1,
+        FINDINGS = 1 << 0, /* Day.findings has them */
+        FINDING_BEGINS = 1 << 1,
         SERVER_IS_DEAD = 1 << 2,
         /* These follow from the others. */
         SERVER_REPORTS = 1 << 3,        /* and a node takes the beat */
         HAS_REPORTED_FINDINGS = 1 << 4, /* in its last report */
         REPORT_IS_MISSING = 1 << 5,
         SERVER_IS_SILENT = 1 << 6, /* it has died, and the deadline has passed */
-        FINDINGS = DISK_IS_FULL | UNIT_HAS_FAILED,
 } ServerFact;
 
 /* The hourly check and the website have public names. Only the last node probes the printer. */
@@ -127,6 +132,30 @@ static inline bool watched_is_in_rack(Watched what) {
         return what >= RACK && what < JOB;
 }
 
+/* What is true for a while, in a day whose events have a fixed order. */
+typedef struct StoryStep {
+        int from, to;
+        unsigned facts, server;
+        /* Each repetition has its own number for "#", hexadecimal ID for "$", and letters for "*". */
+        const char *finding;
+        int every, times; /* it repeats */
+        bool piles_up;    /* all repetitions end at `to` */
+} StoryStep;
+
+/* An event that no earlier trouble may hide. The twin of its day has nothing else. */
+typedef struct SeriousEvent {
+        Watched what;
+        StoryStep step; /* to is 0: the day has none */
+} SeriousEvent;
+
+/* How many DOWN and STILL DOWN about one check each level may get, from some second on. */
+typedef struct Quota {
+        Watched what;
+        int from; /* 0: the day has none */
+        int most[N_LEVELS];
+        int least; /* for the first level */
+} Quota;
+
 typedef struct Day {
         char name[96];
         int n_nodes, n_levels;
@@ -134,6 +163,8 @@ typedef struct Day {
         bool has_cron, has_server;
         /* the job or the server reports over HTTP to the first node, and no other takes such beats */
         bool has_one_receiver;
+        bool needs_pattern;      /* it takes long, so only a pattern selects it */
+        bool acknowledges_mails; /* a person does, a minute after each DOWN */
         bool is_night;  /* each request fails by chance; by day, each ten have the same number of failures */
         int percent;    /* of the requests that a flaky target fails */
         bool times_out; /* these requests */
@@ -141,8 +172,11 @@ typedef struct Day {
         int end;         /* of the last event */
         unsigned all_facts;
         unsigned facts[PLAY_MAX];
-        guint8 server[PLAY_MAX]; /* of ServerFact */
-        int n_incidents;         /* of the probed checks, as a person counts them; 0: not stated */
+        guint8 server[PLAY_MAX];        /* of ServerFact */
+        int n_incidents;                /* of the probed checks, as a person counts them; 0: not stated */
+        const char *findings[PLAY_MAX]; /* of the server, the newest first; interned, or NULL */
+        SeriousEvent serious;
+        Quota quota;
 } Day;
 
 /* A day's number has a digit for each choice. */
@@ -157,6 +191,7 @@ static inline unsigned take_digit(unsigned *number, unsigned base) {
 unsigned day_count(void);
 void day_name(Day *day, unsigned number); /* much quicker than day_write(), and sets no facts */
 void day_write(Day *day, unsigned number);
+void day_write_twin(Day *twin, const Day *day); /* the same set-up, with the serious event alone */
 bool day_watches(const Day *day, Watched what);
 int day_first(const Day *day, Fact fact); /* PLAY_MAX: never */
 bool day_node_runs(const Day *day, int node, int t);
@@ -173,6 +208,16 @@ int day_delay(const Day *day, Watched what, int level);
 
 static inline Watched day_window_covers(const Day *day) {
         return day->has_server ? SERVER : WEBSITE;
+}
+
+static inline bool day_has_twin(const Day *day) {
+        return day->serious.step.to > 0;
+}
+
+/* Whether the day compares the mails about that check with "quctl why". */
+static inline bool day_asks_why(const Day *day, Watched what) {
+        return (day_has_twin(day) && what == day->serious.what) ||
+               (day->quota.from > 0 && what == day->quota.what);
 }
 
 static inline unsigned flakiness_of(Watched what) {
@@ -199,6 +244,31 @@ unsigned story_count(void);
 void story_name(Day *day, unsigned number);
 void story_write(Day *day, unsigned number, int start);
 
+/* twins.c: they follow the stories */
+unsigned twin_count(void);
+void twin_name(Day *day, unsigned number);
+void twin_write(Day *day, unsigned number, int start);
+
+/* noise.c: they follow the twins */
+unsigned noise_count(void);
+void noise_name(Day *day, unsigned number);
+void noise_write(Day *day, unsigned number, int start);
+
+/* steps.c */
+#define FROM_TO(first, last) MINUTES(first), MINUTES(last)
+#define AT(minute) MINUTES(minute), MINUTES(minute) + 1
+int step_end(const StoryStep *step, int repetition);
+void day_add_steps(Day *day, const StoryStep *steps, size_t n, int start);
+void day_add_serious(Day *day, SeriousEvent event, int start);
+void day_follow_server(Day *day); /* after the last step */
+
+/* What "quctl why" says that a level gets next. It holds until the next one for that level. */
+typedef struct ShownForecast {
+        int at, level;
+        const char *verb; /* interned; NULL: nothing */
+        int due;          /* PLAY_MAX: it names no time */
+} ShownForecast;
+
 typedef struct Mail {
         int at, level;
         char *subject, *body;
@@ -223,31 +293,37 @@ typedef struct UnstableTime {
         int from, to; /* to: PLAY_MAX if it has no end */
 } UnstableTime;
 
-/* What the outputs other than mail say about one check or node. */
+/* What the outputs other than mail say about one check or node. A plain pointer has an element for each
+ * second of Evidence.length. */
 typedef struct Outputs {
         /* a bit for each node with an uplink whose probe began then, and failed */
-        guint8 failed_on[PLAY_MAX];
-        bool acknowledged[PLAY_MAX]; /* the command has listed it */
-        bool status_down[PLAY_MAX];  /* and current; read together with the colour */
-        guint8 colour[PLAY_MAX];     /* on the page; read every few seconds while anything is wrong */
-        GArray *ended;               /* of Duration: each ended incident, whenever the history grew */
+        guint8 *failed_on;
+        bool *acknowledged; /* the command has listed it */
+        bool *status_down;  /* and current; read together with the colour */
+        guint8 *colour;     /* on the page; read every few seconds while anything is wrong */
+        GArray *ended;      /* of Duration: each ended incident, whenever the history grew */
         Totals moments[PLAY_MAX / MOMENT_EVERY];
         Totals last;                    /* after the play */
         GArray *periods;                /* of UnstableTime, likewise */
         int report_up, report_unstable; /* likewise */
-        guint8 counts_as[PLAY_MAX];     /* likewise: GREEN for up, RED for down */
-        char causes[512];               /* likewise: all that the history gives */
+        guint8 *counts_as;              /* likewise: GREEN for up, RED for down */
+        char causes[4096];              /* likewise: all that the history gives */
 } Outputs;
 
 typedef struct Evidence {
-        int end;       /* of the play */
+        int end;           /* of the play */
+        int length;        /* that it could have had */
+        GArray *forecasts; /* of ShownForecast, for the check of day_asks_why() */
+        /* How long the serious event took to reach each level in the twin of the day. PLAY_MAX: it did
+         * not. */
+        int took_alone[N_LEVELS];
         GArray *mails; /* of Mail, as they arrived */
         char *report;  /* the body of a mailed report about the whole day */
         Outputs of[N_WATCHED];
 } Evidence;
 
 /* mails.c */
-Evidence *evidence_new(void);
+Evidence *evidence_new(int length);
 Evidence *evidence_copy(const Evidence *evidence);
 void evidence_free(Evidence *evidence);
 G_DEFINE_AUTOPTR_CLEANUP_FUNC(Evidence, evidence_free)
@@ -264,6 +340,9 @@ typedef struct Breach {
 
 /* laws.c */
 GArray *laws_broken(const Day *day, const Evidence *evidence); /* of Breach: one for each clause and check */
+
+/* worse.c: plays the twin of the day, for Evidence.took_alone */
+void evidence_add_twin(Evidence *evidence, const Day *day);
 
 /* known.c: known-failures.txt */
 typedef struct KnownFailure {

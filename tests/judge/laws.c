@@ -1,13 +1,15 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
 /* The five laws, clause by clause. A clause returns a sentence about its first breach, or NULL.
- * flaky.c, servers.c and report.c have those about flaky targets, servers and the mailed report. */
+ * flaky.c, servers.c and report.c have those about flaky targets, servers and the mailed report.
+ * worse.c has those about trouble that gets worse. */
 
 #include <string.h>
 
 #include "flaky.h"
 #include "report.h"
 #include "servers.h"
+#include "worse.h"
 
 #define MAY_BE_DOWN (IS_OUTAGE | SEEMS_DOWN)
 
@@ -247,6 +249,17 @@ static char *mail_differs(const Trial *trial) {
         return NULL;
 }
 
+/* The DOWN of a failed job has no duration. That of a relapse may only say how long the all-clear will
+ * wait. */
+static bool begins_with_its_duration(const Trial *trial, const Line *line) {
+        if (line->verb != DOWN)
+                return line->verb == PROBED_AGAIN;
+        EACH (const Line, earlier, trial->lines)
+                if (earlier->verb == RECOVERED && earlier < line)
+                        return false;
+        return line->what != JOB;
+}
+
 /* By how much a mail about an open outage exceeds the next reading of the history. */
 static int lead_of_mails(const Trial *trial) {
         int most = 0;
@@ -258,7 +271,9 @@ static int lead_of_mails(const Trial *trial) {
 
                 if (next >= G_N_ELEMENTS(trial->outputs->moments) || !moments[next].is_read)
                         continue;
-                if ((line->verb == DOWN || line->verb == STILL_DOWN) && first_span(line, &span))
+                if (line->verb == DOWN && !begins_with_its_duration(trial, line))
+                        continue;
+                if (says_down(line) && first_span(line, &span))
                         most = MAX(most, span.duration.down - moments[next].history.down);
         }
         return most;
@@ -443,17 +458,6 @@ static bool is_time_blind(const Trial *trial, const Line *line, const Span *span
         }
         return span->duration.down + span->unit > shortest - precision_of(trial) &&
                span->duration.down <= at_most;
-}
-
-/* The DOWN of a failed job has no duration. That of a relapse may only say how long the all-clear will
- * wait. */
-static bool begins_with_its_duration(const Trial *trial, const Line *line) {
-        if (line->verb != DOWN)
-                return line->verb == PROBED_AGAIN;
-        EACH (const Line, earlier, trial->lines)
-                if (earlier->verb == RECOVERED && earlier < line)
-                        return false;
-        return line->what != JOB;
 }
 
 /* A message without a cause breaks the first law already. */
@@ -862,6 +866,8 @@ static int trouble_before(const Trial *trial, const Line *news) {
                 if (trial->what == SERVER && t > 0 &&
                                 (trial->day->server[t] & ~trial->day->server[t - 1] & SERVER_IS_SILENT))
                         is_acknowledged = false; /* that was about a finding */
+                if (trial->what == SERVER && (trial->day->server[t] & FINDING_BEGINS))
+                        is_acknowledged = false; /* above_quota() judges a finding that returns */
                 n += is(trial, MAY_BE_DOWN, t) && !is_acknowledged;
                 n += is(trial, MAY_BE_DOWN, t - 1) && !is(trial, MAY_BE_DOWN, t) ? PRECISION : 0;
         }
@@ -1096,6 +1102,9 @@ static const struct {
         { 2, "report-miscounts", report_miscounts },
         { 2, "report-availability", report_availability },
         { 2, "report-differs", report_differs },
+        { 2, "unannounced", unannounced },
+        { 3, "hidden-by-lesser", hidden_by_lesser },
+        { 3, "below-quota", below_quota },
         { 3, "report-omits", report_omits },
         { 3, "outage-unnamed", outage_unnamed },
         { 3, "outage-hidden", outage_hidden },
@@ -1118,6 +1127,7 @@ static const struct {
         { 4, "said-twice", said_twice },
         { 4, "report-repeats", report_repeats },
         { 4, "too-many-mails", too_many_mails, most_mails },
+        { 4, "above-quota", above_quota },
         { 4, "loud-warning", loud_warning },
         { 4, "frequent-warnings", frequent_warnings },
         { 4, "page-flickers", page_flickers, count_page_changes },

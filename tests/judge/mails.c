@@ -27,11 +27,40 @@ static GArray *mails_new(void) {
         return mails;
 }
 
-Evidence *evidence_new(void) {
+/* original: may be NULL, for zeros. */
+static void *seconds_new(const void *original, int length) {
+        G_STATIC_ASSERT(sizeof(bool) == 1);
+        return original ? g_memdup2(original, length) : g_malloc0(length);
+}
+
+static void outputs_own_seconds(Outputs *outputs, int length) {
+        outputs->failed_on = seconds_new(outputs->failed_on, length);
+        outputs->acknowledged = seconds_new(outputs->acknowledged, length);
+        outputs->status_down = seconds_new(outputs->status_down, length);
+        outputs->colour = seconds_new(outputs->colour, length);
+        outputs->counts_as = seconds_new(outputs->counts_as, length);
+}
+
+static void outputs_done(Outputs *outputs) {
+        g_free(outputs->failed_on);
+        g_free(outputs->acknowledged);
+        g_free(outputs->status_down);
+        g_free(outputs->colour);
+        g_free(outputs->counts_as);
+        g_array_unref(outputs->ended);
+        g_array_unref(outputs->periods);
+}
+
+Evidence *evidence_new(int length) {
         Evidence *evidence = g_new0(Evidence, 1);
 
+        g_assert(length <= PLAY_MAX);
+
+        evidence->length = length;
+        evidence->forecasts = g_array_sized_new(FALSE, FALSE, sizeof(ShownForecast), 1);
         evidence->mails = mails_new();
         for (Watched what = 0; what < N_WATCHED; what++) {
+                outputs_own_seconds(&evidence->of[what], length);
                 evidence->of[what].ended = g_array_sized_new(FALSE, FALSE, sizeof(Duration), 1);
                 evidence->of[what].periods = g_array_sized_new(FALSE, FALSE, sizeof(UnstableTime), 1);
         }
@@ -42,10 +71,12 @@ Evidence *evidence_copy(const Evidence *evidence) {
         Evidence *copy = g_memdup2(evidence, sizeof *evidence);
 
         copy->report = g_strdup(evidence->report);
+        copy->forecasts = g_array_copy(evidence->forecasts);
         copy->mails = mails_new();
         EACH (const Mail, mail, evidence->mails)
                 evidence_add_mail(copy, mail->at, mail->level, mail->subject, mail->body);
         for (Watched what = 0; what < N_WATCHED; what++) {
+                outputs_own_seconds(&copy->of[what], copy->length);
                 copy->of[what].ended = g_array_copy(evidence->of[what].ended);
                 copy->of[what].periods = g_array_copy(evidence->of[what].periods);
         }
@@ -53,10 +84,9 @@ Evidence *evidence_copy(const Evidence *evidence) {
 }
 
 void evidence_free(Evidence *evidence) {
-        for (Watched what = 0; what < N_WATCHED; what++) {
-                g_array_unref(evidence->of[what].ended);
-                g_array_unref(evidence->of[what].periods);
-        }
+        for (Watched what = 0; what < N_WATCHED; what++)
+                outputs_done(&evidence->of[what]);
+        g_array_unref(evidence->forecasts);
         g_array_unref(evidence->mails);
         g_free(evidence->report);
         g_free(evidence);

@@ -42,6 +42,10 @@ typedef struct Line {
         char *text;
 } Line;
 
+static inline bool says_down(const Line *line) {
+        return line->verb == DOWN || line->verb == STILL_DOWN;
+}
+
 /* NOLINTBEGIN(bugprone-macro-parentheses): it declares a variable */
 #define EACH(Type, item, array)                                                                             \
         for (Type *item = (Type *) (void *) (array)->data, *end_##item = item + (array)->len;               \

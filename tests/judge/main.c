@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
 /* quptime-judge [--every N] [--part K/N] [--tell] [PATTERN…]: plays the days whose names match, and judges
- * them. Without a pattern, it plays all but the nights. */
+ * them. Without a pattern, it plays all but the nights, the twins and the noise. */
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -19,7 +19,7 @@ static bool matches(const Day *day, char **patterns) {
         for (char **p = patterns; *p; p++)
                 if (g_pattern_match_simple(*p, day->name))
                         return true;
-        return !*patterns && !day->is_night;
+        return !*patterns && !day->needs_pattern;
 }
 
 static void tell_story(const Day *day, const Evidence *evidence) {
@@ -29,6 +29,10 @@ static void tell_story(const Day *day, const Evidence *evidence) {
                         (void) printf("%5d  facts: %#x\n", t, day->facts[t]);
                 if (day->server[t] != day->server[t - 1])
                         (void) printf("%5d  server: %#x\n", t, day->server[t]);
+                EACH (const ShownForecast, forecast, evidence->forecasts)
+                        if (forecast->at == t && forecast->verb)
+                                (void) printf("%5d  why: %s to level %d at %d\n", t, forecast->verb,
+                                                forecast->level + 1, forecast->due);
                 EACH (const Mail, mail, evidence->mails) {
                         g_autofree char *body = mail->at == t ? g_strdup(mail->body) : NULL;
 
@@ -51,6 +55,8 @@ static void play(Run *run, Day *day, unsigned number) {
 
         day_write(day, number);
         evidence = everyday_play(day);
+        if (day_has_twin(day))
+                evidence_add_twin(evidence, day);
         breaches = laws_broken(day, evidence);
         if (run->tell)
                 tell_story(day, evidence);

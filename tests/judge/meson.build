@@ -3,6 +3,7 @@ quptime_judge = executable(
         'quptime-judge',
         files('main.c', 'flaky.c', 'known.c', 'laws.c', 'mails.c', 'nights.c'),
         files('report.c', 'script.c', 'servers.c', 'spoil.c', 'stories.c', 'truth.c'),
+        files('noise.c', 'steps.c', 'twins.c', 'worse.c'),
         files('everyday.c', 'everyday-outputs.c', '../sim/history-file.c', '../sim/history-replay.c'),
         files('../unit/core/archives.c', '../unit/core/cluster.c', '../../src/archive/rows.c'),
         files('../../src/reports/digest.c', '../../src/reports/text.c'),

@@ -5,7 +5,7 @@
 
 #include "judge.h"
 
-#define COMMANDS (IN_WINDOW | DISABLED | JOB_FAILED | ACKNOWLEDGING | HOURLY_FAILS)
+#define COMMANDS (IN_WINDOW | DISABLED | JOB_FAILED | ACKNOWLEDGING | RESOLVING | HOURLY_FAILS)
 #define ELECTION 10
 
 const char *const watched_names[N_WATCHED] = { "website", "gateway", "hourly", "printer", "rack-a", "rack-b",
@@ -97,20 +97,12 @@ static unsigned count_plots(const Event *special) {
         return n;
 }
 
-static unsigned first_night(void) {
+static unsigned plot_count(void) {
         unsigned n = N_EVERYDAY;
 
         for (size_t i = 0; i < G_N_ELEMENTS(special_events); i++)
                 n += N_SETUPS * count_plots(&special_events[i]);
         return n;
-}
-
-static unsigned first_story(void) {
-        return first_night() + night_count();
-}
-
-unsigned day_count(void) {
-        return first_story() + story_count();
 }
 
 static Plot special_plot(unsigned number) {
@@ -150,7 +142,7 @@ static void postpone_commands(Day *day) {
                                       POWER_FAILS | FIRST_NODE_PAUSED | FIRST_NODE_DEAD | TUNNEL_FAILS;
         int disturbed_at = -ELECTION;
 
-        for (int t = 1; t + 1 < PLAY_MAX; t++) {
+        for (int t = 1; t + 1 < MIN(day->end + AFTERMATH, PLAY_MAX); t++) {
                 if (!day_has_quorum(day, t) || ((day->facts[t] ^ day->facts[t + 1]) & disturbances))
                         disturbed_at = t;
                 if (t < disturbed_at + ELECTION)
@@ -173,15 +165,9 @@ static void follow_cron(Day *day) {
         day->end = reported_at;
 }
 
-void day_name(Day *day, unsigned number) {
-        Plot plot;
+static void plot_name(Day *day, unsigned number) {
+        Plot plot = plot_of(number);
 
-        day->is_night = number >= first_night() && number < first_story();
-        if (number >= first_story())
-                return story_name(day, number - first_story());
-        if (day->is_night)
-                return night_name(day, number - first_night());
-        plot = plot_of(number);
         day->percent = MANY_PERCENT;
         day->has_cron = plot.first->has_cron;
         day->has_one_receiver = plot.first->has_one_receiver;
@@ -195,7 +181,7 @@ void day_name(Day *day, unsigned number) {
                         plot.second ? plot.second->name : "");
 }
 
-static void add_events(Day *day, unsigned number, int start) {
+static void plot_write(Day *day, unsigned number, int start) {
         const Plot plot = plot_of(number);
         const int length = plot.first->stretches[0].to;
         const int offsets[N_PLACEMENTS] = { 10, length / 2, length + 15 };
@@ -205,22 +191,73 @@ static void add_events(Day *day, unsigned number, int start) {
                 add_event(day, plot.second, start + offsets[plot.placement]);
 }
 
-void day_write(Day *day, unsigned number) {
-        const int start = ELECTION + (int) (number * 7 % 30); /* anywhere between two probes */
+/* The days are numbered in this order. */
+typedef struct Series {
+        unsigned (*count)(void);
+        void (*name)(Day *day, unsigned number);
+        void (*write)(Day *day, unsigned number, int start);
+        bool needs_pattern, is_night;
+} Series;
 
-        *day = (Day){};
-        day_name(day, number);
-        if (day->is_night)
-                night_write(day, number - first_night(), start);
-        else if (number >= first_story())
-                story_write(day, number - first_story(), start);
-        else
-                add_events(day, number, start);
+static const Series all_series[] = {
+        { plot_count, plot_name, plot_write },
+        { night_count, night_name, night_write, .needs_pattern = true, .is_night = true },
+        { story_count, story_name, story_write },
+        { twin_count, twin_name, twin_write, .needs_pattern = true },
+        { noise_count, noise_name, noise_write, .needs_pattern = true },
+};
+
+unsigned day_count(void) {
+        unsigned n = 0;
+
+        for (size_t i = 0; i < G_N_ELEMENTS(all_series); i++)
+                n += all_series[i].count();
+        return n;
+}
+
+/* Leaves the number within that series. */
+static const Series *take_series(unsigned *number) {
+        const Series *series = all_series;
+
+        for (; *number >= series->count(); series++)
+                *number -= series->count();
+        return series;
+}
+
+void day_name(Day *day, unsigned number) {
+        const Series *series = take_series(&number);
+
+        day->needs_pattern = series->needs_pattern;
+        day->is_night = series->is_night;
+        series->name(day, number);
+}
+
+static void add_consequences(Day *day) {
+        if (day->has_server)
+                day_follow_server(day);
         postpone_commands(day);
         if (day->has_cron)
                 follow_cron(day);
         for (int t = 0; t < day->end; t++)
                 day->all_facts |= day->facts[t];
+}
+
+void day_write(Day *day, unsigned number) {
+        const int start = ELECTION + (int) (number * 7 % 30); /* anywhere between two probes */
+        unsigned in_series = number;
+        const Series *series = take_series(&in_series);
+
+        *day = (Day){};
+        day_name(day, number);
+        series->write(day, in_series, start);
+        add_consequences(day);
+}
+
+void day_write_twin(Day *twin, const Day *day) {
+        *twin = (Day){ .n_nodes = day->n_nodes, .n_levels = day->n_levels, .has_server = day->has_server };
+        (void) g_strlcpy(twin->name, day->name, sizeof twin->name);
+        day_add_serious(twin, day->serious, /* start= */ 0);
+        add_consequences(twin);
 }
 
 bool day_watches(const Day *day, Watched what) {
@@ -229,7 +266,7 @@ bool day_watches(const Day *day, Watched what) {
         if (what >= NODE_A)
                 return day->n_nodes > 1;
         if (watched_is_in_rack(what))
-                return day->all_facts & (RACK_FAILS | RACK_IS_FLAKY);
+                return day->all_facts & (RACK_FAILS | RACK_HANGS | RACK_IS_FLAKY);
         if (what == SERVER)
                 return day->has_server;
         return what != CRON || day->has_cron;

@@ -3,8 +3,6 @@
 
 #include <string.h>
 
-#define WORD_FOR_SILENCE "within" /* "has not reported within 20 min", "no beat within 20m0s" */
-
 static bool holds(const Trial *trial, unsigned facts, int t) {
         return trial->what == SERVER && t >= 0 && t < trial->end && (trial->day->server[t] & facts);
 }
@@ -25,10 +23,6 @@ static int count_as(const Trial *trial, Colour colour, int from, int to) {
         for (int t = from; t < to; t++)
                 n += trial->outputs->counts_as[t] == colour;
         return n;
-}
-
-static bool says_down(const Line *line) {
-        return line->verb == DOWN || line->verb == STILL_DOWN;
 }
 
 /* The first news of an outage from then on. NULL: that level gets none. */

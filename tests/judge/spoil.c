@@ -560,7 +560,7 @@ static bool spoil_day(GArray *known, const Day *day, Row *rows) {
 
 /* Three nodes take long, and few days reach the second level. */
 static unsigned sampled_every(const Day *day) {
-        if (day->is_night)
+        if (day->needs_pattern)
                 return g_str_has_prefix(day->name, "night/one/site/") ? 3 : G_MAXUINT;
         if (day->n_nodes > 1)
                 return 331;

@@ -249,7 +249,8 @@ static int count_further_faults(const Trial *trial) {
         int n = 0;
 
         for (int t = 1; trial->what == SERVER && t < trial->end; t++)
-                n += (server[t - 1] & faults) && (server[t] & ~server[t - 1] & faults);
+                n += (server[t - 1] & faults) &&
+                     (server[t] & ~server[t - 1] & (FINDING_BEGINS | SERVER_IS_DEAD));
         return n;
 }
 
