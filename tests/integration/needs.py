@@ -8,6 +8,7 @@ import errno
 import glob
 import os
 import shutil
+import subprocess
 import sys
 
 # A program, a file or a module of Python -> its package.
@@ -75,6 +76,12 @@ def lacking(*names):
     """The reason to skip, or None."""
     packages = [PACKAGES[name] for name in names if not is_present(name)]
     return f"needs the package {', '.join(packages)}" if packages else None
+
+
+def lacking_mounts():
+    """The reason to skip a test that mounts, or None. Root in a container may not mount."""
+    done = subprocess.run("unshare --mount mount -t tmpfs none /mnt".split(), capture_output=True, timeout=60)
+    return "needs root with the right to mount (CAP_SYS_ADMIN)" if done.returncode else None
 
 
 def need(*names):

@@ -3,7 +3,6 @@
 """Real daemons deliver through every preset, and docs/channels.md and docs/presets.md are true."""
 
 import json
-import os
 import pathlib
 import re
 import ssl
@@ -13,6 +12,7 @@ import urllib.parse
 
 import services
 from harness import QUCTL, Cluster, HttpTarget, Webhook, main, wait_for
+from needs import lacking_mounts
 
 import yaml
 
@@ -64,8 +64,8 @@ def serve(cluster, urls):
 
 
 def test_every_preset_delivers():
-    if os.geteuid() != 0:
-        return "needs root for /etc/hosts and port 443"
+    if reason := lacking_mounts():
+        return reason
     cases, target = examples(), HttpTarget().start()
     assert set(cases) == PRESETS
     with Cluster(1, timing="confirm-delay=200ms") as cluster:

@@ -9,6 +9,7 @@ import signal
 
 import harness
 from harness import Cluster, wait_for
+from needs import lacking_mounts
 
 
 def diagnose(node, status=None):
@@ -163,8 +164,8 @@ def test_no_alert_passes_untested():
 
 
 def test_no_ca_certificates():
-    if os.geteuid() != 0:
-        return "needs root to hide the certificates"
+    if reason := lacking_mounts():
+        return reason
     with Cluster(1) as cluster:
         node = cluster.nodes[0]
         node._inside = lambda command: [

@@ -42,7 +42,7 @@ static void assert_paths(
 
 static void test_root(void) {
         if (geteuid() != 0) {
-                g_test_message("not root: the places of a user are tested instead");
+                g_test_skip("needs root");
                 return;
         }
         clear();

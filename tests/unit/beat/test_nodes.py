@@ -2,11 +2,11 @@
 """What quptime-beat learns from an answer, and what a pin does. A fake curl plays the network, so nothing is sent."""
 
 import functools
-import os
 import shutil
 import subprocess
 
 from test_script import PATH, TIMEOUT, TOKEN, Server, harness
+from needs import lacking_mounts
 
 PIN = "sha256//" + "A" * 43 + "="
 CURL = r"""#!/bin/sh
@@ -135,8 +135,8 @@ def test_the_list_outlasts_the_cleaning_of_var_tmp():
 
 
 def test_a_user_without_a_home():
-    if os.getuid() != 0:
-        return "needs root"
+    if reason := lacking_mounts():
+        return reason
     with Server("dash") as server:
         prepare(server, "http://a:1")
         shutil.copy(server.script[1], server.dir)

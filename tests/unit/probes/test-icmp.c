@@ -225,10 +225,6 @@ static void in_own_network(const char *groups) {
         unsigned before;
         Fixture f;
 
-        if (!enter_network()) {
-                g_test_skip("needs a network namespace, and the package iproute2");
-                return;
-        }
         write_file("/proc/sys/net/ipv4/ping_group_range", groups);
         fixture_open(&f, NULL);
         expect(&f, &good, OBSERVATION_OK, "");
@@ -347,10 +343,6 @@ static void beside_a_liar(const char *groups) {
         Host liar = {}, slow = {};
         Fixture f;
 
-        if (!enter_network()) {
-                g_test_skip("needs a network namespace, and the package iproute2");
-                return;
-        }
         write_file("/proc/sys/net/ipv4/ping_group_range", groups);
         write_file("/proc/sys/net/ipv4/icmp_echo_ignore_all", "1");
         fixture_open(&f, NULL);
@@ -400,10 +392,6 @@ static void with_loss(const char *groups) {
         Host lossy = {};
         Fixture f;
 
-        if (!enter_network()) {
-                g_test_skip("needs a network namespace, and the package iproute2");
-                return;
-        }
         write_file("/proc/sys/net/ipv4/ping_group_range", groups);
         fixture_open(&f, NULL);
         expect_of(&f, "127.0.0.1", "loss == 0%", "");
@@ -420,14 +408,23 @@ static void with_loss(const char *groups) {
         (void) close_fd(lossy.fd);
 }
 
+/* Being root is not enough: a container may lack the capabilities, or have a read-only /proc/sys. */
+static bool may_enter_network(void) {
+        return run("sh -c 'exec 2>/dev/null; unshare --net ip link add test0 type veth peer name test1 && "
+                   "test -w /proc/sys/net/ipv4/ping_group_range'");
+}
+
 /* groups: to whom the kernel gives datagram sockets; "1 0" is nobody, so that raw ones are used */
 static void in_subprocess(void (*test)(const char *groups), const char *groups) {
         if (g_test_subprocess()) {
+                g_assert_true(enter_network());
                 test(groups);
                 return;
         }
-        if (geteuid() != 0 || !may_ping(AF_INET)) {
-                g_test_skip("not root");
+        if (!may_ping(AF_INET))
+                return;
+        if (!may_enter_network()) {
+                g_test_skip("needs a network namespace that it may configure, and the package iproute2");
                 return;
         }
         g_test_trap_subprocess(NULL, 0, G_TEST_SUBPROCESS_INHERIT_STDERR);
