@@ -102,9 +102,9 @@ class Case(unittest.TestCase):
             self.env["RUNTIME_DIRECTORY"] = self.dir
         return address
 
-    def run_quctl(self, *args, input="", status=0, env=None):
+    def run_quctl(self, *args, input="", status=0, env=None, wrapper=()):
         done = subprocess.run(
-            [QUCTL, *args],
+            [*wrapper, QUCTL, *args],
             input=input,
             capture_output=True,
             text=True,
@@ -995,13 +995,11 @@ class Connection(Case):
         self.error("--address=", "fingerprint", status=2)
 
     def test_no_permission(self):
-        if os.geteuid() == 0:
-            self.daemon()  # root may connect anywhere: nothing to refuse
-            self.out("fingerprint")
-            return
+        # Without its capabilities, root is subject to the mode of a file.
+        wrapper = ["setpriv", "--inh-caps=-all", "--bounding-set=-all"] if os.geteuid() == 0 else []
         self.daemon()
         os.chmod(self.socket, 0)
-        self.assertIn("permission denied", self.error("fingerprint", status=1))
+        self.assertIn("permission denied", self.error("fingerprint", status=1, wrapper=wrapper))
 
     def test_message_bus(self):
         address = self.bus()
