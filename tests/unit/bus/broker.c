@@ -117,8 +117,7 @@ char *call_as(World *w, uid_t uid, bool interactive, const char *path, const cha
                 _exit(0);
         }
         (void) close(pipes[1]);
-        while (waitpid(pid, &status, WNOHANG) == 0)
-                world_turn(w, 5 * USEC_PER_MSEC);
+        WORLD_UNTIL(w, waitpid(pid, &status, WNOHANG) != 0);
         g_assert_cmpint(status, ==, 0);
         n = read(pipes[0], answer, sizeof(answer) - 1);
         g_assert_cmpint(n, >=, 0);

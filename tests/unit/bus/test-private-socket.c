@@ -165,8 +165,7 @@ static bool is_let_in(World *w, uid_t uid) {
                 (void) dprintf(fd, "\r\n");
                 _exit(read(fd, answer, sizeof(answer)) > 0 && strncmp(answer, "OK", 2) == 0);
         }
-        while (waitpid(pid, &status, WNOHANG) == 0)
-                world_turn(w, 5 * USEC_PER_MSEC);
+        WORLD_UNTIL(w, waitpid(pid, &status, WNOHANG) != 0);
         g_assert_true(WIFEXITED(status));
         g_assert_cmpint(WEXITSTATUS(status), <, 2);
         return WEXITSTATUS(status) == 1;
@@ -270,8 +269,7 @@ static sd_bus *lazy_client(World *w, bool *gone) {
         g_assert_cmpint(sd_bus_match_signal_async(client, NULL, "org.freedesktop.DBus.Local", NULL, NULL,
                                         "Disconnected", on_gone, NULL, gone),
                         >=, 0);
-        while (sd_bus_is_ready(client) == 0)
-                world_turn(w, 10 * USEC_PER_MSEC);
+        WORLD_UNTIL(w, sd_bus_is_ready(client) != 0);
         world_turns(w, 100);
         g_assert_cmpint(sd_bus_detach_event(client), >=, 0);
         return client;

@@ -264,13 +264,7 @@ usec_t now_usec(void) {
 }
 
 void run_until(condition_t condition, void *userdata) {
-        usec_t end = now_usec() + BOUND_USEC;
-
-        while (!condition(userdata)) {
-                g_assert_cmpint(sd_event_run(test_event, 100 * USEC_PER_MSEC), >=, 0);
-                if (now_usec() > end)
-                        g_error("the condition did not come");
-        }
+        RUN_WHILE(!condition(userdata));
 }
 
 void run_for(usec_t usec) {

@@ -62,6 +62,11 @@ void nodes_mesh(Node **nodes, size_t n);
 void node_set_peers(Node *node, Node *const *peers, size_t n_peers, Node *const *barred, size_t n_barred);
 
 typedef bool (*condition_t)(void *userdata);
+#define RUN_WHILE(condition)                                                                                \
+        for (const usec_t end_ = now_usec() + BOUND_USEC; (condition);) {                                   \
+                g_assert_cmpuint(now_usec(), <, end_);                                                      \
+                g_assert_cmpint(sd_event_run(test_event, 100 * USEC_PER_MSEC), >=, 0);                      \
+        }
 void run_until(condition_t condition, void *userdata);
 void run_for(usec_t usec); /* to see that nothing happens */
 usec_t now_usec(void);

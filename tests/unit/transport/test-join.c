@@ -164,8 +164,7 @@ static void test_invite(void) {
         g_assert_cmpint(called.error, ==, 0);
         answer_done(&called);
         node_set_peers(a, (Node *[]){ b }, 1, NULL, 0);
-        while (!transport_is_up(a->transport, b->node_id) || !transport_is_up(b->transport, a->node_id))
-                g_assert_cmpint(sd_event_run(test_event, USEC_PER_SEC), >=, 0);
+        RUN_WHILE(!transport_is_up(a->transport, b->node_id) || !transport_is_up(b->transport, a->node_id));
 
         /* the caller keeps what it was given, whatever goes first */
         node_free(a);

@@ -169,8 +169,7 @@ static void test_queue_limit(void) {
                 r = transport_send(nodes[0]->transport, nodes[1]->node_id, "big", big, false);
         g_assert_cmpint(r, ==, -ENOBUFS);
         g_assert_cmpuint(nodes[0]->n_down, ==, 0); /* not within the call */
-        while (nodes[0]->n_down == 0)
-                g_assert_cmpint(sd_event_run(test_event, USEC_PER_SEC), >=, 0);
+        RUN_WHILE(nodes[0]->n_down == 0);
         run_until(all_up, nodes); /* and it comes back */
         free_nodes(nodes);
 }
@@ -223,8 +222,7 @@ static void test_other_cluster(void) {
         transport_set_cluster(b->transport, CLUSTER);
         run_until(all_up, pair);
         transport_set_cluster(b->transport, "another");
-        while (a->n_down == 0 || b->n_down == 0)
-                g_assert_cmpint(sd_event_run(test_event, USEC_PER_SEC), >=, 0);
+        RUN_WHILE(a->n_down == 0 || b->n_down == 0);
         g_assert_false(transport_is_up(b->transport, a->node_id));
         node_free(a);
         node_free(b);
@@ -366,8 +364,7 @@ static void test_restart(void) {
 
         three(nodes);
         node_free(nodes[1]);
-        while (nodes[0]->n_down == 0 || nodes[2]->n_down == 0)
-                g_assert_cmpint(sd_event_run(test_event, USEC_PER_SEC), >=, 0);
+        RUN_WHILE(nodes[0]->n_down == 0 || nodes[2]->n_down == 0);
         nodes[1] = node_new("b", "127.0.0.1", CLUSTER);
         nodes_mesh(nodes, 3); /* a new port, so a new advertise */
         run_until(all_up, nodes);
@@ -383,8 +380,7 @@ static void test_names(void) {
 
         seen.address = (char *) "127.0.0.1:1";
         node_set_peers(a, (Node *[]){ &seen }, 1, NULL, 0);
-        while (a->n_events[TRANSPORT_EVENT_UNREACHABLE] == 0)
-                g_assert_cmpint(sd_event_run(test_event, USEC_PER_SEC), >=, 0);
+        RUN_WHILE(a->n_events[TRANSPORT_EVENT_UNREACHABLE] == 0);
         seen.address = named;
         node_set_peers(a, (Node *[]){ &seen }, 1, NULL, 0);
         seen = *a;

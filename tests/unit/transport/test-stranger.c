@@ -417,8 +417,8 @@ static Tls *attack(int fd, TransportIdentity *identity) {
         Tls *tls;
 
         g_assert_cmpint(tls_new(identity, fd, false, &tls), ==, 0);
-        while (tls_handshake(tls) == -EAGAIN)
-                ;
+        for (const usec_t end = now_usec() + BOUND_USEC; tls_handshake(tls) == -EAGAIN;)
+                g_assert_cmpuint(now_usec(), <, end);
         return tls;
 }
 

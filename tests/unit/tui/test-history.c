@@ -166,7 +166,7 @@ static void add_checks(World *w, unsigned n) {
 
 static void wait_for_redraws(World *w, unsigned n) {
         for (const unsigned end = w->n_redraws + n; w->n_redraws < end;)
-                g_assert_cmpint(sd_event_run(w->event, UINT64_MAX), >=, 0);
+                g_assert_cmpint(sd_event_run(w->event, USEC_PER_MINUTE), >, 0);
 }
 
 /* Three rows. The caller frees the picture. */
