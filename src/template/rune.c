@@ -3,57 +3,6 @@
 
 #include <assert.h>
 
-/* Go uses Unicode 15.0, but GLib may be newer. These characters were added in 15.1 and 16.0
- * (DerivedAge.txt), so Go treats them as unassigned. Later additions are not handled. */
-static const struct {
-        gunichar first, last;
-} newer[] = {
-        { 0x0897, 0x0897 },
-        { 0x1B4E, 0x1B4F },
-        { 0x1B7F, 0x1B7F },
-        { 0x1C89, 0x1C8A },
-        { 0x2427, 0x2429 },
-        { 0x2FFC, 0x2FFF },
-        { 0x31E4, 0x31E5 },
-        { 0x31EF, 0x31EF },
-        { 0xA7CB, 0xA7CD },
-        { 0xA7DA, 0xA7DC },
-        { 0x105C0, 0x105F3 },
-        { 0x10D40, 0x10D65 },
-        { 0x10D69, 0x10D85 },
-        { 0x10D8E, 0x10D8F },
-        { 0x10EC2, 0x10EC4 },
-        { 0x10EFC, 0x10EFC },
-        { 0x11380, 0x113E2 },
-        { 0x116D0, 0x116E3 },
-        { 0x11BC0, 0x11BE1 },
-        { 0x11BF0, 0x11BF9 },
-        { 0x11F5A, 0x11F5A },
-        { 0x13460, 0x143FA },
-        { 0x16100, 0x16139 },
-        { 0x16D40, 0x16D79 },
-        { 0x18CFF, 0x18CFF },
-        { 0x1CC00, 0x1CEB3 },
-        { 0x1E5D0, 0x1E5FF },
-        { 0x1F8B2, 0x1F8C1 },
-        { 0x1FA89, 0x1FA89 },
-        { 0x1FA8F, 0x1FA8F },
-        { 0x1FABE, 0x1FABE },
-        { 0x1FAC6, 0x1FAC6 },
-        { 0x1FADC, 0x1FADC },
-        { 0x1FADF, 0x1FADF },
-        { 0x1FAE9, 0x1FAE9 },
-        { 0x1FBCB, 0x1FBEF },
-        { 0x2EBF0, 0x2EE5D },
-};
-
-static GUnicodeType type_of(gunichar rune) {
-        for (size_t i = 0; i < G_N_ELEMENTS(newer) && newer[i].first <= rune; i++)
-                if (rune <= newer[i].last)
-                        return G_UNICODE_UNASSIGNED;
-        return g_unichar_type(rune);
-}
-
 bool rune_is_valid(gunichar rune) {
         return rune <= RUNE_MAX && (rune < 0xD800 || rune > 0xDFFF);
 }
@@ -122,7 +71,7 @@ size_t rune_encode(gunichar rune, char *buffer) {
 bool rune_is_printable(gunichar rune) {
         if (rune < 0x7F)
                 return rune >= ' ';
-        switch (type_of(rune)) {
+        switch (g_unichar_type(rune)) {
         case G_UNICODE_CONTROL:
         case G_UNICODE_FORMAT:
         case G_UNICODE_UNASSIGNED:
@@ -140,7 +89,7 @@ bool rune_is_printable(gunichar rune) {
 bool rune_is_word(gunichar rune) {
         if (rune < 0x80)
                 return g_ascii_isalnum((char) rune) || rune == '_';
-        switch (type_of(rune)) {
+        switch (g_unichar_type(rune)) {
         case G_UNICODE_LOWERCASE_LETTER:
         case G_UNICODE_UPPERCASE_LETTER:
         case G_UNICODE_TITLECASE_LETTER:

@@ -2,7 +2,7 @@
 #pragma once
 
 /* Code points as Go sees them: a byte that starts no valid UTF-8 sequence is U+FFFD of width 1, and the
- * classes are those of Unicode 15, whatever version GLib has. */
+ * classes are those of Unicode, in the version that GLib has. */
 
 #include <stdbool.h>
 #include <stddef.h>

@@ -1,18 +1,25 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "template/rune.h"
 
-/* Unicode 15.0, whatever GLib has: 149,186 characters, of which 170 are formats, 16 spaces but U+0020, and
- * two parting lines and paragraphs; 136,104 letters, 680 decimal digits, and "_"
- * (DerivedGeneralCategory.txt). */
-static void test_the_classes_are_those_of_unicode_15(void) {
-        unsigned n_printable = 0, n_word = 0;
+static void assert_class(gunichar rune, bool is_printable, bool is_word) {
+        if (rune_is_printable(rune) != is_printable || rune_is_word(rune) != is_word)
+                g_error("U+%04X is in the wrong class", rune);
+}
 
-        for (gunichar c = 0; c <= RUNE_MAX + 10; c++) {
-                n_printable += rune_is_printable(c);
-                n_word += rune_is_word(c);
-        }
-        g_assert_cmpuint(n_printable, ==, 148998);
-        g_assert_cmpuint(n_word, ==, 136785);
+/* An old character of each general category, so that GLib's version of Unicode does not matter. */
+static void test_classes(void) {
+        static const gunichar words[] = { 'a', 'Z', '0', '_', 0xE9, 0xC9, 0x1C5, 0x2B0, 0x65E5, 0x660 };
+        static const gunichar signs[] = { ' ', '-', '~', 0x301, 0x903, 0x20DD, 0x2160, 0xB2, 0x203F, 0x2013,
+                0x3008, 0x3009, 0xAB, 0xBB, 0xBF, 0xD7, 0x20AC, 0xB4, 0x1F600 };
+        static const gunichar hidden[] = { 0, 0x1F, 0x7F, 0x85, 0x200D, 0xFFFF, 0xE000, 0xD800, 0xA0, 0x2028,
+                0x2029, RUNE_MAX + 1 };
+
+        for (size_t i = 0; i < G_N_ELEMENTS(words); i++)
+                assert_class(words[i], /* is_printable= */ true, /* is_word= */ true);
+        for (size_t i = 0; i < G_N_ELEMENTS(signs); i++)
+                assert_class(signs[i], /* is_printable= */ true, /* is_word= */ false);
+        for (size_t i = 0; i < G_N_ELEMENTS(hidden); i++)
+                assert_class(hidden[i], /* is_printable= */ false, /* is_word= */ false);
 }
 
 static void assert_decodes(const char *s, size_t n, gunichar expected, size_t width) {
@@ -46,7 +53,7 @@ static void test_decoding(void) {
 int main(int argc, char **argv) {
         g_test_init(&argc, &argv, NULL);
 
-        g_test_add_func("/template/rune/unicode-15", test_the_classes_are_those_of_unicode_15);
+        g_test_add_func("/template/rune/classes", test_classes);
         g_test_add_func("/template/rune/decoding", test_decoding);
         return g_test_run();
 }
