@@ -136,7 +136,7 @@ static char **entries_of(const Difference *difference, const Side *side) {
         else if (holder && !object_field_is_empty(field, holder))
                 g_ptr_array_add(entries, g_strdup(*FIELD_AT(char *const, field, holder)));
         g_ptr_array_add(entries, NULL);
-        return (char **) g_ptr_array_free(entries, /* free_seg= */ FALSE);
+        return (char **) g_ptr_array_free(entries, FALSE);
 }
 
 /* ---- texts ---- */

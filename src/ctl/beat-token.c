@@ -225,7 +225,7 @@ static char **find_urls(Context *context, const char *tail, Obstacle *ret_obstac
         if (!is_set && *ret_obstacle != OBSTACLE_LOOPBACK_SOCKET)
                 add_urls_of_others(context, address, tail, urls);
         g_ptr_array_add(urls, NULL);
-        return (char **) g_ptr_array_free(urls, /* free_seg= */ FALSE);
+        return (char **) g_ptr_array_free(urls, FALSE);
 }
 
 static int read_route(Context *context, Answer **route, ClientError *reterr) {

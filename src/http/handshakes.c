@@ -124,11 +124,13 @@ static gboolean on_first_byte(int fd, GIOCondition condition, void *userdata) {
 
 static void take_step(Handshake *handshake) {
         TlsKey *key = handshake->handshakes->key;
+        TlsProgress progress;
 
         if (!handshake->tls && key)
                 handshake->tls = tls_stream_new(g_socket_connection_get_socket(handshake->connection), key);
 
-        switch (handshake->tls ? tls_stream_handshake(handshake->tls) : TLS_FAILED) {
+        progress = handshake->tls ? tls_stream_handshake(handshake->tls) : TLS_FAILED;
+        switch (progress) {
         case TLS_WANTS_INPUT:
                 return await_socket(handshake, G_IO_IN, on_ready);
         case TLS_WANTS_OUTPUT:
