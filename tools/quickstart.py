@@ -235,7 +235,7 @@ def demo(cluster, processes, once):
     if closed:
         waiting("the nodes abstain on gateway", lambda: "abstain" in other.check_state("gateway")["detail"], 40)
         print("    This user may not send pings, so the nodes abstain and gateway stays unknown.\n"
-              "    To allow pings, run: sudo sysctl net.ipv4.ping_group_range='0 2147483647'")
+              f"    To allow pings, run: sudo sysctl net.ipv4.ping_group_range='0 {max(65535, os.getegid())}'")
 
     say("An outage: the web server stops")
     ask_world("stop", "http")

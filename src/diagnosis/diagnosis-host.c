@@ -74,7 +74,7 @@ static void check_icmp(const LocalNode *local, GPtrArray *findings) {
 
         if (r < 0)
                 finding_add(findings, "icmp", needed ? GRADE_FAIL : GRADE_WARN,
-                                "sysctl -w net.ipv4.ping_group_range=\"0 2147483647\", and add the setting "
+                                "sysctl -w net.ipv4.ping_group_range=\"0 65535\", and add the setting "
                                 "to /etc/sysctl.d/",
                                 "echo requests are not allowed (%s): this node abstains from icmp checks",
                                 g_strerror(-r));
