@@ -9,7 +9,9 @@ import pathlib
 import re
 import sys
 
-lines = (re.sub(r"(^| )// .*", "", line).strip() for line in pathlib.Path(sys.argv[1]).read_text("ascii").splitlines())
+COMMENT = re.compile(r"(^| )// .*|/\*\*.*?\*/ ?")
+
+lines = (COMMENT.sub("", line).strip() for line in pathlib.Path(sys.argv[1]).read_text("ascii").splitlines())
 script = "\n".join(filter(None, lines))
 digest = base64.b64encode(hashlib.sha256(script.encode()).digest()).decode()
 

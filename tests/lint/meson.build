@@ -26,22 +26,14 @@ test(
         timeout: 300,
 )
 test('lint-old-files', python, args: [files('new_files.py'), lint_root, 'list'], suite: quick_lint, timeout: 300)
-foreach linter, args : {'clang-tidy': [meson.project_build_root()], 'flake8': [], 'mypy': [], 'shellcheck': []}
+foreach linter : ['clang-tidy', 'flake8', 'mypy', 'shellcheck', 'eslint', 'tsc']
+        args = linter == 'clang-tidy' ? [meson.project_build_root()] : []
         test(
                 'lint-' + linter,
                 python,
                 args: [files('new_files.py'), lint_root, linter] + args,
                 suite: ['lint', 'plain'] + (linter == 'clang-tidy' ? ['background'] : []),
                 timeout: 1800,
-        )
-endforeach
-foreach linter : ['eslint', 'tsc']
-        test(
-                'lint-' + linter,
-                files('javascript.sh')[0],
-                args: [linter, lint_root / 'src' / 'cockpit'],
-                suite: ['lint', 'plain'],
-                timeout: 600,
         )
 endforeach
 

@@ -7,6 +7,8 @@
     new_files.py ROOT flake8             Python, by .flake8
     new_files.py ROOT mypy               Python outside tests/, by .mypy.ini
     new_files.py ROOT shellcheck         shell
+    new_files.py ROOT eslint             JavaScript, by src/cockpit/.eslintrc.json
+    new_files.py ROOT tsc                JavaScript outside tests/, by src/cockpit/tsconfig.json
 
 clang-tidy takes minutes for all files, so it skips those that are unchanged since their last pass (tidy.py). With
 QUPTIME_LINT_CHANGED=1, it also skips those that are as in the last commit. Skipped (77) where the linter is not
@@ -30,8 +32,14 @@ PROJECT = os.path.normpath(os.path.join(os.path.dirname(os.path.abspath(__file__
 OLD_FILES = "tests/lint/old-files.txt"
 MOST = re.compile(r"^# At most (\d+) entries", re.MULTILINE)
 SKIP = 77
-SUFFIXES = {".c": "C", ".h": "C", ".py": "Python", ".sh": "shell", ".bash": "shell"}
-LANGUAGES = {"clang-tidy": "C", "flake8": "Python", "mypy": "Python", "shellcheck": "shell"}
+SUFFIXES = {".c": "C", ".h": "C", ".py": "Python", ".sh": "shell", ".bash": "shell",
+            ".js": "JavaScript", ".mjs": "JavaScript", ".cjs": "JavaScript"}
+LANGUAGES = {"clang-tidy": "C", "flake8": "Python", "mypy": "Python", "shellcheck": "shell",
+             "eslint": "JavaScript", "tsc": "JavaScript"}
+COCKPIT = f"{PROJECT}/src/cockpit"
+# The settings are for Debian's versions, and only Debian's own Node.js finds their modules by itself.
+DEBIANS_NODE = ["env", "NODE_PATH=/usr/share/nodejs"]
+PROGRAMS = {"eslint": "/usr/bin/eslint", "tsc": "/usr/bin/tsc"}
 
 
 def language_of(root, path):
@@ -84,9 +92,9 @@ def only_changed(root, files):
 def new_files(root, linter):
     old = read_old_files(root)
     # The source package has a copy of packaging/debian/ at its top.
-    files = [path for path in walk(root, []) if path not in old and not path.startswith("debian/")]
+    files = [path for path in walk(root, [], hidden=True) if path not in old and not path.startswith("debian/")]
     files = [path for path in files if language_of(root, path) == LANGUAGES[linter]]
-    if linter == "mypy":
+    if linter in ("mypy", "tsc"):
         return [path for path in files if not path.startswith("tests/")]
     if linter == "clang-tidy" and os.environ.get("QUPTIME_LINT_CHANGED") == "1":
         return only_changed(root, files)
@@ -101,6 +109,9 @@ def commands(linter, files):
         return [[linter, f"--config-file={PROJECT}/.mypy.ini", path] for path in units]
     if linter == "flake8":
         return [[linter, f"--config={PROJECT}/.flake8", *files]] if files else []
+    if linter == "eslint":
+        return [[*DEBIANS_NODE, PROGRAMS[linter], "--no-eslintrc", f"--config={COCKPIT}/.eslintrc.json", "--no-ignore",
+                 "--format=unix", *files]] if files else []
     return [[linter, "--norc", "--external-sources", "--format=gcc", *files]] if files else []
 
 
@@ -144,13 +155,24 @@ def run_clang_tidy(root, files, build):
     return report(complaints, f"clang-tidy on {len(unchecked)} of {len(files)} new files")
 
 
+def run_tsc(root, files):
+    """tsc takes either settings or files as arguments, so temporary settings name the files."""
+    paths = [os.path.abspath(os.path.join(root, path)) for path in files + walk(root, [".d.ts"])]
+    with tempfile.TemporaryDirectory() as folder:
+        Path(folder, "tsconfig.json").write_text(json.dumps({"extends": f"{COCKPIT}/tsconfig.json", "files": paths}))
+        complaint = complaint_of(root, [*DEBIANS_NODE, PROGRAMS["tsc"], "--project", folder])
+    return report([complaint] if complaint else [], f"tsc on {len(files)} new files")
+
+
 def run_linter(root, linter, build):
-    if not shutil.which(linter):
-        print(f"needs the package {linter}; run tools/setup --linters")
+    if not shutil.which(PROGRAMS.get(linter, linter)):
+        print(f"needs {linter}; run tools/setup --linters")
         return SKIP
     files = new_files(root, linter)
     if linter == "clang-tidy":
         return run_clang_tidy(root, files, build)
+    if linter == "tsc":
+        return run_tsc(root, files)
     complaints = complaints_of(lambda command: complaint_of(root, command), commands(linter, files))
     return report(complaints, f"{linter} on {len(files)} new files")
 
@@ -161,7 +183,7 @@ def main():
             return check_list(root)
         case [root, "clang-tidy", build]:
             return run_linter(root, "clang-tidy", os.path.abspath(build))
-        case [root, "flake8" | "mypy" | "shellcheck" as linter]:
+        case [root, "flake8" | "mypy" | "shellcheck" | "eslint" | "tsc" as linter]:
             return run_linter(root, linter, None)
     print(__doc__, file=sys.stderr)
     return 2

@@ -21,19 +21,24 @@ def read_rooms(meson_build):
     return names("pure_rooms"), names("api_rooms") + names("shell_rooms") + ["runner"] + CLIENT_ROOMS
 
 
-def walk(root, suffixes):
-    """Paths below root with one of the suffixes, relative to it, sorted; no build folders, no bad examples."""
+def holds_sources(root, path, hidden):
+    """False for build folders, the bad examples, and what Git and Python keep in a checkout."""
+    name = os.path.basename(path)
+    if path.startswith("build") or path == "tests/lint/bad" or name in (".git", "__pycache__"):
+        return False
+    if any(os.path.exists(os.path.join(root, path, mark)) for mark in ("meson-private", "pyvenv.cfg")):
+        return False
+    return hidden or not name.startswith(".") or name in (".ci", ".github")
+
+
+def walk(root, suffixes, hidden=False):
+    """Paths below root with one of the suffixes, relative to it, sorted. hidden: also in unknown hidden folders."""
     found = []
     for folder, folders, files in os.walk(root):
         relative = os.path.relpath(folder, root)
-        folders[:] = sorted(
-            name
-            for name in folders
-            if name == ".ci"
-            or not name.startswith((".", "build", "__pycache__"))
-            and not os.path.isdir(os.path.join(folder, name, "meson-private"))
-            and os.path.normpath(os.path.join(relative, name)) != os.path.join("tests", "lint", "bad")
-        )
+        folders[:] = [
+            name for name in folders if holds_sources(root, os.path.normpath(os.path.join(relative, name)), hidden)
+        ]
         found += [
             os.path.normpath(os.path.join(relative, name))
             for name in files

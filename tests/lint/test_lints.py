@@ -194,8 +194,10 @@ TESTS = {
         spared=["old.py", "test_new.py"]
     ),
     "faults in new shell scripts": in_new_files(
-        "shellcheck", "tools/new-shell:2", "tests/new.sh:2", "SC2086", spared=["old.sh"]
+        "shellcheck", "tools/new-shell:2", "tests/new.sh:2", ".hidden/builder/new:2", "SC2086", spared=["old.sh"]
     ),
+    "faults in new JavaScript": in_new_files("eslint", ".hidden/new.js:1", "no-undef", spared=[]),
+    "missing types in new JavaScript": in_new_files("tsc", ".hidden/new.js(1", "implicitly has an 'any'", spared=[]),
     "a large circle": ring(12, "12 files are in one circle", "file11.o"),
     "a clock": compiled(os.path.join(PURITY, "clock.c"), "clock_gettime(), which reads a clock"),
     "a clock in GLib's clothes": compiled(
