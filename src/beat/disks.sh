@@ -2,13 +2,17 @@
 # shellcheck shell=sh disable=SC2034,SC2154 # variables are checked in the joined script
 # ---- host: file systems ----
 
+load_mount_table() {
+        mount_table=$(cat /proc/self/mountinfo)
+}
+
 # Prints a line for each local file system that is meant to be writable: its type, device and state, and one mount point
 # for "printf %b". See proc_pid_mountinfo(5).
 #
 # After an error, the kernel makes the file system read-only, but its mounts still say "rw". "mount -o remount,ro" changes
 # the file system and the named mount, but no bind mount. So the first mount tells the two apart.
 list_mounts() {
-        awk '
+        printf '%s\n' "$mount_table" | awk '
                 FILENAME ~ /filesystems/ { if ($1 != "nodev") has_device[$1] = 1; next }
                 {
                         for (i = 7; i < NF && $i != "-"; i++) continue
@@ -38,12 +42,12 @@ list_mounts() {
                                 gsub(/\\/, "&0", path[best[d]])
                                 print type[d], d, state[d], path[best[d]]
                         }
-                }' /proc/filesystems /proc/self/mountinfo
+                }' /proc/filesystems -
 }
 
 list_mount_points() {
-        list_mounts | while read -r _ _ _ escaped; do
-                printf '%b\n' "$escaped"
+        { list_mounts && list_absent_mounts; } | while read -r line; do
+                printf '%b\n' "${line##* }"
         done
 }
 
@@ -53,59 +57,87 @@ unless_hanging() { # COMMAND...
 } 2>/dev/null
 
 # With errors=continue, and with the kernel of Debian 13, the options of a damaged ext4 do not change. fsck resets the count.
-has_recorded_errors() { # TYPE DEVICE
-        case $1 in
-        ext[234]) link=$(readlink "/sys/dev/block/$2") && grep -qs '^[1-9]' "/sys/fs/ext4/${link##*/}/errors_count" ;;
-        *) return 1 ;;
-        esac
-}
+has_recorded_errors() { # DEVICE
+        for ext4 in /sys/fs/ext4/*; do
+                # shellcheck disable=SC3013
+                if [ "/sys/class/block/${ext4##*/}" -ef "/sys/dev/block/$1" ]; then
+                        read -r n_errors <"$ext4/errors_count" && [ "$n_errors" -gt 0 ]
+                        return
+                fi
+        done
+        return 1
+} 2>/dev/null
 
-# A finding stays until the use is 2 % below the limit, so a disk at the limit does not alternate.
-check_use() { # MOUNT_POINT TEXT USED AVAILABLE
-        percent=$beat_limit
-        ! was_found "$1" "$2" >/dev/null || percent=$((beat_limit - 2))
-        if awk "BEGIN { exit !($3 > 0 && $3 * 100 > $percent * ($3 + $4)) }"; then
-                print_finding "$1" "$2"
+# A finding begins below one amount and ends at a higher one, so a disk at the limit does not alternate.
+report_shortage() { # TEXT AMOUNT BEGINS_BELOW ENDS_AT
+        if [ "$2" -lt "$3" ] || { [ "$2" -lt "$4" ] && was_found "$mount" "$1" >/dev/null; }; then
+                print_finding "$mount" "$1"
         fi
 }
 
-check_file_system() { # TYPE DEVICE STATE MOUNT_POINT
-        mount=$4
-        if [ "$3" = read-only ]; then
-                print_finding "$mount" " has become read-only"
-                return
-        elif [ "$3" = shut-down ]; then
-                print_finding "$mount" " gives errors"
-        elif has_recorded_errors "$1" "$2"; then
-                print_finding "$mount" " has recorded errors and needs fsck"
-        fi
+# A disk is full when df says 100 %. But the last percent of 10 TB lasts for weeks, and no message would mark its end.
+# So there must also be fewer than 65,536 blocks left, which is usually 256 MiB. The same holds for inodes.
+check_use() { # ALL FREE AVAILABLE TEXT_OVER_LIMIT TEXT_FULL
+        # Longer numbers mean "no limit", and would overflow.
+        { [ ${#1} -le 16 ] && [ ${#2} -le 16 ] && [ ${#3} -le 16 ] && [ "$1" -gt "$2" ]; } || return 0
+        size=$(($1 - $2 + $3))
+        reserve=$((size < 6553600 ? size / 100 + 1 : 65536))
+        report_shortage "$4" $((100 * $3)) $(((100 - beat_limit) * size)) $(((102 - beat_limit) * size))
+        report_shortage "$5" "$3" "$reserve" $((3 * reserve))
+}
 
-        # A dead XFS or ext4 still has figures, but ls cannot read the attributes of its root.
-        if ! answer=$(unless_hanging stat -f -c '%b %f %a %c %d' "$mount") ||
-                ! listing=$(unless_hanging ls -dn "$mount"); then
-                print_finding "$mount" " does not answer"
-                return
+# Sets $figures to a line for each mount point, or fails and sets $trouble. That is empty if it is no finding.
+# A dead XFS or ext4 still has figures, but ls cannot read the attributes of its root.
+measure() { # MOUNT_POINT...
+        trouble=" does not answer"
+        figures=$(unless_hanging stat -f -c '%b %f %a %c %d' "$@") && listing=$(unless_hanging ls -dn "$@") || return
+        case $figures$listing in
+        *': Input/output error'* | *': I/O error'*) trouble=" gives errors" && return 1 ;;
+        esac
+        case $figures in
+        *'Permission denied'* | *'Operation not permitted'*) trouble= ;;
+        *'No such file'* | *'Not a directory'*) trouble= ;; # it has vanished
+        '' | *[!0-9\ "$beat_newline"-]*) trouble=" cannot be measured" ;;
+        *) return 0 ;;
+        esac
+        return 1
+}
+
+# Measures all at once. Only if that fails, it finds out which of them is to blame.
+check_file_systems() { # MOUNT_POINT...
+        if measure "$@"; then
+                printf '%s\n' "$figures" | for mount; do
+                        read -r blocks free available inodes free_inodes || exit
+                        check_use "$blocks" "$free" "$available" " is over $beat_limit % full" " is full"
+                        check_use "$inodes" "$free_inodes" "$free_inodes" \
+                                " has used over $beat_limit % of its inodes" " has run out of inodes"
+                done
+        elif [ $# -gt 1 ]; then
+                for mount; do
+                        check_file_systems "$mount"
+                done
+        elif [ -n "$trouble" ]; then
+                print_finding "$1" "$trouble"
         fi
-        case $answer$listing in
-        *': Input/output error'* | *': I/O error'*) print_finding "$mount" " gives errors" && return ;;
-        esac
-        case $answer in
-        *'Permission denied'* | *'Operation not permitted'*) ;;
-        *'No such file'* | *'Not a directory'*) ;; # it has vanished
-        '' | *[!0-9\ -]*) print_finding "$mount" " cannot be measured" ;;
-        *)
-                # shellcheck disable=SC2086
-                set -- $answer # blocks: all, free, available to users; inodes: all, free
-                check_use "$mount" " is over $beat_limit % full" "($1 - $2)" "$3"
-                check_use "$mount" " has used over $beat_limit % of its inodes" "($4 - $5)" "$5"
-                ;;
-        esac
 }
 
 find_in_disks() {
-        { command -v stat && command -v timeout; } >/dev/null && mounts=$(list_mounts) || return
-        printf '%s\n' "$mounts" | while read -r type device state escaped; do
-                mount=$(printf %b "$escaped")
-                [ -z "$mount" ] || is_ignored "$mount" || check_file_system "$type" "$device" "$state" "$mount"
-        done
+        { command -v stat && command -v timeout; } >/dev/null && load_mount_table && mounts=$(list_mounts) || return
+        printf '%s\n' "$mounts" | {
+                set --
+                while read -r _ device state mount; do
+                        case $mount in
+                        '') continue ;;
+                        *\\*) mount=$(printf %b "$mount") ;;
+                        esac
+                        ! is_ignored "$mount" || continue
+                        case $state in
+                        read-only) print_finding "$mount" " has become read-only" && continue ;;
+                        shut-down) print_finding "$mount" " gives errors" ;;
+                        *) ! has_recorded_errors "$device" || print_finding "$mount" " has recorded errors and needs fsck" ;;
+                        esac
+                        set -- "$@" "$mount"
+                done
+                [ $# = 0 ] || check_file_systems "$@"
+        } && find_missing_disks
 }

@@ -5,6 +5,7 @@
 # Prints each line twice: as it is, because a name may contain anything, and without its comment and quotes.
 # Accepts what editors and clipboards add: a byte order mark, UTF-16, CR, no-break spaces and typographic quotes.
 read_ignore_file() {
+        [ -e "$beat_ignore_file" ] || return 0
         invisible=$(printf '\357\273\277|\342\200\213') space=$(printf '([[:space:]]|\302\240)')
         quote=$(printf '("|\047|\342\200[\230-\236])')
         tr -d '\000\376\377' <"$beat_ignore_file" | tr '\r' '\n' | sed -E "
@@ -20,14 +21,16 @@ matches() { # NAME LINE PATTERN
         return 1
 }
 
+# This runs for each mount, so it starts no process.
 is_ignored() { # NAME
-        printf '%s\n' "$ignored" | (
-                while read -r line && read -r pattern; do
-                        ! matches "$1" "$line" "$pattern" || exit 0
-                done
-                exit 1
-        )
-} 2>/dev/null
+        unread=${ignored:+$ignored$beat_newline}
+        while [ -n "$unread" ]; do
+                as_written=${unread%%"$beat_newline"*} && unread=${unread#*"$beat_newline"}
+                as_cleaned=${unread%%"$beat_newline"*} && unread=${unread#*"$beat_newline"}
+                ! matches "$1" "$as_written" "$as_cleaned" || return 0
+        done
+        return 1
+}
 
 # A finding is one short line without a semicolon. It begins with its subject, and a colon follows only a failed unit.
 # Its text must not change while it lasts, or it counts as a new one.
@@ -36,23 +39,27 @@ print_finding() { # NAME REST
 }
 
 # Prints what the last look has found, if that begins with the text.
-was_found() {
+was_found() { # NAME REST
+        [ -n "$previous" ] || return 1
         printf '%s\n' "$previous" | start=$(print_finding "$1" "$2") awk '
                 index($0, ENVIRON["start"]) == 1 { print; found = 1 }
                 END { exit !found }'
 }
 
 # Keeps a finder's notes for the next look.
-remember() ( # TOPIC LINES
-        umask 077
+remember() { # TOPIC LINES
         if [ -n "$2" ]; then
-                mkdir -p "$beat_state_dir" && printf '%s\n' "$2" >"$state_file.$1"
+                (umask 077 && printf '%s\n' "$2" >"$state_file.$1")
         elif [ -e "$state_file.$1" ]; then
                 rm "$state_file.$1"
         fi
-        exit 0 # save_state warns
-) 2>/dev/null
+        return 0 # save_state warns
+} 2>/dev/null
+
+has_notes() { # TOPIC
+        [ -e "$state_file.$1" ]
+}
 
 recall() { # TOPIC
-        [ ! -e "$state_file.$1" ] || cat "$state_file.$1"
+        ! has_notes "$1" || cat "$state_file.$1"
 }

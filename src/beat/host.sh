@@ -34,45 +34,9 @@ send_findings() { # send | send_to_each
         fi
 }
 
-matches_any() ( # LINE PATTERN, with the names as the input
-        while IFS= read -r name; do
-                ! matches "$name" "$1" "$2" || exit 0
-        done
-        exit 1
-)
-
-test_ignore_file() {
-        if [ -n "$ignored" ]; then
-                names=$(list_unit_names && list_mount_points && list_program_subjects)
-                printf '%s\n' "$ignored" | while read -r line && read -r pattern; do
-                        [ "$pattern" = "${pattern#container }" ] || continue # only broken ones are known
-                        printf '%s\n' "$names" 2>/dev/null | matches_any "$line" "$pattern" ||
-                                warn "$beat_ignore_file: \"$pattern\" ignores nothing. No unit or watched mount point matches it."
-                done
-        elif [ -e "$beat_ignore_file" ] || [ "$beat_ignore_file" != /etc/quptime-beat/ignore ]; then
-                cat "$beat_ignore_file" >/dev/null 2>&1 || warn "Cannot read $beat_ignore_file, so nothing is ignored."
-        fi
-}
-
-print_advice() {
-        test_ignore_file
-        if [ -n "$findings" ]; then
-                echo "To skip a unit or a mount point, add its name as a line to $beat_ignore_file."
-                ! has_systemd || echo 'To clear an old failure of a unit, run "systemctl reset-failed".'
-        fi
-        advise_on_programs
-        if list_mounts | grep -q '^zfs '; then
-                warn "ZFS pools are not measured, only their datasets. A pool can be almost full without a finding."
-        fi
-        if ! timeout 20 systemctl cat quptime-beat.timer >/dev/null 2>&1; then
-                echo 'This host has no quptime-beat.timer. It needs this line in "crontab -e" instead, with your options:'
-                echo "* * * * * $(readlink -f "$0") host >/dev/null 2>&1"
-        fi
-} >&2
-
 # The first line of the state says when a node has taken the findings in the other lines.
 save_state() { # SECONDS_SINCE_BOOT | never
-        (umask 077 && mkdir -p "$beat_state_dir" && printf '%s\n' "$1" "$findings" >"$state_file") 2>/dev/null
+        (umask 077 && printf '%s\n' "$1" "$findings" >"$state_file") 2>/dev/null
 }
 
 # A reboot empties /run. A service that still crashes must not look recovered until it has failed three times again.
@@ -87,8 +51,9 @@ update_lasting_copy() (
         mkdir -p "${copy%/*}" && printf '%s\n' "$findings" >"$copy"
 ) 2>/dev/null
 
-read_previous_findings() {
-        sed 1d "$state_file" || cat "$(name_lasting_copy)"
+load_state() {
+        sent_at=
+        { read -r sent_at && previous=$(cat); } <"$state_file" || previous=$(cat "$(name_lasting_copy)")
 } 2>/dev/null
 
 # Each beat costs every node a write to its disk. The half minute makes it the tenth look, and not the eleventh.
@@ -102,14 +67,16 @@ is_due() {
 host() {
         export LC_ALL=C
         can_send || exit 1
-        state_file=$beat_state_dir/$(list_urls | md5sum | cut -c 1-16)
-        sent_at=$(sed -n 1p "$state_file" 2>/dev/null)
-        previous=$(read_previous_findings)
+        make_digest "$beat_urls"
+        state_file=$beat_state_dir/$beat_digest
+        make_own_dir "$beat_state_dir" 2>/dev/null # save_state warns
+        load_state
         ignored=$(read_ignore_file)
-        now=$(seconds_since_boot)
+        read_clock && now=$beat_clock
         found=$(find_all)
-        findings=$(printf %s "$found" | order_findings)
+        findings=${found:+$(printf %s "$found" | order_findings)}
         findings=${findings:-$found} # a failure of sort or awk is no recovery
+        [ -n "$beat_test" ] || is_due || exit 0
 
         # Units often fail while they are being stopped.
         [ "$(timeout 20 systemctl is-system-running 2>/dev/null)" != stopping ] || exit 0
@@ -117,7 +84,6 @@ host() {
                 printf '%s\n' "${findings:-No unit has failed, and no file system is full.}"
         fi
         [ -z "$beat_test" ] || print_advice
-        [ -n "$beat_test" ] || is_due || exit 0
 
         save_state never || warn "Cannot write to $beat_state_dir, so each run sends a beat."
         if [ -n "$beat_test" ]; then

@@ -12,15 +12,26 @@ list_programs() {
         done
 }
 
-# Prints the output, and then a line with the exit status. As in unless_hanging, nothing waits for the program itself.
+# Prints the output, and then a line with the exit status.
+# Behind a byte order mark, the kernel misses "#!/bin/bash". sh would run the file, and might silently find nothing.
+run_program() { # NAME
+        first_line='' interpreter=''
+        [ ! -x "$beat_finder_dir/$1" ] || read -r first_line <"$beat_finder_dir/$1"
+        case $first_line in
+        [!\ -~]??'#!'*) interpreter=${first_line#*!} ;;
+        esac
+        # shellcheck disable=SC2086 # such as "/usr/bin/env bash"
+        QUPTIME_NOTES=$state_file.notes-$1 QUPTIME_FINDINGS=$previous timeout -s KILL 20 $interpreter "$beat_finder_dir/$1"
+        printf '\nquptime-beat-status %s\n' $?
+}
+
+# As in unless_hanging, nothing waits for the program itself.
 capture_program() { # NAME
-        {
-                {
-                        QUPTIME_NOTES=$state_file.notes-$1 QUPTIME_FINDINGS=$previous \
-                                timeout -s KILL 20 "$beat_finder_dir/$1"
-                        printf '\nquptime-beat-status %s\n' $?
-                } &
-        } | timeout 22 cat | head -c 16384 | tr '\000\r\t' '?\n '
+        if [ -n "$beat_test" ]; then
+                { run_program "$1" 2>&1 >&3 3>&- | { remember "errors-$1" "$(tail -c 1000)"; }; } 3>&1 &
+        else
+                run_program "$1" &
+        fi | timeout 22 cat | head -c 16384 | tr '\000\r\t' '?\n '
 } </dev/null 2>/dev/null
 
 # Prints nothing after a success.
@@ -34,10 +45,11 @@ describe_program_failure() { # OUTPUT
         esac
 }
 
-# The nodes take the line "and more" for the end of all findings.
+# Removes colours, with the ways in which "tput sgr0" ends them. The nodes take "and more" for the end of all findings.
 clean_lines() {
-        sed -E 's/^ +//; s/ +$//; /^(quptime-beat-status .*|and more)?$/d' | cut -b 1-200 | tr ';\001-\011\013-\037' ',?' |
-                sort -u
+        colour=$(printf '\033[[][0-9:;?]*[A-Za-z]|\033[(]B|\017')
+        sed -E "s/$colour//g"'; s/^ +//; s/ +$//; /^(quptime-beat-status .*|and more)?$/d' | cut -b 1-200 |
+                tr ';\001-\011\013-\037' ',?' | sort -u
 }
 
 # The subject of "md0 is degraded" has one word, and that of "container shop is unhealthy" has two.
@@ -57,6 +69,10 @@ list_program_subjects() {
 # Ten findings leave room for those of the other finders.
 find_with_program() { # NAME
         output=$(capture_program "$1")
+        if [ "$output" = "${beat_newline}quptime-beat-status 0" ]; then
+                remember "lines-$1" ""
+                return
+        fi
         failure=$(describe_program_failure "$output")
         lines=$(printf '%s\n' "$output" | clean_lines)
         if [ -z "$failure" ]; then
@@ -81,7 +97,6 @@ write_whole_lines() {
 find_with_programs() {
         [ -e "$beat_finder_dir" ] || [ "$beat_finder_dir" != /etc/quptime-beat/finders ] || return 0
         ls "$beat_finder_dir/." >/dev/null 2>&1 || return
-        (umask 077 && mkdir -p "$beat_state_dir") 2>/dev/null
         list_programs | while IFS= read -r name; do
                 find_with_program "$name" | write_whole_lines &
         done | cat
@@ -90,7 +105,10 @@ find_with_programs() {
 advise_on_programs() {
         shipped=$(readlink -f "$0")
         shipped=${shipped%/*/*}/share/quptime-beat/finders/containers
-        list_programs | sed 's/^/Enabled finder: /'
+        list_programs | while IFS= read -r name; do
+                printf 'Enabled finder: %s\n' "$name"
+                recall "errors-$name" | tr '\001-\011\013-\037' '?' | sed 's/^/  /'
+        done
         case $findings in
         *'cannot be run'*) echo 'A finder needs "chmod +x", a first line such as "#!/bin/sh", and no CR at the ends of lines.' ;;
         esac
@@ -99,6 +117,9 @@ advise_on_programs() {
                 [ -e "$shipped" ] || echo "install -D src/beat/finders/containers $shipped   # in the source of quptime"
                 command -v dockerd >/dev/null || echo "systemctl enable --now podman.socket"
                 echo "mkdir -p $beat_finder_dir && ln -sf $shipped $beat_finder_dir"
+        fi
+        if [ -e "$beat_finder_dir/containers" ] || command -v dockerd >/dev/null; then
+                echo "Services of Docker Swarm are not watched, because each try is a new container. Probe their ports instead."
         fi
         if [ ! -e "$beat_finder_dir/raid" ] && grep -qs '^md' /proc/mdstat; then
                 echo 'This host has a RAID array. quptime-beat(1) shows the finder "raid" for it.'

@@ -28,13 +28,22 @@ property() { # NAME
         printf '%s\n' "$properties" | sed -n "s/^$1=//p"
 }
 
-has() { # NAME=REGULAR_EXPRESSION
-        printf '%s\n' "$properties" | grep -qxE "$1"
+has() { # NAME PATTERN...
+        value=$beat_newline$properties && value=${value#*"$beat_newline$1="} && value=${value%%"$beat_newline"*}
+        shift
+        for wanted; do
+                # shellcheck disable=SC2254
+                case $value in
+                $wanted) return 0 ;;
+                esac
+        done
+        return 1
 }
 
 # Prints the unit, the microseconds since the boot, and the job's result for these messages of systemd.
 read_journal() { # ARGUMENT...
         entries=$(ask journalctl --quiet --boot --output=export _PID=1 "$@") || return
+        [ -n "$entries" ] || return 0
         printf '%s\n\n' "$entries" | awk -F= '
                 { field[$1] = $2 }
                 $0 == "" && field["UNIT"] != "" {
@@ -61,9 +70,19 @@ describe_failure() {
         esac
 }
 
+# Podman runs each health check as a unit that is named after the container's ID. That unit is "failed" while the
+# container starts, even within its start period. Only the finder for containers knows what that means.
+is_podman_health_check() { # UNIT DESCRIPTION
+        container_id=${1%%[!0-9a-f]*}
+        case ${#container_id}:$2 in
+        64:*' healthcheck run '*"$container_id"*) return 0 ;;
+        esac
+        return 1
+}
+
 find_failed_units() {
-        printf '%s\n' "$units" | while read -r unit _ state _; do
-                if [ "$unit" = quptime-beat.service ] || is_ignored "$unit"; then
+        printf '%s\n' "$units" | while read -r unit _ state about; do
+                if [ "$unit" = quptime-beat.service ] || is_podman_health_check "$unit" "$about" || is_ignored "$unit"; then
                         continue
                 elif [ "$state" = failed ]; then
                         load_properties "$unit" Result,ExecMainStatus
@@ -93,22 +112,23 @@ list_restarts() { # FAILURES
 
 # With Restart=always, a service also waits after a success.
 waits_after_failure() {
-        has 'SubState=auto-restart.*' && ! has Result=success
+        has SubState 'auto-restart*' && ! has Result success
 }
 
 is_being_restarted() {
-        waits_after_failure || { has 'NRestarts=[1-9].*' && ! has 'ActiveState=(failed|inactive)'; }
+        waits_after_failure || { has NRestarts '[1-9]*' && ! has ActiveState failed inactive; }
 }
 
 # A try that has only begun is no recovery.
 may_fail_again() {
-        [ "$minutes" -gt 0 ] || [ "$now" -lt "$counts_until" ] || has 'SubState=start.*'
+        [ "$minutes" -gt 0 ] || [ "$now" -lt "$counts_until" ] || has SubState 'start*'
 }
 
 # With Restart=, a service can fail for ever and never be "failed". A few tries in one minute, as at boot, are normal.
 # With RestartSec=5s, the journal soon has failures in 3 minutes. With RestartSec=30min, 3 looks find the service waiting.
 find_restarting_services() {
         failures=$(read_journal --since=-10min MESSAGE_ID=d9b373ed55a64feb8242e02dbe79a49c) || report_unreadable_journal
+        [ -n "$failures" ] || contains "$units" " auto-restart" || has_notes restarts || return 0
         list_restarts "$failures" | (
                 fast=" keeps failing and restarting" slow=" has failed and is being restarted" notes=
                 while read -r unit minutes looks counts_until; do
@@ -116,7 +136,7 @@ find_restarting_services() {
                         load_properties "$unit" ActiveState,SubState,Result,NRestarts
                         if waits_after_failure; then
                                 looks=$((looks + 1)) counts_until=$((now + 600))
-                        elif is_being_restarted && has SubState=start; then # a slow try that has not succeeded yet
+                        elif is_being_restarted && has SubState start; then # a slow try that has not succeeded yet
                                 looks=$((looks + 1))
                         elif is_being_restarted && may_fail_again; then
                                 looks=0
@@ -162,13 +182,13 @@ has_run_since() { # UNIT MICROSECONDS
 
 # Podman's containers and init scripts are enabled by a generator. This replaces the loaded properties.
 is_meant_to_run() {
-        ! has 'UnitFileState=enabled.*' || return 0
-        if has UnitFileState=generated && has '(WantedBy|RequiredBy)=.*\.target.*'; then
+        ! has UnitFileState 'enabled*' || return 0
+        if has UnitFileState generated && { has WantedBy '*.target*' || has RequiredBy '*.target*'; }; then
                 return 0
         fi
         for timer in $(property TriggeredBy | tr ' ' '\n' | unquote | grep '\.timer$'); do
                 load_properties "$timer" ActiveState
-                ! has ActiveState=active || return 0
+                ! has ActiveState active || return 0
         done
         return 1
 }
@@ -182,15 +202,16 @@ unquote() {
 find_missed_starts() {
         missed_start=" did not start, because a dependency failed"
         missed=$(read_journal --lines=1000 JOB_TYPE=start JOB_RESULT=dependency) || report_unreadable_journal
+        [ -n "$missed$previous" ] || has_notes starts || return 0
         list_missed_starts "$missed" | (
                 notes=
                 times=InactiveExitTimestampMonotonic,ActiveExitTimestampMonotonic,ConditionTimestampMonotonic
                 while read -r unit missed_at; do
                         ! is_ignored "$unit" || continue
                         load_properties "$unit" "ActiveState,UnitFileState,WantedBy,RequiredBy,TriggeredBy,$times"
-                        if has ActiveState=activating; then # it has not recovered yet
+                        if has ActiveState activating; then # it has not recovered yet
                                 was_found "$unit" "$missed_start"
-                        elif has ActiveState=inactive && ! has_run_since "$unit" "$missed_at" && is_meant_to_run; then
+                        elif has ActiveState inactive && ! has_run_since "$unit" "$missed_at" && is_meant_to_run; then
                                 print_finding "$unit" "$missed_start"
                         else
                                 continue

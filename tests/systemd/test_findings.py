@@ -79,6 +79,36 @@ def test_a_start_that_fails_on_a_dependency():
         assert look() == []
 
 
+def test_only_the_health_checks_of_podman_are_skipped():
+    container = "abc0" * 16
+    with server(container) as (node, look):
+        try:
+            for suffix, about in ("", "healthcheck run"), ("-338f51ff9205a07", "healthcheck run"), ("-1", "export"):
+                node.run("systemd-run", "--wait", f"--unit={container}{suffix}",
+                         f"--description=/usr/bin/podman {about} {container}", "false", check=False)
+            assert look() == ["-1.service: exit status 1"]
+        finally:
+            node.systemctl("reset-failed", f"{container}*")
+
+
+def test_a_stopped_engine_is_not_started():
+    """The units are arranged as those of Docker. test_containers.py has the real engine."""
+    stopped = ["cannot be listed through /run/docker.sock, because docker.service is not running"]
+    with server("containers ") as (node, look):
+        write(node, {"docker.socket": "[Socket]\nListenStream=/run/docker.sock\nRemoveOnStop=yes",
+                     "docker.service": "[Service]\nExecStart=sleep infinity" + WANTED})
+        node.sh("install -D /dev/stdin /etc/quptime-beat/finders/containers; systemctl start docker.socket;"
+                "systemctl enable --runtime docker", input=(bed.ROOT / "src/beat/finders/containers").read_text())
+        try:
+            assert [look(), look(), look()] == [[], [], stopped]
+            node.sh(FORGET_AS_IN_A_REBOOT)
+            assert look() == stopped
+            node.systemctl("disable", "--runtime", "docker")
+            assert look() == [] and not node.is_active("docker")
+        finally:
+            node.sh("systemctl stop docker.socket docker; find /run/systemd/system -name 'docker.*' -delete")
+
+
 def mount_disk(node, name, kind, old_errors=0):
     """Returns the disk, which is a file in memory."""
     disk = open(os.memfd_create(name, os.MFD_ALLOW_SEALING), "wb")

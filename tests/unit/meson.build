@@ -41,6 +41,15 @@ test(
         timeout: 300,
 )
 test(
+        'beat-disks',
+        python,
+        args: ['-B', files('beat/test_disks.py')],
+        suite: ['unit', 'plain', 'slow'],
+        protocol: 'tap',
+        timeout: 900,
+        env: {'QUPTIME_BUILD': meson.project_build_root(), 'QUPTIME_PATIENCE': patience},
+)
+test(
         'beat-finders',
         python,
         args: ['-B', files('beat/test_finders.py')],

@@ -46,6 +46,28 @@ def a_bad_finder_hides_no_other(server):
                      "finder stuck does not finish", "found"}, found
 
 
+def colours_and_a_byte_order_mark(server):
+    assert look_with(server, red=r"printf '\033[1;31mmd0\033(B\033[m is gone\n\033[0m'") == {"md0 is gone"}
+    (server.dir / "finders" / "red").write_text('#!/bin/bash\nnames=(md1); echo "$names is gone"\n', "utf-8-sig")
+    assert look_with(server) == {"md1 is gone"}
+
+
+def the_advice_skips_each_finding(server):
+    def test(*ignored):
+        (server.dir / "mine").write_text("\n".join(["/*", *ignored]))
+        return server.look("--test", "--finder-dir", server.dir / "finders", "--ignore-file", server.dir / "mine")
+
+    server.urls.write_text(server.node.url)
+    look_with(server, containers="echo container shop is unhealthy; echo md0: gone", bad="echo no luck >&2; exit 3")
+    server.fail_units("a.service")
+    assert test("shop", "container shop is unhealthy", "finder")[0].count(";") == 3
+    assert server.said.count("ignores nothing") == 3 and "bad\n  no luck\n" in server.said, server.said
+    assert "Swarm" in server.said and f"remove that finder from {server.dir}/finders" in server.said
+    lines = re.findall(r"add this line to \S+ (.*)", server.said)
+    assert lines == ["a.service", "container shop", "md0"]
+    assert test(*lines) == ["finder bad has failed with exit status 3"]
+
+
 def the_raid_finder_of_the_manual(server):
     example = re.search(r"#!/bin/sh\n(.*?)\.EE", (ROOT / "man" / "quptime-beat.1").read_text(), re.S)[1]
     for name, n_missing in ("md0", 0), ("md1", 1):
@@ -78,12 +100,14 @@ class Engine(socketserver.UnixStreamServer):
         host.callback(self.shutdown)
 
     def put(self, name, status="running", *, health=None, error="", restarts=0, policy="always", tries=0, version=0,
-            remove=False, labels=None):
+            remove=False, labels=None, started=0, passed=0):
+        log = [{"Start": f"2026-01-01T00:{passed:02}:01Z", "ExitCode": 0, "Output": "{\n"},
+               {"Start": f"2026-01-01T00:{started:02}:02Z", "ExitCode": 1, "Output": ""}]
         self.containers[name] = {
             "Id": hashlib.sha256(f"{name}{version}".encode()).hexdigest(),
             "Args": ['"},"State":{"Status":"created"', "C:\\", "", '\\"', ":"],
-            "State": {"Status": status, "ExitCode": 137, "Error": error,
-                      **({"Health": {"Status": health, "Log": [{"ExitCode": 0, "Output": "{\n"}]}} if health else {})},
+            "State": {"Status": status, "ExitCode": 137, "Error": error, "StartedAt": f"2026-01-01T00:{started:02}:00Z",
+                      **({"Health": {"Status": health, "Log": log}} if health else {})},
             "Name": f"/{name}", "RestartCount": restarts, "Mounts": [{"Name": "data"}], "Config": {"Labels": labels},
             "HostConfig": {"RestartPolicy": {"Name": policy, "MaximumRetryCount": tries}, "AutoRemove": remove}}
 
@@ -128,6 +152,23 @@ def troubles_of_containers(server):
     assert [engine.look() for _ in range(9)] == [["loop keeps restarting"]] * 8 + [[]]
 
 
+def restarts_by_another_program(server):
+    """No look sees any of them healthy or unhealthy."""
+    engine = Engine(server)
+    fast, slow = (f"{name} is restarted and never gets healthy" for name in ("fast", "slow"))
+    for minute, expected in enumerate([[]] * 3 + [[fast]] * 6 + [[fast, slow]]):
+        engine.put("fast", "stopping" if minute == 5 else "running", health="starting", started=minute)
+        engine.put("slow", health="starting", started=minute // 4)
+        engine.put("passes-between-looks", health="starting", started=minute, passed=minute)
+        engine.put("restarted-once", health="starting", started=min(minute, 1))
+        engine.put("deployed", health="starting", started=minute, version=minute)
+        engine.put("unchecked", started=minute)
+        assert engine.look() == expected, minute
+    engine.put("fast", "exited", health="unhealthy", started=9)
+    engine.put("slow", health="healthy", started=2)
+    assert engine.look() == [fast] and engine.look() == []
+
+
 def a_reboot_is_no_recovery(server):
     engine = Engine(server)
     engine.put("sick", health="starting")
@@ -159,7 +200,8 @@ def deployments_cause_nothing(server):
 
 
 CASES = (each_line_is_a_finding, a_bad_finder_hides_no_other, the_raid_finder_of_the_manual, troubles_of_containers,
-         a_reboot_is_no_recovery, the_advice_replaces_a_broken_link, deployments_cause_nothing)
+         a_reboot_is_no_recovery, the_advice_replaces_a_broken_link, deployments_cause_nothing,
+         colours_and_a_byte_order_mark, the_advice_skips_each_finding, restarts_by_another_program)
 
 if __name__ == "__main__":
     harness.main({f"test_{case.__name__}_{shell}": functools.partial(with_server, case, shell)

@@ -442,7 +442,7 @@ def full_file_systems(server):
         disk ignored 400k; disk fine 360k; disk hidden 400k; mount -t tmpfs none hidden
         disk cdrom 400k; mount -o remount,bind,ro cdrom
         disk mail 0; cd mail; touch $(seq 18)""") == [
-        "/mnt/mail has used over 90 % of its inodes; /mnt/my 1,disk is over 90 % full"]
+        "/mnt/mail has run out of inodes; /mnt/mail has used over 90 % of its inodes; /mnt/my 1,disk is over 90 % full"]
     server.replace("systemctl", "#!/bin/sh\nexit 0\n")
     full = ["/mnt/var is over 90 % full"]
     for percent, sent in (96, full), (97, []), (89, []), (88, [""]), (89, []):
@@ -491,7 +491,7 @@ def test_a_full_tmp_with_an_old_bash():
         server.fail_units("old-one.service")
         server.env |= {"BASH_COMPAT": "50", "TMPDIR": "/mnt"}
         fill = "mount -t tmpfs -o size=4k none /mnt; cd /mnt; head -c 4k /dev/zero >f"
-        assert server.look(mounts=fill) == ["/mnt is over 90 % full"]
+        assert server.look(mounts=fill) == ["/mnt is full; /mnt is over 90 % full"]
     return None
 
 

@@ -1,0 +1,65 @@
+# SPDX-License-Identifier: LGPL-2.1-or-later
+# shellcheck shell=sh disable=SC2034,SC2154 # variables are checked in the joined script
+# ---- host: the advice of --test ----
+
+matches_any() ( # LINE PATTERN, with the names as the input
+        while IFS= read -r name; do
+                ! matches "$name" "$1" "$2" || exit 0
+        done
+        exit 1
+)
+
+test_ignore_file() {
+        if [ -n "$ignored" ]; then
+                names=$(list_unit_names && list_mount_points && list_program_subjects)
+                printf '%s\n' "$ignored" | while read -r line && read -r pattern; do
+                        case $pattern in
+                        'container '*' '*) ;; # a whole finding
+                        'container '*) continue ;; # only broken ones are known
+                        esac
+                        printf '%s\n' "$names" 2>/dev/null | matches_any "$line" "$pattern" ||
+                                warn "$beat_ignore_file: \"$pattern\" ignores nothing." \
+                                        'A line is a unit, a watched mount point, "container NAME", or the first word of a finding.'
+                done
+        elif [ -e "$beat_ignore_file" ] || [ "$beat_ignore_file" != /etc/quptime-beat/ignore ]; then
+                cat "$beat_ignore_file" >/dev/null 2>&1 || warn "Cannot read $beat_ignore_file, so nothing is ignored."
+        fi
+}
+
+# findings_remedies() in src/model/findings.c tells the same kinds apart for a notification.
+advise_on_skipping() { # FINDING
+        case $1 in
+        'systemd does not answer' | 'units cannot be checked' | 'file systems cannot be checked' | 'finders cannot be checked')
+                echo "\"$1\" cannot be skipped, because it hides other findings. See quptime-beat(1)."
+                return
+                ;;
+        'finder '*)
+                printf 'To skip "%s", remove that finder from %s.\n' "$1" "$beat_finder_dir"
+                return
+                ;;
+        'container '*) subject=${1#* } && subject="container ${subject%% *}" ;;
+        *) subject=${1%% *} && subject=${subject%:} ;;
+        esac
+        # A mount point may have spaces.
+        mount=$(list_mount_points | finding=$1 awk 'index(ENVIRON["finding"], $0 " ") == 1' | sort | tail -n 1)
+        printf 'To skip a finding, add this line to %s: %s\n' "$beat_ignore_file" "${mount:-$subject}"
+}
+
+print_advice() {
+        load_mount_table
+        test_ignore_file
+        if [ -n "$findings" ]; then
+                printf '%s\n' "$findings" | while IFS= read -r finding; do
+                        advise_on_skipping "$finding"
+                done | sort -u
+                ! has_systemd || echo 'To clear an old failure of a unit, run "systemctl reset-failed".'
+        fi
+        advise_on_programs
+        if list_mounts | grep -q '^zfs '; then
+                warn "ZFS pools are not measured, only their datasets. A pool can be almost full without a finding."
+        fi
+        if ! timeout 20 systemctl cat quptime-beat.timer >/dev/null 2>&1; then
+                echo 'This host has no quptime-beat.timer. It needs this line in "crontab -e" instead, with your options:'
+                echo "* * * * * $(readlink -f "$0") host >/dev/null 2>&1"
+        fi
+} >&2

@@ -1,0 +1,76 @@
+# SPDX-License-Identifier: LGPL-2.1-or-later
+# shellcheck shell=sh disable=SC2034,SC2154 # variables are checked in the joined script
+# ---- host: file systems that should be mounted ----
+
+# Prints each local mount point of /etc/fstab that the mount table lacks, for "printf %b". See fstab(5).
+# An ext4 on iSCSI has the option _netdev, but is a disk like any other.
+list_absent_mounts() {
+        printf '%s\n' "$mount_table" | awk '
+                function has_option(name) { return index("," $4 ",", "," name ",") }
+                function is_on_demand() {
+                        return has_option("noauto") > has_option("auto") || $4 ~ /systemd\.automount/ || $3 == "autofs"
+                }
+                function is_remote() {
+                        if ($1 ~ /^(\/dev\/|[A-Z]+=)/) return 0
+                        if ($3 ~ /^(nfs4?|cifs|smb3|smbfs|ceph|glusterfs|davfs|afs|lustre)$/ || has_option("_netdev")) return 1
+                        return $3 ~ /^(fuse|sshfs|s3fs|gcsfuse|rclone)/ && $1 !~ /^([a-z]+#)?\//
+                }
+                { is_mounted[$5] = 1 }
+                END {
+                        while ((getline <"/etc/fstab") > 0) {
+                                sub(/\r$/, "")
+                                is_entry = NF >= 3 && $1 !~ /^[^!-~]*#/ && $2 ~ /^\// # a byte order mark may come first
+                                if (!is_entry || $3 ~ /^(swap|ignore)$/ || is_on_demand() || is_remote()) continue
+                                path = $2; gsub(/\/+/, "/", path); sub(/\/$/, "", path)
+                                if (path == "" || path in is_mounted) continue
+                                gsub(/\\/, "&0", path)
+                                print path
+                        }
+                }'
+}
+
+# Prints the type of the uppermost mount there, if there is one.
+print_mount_type() { # PATH
+        printf '%s\n' "$mount_table" | path=$1 awk '
+                { point = $5; gsub(/\\040/, " ", point) }
+                point == ENVIRON["path"] { sub(/.* - /, ""); type = $1 }
+                END { print type }'
+}
+
+# With /home -> var/home, fstab has the first name and the mount table has the second. This follows the links one name
+# at a time, because "readlink -f" would trigger an automount on its way.
+is_mounted_through_links() { # PATH
+        reached='' ahead=$1/ n_links=0
+        while [ -n "$ahead" ]; do
+                step=${ahead%%/*} ahead=${ahead#*/}
+                case $step in
+                '' | .) continue ;;
+                ..) reached=${reached%/*} && continue ;;
+                esac
+                { [ "$n_links" -lt 8 ] && [ "$(print_mount_type "$reached")" != autofs ]; } || return 1
+                target=$(unless_hanging readlink "$reached/$step") || return 1
+                case $target in
+                '') reached=$reached/$step && continue ;;
+                /*) reached= ;;
+                esac
+                ahead=$target/$ahead n_links=$((n_links + 1))
+        done
+        [ -n "$(print_mount_type "$reached")" ]
+}
+
+# A boot does not wait for a disk with "nofail". For four minutes, such a disk only keeps the findings that it had.
+# So the next look reports it within five.
+find_missing_disks() {
+        absent=$(list_absent_mounts) || return
+        [ -n "$absent" ] || return 0
+        printf '%s\n' "$absent" | while read -r escaped; do
+                mount=$(printf %b "$escaped")
+                if is_ignored "$mount" || is_mounted_through_links "$mount"; then
+                        continue
+                elif [ "$now" -ge 240 ]; then
+                        print_finding "$mount" " is not mounted"
+                else
+                        was_found "$mount" " " || continue
+                fi
+        done
+}

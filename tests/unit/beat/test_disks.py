@@ -1,0 +1,95 @@
+# SPDX-License-Identifier: LGPL-2.1-or-later
+"""Disks that are missing or full, and what a look at many disks costs."""
+
+import functools
+import os
+import shutil
+
+from test_script import can_mount, harness, with_server
+
+FSTAB = r"""# /mnt/comment ext4
+LABEL=a /mnt/gone/ ext4 defaults,nofail 0 2
+  UUID=b /mnt//my\040disk xfs _netdev
+/mnt/a:/mnt/b /mnt/pool fuse.mergerfs defaults
+/srv /mnt/unbound none bind
+/dev/c /mnt/loop ext4
+#/dev/d /mnt/old ext4 defaults
+/dev/e /mnt/swap swap sw
+/dev/f /mnt/usb auto user,noauto
+/dev/g /mnt/lazy ext4 x-systemd.automount,nofail
+/dev/h /mnt/ignored ext4 defaults
+nas:/i /mnt/nfs nfs4 defaults
+//nas/j /mnt/smb cifs defaults
+me@nas: /mnt/ssh fuse.sshfs defaults
+/dev/k /mnt/read\040only ext4 ro
+/srv /mnt/bound none bind
+/dev/l /mnt/link/bound ext4 defaults
+"""
+
+
+def look(server, *options, fstab="", uptime=9999, mounts="true"):
+    (server.dir / "fstab").write_text(fstab, "utf-8-sig", newline="\r\n")
+    (server.dir / "uptime").write_text(f"{uptime}.00 0.00\n")
+    server.urls.write_text(server.node.url)
+    server.fail_units()
+    return server.look(*options, mounts=f"{mounts}; mount --bind ~/uptime /proc/uptime; mount --bind ~/fstab /etc/fstab")
+
+
+def missing_disks(server):
+    body, = look(server, "--test", fstab=FSTAB, mounts="""
+        mkdir 'read only' bound gone; mount -t tmpfs -o ro none 'read only'; mount --bind gone bound
+        ln -s /mnt/relative link; ln -s ../mnt relative; ln -s loop loop""")
+    assert body == "; ".join(f"/mnt/{name} is not mounted" for name in ("gone", "loop", "my disk", "pool", "unbound")), body
+    assert "ignore: /mnt/my disk\n" in server.said and '"/mnt/ignored/" ignores nothing' not in server.said
+
+
+def a_boot_delays_only_new_findings(server):
+    old, new = "/dev/a /mnt/old ext4\n", "/dev/b /mnt/new ext4\n"
+    assert look(server, fstab=old) == look(server, fstab=old + new, uptime=20) == ["/mnt/old is not mounted"]
+    assert look(server, fstab=old + new, uptime=240) == ["/mnt/new is not mounted; /mnt/old is not mounted"]
+
+
+def no_automount_is_entered(server):
+    """Not every kernel has autofs, so the mount table is imitated."""
+    server.replace("cat", """#!/bin/sh
+        [ "$1" != /proc/self/mountinfo ] || echo '98 1 0:98 / /mnt/lazy rw shared:1 - autofs systemd-1 rw,direct'
+        exec /bin/cat "$@" """)
+    server.replace("timeout", '#!/bin/sh\necho "$@" >>~/commands; exec /usr/bin/timeout "$@"')
+    assert look(server, fstab="/dev/a /mnt/link/a ext4", mounts="ln -s lazy link") == ["/mnt/link/a is not mounted"]
+    commands = (server.dir / "commands").read_text().splitlines()
+    assert [line for line in commands if "lazy" in line or "link/" in line] == ["-s KILL 11 readlink /mnt/lazy"]
+
+
+def a_full_disk_is_a_further_finding(server):
+    def leave(free, size=1000, inodes="0 0"):
+        server.replace("stat", f"#!/bin/sh\necho {size} {free} {free} {inodes}\n")
+        return look(server)
+
+    over = "/mnt is over 90 % full"
+    assert leave(20) == [over] and leave(5) == [f"/mnt is full; {over}"] and leave(25) == []
+    assert leave(10**6, size=10**9, inodes=f"{2**64 - 1} {2**64 - 9}") == [over]
+    assert leave(500, inodes="20 0") == ["/mnt has run out of inodes; /mnt has used over 90 % of its inodes"]
+
+
+def one_bad_disk_hides_no_other(server):
+    server.replace("ls", '#!/bin/sh\ncase $* in */mnt/bad*) echo "ls: /mnt/bad: Input/output error" ;; esac\n')
+    mounts = "for d in bad full; do mkdir $d; mount -t tmpfs -o size=4k none $d; done; echo >full/f"
+    assert look(server, mounts=mounts) == ["/mnt/bad gives errors; /mnt/full is full; /mnt/full is over 90 % full"]
+
+
+def a_healthy_look_starts_few_processes(server):
+    """In a new PID namespace, the last process ID is their number."""
+    look(server)
+    server.script = [shutil.which("unshare"), "-pf", "/bin/sh", "-c", '"$@"; /bin/sh -c "echo \\$\\$"', "sh", *server.script]
+    assert look(server, mounts="for d in $(seq 20); do mkdir $d; mount -t tmpfs none $d; done") == []
+    print("# processes:", int(server.said))
+    assert int(server.said) <= 90
+
+
+CASES = (missing_disks, a_boot_delays_only_new_findings, no_automount_is_entered, a_full_disk_is_a_further_finding,
+         one_bad_disk_hides_no_other, a_healthy_look_starts_few_processes)
+
+if __name__ == "__main__":
+    harness.main({f"test_{case.__name__}_{shell}": functools.partial(with_server, case, shell)
+                  for case in CASES for shell in ("dash", "bash", "busybox")},
+                 skip=None if can_mount() and os.path.exists("/etc/fstab") else "needs a mount namespace and /etc/fstab")
