@@ -97,21 +97,35 @@ static bool is_lower_bound(const Account *account, const Balance *balance) {
         return balance->unobserved.total > 0 || account->onset == ONSET_UNKNOWN;
 }
 
+/* A server reports a repair at once, and repeats that report until a node takes it. So its findings outlast
+ * a gap, and the gap does not make the next report late. With findings at 10:00 and no master from 10:08 to
+ * 10:13, a repair that is reported at 10:14 ends 9 minutes down. */
+static bool findings_still_hold(const LastEvidence *report, const Skipped *gap, usec_t instant) {
+        const usec_t away = usec_sub(gap->to, MAX(gap->from, report->at));
+
+        return usec_sub(instant, report->at) <= usec_add(report->trusted_for, away);
+}
+
 /* A plain duration may be off by a short pause. One that is called a lower bound anyway may not. */
+static bool failed_probe_still_holds(const LastEvidence *probe, bool is_bound, usec_t instant) {
+        return usec_sub(instant, probe->at) <= (is_bound ? HISTORY_BLIND_MIN_USEC : probe->trusted_for);
+}
+
 usec_t account_unconfirmed(
                 const Incident *incident, const Skipped *skipped, usec_t instant, bool is_left_down) {
         const Account *account = incident_account(incident);
         Balance balance;
-        bool is_bound;
+        bool is_trusted;
 
         if (!account || !account->evidence)
                 return 0;
         balance = balance_at(incident, skipped, instant);
-        is_bound = is_left_down || is_lower_bound(account, &balance);
-        if (usec_sub(instant, account->evidence->at) <=
-                        (is_bound ? HISTORY_BLIND_MIN_USEC : account->evidence->trusted_for))
-                return 0;
-        return usec_sub(balance.down, account->evidence->down);
+        if (incident->transition->check->type == CHECK_BEAT)
+                is_trusted = findings_still_hold(account->evidence, skipped, instant);
+        else
+                is_trusted = failed_probe_still_holds(account->evidence,
+                                is_left_down || is_lower_bound(account, &balance), instant);
+        return is_trusted ? 0 : usec_sub(balance.down, account->evidence->down);
 }
 
 /* Frequent probes commit no evidence, so the caller says how much watched time before the instant lacks it.
