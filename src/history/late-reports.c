@@ -2,6 +2,7 @@
 #include "history/late-reports.h"
 
 #include "cluster/changed-checks.h"
+#include "cluster/silent.h"
 #include "model/beat.h"
 
 #define PUNCTUAL_USEC (2 * USEC_PER_MINUTE) /* a server looks once a minute, and may need a second attempt */
@@ -12,48 +13,62 @@ static usec_t tolerance(const Check *check) {
         return CLAMP(check->every / 5, HISTORY_BLIND_MIN_USEC, PUNCTUAL_USEC);
 }
 
-/* When the wait for the beat after `last` has ended, by the cluster's clock. 0: it has not ended. */
-static usec_t end_of_wait(const Value *after, const Beat *last) {
-        const Beat *beat = value_object(after, RECORD_BEAT, last->check_id);
-        const CheckStatus *status = value_object(after, RECORD_STATUS, last->check_id);
-
-        if (beat && beat->number != last->number)
-                return beat->at;
-        return status && status->state == CHECK_DOWN ? status->since : 0;
-}
-
-/* Since when the check was up without evidence, if this commit ends a long such time. Otherwise 0. An excuse
- * of the missed beat plays no part: it prevents DOWN, but is no sign of life. */
-static usec_t overdue_since(const Value *before, const Value *after, const char *check_id) {
-        const Check *check = value_object(after, RECORD_CHECK, check_id);
-        const CheckStatus *status = value_object(before, RECORD_STATUS, check_id);
-        const Beat *last = value_object(before, RECORD_BEAT, check_id);
+usec_t late_report_since(const Value *value, const char *check_id, usec_t now) {
         _cleanup_(calendar_freep) Calendar *calendar = NULL;
+        const Check *check = value_is_server(value, check_id) ? value_object(value, RECORD_CHECK, check_id)
+                                                              : NULL;
+        const Beat *last;
         usec_t due;
 
-        if (!check || !value_is_server(before, check_id) || !status || status->state != CHECK_UP)
+        if (!check || check->disabled || server_is_silent(value, check_id))
                 return 0;
+        last = value_object(value, RECORD_BEAT, check_id);
         calendar = beat_calendar_new(check);
         due = beat_expected_after(check, calendar, last, last->at);
-        if (usec_sub(end_of_wait(after, last), due) <= tolerance(check))
+        return usec_sub(now, due) > tolerance(check) ? due : 0;
+}
+
+static usec_t history_ahead(const Value *value) {
+        const History *history = value_history(value);
+
+        return history ? history->ahead : 0;
+}
+
+/* An excuse of the missed beat plays no part: it prevents DOWN, but is no sign of life. */
+uint64_t late_report_doubt(const Value *value, const char *check_id, uint64_t second) {
+        const usec_t ahead = history_ahead(value);
+        const usec_t due = late_report_since(value, check_id, usec_sub(second * USEC_PER_SEC, ahead));
+        const CheckStatus *status = due > 0 ? value_object(value, RECORD_STATUS, check_id) : NULL;
+
+        if (!status || status->state != CHECK_UP)
                 return 0;
-        return MAX(due, status->since);
+        return usec_add(MAX(due, status->since), ahead) / USEC_PER_SEC;
+}
+
+/* A report may have waited for its commit. */
+static uint64_t end_of_wait(
+                const Entries *entries, const Value *before, const Value *after, const char *id) {
+        const Beat *last = value_object(before, RECORD_BEAT, id),
+                   *beat = value_object(after, RECORD_BEAT, id);
+
+        if (last && beat && beat->number > last->number)
+                return usec_add(beat->at, history_ahead(before)) / USEC_PER_SEC;
+        return entries->at;
 }
 
 /* Readers take only the result of each entry. So the blind time begins in one entry, and ends in the next.
  * If that entry also begins an outage, the blind time ends at the outage's date. */
 void late_reports_add(Entries *entries, const Value *before, const Value *after) {
-        g_autoptr(GPtrArray) ids =
-                        changed_checks(before, after, RECORD_BIT(RECORD_BEAT) | RECORD_BIT(RECORD_STATUS));
+        g_autoptr(GPtrArray) ids = changed_checks(before, after,
+                        RECORD_BIT(RECORD_CHECK) | RECORD_BIT(RECORD_BEAT) | RECORD_BIT(RECORD_STATUS));
         g_autoptr(GPtrArray) late = g_ptr_array_new();
-        const History *history = value_history(before);
         const uint64_t earliest = usec_sub(entries->at, HISTORY_MARK_BACKDATE_SEC);
 
         FOREACH (char, id, ids) {
-                const usec_t due = overdue_since(before, after, id);
-                const uint64_t since = usec_add(due, history ? history->ahead : 0) / USEC_PER_SEC;
+                const uint64_t since =
+                                late_report_doubt(before, id, end_of_wait(entries, before, after, id));
 
-                if (due == 0 || since >= entries->at)
+                if (since == 0 || since >= entries->at || late_report_doubt(after, id, entries->at) == since)
                         continue;
                 entries_add(entries, &(HistoryEvent){ .kind = HISTORY_BLIND,
                                                      .check = id,

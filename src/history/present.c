@@ -3,6 +3,7 @@
 
 #include "alerts/account.h"
 #include "alerts/last-evidence.h"
+#include "history/late-reports.h"
 
 /* Of two seconds for one check, the earlier one stays. */
 static void put_second(GHashTable *table, const char *check_id, int64_t second) {
@@ -34,6 +35,22 @@ static void find_last_evidence(Present *present, const KnowledgeNow *now) {
         }
 }
 
+/* A node that is not current may only lack the report, so it judges by the end of its record. */
+static void find_late_reports(Present *present, const KnowledgeNow *now) {
+        const Value *value = consensus_committed(now->consensus);
+        const uint64_t second = MAX(
+                        (uint64_t) present->until, present->is_current ? now->realtime / USEC_PER_SEC : 0);
+        size_t n;
+        Record *const *beats = value_slice(value, RECORD_BEAT, &n);
+
+        for (size_t i = 0; i < n; i++) {
+                const uint64_t doubt = late_report_doubt(value, beats[i]->id, second);
+
+                if (doubt > 0)
+                        put_second(present->stale, beats[i]->id, (int64_t) doubt);
+        }
+}
+
 /* The master records some seconds later that a check has no verdict. The state "unknown" needs no record. */
 static void find_stale(Present *present, const KnowledgeNow *now, int64_t recorded_until) {
         g_autoptr(GArray) list = verdict_unprobed(now->verdict, now->boottime);
@@ -62,6 +79,7 @@ Present *present_new(const KnowledgeNow *now, const Skipped *skipped) {
                 .failed = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, g_free),
         };
         find_last_evidence(present, now);
+        find_late_reports(present, now);
         if (!present->is_current)
                 return present;
 

@@ -9,7 +9,8 @@
  * the page all have 25 s at 14:00:21.
  *
  * Nothing is continued beyond its evidence: neither an outage in a long pause between its probes
- * (alerts/last-evidence.h), nor an unstable period after its last failed probe.
+ * (alerts/last-evidence.h), nor an unstable period after its last failed probe, nor the time up of a server
+ * whose report is late (history/late-reports.h).
  *
  * A Present borrows nothing, so it may pass to another thread. Instants are Unix seconds. */
 

@@ -6,6 +6,7 @@
 
 #include "archives.h"
 #include "core/history.h"
+#include "history/late-reports.h"
 #include "model/beat.h"
 #include "model/level.h"
 #include "wire/codec.h"
@@ -244,6 +245,107 @@ static void reboot(void) {
         host_start(0);
 }
 
+static void begin_findings(usec_t then_wait) {
+        begin(1, SERVER);
+        report(/* has_failed= */ false, /* is_server= */ true, MINUTE);
+        report(/* has_failed= */ true, /* is_server= */ true, then_wait);
+}
+
+static void test_findings_outlast_a_reboot(void) {
+        begin_findings(3 * MINUTE);
+        reboot();
+        cluster_play(4 * MINUTE + 10 * SEC);
+        report(/* has_failed= */ false, /* is_server= */ true, MINUTE);
+        assert_history("down 7 or more, not observed 2");
+        assert_last_mail("^was down for 7 min \\d+ s or more");
+
+        report(/* has_failed= */ true, /* is_server= */ true, 8 * MINUTE);
+        report(/* has_failed= */ false, /* is_server= */ true, 11 * MINUTE);
+        assert_history("down 15 or more, not observed 2");
+        assert_last_mail("^was down for 15 min \\d+ s or more");
+        end();
+}
+
+/* The node misses the report that is due, and in the second play also the deadline. */
+static void test_repair_during_a_reboot(void) {
+        for (unsigned away = 5; away <= 35; away += 30) {
+                g_autofree char *expected = g_strdup_printf("down 9 or more, not observed %u", away);
+
+                begin_findings(9 * MINUTE);
+                host_stop_cleanly(0);
+                cluster_play(away * MINUTE);
+                host_start(0);
+                cluster_play(20 * SEC);
+                report(/* has_failed= */ false, /* is_server= */ true, MINUTE);
+                assert_history(expected);
+                assert_last_mail("^was down for 9 min( \\d+ s)? or more");
+                end();
+        }
+}
+
+static void test_monitoring_ends_with_findings(void) {
+        begin_findings(8 * MINUTE);
+        assert_done(cluster_change(CHANGE_EDIT, "check", "web", "{'disabled':true}"));
+        cluster_play(MINUTE);
+        assert_history("down 8 or more, not observed 0");
+        end();
+}
+
+static usec_t minutes_late(void) {
+        const usec_t now = cluster_now().realtime;
+
+        return (now - (late_report_since(cluster_value(), "web", now) ?: now)) / MINUTE;
+}
+
+static void test_late_server(void) {
+        begin(3, SERVER);
+        report(/* has_failed= */ false, /* is_server= */ true, 11 * MINUTE + 50 * SEC);
+        assert_history("down 0, not observed 0");
+        g_assert_cmpuint(minutes_late(), ==, 0);
+
+        assert_mails(3 * MINUTE + 10 * SEC, "");
+        assert_history("down 0, not observed 5");
+        g_assert_cmpuint(minutes_late(), ==, 5);
+        g_assert_cmpint(cluster_state("web"), ==, CHECK_UP);
+
+        assert_mails(6 * MINUTE, "DOWN web");
+        assert_history("down 11 or more, not observed 0");
+        g_assert_cmpuint(minutes_late(), ==, 0);
+        end();
+}
+
+static void test_late_with_findings(void) {
+        begin_findings(15 * MINUTE);
+        g_assert_cmpuint(minutes_late(), ==, 5);
+        cluster_play(6 * MINUTE);
+        g_assert_cmpuint(minutes_late(), ==, 0);
+        end();
+}
+
+/* Its grace time includes its run. */
+static void test_job_is_never_late(void) {
+        begin(1, SERVER);
+        report(/* has_failed= */ false, /* is_server= */ false, 15 * MINUTE);
+        assert_history("down 0, not observed 0");
+        g_assert_cmpuint(minutes_late(), ==, 0);
+        end();
+}
+
+static void test_late_time_outlasts_an_edit(void) {
+        static const char *const edits[] = { "{'disabled':true}", "{'every':'1h'}", NULL };
+
+        for (size_t i = 0; i < G_N_ELEMENTS(edits); i++) {
+                begin(1, SERVER);
+                report(/* has_failed= */ false, /* is_server= */ true, 15 * MINUTE);
+                assert_done(cluster_change(
+                                edits[i] ? CHANGE_EDIT : CHANGE_REMOVE, "check", "web", edits[i]));
+                cluster_play(2 * MINUTE);
+                assert_history("down 0, not observed 5");
+                g_assert_cmpuint(minutes_late(), ==, 0);
+                end();
+        }
+}
+
 /* The target is repaired just after a probe, so most of a minute passes until the next. */
 static void test_frequent_probes(void) {
         for (int ends_in_gap = 0; ends_in_gap <= 1; ends_in_gap++) {
@@ -395,5 +497,12 @@ int main(int argc, char **argv) {
         g_test_add_func("/last-evidence/reminder-after-a-repair", test_reminder_after_a_repair);
         g_test_add_func("/last-evidence/monitoring-ends-after-a-repair",
                         test_monitoring_ends_after_a_repair);
+        g_test_add_func("/last-evidence/findings-outlast-a-reboot", test_findings_outlast_a_reboot);
+        g_test_add_func("/last-evidence/repair-during-a-reboot", test_repair_during_a_reboot);
+        g_test_add_func("/last-evidence/monitoring-ends-with-findings", test_monitoring_ends_with_findings);
+        g_test_add_func("/last-evidence/late-server", test_late_server);
+        g_test_add_func("/last-evidence/late-with-findings", test_late_with_findings);
+        g_test_add_func("/last-evidence/job-is-never-late", test_job_is_never_late);
+        g_test_add_func("/last-evidence/late-time-outlasts-an-edit", test_late_time_outlasts_an_edit);
         return g_test_run();
 }
