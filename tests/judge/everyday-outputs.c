@@ -170,6 +170,14 @@ static int total_of_report(const History *history, const CheckPast *past) {
         return (int) report->seconds.of[TIME_DOWN];
 }
 
+static int latest_time_up(const History *history, const CheckPast *past) {
+        g_autoptr(GArray) segments = timeline_segments(
+                        past->timeline, (int64_t) history->since, (int64_t) history->until);
+        const Segment *last = &g_array_index(segments, Segment, segments->len - 1);
+
+        return last->kind == TIME_UP ? (int) (last->end - last->start) : 0;
+}
+
 static int second_of(usec_t instant, usec_t began) {
         return instant > 0 ? (int) (instant / SEC) - (int) (began / SEC) : PLAY_MAX;
 }
@@ -275,6 +283,7 @@ Totals outputs_read_totals(const Host *host, Watched what) {
                 .history = total_of_history(past),
                 .page = total_of_page(host, what, &query.history, past),
                 .report = total_of_report(&query.history, past),
+                .up_for = latest_time_up(&query.history, past),
         };
 }
 

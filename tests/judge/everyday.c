@@ -470,6 +470,10 @@ static bool was_just_red(Watched what) {
         return world.evidence->of[what].colour[world.t - world.t % LOOK_EVERY] == RED;
 }
 
+static bool is_overdue(Watched what) {
+        return what == SERVER && (world.day->server[world.t] & REPORT_IS_MISSING);
+}
+
 static void look(uint64_t *n_entries) {
         const Host *host = users_host();
 
@@ -478,7 +482,7 @@ static void look(uint64_t *n_entries) {
         if (world.t == world.day->end + TO_NORMAL || world.t % LOOK_EVERY == 0)
                 world.is_degraded = outputs_read_present(host, world.day, world.evidence, world.t);
         for (Watched what = 0; world.t % MOMENT_EVERY == 0 && what < FIRST_ALERT; what++)
-                if (day_is_down(world.day, what, world.t) || was_just_red(what))
+                if (day_is_down(world.day, what, world.t) || was_just_red(what) || is_overdue(what))
                         world.evidence->of[what].moments[world.t / MOMENT_EVERY] =
                                         outputs_read_totals(host, what);
         for (Watched what = 0; world.t % LOOK_EVERY == 0 && what < NODE_A; what++)

@@ -286,6 +286,7 @@ typedef struct Totals {
         bool is_read;
         Duration history, page;
         int report;
+        int up_for; /* the seconds that count as up, without a break until then */
 } Totals;
 
 /* A time in which the history calls a check unstable. */

@@ -1093,6 +1093,7 @@ static const struct {
         { 2, "false-final-bound", false_final_bound, excess_of_final_bound },
         { 2, "pause-counts-as-down", pause_counts_as_down },
         { 2, "gap-counts-as-up", gap_counts_as_up },
+        { 2, "late-counts-as-up", late_counts_as_up },
         { 2, "silence-too-short", silence_too_short },
         { 2, "cause-forgotten", cause_forgotten },
         { 2, "period-too-long", period_too_long },

@@ -50,6 +50,20 @@ char *gap_counts_as_up(const Trial *trial) {
         return NULL;
 }
 
+/* That holds already during the wait. */
+char *late_counts_as_up(const Trial *trial) {
+        int missing_for = 0;
+
+        for (int t = 0; t < trial->end; t++) {
+                missing_for = holds(trial, REPORT_IS_MISSING, t) ? missing_for + 1 : 0;
+                if (t % MOMENT_EVERY == 0 && missing_for > LATE_REPORT + ROUNDING &&
+                                trial->outputs->moments[t / MOMENT_EVERY].up_for > 0)
+                        return g_strdup_printf("at %d, its report is %d s late, and it gains time up", t,
+                                        missing_for);
+        }
+        return NULL;
+}
+
 /* The outage begins when the report was due. The server may have died before, so its length is a bound,
  * unless findings had begun it. */
 char *silence_too_short(const Trial *trial) {

@@ -6,6 +6,7 @@
 #include "truth.h"
 
 char *gap_counts_as_up(const Trial *trial);
+char *late_counts_as_up(const Trial *trial);
 char *silence_too_short(const Trial *trial);
 char *cause_forgotten(const Trial *trial);
 char *silence_unnamed(const Trial *trial);

@@ -127,9 +127,11 @@ static void find_unconfirmed(Trial *trial) {
 
         for (int t = trial->end - 1; t >= 0; t--) {
                 const unsigned facts = trial->day->server[t];
+                /* While the cluster is away, and until the next look, a missing report says nothing. */
+                const bool is_missed = (facts & REPORT_IS_MISSING) &&
+                                       count(trial, NO_MAJORITY, t - SERVER_LOOK, t) == 0;
 
-                will_be_missing = !(facts & SERVER_REPORTS) &&
-                                  (will_be_missing || (facts & REPORT_IS_MISSING));
+                will_be_missing = !(facts & SERVER_REPORTS) && (will_be_missing || is_missed);
                 if (will_be_missing && (facts & HAS_REPORTED_FINDINGS) && !(facts & SERVER_IS_SILENT))
                         trial->traits[t] |= IS_UNCONFIRMED;
         }
