@@ -114,7 +114,7 @@ class Server:
         host.run("sh", "-s", input=node.quctl("check", "add", "beat", "app", "--for-server", "--tags", "shop").stdout)
 
     def turn(self, word):
-        fill = "mount -t tmpfs -o size=64k none /mnt; head -c 64k /dev/zero >/mnt/file"
+        fill = "mount -t tmpfs -o size=64k none /mnt; head -c 60k /dev/zero >/mnt/file"
         self.host.sh(fill if word == "DOWN" else "umount /mnt")
 
     def report_to_each_node(self):
