@@ -116,6 +116,11 @@ BOUNDS: dict[str, dict[str, float]] = {
         "new terms": 0,
     },
     "large": {},
+    "look": {
+        "look against node_exporter": 4,
+        "processes of a look with a beat": 90,
+        "processes around a job": 90,
+    },
     "memory": {
         "master": 1.02,
         "follower": 1.02,

@@ -39,6 +39,7 @@ PARTS = {
     "history": Part("two years of 10,000 checks", "history.py", "--checks 100 --months 3 --rounds 2"),
     "hosts": Part("100 hosts that run `quptime-beat host`", "hosts.py", "--hosts 5 --period 10"),
     "large": Part("50 simulated nodes with 20,000 checks; needs several GiB", "tests/sim/quptime-large"),
+    "look": Part("`quptime-beat` on a booted server, beside node_exporter", "look.py", "--rounds 1"),
     "memory": Part("peak and resident memory of three nodes with 10,000 checks", "memory.py", "--checks 100 --rest 1"),
     "nodes": Part("3, 9 and 15 nodes with `--probes 3`, of which three die", "nodes.py", "--checks 150 --interval 3"),
     "render": Part("rendering a template", "render.py"),

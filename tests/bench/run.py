@@ -61,6 +61,8 @@ def prepare(options: argparse.Namespace) -> dict[str, str]:
     targets = builds.HELPERS + further.get(options.part, [])
     if "QUPTIME_BUILD" not in os.environ:
         targets += [*builds.PROGRAMS, "src/http/quptime-http"]
+        if options.part == "look":  # installs the build on booted hosts
+            targets.append("all")
     builds.make(builds.ROOT, builds.OWN, targets)
     env["QUPTIME_BENCH_HELPERS"] = str(builds.OWN)
     if not options.alone:
