@@ -84,3 +84,11 @@ is_own_dir() {
 make_own_dir() {
         { [ -d "$1" ] || (umask 077 && mkdir -p "$1"); } && is_own_dir "$1"
 }
+
+# Sets process_id, process_state, process_group and process_start.
+read_process() { # PID | self
+        read -r process_id beat_rest <"/proc/$1/stat" || return
+        # shellcheck disable=SC2086
+        set -- ${beat_rest##*) }
+        process_state=$1 process_group=$3 process_start=${20}
+} 2>/dev/null

@@ -2,17 +2,16 @@
 # shellcheck shell=sh disable=SC2034,SC2154 # variables are checked in the joined script
 # ---- run ----
 
-beat_signals='HUP INT QUIT TERM USR1 USR2'
-
 # After su, a job must still be able to open /dev/stderr. The directory keeps other processes out.
 make_work_files() {
-        mkfifo -m 622 messages && mkfifo onward copy last status result intact && echo >pid
+        mkfifo -m 622 messages && mkfifo onward copy last status events alive intact && echo >pid
 }
 
 # A job must also run if /tmp is full or read-only.
 make_work_dir() {
         for beat_dir in "${TMPDIR:-/tmp}" /dev/shm /var/tmp; do
                 beat_dir=$(mktemp -d "$beat_dir/quptime-beat.XXXXXXXX") || continue
+                [ -z "${beat_dir%%/*}" ] || beat_dir=$PWD/$beat_dir
                 (cd "$beat_dir" && make_work_files) && return
                 rm -rf "$beat_dir"
         done 2>/dev/null
@@ -20,16 +19,12 @@ make_work_dir() {
         return 1
 }
 
-# For a background process that must outlive a signal to the whole process group.
-shielded() {
+# For a process that copies messages. A child of the job may keep it alive, so it leaves the caller's locks and directory.
+copier() {
         # shellcheck disable=SC2086
         trap '' $beat_signals
-        "$@"
-}
-
-# For a background process that may outlive the script. It must not hold the caller's pipes and locks.
-detach() {
-        exec >/dev/null 2>&1 3>&- 4>&- 5>&- 6>&- 7>&- 8>&- 9>&-
+        exec 3>&- 4>&- 5>&- 6>&- 7>&- 8>&- 9>&-
+        cd / && "$@"
 }
 
 # The shell ignores SIGINT and SIGQUIT in a background job, and dash and BusyBox cannot undo that. But while a job is in
@@ -42,7 +37,7 @@ start_job() (
                 trap : $beat_signals
                 {
                         # shellcheck disable=SC2016
-                        sh -c 'echo $$ >"$1/pid"; kill -s KILL "$2"; shift 2; exec "$@" 2>&7 7>&-' \
+                        sh -c 'echo $$ >"$1/pid" || [ -d "$1" ] || exit; kill -s KILL "$2"; shift 2; exec "$@" 2>&7 7>&-' \
                                 quptime-beat "$beat_dir" "$beat_outer" "$@"
                 } 2>/dev/null
                 echo $? >&2
@@ -78,13 +73,13 @@ deliver_messages() {
 #
 # Each process opens its input last. So all pipes are open when the job starts.
 start_job_and_copy_messages() {
-        shielded exec cat "$beat_dir/copy" >"$beat_dir/last" 2>/dev/null &
-        beat_cat=$!
-        shielded exec tail -c 400 "$beat_dir/last" >"$beat_dir/output" 2>/dev/null &
-        beat_tail=$!
-        shielded exec tee "$beat_dir/copy" >"$beat_dir/onward" 2>/dev/null <"$beat_dir/messages" &
-        beat_tee=$!
-        shielded deliver_messages &
+        copier exec cat "$beat_dir/copy" >"$beat_dir/last" 2>/dev/null &
+        beat_cat=$! beat_helpers="$beat_helpers $!"
+        copier exec tail -c 400 "$beat_dir/last" >"$beat_dir/output" 2>/dev/null &
+        beat_tail=$! beat_helpers="$beat_helpers $!"
+        copier exec tee "$beat_dir/copy" >"$beat_dir/onward" 2>/dev/null <"$beat_dir/messages" &
+        beat_tee=$! beat_helpers="$beat_helpers $!"
+        copier deliver_messages &
 
         # shellcheck disable=SC3013
         if [ /proc/$$/fd/1 -ef /proc/$$/fd/2 ]; then # one pipe keeps the order of the lines
@@ -97,25 +92,21 @@ start_job_and_copy_messages() {
 # Children of the job may keep its output open for ever. After 2 seconds, another reader takes the place of cat. So tail
 # gets its end, and the children can go on writing.
 abandon_copy() {
-        detach
-        sleep 2
+        exec >/dev/null 2>&1
         # This blocks unless a child has the pipe open. So a slow destination gets all the time that it needs.
         [ -n "$beat_signal" ] || true <"$beat_dir/messages"
         { cat <&3 & kill -s KILL "$beat_cat"; } 3<"$beat_dir/copy"
 }
 
-# A signal interrupts wait. If a child ends at that moment, bash reaps it but forgets that. A second wait for it would
-# last until all other children have ended, and then return 255. So wait only for a process that exists, and never take
-# the job's status from wait.
-must_wait_for() { # PID
-        [ -n "$is_interrupted" ] && kill -0 "$1" 2>/dev/null
-}
-
+# The pauses are in the foreground, because a sleep that is left behind would hold the caller's locks.
 await_messages() {
+        for pause in 0.02 0.08 0.4 0.5 1; do
+                ! kill -0 "$beat_tail" || sleep $pause
+        done
         is_interrupted=yes
         while must_wait_for "$beat_tail"; do
                 is_interrupted=
-                abandon_copy &
+                copier abandon_copy &
                 timer=$!
                 wait "$beat_tail"
                 kill -s KILL "$timer"
@@ -131,89 +122,46 @@ fail_if_messages_were_lost() {
                 >"$beat_dir/output"
 } 2>/dev/null
 
-# Like wait, but resumes after a signal.
-await() { # PID
-        is_interrupted=yes
-        while must_wait_for "$1"; do
-                is_interrupted=
-                wait "$1"
-        done
+announce_end() { # STATUS
+        printf 'stop\nstatus %s\n' "$1" >&7
 }
 
-# Ends with the job, which is no child of this shell, and prints its exit status.
+# Ends with the job, which is no child of this shell. The witnesses end with it.
 follow_job() {
         read -r status <"$beat_dir/status"
-        rm -f "$beat_dir/pid"
-        echo "${status:-137}"
+        announce_end "${status:-137}"
+        exec rm -f "$beat_dir/pid" >/dev/null
 }
 
-die_of() { # SIGNAL
-        trap - "$1"
-        kill -s "$1" $$
-}
-
-forward() { # SIGNAL
-        beat_signal=$1 is_interrupted=yes
-        job=$(cat "$beat_dir/pid" 2>/dev/null) || return 0 # it has ended
-        if [ -z "$job" ]; then # it has not started
-                rm -rf "$beat_dir"
-                die_of "$1"
+# If two signals arrive at once, bash loses one in wait, but not in read. Descriptor 8 keeps the open from blocking.
+await_job() {
+        if command exec 8<>"$beat_dir/alive" 9<"$beat_dir/alive" 8>&-; then
+                while is_interrupted=; read -r beat_rest <&9 || [ -n "$is_interrupted" ]; do :; done
         fi
-        case $1 in
-        INT | QUIT) [ ! -t 0 ] || return 0 ;; # the terminal has sent it to the job too
-        esac
-        kill -s "$1" "$job" 2>/dev/null
-}
+        await "$beat_follower"
+} 2>/dev/null
 
 # A start that arrives after the end would count as a run that never ends.
-send_start() (
+send_start() {
         set -f
         plan_route
         for beat_next in $beat_route; do
                 ask_node "$beat_next" "start?rid=$run_id" && break
                 [ -e "$beat_dir/pid" ] || break # the job has ended
         done
-)
-
-send_end() {
-        set -- "$status?rid=$run_id"
-        [ ! -s "$beat_dir/output" ] || set -- "$@" --data-binary "@$beat_dir/output"
-        send "$@"
 }
 
-# Outlasts the reboot of a node. The sandbox of a service may hide /proc/uptime, and the clock may be set back.
-repeat_end() {
-        deadline=$(($(date +%s) + 300)) tries=0
-        while [ "$(date +%s)" -lt $deadline ] && [ $tries -lt 30 ]; do
-                tries=$((tries + 1))
-                sleep 10
-                send_end >/dev/null && break
-        done
-        rm -rf "$beat_dir"
+# curl may wait for a name server beyond its own limit. The timeout of BusyBox would leave a process behind.
+find_timeout() {
+        ! timeout --version >/dev/null 2>&1 || beat_timeout='timeout --foreground -s KILL'
 }
 
-# The end of a service or container kills its background processes. A desktop's terminal may be a service too.
-is_in_service() {
-        [ $$ = 1 ] || [ "${SYSTEMD_EXEC_PID:-}" = $$ ] || { [ -n "${INVOCATION_ID:-}" ] && [ ! -t 0 ]; }
-}
-
-report_end() {
-        trouble="No node has taken the result of the job."
-        if answers=$(send_end); then
-                rm -rf "$beat_dir"
-        elif ! is_in_service; then
-                warn "$trouble Retrying for 5 minutes. $answers"
-                (detach && repeat_end) &
-        elif [ -n "$beat_signal" ]; then # do not delay the stop
-                warn "$trouble Retrying until the service ends, for at most 5 minutes. $answers"
-                (detach && repeat_end) &
-        else
-                # shellcheck disable=SC2086
-                trap 'rm -rf "$beat_dir"; exit "$status"' $beat_signals
-                warn "$trouble Retrying for 5 minutes. $answers"
-                repeat_end &
-                wait $!
-        fi
+# The caller is released within 30 seconds: 2 for the messages, 20 for the nodes, and 7 to start the retries.
+# After a signal, the sender may soon follow up with SIGKILL.
+set_deadline() {
+        read_clock
+        beat_deadline=$((beat_clock + 20)) beat_phase=reporting
+        [ -z "$beat_signal" ] || beat_deadline=$((beat_clock + 10))
 }
 
 # systemd and shells tell death by a signal from an exit status.
@@ -224,37 +172,43 @@ exit_like_job() {
         exit "$status"
 }
 
-# Sets status. It arrives through descriptor 7, an open pipe, because the job may fill or clean /tmp.
+# Sets status.
 run_job() {
-        shielded follow_job >&7 &
-        beat_follower=$!
+        shielded follow_job >"$beat_dir/alive" &
+        beat_follower=$! beat_helpers=$!
+        shielded relay_signals &
+        beat_relay=$! beat_helpers="$beat_helpers $!"
+        start_witness inside "$@" 2>/dev/null
+        start_witness outside "$@" 2>/dev/null
         if [ -n "$beat_no_output" ]; then
                 start_job "$@" 7>&2 2>/dev/null
         else
                 start_job_and_copy_messages "$@"
         fi
 
+        begin_forwarding
         trap '' PIPE # a warning must not replace the exit status
         run_id=${beat_dir##*.}
+        find_timeout
         shielded send_start >/dev/null 2>&1 &
         starter=$!
-        await "$beat_follower"
-        echo 137 >&7 # the first line only if the follower was killed
-        read -r status <&7 || status=137
+        await_job
+        beat_phase=ended
+        announce_end 137 # counts only if the follower was killed
+        await "$beat_relay"
+        until read -r event status <&7 && [ "$event" = status ]; do :; done
 }
 
 run() {
         { can_send && make_work_dir; } || exec "$@"
         (exec 7>&2) || exec 2>/dev/null # a closed descriptor cannot be passed on
 
-        beat_signal=
-        for beat_name in $beat_signals; do
-                # shellcheck disable=SC2064
-                trap "forward $beat_name" "$beat_name"
-        done
-        run_job "$@" 7<>"$beat_dir/result"
+        [ -z "${beat_url_file%%/*}" ] || beat_url_file=${PWD%/}/${beat_url_file#./}
+        catch_signals
+        run_job "$@" 7<>"$beat_dir/events"
         [ -n "$beat_no_output" ] || await_messages
         fail_if_messages_were_lost
+        set_deadline
         await "$starter"
         report_end
         exit_like_job

@@ -23,6 +23,7 @@ beat_ignore_file=/etc/quptime-beat/ignore beat_state_dir=/run/quptime-beat beat_
 case $beat_verb in
 run) shift ;;
 host) shift && beat_url_file=/etc/quptime-beat/host.url ;;
+retry) take_over "${2:-}" ;; # only for the script itself
 -h | --help) usage && exit ;;
 --version) echo "quptime-beat @VERSION@" && exit ;;
 *) refuse 'The first argument must be "run" or "host".' ;;

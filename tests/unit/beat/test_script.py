@@ -3,6 +3,7 @@
 
 import contextlib
 import functools
+import hashlib
 import http.server
 import os
 import pathlib
@@ -88,7 +89,35 @@ class Server(contextlib.ExitStack):
             self.env["PATH"] += ":/usr/bin:/bin"
         (self.bin / "curl").symlink_to(shutil.which("curl"))
         self.replace("journalctl", '#!/bin/sh\ncase $* in *MESSAGE_ID*) cat "$HOME/journal" || true ;; esac\n')
+        self.replace("systemd-run", "#!/bin/sh\nexit 1\n")
         self.script = [self.bin / "sh", SCRIPT]
+        self.callback(self.end_retries)
+
+    def processes(self):
+        """Those that this case has started, also in other sessions."""
+        found = []
+        for path in pathlib.Path("/proc").glob("[0-9]*/environ"):
+            with contextlib.suppress(OSError):
+                if f"HOME={self.dir}".encode() in path.read_bytes().split(b"\0"):
+                    found.append(int(path.parent.name))
+        return found
+
+    def signal_all(self, number):
+        for pid in self.processes():
+            with contextlib.suppress(ProcessLookupError):
+                os.kill(pid, number)
+
+    def waiting(self):
+        """The files of the results that no node has taken."""
+        queue = hashlib.md5(f"{self.urls} {PATH[1:]}".encode()).hexdigest()[:16]
+        folders = "/run/quptime-beat/results", *(f"{top}/quptime-beat-{os.getuid()}" for top in ("/tmp", "/dev/shm"))
+        return sorted(file for folder in folders if os.access(folder, os.W_OK)
+                      for file in pathlib.Path(folder).glob(queue + "-*"))
+
+    def end_retries(self):
+        self.signal_all(signal.SIGKILL)
+        for file in self.waiting():
+            file.unlink(missing_ok=True)
 
     def replace(self, program, text):
         (self.bin / program).unlink(missing_ok=True)
@@ -195,25 +224,18 @@ def the_result_is_repeated_in_the_background(server):
     status, out, err = server.run("echo data; echo done >&2; exit 5")
     assert (status, out) == (5, b"data\n") and b"HTTP status 503" in err and b"curl: (7)" in err, err
     release()
-    wait_for("a node has taken it", lambda: not list((server.dir / "tmp").iterdir()))
+    wait_for("a node has taken it", lambda: not server.waiting())
     assert server.node.suffixes()[-2:] == ["5", "5"] and server.node.beats[-1][1] == b"done\n"
-
-
-def a_script_of_a_service_waits_for_the_retries(server):
-    release = hold_retries(server)
-    server.env["INVOCATION_ID"] = "1"
-    process = server.start("exit 5")
-    assert b"Retrying for 5 minutes" in process.stderr.readline()
-    release()
-    assert process.wait(TIMEOUT) == 5 and server.node.suffixes()[-2:] == ["5", "5"]
 
 
 def signals_reach_the_job_while_all_nodes_are_dead(server):
     server.urls.write_text(server.dead_url)
-    for number in signal.SIGHUP, signal.SIGINT, signal.SIGQUIT, signal.SIGTERM, signal.SIGUSR1:
-        process = server.start(f"trap 'echo caught; exit 7' {number:d}; echo ready; sleep 99 >&- 2>&- & wait")
+    processes = {number: server.start(f"trap 'echo caught; exit 7' {number:d}; echo ready; sleep 99 >&- 2>&- & wait")
+                 for number in (signal.SIGHUP, signal.SIGINT, signal.SIGQUIT, signal.SIGTERM, signal.SIGUSR1)}
+    for number, process in processes.items():
         assert process.stdout.readline() == b"ready\n"
         process.send_signal(number)
+    for number, process in processes.items():
         assert process.communicate(timeout=TIMEOUT)[0] == b"caught\n" and process.returncode == 7, number
 
 
@@ -508,7 +530,7 @@ def with_server(case, shell):
 CASES = (a_job_is_reported, a_job_keeps_its_environment, a_job_does_not_wait_for_a_silent_node,
          the_result_is_repeated_in_the_background, signals_reach_the_job_while_all_nodes_are_dead,
          a_signal_to_the_group_is_reported, output_may_be_huge_and_binary, output_keeps_its_order_and_its_errors,
-         a_script_of_a_service_waits_for_the_retries, data_goes_to_the_job_untouched, a_failed_write_is_no_success,
+         data_goes_to_the_job_untouched, a_failed_write_is_no_success,
          a_slow_reader_is_awaited, a_whole_line, a_shell_may_forget_the_status_of_a_child,
          children_of_the_job_live_on, a_job_runs_without_a_url_or_tmpdir, url_files_as_people_save_them,
          only_changes_are_sent_and_the_newest_come_first, a_service_that_keeps_crashing, a_failed_report_is_repeated,

@@ -1,0 +1,102 @@
+# SPDX-License-Identifier: LGPL-2.1-or-later
+# shellcheck shell=sh disable=SC2034,SC2154 # variables are checked in the joined script
+# ---- run: the results that wait for a node ----
+#
+# Each result joins the queue of its check, and each sender begins with the oldest. So an old success never follows a
+# new failure, and the next run delivers what the retries could not.
+#
+# A result is a file QUEUE-NUMBER-STATUS-RUN with the end of the messages. While a process sends it, the name ends in
+# .PID.START_TIME. Only one process can win that rename, and the claim of a dead process is void.
+
+# Only a pin shows that two URL files belong to one cluster. A sandbox may leave only /dev/shm writable.
+find_queue() {
+        beat_url=${beat_urls%%"$beat_newline"*}
+        make_digest "${beat_pins:-$beat_url_file} ${beat_url#*://*/}"
+        find_uid
+        queue=$beat_digest queue_dirs=/tmp/quptime-beat-$beat_uid
+        [ "$beat_uid" != 0 ] || queue_dirs=/run/quptime-beat/results
+        queue_dirs="$queue_dirs /dev/shm/quptime-beat-$beat_uid"
+}
+
+parse_result() { # FILE
+        fields=${1##*/"$queue"-}
+        result_number=${fields%%-*} fields=${fields#*-}
+        result_status=${fields%%-*} fields=${fields#*-}
+        result_run=${fields%%.*}
+        result_claim=${fields#"$result_run"}
+}
+
+# Sets n_waiting and last_number, and the files oldest_result, own_result and some_success, which may be empty.
+scan_queue() {
+        set +f
+        n_waiting=0 last_number=1000000000 oldest_result='' own_result='' some_success=''
+        for dir in $queue_dirs; do
+                { is_own_dir "$dir" && [ -w "$dir" ]; } || continue
+                for file in "$dir/$queue"-*; do
+                        [ "$file" != "$dir/$queue-*" ] || continue
+                        parse_result "$file"
+                        n_waiting=$((n_waiting + 1))
+                        [ "$result_number" -le "$last_number" ] || last_number=$result_number
+                        if [ -z "$oldest_result" ] || [ "$result_number" -lt "$oldest_number" ]; then
+                                oldest_result=$file oldest_number=$result_number
+                        fi
+                        [ "$result_run" != "$run_id" ] || own_result=$file
+                        [ "$result_status" != 0 ] || some_success=${some_success:-$file}
+                done
+        done
+}
+
+is_own_result_waiting() {
+        scan_queue
+        [ -n "$own_result" ]
+}
+
+# In a full queue, a failure makes room only if all the others are failures too.
+enqueue_result() { # OUTPUT_FILE
+        scan_queue
+        [ "$n_waiting" -lt 30 ] || rm -f "${some_success:-$oldest_result}"
+        for dir in $queue_dirs; do
+                make_own_dir "$dir" || continue
+                cat "$1" >"$dir/new-$run_id" &&
+                        mv "$dir/new-$run_id" "$dir/$queue-$((last_number + 1))-$status-$run_id" && return
+                rm -f "$dir/new-$run_id"
+        done
+        return 1
+} 2>/dev/null
+
+# A process that Ctrl-Z has stopped must not block all later runs.
+is_claim_valid() { # .PID.START_TIME
+        claimant=${1#.}
+        [ -n "$1" ] && read_process "${claimant%.*}" && [ "$process_start" = "${1##*.}" ] && ! contains TZ "$process_state"
+}
+
+send_result() { # STATUS RUN OUTPUT_FILE
+        if [ -s "$3" ]; then send "$1?rid=$2" --data-binary "@$3"; else send "$1?rid=$2"; fi
+} >/dev/null
+
+# Fails if no node takes it. If another process is sending it, this only waits a moment. Call scan_queue first.
+send_oldest_result() {
+        parse_result "$oldest_result"
+        read_process self
+        unclaimed=${oldest_result%"$result_claim"}
+        claimed=$unclaimed.$process_id.$process_start
+        if is_claim_valid "$result_claim" || ! mv "$oldest_result" "$claimed"; then
+                sleep 1
+        elif send_result "$result_status" "$result_run" "$claimed" || [ -n "$is_rejected" ]; then
+                rejection=${rejection:-$answers}
+                rm -f "$claimed"
+        else
+                mv "$claimed" "$unclaimed"
+                return 1
+        fi
+} 2>/dev/null
+
+# Succeeds if the result of this run has left the queue. If the nodes have rejected it, rejection has their answers.
+send_queue() { # SECOND_TO_STOP
+        rejection='' n_turns=0
+        while scan_queue; [ -n "$oldest_result" ] && send_oldest_result; do
+                n_turns=$((n_turns + 1)) answers='The results of earlier runs come first.'
+                { [ $n_turns -lt 60 ] && is_before "${beat_deadline:-$1}"; } || break
+        done
+        ! is_own_result_waiting
+}

@@ -1,0 +1,159 @@
+# SPDX-License-Identifier: LGPL-2.1-or-later
+# shellcheck shell=sh disable=SC2034,SC2154 # variables are checked in the joined script
+# ---- run: the report, and its retries ----
+
+# A long job may have got new lines. Or the file is gone, as the credentials of a service are after its end.
+refresh_urls() {
+        beat_old_text=$beat_url_text
+        can_send 2>/dev/null || parse_urls "$beat_old_text"
+}
+
+# Outlasts the reboot of a node. The tries are counted too, because the clock may be set back.
+retry() {
+        read_clock
+        beat_deadline='' retries_end=$((beat_clock + 300)) n_tries=0
+        while [ $n_tries -lt 30 ] && is_before $retries_end; do
+                n_tries=$((n_tries + 1))
+                sleep 10
+                is_own_result_waiting || return 0
+                refresh_urls
+                ! send_queue $retries_end || return 0
+        done
+}
+
+# ---- retries apart from the caller: "quptime-beat retry HANDOVER" ----
+
+# Every user can read the properties of a unit. So the URLs and a proxy's password travel in a private file.
+print_handover() {
+        printf '%s\n' "$(readlink /proc/self/ns/net)" "$run_id $queue $queue_dirs" "$beat_rejecting" "$beat_url_file"
+        env | grep -iE '^(PATH|HOME|XDG_STATE_HOME|(https?|all|no)_proxy|CURL_CA_BUNDLE|SSL_CERT_(FILE|DIR))='
+        printf '\n%s\n' "$beat_url_text"
+}
+
+# Fails in another network namespace, because that of the job may be a VPN.
+read_handover() {
+        { read -r network && [ "$network" = "$(readlink /proc/self/ns/net)" ]; } || return
+        read -r run_id queue queue_dirs
+        read -r beat_rejecting
+        IFS= read -r beat_url_file
+        while IFS= read -r setting && [ -n "$setting" ]; do
+                export "${setting?}"
+        done
+        parse_urls "$(cat)"
+}
+
+# The exit status tells the caller whether the retries have begun.
+take_over() { # HANDOVER
+        { is_own_dir "${1%/*}" && read_handover <"$1" && cd /; } || exit 1
+        retry &
+        exit 0
+}
+
+ask_systemd() { # PROGRAM ARGUMENT...
+        program=$1
+        shift
+        share_time 2
+        timeout "$seconds" "$program" "$manager" --no-ask-password "$@"
+}
+
+# Without default dependencies, the unit also starts while the boot waits for the caller. If it fails, it is unloaded.
+retry_in_unit() {
+        ask_systemd systemd-run --quiet --collect --unit "quptime-beat-retry-$run_id" \
+                --description 'Report the Result of a Job to quptime' -p Type=forking -p DefaultDependencies=no \
+                -p Conflicts=shutdown.target /bin/sh "$script" retry "$handover"
+}
+
+# Only root may start a unit of the system, and the retries must run as the user of the job.
+may_start_unit() {
+        [ "$beat_uid" = 0 ] || [ "$manager" = --user ]
+}
+
+# Any inherited descriptor may be a lock. dash cannot close one above 9: it takes the number for a command, and fails.
+retry_in_background() {
+        set -- "$(command -v bash || echo sh)"
+        ! command -v setsid || set -- setsid "$1"
+        # shellcheck disable=SC2016
+        "$@" -c 'for path in /proc/self/fd/*; do
+                        [ "${path##*/}" -le 2 ] || [ ! -L "$path" ] || eval "exec ${path##*/}>&-"
+                done
+                exec sh "$0" retry "$1"' "$script" "$handover"
+}
+
+retry_apart() { # retry_in_unit | retry_in_background
+        script=$(readlink -f "$0") handover=${own_result%/*}/handover-$run_id
+        (umask 077 && print_handover >"$handover" && "$1")
+        set -- $?
+        rm -f "$handover"
+        return "$1"
+} </dev/null >/dev/null 2>&1
+
+# ---- who retries ----
+
+# Sets unit, manager and unit_properties. Variables such as SYSTEMD_EXEC_PID are also set for ExecStartPre=.
+find_own_unit() {
+        cgroup=$(sed -nE 's/^[0-9]+:(name=systemd)?:(.*\.(service|scope))(\/.*)?$/\2/p' /proc/self/cgroup)
+        unit=${cgroup##*/} manager=--system unit_properties=
+        ! contains "$cgroup" "/user@$beat_uid.service/" || manager=--user
+        ! is_in_service || unit_properties=$(ask_systemd systemctl show -p MainPID -p KillMode "$unit" | tr '\n' ' ')
+} </dev/null 2>/dev/null
+
+is_in_service() {
+        case $unit in
+        '') [ -n "${INVOCATION_ID:-}" ] ;;
+        *) [ "${unit##*.}" = service ] ;;
+        esac
+}
+
+is_main_process() {
+        [ $$ = 1 ] || has_word "$unit_properties" "MainPID=$$"
+}
+
+# The end of a service or container kills its background processes. But cron and a desktop's terminal are services
+# that outlast the job.
+would_background_be_killed() {
+        ! is_main_process || return 0
+        is_in_service && [ -n "${INVOCATION_ID:-}" ] && [ ! -t 0 ] && ! has_word "$unit_properties" KillMode=process
+}
+
+start_retries() {
+        if ! is_in_service && ! is_main_process; then
+                retry_apart retry_in_background || { may_start_unit && retry_apart retry_in_unit; }
+        elif ! { may_start_unit && retry_apart retry_in_unit; }; then
+                ! would_background_be_killed && retry_apart retry_in_background
+        fi
+}
+
+arrange_retries() {
+        read_clock && beat_deadline=$((beat_clock + 7)) beat_phase=ended
+        find_own_unit
+        if start_retries; then
+                warn "$trouble Retrying for 5 minutes. $answers"
+        elif is_main_process && [ -z "$beat_signal$beat_rejecting" ]; then
+                # shellcheck disable=SC2086
+                trap 'exit "$status"' $beat_signals
+                warn "$trouble Retrying for 5 minutes, and exiting only then. $answers"
+                retry &
+                wait $!
+        else
+                warn "$trouble Giving up, because this process cannot retry apart from its caller. $answers"
+        fi
+}
+
+report_end() {
+        trouble="No node has taken the result of the job." output=$beat_dir/output
+        [ -s "$output" ] || output=/dev/null
+        refresh_urls
+        find_queue
+        if ! enqueue_result "$output"; then
+                send_result "$status" "$run_id" "$output" ||
+                        warn "$trouble Giving up, because none of $queue_dirs is writable. $answers"
+                rm -rf "$beat_dir"
+                return
+        fi
+        rm -rf "$beat_dir"
+        if ! send_queue "$beat_deadline"; then
+                arrange_retries
+        elif [ -n "$rejection" ]; then
+                warn "$trouble $rejection"
+        fi
+}

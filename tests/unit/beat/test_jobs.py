@@ -1,0 +1,134 @@
+# SPDX-License-Identifier: LGPL-2.1-or-later
+"""The signals of a job, and the results that no node takes at once. tests/systemd/test_twins.py has the real systemd."""
+
+import fcntl
+import functools
+import os
+import signal
+import subprocess
+
+from test_script import PATH, ROOT, TIMEOUT, Server, harness, hold_retries, shows_token, wait_for, with_server
+
+# Prints each signal, and ends after SIGUSR2.
+COUNTER = """trap 'echo INT' INT; trap 'echo TERM' TERM; trap exit USR2
+mkfifo never$$; exec 3<>never$$; echo $$; while :; do read -r line <&3; done"""
+
+
+def results(server):
+    return [suffix for suffix in server.node.suffixes() if suffix != "start"]
+
+
+def each_signal_arrives_once(server):
+    def to_unit(_, number):
+        server.signal_all(number)
+
+    (server.dir / "counter").write_text(COUNTER)
+    for prefix, kill, number in (("", os.killpg, signal.SIGINT), ("setsid", os.killpg, signal.SIGTERM),
+                                 ("setsid", to_unit, signal.SIGTERM)):
+        server.node.beats.clear()
+        process = server.start(f"exec {prefix} /bin/sh counter")
+        process.stdout.readline()
+        wait_for("the start is sent", lambda: server.node.beats)
+        kill(process.pid, number)
+        assert process.stdout.readline().decode() == number.name[3:] + "\n"
+        process.send_signal(signal.SIGUSR2)  # forwarded after any second copy of the first signal
+        assert process.stdout.read() == b"", (prefix, kill)
+        process.wait(TIMEOUT)
+
+
+def results_keep_their_order(server):
+    release = hold_retries(server)
+    for status in 0, 3:
+        assert server.run(f"echo run {status} >&2; exit {status}")[0] == status
+    assert not shows_token()
+    server.node.beats.clear()
+    server.node.status = 200
+    assert server.run("true") == (0, b"", b"")
+    release()
+    wait_for("the retries have ended", lambda: not server.processes())
+    assert results(server) == ["0", "3", "0"] and server.node.beats[-2][1] == b"run 3\n"
+
+
+def retries_hold_no_lock_or_directory(server):
+    hold_retries(server)
+    with open(server.dir / "lock", "w") as lock:
+        fcntl.flock(lock, fcntl.LOCK_EX)
+        high = fcntl.fcntl(lock, fcntl.F_DUPFD, 200)
+        assert b"Retrying" in server.run("true", pass_fds=[lock.fileno(), high])[2]
+        os.close(high)
+    with open(server.dir / "lock") as lock:
+        fcntl.flock(lock, fcntl.LOCK_EX | fcntl.LOCK_NB)
+    places = subprocess.run(["readlink", *(f"/proc/{pid}/cwd" for pid in server.processes())], capture_output=True)
+    assert set(places.stdout.split()) == {b"/"}
+
+
+def test_a_descriptor_that_dash_cannot_close():
+    with Server("dash") as server, open(os.devnull) as null:
+        hold_retries(server)
+        (server.bin / "bash").symlink_to("sh")
+        high = fcntl.fcntl(null, fcntl.F_DUPFD, 200)
+        assert b"Giving up" in server.run("false", pass_fds=[high])[2] and not server.processes()
+        os.close(high)
+        assert b"Retrying" in server.run("false")[2]
+
+
+def test_a_node_that_rejects_is_not_asked_again():
+    with Server("dash") as server, Server("dash") as other:
+        release = hold_retries(server)
+        other.node.status = 404
+        server.urls.write_text(other.node.url)
+        assert b"quctl check urls" in server.run("exit 1")[2] and not server.processes() and not server.waiting()
+        server.urls.write_text(f"{other.node.url}\n{server.node.url}")
+        server.run("exit 2")
+        release()
+        wait_for("the retries have ended", lambda: not server.processes())
+        assert results(other) == ["1", "2"] and results(server) == ["2", "2"]
+
+
+def test_a_full_queue_keeps_its_failure():
+    with Server("dash") as server:
+        hold_retries(server)
+        server.run("exit 3")
+        failure, = server.waiting()
+        queue, number, *_ = failure.name.split("-")
+        for later in range(1, 30):
+            failure.with_name(f"{queue}-{int(number) + later}-0-run{later}").touch()
+        server.run("exit 4")
+        assert [file.name.split("-")[2] for file in server.waiting()] == ["3", *["0"] * 28, "4"]
+
+
+def test_a_killed_sender_loses_no_result():
+    with Server("dash") as server:
+        server.replace("curl", '#!/bin/sh\ncase $* in *--data-binary*) kill -s KILL 0 ;; esac; exit 7\n')
+        assert server.run("echo broken >&2; exit 3")[0] == -signal.SIGKILL
+        (server.bin / "curl").unlink()
+        assert server.run("true") == (0, b"", b"") and results(server) == ["3", "0"]
+
+
+def test_hanging_nodes_share_the_time():
+    """Each call of curl uses up its time on a simulated clock."""
+    for n_nodes in 1, 3, 9:
+        with Server("dash") as server:
+            hold_retries(server)
+            server.replace("beat", server.script[1].read_text().replace("/proc/uptime", f"{server.dir}/clock"))
+            server.script[1] = server.bin / "beat"
+            (server.dir / "clock").write_text("0\n")
+            server.urls.write_text("".join(f"http://127.0.0.{n + 1}:1{PATH}\n" for n in range(n_nodes)))
+            server.replace("curl", '#!/bin/sh\ngrep -v /start >>asked || exit\necho $(($(cat clock) + $4)) >clock\n')
+            assert b"Retrying" in server.run("true")[2]
+            assert len(set((server.dir / "asked").read_text().splitlines())) == n_nodes
+            assert int((server.dir / "clock").read_text()) == min(10 * n_nodes, 20)
+
+
+def test_the_copied_script_knows_its_version():
+    with Server("dash") as server:
+        version = subprocess.check_output([*server.script, "--version"], text=True).split()[1]
+    assert f"version: '{version}'" in (ROOT / "meson.build").read_text()
+
+
+CASES = each_signal_arrives_once, results_keep_their_order, retries_hold_no_lock_or_directory
+
+if __name__ == "__main__":
+    signal.signal(signal.SIGINT, signal.SIG_DFL)
+    harness.main(globals() | {f"test_{case.__name__}_{shell}": functools.partial(with_server, case, shell)
+                              for case in CASES for shell in ("dash", "bash", "busybox")})
