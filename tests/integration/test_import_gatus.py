@@ -298,7 +298,7 @@ def test_notices_about_the_file():
     assert "further probes" in about_the_file(convert("gatus", {"endpoints": [hourly]}))
     for settings, condition, notices in (
         (HTTP, "[STATUS] < 400", ["without a Location", "failed connection"]),
-        (TCP, "[RESPONSE_TIME] < 100", ["failed connection"]),
+        (TCP, "[RESPONSE_TIME] < 100", ["failed connection", "second check"]),
         (HTTP, "[CERTIFICATE_EXPIRATION] > 48h", ["earlier server"]),
         (HTTP, "[BODY].a == pat(*a/b*)", ["slashes", "array or object"]),
         (DNS, "[BODY] == 192.0.2.1", ["any record"]),
