@@ -22,7 +22,7 @@ quptime-beat host [OPTION...]
   --no-output         run: Do not report the output
   --test              host: Report now, to every node, and print the results
   --limit PERCENT     host: Report file systems that are fuller than this (default: 90)
-  --ignore-file FILE  host: Skip the units and mount points in this file (default: /etc/quptime-beat/ignore)
+  --ignore-file FILE  host: Skip the units, disks and containers here (default: /etc/quptime-beat/ignore)
   --finder-dir DIR    host: Report each line that the programs here print (default: /etc/quptime-beat/finders)
   --state-dir DIR     host: Remember the last report here (default: /run/quptime-beat)'
 }
@@ -34,10 +34,6 @@ warn() {
 refuse() {
         warn "$* Run \"quptime-beat --help\"."
         exit 2
-}
-
-seconds_since_boot() {
-        cut -d. -f1 /proc/uptime
 }
 
 # The functions below set a variable instead of printing, because each $(...) costs a process.

@@ -135,6 +135,7 @@ follow_job() {
 
 # If two signals arrive at once, bash loses one in wait, but not in read. Descriptor 8 keeps the open from blocking.
 await_job() {
+        # shellcheck disable=SC2094
         if command exec 8<>"$beat_dir/alive" 9<"$beat_dir/alive" 8>&-; then
                 while is_interrupted=; read -r beat_rest <&9 || [ -n "$is_interrupted" ]; do :; done
         fi

@@ -56,10 +56,6 @@ load_url_file() {
         parse_urls "$(LC_ALL=C tr '\r\200-\377' '\n ' <"$beat_url_file" | tr -d '\000' | grep -iE 'http|sha')"
 } 2>/dev/null
 
-list_urls() {
-        printf %s "$beat_urls"
-}
-
 has_pin() {
         [ -n "$beat_pins" ]
 }

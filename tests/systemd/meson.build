@@ -36,6 +36,18 @@ test(
         env: {'QUPTIME_BUILD': meson.project_build_root(), 'QUPTIME_PATIENCE': patience},
 )
 
+foreach name, t : {'twins' : ['test_a_sample', 'plain'], 'all-twins' : ['test_all_twins', 'release']}
+        test(
+                'systemd-' + name,
+                python,
+                args: ['-B', files('test_twins.py'), t[0]],
+                suite: ['systemd', t[1]],
+                protocol: 'tap',
+                timeout: 1800,
+                env: {'QUPTIME_BUILD': meson.project_build_root(), 'QUPTIME_PATIENCE': patience},
+        )
+endforeach
+
 # the same files without root and without systemd
 test(
         'installed-files',

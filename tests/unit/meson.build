@@ -59,6 +59,15 @@ test(
         env: {'QUPTIME_BUILD': meson.project_build_root(), 'QUPTIME_PATIENCE': patience},
 )
 test(
+        'beat-jobs',
+        python,
+        args: ['-B', files('beat/test_jobs.py')],
+        suite: ['unit', 'plain', 'slow'],
+        protocol: 'tap',
+        timeout: 900,
+        env: {'QUPTIME_BUILD': meson.project_build_root(), 'QUPTIME_PATIENCE': patience},
+)
+test(
         'beat-nodes',
         python,
         args: ['-B', files('beat/test_nodes.py')],

@@ -2,6 +2,7 @@
 """What quptime-beat learns from an answer, and what a pin does. A fake curl plays the network, so nothing is sent."""
 
 import functools
+import hashlib
 import shutil
 import subprocess
 
@@ -123,6 +124,69 @@ def no_weaker_way_is_learned(server):
         assert tried(server) == [origin, *("http://" + address for address in learned.split())], listed
 
 
+def lists_are_shared_by_pin(server):
+    def tried_with(origin, pin):
+        server.urls.write_text(f"{pin and '# pin ' + pin}\n{origin}{PATH}2\n")
+        return " ".join(url.partition("//")[2] for url in tried(server))
+
+    prepare(server, "http://192.0.2.1:1", PIN)
+    answer(server, "192.0.2.1:1", "192.0.2.1:1 vpn:1 192.0.2.3:1")
+    assert tried_with("http://192.0.2.9:1", PIN) == "192.0.2.1:1 vpn:1 192.0.2.3:1 192.0.2.9:1"
+    assert tried_with("http://10.8.0.9:1", PIN) == "vpn:1 10.8.0.9:1"
+    assert tried_with("https://proxy", PIN) == "proxy"
+    assert tried_with("http://192.0.2.9:1", "") == "192.0.2.9:1"
+    memory, = (server.dir / "memory" / "quptime-beat").iterdir()
+    memory.write_text(memory.read_text().replace("AAA=", "BBB="))
+    assert tried_with("http://192.0.2.9:1", PIN) == "192.0.2.9:1"
+
+
+def test_a_list_of_1_4_0_counts():
+    with Server("dash") as server:
+        prepare(server, "http://a:1", PIN)
+        digest = hashlib.md5(f"{PIN}http://a:1{PATH}\n".encode()).hexdigest()[:16]
+        memory = server.dir / "memory" / "quptime-beat" / f"nodes-{digest}"
+        memory.parent.mkdir(parents=True)
+        memory.write_text("b:1\na:1\n")
+        assert tried(server) == ["https://b:1", "https://a:1"]
+        answer(server, "b:1", "a:1 b:1")
+        assert PIN in memory.read_text()
+
+
+def test_a_removed_node_does_not_fail_the_test():
+    with Server("dash") as server:
+        prepare(server, "http://a:1", PIN)
+        answer(server, "a:1", "a:1 b:1")
+        for listed, status in ("a:1 b:1", 1), ("b:1", 0):
+            answer(server, "b:1", listed)
+            server.look("--test", status=status)
+            assert "quctl check urls" in server.said
+
+
+def test_a_url_file_without_line_feeds():
+    with Server("dash") as server:
+        prepare(server, "http://a:1")
+        for separator in "\r", " ", "":
+            server.urls.write_text(separator.join([f"# pin {PIN}", f"http://a:1{PATH}", f"http://b:1{PATH}"]))
+            assert tried(server) == ["https://a:1", "https://b:1"], separator
+
+
+def test_a_curl_that_ignores_pins():
+    with Server("dash") as server:
+        prepare(server, "http://a:1", PIN)
+        server.env["TLS"] = "rustls-ffi/0.15.0/rustls/0.23.25"
+        status, out, err = server.run("echo ran; exit 3")
+        assert (status, out) == (3, b"ran\n") and b"ignores the pin" in err and not (server.dir / "calls").exists()
+
+
+def test_a_proxy_that_refuses():
+    with Server("dash") as server:
+        server.fail_units()
+        server.urls.write_text(f"# pin {PIN}\n{server.dead_url}")
+        server.env["https_proxy"] = server.node.url.removesuffix(PATH)  # it does not know CONNECT
+        server.look(status=1)
+        assert "no_proxy" in server.said, server.said
+
+
 def test_the_list_outlasts_the_cleaning_of_var_tmp():
     harness.need("systemd-tmpfiles")
     with Server("dash") as server:
@@ -160,7 +224,8 @@ def with_server(case, shell):
 
 
 CASES = (each_answer_replaces_the_list, a_pin_never_falls_back, the_file_is_rewritten_during_a_beat,
-         a_node_in_the_lan_keeps_the_public_ones, the_test_warns_of_a_single_private_node, no_weaker_way_is_learned)
+         a_node_in_the_lan_keeps_the_public_ones, the_test_warns_of_a_single_private_node, no_weaker_way_is_learned,
+         lists_are_shared_by_pin)
 
 if __name__ == "__main__":
     harness.main(globals() | {f"test_{case.__name__}_{shell}": functools.partial(with_server, case, shell)
