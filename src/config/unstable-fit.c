@@ -14,7 +14,7 @@ bool template_may_misread_unstable(const char *text) {
 }
 
 /* The first stem also fits "Zertifikat" and "certificado". */
-static bool mentions_certificate(const char *text) {
+bool text_mentions_certificate(const char *text) {
         return g_regex_match_simple("ertifi|\\bcert\\b|expir[ey]", text, G_REGEX_CASELESS | G_REGEX_RAW,
                         /* match_options= */ 0);
 }
@@ -24,7 +24,7 @@ bool template_has_misread_unstable(const char *text, const char *result) {
 
         if (!is_sentence || !template_may_misread_unstable(text))
                 return false;
-        return mentions_certificate(text) && mentions_certificate(result);
+        return text_mentions_certificate(text) && text_mentions_certificate(result);
 }
 
 static const Tree *block_of(const Tree *preset, const char *event) {

@@ -24,6 +24,7 @@ bool template_names_unstable(const char *text);
 bool template_may_misread_unstable(const char *text);
 /* It may, and its result for UNSTABLE is a sentence about a certificate: "{{else}}The certificate ends". */
 bool template_has_misread_unstable(const char *text, const char *result);
+bool text_mentions_certificate(const char *text); /* a guess */
 
 /* What UNSTABLE changes in the request of a preset: NULL, a mapping, or the scalar "none". */
 const Tree *preset_unstable_block(const Tree *preset);

@@ -100,6 +100,12 @@ static int walk_action(Run *run, const Datum *dot, const Node *node) {
         return print_operands(run, &value, 1, run->to, run->to_max);
 }
 
+static int walk_branch(Run *run, const Datum *dot, const Node *list) {
+        if (run->branches)
+                (void) g_hash_table_add(run->branches, (void *) list);
+        return walk_list(run, dot, list);
+}
+
 static int walk_condition(Run *run, const Datum *dot, const Node *node) {
         for (;;) {
                 Datum value;
@@ -109,11 +115,11 @@ static int walk_condition(Run *run, const Datum *dot, const Node *node) {
                 if (r < 0)
                         return r;
                 if (datum_is_true(&value))
-                        return walk_list(run, node->kind == NODE_WITH ? &value : dot, node->control.list);
+                        return walk_branch(run, node->kind == NODE_WITH ? &value : dot, node->control.list);
                 if (!node->control.else_list)
                         return WALK_ON;
                 if (!node->control.is_chained)
-                        return walk_list(run, dot, node->control.else_list);
+                        return walk_branch(run, dot, node->control.else_list);
                 node = node->control.else_list;
         }
 }
@@ -272,9 +278,9 @@ static int walk_list(Run *run, const Datum *dot, const Node *list) {
 
 /* ---- the whole ---- */
 
-int template_run_on(const Template *template, const DatumType *type, const void *context, size_t *steps_left,
-                GString *to, TemplateError **reterr) {
-        Run run = { .template = template, .steps_max = *steps_left, .to = to };
+static int run_whole(const Template *template, const DatumType *type, const void *context,
+                size_t *steps_left, GString *to, GHashTable *branches, TemplateError **reterr) {
+        Run run = { .template = template, .steps_max = *steps_left, .to = to, .branches = branches };
         Datum dot;
         int r;
 
@@ -299,6 +305,19 @@ int template_run_on(const Template *template, const DatumType *type, const void 
         else
                 (void) template_error_free(run.error);
         return MIN(r, 0);
+}
+
+int template_run_on(const Template *template, const DatumType *type, const void *context, size_t *steps_left,
+                GString *to, TemplateError **reterr) {
+        return run_whole(template, type, context, steps_left, to, /* branches= */ NULL, reterr);
+}
+
+GHashTable *template_branches(
+                const Template *template, const TemplateContext *context, size_t steps_max, GString *to) {
+        GHashTable *branches = g_hash_table_new(NULL, NULL);
+
+        (void) run_whole(template, &type_context, context, &steps_max, to, branches, /* reterr= */ NULL);
+        return branches;
 }
 
 int template_run(const Template *template, const TemplateContext *context, size_t steps_max, GString *to,

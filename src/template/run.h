@@ -22,6 +22,7 @@ struct Run {
         unsigned n_assigned; /* how often an older variable got a new value */
         unsigned depth;
         size_t n_steps, steps_max;
+        GHashTable *branches; /* see template_branches(); may be NULL */
         TemplateError *error;
         const Node *at; /* current position, for errors */
 };

@@ -47,5 +47,9 @@ int template_run(const Template *template, const TemplateContext *context, size_
 /* The same for a struct of any type. Several runs can share *steps_left. */
 int template_run_on(const Template *template, const DatumType *type, const void *context, size_t *steps_left,
                 GString *to, TemplateError **reterr);
+/* Runs it like template_run(), and returns the set of the branches of {{if}} and {{with}} that it has taken
+ * before any error. The caller frees the set. Its members can only be compared with those of another run. */
+GHashTable *template_branches(
+                const Template *template, const TemplateContext *context, size_t steps_max, GString *to);
 /* The first name that the type lacks, also in a branch that rarely runs; or NULL. The caller frees it. */
 char *template_unknown_name(const Template *template, const DatumType *type);

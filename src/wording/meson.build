@@ -19,5 +19,6 @@ room_sources = files(
         'template-variables.c',
         'texts.c',
         'time-text.c',
+        'unstable-event.c',
         'wording.c',
 )

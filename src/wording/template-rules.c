@@ -11,6 +11,7 @@
 #include "template/template.h"
 #include "wire/codec.h"
 #include "wording/sample.h"
+#include "wording/unstable-event.h"
 
 static Diagnostic *complain(const char *field, const TemplateError *error) {
         g_auto(GStrv) lines = g_strsplit(error->excerpt, "\n", 2);
@@ -26,11 +27,13 @@ static int run(const char *field, const char *text, const MessageContext *contex
         TemplateContext variables = *message_context_get(context);
         int r;
 
-        /* The branch for "expiring" of such a template is about certificates. */
-        if (message_context_event(context) == NOTICE_UNSTABLE && template_may_misread_unstable(text))
-                variables.event = template_string("unstable");
         r = template_parse(name, text, strlen(text), &template, reterr);
-        return r < 0 ? r : template_run(template, &variables, steps_max, to, reterr);
+        if (r < 0)
+                return r;
+
+        if (message_context_event(context) == NOTICE_UNSTABLE && template_may_misread_unstable(text))
+                variables.event = template_string(unstable_event_for(template, &variables, steps_max));
+        return template_run(template, &variables, steps_max, to, reterr);
 }
 
 /* ---- validation ---- */

@@ -321,6 +321,34 @@ static void test_template_is_not_bypassed(void) {
         assert_template_gives(ALERT_SMTP, "{{if eq .Event \"down\"}}trouble{{end}}", "TEST STABLE");
 }
 
+#define IF_DOWN "{{if eq .Event \"down\"}}down"
+#define OR_EXPIRING "{{else if eq .Event \"expiring\"}}"
+
+static void test_unstable_is_not_called_fine(void) {
+        static const char *const cases[][2] = {
+                { IF_DOWN OR_EXPIRING "look{{else}}fine{{end}}", "look" },
+                { IF_DOWN OR_EXPIRING "look{{else}}fine ({{.Event}}, {{.Verb}}){{end}}", "look" },
+                { IF_DOWN OR_EXPIRING "look{{else}}fine{{if eq .Event \"recovered\"}} again{{end}}{{end}}",
+                                "look" },
+                { IF_DOWN OR_EXPIRING "look{{end}}!", "look!" },
+                { IF_DOWN OR_EXPIRING "The certificate ends{{else}}fine{{end}}", "UNSTABLE" },
+                { "{{if ne .Event \"expiring\"}}other{{else}}look{{end}}", "look" },
+                /* RECOVERED has its own branch. */
+                { "{{if eq .Event \"recovered\"}}fine" OR_EXPIRING "renew{{else}}bad{{end}}", "bad" },
+                { "{{if eq .Verb \"RECOVERED\"}}fine" OR_EXPIRING "renew{{else}}bad{{end}}", "bad" },
+                { "{{if eq .Event \"recovered\"}}fine" OR_EXPIRING "renew{{end}}!", "!" },
+                { IF_DOWN OR_EXPIRING "renew{{else}}is {{if eq .Event "
+                                      "\"recovered\"}}fine{{else}}bad{{end}}{{end}}",
+                                "is bad" },
+                /* There is none for "expiring". */
+                { IF_DOWN "{{else}}{{.Event}}{{end}}", "unstable" },
+        };
+
+        (void) begin(CHECK_TCP, NOTICE_UNSTABLE, "secret reason");
+        for (size_t i = 0; i < G_N_ELEMENTS(cases); i++)
+                assert_template_gives(ALERT_SMTP, cases[i][0], cases[i][1]);
+}
+
 static void add_checks(NoticeEvent event, unsigned n) {
         for (unsigned i = 0; i < n; i++) {
                 NoticeItem *item = notice_item_copy(notice_first(notice));
@@ -376,6 +404,7 @@ int main(int argc, char **argv) {
         g_test_add_func("/wording/texts/unit", test_unit_names_its_log);
         g_test_add_func("/wording/texts/end", test_end_is_the_only_time);
         g_test_add_func("/wording/texts/template-not-bypassed", test_template_is_not_bypassed);
+        g_test_add_func("/wording/texts/unstable-is-not-called-fine", test_unstable_is_not_called_fine);
         g_test_add_func("/wording/texts/unstable-names-all", test_unstable_names_all_checks);
         g_test_add_func("/wording/texts/stable-times", test_stable_has_true_times);
         r = g_test_run();
