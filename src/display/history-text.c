@@ -108,7 +108,9 @@ static char *unstable_text(const IncidentRow *row, uint64_t seconds) {
 
         g_string_printf(text, "unstable for %s: %s", length,
                         text_is_set(row->cause) ? row->cause : "probes failed repeatedly");
-        if (row->unstable < seconds)
+        if (row->unstable < seconds && row->end == 0)
+                g_string_append_printf(text, " (%s counted so far)", counted);
+        else if (row->unstable < seconds)
                 g_string_append_printf(text, " (%s of that time counts as up)", counted);
         if (row->unobserved)
                 g_string_append(text, " (still unstable when the monitoring stopped)");

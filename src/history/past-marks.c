@@ -112,11 +112,18 @@ PastMark *past_marks_follow(GPtrArray *marks, const MarkStep *step) {
         return last_of(marks);
 }
 
-void past_marks_end_at(GPtrArray *marks, int64_t last_failure) {
+void past_marks_count_until(GPtrArray *marks, const LastFailure *failure) {
         PastMark *mark = last_of(marks);
 
-        if (mark && mark->time.end == TIME_OPEN)
-                mark->time.end = MAX(last_failure, mark->time.start);
+        if (!mark || mark->time.end != TIME_OPEN)
+                return;
+        for (unsigned i = 0; i < mark->counted->len; i++) {
+                Interval *part = &g_array_index(mark->counted, Interval, i);
+
+                part->end = CLAMP(failure->at, part->start, part->end);
+        }
+        if (!failure->is_recent)
+                mark->time.end = MAX(failure->at, mark->time.start);
 }
 
 /* ---- figures ---- */

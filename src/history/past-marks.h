@@ -32,7 +32,13 @@ typedef struct MarkStep {
 GPtrArray *past_marks_new(void); /* of PastMark, oldest first; it frees them */
 /* Returns the mark that the check has after the step, or NULL. */
 PastMark *past_marks_follow(GPtrArray *marks, const MarkStep *step);
-void past_marks_end_at(GPtrArray *marks, int64_t last_failure); /* the open period, if there is one */
+
+typedef struct LastFailure {
+        int64_t at;
+        bool is_recent; /* the failures continue */
+} LastFailure;
+/* No later second of an open period counts. Unless the failure is recent, the period also ends there. */
+void past_marks_count_until(GPtrArray *marks, const LastFailure *failure);
 
 /* The counted seconds that have the class up. segments: of Segment. Ask oldest first, beginning with
  * *next = 0. No segment before *next touches a later mark. */

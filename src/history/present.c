@@ -5,12 +5,30 @@
 #include "alerts/last-evidence.h"
 #include "history/late-reports.h"
 
+#define QUIET_PROBES 30
+#define QUIET_MIN_USEC (15 * USEC_PER_MINUTE)
+
 /* Of two seconds for one check, the earlier one stays. */
 static void put_second(GHashTable *table, const char *check_id, int64_t second) {
         const int64_t *known = g_hash_table_lookup(table, check_id);
 
         if (!known || second < *known)
                 g_hash_table_insert(table, g_strdup(check_id), g_memdup2(&second, sizeof second));
+}
+
+/* A period usually ends when its mark begins to settle. But voters that restart forget their probes, and
+ * the mark then stays for long without any failure. */
+static void put_last_failure(Present *present, const Value *value, const CheckStatus *status) {
+        const Check *check = value_object(value, RECORD_CHECK, status->check_id);
+        const usec_t quiet = MAX(check ? QUIET_PROBES * check_interval(check) : 0, QUIET_MIN_USEC);
+        const LastFailure failure = {
+                .at = (int64_t) (status->unstable_until / USEC_PER_SEC),
+                .is_recent = usec_add(status->unstable_until, quiet) >
+                             (usec_t) present->until * USEC_PER_SEC,
+        };
+
+        g_hash_table_insert(
+                        present->failed, g_strdup(status->check_id), g_memdup2(&failure, sizeof failure));
 }
 
 static void find_last_evidence(Present *present, const KnowledgeNow *now) {
@@ -30,8 +48,7 @@ static void find_last_evidence(Present *present, const KnowledgeNow *now) {
                         put_second(present->stale, status->check_id, (int64_t) doubt);
                 if (status->instability == INSTABILITY_FAILING &&
                                 status->unstable_until >= status->unstable_since)
-                        put_second(present->failed, status->check_id,
-                                        (int64_t) (status->unstable_until / USEC_PER_SEC));
+                        put_last_failure(present, value, status);
         }
 }
 
@@ -107,11 +124,11 @@ History present_history(const Present *present, const History *recorded) {
 
 void present_complete(const Present *present, const char *check_id, CheckPast *past) {
         const int64_t *stale_since = g_hash_table_lookup(present->stale, check_id);
-        const int64_t *last_failure = g_hash_table_lookup(present->failed, check_id);
+        const LastFailure *last_failure = g_hash_table_lookup(present->failed, check_id);
 
         past->is_outdated = !present->is_current;
         if (stale_since)
                 timeline_cover(past->timeline, TIME_BLIND, *stale_since, TIME_OPEN);
         if (last_failure)
-                past_marks_end_at(past->marks, *last_failure);
+                past_marks_count_until(past->marks, last_failure);
 }

@@ -9,8 +9,8 @@
  * the page all have 25 s at 14:00:21.
  *
  * Nothing is continued beyond its evidence: neither an outage in a long pause between its probes
- * (alerts/last-evidence.h), nor an unstable period after its last failed probe, nor the time up of a server
- * whose report is late (history/late-reports.h).
+ * (alerts/last-evidence.h), nor the seconds of an unstable period after its last failed probe, nor the time
+ * up of a server whose report is late (history/late-reports.h).
  *
  * A Present borrows nothing, so it may pass to another thread. Instants are Unix seconds. */
 
@@ -21,7 +21,7 @@ typedef struct Present {
         bool is_current;
         int64_t until;      /* readers end here: now, or History.until unless it is current */
         GHashTable *stale;  /* ID of a check -> int64_t, from when on its state is not continued */
-        GHashTable *failed; /* ID of an unstable check -> int64_t, its last failed probe */
+        GHashTable *failed; /* ID of an unstable check -> LastFailure */
 } Present;
 
 /* skipped: recorder_skipped(), which includes a gap that is not committed yet. */

@@ -199,6 +199,19 @@ static void assert_period_ends_before(int64_t repaired) {
         }
 }
 
+static void assert_period_is_ongoing(int64_t now) {
+        _cleanup_(check_past_freep) CheckPast *past = past_on(0);
+
+        g_assert_cmpuint(past->marks->len, ==, 1);
+        FOREACH (const PastMark, mark, past->marks) {
+                const Interval counted = g_array_index(mark->counted, Interval, mark->counted->len - 1);
+
+                g_assert_cmpint(mark->time.end, ==, TIME_OPEN);
+                g_assert_cmpint(counted.end, <, now);
+                g_assert_cmpint(counted.end, >=, now - 120);
+        }
+}
+
 static void test_open_unstable_period(void) {
         int64_t repaired;
 
@@ -208,6 +221,7 @@ static void test_open_unstable_period(void) {
                 cluster_play(10 * SEC);
         }
         repaired = (int64_t) cluster_second();
+        assert_period_is_ongoing(repaired);
         cluster_play(3 * MINUTE);
         host_stop_cleanly(0);
         host_start(0);
