@@ -9,6 +9,7 @@
 
 #define REFRESH_USEC (5 * USEC_PER_SEC)
 #define RECENT_USEC (15 * USEC_PER_SEC) /* up to this age, a copy is served while the daemon is busy */
+#define UNVISITED_SEC 60
 #define NOT_FOUND_TEXT "Not found. A status page is at /NAME/.\n"
 
 /* A call that is repeated on demand. */
@@ -26,8 +27,9 @@ typedef struct PageCopy {
         bool is_repeat;    /* it replaces an outdated one */
         PageData *data;    /* NULL: none yet; then there are no files either */
         usec_t data_usec;  /* when it arrived */
-        GPtrArray *files;  /* of PageFile */
+        GPtrArray *files;  /* of PageFile; NULL until a visitor needs them */
         GHashTable *etags; /* PageFile -> text */
+        unsigned timer;    /* for the next refresh without a visitor, or 0 */
 } PageCopy;
 
 struct HttpPages {
@@ -78,6 +80,7 @@ static void copy_free(void *p) {
         PageCopy *copy = p;
 
         client_forget(client_loop_client(copy->pages->loop), copy);
+        g_clear_handle_id(&copy->timer, g_source_remove);
         copy_clear_files(copy);
         (void) page_data_free(copy->data);
         g_free(copy->name);
@@ -96,12 +99,12 @@ static PageCopy *copy_get(HttpPages *pages, const char *name) {
         return copy;
 }
 
-static void copy_render(PageCopy *copy) {
-        copy_clear_files(copy);
-        if (!copy->data)
-                return;
-        copy->files = page_render(copy->data);
-        copy->etags = g_hash_table_new_full(g_direct_hash, g_direct_equal, NULL, g_free);
+static const GPtrArray *copy_files(PageCopy *copy) {
+        if (!copy->files) {
+                copy->files = page_render(copy->data);
+                copy->etags = g_hash_table_new_full(g_direct_hash, g_direct_equal, NULL, g_free);
+        }
+        return copy->files;
 }
 
 static const char *copy_etag(PageCopy *copy, const PageFile *file) {
@@ -119,7 +122,16 @@ static void copy_refresh(PageCopy *copy) {
         g_autofree char *arguments = client_arguments("name", copy->name, NULL);
 
         copy->is_outdated = false;
+        g_clear_handle_id(&copy->timer, g_source_remove);
         refresh_begin(&copy->refresh, copy->pages->loop, "GetPage", arguments, on_page, copy);
+}
+
+static gboolean on_unvisited(void *userdata) {
+        PageCopy *copy = userdata;
+
+        copy->timer = 0;
+        copy_refresh(copy);
+        return G_SOURCE_REMOVE;
 }
 
 /* It may show what is no longer public. The next copy is fetched at once, in case the daemon stops. */
@@ -153,7 +165,9 @@ static void on_page(void *userdata, const ClientError *error, const Answer *answ
                 copy->data = page_data_free(copy->data);
         } else if (copy->data && (error->code == -ENOTCONN || now_usec() > copy->data_usec + RECENT_USEC))
                 page_data_outdate(copy->data);
-        copy_render(copy);
+        copy_clear_files(copy);
+        if (strv_has(copy->pages->names, copy->name))
+                copy->timer = g_timeout_add_seconds(UNVISITED_SEC, on_unvisited, copy);
         refresh_end(&copy->refresh, copy->pages);
         if (copy->is_outdated)
                 copy_discard(copy);
@@ -283,7 +297,7 @@ static void respond_with_slash(Request *request, const char *name) {
 
 static void respond_file(PageCopy *copy, Request *request, const char *encoded_path) {
         g_autofree char *path = g_uri_unescape_string(encoded_path, /* illegal_characters= */ NULL);
-        const PageFile *file = path ? page_file_find(copy->files, *path ? path : PAGE_INDEX) : NULL;
+        const PageFile *file = path ? page_file_find(copy_files(copy), *path ? path : PAGE_INDEX) : NULL;
         const char *known = request_header(request, "If-None-Match"), *etag;
 
         if (!file)

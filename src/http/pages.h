@@ -2,8 +2,11 @@
 #pragma once
 
 /* Serves the files of status pages below /NAME/, and below / for the host in the URL of a page. The daemon
- * is asked for the list of pages, and for each page, at most every 5 s, and only while there are visitors.
- * All visitors share the rendered bytes. */
+ * is asked for the list of pages, and for each page, at most every 5 s. All visitors share the rendered
+ * bytes.
+ *
+ * Without visitors, an existing copy is read once a minute, and is not rendered. So if the daemon stops, the
+ * next visitor gets what the node knew last, and not what the previous visitor saw. */
 
 #include "client/main-loop.h"
 #include "http/request.h"
