@@ -713,7 +713,8 @@
 
     <!--
       ListIncidentCards: Lists the open incidents. Each has the checks whose latest outages overlap and began within
-      2 minutes, outside maintenance. It is open while one of them is down, or while a note about it is unresolved.
+      2 minutes, outside maintenance. It is open while one of them is down or acknowledged, or while a note about it
+      is unresolved.
       The filter may have checks (as), at most 256 IDs or names. Their cards come first, even if they are not open.
       At most 20 cards are returned, and total counts all. A card has:
       - id (s), selected (b): the ID of its first outage, and whether it has a check of the filter
@@ -723,6 +724,7 @@
       - checks (aa{sv}): at most 1000, with id, name (s), down, acknowledged, escalates and public (b). A check
         escalates if it is down, and neither acknowledged nor in maintenance. Such checks are left out last.
         With behind (b), a dependency holds that escalation back for now.
+        A check is public if ListPublicChecks() has it. It can still be acknowledged when it is up again.
       - changed, runbooks (as): at most 3 changes of targets and 3 descriptions, of the checks that are down
       - notified, undelivered (as): the alerts whose DOWN has arrived, and those whose DOWN has not
       - next_alert, next_at (s): the next alert to get DOWN or news about a server, and when; or empty
@@ -803,7 +805,8 @@
         then also seen_up (s) once the service is known to be up again.
         Beyond the newest 2000 of the page, only the first outage and the last one of each service are listed.
       - recovered (s): if the incident is open, a recovery of its services that its outages may lack
-      - updates (aa{sv}): the notes, with id, at, edited, status, impact and text (s), and keeps_state (b)
+      - updates (aa{sv}): the notes, with id, at, edited, status, impact and text (s), and keeps_state (b).
+        With settled (b), its services are well again, and other notes say how the incident stands.
 
       Each row of maintenance has id, text, announced, changed, from, until (s) and services (as).
     -->
@@ -884,8 +887,19 @@
     </method>
 
     <!--
+      ListPublicChecks: Lists the checks that affect a status page, also as the second check of degraded_by. A row has:
+      - id, name (s)
+      - services (as): the names of the shown checks that it affects, which include its own if a page shows it
+      - impact (s): major if one of these is down outside maintenance, minor if one is degraded, or else none
+    -->
+    <method name="ListPublicChecks">
+      <arg type="aa{sv}" name="public_checks" direction="out"/>
+    </method>
+
+    <!--
       ListNotes: Lists the newest 1000 notes of this node's history, oldest first, without withdrawn ones. Each row has
       the fields of AddNote, with the IDs of the checks, and the times at and edited (s).
+      With leaves_open (b), a note has resolved its own checks, but not its whole thread.
     -->
     <method name="ListNotes">
       <arg type="aa{sv}" name="notes" direction="out"/>
@@ -893,7 +907,7 @@
 
     <!--
       FindThreads: Says which thread a new note continues. It reads checks, all, impact and status, as in AddNote().
-      It returns the last note of each unresolved thread about one of these checks, oldest first. If there is none, it
+      Of each thread, it returns the last unresolved note about one of these checks, oldest first. If there is none, it
       returns that of the open incident in which a page shows one of them. The names are those of all checks that
       the pages show in such incidents. A note with the impact none continues only a thread with that impact.
     -->
@@ -926,8 +940,12 @@
       - title (s): of the incident; by default, the thread keeps its title
       - thread (s): of an earlier note; by default, the note begins a thread
       - keeps_state (b): the note only adds its text, so services that have recovered stay operational
+      - keeps_others (b): its status and impact do not apply to the thread's open notes about other checks
       - incidents (aa{sv}): past outages, each with id (s), and its start as since (s)
       - id (s): replaces all fields of that note, which keeps its time. An empty text then withdraws the note.
+
+      In a new note, a second check that no page shows is replaced by the services that it degrades. A note that
+      resolves an incident ends the acknowledgements of its checks that are up.
 
       If ListNotes() has no note with that id or thread, the call fails with NotFound.
 

@@ -6,6 +6,7 @@
 
 #include "base/list.h"
 #include "base/text.h"
+#include "cluster/public-checks.h"
 #include "model/problem.h"
 #include "model/remedy.h"
 
@@ -44,7 +45,22 @@ static bool has_subject(const StatusNote *note, const Value *value) {
         return note->all;
 }
 
+static bool is_about(const StatusNote *note, const Value *value, const char *check_id) {
+        g_autoptr(GPtrArray) second_checks = NULL;
+
+        if (note->all || strv_has(note->checks, check_id))
+                return true;
+        second_checks = public_second_checks(value, note->checks);
+        return g_ptr_array_find(
+                        second_checks, value_object(value, RECORD_CHECK, check_id), /* index_= */ NULL);
+}
+
 bool open_note_is_current(const StatusNote *note, const Value *value) {
+        g_autoptr(GPtrArray) second_checks = public_second_checks(value, note->checks);
+
+        FOREACH (const Check, second, second_checks)
+                if (value_is_down(value, second->id))
+                        return true;
         for (char **id = note->checks; id && *id; id++)
                 if (value_is_down(value, *id))
                         return true;
@@ -59,7 +75,7 @@ static char *describe_newest(const GPtrArray *notes, const Value *value, const c
         unsigned n = 0;
 
         FOREACH (const StatusNote, note, notes)
-                if (!note_is_notice(note) && (!check_id || note->all || strv_has(note->checks, check_id)) &&
+                if (!note_is_notice(note) && (!check_id || is_about(note, value, check_id)) &&
                                 has_subject(note, value)) {
                         newest = note;
                         n++;

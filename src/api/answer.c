@@ -4,6 +4,7 @@
 #include <assert.h>
 
 #include "cluster/edited-fields.h"
+#include "cluster/public-checks.h"
 #include "history/cards.h"
 #include "model/error-parts.h"
 #include "model/remedy.h"
@@ -93,6 +94,7 @@ static const Field answer_fields[] = {
         FIELD(Answer, response_times, FIELD_LIST, .object = &response_time_type),
         FIELD(Answer, next_cursor, FIELD_STRING),
         FIELD(Answer, range, FIELD_OBJECT, .object = &report_range_type, .flags = FIELD_KEEP_EMPTY),
+        FIELD(Answer, public_checks, FIELD_LIST, .object = &public_check_type),
         FIELD(Answer, cards, FIELD_LIST, .object = &card_type),
         FIELD(Answer, previews, FIELD_LIST, .object = &page_preview_type),
         FIELD(Answer, pages, FIELD_LIST, .object = &page_type),

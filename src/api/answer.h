@@ -74,11 +74,12 @@ typedef struct Answer {
         Counters *counters;
         struct Overview *summary;
         struct QueryCounts *counts;
-        GPtrArray *peers;   /* of PeerInfo */
-        GPtrArray *alerts;  /* of AlertInfo */
-        GPtrArray *windows; /* of MaintenanceInfo */
-        GPtrArray *types;   /* of Preset */
-        GPtrArray *cards;   /* of Card */
+        GPtrArray *peers;         /* of PeerInfo */
+        GPtrArray *alerts;        /* of AlertInfo */
+        GPtrArray *windows;       /* of MaintenanceInfo */
+        GPtrArray *types;         /* of Preset */
+        GPtrArray *public_checks; /* of PublicCheck */
+        GPtrArray *cards;         /* of Card */
         GPtrArray *invitations;
         GPtrArray *entries;
         GPtrArray *findings;

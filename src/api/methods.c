@@ -82,6 +82,7 @@ const Method methods[] = {
         { "AddPage", "a{sv} page", "s id, t version", BUS_ACTION_CONFIGURE, 0 },
         { "EditPage", "s id_or_name, a{sv} fields", "t version", BUS_ACTION_CONFIGURE, METHOD_ALTERS_PAGES },
         { "RemovePage", CHANGES_OBJECT, BUS_ACTION_CONFIGURE, 0 },
+        { "ListPublicChecks", "", "aa{sv} public_checks", NULL, METHOD_LONG_ANSWER },
         { "ListNotes", "", "aa{sv} notes", NULL, METHOD_LONG_ANSWER },
         { "FindThreads", "a{sv} note", "aa{sv} notes, as names", NULL, METHOD_LONG_ANSWER },
         { "PreviewNote", "s name, a{sv} note", "a{sv} preview, as names", BUS_ACTION_ANNOUNCE,

@@ -7,13 +7,13 @@
 /* A row of `period` is an hour or a day. The key of `response` begins with it, so saving an hour writes
  * pages that lie together. With the check first, it would write a page for each check. */
 
-typedef struct Resolution {
+typedef struct Grain {
         usec_t length;
         int64_t n_kept;
-} Resolution;
+} Grain;
 
-static const Resolution hourly = { USEC_PER_HOUR, RESPONSE_HOURS_KEPT };
-static const Resolution daily = { USEC_PER_DAY, RESPONSE_DAYS_KEPT };
+static const Grain hourly = { USEC_PER_HOUR, RESPONSE_HOURS_KEPT };
+static const Grain daily = { USEC_PER_DAY, RESPONSE_DAYS_KEPT };
 
 /* A damaged row has no times. The next save replaces it. */
 static void decode_column(HistoryRows *rows, int column, ResponseBlock *ret) {
@@ -30,7 +30,7 @@ typedef struct SubjectTime {
         const ResponseTime *time;
 } SubjectTime;
 
-static int expire(HistoryDb *db, const Resolution *resolution) {
+static int expire(HistoryDb *db, const Grain *resolution) {
         int64_t period = 0;
         int r;
 
@@ -44,7 +44,7 @@ static int expire(HistoryDb *db, const Resolution *resolution) {
 }
 
 /* A new period takes the place of the oldest. */
-static int ensure_period(HistoryDb *db, const Resolution *resolution, usec_t at, int64_t *ret) {
+static int ensure_period(HistoryDb *db, const Grain *resolution, usec_t at, int64_t *ret) {
         const usec_t start = at - at % resolution->length;
         int r;
 
@@ -97,7 +97,7 @@ static int save_block(HistoryDb *db, int64_t period, const GArray *times, unsign
                         number, bytes);
 }
 
-static int save_period(HistoryDb *db, const Resolution *resolution, usec_t at, const GArray *times) {
+static int save_period(HistoryDb *db, const Grain *resolution, usec_t at, const GArray *times) {
         int64_t period = 0;
         int r;
 

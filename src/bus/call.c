@@ -93,10 +93,19 @@ static void submit(BusCall *call) {
                         bus_call_answered, call);
 }
 
+static void submit_note(BusCall *call, const GPtrArray *notes) {
+        Manager *manager = call->connection->bus->manager;
+        _cleanup_(holds_freep) Holds *holds = holds_new(manager_value(manager), &rule_timing_default,
+                        /* master= */ NULL, manager_time(manager));
+
+        note_attach_resolution(call->change, notes, holds);
+        submit(call);
+}
+
 static void on_notes(void *userdata, const ManagerAnswer *answer) {
         BusCall *call = userdata;
-        g_autofree char *missing = note_references_missing(
-                        call->change, answer->results ? answer->results->notes : NULL);
+        const GPtrArray *notes = answer->results ? answer->results->notes : NULL;
+        g_autofree char *missing = note_references_missing(call->change, notes);
         ManagerStatus status;
 
         manager_status(call->connection->bus->manager, &status); /* it may have been reset meanwhile */
@@ -105,7 +114,7 @@ static void on_notes(void *userdata, const ManagerAnswer *answer) {
         else if (missing || !status.initialized)
                 bus_call_answered(call, &(ManagerAnswer){ .outcome = CHANGE_NOT_FOUND, .text = missing });
         else
-                submit(call);
+                submit_note(call, notes);
 }
 
 void bus_call_change(BusCall *call, Change *change_consumed) {

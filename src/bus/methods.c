@@ -511,6 +511,7 @@ static const Verb verbs[] = {
         { "AddPage", change_object, .read_change = read_add, .type = &page_type },
         { "EditPage", change_object, .read_change = read_edit, .type = &page_type },
         { "RemovePage", change_object, .read_change = read_remove, .type = &page_type },
+        { "ListPublicChecks", call_manager, .question = ASK_PUBLIC_CHECKS },
         { "ListNotes", call_manager, .question = ASK_LIST_NOTES },
         { "FindThreads", call_manager, .question = ASK_FIND_THREADS },
         { "PreviewNote", call_manager, .question = ASK_PREVIEW_NOTE },

@@ -6,6 +6,7 @@
 #include "base/list.h"
 #include "base/text.h"
 #include "model/status-note.h"
+#include "page/resolution.h"
 #include "wire/codec.h"
 
 static StatusNote *note_of(const Change *change) {
@@ -21,6 +22,12 @@ bool note_has_references(const Change *change) {
         _cleanup_(status_note_freep) StatusNote *note = note_of(change);
 
         return note && (text_is_set(note->id) || text_is_set(note->thread));
+}
+
+void note_attach_resolution(Change *change, const GPtrArray *notes, Holds *holds) {
+        _cleanup_(status_note_freep) StatusNote *note = note_of(change);
+
+        change->resolution = resolution_find(holds, notes, note);
 }
 
 char *note_references_missing(const Change *change, const GPtrArray *notes) {

@@ -42,6 +42,7 @@ static const Field change_fields[] = {
         FIELD(Change, restores, FIELD_BOOL),
         FIELD(Change, planned, FIELD_STRING, .max = RECORD_BODY_MAX_BYTES),
         FIELD(Change, trial, FIELD_OBJECT, .object = &failed_test_type),
+        FIELD(Change, resolution, FIELD_OBJECT, .object = &resolution_type),
 };
 const ObjectType change_type = OBJECT_TYPE(Change, "change", change_fields);
 

@@ -79,6 +79,9 @@ typedef struct Change {
         /* ADD, EDIT of an alert: the requesting node has tried the resulting destination at this time. An
          * empty answer means that the message has arrived. May be NULL. An older master ignores it. */
         struct FailedTest *trial;
+        /* NOTE: what it resolves, by the earlier notes on the requesting node. NULL: the note alone
+         * decides. An older master ignores it. */
+        struct Resolution *resolution;
 } Change;
 DECLARE_OBJECT(Change, change);
 

@@ -31,6 +31,7 @@ room_sources = files(
         'plan-trial.c',
         'plan-window.c',
         'plan.c',
+        'public-checks.c',
         'record.c',
         'recent-versions.c',
         'second-checks.c',

@@ -9,6 +9,7 @@
 #include "cluster/dependencies.h"
 #include "cluster/page-checks.h"
 #include "cluster/plan.h"
+#include "cluster/public-checks.h"
 #include "config/validate.h"
 #include "wire/codec.h"
 
@@ -55,6 +56,69 @@ static bool is_shown_on(const Plan *plan, const StatusNote *note, const Page *pa
         return note->all;
 }
 
+/* Visitors know a second check only as a degraded service. */
+static void name_services(const Plan *plan, StatusNote *note) {
+        const bool is_only_degraded = public_replace_second_checks(plan->value, &note->checks);
+
+        if (is_only_degraded && !text_is_set(note->thread) && !text_is_set(note->impact)) {
+                g_free(note->impact);
+                note->impact = g_strdup(note_impact_to_string(IMPACT_MINOR));
+        }
+}
+
+/* A relapse would wait behind a dependency that is still acknowledged. */
+static void add_with_dependencies(const Value *value, const char *id, GHashTable *ids) {
+        const Check *check = value_object(value, RECORD_CHECK, id);
+        g_autoptr(GPtrArray) dependencies = NULL;
+
+        if (!check)
+                return;
+        dependencies = dependencies_of(value, check);
+        (void) g_hash_table_add(ids, check->id);
+        FOREACH (const Check, dependency, dependencies)
+                (void) g_hash_table_add(ids, dependency->id);
+}
+
+/* A set of IDs, which it borrows from the value. */
+static GHashTable *checks_of(const Value *value, const Resolution *resolution) {
+        g_autoptr(GPtrArray) second_checks = public_second_checks(value, resolution->checks);
+        GHashTable *ids = g_hash_table_new(g_str_hash, g_str_equal);
+
+        for (char **id = resolution->checks; id && *id; id++)
+                add_with_dependencies(value, *id, ids);
+        FOREACH (const Check, second, second_checks)
+                add_with_dependencies(value, second->id, ids);
+        if (resolution->all) {
+                g_autoptr(GHashTable) services = public_services(value);
+                GHashTableIter iter;
+                void *id;
+
+                for (g_hash_table_iter_init(&iter, services); g_hash_table_iter_next(&iter, &id, NULL);)
+                        add_with_dependencies(value, id, ids);
+        }
+        return ids;
+}
+
+/* A user who tells the customers that it is over no longer looks after these checks. If the shop fails again
+ * a minute later, the alerts must get that. A check that is still down stays acknowledged. */
+static void end_acknowledgements(Plan *plan, const Resolution *resolution) {
+        g_autoptr(GHashTable) ids = checks_of(plan->value, resolution);
+        size_t n;
+        Record *const *records = value_slice(plan->value, RECORD_INCIDENT, &n);
+
+        for (size_t i = 0; i < n; i++) {
+                const Incident *old = records[i]->object;
+                Incident *incident;
+
+                if (old->phase != INCIDENT_UP || old->ack_until == 0 ||
+                                !g_hash_table_contains(ids, old->transition->check->id))
+                        continue;
+                incident = incident_copy(old);
+                incident_end_acknowledgement(incident);
+                delta_put_object(plan->delta, RECORD_INCIDENT, incident);
+        }
+}
+
 bool plan_note(Plan *plan) {
         g_autoptr(GPtrArray) pages = value_in_order(plan->value, RECORD_PAGE);
         _cleanup_(status_note_freep) StatusNote *note = NULL;
@@ -66,6 +130,13 @@ bool plan_note(Plan *plan) {
                 return plan_refuse(plan, CHANGE_INVALID, "%s", error);
         if (!is_acceptable(plan, note) || !resolve_checks(plan, note))
                 return false;
+
+        if (!text_is_set(note->id))
+                name_services(plan, note);
+        if (plan->change->resolution)
+                end_acknowledgements(plan, plan->change->resolution);
+        else if (!text_is_set(note->id) && note->status == NOTE_RESOLVED && !note_is_notice(note))
+                end_acknowledgements(plan, &(Resolution){ .checks = note->checks, .all = note->all });
 
         if (!text_is_set(note->id)) {
                 g_free(note->id);

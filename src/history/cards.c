@@ -7,7 +7,7 @@
 #include "alerts/open-notes.h"
 #include "base/limits.h"
 #include "base/text.h"
-#include "cluster/page-checks.h"
+#include "cluster/public-checks.h"
 #include "history/grouping.h"
 
 #define DATED_ID_MIN UINT64_C(1000000000000) /* the year 2001 in milliseconds */
@@ -66,13 +66,14 @@ typedef struct Group {
         Interval time;
         const NoteInfo *note;
         bool is_selected;
+        bool is_acknowledged; /* one of its checks is */
 } Group;
 
 /* The keys are IDs of checks. */
 typedef struct Survey {
         Holds *holds;
         GHashTable *selected;
-        GHashTable *public;
+        GHashTable *public;          /* public_services() */
         GHashTable *notes;           /* the newest open NoteInfo that names the check */
         const NoteInfo *note_on_all; /* the newest for all pages */
 } Survey;
@@ -117,7 +118,8 @@ static bool find_outage(Holds *holds, const CheckStatus *status, Outage *ret) {
                 .incident = incident,
                 .id = status->incident,
                 .time = { start, is_down ? TIME_OPEN : MAX(start, seconds_of(status->down_end)) },
-                .is_acknowledged = is_down && incident && incident->ack_until > holds->now,
+                .is_acknowledged = incident && incident->ack_until > 0 &&
+                                   holds_describe(holds, check).acknowledged,
         };
         ret->escalates = is_down && !ret->is_acknowledged && !holds_period(holds, check, /* longer= */ 0);
         return true;
@@ -146,26 +148,14 @@ static GArray *list_outages(Holds *holds) {
 
 /* ---- groups ---- */
 
-static void add_public_checks(const Value *value, GHashTable *ids) {
-        g_autoptr(GPtrArray) pages = value_in_order(value, RECORD_PAGE);
-
-        FOREACH (const Page, page, pages) {
-                g_autoptr(GArray) shown = page_checks(value, page, /* ret_omitted= */ NULL);
-
-                for (unsigned i = 0; i < shown->len; i++)
-                        (void) g_hash_table_add(ids, g_array_index(shown, PageCheck, i).check->id);
-        }
-}
-
 static Survey survey_begin(Holds *holds, const GPtrArray *open_notes, const CardFilter *filter) {
         Survey survey = {
                 .holds = holds,
                 .selected = g_hash_table_new(g_str_hash, g_str_equal),
-                .public = g_hash_table_new(g_str_hash, g_str_equal),
+                .public = public_services(holds->value),
                 .notes = g_hash_table_new(g_str_hash, g_str_equal),
         };
 
-        add_public_checks(holds->value, survey.public);
         for (char **name = filter->checks; name && *name; name++) {
                 const Check *check = value_check(holds->value, *name);
 
@@ -189,13 +179,21 @@ static void survey_done(Survey *survey) {
         g_hash_table_unref(survey->notes);
 }
 
+/* Both may be NULL. */
+static const NoteInfo *newer_note(const NoteInfo *a, const NoteInfo *b) {
+        return b && (!a || b->at > a->at) ? b : a;
+}
+
 /* As on a page, a thread is not about an outage that had long ended. If it is for all pages, it is not about
  * later outages either. */
 static const NoteInfo *find_note(const Survey *survey, const Outage *outage) {
-        const NoteInfo *note = g_hash_table_lookup(survey->notes, outage->check->id);
+        const GPtrArray *services = g_hash_table_lookup(survey->public, outage->check->id);
+        const NoteInfo *note = NULL;
 
-        if (!g_hash_table_contains(survey->public, outage->check->id))
+        if (!services)
                 return NULL;
+        FOREACH (const Check, service, services)
+                note = newer_note(note, g_hash_table_lookup(survey->notes, service->id));
         if (!note && survey->note_on_all && outage->time.start <= seconds_of(survey->note_on_all->at))
                 note = survey->note_on_all;
         return note && outage->time.end >= seconds_of(note->at) - LATE_NOTE_SEC ? note : NULL;
@@ -217,8 +215,8 @@ static GPtrArray *group_outages(const Survey *survey, GArray *outages) {
                 group->n_outages++;
                 group->time = grouping.time;
                 group->is_selected |= g_hash_table_contains(survey->selected, outage->check->id);
-                if (note && (!group->note || note->at > group->note->at))
-                        group->note = note;
+                group->is_acknowledged |= outage->is_acknowledged;
+                group->note = newer_note(group->note, note);
         }
         return groups;
 }
@@ -341,7 +339,7 @@ GPtrArray *cards_list(
 
         g_ptr_array_sort(groups, compare_groups);
         FOREACH (const Group, group, groups) {
-                const bool is_open = group->time.end == TIME_OPEN || group->note;
+                const bool is_open = group->time.end == TIME_OPEN || group->note || group->is_acknowledged;
 
                 if ((is_open || group->is_selected) && total++ < CARDS_MAX)
                         g_ptr_array_add(cards, make_card(&survey, group));

@@ -2,8 +2,8 @@
 #pragma once
 
 /* The incidents for the person on call: the result of ListIncidentCards(). A card has the checks whose
- * latest outages belong together by history/grouping.h. It is open while one of them is down, or while a
- * note about it is unresolved.
+ * latest outages belong together by history/grouping.h. It is open while one of them is down or
+ * acknowledged, or while a note about it is unresolved.
  *
  * Cards are a view: they store nothing, and decide no notification. They are made from the cluster state
  * alone, so a slow or damaged history file cannot delay an acknowledgement. */
@@ -22,7 +22,7 @@ typedef struct CardCheck {
         bool escalates; /* it is down, and neither acknowledged nor in maintenance */
         bool is_behind; /* a dependency holds its escalation back for now */
         bool is_acknowledged;
-        bool is_public;
+        bool is_public; /* it affects a page; see cluster/public-checks.h */
 } CardCheck;
 DECLARE_OBJECT(CardCheck, card_check);
 

@@ -129,7 +129,8 @@ typedef enum QuestionKind {
         ASK_PREVIEW_NOTE,   /* id of a page or "", fields (a StatusNote): the same, and the note's pages */
         ASK_PREVIEW_CHANGE, /* change, targets: see manager/page-survey.h */
         ASK_FIND_THREADS,   /* fields (a StatusNote): likewise */
-        ASK_LIST_CARDS,     /* fields (a CardFilter) */
+        ASK_PUBLIC_CHECKS,
+        ASK_LIST_CARDS, /* fields (a CardFilter) */
         ASK_LIST_NOTES,
         ASK_PROBE_NODE,  /* address: the ID, fingerprint and description of that node, without trusting it */
         ASK_ADD_NODE,    /* address, fingerprint: answers when the node votes */

@@ -6,6 +6,7 @@
 #include "api/answer.h"
 #include "base/text.h"
 #include "cluster/page-checks.h"
+#include "cluster/public-checks.h"
 #include "core/history.h"
 #include "manager/page-reading.h"
 #include "page/preview.h"
@@ -277,6 +278,7 @@ void page_survey_note(Archive *archive, const char *note, Call *call) {
                 return call_fail(call, CHANGE_INVALID, "%s", error);
 
         replace_names(local->value, draft->checks);
+        (void) public_replace_second_checks(local->value, &draft->checks);
         survey = survey_new(archive, &now, call);
         survey->draft = draft;
         FOREACH (const Page, page, pages) {
@@ -287,4 +289,59 @@ void page_survey_note(Archive *archive, const char *note, Call *call) {
                         g_ptr_array_add(survey->builders, page_reading_begin(&now, local->value, &whole));
         }
         ask(survey);
+}
+
+/* ---- the checks ---- */
+
+static NoteImpact impact_in(GHashTable *impacts, const char *id) {
+        return (NoteImpact) GPOINTER_TO_UINT(g_hash_table_lookup(impacts, id));
+}
+
+/* From the ID of a service's check to its worst NoteImpact on any page. */
+static GHashTable *find_impacts(const LocalNode *local) {
+        GHashTable *impacts = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
+        g_autoptr(GPtrArray) pages = value_in_order(local->value, RECORD_PAGE);
+        const KnowledgeNow now = local_knowledge(local);
+
+        FOREACH (const Page, page, pages) {
+                _cleanup_(page_builder_freep) PageBuilder *builder =
+                                page_reading_begin(&now, local->value, page);
+                const char *id;
+
+                for (unsigned i = 0; (id = page_builder_check(builder, i)); i++) {
+                        const NoteImpact impact = page_builder_impact(builder, i);
+
+                        if (impact > impact_in(impacts, id))
+                                (void) g_hash_table_insert(impacts, g_strdup(id), GUINT_TO_POINTER(impact));
+                }
+        }
+        return impacts;
+}
+
+static PublicCheck *describe_check(const Check *check, const GPtrArray *services, GHashTable *impacts) {
+        PublicCheck *row = public_check_copy(&(PublicCheck){ .id = check->id, .name = check->name });
+        g_autoptr(GStrvBuilder) names = g_strv_builder_new();
+        NoteImpact worst = IMPACT_NONE;
+
+        FOREACH (const Check, service, services) {
+                g_strv_builder_add(names, service->name);
+                worst = MAX(worst, impact_in(impacts, service->id));
+        }
+        row->services = g_strv_builder_end(names);
+        row->impact = g_strdup(note_impact_to_string(worst));
+        return row;
+}
+
+void page_survey_checks(const LocalNode *local, Call *call) {
+        g_autoptr(GHashTable) table = public_services(local->value), impacts = find_impacts(local);
+        Answer *results = answer_new();
+        GHashTableIter iter;
+        void *id, *services;
+
+        results->public_checks = object_list_new(&public_check_type);
+        for (g_hash_table_iter_init(&iter, table); g_hash_table_iter_next(&iter, &id, &services);)
+                g_ptr_array_add(results->public_checks,
+                                describe_check(value_object(local->value, RECORD_CHECK, id), services,
+                                                impacts));
+        call_answer_results(call, results);
 }

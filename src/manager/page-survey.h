@@ -12,3 +12,6 @@ void page_survey_change(Archive *archive, const Change *change, char *const *tar
 
 /* Answers as page/sequel.h says, with notes and the names of checks. note: JSON, as for AddNote(). */
 void page_survey_note(Archive *archive, const char *note, Call *call);
+
+/* Answers with a PublicCheck for each check that affects a page. */
+void page_survey_checks(const LocalNode *local, Call *call);

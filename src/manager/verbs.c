@@ -311,6 +311,8 @@ void manager_ask(Manager *m, const Question *q, manager_answer_t done, void *use
                 return page_survey_change(m->archive, q->change, q->targets, call);
         case ASK_FIND_THREADS:
                 return page_survey_note(m->archive, q->fields, call);
+        case ASK_PUBLIC_CHECKS:
+                return page_survey_checks(&m->local, call);
         case ASK_LIST_CARDS:
                 return list_cards(&m->local, q->fields, call);
         case ASK_LIST_NOTES:

@@ -75,6 +75,7 @@ static const Field update_fields[] = {
         FIELD(PageUpdate, impact, FIELD_STRING),
         FIELD(PageUpdate, text, FIELD_STRING, .flags = FIELD_TEXT),
         FIELD(PageUpdate, keeps_state, FIELD_BOOL),
+        FIELD(PageUpdate, settled, FIELD_BOOL),
 };
 const ObjectType page_update_type = OBJECT_TYPE(PageUpdate, "update", update_fields);
 
@@ -101,8 +102,9 @@ const PageUpdate *page_incident_report(const PageIncident *incident) {
         const PageUpdate *report = NULL;
 
         FOREACH (const PageUpdate, update, incident->updates) {
-                report = update;
-                if (!update->keeps_state)
+                if (!report || !update->settled)
+                        report = update;
+                if (!update->keeps_state && !update->settled)
                         break;
         }
         return report;

@@ -93,6 +93,7 @@ typedef struct PageUpdate {
         char *impact;  /* a name of NoteImpact; empty: the thread has stated none */
         char *text;
         bool keeps_state; /* as in StatusNote */
+        bool settled;     /* its services are well again, and other notes say how the incident stands */
 } PageUpdate;
 DECLARE_OBJECT(PageUpdate, page_update);
 

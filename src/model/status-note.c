@@ -19,6 +19,12 @@ static const Field incident_fields[] = {
 };
 const ObjectType note_incident_type = OBJECT_TYPE(NoteIncident, "incident", incident_fields);
 
+static const Field resolution_fields[] = {
+        FIELD(Resolution, checks, FIELD_STRV, .max = CHECKS_MAX),
+        FIELD(Resolution, all, FIELD_BOOL),
+};
+const ObjectType resolution_type = OBJECT_TYPE(Resolution, "resolution", resolution_fields);
+
 /* An older node would show a notice as a disruption. A note without a text is withdrawn. */
 static bool is_shown(const void *object, const void *before) {
         return text_is_set(((const StatusNote *) object)->text);
@@ -37,11 +43,13 @@ static const Field fields[] = {
                         .gate = { LEVEL_FOURTH_RELEASE, "A note can have an impact", .applies = is_shown }),
         FIELD(StatusNote, text, FIELD_STRING, .max = NOTE_MAX_BYTES, .flags = FIELD_TEXT),
         FIELD(StatusNote, keeps_state, FIELD_BOOL),
+        FIELD(StatusNote, keeps_others, FIELD_BOOL),
         FIELD(StatusNote, keeps_ids, FIELD_BOOL, .flags = FIELD_INTERNAL),
         FIELD(StatusNote, extra, FIELD_EXTRA, .max = STATE_EXTRA_MAX_BYTES),
-#define N_INFO_FIELDS 2
+#define N_INFO_FIELDS 3
         FIELD(NoteInfo, at, FIELD_TIME),
         FIELD(NoteInfo, edited, FIELD_TIME),
+        FIELD(NoteInfo, leaves_open, FIELD_BOOL),
 };
 const ObjectType note_info_type = OBJECT_TYPE(NoteInfo, "note", fields);
 const ObjectType status_note_type = {

@@ -33,7 +33,8 @@ typedef struct StatusNote {
         NoteStatus status;
         char *impact; /* a name of NoteImpact; empty: the thread keeps its impact */
         char *text;
-        bool keeps_state; /* it only adds its text: a service that has recovered stays so */
+        bool keeps_state;  /* it only adds its text: a service that has recovered stays so */
+        bool keeps_others; /* it continues only the notes about its own checks; see page/parts.h */
         /* Set by the master, except by releases in which a thread replaced the IDs of its outages. Their
          * threads keep the IDs that readers have seen. */
         bool keeps_ids;
@@ -46,10 +47,18 @@ static inline bool note_is_notice(const StatusNote *note) {
         return note_impact_of(note->impact) == IMPACT_NONE;
 }
 
+/* The checks whose trouble a note declares to be over. */
+typedef struct Resolution {
+        char **checks; /* IDs */
+        bool all;      /* also each check that affects a page */
+} Resolution;
+DECLARE_OBJECT(Resolution, resolution);
+
 /* A note as clients see it. */
 typedef struct NoteInfo {
-        StatusNote note; /* must be first */
-        usec_t at;       /* CLOCK_REALTIME */
-        usec_t edited;   /* 0: never */
+        StatusNote note;  /* must be first */
+        usec_t at;        /* CLOCK_REALTIME */
+        usec_t edited;    /* 0: never */
+        bool leaves_open; /* it resolves a part of its thread, and another part was still open */
 } NoteInfo;
 DECLARE_OBJECT(NoteInfo, note_info);

@@ -294,6 +294,14 @@ Interval page_builder_range(const PageBuilder *builder) {
         return (Interval){ builder->outages_from, builder->range.end };
 }
 
+NoteImpact page_builder_impact(const PageBuilder *builder, unsigned index) {
+        const Source *source = builder->sources->pdata[index];
+
+        if (source->open && source->covered_since == TIME_OPEN)
+                return IMPACT_MAJOR;
+        return source->service->degraded ? IMPACT_MINOR : IMPACT_NONE;
+}
+
 const char *page_builder_check(const PageBuilder *builder, unsigned index) {
         return index < builder->sources->len ? ((const Source *) builder->sources->pdata[index])->check_id
                                              : NULL;

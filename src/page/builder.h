@@ -8,6 +8,7 @@
 #include "cluster/value.h"
 #include "history/check-past.h"
 #include "model/page-data.h"
+#include "model/status-note.h"
 #include "verdict/knowledge.h"
 
 typedef struct PageBuilder PageBuilder;
@@ -29,6 +30,8 @@ Interval page_builder_range(const PageBuilder *builder);
 const char *page_builder_check(const PageBuilder *builder, unsigned index); /* its ID; NULL after the last */
 const char *page_builder_degrader(
                 const PageBuilder *builder, unsigned index); /* its second check, or NULL */
+/* The impact that fits the present state of that service. */
+NoteImpact page_builder_impact(const PageBuilder *builder, unsigned index);
 
 /* Each of these replaces what an earlier call has set. until: that of present_history(). */
 void page_builder_set_history(PageBuilder *builder, int64_t since, bool complete);

@@ -144,7 +144,7 @@ static bool notes_claim(const Story *thread, unsigned first, unsigned n, const O
         GPtrArray notes = { thread->notes->pdata + first, n };
         const NoteInfo *last = notes.pdata[n - 1];
         const Story part = { .notes = &notes,
-                .resolved = last->note.status == NOTE_RESOLVED ? last->at : 0 };
+                .resolved = last->note.status == NOTE_RESOLVED && !last->leaves_open ? last->at : 0 };
 
         return claims(&part, outage, claim);
 }
@@ -423,25 +423,41 @@ char *public_note_id(const PageData *data, const char *note_id) {
         return public_id("%s %s", data->id, note_id);
 }
 
-static void publish_notes(const PageBuilder *builder, const Story *story, PageIncident *incident) {
-        const Field *status = object_field(&status_note_type, "status");
+/* An update has the status of the whole incident. So "The search works again" is not published as resolved
+ * while the payments still fail. parts: up to this note. */
+static PageUpdate *update_of(const PageBuilder *builder, const NoteInfo *info, Parts *parts) {
+        const bool is_settled = parts_is_settled(parts, &info->note);
+        const StatusNote *lead = is_settled ? parts_lead(parts) : &info->note;
+        g_autofree char *id = public_note_id(builder->data, info->note.id);
 
+        return page_update_copy(&(PageUpdate){
+                        .id = id,
+                        .at = info->at,
+                        .edited = info->edited,
+                        .status = (char *) object_enum_name(object_field(&status_note_type, "status"), lead),
+                        .impact = lead->impact,
+                        .text = info->note.text,
+                        .keeps_state = info->note.keeps_state || is_settled,
+        });
+}
+
+/* It also adds the notes to the parts. */
+static void publish_notes(
+                const PageBuilder *builder, const Story *story, Parts *parts, PageIncident *incident) {
         if (story->notes->len > 0)
                 incident->until = MAX(incident->until, story->resolved ?: USEC_INFINITY);
         incident->updates = object_list_new(&page_update_type);
+        FOREACH (const NoteInfo, info, story->earlier)
+                parts_add(parts, &info->note);
+        FOREACH (const NoteInfo, info, story->notes) {
+                parts_add(parts, &info->note);
+                g_ptr_array_insert(incident->updates, 0, update_of(builder, info, parts));
+        }
         for (unsigned i = story->notes->len; i > 0; i--) {
                 const NoteInfo *info = story->notes->pdata[i - 1];
-                PageUpdate *update = page_update_copy(&(PageUpdate){
-                                .at = info->at,
-                                .edited = info->edited,
-                                .status = (char *) object_enum_name(status, &info->note),
-                                .impact = info->note.impact,
-                                .text = info->note.text,
-                                .keeps_state = info->note.keeps_state,
-                });
+                PageUpdate *update = incident->updates->pdata[story->notes->len - i];
 
-                update->id = public_note_id(builder->data, info->note.id);
-                g_ptr_array_add(incident->updates, update);
+                update->settled = parts_is_settled(parts, &info->note);
                 incident->all |= info->note.all;
                 if (incident->title || !text_is_set(info->note.title))
                         continue;
@@ -458,9 +474,21 @@ static bool impairs(const StatusNote *note) {
         return text_is_set(note->impact) && !note_is_notice(note);
 }
 
+/* The last note of the part that has last named the service. NULL: none has, or that part is settled. */
+static const StatusNote *last_word_on(const Story *story, Parts *parts, const Source *source) {
+        for (unsigned i = story->notes->len; i-- > 0;) {
+                const StatusNote *note = story->notes->pdata[i];
+
+                if (note_names(note, source))
+                        return parts_is_settled(parts, note) ? NULL : parts_last(parts, note);
+        }
+        return NULL;
+}
+
 /* The note that gave the service its impact: the newest that names it, but no repetition that keeps the
- * state. NULL: there is none, or a later note has ended the impact. */
-static const NoteInfo *impairing_note(const Story *story, const Source *source) {
+ * state. NULL: there is none, or a later note of its part has ended the impact. last: of last_word_on(). */
+static const NoteInfo *impairing_note(
+                const Story *story, Parts *parts, const Source *source, const StatusNote *last) {
         const unsigned n_earlier = story->earlier->len;
         const NoteInfo *found = NULL;
 
@@ -468,6 +496,9 @@ static const NoteInfo *impairing_note(const Story *story, const Source *source) 
                 const NoteInfo *info = i < n_earlier ? story->earlier->pdata[i]
                                                      : story->notes->pdata[i - n_earlier];
 
+                if (info->note.keeps_others && !note_names(&info->note, source) &&
+                                parts_last(parts, &info->note) != last)
+                        continue;
                 if (!impairs(&info->note) || info->note.status == NOTE_RESOLVED)
                         break;
                 if (!note_names(&info->note, source))
@@ -505,20 +536,21 @@ static usec_t recovery_since(const Source *source, usec_t at) {
 }
 
 /* An impact holds for each service that its note names, until that service recovers. The last note can lower
- * it for the whole thread. */
-static void publish_impacts(const PageBuilder *builder, const Story *story, PageIncident *incident) {
+ * it for its whole part. */
+static void publish_impacts(
+                const PageBuilder *builder, const Story *story, Parts *parts, PageIncident *incident) {
         g_autoptr(GStrvBuilder) degraded = g_strv_builder_new(), disrupted = g_strv_builder_new();
-        const NoteInfo *last = story->notes->pdata[story->notes->len - 1];
 
         FOREACH (const Source, source, builder->sources) {
-                const NoteInfo *info = impairing_note(story, source);
+                const StatusNote *last = last_word_on(story, parts, source);
+                const NoteInfo *info = last ? impairing_note(story, parts, source, last) : NULL;
                 const usec_t recovered = info ? recovery_since(source, info->at) : 0;
 
                 incident->recovered = MAX(incident->recovered, recovered);
                 if (!info || recovered > 0)
                         continue;
                 if (note_impact_of(info->note.impact) == IMPACT_MAJOR &&
-                                note_impact_of(last->note.impact) == IMPACT_MAJOR)
+                                note_impact_of(last->impact) == IMPACT_MAJOR)
                         g_strv_builder_add(disrupted, source->service->id);
                 else
                         g_strv_builder_add(degraded, source->service->id);
@@ -559,6 +591,7 @@ static usec_t recovery_of(const PageBuilder *builder, const Story *thread, const
 
 static PageIncident *publish(const PageBuilder *builder, const Story *story) {
         g_autoptr(GStrvBuilder) services = g_strv_builder_new();
+        _cleanup_(parts_freep) Parts *parts = parts_new();
         PageIncident *incident = page_incident_new();
 
         if (story->id)
@@ -572,13 +605,13 @@ static PageIncident *publish(const PageBuilder *builder, const Story *story) {
 
         incident->since = story->since;
         publish_outages(story, incident);
-        publish_notes(builder, story, incident);
+        publish_notes(builder, story, parts, incident);
         if (incident->until == USEC_INFINITY)
                 incident->until = 0;
         if (incident->until == 0 && story->outages->len == 0)
                 incident->recovered = recovery_of(builder, story, page_incident_report(incident));
         if (story->notes->len > 0 && story->resolved == 0)
-                publish_impacts(builder, story, incident);
+                publish_impacts(builder, story, parts, incident);
         return incident;
 }
 

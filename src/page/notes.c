@@ -16,21 +16,38 @@ static GPtrArray *select_notes(const GPtrArray *versions) {
                         continue;
                 last = g_hash_table_lookup(last_of_thread, info->note.thread) ?: info;
                 g_hash_table_insert(last_of_thread, info->note.thread, last);
-                if (notes->len < NOTES_MAX || last->note.status != NOTE_RESOLVED)
+                if (notes->len < NOTES_MAX || last->note.status != NOTE_RESOLVED || last->leaves_open)
                         g_ptr_array_insert(notes, 0, note_info_copy(info));
         }
         return notes;
 }
 
-/* A withdrawn note counts only if it began its thread, or the rest of a notice would become a disruption. */
-static void inherit_impacts(const GPtrArray *versions) {
-        g_autoptr(GHashTable) by_thread = g_hash_table_new(g_str_hash, g_str_equal);
+/* Sets what follows from the earlier notes. The impact of a withdrawn note counts only if it began its
+ * thread, or the rest of a notice would become a disruption. */
+static void follow_threads(const GPtrArray *versions) {
+        g_autoptr(GHashTable) impacts = g_hash_table_new(g_str_hash, g_str_equal);
+        g_autoptr(GHashTable) threads =
+                        g_hash_table_new_full(g_str_hash, g_str_equal, NULL, parts_free_item);
 
-        FOREACH (StatusNote, note, versions) {
+        FOREACH (NoteInfo, info, versions) {
+                StatusNote *note = &info->note;
+                Parts *parts = g_hash_table_lookup(threads, note->thread);
+                const StatusNote *continued;
+
+                if (!parts) {
+                        parts = parts_new();
+                        g_hash_table_insert(threads, note->thread, parts);
+                        g_hash_table_insert(impacts, note->thread, note->impact);
+                }
+                if (!text_is_set(note->text))
+                        continue;
+                continued = parts_continued(parts, note);
                 if (!text_is_set(note->impact))
-                        note->impact = g_hash_table_lookup(by_thread, note->thread);
-                if (text_is_set(note->text) || !g_hash_table_contains(by_thread, note->thread))
-                        g_hash_table_insert(by_thread, note->thread, note->impact);
+                        note->impact = continued ? continued->impact
+                                                 : g_hash_table_lookup(impacts, note->thread);
+                g_hash_table_insert(impacts, note->thread, note->impact);
+                parts_add(parts, note);
+                info->leaves_open = note->status == NOTE_RESOLVED && parts_lead(parts);
         }
 }
 
@@ -42,7 +59,7 @@ GPtrArray *notes_current(const GArray *events) {
                 const DatedEvent *dated = &g_array_index(events, DatedEvent, i);
                 const StatusNote *note = dated->event->note;
                 const usec_t at = (usec_t) dated->at * USEC_PER_SEC;
-                bool keeps_ids;
+                bool keeps_ids, keeps_others;
                 char *impact;
                 NoteInfo *info;
 
@@ -50,6 +67,7 @@ GPtrArray *notes_current(const GArray *events) {
                         continue;
                 info = g_hash_table_lookup(by_id, note->id);
                 keeps_ids = info ? info->note.keeps_ids : note->keeps_ids;
+                keeps_others = info ? info->note.keeps_others : note->keeps_others;
                 impact = info && !text_is_set(note->impact) ? info->note.impact : note->impact;
                 if (info)
                         info->edited = at;
@@ -61,9 +79,10 @@ GPtrArray *notes_current(const GArray *events) {
                 }
                 info->note = *note;
                 info->note.keeps_ids = keeps_ids;
+                info->note.keeps_others = keeps_others;
                 info->note.impact = impact;
         }
-        inherit_impacts(versions);
+        follow_threads(versions);
         return select_notes(versions);
 }
 
@@ -73,6 +92,7 @@ static void thread_free(void *p) {
         NoteThread *thread = p;
 
         g_ptr_array_unref(thread->notes);
+        (void) parts_free(thread->parts);
         g_free(thread);
 }
 
@@ -90,21 +110,21 @@ GPtrArray *notes_threads(const GPtrArray *notes, GHashTable *shown) {
 
         FOREACH (NoteInfo, info, notes) {
                 NoteThread *thread = g_hash_table_lookup(by_id, info->note.thread);
-                const usec_t resolved = info->note.status == NOTE_RESOLVED ? info->at : 0;
+                const bool is_visible = is_shown(&info->note, shown);
 
-                if (!is_shown(&info->note, shown)) {
-                        if (thread && thread->resolved == 0)
-                                thread->resolved = resolved;
+                if (!is_visible && !(thread && parts_continued(thread->parts, &info->note)))
                         continue;
-                }
                 if (!thread) {
                         thread = g_new0(NoteThread, 1);
                         thread->notes = g_ptr_array_new();
+                        thread->parts = parts_new();
                         g_ptr_array_add(threads, thread);
                         g_hash_table_insert(by_id, info->note.thread, thread);
                 }
-                g_ptr_array_add(thread->notes, info);
-                thread->resolved = resolved;
+                if (is_visible)
+                        g_ptr_array_add(thread->notes, info);
+                parts_add(thread->parts, &info->note);
+                thread->resolved = parts_lead(thread->parts) ? 0 : info->at;
         }
         return threads;
 }
@@ -149,7 +169,7 @@ static NoteInfo *summary_of(const NoteThread *thread) {
         g_autoptr(GHashTable) ids = g_hash_table_new(g_str_hash, g_str_equal);
         g_autofree char **checks = NULL;
         NoteInfo *first = thread->notes->pdata[0];
-        StatusNote summary = *last_note(thread);
+        StatusNote summary = *parts_lead(thread->parts);
 
         if (thread->notes->len == 1)
                 return copy_taking_checks(first);

@@ -58,23 +58,33 @@ void sequel_add_page(Sequel *sequel, const PageBuilder *builder, const PageData 
 
 /* ---- threads ---- */
 
-static StatusNote *last_note(const NoteThread *thread) {
-        return thread->notes->pdata[thread->notes->len - 1];
+static const StatusNote *leading_note(const NoteThread *thread) {
+        return parts_lead(thread->parts) ?: thread->notes->pdata[thread->notes->len - 1];
 }
 
 static bool has_subject(const StatusNote *note) {
         return note->all || (note->checks && *note->checks);
 }
 
+/* The last note of an open part, or NULL. */
+static const StatusNote *find_same_subject(const NoteThread *thread, const StatusNote *draft) {
+        const StatusNote *found = NULL;
+
+        if (!has_subject(draft))
+                return parts_lead(thread->parts);
+        FOREACH (const StatusNote, last, thread->parts->open)
+                if (draft->all ? last->all : strv_overlap(draft->checks, last->checks))
+                        found = last;
+        return found;
+}
+
 static void add_same_subject(
                 const GPtrArray *threads, const StatusNote *draft, bool is_notice, GPtrArray *found) {
         FOREACH (const NoteThread, thread, threads) {
-                StatusNote *last = last_note(thread);
-                const bool is_same = draft->all ? last->all : strv_overlap(draft->checks, last->checks);
+                const StatusNote *last = find_same_subject(thread, draft);
 
-                if (thread->resolved == 0 && note_is_notice(last) == is_notice &&
-                                (is_same || !has_subject(draft)))
-                        g_ptr_array_add(found, last);
+                if (last && note_is_notice(last) == is_notice)
+                        g_ptr_array_add(found, (void *) last);
         }
 }
 
@@ -82,10 +92,10 @@ static void add_same_subject(
  * still open, and the note reopens it. */
 static void add_same_incident(const GPtrArray *threads, const Sequel *sequel, GPtrArray *found) {
         for (unsigned i = threads->len; i > 0 && found->len == 0; i--) {
-                StatusNote *last = last_note(threads->pdata[i - 1]);
+                const StatusNote *last = leading_note(threads->pdata[i - 1]);
 
                 if (!note_is_notice(last) && g_hash_table_contains(sequel->threads, last->thread))
-                        g_ptr_array_add(found, last);
+                        g_ptr_array_add(found, (void *) last);
         }
 }
 

@@ -24,6 +24,6 @@ struct PageBuilder;
 void sequel_add_page(Sequel *sequel, const struct PageBuilder *builder, const PageData *data,
                 char *const *checks);
 
-/* Of NoteInfo, borrowed from `notes`: the last note of each thread that the draft may continue, oldest
- * first. The caller frees the array. sequel: NULL if the pages are not known. */
+/* Of NoteInfo, borrowed from `notes`: for each thread that the draft may continue, the last note of its
+ * part, oldest first. The caller frees the array. sequel: NULL if the pages are not known. */
 GPtrArray *sequel_find_threads(const Sequel *sequel, const GPtrArray *notes, const StatusNote *draft);

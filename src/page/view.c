@@ -423,11 +423,16 @@ static unsigned count_together(const Sighting *sightings, unsigned n, Outages wh
         return n;
 }
 
-/* Until all services have recovered, the incident keeps the status of its last note. */
+/* Until all services have recovered, the incident keeps the status of its last note. But it is not resolved,
+ * whatever that note says. */
 static const char *status_at(const PageIncident *incident, usec_t at) {
-        FOREACH (const PageUpdate, update, incident->updates)
-                if (update->at <= at && text_is_set(update->status))
-                        return update->status;
+        FOREACH (const PageUpdate, update, incident->updates) {
+                if (update->at > at || !text_is_set(update->status))
+                        continue;
+                if (note_status_from_string(update->status) == NOTE_RESOLVED)
+                        break;
+                return update->status;
+        }
         return note_status_to_string(NOTE_INVESTIGATING);
 }
 

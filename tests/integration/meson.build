@@ -47,6 +47,7 @@ foreach t : [
         'advice',
         'doctor',
         'status_page',
+        'resolving',
         'http',
         'http_alone',
         'prometheus',
@@ -76,6 +77,17 @@ foreach t : [
                 env: {'QUPTIME_BUILD': meson.project_build_root(), 'QUPTIME_PATIENCE': patience},
         )
 endforeach
+
+test(
+        'unvisited_page',
+        python,
+        args: ['-B', files('test_unvisited_page.py')],
+        suite: ['integration', 'release'],
+        protocol: 'tap',
+        timeout: 900,
+        depends: programs,
+        env: {'QUPTIME_BUILD': meson.project_build_root(), 'QUPTIME_PATIENCE': patience},
+)
 
 test(
         'slow_site',

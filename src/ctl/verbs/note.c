@@ -17,6 +17,7 @@
 #include "ctl/pager.h"
 #include "ctl/verbs.h"
 #include "display/text.h"
+#include "page/parts.h"
 #include "page/sequel.h"
 #include "page/view.h"
 #include "wire/codec.h"
@@ -30,6 +31,10 @@ static void set_text(char **member, const char *text) {
         *member = g_strdup(text);
 }
 
+static bool sets_state(const Arguments *arguments) {
+        return arguments_given(arguments, "status") || arguments_given(arguments, "impact");
+}
+
 static void apply_options(StatusNote *note, const Arguments *arguments) {
         set_text(&note->title, arguments_text(arguments, "title"));
         set_text(&note->impact, arguments_text(arguments, "impact"));
@@ -37,7 +42,7 @@ static void apply_options(StatusNote *note, const Arguments *arguments) {
                 note->status = (NoteStatus) note_status_from_string(arguments_text(arguments, "status"));
                 g_clear_pointer(&note->newer_status, g_free);
         }
-        if (arguments_given(arguments, "status") || arguments_given(arguments, "impact"))
+        if (sets_state(arguments))
                 note->keeps_state = false;
 }
 
@@ -274,56 +279,95 @@ static const StatusNote *last_of_thread(const GPtrArray *notes, const char *thre
         return last;
 }
 
-/* Of NoteInfo. If the daemon is older or cannot read its pages, the notes alone decide. */
-static GPtrArray *find_threads(Context *context, const GPtrArray *notes, const StatusNote *draft) {
+/* Of NoteInfo. NULL: the daemon is older, or cannot read its pages. */
+static GPtrArray *find_threads(Context *context, const StatusNote *draft) {
         g_autofree char *body = codec_encode_text_as(&status_note_type, draft, CODEC_PEOPLE);
         g_autofree char *json = g_strdup_printf("{\"note\":%s}", body);
         _cleanup_(client_error_done) ClientError error = {};
         _cleanup_(answer_freep) Answer *answer = NULL;
 
         if (client_call(context->client, "FindThreads", json, &answer, &error) < 0)
-                return sequel_find_threads(/* sequel= */ NULL, notes, draft);
+                return NULL;
         return answer_take(&answer->notes, note_info_free_item);
 }
 
+static bool has_several_parts(const GPtrArray *notes, const char *thread) {
+        _cleanup_(parts_freep) Parts *parts = parts_of_thread(notes, thread);
+
+        return parts->open->len > 1;
+}
+
+/* An older daemon rejects keeps_others. The notes alone then decide, and they join no other checks. */
 static ExitStatus guess_thread(Context *context, const GPtrArray *notes, const Arguments *arguments,
-                const StatusNote *new, const StatusNote **ret) {
+                StatusNote *new, StatusNote **ret) {
         _cleanup_(status_note_freep) StatusNote *draft = status_note_copy(new);
         g_autoptr(GPtrArray) found = NULL;
 
         apply_options(draft, arguments);
-        found = find_threads(context, notes, draft);
+        draft->keeps_others = true;
+        found = find_threads(context, draft);
+        new->keeps_others = found && found->len > 0 && new->checks;
+        if (!found)
+                found = sequel_find_threads(/* sequel= */ NULL, notes, draft);
         if (found->len > 1)
                 return fail(STATUS_USAGE,
                                 "Several threads are unresolved. Choose one with --thread, or use --new. "
                                 "\"quctl note list\" shows their IDs.");
-        *ret = found->len > 0 ? last_of_thread(notes, ((const StatusNote *) found->pdata[0])->thread) : NULL;
+        if (found->len == 0)
+                return STATUS_DONE;
+
+        *ret = status_note_copy(found->pdata[0]);
+        if (has_several_parts(notes, (*ret)->thread))
+                new->keeps_others = new->checks || !sets_state(arguments);
         return STATUS_DONE;
 }
 
-/* *ret_last: the last note of the thread, if there is one. The caller frees it. */
+/* The ID of a thread alone means all of it. With checks, or as the ID of a later note, it means that
+ * part. */
+static ExitStatus take_thread(
+                const GPtrArray *notes, const Arguments *arguments, StatusNote *new, StatusNote **ret) {
+        _cleanup_(parts_freep) Parts *parts = NULL;
+        const StatusNote *typed = NULL, *last;
+        ExitStatus status;
+
+        status = find_note(notes, arguments_text(arguments, "thread"), &typed);
+        if (status != STATUS_DONE)
+                return status;
+
+        parts = parts_of_thread(notes, typed->thread);
+        last = parts_last(parts, typed);
+        if (last->status == NOTE_RESOLVED)
+                last = parts_lead(parts) ?: last_of_thread(notes, typed->thread);
+        if (parts->open->len > 1 && new->checks)
+                new->keeps_others = strv_overlap(new->checks, last->checks) || !sets_state(arguments);
+        else if (parts->open->len > 1)
+                new->keeps_others = !g_str_equal(typed->id, typed->thread) || !sets_state(arguments);
+        *ret = status_note_copy(last);
+        return STATUS_DONE;
+}
+
+/* *ret_last: the note that the new one continues, if there is one. The caller frees it. */
 static ExitStatus choose_thread(
                 Context *context, const Arguments *arguments, StatusNote *note, StatusNote **ret_last) {
         const char *typed = arguments_text(arguments, "thread");
         g_autoptr(GPtrArray) notes = NULL;
-        const StatusNote *earlier = NULL;
+        StatusNote *earlier = NULL;
         ExitStatus status;
 
         status = daemon_list(context, "ListNotes", &notes);
         if (status == STATUS_DONE && typed)
-                status = find_note(notes, typed, &earlier);
+                status = take_thread(notes, arguments, note, &earlier);
         else if (status == STATUS_DONE && !note->incidents)
                 status = guess_thread(context, notes, arguments, note, &earlier);
         if (status != STATUS_DONE || !earlier)
                 return status;
 
-        earlier = last_of_thread(notes, earlier->thread);
         note->thread = g_strdup(earlier->thread);
         if (typed || earlier->status != NOTE_RESOLVED) { /* otherwise the outage has outlasted its thread */
                 note->status = earlier->status;
                 note->keeps_state = true;
         }
-        *ret_last = status_note_copy(earlier);
+        *ret_last = earlier;
         if (!note->all && !note->checks) {
                 note->all = earlier->all;
                 note->checks = g_strdupv(earlier->checks);
@@ -340,6 +384,21 @@ static void warn_of_resolved_notice(const StatusNote *notice) {
         warn("This resolves the note \"%s\". If you meant something else, run \"quctl note withdraw\" "
              "with the ID of the new note, and add it again with --new.",
                         quote);
+}
+
+/* The note is published, so notes that cannot be read are no error. */
+static void warn_of_open_part(Context *context, const char *thread) {
+        _cleanup_(client_error_done) ClientError error = {};
+        _cleanup_(answer_freep) Answer *answer = NULL;
+        const NoteInfo *last;
+
+        if (client_call(context->client, "ListNotes", /* json= */ NULL, &answer, &error) < 0)
+                return;
+        last = (const NoteInfo *) last_of_thread(answer->notes, thread);
+        if (last && last->leaves_open)
+                warn("The incident stays open, because a note about other checks is unresolved. To resolve "
+                     "all, run \"quctl note add Resolved. --status resolved --thread %.8s\".",
+                                thread);
 }
 
 /* Naming the cause does not say that a service which has recovered fails again. */
@@ -375,6 +434,8 @@ static ExitStatus run_add(Context *context, const Arguments *arguments) {
         if (status == STATUS_DONE && last && note_is_notice(last) && note->status == NOTE_RESOLVED &&
                         !arguments_given(arguments, "thread") && !arguments_given(arguments, "impact"))
                 warn_of_resolved_notice(last);
+        if (status == STATUS_DONE && note->keeps_others && note->status == NOTE_RESOLVED)
+                warn_of_open_part(context, note->thread);
         return status;
 }
 
