@@ -6,8 +6,6 @@ import { list } from "../host.js";
 import { el, update } from "../ui/dom.js";
 import { callout } from "../ui/parts.js";
 import { sentenceOf } from "../ui/words.js";
-import { readNames } from "./names.js";
-import { servicesOf } from "./page-layout.js";
 import { addHeadlines, followDraft, headlineRows } from "./preview.js";
 
 /** @typedef {{method: string, targets?: string[], fields?: Row}} Draft */
@@ -37,8 +35,7 @@ export async function readHeadlines(action, { method, ...change }, when = "") {
  * @param {Named[]} checks
  */
 export async function readHeadlinesOfChecks(action, method, checks) {
-    const [pages, all] = await Promise.all([list("ListPages"), readNames()]);
-    const shown = new Set(pages.flatMap(page => servicesOf(page, all)).flatMap(({ id, name }) => [id, name]));
+    const shown = new Set((await list("ListPublicChecks")).map(({ id }) => id));
     const targets = checks.map(({ id }) => id).filter(id => checks.length === 1 || shown.has(id));
     return targets.length > 0 ? readHeadlines(action, { method, targets }) : [];
 }

@@ -2,7 +2,7 @@
 // Notes for the visitors of status pages.
 
 import { change } from "../access.js";
-import { call, list, quctl } from "../host.js";
+import { call, list } from "../host.js";
 import { showMessage } from "../ui/messages.js";
 import { button } from "../ui/parts.js";
 import { namesText, timeText } from "../ui/words.js";
@@ -32,21 +32,13 @@ const impactField = titles =>
 const updateFields = impact =>
     [TEXT, STATUS, impactField({ "": impact ? `unchanged (${impact})` : "unchanged", ...IMPACTS })];
 
-/** @param {"down" | "unstable"} group @returns {Promise<string[]>} the checks that a page shows in that trouble */
-async function namesIn(group) {
-    /** @type {Summary} */
-    const { checks } = await quctl("status", "--summary", `--group=${group}`);
-    return checks.filter(check => !check.holds.some(hold => hold.kind === "maintenance")).map(check => check.name);
-}
-
 /**
  * The impact follows the states of the chosen checks, until the writer chooses one. A note for all pages names no
  * check, so it begins as a notice.
- * @param {string[]} down
- * @param {string[]} unstable
+ * @param {Row[]} publicChecks of ListPublicChecks()
  * @returns {Maker}
  */
-const impactWidget = (down, unstable) => (field, value, attributes) => {
+const impactWidget = publicChecks => (field, value, attributes) => {
     const widget = makeWidget(impactField(IMPACTS), value, attributes);
     const select = /** @type {HTMLSelectElement} */ (widget.content);
     let isChosen = false;
@@ -54,14 +46,9 @@ const impactWidget = (down, unstable) => (field, value, attributes) => {
 
     /** @param {Row} values */
     function follow({ all, checks }) {
-        /** @param {string[]} names */
-        const isAbout = names => !all && names.some(name => checks.includes(name));
-        if (isChosen)
-            return;
-        if (isAbout(down))
-            select.value = "major";
-        else
-            select.value = isAbout(unstable) ? "minor" : "none";
+        const impacts = publicChecks.filter(({ name }) => !all && checks.includes(name)).map(({ impact }) => impact);
+        if (!isChosen)
+            select.value = ["major", "minor"].find(impact => impacts.includes(impact)) ?? "none";
     }
 
     return { ...widget, follow };
@@ -74,6 +61,15 @@ export async function readThreads() {
     for (const note of (await list("ListNotes")).reverse())
         threads.set(note.thread, [...threads.get(note.thread) ?? [], note]);
     return [...threads.values()];
+}
+
+/** @param {Row[]} thread newest first */
+export const isOpen = ([last]) => last.status !== "resolved" || last.leaves_open;
+
+/** The note that an update of the whole thread continues. @param {Row} last the newest one */
+export async function leadingNote(last) {
+    const open = last.leaves_open ? await list("FindThreads", {}) : [];
+    return open.find(note => note.thread === last.thread) ?? last;
 }
 
 const showPages = () => cockpit.location.go(["pages"]);
@@ -95,7 +91,7 @@ async function publish(note) {
 async function withThread(note) {
     const standsAlone = note.impact === "none" || !note.checks;
     const last = standsAlone ? null : (await list("FindThreads", { checks: note.checks })).pop();
-    return last ? { ...note, thread: last.thread } : note;
+    return last ? { ...note, thread: last.thread, keeps_others: true } : note;
 }
 
 /**
@@ -118,7 +114,7 @@ function openNoteForm(spec, noteOf, complete = note => note) {
 }
 
 /**
- * @param {Row} last the newest note of the thread
+ * @param {Row} last the note that the new one continues
  * @param {string} nextStatus
  * @param {string[]} [names] the checks that the writer may choose from; without them, those of the last note
  */
@@ -134,16 +130,17 @@ export function continueThread(last, nextStatus = last.status, names = undefined
         // Naming the cause does not say that a service which has recovered fails again.
         const namesCause = status === "investigating" && values.status === "identified";
         const keepsState = (values.status === status || namesCause) && !values.impact;
-        return { ...values, ...!hasChoice && { checks, all }, thread, keeps_state: keepsState };
+        const subject = hasChoice ? { keeps_others: true } : { checks, all, keeps_others: keepsState };
+        return { ...values, ...subject, thread, keeps_state: keepsState };
     });
 }
 
 /** @param {string} prefix of the ID of a thread */
 export async function resolveThread(prefix) {
-    const last = (await readThreads()).map(([note]) => note).find(note => note.thread.startsWith(prefix));
-    if (!last || last.status === "resolved")
+    const thread = (await readThreads()).find(([note]) => note.thread.startsWith(prefix));
+    if (!thread || !isOpen(thread))
         throw new Error("Another user has resolved or withdrawn this note.");
-    continueThread(last, "resolved");
+    continueThread(await leadingNote(thread[0]), "resolved");
 }
 
 /**
@@ -153,13 +150,14 @@ export async function resolveThread(prefix) {
 export async function writeNote(checks = []) {
     const [notes, together] =
         checks.length > 0 ? await call("FindThreads", { checks: checks.map(check => check.id) }) : [[], []];
-    const names = [...new Set([...checks.map(check => check.name), ...together])].sort();
+    const publicChecks = await list("ListPublicChecks");
+    const services = checks.flatMap(({ id, name }) => publicChecks.find(row => row.id === id)?.services ?? name);
+    const names = [...new Set([...services, ...together])].sort();
     const last = notes.pop();
     if (last) {
         continueThread(last, last.status === "resolved" ? "investigating" : last.status, names);
         return;
     }
-    const [down, unstable] = await Promise.all([namesIn("down"), namesIn("unstable")]);
     openNoteForm({
         title: "Write a note for customers",
         fields: [
@@ -167,7 +165,7 @@ export async function writeNote(checks = []) {
             TEXT,
             { name: "all", label: "All pages", input: "bool" },
             CHECKS,
-            { ...impactField(IMPACTS), make: impactWidget(down, unstable) },
+            { ...impactField(IMPACTS), make: impactWidget(publicChecks) },
             STATUS,
         ],
         values: { checks: names },

@@ -3,7 +3,7 @@
 
 import { may } from "../access.js";
 import { readNames } from "../forms/names.js";
-import { continueThread, correctNote, readThreads, withdrawNote, writeNote } from "../forms/note.js";
+import { continueThread, correctNote, isOpen, leadingNote, readThreads, withdrawNote, writeNote } from "../forms/note.js";
 import { removeObject } from "../forms/object.js";
 import { servicesOf } from "../forms/page-layout.js";
 import { addPage, editPage } from "../forms/page.js";
@@ -35,7 +35,7 @@ function servingLine(serving) {
 
 /** @param {Row} page @param {Serving} serving */
 function addressOf(page, serving) {
-    const url = page.url || (serving.origin && `${serving.origin}/${encodeURIComponent(page.name)}/`);
+    const url = page.url || (serving.state === "on" && `${serving.origin}/${encodeURIComponent(page.name)}/`);
     if (url)
         return link(url);
     return serving.state === "local" && "Only a web server on this host can reach it. Enter its public address.";
@@ -80,9 +80,6 @@ function noteRow(note) {
         ]));
 }
 
-/** @param {Row[]} thread newest first */
-const isOpen = ([last]) => last.status !== "resolved";
-
 /** @param {Row[]} thread @param {CheckName[]} checks */
 function threadRow(thread, checks) {
     const [last] = thread;
@@ -95,8 +92,8 @@ function threadRow(thread, checks) {
         thread.map(noteRow),
     ];
     return item(last.thread, null, content, may("announce") && [
-        button("Add an update", () => continueThread(last)),
-        isOpen(thread) && button("Resolve", () => continueThread(last, "resolved")),
+        button("Add an update", async () => continueThread(await leadingNote(last))),
+        isOpen(thread) && button("Resolve", async () => continueThread(await leadingNote(last), "resolved")),
     ]);
 }
 
