@@ -10,8 +10,12 @@ import { showMessage } from "./ui/messages.js";
 import { button, callout } from "./ui/parts.js";
 
 const UNIT = "quptime-http-public.socket";
+const PORT = 9902;
 
-/** @typedef {{state: "missing" | "off" | "local" | "on", origin: string, socket?: string}} Serving */
+/**
+ * The origin is where other hosts reach this one once it is on. It is empty if they cannot.
+ * @typedef {{state: "missing" | "off" | "local" | "on", origin: string, socket?: string}} Serving
+ */
 
 /** @param {string} host */
 const isLoopback = host => /^(localhost|127\..*|\[::1\]|)$/.test(host);
@@ -28,17 +32,16 @@ export async function readServing() {
     const [, socket = ""] = unit.match(/^Listen=(.*) \(/m) ?? [];
     const [, address = "", port = ""] = socket.match(/^(.*):(\d+)$/) ?? [];
     if (!unit.includes("LoadState=loaded"))
-        return { state: "missing", origin: "" };
-    if (!unit.includes("ActiveState=active"))
-        return { state: "off", origin: "" };
+        return { state: "missing", origin: `http://${await nameOfHost()}:${PORT}` };
+    const isActive = unit.includes("ActiveState=active");
     if (isLoopback(address))
-        return { state: "local", origin: "", socket };
+        return { state: isActive ? "local" : "off", origin: "", socket };
     const host = ["[::]", "0.0.0.0"].includes(address) ? await nameOfHost() : address;
-    return { state: "on", origin: `http://${host}:${port}` };
+    return { state: isActive ? "on" : "off", origin: `http://${host}:${port}` };
 }
 
-export const EXPOSURE = "Anyone who reaches TCP port 9902 of this host can then read the status pages, and jobs with " +
-    "a token can report there. The connection is not encrypted.";
+export const EXPOSURE = `Anyone who reaches TCP port ${PORT} of this host can then read the status pages, without ` +
+    "TLS. Jobs and servers with a token can report there, and their beats are encrypted if they use the pin.";
 
 export function serve() {
     return run(["systemctl", "enable", "--now", UNIT], { asRoot: true }).finally(announceEdit);

@@ -31,25 +31,27 @@ function copyable(title, text) {
  */
 
 /**
- * Returns why other hosts may not reach the URLs, and a function that puts this host's public name into a text.
+ * Returns the offer to take beats, why other hosts may not reach the URLs, and a function that puts this host's
+ * public name into a text.
  * @param {string[]} urls
  * @param {() => unknown} onServed
- * @returns {Promise<[Content, (text: string) => string]>}
+ * @returns {Promise<[Content, Content, (text: string) => string]>}
  */
 async function describeServing(urls, onServed) {
     const isChosen = Boolean(currentCluster()?.node.BeatUrl); // by the administrator, for a web server
     const serving = await readServing();
-    const isServedHere = !isChosen && serving.state === "on";
+    const isServedHere = !isChosen && Boolean(serving.origin); // now or later, so that the lines stay valid
     const { origin } = new URL(urls[0]);
+    const offer = !isChosen &&
+        offerServing(serving, `This host takes no beats yet. ${EXPOSURE}`, () => serve().then(onServed));
     const notes = [
-        !isChosen && offerServing(serving, `This host takes no beats yet. ${EXPOSURE}`, () => serve().then(onServed)),
         !isChosen && serving.state === "local" &&
             callout("notice", "This URL works only on this host. Other hosts need the address of your web server."),
         isServedHere && el("p", { class: "small dim" },
             `A job on another host must be able to reach ${new URL(serving.origin).hostname}.`),
         urls.length > 1 && el("p", { class: "small dim" }, "Each of the other nodes must be set up to take beats too."),
     ];
-    return [notes, text => isServedHere ? text.replaceAll(`${origin}/`, `${serving.origin}/`) : text];
+    return [offer, notes, text => isServedHere ? text.replaceAll(`${origin}/`, `${serving.origin}/`) : text];
 }
 
 /** @param {Row} check @param {string} curlCommand */
@@ -84,7 +86,7 @@ async function showPrinted(id, verb, { asRoot, isNewServer }) {
     const details = el("div", { class: "stack" });
 
     async function describe() {
-        const [notes, named] = await describeServing(printed.urls, describe);
+        const [offer, notes, named] = await describeServing(printed.urls, describe);
         const forServer = copyable("On the server, install the package quptime-beat, and paste this as root",
             named(printed.server_commands));
         const forJob = [
@@ -93,7 +95,7 @@ async function showPrinted(id, verb, { asRoot, isNewServer }) {
             !check.beat_source && // only the first beat shows what the check is for
                 el("details", {}, el("summary", {}, "For the disks and services of a server"), forServer),
         ];
-        update(details, [isServer ? forServer : forJob, inClear, notes]);
+        update(details, [offer, isServer ? forServer : forJob, inClear, notes]);
     }
 
     await describe();
