@@ -50,7 +50,8 @@ def main() -> None:
         node.init()
         server.run("sh", "-s", input=node.quctl("check", "add", "beat", "web1", "--for-server").stdout)
         server.sh("systemctl stop quptime-beat.timer; systemd-run prometheus-node-exporter --collector.systemd")
-        scrape = loop(node, f"curl -fsS --compressed http://{server.address}:9100/metrics | grep -c ^node_systemd_unit_state")
+        url = f"http://{server.address}:9100/metrics"
+        scrape = loop(node, f"curl -fsS --compressed {url} | grep -c ^node_systemd_unit_state")
         bed.wait_for("the exporter", lambda: scrape(1))
 
         looks, scrapes = [], []

@@ -32,14 +32,15 @@ def look(server, *options, fstab="", uptime=9999, mounts="true"):
     (server.dir / "uptime").write_text(f"{uptime}.00 0.00\n")
     server.urls.write_text(server.node.url)
     server.fail_units()
-    return server.look(*options, mounts=f"{mounts}; mount --bind ~/uptime /proc/uptime; mount --bind ~/fstab /etc/fstab")
+    mounts += "; mount --bind ~/uptime /proc/uptime; mount --bind ~/fstab /etc/fstab"
+    return server.look(*options, mounts=mounts)
 
 
 def missing_disks(server):
     body, = look(server, "--test", fstab=FSTAB, mounts="""
         mkdir 'read only' bound gone; mount -t tmpfs -o ro none 'read only'; mount --bind gone bound
         ln -s /mnt/relative link; ln -s ../mnt relative; ln -s loop loop""")
-    assert body == "; ".join(f"/mnt/{name} is not mounted" for name in ("gone", "loop", "my disk", "pool", "unbound")), body
+    assert body == "; ".join(f"/mnt/{name} is not mounted" for name in ("gone", "loop", "my disk", "pool", "unbound"))
     assert "ignore: /mnt/my disk\n" in server.said and '"/mnt/ignored/" ignores nothing' not in server.said
 
 
@@ -80,7 +81,7 @@ def one_bad_disk_hides_no_other(server):
 def a_healthy_look_starts_few_processes(server):
     """In a new PID namespace, the last process ID is their number."""
     look(server)
-    server.script = [shutil.which("unshare"), "-pf", "/bin/sh", "-c", '"$@"; /bin/sh -c "echo \\$\\$"', "sh", *server.script]
+    server.script[:0] = [shutil.which("unshare"), "-pf", "/bin/sh", "-c", '"$@"; /bin/sh -c "echo \\$\\$"', "sh"]
     assert look(server, mounts="for d in $(seq 20); do mkdir $d; mount -t tmpfs none $d; done") == []
     print("# processes:", int(server.said))
     assert int(server.said) <= 90
@@ -92,4 +93,4 @@ CASES = (missing_disks, a_boot_delays_only_new_findings, no_automount_is_entered
 if __name__ == "__main__":
     harness.main({f"test_{case.__name__}_{shell}": functools.partial(with_server, case, shell)
                   for case in CASES for shell in ("dash", "bash", "busybox")},
-                 skip=None if can_mount() and os.path.exists("/etc/fstab") else "needs a mount namespace and /etc/fstab")
+                 skip=None if can_mount() and os.path.exists("/etc/fstab") else "needs a mount namespace and fstab")
