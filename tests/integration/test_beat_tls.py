@@ -5,6 +5,7 @@ import contextlib
 import json
 import os
 import pathlib
+import pty
 import re
 import socket
 import ssl
@@ -90,6 +91,8 @@ def test_the_port():
         assert f"\nBeat-Nodes: 127.0.0.1:{port}\n" in curl(pin).stdout
         assert curl(pin, "--tls-max", "1.2", suffix="/1", body="x" * 1000000 + " end").stdout.endswith("\nOK")
         assert last_message(node).endswith("x end")
+        for group in "X25519", "P-256":  # what clients offer first by default
+            assert curl(pin, "-v", "--curves", f"{group}:P-384").stderr.count("Client hello") == 1
         refused = curl(pin, suffix="x").stdout
         assert refused.startswith("HTTP/1.1 404 ") and "Beat-Nodes" not in refused
         assert curl(pin, "--path-as-is", suffix="/../x").stdout.startswith("HTTP/1.1 400 ")
@@ -126,6 +129,20 @@ def test_the_port():
         assert accepted.endswith("\nOK") and "Beat-Nodes" not in accepted
         node.stop()
         assert curl(new_pin).stdout.startswith("HTTP/1.1 503 ")
+
+
+def test_a_person_is_asked_before_the_key_is_replaced():
+    with Cluster(1) as cluster:
+        node = cluster.up().nodes[0]
+        add_job(node)
+        for typed, options, is_replaced in (b"\n", [], False), (b"y\n", [], True), (b"n\n", ["--yes"], True):
+            pin, (ours, theirs) = pin_of(node), pty.openpty()
+            os.write(ours, typed)
+            status = subprocess.call([harness.QUCTL, "cluster", "rotate-beat-key", *options], env=node.env(),
+                                     stdin=theirs, stdout=theirs, stderr=theirs, timeout=SECONDS)
+            os.close(ours)
+            os.close(theirs)
+            assert (status == 0) == (pin_of(node) != pin) == is_replaced
 
 
 def test_the_key_lasts_and_stays_secret():
