@@ -217,6 +217,16 @@ static bool hides_next_outage(const Value *value, const Incident *incident, cons
         return false;
 }
 
+bool incident_acknowledges_relapse(Holds *holds, const Incident *incident, const Check *check) {
+        const Transition relapse = { .when = holds->now };
+
+        if (incident->phase != INCIDENT_UP || !holds_wait_until(holds, incident->ack_until))
+                return false;
+        holds_wake_at(holds, usec_add(incident_up_since(incident), holds->timing->calm));
+        return continues(holds->value, incident, holds->timing, &relapse) &&
+               !hides_next_outage(holds->value, incident, check);
+}
+
 /* Whether an incident that reopens is a new outage for people, because they were told of its end. If no
  * alert had its DOWN, a desktop may have shown it. The check must then have been up for as long as a
  * RECOVERED would have waited. */

@@ -20,6 +20,9 @@ void incidents_on_change(const Value *before, const Value *after, const Transiti
  * works. Then its incident is closed. `delta` already has the effects of the edit on the notifications. */
 void incidents_on_alert_edits(const Value *before, const Value *after, const Transition *by, Delta *delta);
 
+/* Whether the check is up, and its acknowledgement would still apply if it went down now. */
+bool incident_acknowledges_relapse(Holds *holds, const Incident *incident, const Check *check);
+
 /* A waiting RECOVERED counts its time again from the end of a time without a master. end: 0 if there was
  * none. */
 void incidents_on_gap(Holds *holds, usec_t end, Delta *delta);

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "alerts/ladder.h"
 
+#include "alerts/incidents.h"
 #include "base/text.h"
 #include "delivery/notices.h"
 
@@ -170,6 +171,8 @@ HoldDescription holds_describe(Holds *holds, const Check *check) {
                 /* Its target is not in maintenance, so the history and pages call this time not observed. */
                 if (!shown.hold.maintenance && value_find(holds->value, RECORD_BLIND, check->id))
                         shown.hold.behind = holds_node_at_work(holds, check);
+                if (incident && incident_acknowledges_relapse(holds, incident, check))
+                        shown.acknowledged = incident;
                 return shown;
         }
         if (holds_wait_until(holds, incident->ack_until))

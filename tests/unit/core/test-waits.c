@@ -447,6 +447,12 @@ static void test_acknowledged_before_any_down(void) {
         cluster_end();
 }
 
+static bool is_shown_as_acknowledged(void) {
+        _cleanup_(holds_freep) Holds *holds = holds_now();
+
+        return holds_describe(holds, web()).acknowledged;
+}
+
 /* The acknowledgement lasts until RECOVERED is sent. */
 static void test_acknowledged_ladder_relapses(void) {
         begin_ladder(1);
@@ -455,6 +461,7 @@ static void test_acknowledged_ladder_relapses(void) {
         acknowledge(12 * HOUR);
         set_failing(false);
         assert_sent(MINUTE, "");
+        g_assert_true(is_shown_as_acknowledged());
         set_failing(true);
         assert_sent(15 * MINUTE, "");
         set_failing(false);
@@ -465,6 +472,7 @@ static void test_acknowledged_ladder_relapses(void) {
         acknowledge(12 * HOUR);
         set_failing(false);
         assert_sent(5 * MINUTE, "ops: RECOVERED web");
+        g_assert_false(is_shown_as_acknowledged());
         set_failing(true);
         assert_sent(MINUTE, "ops: DOWN web");
         g_assert_true(outage()->reopened);
