@@ -17,8 +17,10 @@
 #include "applet/wake.h"
 #include "applet/window.h"
 #include "base/names.h"
+#include "display/incident.h"
 
 #define ID_FAILED "failed" /* the notification of a request */
+#define ID_REST "rest"     /* what an acknowledgement has left out */
 
 typedef struct Applet {
         GApplication *application;
@@ -29,8 +31,9 @@ typedef struct Applet {
         bool is_remembered; /* a start without options would reach the same daemon */
         bool is_unchosen;   /* see feed_set_unchosen() */
         Notifications *notifications;
-        unsigned timer; /* for the notifications */
-        Panel *panel;   /* NULL: there is no session bus */
+        unsigned timer;           /* for the notifications */
+        Panel *panel;             /* NULL: there is no session bus */
+        char **acknowledged_part; /* the IDs of checks that caused ID_REST; NULL: it is not shown */
         Wake *wake;
         Window *window; /* NULL: it is closed */
 } Applet;
@@ -68,11 +71,19 @@ static void on_withdraw(void *userdata, const char *id) {
         g_application_withdraw_notification(applet->application, id);
 }
 
+static void forget_rest(Applet *applet) {
+        on_withdraw(applet, ID_REST);
+        g_clear_pointer(&applet->acknowledged_part, g_strfreev);
+}
+
 static gboolean update_notifications(void *userdata) {
         Applet *applet = userdata;
         const usec_t now_usec = (usec_t) g_get_monotonic_time();
         const usec_t next_usec = notifications_update(applet->notifications, applet->board, now_usec);
+        g_autofree char *rest = cards_left_out_text(applet->board->cards, applet->acknowledged_part);
 
+        if (applet->acknowledged_part && !rest)
+                forget_rest(applet);
         g_clear_handle_id(&applet->timer, g_source_remove);
         if (next_usec != USEC_INFINITY)
                 applet->timer = g_timeout_add((unsigned) ((next_usec - now_usec) / USEC_PER_MSEC) + 1,
@@ -191,6 +202,20 @@ static void on_request_done(
                 window_show_toast(applet->window, title);
 }
 
+static void on_acknowledged(
+                void *userdata, const char *const *check_ids, const char *title, const char *reason) {
+        Applet *applet = userdata;
+        g_autofree char *left_out = cards_left_out_text(applet->board->cards, (char *const *) check_ids);
+        g_autofree char *body = shown_notification(left_out);
+
+        on_request_done(applet, check_ids, title, reason);
+        if (reason || !left_out)
+                return;
+        on_notify(applet, &(Notification){ ID_REST, "The escalation continues", body, URGENCY_NORMAL });
+        g_strfreev(applet->acknowledged_part);
+        applet->acknowledged_part = g_strdupv((char **) check_ids);
+}
+
 /* ---- actions ---- */
 
 static void on_quit(GSimpleAction *action, GVariant *argument, void *userdata) {
@@ -230,8 +255,25 @@ static void on_details(GSimpleAction *action, GVariant *argument, void *userdata
 static void on_acknowledge(GSimpleAction *action, GVariant *argument, void *userdata) {
         g_autofree const char **ids = g_variant_get_strv(argument, NULL);
         Applet *applet = userdata;
+        size_t n_down = 0;
 
-        request_acknowledgement(applet->feed, ids, on_request_done, applet);
+        /* A notification may name a check that has recovered since, and the daemon would then refuse all. */
+        for (const char **id = ids; *id; id++) {
+                const Row *row = board_find(applet->board, *id);
+
+                if (row && row->state == ROW_DOWN)
+                        ids[n_down++] = *id;
+        }
+        if (n_down > 0)
+                ids[n_down] = NULL;
+        request_acknowledgement(applet->feed, ids, on_acknowledged, applet);
+}
+
+static void on_unacknowledge(GSimpleAction *action, GVariant *argument, void *userdata) {
+        g_autofree const char **ids = g_variant_get_strv(argument, NULL);
+        Applet *applet = userdata;
+
+        request_unacknowledgement(applet->feed, ids, on_request_done, applet);
 }
 
 static void on_maintenance(GSimpleAction *action, GVariant *argument, void *userdata) {
@@ -276,6 +318,7 @@ static void add_actions(Applet *applet) {
                 { "refresh", on_refresh },
                 { "show", on_show },
                 { "show-all", on_show_all },
+                { "unacknowledge", on_unacknowledge, "as" },
         };
         static const char *const keys[][4] = {
                 { "app.preferences", "<Control>comma" },
@@ -338,6 +381,7 @@ static void on_shutdown(GApplication *application, Applet *applet) {
         applet->notifications = notifications_free(applet->notifications);
         applet->board = board_free(applet->board);
         g_clear_pointer(&applet->hosts, g_free);
+        forget_rest(applet);
         on_withdraw(applet, ID_FAILED);
 }
 

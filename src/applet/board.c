@@ -5,6 +5,7 @@
 #include "base/limits.h"
 #include "base/list.h"
 #include "base/text.h"
+#include "history/cards.h"
 
 /* ---- lifecycle ---- */
 
@@ -25,6 +26,7 @@ Board *board_free(Board *board) {
         g_hash_table_unref(board->by_id);
         g_ptr_array_unref(board->down);
         g_ptr_array_unref(board->due);
+        g_clear_pointer(&board->cards, g_ptr_array_unref);
         g_object_unref(board->rows);
         summary_done(&board->summary);
         g_free(board);
@@ -85,6 +87,29 @@ static void set_checks(Board *board, const GPtrArray *checks) {
                         added->pdata, added->len);
 }
 
+static void link_cards(Board *board, bool is_linked) {
+        FOREACH (const Card, card, board->cards)
+                FOREACH (const CardCheck, check, card->checks) {
+                        Row *row = board_find(board, check->id ?: "");
+
+                        if (!row)
+                                continue;
+                        row->card = is_linked ? card : NULL;
+                        if (is_linked && check->is_down) {
+                                g_free(row->incident);
+                                row->incident = g_strdup(card->id);
+                        }
+                }
+}
+
+static void set_checks_and_cards(Board *board, const DaemonView *view) {
+        link_cards(board, /* is_linked= */ false); /* first, because widgets may keep a row that is gone */
+        set_checks(board, view->checks);
+        g_clear_pointer(&board->cards, g_ptr_array_unref);
+        board->cards = view->cards ? g_ptr_array_ref((GPtrArray *) view->cards) : NULL;
+        link_cards(board, /* is_linked= */ true);
+}
+
 static void place_rows(Board *board, const ClusterReading *reading) {
         g_autoptr(GPtrArray) checks = checks_by_urgency(reading);
 
@@ -139,7 +164,7 @@ void board_update(Board *board, const DaemonView *view) {
         board->is_current = !view->problem && !view->is_connecting;
         board->now_realtime = view->now_realtime;
         if (view->checks) {
-                set_checks(board, view->checks);
+                set_checks_and_cards(board, view);
                 board->n_unread =
                                 (unsigned) (overview->n_checks - MIN(of_rows->n_checks, overview->n_checks));
                 due_update(board, &reading, overview, view->summary);

@@ -17,6 +17,7 @@ typedef struct Board {
         GPtrArray *down;   /* of Row, borrowed: those that are down, by place */
         GPtrArray *due;    /* of Problem: those that are due, except outages, which the rows have */
         uint64_t n_due[_PROBLEM_KIND_MAX]; /* also counts those beyond the limit of the list */
+        GPtrArray *cards;                  /* of Card; may be NULL */
         Summary summary;
         unsigned n_unread;   /* checks of a large cluster that have no row */
         bool is_current;     /* false: the rows are the last known ones */

@@ -7,7 +7,9 @@
 #include "base/text.h"
 #include "display/chart.h"
 #include "display/history-text.h"
+#include "display/incident.h"
 #include "display/past.h"
+#include "display/why.h"
 
 #define VOTES_SECONDS 5 /* between two readings */
 #define TICKS_PER_PAST 12
@@ -23,15 +25,17 @@ struct Details {
         Client *client; /* NULL until the feed has one */
         PastReader *past;
         bool is_asking;
+        bool lists_findings; /* so the detail would repeat them */
         unsigned timer, redraw;
         unsigned ticks; /* until the past is read again */
         usec_t since_usec;
 
         CheckWidgets check;
-        GtkWidget *maintenance;
+        GtkWidget *maintenance, *acknowledge_one;
         GtkLabel *target;
-        GtkWidget *days;
-        GtkListBox *figures, *votes, *incidents;
+        GtkWidget *days, *votes_group;
+        AdwPreferencesGroup *report_group;
+        GtkListBox *figures, *votes, *report, *incidents;
 };
 
 /* ---- lists of titles and texts ---- */
@@ -85,17 +89,57 @@ static void append_vote(Lines *lines, const ExplainedVote *vote) {
         lines_append(lines, title, text);
 }
 
-static void on_votes(void *userdata, const ClientError *error, const Answer *answer) {
-        Details *details = userdata;
+static void show_votes(const Details *details, const Explanation *explanation, const char *error) {
+        const bool is_wanted = !explanation || !why_is_about_beats(explanation);
         Lines lines = { details->votes };
 
-        details->is_asking = false;
-        if (!error && answer->explanation)
-                FOREACH (const ExplainedVote, vote, answer->explanation->votes)
+        if (is_wanted && explanation)
+                FOREACH (const ExplainedVote, vote, explanation->votes)
                         append_vote(&lines, vote);
-        if (lines.n == 0)
-                lines_append(&lines, "No votes are known", error ? error->text : NULL);
+        if (is_wanted && lines.n == 0)
+                lines_append(&lines, "No votes are known", error);
         lines_finish(&lines);
+        gtk_widget_set_visible(details->votes_group, is_wanted);
+}
+
+/* ---- the report of a server or job ---- */
+
+static void append_report(Lines *lines, const Explanation *explanation, usec_t now) {
+        g_autofree char *time = explanation->last_beat > 0 ? text_time(explanation->last_beat) : NULL;
+        g_autoptr(GPtrArray) report = lines_new();
+
+        lines_append(lines, "Last report", time ?: "None yet");
+        why_add_report(report, explanation, &(WhyStyle){ .now_realtime = now, .as_cells = true });
+        FOREACH (const Line, line, report) {
+                g_autoptr(GString) text = g_string_new(NULL);
+
+                for (unsigned i = 0; i < line->spans->len; i++)
+                        g_string_append(text, g_array_index(line->spans, Span, i).text);
+                if (text->len > 0)
+                        lines_append(lines, text->str, NULL);
+        }
+}
+
+static void show_report(Details *details, const Explanation *explanation) {
+        Lines lines = { details->report };
+
+        details->lists_findings = explanation && why_has_current_findings(explanation);
+        if (explanation && why_is_about_beats(explanation)) {
+                adw_preferences_group_set_title(details->report_group, why_report_title(explanation) ?: "");
+                append_report(&lines, explanation, client_time(details->client));
+        }
+        lines_finish(&lines);
+        gtk_widget_set_visible(GTK_WIDGET(details->report_group), lines.n > 0);
+}
+
+static void on_explained(void *userdata, const ClientError *error, const Answer *answer) {
+        const Explanation *explanation = error ? NULL : answer->explanation;
+        Details *details = userdata;
+
+        details->is_asking = false;
+        show_votes(details, explanation, error ? error->text : NULL);
+        show_report(details, explanation);
+        (void) details_update(details);
         details->shown(details->userdata);
 }
 
@@ -205,7 +249,7 @@ static gboolean on_tick(void *userdata) {
                 details->past = past_reader_new(client, details->row->id, on_past, details);
         }
         if (!details->is_asking)
-                client_ask(client, "ExplainCheck", json, on_votes, details);
+                client_ask(client, "ExplainCheck", json, on_explained, details);
         details->is_asking = true;
         if (details->ticks-- == 0 || past_reader_past(details->past)->problem) {
                 details->ticks = TICKS_PER_PAST;
@@ -217,11 +261,16 @@ static gboolean on_tick(void *userdata) {
 bool details_update(Details *details) {
         const Row *row = details->row;
         g_autofree char *target = g_strconcat(row->type, *row->target ? " · " : "", row->target, NULL);
+        g_autoptr(GPtrArray) escalating = card_escalating(row->card);
 
         if (row->since_usec != details->since_usec)
                 details->ticks = 0;
         details->since_usec = row->since_usec;
         check_widgets_show(&details->check, row, details->board);
+        if (details->lists_findings)
+                label_show(details->check.detail, "");
+        gtk_widget_set_visible(details->acknowledge_one,
+                        details->board->is_current && row_can_acknowledge(row) && escalating->len > 1);
         label_show(details->target, target);
         gtk_widget_set_visible(details->maintenance, details->board->is_current &&
                                                                      row->state != ROW_DISABLED &&
@@ -233,6 +282,7 @@ void details_describe(const Details *details, GString *text) {
         g_string_append(text, "details\t");
         check_widgets_describe(&details->check, text);
         describe_lines(details->figures, "figure", text);
+        describe_lines(details->report, "report", text);
         describe_lines(details->votes, "vote", text);
         describe_lines(details->incidents, "incident", text);
         g_string_append_printf(text, "today\t%s\n",
@@ -261,12 +311,19 @@ Details *details_new(AdwBin *place, Row *row, const Board *board, Feed *feed, vo
                 .days = BUILT(builder, "days"),
                 .figures = BUILT(builder, "figures"),
                 .votes = BUILT(builder, "votes"),
+                .votes_group = BUILT(builder, "votes_group"),
+                .report = BUILT(builder, "report"),
+                .report_group = BUILT(builder, "report_group"),
+                .acknowledge_one = BUILT(builder, "acknowledge_one"),
                 .incidents = BUILT(builder, "incidents"),
         };
         for (unsigned i = 0; i < PAST_DAYS; i++)
                 gtk_box_append(GTK_BOX(details->days), adw_bin_new());
         gtk_actionable_set_action_target(GTK_ACTIONABLE(details->maintenance), "s", row->id);
         gtk_actionable_set_action_name(GTK_ACTIONABLE(details->maintenance), "app.maintenance");
+        gtk_actionable_set_action_target(
+                        GTK_ACTIONABLE(details->acknowledge_one), "^as", (const char *[]){ row->id, NULL });
+        gtk_actionable_set_action_name(GTK_ACTIONABLE(details->acknowledge_one), "app.acknowledge");
         adw_bin_set_child(place, BUILT(builder, "page"));
         (void) details_update(details);
         (void) on_tick(details);

@@ -50,6 +50,7 @@ static void mark_listed(Board *board, const Problem *problem) {
         if (!row || row->state != ROW_DOWN)
                 return;
         row->due = problem->is_due ? ROW_DUE : ROW_NOT_DUE;
+        row->due_usec = problem->due_at;
         g_free(row->episode);
         row->episode = g_strdup(episode);
 }
@@ -65,6 +66,7 @@ static void mark_outages(Board *board, const ClusterReading *reading, const Over
                 if (!row)
                         continue;
                 g_clear_pointer(&row->episode, g_free);
+                row->due_usec = 0;
                 if (row->state != ROW_DOWN)
                         row->due = ROW_NOT_DUE;
                 else

@@ -9,6 +9,7 @@
 #include <assert.h>
 
 #include "applet/hosts.h"
+#include "client/cards.h"
 #include "client/main-loop.h"
 #include "client/ssh.h"
 #include "client/summary.h"
@@ -118,7 +119,9 @@ static gboolean on_head_start_over(void *userdata) {
 }
 
 static void link_start(Link *link) {
-        static const ClientObserver client_observer = { .frugal = true, .changed = on_changed };
+        static const ClientObserver client_observer = {
+                .frugal = true, .with_cards = true, .changed = on_changed
+        };
         const ClientOptions options = { .way = link->feed->way, .where = link->where, .on_desktop = true };
 
         link->connected = false;
@@ -185,7 +188,7 @@ static void start_and_stop_links(Feed *feed) {
 /* The route and the error of ssh must agree. A working network may lack a default route, and ssh also calls
  * the network unreachable if it has tried the IPv6 address of a dead host last. A portal causes any
  * error. */
-static Absence absence_of(const Feed *feed) {
+static DaemonAbsence absence_of(const Feed *feed) {
         if (feed->is_unchosen)
                 return ABSENCE_UNCHOSEN;
         if (feed->network == NETWORK_ONLINE || feed->way != CLIENT_HOST)
@@ -216,6 +219,7 @@ static DaemonView view_of(const Client *client, const GPtrArray *no_checks) {
                 .peers = client_peers(client),
                 .alerts = client_alerts(client),
                 .summary = client_summary(client),
+                .cards = client_cards(client),
                 .now_realtime = client_time(client),
         };
 

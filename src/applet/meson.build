@@ -11,6 +11,7 @@ libquptime_applet = static_library(
         'requests.c',
         'row.c',
         'settings.c',
+        'slots.c',
         'summary.c',
         'text.c',
         include_directories: src_inc,

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "applet/grouped.h"
+#include "applet/slots.h"
 #include "applet/text.h"
 #include "base/limits.h"
 #include "base/list.h"
@@ -30,9 +31,10 @@ typedef struct Entry {
         char *episode;          /* Row.episode, which says it better */
         Phase shown;            /* never PHASE_SAME */
         bool awaits_up;         /* it was reported down, and not yet up */
-        int slot;               /* of its own notification; -1: none */
-        char *name;             /* in that notification */
-        bool says_problem;      /* that notification is about the findings of a server */
+        char *id;
+        bool has_news;     /* for a notification that may name it already */
+        char *name;        /* in the notification of its slot */
+        bool says_problem; /* that notification is about the findings of a server */
 } Entry;
 
 /* A notification whose end is announced too. */
@@ -48,11 +50,11 @@ struct Notifications {
         const NotificationSink *sink;
         void *userdata;
         GHashTable *entries; /* ID of a check -> Entry */
-        Entry *slots[NOTIFICATIONS_SLOTS];
+        Slots *slots;
         Group problems[_PROBLEM_KIND_MAX];
         Group down;
         TroubleState connection, quorum;
-        Absence absence;
+        DaemonAbsence absence;
         usec_t absence_due_usec; /* 0: the daemon answers */
         bool has_started;        /* a current board was seen */
 
@@ -220,51 +222,20 @@ static void update_problems(Notifications *notifications, ProblemKind kind) {
                                                     grouped.check_id });
 }
 
-/* ---- the notification of one check ---- */
+/* ---- the notification of one incident ---- */
 
-static char *slot_id(int slot) {
-        return g_strdup_printf("check-%d", slot);
+static void on_slot_shown(void *userdata, const Notification *notification) {
+        show(userdata, *notification);
 }
 
-static void retract(Notifications *notifications, Entry *entry) {
-        if (entry->slot >= 0) {
-                g_autofree char *id = slot_id(entry->slot);
-
-                withdraw(notifications, id);
-                notifications->slots[entry->slot] = NULL;
-        }
-        entry->slot = -1;
+static void on_slot_withdrawn(void *userdata, const char *id) {
+        withdraw(userdata, id);
 }
 
-/* A recovery yields its slot if no other is free. */
-static bool take_slot(Notifications *notifications, Entry *entry) {
-        for (int i = 0; entry->slot < 0 && i < 2 * NOTIFICATIONS_SLOTS; i++) {
-                Entry **slot = &notifications->slots[i % NOTIFICATIONS_SLOTS];
-
-                if (*slot && i >= NOTIFICATIONS_SLOTS && (*slot)->shown == PHASE_UP)
-                        retract(notifications, *slot);
-                if (!*slot) {
-                        *slot = entry;
-                        entry->slot = i % NOTIFICATIONS_SLOTS;
-                }
-        }
-        return entry->slot >= 0;
-}
-
-static void show_single(Notifications *notifications, Entry *entry, const Row *row, const char *reason) {
-        const bool is_down = entry->shown == PHASE_DOWN;
-        const char *trouble = row->has_findings ? " has a problem" : " is down";
-        g_autofree char *id = slot_id(entry->slot),
-                        *title = g_strconcat(row->name, is_down ? trouble : " is up again", NULL);
-        const char *const ids[] = { row->id, NULL };
-
-        if (is_down)
-                show(notifications, (Notification){ id, title, reason, URGENCY_URGENT, row->id, ids });
-        else
-                show(notifications, (Notification){ id, title, "", URGENCY_NORMAL, row->id });
+static void remember_title(Entry *entry, const Row *row) {
         g_free(entry->name);
         entry->name = g_strdup(row->name);
-        entry->says_problem = is_down && row->has_findings;
+        entry->says_problem = row->outage == OUTAGE_FINDINGS;
 }
 
 /* The check was renamed, or a server has changed between findings and silence. It has neither for a moment
@@ -272,7 +243,7 @@ static void show_single(Notifications *notifications, Entry *entry, const Row *r
 static bool is_title_outdated(const Entry *entry, const Row *row) {
         if (!g_str_equal(entry->name, row->name))
                 return true;
-        return entry->says_problem ? row->is_silent : row->has_findings;
+        return entry->says_problem ? row->outage == OUTAGE_SILENT : row->outage == OUTAGE_FINDINGS;
 }
 
 /* ---- the notifications of many checks ---- */
@@ -313,8 +284,8 @@ static void show_up(Notifications *notifications, const GPtrArray *rows) {
                                             .urgency = is_update ? URGENCY_QUIET : URGENCY_NORMAL });
 }
 
-static bool is_in_down(const Entry *entry) {
-        return entry->shown == PHASE_DOWN && entry->slot < 0;
+static bool is_in_down(const Notifications *notifications, const Entry *entry) {
+        return entry->shown == PHASE_DOWN && !slots_have(notifications->slots, entry->id);
 }
 
 /* The IDs of the checks that ID_DOWN counts. */
@@ -326,7 +297,7 @@ static GPtrArray *list_down(Notifications *notifications) {
 
         g_hash_table_iter_init(&iter, notifications->entries);
         while (g_hash_table_iter_next(&iter, (void **) &id, (void **) &entry))
-                if (is_in_down(entry) && board_find(notifications->board, id))
+                if (is_in_down(notifications, entry) && board_find(notifications->board, id))
                         g_ptr_array_add(ids, id);
         return ids;
 }
@@ -371,6 +342,7 @@ static void entry_free(void *data) {
 
         g_free(entry->name);
         g_free(entry->episode);
+        g_free(entry->id);
         g_free(entry);
 }
 
@@ -416,13 +388,14 @@ static bool observe(Notifications *notifications, Entry *entry, const Row *row) 
         if (!row || row->state == ROW_DISABLED)
                 entry->awaits_up = false;
         if (phase == PHASE_NOTHING || is_another || (phase == PHASE_DOWN && entry->shown == PHASE_UP)) {
-                if (is_another && is_in_down(entry) &&
+                if (is_another && is_in_down(notifications, entry) &&
                                 notifications->down.members) /* the same names need a new banner */
                         *notifications->down.members = '\0';
-                retract(notifications, entry);
+                slots_remove(notifications->slots, entry->id);
+                entry->has_news |= entry->shown != PHASE_NOTHING;
                 entry->shown = PHASE_NOTHING;
         }
-        return phase == PHASE_DOWN || entry->awaits_up || entry->slot >= 0;
+        return phase == PHASE_DOWN || entry->awaits_up || slots_have(notifications->slots, entry->id);
 }
 
 /* Returns true if the phase needs a banner now. */
@@ -431,8 +404,10 @@ static bool settle(Notifications *notifications, Entry *entry, const Row *row) {
                 return false;
         if (entry->wanted != entry->shown)
                 return is_due(notifications, entry->due_usec);
-        if (entry->slot >= 0 && is_title_outdated(entry, row))
-                show_single(notifications, entry, row, row->detail);
+        if (slots_have(notifications->slots, entry->id) && is_title_outdated(entry, row)) {
+                remember_title(entry, row);
+                slots_renew(notifications->slots, entry->id);
+        }
         return false;
 }
 
@@ -444,9 +419,10 @@ static GPtrArray *find_due(Notifications *notifications) {
         Entry *entry;
 
         FOREACH (const Row, row, notifications->board->down)
-                if (row->due == ROW_DUE && !g_hash_table_contains(notifications->entries, row->id))
-                        g_hash_table_insert(notifications->entries, g_strdup(row->id),
-                                        g_memdup2(&(Entry){ .slot = -1 }, sizeof(Entry)));
+                if (row->due == ROW_DUE && !g_hash_table_contains(notifications->entries, row->id)) {
+                        entry = g_memdup2(&(Entry){ .id = g_strdup(row->id) }, sizeof(Entry));
+                        g_hash_table_insert(notifications->entries, entry->id, entry);
+                }
 
         g_hash_table_iter_init(&iter, notifications->entries);
         while (g_hash_table_iter_next(&iter, (void **) &id, (void **) &entry)) {
@@ -461,6 +437,16 @@ static GPtrArray *find_due(Notifications *notifications) {
         return due;
 }
 
+/* How many notifications these rows would add. */
+static unsigned count_incidents(const Notifications *notifications, const GPtrArray *due) {
+        g_autoptr(GHashTable) incidents = g_hash_table_new(g_str_hash, g_str_equal);
+
+        FOREACH (const Row, row, due)
+                if (!slots_can_join(notifications->slots, row))
+                        (void) g_hash_table_add(incidents, row->incident ?: row->id);
+        return g_hash_table_size(incidents);
+}
+
 static void announce(Notifications *notifications, const GPtrArray *due) {
         const bool continues = notifications->now_usec < notifications->window_end_usec;
         g_autoptr(GPtrArray) up = g_ptr_array_new();
@@ -471,7 +457,7 @@ static void announce(Notifications *notifications, const GPtrArray *due) {
                 notifications->n_in_window = 0;
                 notifications->n_up = 0;
         }
-        notifications->n_in_window += due->len;
+        notifications->n_in_window += count_incidents(notifications, due);
         are_few = notifications->n_in_window <= (notifications->has_started ? NOTIFICATIONS_AT_ONCE : 1);
         if (!are_few) /* a burst lasts until there is a pause */
                 notifications->window_end_usec = notifications->now_usec + NOTIFICATIONS_WINDOW_USEC;
@@ -484,11 +470,15 @@ static void announce(Notifications *notifications, const GPtrArray *due) {
                 entry->awaits_up = is_down;
                 if (is_down)
                         forget_up(notifications);
-                if (are_few && take_slot(notifications, entry)) {
-                        show_single(notifications, entry, row, row->detail);
+                if ((are_few || slots_can_join(notifications->slots, row)) &&
+                                slots_add(notifications->slots, row)) {
+                        remember_title(entry, row);
+                        if (entry->has_news)
+                                slots_renew(notifications->slots, entry->id);
+                        entry->has_news = false;
                         continue;
                 }
-                retract(notifications, entry);
+                slots_remove(notifications->slots, entry->id);
                 if (!is_down)
                         g_ptr_array_add(up, row);
         }
@@ -512,6 +502,7 @@ usec_t notifications_update(Notifications *notifications, const Board *board, us
         due = find_due(notifications);
         if (due->len > 0)
                 announce(notifications, due);
+        (void) is_due(notifications, slots_update(notifications->slots, board, now_usec));
         update_down(notifications);
         for (ProblemKind kind = 0; kind < _PROBLEM_KIND_MAX; kind++)
                 if (kind != PROBLEM_NO_QUORUM)
@@ -523,35 +514,26 @@ usec_t notifications_update(Notifications *notifications, const Board *board, us
 }
 
 bool notifications_repeat(Notifications *notifications, const char *const *check_ids, const char *text) {
-        bool has_single = false, has_group = false;
+        const bool has_slot = slots_repeat(notifications->slots, notifications->board, check_ids, text);
+        bool has_group = false;
 
         for (const char *const *id = check_ids; *id; id++) {
-                Entry *entry = g_hash_table_lookup(notifications->entries, *id);
-                const Row *row = entry ? board_find(notifications->board, *id) : NULL;
+                const Entry *entry = g_hash_table_lookup(notifications->entries, *id);
 
-                if (!row || entry->shown != PHASE_DOWN)
-                        continue;
-                has_group |= is_in_down(entry);
-                has_single |= !is_in_down(entry);
-                if (!is_in_down(entry))
-                        show_single(notifications, entry, row, text);
+                has_group |= entry && board_find(notifications->board, *id) &&
+                             is_in_down(notifications, entry);
         }
         if (has_group) {
                 g_autoptr(GPtrArray) ids = list_down(notifications);
 
                 show_down(notifications, ids, text);
         }
-        return has_single || has_group;
+        return has_slot || has_group;
 }
 
 /* ---- lifecycle ---- */
 
 static void withdraw_all(Notifications *notifications) {
-        for (int slot = 0; slot < NOTIFICATIONS_SLOTS; slot++) {
-                g_autofree char *id = slot_id(slot);
-
-                withdraw(notifications, id);
-        }
         for (ProblemKind kind = 0; kind < _PROBLEM_KIND_MAX; kind++)
                 withdraw(notifications, grouped_id(kind));
         withdraw(notifications, ID_CONNECTION);
@@ -561,11 +543,13 @@ static void withdraw_all(Notifications *notifications) {
 }
 
 Notifications *notifications_new(const NotificationSink *sink, void *userdata) {
+        static const NotificationSink of_slots = { on_slot_shown, on_slot_withdrawn };
         Notifications *notifications = g_new0(Notifications, 1);
 
         notifications->sink = sink;
         notifications->userdata = userdata;
-        notifications->entries = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, entry_free);
+        notifications->entries = g_hash_table_new_full(g_str_hash, g_str_equal, NULL, entry_free);
+        notifications->slots = slots_new(&of_slots, notifications);
         notifications->up_ids = g_ptr_array_new_with_free_func(g_free);
         notifications->up_names = g_string_new(NULL);
         withdraw_all(notifications);
@@ -577,6 +561,7 @@ Notifications *notifications_free(Notifications *notifications) {
                 return NULL;
 
         withdraw_all(notifications);
+        (void) slots_free(notifications->slots);
         g_hash_table_unref(notifications->entries);
         for (ProblemKind kind = 0; kind < _PROBLEM_KIND_MAX; kind++)
                 g_free(notifications->problems[kind].members);

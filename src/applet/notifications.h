@@ -15,9 +15,9 @@
 /* A new state waits for its holds, which the daemon announces separately, and for other checks. */
 #define NOTIFICATIONS_SETTLE_USEC (2 * USEC_PER_SEC)
 #define NOTIFICATIONS_DEPENDENT_USEC (30 * USEC_PER_SEC) /* only if the daemon names no episode */
-#define NOTIFICATIONS_AT_ONCE 5                          /* of single checks, in NOTIFICATIONS_WINDOW_USEC */
+#define NOTIFICATIONS_AT_ONCE 5                          /* of incidents, in NOTIFICATIONS_WINDOW_USEC */
 #define NOTIFICATIONS_WINDOW_USEC (10 * USEC_PER_SEC)
-#define NOTIFICATIONS_SLOTS 16 /* of single checks that exist together */
+#define NOTIFICATIONS_SLOTS 16 /* of incidents that exist together */
 
 typedef enum Urgency {
         URGENCY_QUIET, /* without a banner */

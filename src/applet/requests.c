@@ -5,6 +5,7 @@
 
 #include "applet/text.h"
 #include "base/names.h"
+#include "ctl/call.h"
 
 #define NOT_ALLOWED                                                                                         \
         "Add a polkit rule on the node that allows you " BUS_ACTION_ON_CALL                                 \
@@ -40,14 +41,11 @@ static void ask(Feed *feed, const char *const *check_ids, Request request) {
                                 "The daemon is not reachable.");
                 return;
         }
-        g_string_printf(json, "{\"%s\":{\"duration\":\"%s\",\"checks\":[", request.kind->argument,
-                        request.kind->duration);
-        for (size_t i = 0; check_ids[i]; i++) {
-                g_autofree char *id = g_strescape(check_ids[i], /* exceptions= */ NULL);
-
-                g_string_append_printf(json, "%s\"%s\"", i > 0 ? "," : "", id);
-        }
-        g_string_append(json, "]}}");
+        g_string_printf(json, "{\"%s\":{", request.kind->argument);
+        append_list(json, "checks", (char *const *) check_ids);
+        if (request.kind->duration)
+                append_field(json, "duration", request.kind->duration);
+        g_string_append(json, "}}");
         request.check_ids = g_strdupv((char **) check_ids);
         client_ask(client, request.kind->method, json->str, on_answer, g_memdup2(&request, sizeof request));
 }
@@ -55,6 +53,14 @@ static void ask(Feed *feed, const char *const *check_ids, Request request) {
 void request_acknowledgement(Feed *feed, const char *const *check_ids, request_done_t done, void *userdata) {
         static const RequestKind kind = { "Acknowledge", "request", "12h", "Acknowledged for 12 hours",
                 "Cannot acknowledge" };
+
+        ask(feed, check_ids, (Request){ &kind, done, userdata });
+}
+
+void request_unacknowledgement(
+                Feed *feed, const char *const *check_ids, request_done_t done, void *userdata) {
+        static const RequestKind kind = { "Unacknowledge", "request", NULL, "Acknowledgement ended",
+                "Cannot end the acknowledgement" };
 
         ask(feed, check_ids, (Request){ &kind, done, userdata });
 }

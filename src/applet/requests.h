@@ -10,4 +10,6 @@ typedef void (*request_done_t)(
                 void *userdata, const char *const *check_ids, const char *title, const char *reason);
 
 void request_acknowledgement(Feed *feed, const char *const *check_ids, request_done_t done, void *userdata);
+void request_unacknowledgement(
+                Feed *feed, const char *const *check_ids, request_done_t done, void *userdata);
 void request_maintenance(Feed *feed, const char *check_id, request_done_t done, void *userdata); /* 1 h */

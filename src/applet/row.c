@@ -8,7 +8,6 @@
 #include "display/cells.h"
 #include "display/words.h"
 #include "model/node-check.h"
-#include "model/reason.h"
 
 G_DEFINE_FINAL_TYPE(Row, row, G_TYPE_OBJECT)
 
@@ -48,7 +47,7 @@ char *row_state_text(const Row *row, bool is_current, usec_t now_realtime) {
         if (row->unstable_since_usec > 0)
                 text = unstable_phrase(row->unstable_since_usec, row->unstable_until_usec, now_realtime);
         else
-                text = state_phrase(row->last_state, row->stale, usec_sub(now_realtime, since));
+                text = state_phrase(row->last_state, row->word, row->stale, usec_sub(now_realtime, since));
         *text = g_ascii_toupper(*text);
         return text;
 }
@@ -87,8 +86,7 @@ static bool update_holds(Row *row, const CheckInfo *check, usec_t now_realtime) 
 
 static void update_search_text(Row *row) {
         g_autofree char *all = g_strjoin(" ", row->name, row->type, row->target, row->detail, row->holds,
-                        row_state_to_string(row->state), row->stale ? "stale" : "",
-                        row->unstable_since_usec > 0 ? "unstable" : "", NULL);
+                        row_state_to_string(row->state), row->stale ? "stale" : "", row->word, NULL);
 
         g_free(row->search_text);
         row->search_text = g_utf8_casefold(all, -1);
@@ -105,12 +103,18 @@ RowChange row_update(Row *row, const CheckInfo *check, usec_t now_realtime) {
 
         moved |= row->unstable_since_usec != unstable_since;
         changed |= row->unstable_until_usec != check->unstable_until;
+        changed |= row->word != check_marked_word(check);
         changed |= update_text(&row->name, check->check.name);
         changed |= update_text(&row->type, check_type_name(&check->check));
         changed |= update_text(&row->target, check->check.target);
         changed |= update_text(&row->detail, detail);
         changed |= update_holds(row, check, now_realtime);
+        if (state == ROW_DOWN && row->state != ROW_DOWN)
+                g_clear_pointer(&row->incident, g_free);
+        if (state == ROW_DOWN)
+                row->outage = outage_kind(check);
         row->state = state;
+        row->word = check_marked_word(check);
         row->last_state = check->state;
         row->stale = stale;
         row->since_usec = check->since;
@@ -118,8 +122,6 @@ RowChange row_update(Row *row, const CheckInfo *check, usec_t now_realtime) {
         row->unstable_since_usec = unstable_since;
         row->unstable_until_usec = check->unstable_until;
         row->has_dependencies = check->check.depends_on && *check->check.depends_on;
-        row->has_findings = check_info_has_findings(check);
-        row->is_silent = reasons_find(check->reasons, REASON_SERVER_LATE);
         row->is_hidden = is_hidden;
 
         if (!changed && !moved)
@@ -163,6 +165,7 @@ static void row_finalize(GObject *object) {
         g_free(row->detail);
         g_free(row->holds);
         g_free(row->episode);
+        g_free(row->incident);
         g_free(row->search_text);
         G_OBJECT_CLASS(row_parent_class)->finalize(object);
 }

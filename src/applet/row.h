@@ -8,7 +8,7 @@
 
 #include <gio/gio.h>
 
-#include "model/info.h"
+#include "problems/outage-words.h"
 
 /* See check_info_state() for a stale check. */
 typedef enum RowState { ROW_DOWN, ROW_UNKNOWN, ROW_UP, ROW_DISABLED, _ROW_STATE_MAX } RowState;
@@ -36,6 +36,7 @@ struct _Row {
         char *detail;
         char *holds; /* "acknowledged by ann, behind gateway" */
         RowState state;
+        const char *word;           /* check_marked_word(); static */
         CheckState last_state;      /* differs from state if the check is stale */
         const char *stale;          /* why; static; NULL: it is not stale */
         usec_t since_usec;          /* the cluster's time, 0: never */
@@ -45,14 +46,16 @@ struct _Row {
         usec_t recovery_usec;       /* likewise: when HOLD_RECOVERING ends */
         unsigned hold_kinds;        /* a bit for each HoldKind */
         bool has_dependencies;
-        bool has_findings; /* check_info_has_findings() */
-        bool is_silent;    /* a server whose report is overdue */
+        OutageKind outage; /* of the last time that it was down */
         bool is_hidden;    /* node_check_is_hidden() */
 
-        /* The board sets these three. */
+        /* The board sets these. */
         RowDue due;
-        char *episode;  /* tells two outages of the check apart; NULL: the daemon does not say it */
-        unsigned place; /* in checks_by_urgency() */
+        usec_t due_usec;         /* Problem.due_at, if the daemon lists the outage; or 0 */
+        char *incident;          /* the ID of the card of its last outage; NULL: not known */
+        char *episode;           /* tells two outages of the check apart; NULL: the daemon does not say it */
+        unsigned place;          /* in checks_by_urgency() */
+        const struct Card *card; /* its incident, borrowed from the board; may be NULL */
 
         char *search_text;
         unsigned pass; /* the last update of the board that contained this check */

@@ -7,23 +7,24 @@
 #include "problems/overview.h"
 
 /* Why no daemon answers. Only the first may be a trouble of the cluster. */
-typedef enum Absence {
+typedef enum DaemonAbsence {
         ABSENCE_NO_ANSWER,
         ABSENCE_OFFLINE, /* this computer has no network */
         ABSENCE_UNCHOSEN /* the user has not chosen a node yet */
-} Absence;
+} DaemonAbsence;
 
 /* What the applet knows of its daemon at one moment. All is borrowed. */
 typedef struct DaemonView {
         const char *host;        /* the one in use, or all if none answers; NULL: this computer */
         const char *problem;     /* why the rest is out of date, a line for each host; NULL: none is known */
-        Absence absence;         /* only with a problem */
+        DaemonAbsence absence;   /* only with a problem */
         bool is_connecting;      /* there is neither an answer nor a problem yet */
         const NodeInfo *node;    /* NULL: not read */
         const GPtrArray *peers;  /* of PeerInfo; NULL only without a node */
         const GPtrArray *alerts; /* of AlertInfo */
         const GPtrArray *checks; /* of CheckInfo */
         const Overview *summary; /* of GetSummary(); NULL: the daemon is older */
+        const GPtrArray *cards;  /* client_cards() */
         bool is_excerpt;         /* see client_has_excerpt() */
         usec_t now_realtime;     /* the cluster's time */
 } DaemonView;
@@ -56,7 +57,7 @@ typedef struct Summary {
         char *problems;   /* those that neither a row nor a trouble shows, a line for each */
         bool is_unstable; /* as in Overview */
         bool is_alone;    /* this machine was the only node at the last reading */
-        Absence absence;
+        DaemonAbsence absence;
         Trouble troubles[_TROUBLE_KIND_MAX];
 } Summary;
 

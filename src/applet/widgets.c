@@ -2,6 +2,8 @@
 #include "applet/widgets.h"
 
 #include "applet/resources.h"
+#include "applet/text.h"
+#include "display/incident.h"
 
 void label_show(GtkLabel *label, const char *text) {
         if (!g_str_equal(gtk_label_get_text(label), text)) /* keeps a selection */
@@ -25,26 +27,56 @@ void icon_show(GtkImage *icon, RowState state, bool is_unstable) {
                         GTK_ACCESSIBLE(icon), GTK_ACCESSIBLE_PROPERTY_LABEL, row_state_to_string(state), -1);
 }
 
+/* label: "_" precedes its key, which only the details have. */
+static void button_show(GtkWidget *button, const char *label, const char *action, const char *const *ids) {
+        g_autoptr(GString) text = g_string_new(label);
+
+        if (!gtk_button_get_use_underline(GTK_BUTTON(button)))
+                (void) g_string_replace(text, "_", "", /* limit= */ 1);
+        gtk_button_set_label(GTK_BUTTON(button), text->str);
+        gtk_actionable_set_action_target(GTK_ACTIONABLE(button), "^as", ids);
+        gtk_actionable_set_action_name(GTK_ACTIONABLE(button), action);
+}
+
+/* The button covers the checks that the row names. */
+static void offer_acknowledgement(GtkWidget *button, const Row *row) {
+        g_autoptr(GPtrArray) ids = g_ptr_array_new_null_terminated(1, /* element_free_func= */ NULL, TRUE);
+        g_autoptr(GPtrArray) escalating = card_escalating(row->card);
+
+        g_ptr_array_add(ids, row->id);
+        FOREACH (const CardCheck, check, escalating)
+                if (!g_str_equal(check->id, row->id))
+                        g_ptr_array_add(ids, check->id);
+        button_show(button, ids->len > 1 ? "_Acknowledge All" : "_Acknowledge", "app.acknowledge",
+                        (const char **) ids->pdata);
+}
+
 void check_widgets_show(const CheckWidgets *widgets, const Row *row, const Board *board) {
         g_autofree char *state = row_state_text(row, board->is_current, board->now_realtime);
-        g_autofree char *line = g_strconcat(state, *row->holds ? " · " : "", row->holds, NULL);
+        g_autofree char *raw = row->state == ROW_DOWN ? card_others_text(row->card, row->id) : NULL;
+        g_autofree char *others = shown_text(raw);
+        g_autofree char *line = g_strconcat(
+                        state, *row->holds ? " · " : "", row->holds, *others ? " · " : "", others, NULL);
         const bool can_acknowledge = board->is_current && row_can_acknowledge(row);
+        const bool can_end = board->is_current && row_has_hold(row, HOLD_ACKNOWLEDGED);
 
         icon_show(widgets->icon, board->is_current || row->state == ROW_DISABLED ? row->state : ROW_UNKNOWN,
                         row->unstable_since_usec > 0);
         label_show(widgets->name, row->name);
         label_show(widgets->detail, row->detail);
         label_show(widgets->state, line);
-        gtk_widget_set_visible(widgets->acknowledge, can_acknowledge);
-        if (can_acknowledge) {
-                gtk_actionable_set_action_target(GTK_ACTIONABLE(widgets->acknowledge), "^as",
+        gtk_widget_set_visible(widgets->acknowledge, can_acknowledge || can_end);
+        if (can_acknowledge)
+                offer_acknowledgement(widgets->acknowledge, row);
+        else if (can_end)
+                button_show(widgets->acknowledge, "_Unacknowledge", "app.unacknowledge",
                                 (const char *[]){ row->id, NULL });
-                gtk_actionable_set_action_name(GTK_ACTIONABLE(widgets->acknowledge), "app.acknowledge");
-        }
 }
 
 void check_widgets_describe(const CheckWidgets *widgets, GString *text) {
         g_string_append_printf(text, "%s\t%s\t%s\t%s\n", gtk_label_get_text(widgets->name),
                         gtk_label_get_text(widgets->state), gtk_label_get_text(widgets->detail),
-                        gtk_widget_get_visible(widgets->acknowledge) ? "Acknowledge" : "");
+                        gtk_widget_get_visible(widgets->acknowledge)
+                                        ? gtk_button_get_label(GTK_BUTTON(widgets->acknowledge))
+                                        : "");
 }

@@ -17,8 +17,8 @@ typedef struct CheckWidgets {
         GtkImage *icon;
         GtkLabel *name;
         GtkLabel *detail;
-        GtkLabel *state; /* with the holds */
-        GtkWidget *acknowledge;
+        GtkLabel *state;        /* with the holds */
+        GtkWidget *acknowledge; /* a button, which may also end an acknowledgement */
 } CheckWidgets;
 
 void check_widgets_show(const CheckWidgets *widgets, const Row *row, const Board *board);

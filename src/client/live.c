@@ -11,6 +11,7 @@
 
 #include "base/limits.h"
 #include "base/names.h"
+#include "client/cards.h"
 #include "client/excerpt.h"
 #include "client/internal.h"
 #include "client/summary.h"
@@ -30,7 +31,15 @@
 #define PULSE_USEC (30 * USEC_PER_SEC)
 #define FRUGAL_COST_FACTOR 50
 
-typedef enum Step { READ_NODE, READ_PEERS, READ_ALERTS, READ_EXCERPT, READ_CHECKS, READ_SUMMARY } Step;
+typedef enum Step {
+        READ_NODE,
+        READ_PEERS,
+        READ_ALERTS,
+        READ_EXCERPT,
+        READ_CHECKS,
+        READ_SUMMARY,
+        READ_CARDS
+} Step;
 
 /* the checks in their order and by id */
 typedef struct Checks {
@@ -55,6 +64,7 @@ struct Live {
         Checks checks;
         Checks fresh; /* collected by the running refresh */
         Overview *summary;
+        GPtrArray *cards;
         Excerpt *excerpt; /* NULL: readings take all checks */
         bool has_excerpt; /* in `checks` */
         usec_t read_at;
@@ -192,6 +202,7 @@ static const Method *step_method(Step step) {
                 [READ_EXCERPT] = "QueryChecks",
                 [READ_CHECKS] = "ListChecks",
                 [READ_SUMMARY] = "GetSummary",
+                [READ_CARDS] = "ListIncidentCards",
         };
 
         return method_find(names[step]);
@@ -227,6 +238,8 @@ static int new_request(Live *live, sd_bus_message **ret, ClientError *reterr) {
                 page = page_arguments(live->fresh.list->len, PAGE_ROWS);
         else if (live->step == READ_EXCERPT)
                 page = excerpt_arguments(live->excerpt);
+        else if (live->step == READ_CARDS)
+                page = g_strdup("{\"filter\":{}}");
         return request_new(
                         live->client, step_method(live->step), page, /* interactive= */ false, ret, reterr);
 }
@@ -312,17 +325,34 @@ static void read_next(Live *live, Step step) {
         ask(live);
 }
 
+static void take_cards(Live *live, GPtrArray *cards_consumed) {
+        g_clear_pointer(&live->cards, g_ptr_array_unref);
+        live->cards = cards_consumed;
+        finish(live);
+}
+
+static void read_cards_if_needed(Live *live) {
+        unsigned n_down = 0;
+
+        FOREACH (const CheckInfo, check, live->checks.list)
+                n_down += check_is(check, CHECK_DOWN);
+        if (live->observer->with_cards && n_down > 1)
+                read_next(live, READ_CARDS);
+        else
+                take_cards(live, /* cards_consumed= */ NULL);
+}
+
 static void end_lists(Live *live) {
         if (live->observer->frugal)
                 read_next(live, READ_SUMMARY);
         else
-                finish(live);
+                read_cards_if_needed(live);
 }
 
 static void take_summary(Live *live, Overview *summary_consumed) {
         (void) overview_free(live->summary);
         live->summary = summary_consumed;
-        finish(live);
+        read_cards_if_needed(live);
 }
 
 static void take_node(Live *live, NodeInfo *node) {
@@ -409,6 +439,10 @@ static int on_reply(sd_bus_message *reply, void *userdata, sd_bus_error *reterr)
                 take_excerpt(live, /* answer= */ NULL);
                 return 0;
         }
+        if (live->step == READ_CARDS && client_means_too_old(-sd_bus_message_get_errno(reply))) {
+                take_cards(live, /* cards_consumed= */ NULL);
+                return 0;
+        }
         if (is_failure(live, reply))
                 return 0;
         if (live->step == READ_NODE) {
@@ -445,6 +479,9 @@ static int on_reply(sd_bus_message *reply, void *userdata, sd_bus_error *reterr)
                 break;
         case READ_CHECKS:
                 take_checks(live, answer_take(&answer->checks, check_info_free_item), answer->total);
+                break;
+        case READ_CARDS:
+                take_cards(live, answer_take(&answer->cards, card_free_item));
                 break;
         case READ_SUMMARY:
                 take_summary(live, TAKE_PTR(answer->summary));
@@ -697,6 +734,7 @@ Live *live_free(Live *live) {
         g_ptr_array_unref(live->peers);
         g_ptr_array_unref(live->alerts);
         checks_done(&live->checks);
+        g_clear_pointer(&live->cards, g_ptr_array_unref);
         (void) overview_free(live->summary);
         (void) excerpt_free(live->excerpt);
         g_free(live->problem);
@@ -720,6 +758,10 @@ GPtrArray *client_checks(const Client *client) {
 
 GPtrArray *client_alerts(const Client *client) {
         return client->live->alerts;
+}
+
+const GPtrArray *client_cards(const Client *client) {
+        return client->live->cards;
 }
 
 const Overview *client_summary(const Client *client) {

@@ -24,6 +24,8 @@ interface Check extends CheckName {
     holds: { kind: string, name: string, reason: string }[];
     group: string;
     state: string;
+    word: string;
+    predicate: string;
     text: string;
     reason: string;
     held: string;

@@ -4,6 +4,7 @@
 #include "ctl/call.h"
 #include "ctl/id-prefix.h"
 #include "ctl/output.h"
+#include "history/cards.h"
 
 ExitStatus selection_warn_of_tags(Context *context, char *const *tags) {
         g_autoptr(GPtrArray) checks = NULL;
@@ -40,4 +41,16 @@ ExitStatus selection_append(Context *context, const Arguments *arguments, size_t
                                 context, "ListChecks", arguments_word(arguments, first + i), &checks[i]);
         append_list(json, "checks", checks);
         return status;
+}
+
+GPtrArray *selection_read_cards(Context *context, char *const *checks) {
+        g_autoptr(GString) json = g_string_new("{\"filter\":{");
+        _cleanup_(client_error_done) ClientError error = {};
+        _cleanup_(answer_freep) Answer *answer = NULL;
+
+        append_list(json, "checks", checks);
+        g_string_append(json, "}}");
+        if (client_call(context->client, "ListIncidentCards", json->str, &answer, &error) < 0)
+                return NULL;
+        return answer_take(&answer->cards, card_free_item);
 }

@@ -22,3 +22,7 @@
 ExitStatus selection_append(Context *context, const Arguments *arguments, size_t first, GString *json);
 /* Warns of each tag that no check has. */
 ExitStatus selection_warn_of_tags(Context *context, char *const *tags);
+
+/* Of Card: the incidents of these checks first, and then the other open ones. The caller frees the list.
+ * NULL: the daemon is older, or does not answer. It prints no error. */
+GPtrArray *selection_read_cards(Context *context, char *const *checks);

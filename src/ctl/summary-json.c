@@ -12,6 +12,7 @@
 #include "problems/of-alerts.h"
 #include "problems/of-checks.h"
 #include "problems/of-nodes.h"
+#include "problems/outage-words.h"
 
 static void append_taken(GString *json, const char *name, char *text_consumed) {
         g_autofree char *text = text_consumed;
@@ -74,6 +75,9 @@ static void append_check(GString *json, const CheckInfo *check, const SummarySty
         begin_row(json, &check_info_type, check, keys);
         append_field(json, "group", check_group_name(check_group(check)));
         append_field(json, "state", check_word(check));
+        append_field(json, "word", check_marked_word(check));
+        append_field(json, "predicate",
+                        check_is(check, CHECK_DOWN) ? outage_predicate(outage_kind(check)) : "");
         append_taken(json, "text", check_phrase(check, now));
         append_taken(json, "reason", check_reason(check, now));
         append_taken(json, "held", check_holds_phrase(check, now));

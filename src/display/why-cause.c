@@ -10,6 +10,7 @@
 #include "display/words.h"
 #include "model/findings.h"
 #include "model/to-phrase.h"
+#include "problems/outage-words.h"
 
 static bool has_result(const ExplainedVote *vote, const char *result) {
         return vote->counts && g_strcmp0(vote->result, result) == 0;
@@ -110,10 +111,11 @@ static char *up_text(const Explanation *e, const char *age, const char *failures
 static char *findings_text(const Explanation *e) {
         const bool is_cut = findings_are_cut(e->findings);
         const ListedFinding *first = e->findings->pdata[0];
+        const char *predicate = outage_predicate(OUTAGE_FINDINGS);
 
         if (e->findings->len == 1)
-                return g_strdup_printf("%s reports a problem: %s", e->name, first->text);
-        return g_strdup_printf("%s reports %s%u problems. The newest: %s", e->name,
+                return g_strdup_printf("%s %s: %s", e->name, predicate, first->text);
+        return g_strdup_printf("%s %s. The newest of %s%u findings: %s", e->name, predicate,
                         is_cut ? "at least " : "", e->findings->len, first->text);
 }
 
@@ -126,8 +128,8 @@ static char *down_text(const Explanation *e, const char *age, const char *failur
                 return findings_text(e);
         if (why_find_reason(e, REASON_SERVER_LATE)) {
                 text = text_time(e->last_beat);
-                return g_strdup_printf(
-                                "%s may be off: it has not reported since %s (%s)", e->name, text, failures);
+                return g_strdup_printf("%s %s, and may be off. Its last report was at %s (%s)", e->name,
+                                outage_predicate(OUTAGE_SILENT), text, failures);
         }
         if (failed_run && strchr(e->beat_output ?: "", '\n')) /* the lines follow below */
                 text = reason_to_phrase(&(Reason){ .kind = failed_run->kind, .status = failed_run->status });

@@ -262,6 +262,7 @@ static void add_head(Page *page) {
                 line_add(add_label(page, ""), COLOR_NOTICE,
                                 "No master responds, so later beats may be missing here.");
         add_last_change(page);
+        why_add_incident(page->lines, e, page->style);
         add_stability(page);
         add_certificate(page);
         FOREACH (const HoldInfo, hold, e->holds)
@@ -271,6 +272,8 @@ static void add_head(Page *page) {
 
                 line_add(add_label(page, "held"), COLOR_NOTICE, text);
         }
+        if (page->style->for_people && g_strcmp0(e->state, "up") == 0)
+                why_add_lasting_acknowledgement(page->lines, e);
         line_add(add_label(page, "alerts"), COLOR_NONE,
                         text_is_set(alerts) ? alerts : "none (no notifications are sent)");
 }

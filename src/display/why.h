@@ -15,6 +15,7 @@ typedef struct WhyStyle {
         bool for_people;   /* in the words of display/words.h */
         bool is_brief;     /* without the ID, the term, the rule and the rounds */
         bool omits_report; /* the caller shows why_add_report() itself */
+        const struct Card *card; /* the incident of the check; may be NULL */
         /* Appends more lines below the head; may be NULL. */
         void (*add_more)(GPtrArray *lines, unsigned width, void *userdata);
         void *userdata;
@@ -24,6 +25,8 @@ typedef struct WhyStyle {
 GPtrArray *why_lines(const Explanation *explanation, const WhyStyle *style);
 /* When each alert is notified. It adds nothing unless an alert has a delay or hours. */
 void why_add_escalation(GPtrArray *lines, const Explanation *explanation, const WhyStyle *style);
+void why_add_incident(GPtrArray *lines, const Explanation *e, const WhyStyle *style);
+void why_add_lasting_acknowledgement(GPtrArray *lines, const Explanation *e); /* of a check that is up */
 /* The table of the recent probes. It needs a why_count_probes() above 0. */
 void why_add_probes(GPtrArray *lines, const Explanation *explanation, const WhyStyle *style);
 bool why_has_failures(const Explanation *explanation);

@@ -6,6 +6,7 @@
 #include "client/hold-text.h"
 #include "display/cells.h"
 #include "problems/advice.h"
+#include "problems/outage-words.h"
 #include "problems/reasons.h"
 
 #define UNSTABLE_WORDS "up, unstable"
@@ -13,6 +14,8 @@
 /* ---- checks ---- */
 
 const char *check_marked_word(const CheckInfo *check) {
+        if (check_is(check, CHECK_DOWN))
+                return outage_word(outage_kind(check));
         return check_is_unstable(check) ? UNSTABLE_WORDS : check_word(check);
 }
 
@@ -24,7 +27,7 @@ usec_t check_word_since(const CheckInfo *check) {
         return check_is(check, CHECK_UNKNOWN) ? check->stale_since : check->since;
 }
 
-char *state_phrase(CheckState last_state, const char *stale, usec_t age) {
+char *state_phrase(CheckState last_state, const char *word, const char *stale, usec_t age) {
         const bool had_state = last_state == CHECK_UP || last_state == CHECK_DOWN;
         g_autofree char *span = text_age(age);
 
@@ -32,7 +35,7 @@ char *state_phrase(CheckState last_state, const char *stale, usec_t age) {
                 return g_strdup_printf(
                                 "was %s, stale for %s: %s", check_state_to_string(last_state), span, stale);
         if (had_state)
-                return g_strdup_printf("%s for %s", check_state_to_string(last_state), span);
+                return g_strdup_printf("%s for %s", word, span);
         if (stale)
                 return g_strdup_printf("no result for %s: %s", span, stale);
         return g_strdup("waiting for the first result");
@@ -57,9 +60,10 @@ char *check_phrase(const CheckInfo *check, usec_t now_realtime) {
         if (check_is_unstable(check))
                 return unstable_phrase(check->unstable_since, check->unstable_until, now_realtime);
         if (check->stale_since > 0)
-                return state_phrase(check->state, check_info_stale_words(check),
+                return state_phrase(check->state, check_marked_word(check), check_info_stale_words(check),
                                 usec_sub(now_realtime, check->stale_since));
-        return state_phrase(check->state, /* stale= */ NULL, usec_sub(now_realtime, check->since));
+        return state_phrase(check->state, check_marked_word(check), /* stale= */ NULL,
+                        usec_sub(now_realtime, check->since));
 }
 
 static char *abstentions_text(const CheckInfo *check, uint64_t n) {

@@ -7,13 +7,14 @@
 #include "model/problem.h"
 #include "problems/groups.h"
 
-const char *check_marked_word(const CheckInfo *check); /* check_word(), or "up, unstable" */
+const char *check_marked_word(const CheckInfo *check); /* check_word(), "up, unstable" or outage_word() */
 /* When that began. 0: not known */
 usec_t check_word_since(const CheckInfo *check);
 /* "down for 4m", "up, unstable for 2h", "was up, stale for 2m: no master" */
 char *check_phrase(const CheckInfo *check, usec_t now_realtime);
-/* The same from its parts. stale: the reason, or NULL. age: of that, or else of the state. */
-char *state_phrase(CheckState last_state, const char *stale, usec_t age);
+/* The same from its parts. word: check_marked_word(). stale: the reason, or NULL. age: of that, or else of
+ * the state. */
+char *state_phrase(CheckState last_state, const char *word, const char *stale, usec_t age);
 /* Likewise, if check_is_unstable(). With an `until`, the time no longer grows: "up, was unstable for 6m". */
 char *unstable_phrase(usec_t since, usec_t until, usec_t now_realtime);
 char *unstable_length(usec_t since, usec_t until, usec_t now_realtime); /* only the "6m" */

@@ -11,13 +11,12 @@
 #include "http/private-guard.h"
 #include "http/private-html.h"
 #include "page/formats.h"
+#include "problems/outage-words.h"
 
 static const char *predicate_of(const CheckInfo *check) {
         switch (private_state_of(check)) {
         case SERVICE_DOWN:
-                if (check_info_has_findings(check))
-                        return "has a problem";
-                return check->stale_since > 0 ? "was down, and has no current state" : "is down";
+                return outage_predicate(outage_kind(check));
         case SERVICE_UP:
                 return "is up";
         case SERVICE_DEGRADED:

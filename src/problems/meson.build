@@ -7,6 +7,7 @@ room_sources = files(
         'of-alerts.c',
         'of-checks.c',
         'of-nodes.c',
+        'outage-words.c',
         'overview.c',
         'query.c',
         'reasons.c',

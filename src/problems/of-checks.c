@@ -5,6 +5,7 @@
 #include "model/document.h"
 #include "model/remedy.h"
 #include "problems/groups.h"
+#include "problems/outage-words.h"
 #include "problems/reasons.h"
 
 #define USUAL_WARNING_USEC (14 * USEC_PER_DAY)
@@ -97,16 +98,9 @@ static bool is_down(const Subject *subject) {
         return check_is(subject->check, CHECK_DOWN);
 }
 
-/* "Down" would read as a dead machine. */
-static const char *outage_predicate(const CheckInfo *check) {
-        if (check_info_has_findings(check))
-                return " has a problem";
-        return check->stale_since > 0 ? " was last seen down" : " is down";
-}
-
 static void add_outage(const Subject *subject) {
         const CheckInfo *check = subject->check;
-        char *claim = g_strconcat(subject->name, outage_predicate(check), NULL);
+        char *claim = g_strconcat(subject->name, " ", outage_predicate(outage_kind(check)), NULL);
         Problem *problem = add(subject, PROBLEM_CHECK_DOWN, SEVERITY_CRITICAL, claim);
         g_autofree char *reason = check_votes_summary(check);
 

@@ -181,6 +181,7 @@ static void on_asking(void *userdata, bool begins) {
 }
 
 static const ClientObserver observer = {
+        .with_cards = true,
         .changed = on_changed,
         .transition = on_transition,
         .delivery = on_delivery,

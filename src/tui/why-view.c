@@ -3,6 +3,8 @@
 
 #include <assert.h>
 
+#include "client/cards.h"
+#include "display/incident.h"
 #include "display/why.h"
 #include "tui/past-lines.h"
 #include "tui/view.h"
@@ -56,6 +58,7 @@ static GPtrArray *make(void *userdata, unsigned width) {
                 .now_realtime = client_time(why->context->client),
                 .width = width,
                 .for_people = true,
+                .card = card_of_check(client_cards(why->context->client), why->id),
                 .add_more = add_past,
                 .userdata = userdata,
         };

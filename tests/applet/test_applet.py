@@ -66,7 +66,7 @@ def test_shows_checks_notifies_and_acknowledges(d):
         assert wait_until("its details", lambda: d.lines("details") or d.choose(item))[0][0] == name
         wait_until("its vote", lambda: any("500" in vote[1] for vote in d.lines("vote")))
         d.press_button(title + "down")
-        wait_until("acknowledged", lambda: "acknowledged by" in d.rows()[0][1] and d.rows()[0][3] == "")
+        wait_until("acknowledged", lambda: "acknowledged by" in d.rows()[0][1] and d.rows()[0][3] == "Unacknowledge")
         wait_until("withdrawn", lambda: title + "down" not in d.notifications())
         web.status = 200
         assert wait_until("the recovery", lambda: d.notifications().get(title + "up again"))[1] == "normal"
@@ -76,6 +76,30 @@ def test_shows_checks_notifies_and_acknowledges(d):
         wait_until("it goes", lambda: d.names() == ["absent"] and not d.lines("details"))
         wait_until("withdrawn", lambda: title + "up again" not in d.notifications())
         web.stop()
+
+
+@on_a_desktop
+def test_lists_the_findings_of_a_server(d):
+    findings = [f"unit{n}.service: exit status 1" for n in range(18)]
+    d.system.start()
+    with Cluster(1, timing=TIMING) as cluster:
+        node = cluster.nodes[0]
+        start_on_bus(node, d.system)
+        d.start()
+        wait_until("it waits for init", lambda: "quctl init" in d.line("troubles"))
+        node.init(cluster.secret)
+        node.quctl("check", "add", "beat", "web1", "--every", "1h")
+        subprocess.run(["gdbus", "call", "--system", "--dest", "org.quptime1", "--object-path", "/org/quptime1",
+                        "--method", "org.quptime1.Manager.Beat", "web1",
+                        f"{{'fail': <true>, 'findings': <true>, 'all_findings': <'{'; '.join(findings)}'>}}"],
+                       env=d.env, check=True, stdout=subprocess.DEVNULL)
+        wait_until("its row", lambda: d.names("Has a problem") == ["web1"])
+        item = wait_until("the menu lists it", lambda: [label for label in d.menu() if "web1: " in label])[0]
+        wait_until("its details", lambda: d.lines("details") or d.choose(item))
+        last, *lines = (line[0] for line in wait_until("its report", lambda: d.lines("report")))
+        why = node.quctl("why", "web1").stdout
+        assert last == "Last report" and len(lines) > len(findings) and all(line in why for line in lines), lines
+        assert not d.lines("vote") and "unit0" not in d.line("details")
 
 
 @on_a_desktop

@@ -46,6 +46,9 @@ function titleOf(card, rows) {
     const n = card.down || card.total;
     const subject = n === 1 ? sampleOf(card)[0].name : countText(n, "check");
     const [is, was] = n === 1 ? ["is", "was"] : ["are", "were"];
+    const only = card.down === 1 && rows.find(row => row.name === subject);
+    if (only && only.predicate)
+        return ["bad", `${subject} ${only.predicate}`];
     if (card.down > 0)
         return ["bad", card.current ? `${subject} ${is} down` : `${subject} ${was} last seen down`];
     const isUp = rows.length === card.total && rows.every(row => row.state === "up");
@@ -58,7 +61,9 @@ function remarkOn(card, check, row) {
         return row?.state === "up" ? card.down > 0 && "up" : row?.state ?? "not down";
     if (check.acknowledged)
         return card.checks.some(other => other.escalates) && "acknowledged";
-    return !check.escalates && "in maintenance";
+    if (!check.escalates)
+        return "in maintenance";
+    return card.down > 1 && row?.word !== "down" && row?.word;
 }
 
 /** @param {Card} card @param {CardCheck} check @param {Check | undefined} row */

@@ -33,7 +33,7 @@ async function probe(check) {
 
 /** @param {Check} check @param {Card | undefined} card which has the buttons for the whole incident */
 function onCallButtons(check, card) {
-    const isLeftToCard = card?.total === 1;
+    const isLeftToCard = card?.total === 1 && card.checks[0].acknowledged;
     const maintenance = onCall.holdOf(check, "maintenance");
     return [
         !card && onCall.needsAcknowledgement(check) &&
@@ -108,7 +108,7 @@ function overview(page, why, card) {
     return el("section", { class: "card overview" },
         el("div", { class: "spread" },
             el("div", {},
-                el("h2", {}, check.name, badge(check.state, tone)),
+                el("h2", {}, check.name, badge(check.word, tone)),
                 el("p", { class: "dim" }, withLinks(check.target) || check.beat_source || check.type,
                     check.tags.map(tag => badge(tag)))),
             settingsButtons(check)),

@@ -5,7 +5,7 @@ import { may } from "../access.js";
 import { addressOfCheck, option, setOptions } from "../address.js";
 import { readCards } from "../cards.js";
 import { PAGE_SIZE, pageInAddress, pageOptions, readSummary } from "../checks.js";
-import { acknowledge, needsAcknowledgement } from "../forms/on-call.js";
+import { acknowledge, askAndUnacknowledge, holdOf, needsAcknowledgement } from "../forms/on-call.js";
 import { remedyButton } from "../forms/remedy.js";
 import { redraw } from "../live.js";
 import { readRecentProbes, readReports } from "../past.js";
@@ -90,6 +90,8 @@ async function acknowledgeInRow(check) {
 function actionOf(check, problems) {
     if (may("on-call") && needsAcknowledgement(check))
         return button("Acknowledge", () => acknowledgeInRow(check));
+    if (may("on-call") && check.state !== "down" && holdOf(check, "acknowledged"))
+        return button("Unacknowledge", () => askAndUnacknowledge([check]));
     const lack = problems.find(problem => problem.kind === "no-alert");
     return (lack && remedyButton(lack.remedy)) || el("p", { class: "small dim" }, check.response);
 }

@@ -4,43 +4,51 @@
 #include "ctl/call.h"
 #include "ctl/change.h"
 #include "ctl/confirm.h"
+#include "ctl/id-prefix.h"
 #include "ctl/output.h"
 #include "ctl/selection.h"
-#include "history/cards.h"
-
-#define OTHERS_NAMED_MAX 10
-
-/* NULL: the daemon is older, or does not answer. The acknowledgement is made, so that is no error. */
-static Answer *read_cards(Context *context, char *const *checks) {
-        g_autoptr(GString) json = g_string_new("{\"filter\":{");
-        _cleanup_(client_error_done) ClientError error = {};
-        Answer *answer = NULL;
-
-        append_list(json, "checks", checks);
-        g_string_append(json, "}}");
-        return client_call(context->client, "ListIncidentCards", json->str, &answer, &error) < 0 ? NULL
-                                                                                                 : answer;
-}
+#include "display/incident.h"
 
 static void warn_of_others(Context *context, char *const *acknowledged) {
-        _cleanup_(answer_freep) Answer *answer = read_cards(context, acknowledged);
-        g_autoptr(GString) names = g_string_new(NULL);
-        unsigned n = 0;
+        g_autoptr(GPtrArray) cards = selection_read_cards(context, acknowledged);
+        g_autofree char *left_out = cards_left_out_text(cards, acknowledged);
 
-        if (!answer)
-                return;
-        FOREACH (const Card, card, answer->cards)
-                FOREACH (const CardCheck, check, card->checks) {
-                        if (!card->is_selected || !check->escalates || check->is_behind || !check->name ||
-                                        strv_has(acknowledged, check->name))
-                                continue;
-                        if (n++ < OTHERS_NAMED_MAX)
-                                g_string_append_printf(names, "%s%s", n > 1 ? ", " : "", check->name);
-                }
-        if (n > 0)
-                warn("%s%s failed at the same time, and %s not acknowledged. \"quctl ack\" takes several "
-                     "checks, --tags or --all.",
-                                names->str, n > OTHERS_NAMED_MAX ? " and more" : "", n == 1 ? "is" : "are");
+        if (left_out)
+                warn("%s The escalation continues. \"quctl ack\" takes several checks, --incident, --tags "
+                     "or --all.",
+                                left_out);
+}
+
+/* If no check of the incident escalates, the daemon renews or refuses the named one. */
+static ExitStatus append_incident(Context *context, const Arguments *arguments, GString *json) {
+        g_autoptr(GPtrArray) ids = g_ptr_array_new_null_terminated(1, /* element_free_func= */ NULL, TRUE);
+        g_autoptr(GPtrArray) cards = NULL, escalating = NULL;
+        g_autofree char *named = NULL;
+        ExitStatus status;
+
+        if (arguments_n_words(arguments) != 1 || arguments_given(arguments, "tags") ||
+                        arguments_bool(arguments, "all"))
+                return fail(STATUS_USAGE,
+                                "--incident needs exactly one check, and neither --tags nor --all.");
+        status = daemon_connect(context);
+        if (status == STATUS_DONE)
+                status = id_complete(context, "ListChecks", arguments_word(arguments, 0), &named);
+        if (status != STATUS_DONE)
+                return status;
+        cards = selection_read_cards(context, (char *[]){ named, NULL });
+        if (!cards)
+                return fail(STATUS_FAILED,
+                                "Cannot read the incidents. Name the checks instead of using --incident.");
+
+        FOREACH (const Card, card, cards)
+                if (card->is_selected && !escalating)
+                        escalating = card_escalating(card);
+        FOREACH (const CardCheck, check, escalating)
+                g_ptr_array_add(ids, check->id);
+        if (ids->len == 0)
+                g_ptr_array_add(ids, named);
+        append_list(json, "checks", (char **) ids->pdata);
+        return STATUS_DONE;
 }
 
 static ExitStatus run(Context *context, const Arguments *arguments) {
@@ -49,7 +57,10 @@ static ExitStatus run(Context *context, const Arguments *arguments) {
         g_autofree char *names = NULL;
         ExitStatus status;
 
-        status = selection_append(context, arguments, /* first= */ 0, json);
+        if (context->verb == &verb_ack && arguments_bool(arguments, "incident"))
+                status = append_incident(context, arguments, json);
+        else
+                status = selection_append(context, arguments, /* first= */ 0, json);
         if (status == STATUS_DONE)
                 status = change_call(context, TAKE_PTR(json), arguments, &answer);
         if (status != STATUS_DONE)
@@ -68,11 +79,18 @@ static ExitStatus run(Context *context, const Arguments *arguments) {
         return STATUS_DONE;
 }
 
+static const Flag ack_flags[] = {
+        SELECTION_FLAGS,
+        { .name = "incident", .type = FLAG_BOOL, .help = "Include the checks that failed with this one" },
+        DURATION_AND_REASON_FLAGS("12h"),
+        {},
+};
+
 const Verb verb_ack = {
         .name = "ack",
         .args = "[CHECK]",
         .help = "Acknowledge outages and stop their reminders",
-        .flags = (const Flag[]){ SELECTION_FLAGS, DURATION_AND_REASON_FLAGS("12h"), {} },
+        .flags = ack_flags,
         .method = "Acknowledge",
         .done = "acknowledged",
         .run = run,

@@ -4,17 +4,21 @@
 #include "ctl/json.h"
 #include "ctl/output.h"
 #include "ctl/pager.h"
+#include "ctl/selection.h"
 #include "ctl/verbs.h"
 #include "ctl/why-json.h"
+#include "display/incident.h"
 #include "model/explanation.h"
 
-static void show(const Context *context, const Explanation *explanation) {
+static void show(Context *context, const Explanation *explanation) {
+        g_autoptr(GPtrArray) cards = selection_read_cards(context, (char *[]){ explanation->id, NULL });
         const WhyStyle style = {
                 .now_realtime = daemon_time(context),
                 .width = wanted_width(context),
                 .no_headers = context->no_legend,
                 .for_people = is_for_people(context),
                 .is_brief = is_for_people(context),
+                .card = card_of_check(cards, explanation->id),
         };
         g_autoptr(GPtrArray) lines = why_lines(explanation, &style);
 

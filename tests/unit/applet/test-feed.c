@@ -102,7 +102,7 @@ static void on_call(GDBusConnection *connection, const char *sender, const char 
         else if (strcmp(member, "QueryChecks") == 0 && w->excerpt)
                 g_dbus_method_invocation_return_value(invocation, query_checks(w, arguments));
         else if (strcmp(member, "GetSummary") == 0 || strcmp(member, "QueryChecks") == 0 ||
-                        strcmp(member, "ReadJson") == 0)
+                        strcmp(member, "ReadJson") == 0 || strcmp(member, "ListIncidentCards") == 0)
                 g_dbus_method_invocation_return_dbus_error(
                                 invocation, "org.freedesktop.DBus.Error.UnknownMethod", "unknown");
         else if (strcmp(member, "ListAlerts") == 0)
@@ -454,7 +454,7 @@ static unsigned n_logins(const char *log) {
         return g_stat(log, &status) == 0 ? (unsigned) status.st_size : 0;
 }
 
-static void assert_login(const char *output, const char *shown, bool is_denied, Absence absence) {
+static void assert_login(const char *output, const char *shown, bool is_denied, DaemonAbsence absence) {
         g_autofree char *folder = g_dir_make_tmp("quptime-feed-XXXXXX", NULL);
         g_autofree char *ssh = g_build_filename(folder, "ssh", NULL), *log = g_strconcat(ssh, ".log", NULL);
         g_autofree char *script = g_strdup_printf("#!/bin/sh\necho >>'%s'\nprintf '%s' >&2\n", log, output);

@@ -3,6 +3,7 @@
 
 #include "applet/notifications.h"
 #include "base/cleanup.h"
+#include "history/cards.h"
 #include "model/reason.h"
 
 #define N_CHECKS 40
@@ -14,6 +15,7 @@ typedef struct World {
         GPtrArray *checks;
         GPtrArray *peers;
         GPtrArray *alerts;
+        GPtrArray *cards;
         const char *problem;
         const char *host;
         Board *board;
@@ -24,7 +26,7 @@ typedef struct World {
         Overview *summary; /* the daemon's; NULL: it is older */
         bool has_summary;
         bool summary_lags;
-        Absence absence;
+        DaemonAbsence absence;
         Urgency urgency; /* of the last notification */
         unsigned n_banners;
         unsigned n_acknowledged; /* by the button of the last notification */
@@ -95,6 +97,7 @@ static void world_down(World *w) {
         g_ptr_array_unref(w->checks);
         g_ptr_array_unref(w->peers);
         g_ptr_array_unref(w->alerts);
+        g_clear_pointer(&w->cards, g_ptr_array_unref);
         board_free(w->board);
         overview_free(w->summary);
         g_free(w->body);
@@ -128,6 +131,7 @@ static void run(World *w, usec_t span) {
         board_update(w->board, &(DaemonView){ .problem = w->problem,
                                                .absence = w->absence,
                                                .summary = w->summary,
+                                               .cards = w->cards,
                                                .host = w->host,
                                                .node = &w->node,
                                                .peers = w->peers,
@@ -193,7 +197,7 @@ static void test_server(void) {
         g_ptr_array_add(check(&w, 0)->reasons, reason);
         AFTER(&w, SETTLE, "c0 has a problem");
         reason->kind = REASON_SERVER_LATE;
-        AFTER(&w, SETTLE, "c0 is down");
+        AFTER(&w, SETTLE, "c0 is not reporting");
         reason->kind = REASON_SERVER_FINDINGS;
         AFTER(&w, SETTLE, "c0 has a problem");
 
@@ -203,6 +207,55 @@ static void test_server(void) {
         check(&w, 0)->state = CHECK_UP;
         AFTER(&w, SETTLE, "c0 is up again");
         g_assert_cmpuint(w.n_banners, ==, 4);
+}
+
+/* The first n checks have failed together, and become due one after another. */
+static void begin_incident(World *w, unsigned n, usec_t distance) {
+        Card *card = card_copy(&(Card){ .id = (char *) "card" });
+
+        world_up(w);
+        run(w, 0);
+        card->checks = object_list_new(&card_check_type);
+        for (unsigned i = 0; i < n; i++) {
+                set_outage(w, i, "1", USEC_PER_DAY + i * distance);
+                g_ptr_array_add(card->checks,
+                                card_check_copy(&(CardCheck){ check(w, i)->check.id, .is_down = true }));
+        }
+        w->cards = g_ptr_array_new_with_free_func(card_free_item);
+        g_ptr_array_add(w->cards, card);
+}
+
+static void test_incident(void) {
+        _world_ w;
+
+        begin_incident(&w, 3, 20 * USEC_PER_SEC);
+        for (unsigned i = 0; i < 3; i++, w.now_realtime += 20 * USEC_PER_SEC)
+                AFTER(&w, 20 * USEC_PER_SEC, "3 checks are down");
+        g_assert_cmpuint(w.n_banners, ==, 1);
+        g_assert_cmpuint(w.n_acknowledged, ==, 3);
+        g_assert_cmpstr(w.body, ==, "c0, c1, c2");
+
+        check(&w, 0)->outage->due_at = 0; /* acknowledged */
+        AFTER(&w, USEC_PER_MINUTE, "2 checks are down");
+        g_assert_cmpuint(w.n_acknowledged, ==, 2);
+        check(&w, 0)->state = check(&w, 1)->state = CHECK_UP;
+        g_clear_pointer(&w.cards, g_ptr_array_unref);
+        AFTER(&w, USEC_PER_MINUTE, "2 checks are up again; c2 is down");
+        check(&w, 2)->state = CHECK_UP;
+        AFTER(&w, SETTLE, "3 checks are up again");
+}
+
+static void test_incident_keeps_delays_and_holds(void) {
+        _world_ w;
+
+        begin_incident(&w, 3, USEC_PER_HOUR);
+        set_outage(&w, 2, "1", 0);
+        set_outage(&w, 3, "1", USEC_PER_DAY); /* of another incident */
+        AFTER(&w, USEC_PER_MINUTE, "c0 is down; c3 is down");
+        w.now_realtime += USEC_PER_HOUR;
+        check(&w, 1)->detail = g_strdup("slow");
+        AFTER(&w, SETTLE, "2 checks are down; c3 is down");
+        g_assert_cmpstr(w.body, ==, "c1 is down: slow. c0 is down");
 }
 
 static void test_down_and_up(void) {
@@ -219,7 +272,7 @@ static void test_down_and_up(void) {
 
         check(&w, 0)->stale_since = 1; /* is no recovery */
         check(&w, 0)->check.name[0] = 'd';
-        AFTER(&w, SETTLE, "d0 is down");
+        AFTER(&w, SETTLE, "d0 was last seen down");
         check(&w, 0)->state = CHECK_UP;
         AFTER(&w, SETTLE, "");
         check(&w, 0)->stale_since = 0;
@@ -776,6 +829,9 @@ static void test_dependency_holds_for_an_hour(void) {
 
 int main(int argc, char *argv[]) {
         g_test_init(&argc, &argv, NULL);
+        g_test_add_func("/applet/notifications/incident", test_incident);
+        g_test_add_func("/applet/notifications/incident-keeps-delays-and-holds",
+                        test_incident_keeps_delays_and_holds);
         g_test_add_func("/notifications/down-and-up", test_down_and_up);
         g_test_add_func("/notifications/outages-at-the-start", test_outages_at_the_start);
         g_test_add_func("/notifications/disabled-and-removed", test_disabled_and_removed);

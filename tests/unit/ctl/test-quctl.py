@@ -1664,7 +1664,7 @@ class Why(Case):
     def test_text(self):
         self.daemon()
         text = self.out("why", "homepage")
-        self.assertEqual(self.last("ExplainCheck"), ["homepage"])
+        self.assertIn({"member": "ExplainCheck", "args": ["homepage"]}, self.calls())
         self.assertRegex(text, r"(?m)^check +homepage \(http\)$")
         self.assertRegex(text, r"(?m)^state +down since 2026-05-12 15:01:32 UTC \(\d+d ago\)$")
         self.assertRegex(text, rf"(?m)^changed +4 times, last decided by master alpha in term 0: 0 ok, 2 failing$")

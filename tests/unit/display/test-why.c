@@ -175,7 +175,7 @@ static void test_server(void) {
 
         e->findings = findings_parse("/a is full; /b is full");
         findings_date(e->findings, NOON, /* known= */ NULL);
-        assert_report(e, "web1 reports 2 problems. The newest: /a is full\n\n"
+        assert_report(e, "web1 has a problem. The newest of 2 findings: /a is full\n\n"
                          "  /a is full (since 12:00)\n"
                          "  /b is full (since 12:00)\n\n"
                          "To stop watching a unit or disk, list it in the server's "
@@ -189,7 +189,8 @@ static void test_silent_server(void) {
                         failed_beat("server", (Reason){ REASON_SERVER_LATE, .text = "no beat" });
 
         e->findings = findings_parse("/a is full");
-        assert_report(e, "web1 may be off: it has not reported since 1970-01-01 12:00:00 UTC (no beat)\n\n  "
+        assert_report(e, "web1 is not reporting, and may be off. Its last report was at 1970-01-01 12:00:00 "
+                         "UTC (no beat)\n\n  "
                          "/a is full\n");
         assert_titles(e, (WhyStyle){ .for_people = true }, "FINDINGS OF THE LAST REPORT\nNOTIFICATIONS\n");
 }

@@ -1,0 +1,32 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+/* The lines that help the person on call to acknowledge, and to end that. */
+
+#include "base/text.h"
+#include "display/incident.h"
+#include "display/why.h"
+
+/* A user who sees a green check does not expect that its next failure is silent. */
+void why_add_lasting_acknowledgement(GPtrArray *lines, const Explanation *e) {
+        g_autofree char *name = text_shell_word(e->name ?: "");
+
+        FOREACH (const HoldInfo, hold, e->holds)
+                if (hold->kind == HOLD_ACKNOWLEDGED)
+                        line_printf(lines_add_labelled(lines, "hint"), COLOR_NONE,
+                                        "The acknowledgement also covers a relapse. To end it, run \"quctl "
+                                        "unack %s\".",
+                                        name);
+}
+
+void why_add_incident(GPtrArray *lines, const Explanation *e, const WhyStyle *style) {
+        g_autofree char *others = card_others_text(style->card, e->id);
+        g_autofree char *name = text_shell_word(e->name ?: "");
+        g_autoptr(GPtrArray) escalating = card_escalating(style->card);
+
+        if (!others)
+                return;
+        line_add(lines_add_labelled(lines, "incident"), COLOR_NONE, others);
+        if (escalating->len > 0 && style->for_people)
+                line_printf(lines_add_labelled(lines, ""), COLOR_NONE,
+                                "To acknowledge all, run \"quctl ack --incident %s\".", name);
+}
