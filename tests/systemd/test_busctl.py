@@ -203,8 +203,11 @@ def test_what_the_page_shows():
         for command in re.findall(r"(?m)^[$#] ((?:.*\\\n)*.*)", block):
             if "monitor" in command:
                 continue
+            if "ListIncidentCards" in command:
+                node.bed.all_see("web1", "down", [node])
             node.sh(command)
             ran.append(command)
+    node.quctl("check", "remove", "web1")
     assert len(ran) >= 8, ran
     assert any("gdbus call" in command for command in ran) and any("--address" in command for command in ran), ran
     wait_for("all as before", lambda: "homepage" not in names(node, "check"))
