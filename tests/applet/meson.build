@@ -37,3 +37,28 @@ test(
                 'QUPTIME_FAKE_PORTAL': fake_portal.full_path(),
         },
 )
+test(
+        'incident',
+        python,
+        args: ['-B', files('test_incident.py')],
+        suite: 'integration',
+        protocol: 'tap',
+        timeout: 900,
+        depends: [quptimed, quctl, fake_shell] + (adwaita.found() ? [quptime_applet] : []),
+        env: {'QUPTIME_BUILD': meson.project_build_root(), 'QUPTIME_PATIENCE': patience},
+)
+# One night in quctl, the bus, the dashboard, the applet, the private view and Cockpit. Needs root.
+test(
+        'all-clients',
+        python,
+        args: ['-B', files('../cockpit/test_clients.py')],
+        suite: ['systemd', 'plain', 'release'],
+        protocol: 'tap',
+        timeout: 1800,
+        depends: [installed, fake_shell],
+        env: {
+                'QUPTIME_BUILD': meson.project_build_root(),
+                'QUPTIME_PATIENCE': patience,
+                'PYTHONPATH': '@0@/systemd:@0@/pages:@0@/applet:@0@/tui'.format(meson.project_source_root() / 'tests'),
+        },
+)
