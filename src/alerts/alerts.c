@@ -115,8 +115,17 @@ static void keep_earliest(usec_t *since, usec_t instant) {
                 *since = instant;
 }
 
+/* A warning that an outage has overtaken does not wait for the service. Later warnings may be queued behind
+ * it, so their age says nothing about the service either. */
+static void add_pending(AlertFailure *failure, const Value *value, const Notice *notice) {
+        if (notice_is_overtaken(value, notice))
+                failure->has_overtaken = true;
+        else if (!failure->has_overtaken || !notice_is_warning(notice))
+                failure->pending_since = notice->created;
+}
+
 /* Each pass of the notifier calls this for all pending notifications. So their items are read only if the
- * result depends on them. A warning that an outage has overtaken does not wait for the service. */
+ * result depends on them. */
 void alert_failure_add(AlertFailure *failure, const Value *value, const Alert *alert, const Notice *notice) {
         bool is_oldest;
 
@@ -125,9 +134,8 @@ void alert_failure_add(AlertFailure *failure, const Value *value, const Alert *a
         assert(notice);
 
         is_oldest = failure->pending_since == 0 || notice->created < failure->pending_since;
-        if (is_oldest && !notice_is_only_about_alerts(notice) && notice_is_owed(notice) &&
-                        !notice_is_overtaken(value, notice))
-                failure->pending_since = notice->created;
+        if (is_oldest && !notice_is_only_about_alerts(notice) && notice_is_owed(notice))
+                add_pending(failure, value, notice);
         for (guint i = 0; i < notice_n_recipients(notice); i++) {
                 const Recipient *recipient = g_ptr_array_index(notice->recipients, i);
 

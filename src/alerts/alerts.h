@@ -35,6 +35,7 @@ typedef struct AlertFailure {
         usec_t retry_at;             /* of the next attempt that is planned; 0: none */
         bool needs_edit;             /* an edit of the alert can fix it */
         bool is_retrying;            /* a pending notification has failed, perhaps before an edit */
+        bool has_overtaken;          /* a warning before `pending_since` waits for the end of an outage */
 } AlertFailure;
 /* Returns false if the alert has no failures. */
 bool alert_failure(const Value *value, const Alert *alert, AlertFailure *ret);

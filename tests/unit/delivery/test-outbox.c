@@ -957,6 +957,25 @@ static void test_down_overtakes_warnings(void) {
         }
 }
 
+/* Otherwise ALERT FAILING would get no end for as long as the outage lasts. */
+static void test_warning_behind_an_overtaken_one_is_not_late(void) {
+        AlertFailure failure;
+
+        begin_with_failing_warning(NOTICE_EXPIRING, /* second_id= */ NULL);
+        warn(NOTICE_EXPIRING, CHECK, OTHER);
+        flip(CHECK, CHECK_DOWN);
+        EXPECT("START hook DOWN webhook 1");
+        (void) alert_failure(value, value_object(value, RECORD_ALERT, "hook"), &failure);
+        g_assert_cmpuint(failure.pending_since, >, 0);
+
+        settle("hook", NOTICE_DOWN, "webhook", ATTEMPT_DELIVERED);
+        pass_an_hour();
+        EXPECT();
+        g_assert_false(alert_failure(value, value_object(value, RECORD_ALERT, "hook"), &failure));
+        g_assert_cmpuint(failure.pending_since, ==, 0);
+        finish();
+}
+
 /* As for a certificate that has expired. It does not hold back RECOVERED, which the next DOWN would wait
  * for. */
 static void test_warning_during_an_outage(void) {
@@ -1066,6 +1085,8 @@ int main(int argc, char **argv) {
         g_test_add_func("/delivery/outbox/one-bad-message-among-many", test_one_bad_message_among_many);
         g_test_add_func("/delivery/outbox/early-attempts-keep-the-plan", test_early_attempts_keep_the_plan);
         g_test_add_func("/delivery/outbox/warning/overtaken", test_down_overtakes_warnings);
+        g_test_add_func("/delivery/outbox/warning/behind-overtaken",
+                        test_warning_behind_an_overtaken_one_is_not_late);
         g_test_add_func("/delivery/outbox/warning/during-an-outage", test_warning_during_an_outage);
         g_test_add_func("/delivery/outbox/warning/other-check",
                         test_outage_hides_no_warning_about_another_check);
