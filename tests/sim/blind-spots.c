@@ -92,6 +92,24 @@ static void lose_voter(Sim *sim, SimNode *voter) {
         leave_unprobed(sim, voter);
 }
 
+/* The delay counts only observed time, so it never passes. */
+static void remove_voter(Sim *sim, SimNode *voter) {
+        g_autofree char *unreported = NULL;
+
+        probe_from(sim, voter, voter);
+        scene_change(sim, CHANGE_EDIT, "check", SCENE_CHECK, "{\"after\":\"5m\"}");
+        targets_all(sim, TARGET_REFUSES);
+        scene_pass(sim, decide_time(sim));
+        scene_change(sim, CHANGE_REMOVE, "peer", voter->id, /* body= */ NULL);
+        wait_for_report(sim);
+        scene_pass(sim, 5 * USEC_PER_MINUTE);
+        scene_expect(sim, NOTICE_CANNOT_PROBE, 1, "the only voter is removed");
+        scene_expect(sim, NOTICE_DOWN, 0, "the only voter is removed");
+        unreported = outages_why_not_reported(sim);
+        if (unreported)
+                sim_fail(sim, "%s", unreported);
+}
+
 static void disagree(Sim *sim, SimNode *voter) {
         probe_from(sim, faults_leader(sim), voter);
         voter->uplink_bad_until = USEC_INFINITY;
@@ -225,6 +243,8 @@ const Script blind_spot_scripts[] = {
         { "cut-voter", "The only voter of a check is cut off from the master", 45, FLAGS, play,
                         .act_on = cut_link },
         { "dead-voter", "The only voter of a check is dead", 25, FLAGS, play, .act_on = lose_voter },
+        { "removed-voter", "The only voter of a check is removed during the first delay", 5, FLAGS, play,
+                        .act_on = remove_voter },
         { "tie", "The two voters of a check disagree", 25, FLAGS, play, .act_on = disagree },
         { "hold-without-quorum", "The quorum is lost while RECOVERED waits", 45, FLAGS, play,
                         .act_on = gap_during_hold },

@@ -788,12 +788,11 @@ bool outages_is_known(Sim *sim, const char *check_id, const char *alert_id) {
         return false;
 }
 
-/* All nodes of the check were removed before the delay of a later level had passed. Time that is not
+/* All nodes of the check were removed before the delay of the alert had passed. Time that is not
  * observed does not count for it, so that alert must get CANNOT PROBE instead of DOWN. */
 static bool waits_for_good(Sim *sim, const Moment *at, const Outage *outage, const Pair *pair,
                 const Check *check, const Alert *alert) {
         return outage->phase == OUTAGE_DOWN && oracle_n_voters(at->value, check) == 0 &&
-               moment_has_earlier_level(at, check, alert, check) &&
                may_wait(sim, at, outage, pair, check, alert) && silences_is_told(sim, check, alert);
 }
 
