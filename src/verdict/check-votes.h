@@ -188,6 +188,9 @@ unsigned check_votes_rounds_needed(const CheckVotes *votes, bool is_erratic);
 void check_votes_judge(Verdict *verdict, CheckVotes *votes, usec_t now_usec);
 /* Forgets suspicion and rounds, then judges. */
 void check_votes_restart(Verdict *verdict, CheckVotes *votes, usec_t now_usec);
+/* The same, but rounds that were under way begin again at once. A message may be waiting for their
+ * result. */
+void check_votes_repeat_rounds(Verdict *verdict, CheckVotes *votes, usec_t now_usec);
 /* Counts an answer if it belongs to the open round. */
 void check_votes_answer(Verdict *verdict, CheckVotes *votes, size_t voter, const Observation *answer,
                 usec_t now_usec);

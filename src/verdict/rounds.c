@@ -107,6 +107,14 @@ static void hurry(Verdict *verdict, CheckVotes *votes, usec_t now_usec) {
         check_votes_judge(verdict, votes, now_usec);
 }
 
+void check_votes_repeat_rounds(Verdict *verdict, CheckVotes *votes, usec_t now_usec) {
+        const bool were_under_way = votes->phase > CHECK_PHASE_SUSPECT;
+
+        check_votes_restart(verdict, votes, now_usec);
+        if (were_under_way)
+                hurry(verdict, votes, now_usec);
+}
+
 /* A dependency may have failed too, or may have been repaired, long before its next probe is due. Skips
  * those with a round since then. */
 static void probe_dependencies(Verdict *verdict, const CheckVotes *votes, usec_t since, usec_t now_usec) {

@@ -90,7 +90,7 @@ static void set_voters(Verdict *verdict, CheckVotes *votes, Voters voters, usec_
         votes->majority_at = MAX(votes->majority_at, majority_at);
         ballot_set_voters(&votes->ballot, voters);
         check_votes_changed(verdict, votes, now_usec);
-        check_votes_restart(verdict, votes, now_usec);
+        check_votes_repeat_rounds(verdict, votes, now_usec);
         if (check_votes_slot(verdict, votes, verdict->node_id) < 0)
                 forget_own_probes(votes);
 }
@@ -137,7 +137,7 @@ static void change_check(Verdict *verdict, CheckVotes *votes, Record *record, us
         check_votes_changed(verdict, votes, now_usec);
         votes->forced = verdict->leading && !votes->check->disabled;
         if (votes->phase != CHECK_PHASE_PROPOSED)
-                check_votes_restart(verdict, votes, now_usec);
+                check_votes_repeat_rounds(verdict, votes, now_usec);
 }
 
 /* Even an unchanged list of names can mean other nodes than before. */

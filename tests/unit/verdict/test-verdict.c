@@ -740,6 +740,32 @@ static void test_voters_come_and_go(void) {
         finish();
 }
 
+static void open_asked_round(void) {
+        verdict_ask_round(sim.verdict, CHECK, sim.now);
+        verdict_tick(sim.verdict, sim.now);
+}
+
+static void assert_round_follows(void) {
+        g_assert_true(verdict_is_deciding(sim.verdict, CHECK));
+        run_for(SEC);
+        g_assert_false(verdict_is_deciding(sim.verdict, CHECK));
+}
+
+/* A message that waits for the round must not take its loss for its result. */
+static void test_an_interrupted_round_is_repeated(void) {
+        start(3, CHECK_UP, world_up);
+        run_for(2 * I);
+        open_asked_round();
+        fixture_delete(&sim.value, RECORD_PEER, "node-2");
+        verdict_configure(sim.verdict, sim.value, sim.now);
+        assert_round_follows();
+
+        open_asked_round();
+        edit("192.0.2.9:80", I);
+        assert_round_follows();
+        finish();
+}
+
 static void test_checks_come_and_go(void) {
         start(3, CHECK_UP, world_up);
         for (unsigned i = 1; i <= 5; i++)
@@ -1185,6 +1211,7 @@ int main(int argc, char **argv) {
         g_test_add_func("/verdict/change/older-revision",
                         test_an_older_revision_that_probes_differently_does_not_count);
         g_test_add_func("/verdict/change/voters", test_voters_come_and_go);
+        g_test_add_func("/verdict/change/interrupted-round", test_an_interrupted_round_is_repeated);
         g_test_add_func("/verdict/change/checks", test_checks_come_and_go);
         g_test_add_func("/verdict/master/follower-judges-nothing", test_a_follower_judges_nothing);
         g_test_add_func("/verdict/master/losing-the-lead", test_losing_the_lead_ends_all_rounds);
