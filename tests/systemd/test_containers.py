@@ -1,57 +1,37 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
-"""The finder for containers in its real unit, with real containers and the default times.
-
-Podman runs beside the booted server, and has its socket there."""
+"""The finder for containers in its real unit. Podman and Docker run inside the booted server, with default times."""
 
 import contextlib
-import ctypes
-import os
-import subprocess
 import time
 
 import bed
 from bed import WORLD, harness, wait_for
 
-CLONE_NEWNS, CLONE_NEWNET = 0x20000, 0x40000000
 SERVE = ("localhost/box", "/bin/busybox", "sleep", "9999")
 CRASH = ("localhost/box", "/bin/busybox", "sh", "-c", "/bin/busybox sleep 25; exit 1")
-SICK = ("--health-cmd", '["/bin/busybox","false"]', "--health-retries=1", "--health-interval=disable")
-TROUBLES = {"sick": "is unhealthy", "loop": "keeps restarting", "typo": "did not start", "shop": "is not running"}
-
-
-def podman(*arguments, check=True):
-    done = subprocess.run(["podman", *arguments], capture_output=True, text=True)
-    assert done.returncode == 0 or not check, done
-
-
-def deploy(name, *arguments, check=True):
-    podman("run", "--detach", "--replace", "--network=none", "--stop-timeout=0", "--name", name, *arguments,
-           check=check)
+SICK = ("--health-cmd", '["/bin/busybox","false"]')
+TROUBLES = {"loop": "keeps restarting", "typo": "did not start", "shop": "is not running"}
+# What an engine needs to run inside a container.
+SETTINGS = {
+    "/etc/containers/storage.conf": '[storage]\ndriver="vfs"\ngraphroot="/var/lib/images"\nrunroot="/run/storage"\n',
+    "/etc/containers/containers.conf": '[containers]\ndefault_ulimits=["nofile=1024:1024","nproc=4096:4096"]\n'
+                                       'keyring=false\ncgroups="disabled"\ndefault_sysctls=[]\n'
+                                       '[engine]\nruntime="crun"\n',
+    "/etc/docker/daemon.json": '{"storage-driver":"vfs","bridge":"none","iptables":false,"ip-forward":false}',
+}
 
 
 @contextlib.contextmanager
-def engine(b, node):
-    """All its files are in a private /run."""
-    for variable, text in {
-            "CONTAINERS_STORAGE_CONF": '[storage]\ndriver="vfs"\ngraphroot="/run/images"\nrunroot="/run/storage"\n',
-            "CONTAINERS_CONF": '[containers]\ndefault_ulimits=["nofile=4096:4096","nproc=4096:4096"]\n'
-                               'log_driver="k8s-file"\n[network]\nnetwork_backend="netavark"\n'
-                               'network_config_dir="/run/networks"\n'
-                               '[engine]\ncgroup_manager="cgroupfs"\nevents_logger="none"\nruntime="runc"\n'}.items():
-        (b.base / variable).write_text(text)
-        os.environ[variable] = str(b.base / variable)
-    subprocess.run("tar -ch /bin/busybox $(ldd /bin/busybox | grep -o '/[^ ]*') | podman import - localhost/box",
-                   shell=True, check=True, capture_output=True)
-    node.sh("systemctl stop podman.socket podman.service; rm -rf /run/podman; mkdir /run/podman")
-    root = f"/proc/{b.testbed('leader', node.name).stdout.strip()}/root"
-    service = subprocess.Popen(["podman", "system", "service", "--time=0", f"unix://{root}/run/podman/podman.sock"])
-    try:
-        wait_for("the socket", lambda: node.run("test", "-S", "/run/podman/podman.sock"))
-        yield
-    finally:
-        service.terminate()
-        service.wait()
-        podman("rm", "--all", "--force")
+def server():
+    with bed.Bed(1) as b:
+        for path, text in SETTINGS.items():
+            b.nodes[0].run("install", "-D", "/dev/stdin", path, input=text)
+        yield b.nodes[0], harness.SmtpReceiver(WORLD, 25, b.world).start()
+
+
+def deploy(node, name, *arguments, check=True):
+    node.run("podman", "run", "--detach", "--replace", "--network=host", "--stop-timeout=0", "--name", name, *arguments,
+             check=check)
 
 
 def watch(node):
@@ -59,8 +39,7 @@ def watch(node):
     node.init()
     node.quctl("alert", "add", "smtp", "ops", "--host", WORLD, "--port", 25, "--from", "quptime@example.com",
                "--to", "ops@example.com", "--starttls=false", "--default")
-    node.sh("systemctl reset-failed; mkdir -p /etc/quptime-beat; cd /etc/quptime-beat;"
-            "echo '/*' >ignore; echo shop >containers")
+    node.sh("systemctl reset-failed; mkdir -p /etc/quptime-beat; echo '/*' >/etc/quptime-beat/ignore")
     pasted = node.run("sh", "-s", input=node.quctl("check", "add", "beat", "web1", "--for-server").stdout)
     node.sh(next(line for line in pasted.stderr.splitlines() if "ln -s" in line))
 
@@ -73,57 +52,81 @@ def await_look(node):
     wait_for("the next look", lambda: last() != before, 120, every=5)
 
 
-def redeploy_ten_times(node):
-    """Two of the deployments last until the timer has seen them."""
-    deploy("stopped", "--restart=always", *SERVE)
-    podman("stop", "stopped")
-    deploy("failed-once", "localhost/box", "/bin/busybox", "false")
-    deploy("one-off", "--rm", *SICK, *SERVE)
-    podman("healthcheck", "run", "one-off", check=False)
-    for i in range(10):
-        podman("rm", "--force", "shop")
-        if i in (2, 7):
-            await_look(node)
-        deploy("shop", "--restart=always", *SERVE)
-        if i in (2, 9):
-            await_look(node)
+def await_mail(smtp, text, began):
+    wait_for(text, lambda: any(text in " ".join(mail.text.split()) for mail in smtp.mails), 600, every=1)
+    print(f"# {text}: after {time.monotonic() - began:.0f} s", flush=True)
 
 
-def cause_troubles():
-    """Between two looks, so that one mail has them all."""
-    deploy("loop", "--restart=always", *CRASH)
-    deploy("sick", *SICK, *SERVE)
-    podman("healthcheck", "run", "sick", check=False)
-    deploy("typo", "--restart=always", "localhost/box", "/no/such/program", check=False)
-    podman("stop", "shop")
+def deploy_slowly(node, n_looks):
+    """The container becomes ready only after these looks, which meet the failed unit of its health check."""
+    deploy(node, "shop", "--restart=always", "--health-cmd", '["/bin/busybox","test","-e","/ready"]',
+           "--health-start-period=5m", *SERVE)
+    unit = node.sh("podman inspect --format {{.Id}} shop") + "*.service"
+    wait_for("a failure", lambda: node.systemctl("list-units", "--failed", "--no-legend", unit).stdout, 60, every=2)
+    for _ in range(n_looks):
+        await_look(node)
+    node.sh("podman exec shop /bin/busybox touch /ready")
+    wait_for("it is healthy", lambda: node.sh("podman ps -q --filter health=healthy"), 60, every=3)
+
+
+def cause_troubles(node):
+    """Between two looks, so that one mail has the TROUBLES."""
+    deploy(node, "loop", "--restart=always", *CRASH)
+    deploy(node, "healed", *SICK, *SERVE)
+    node.sh("systemd-run --unit=healer -p KillMode=process sh -c 'while sleep 45; do podman restart healed; done'")
+    deploy(node, "typo", "--restart=always", "localhost/box", "/no/such/program", check=False)
+    node.sh("podman stop shop")
 
 
 def test_broken_containers_are_named_and_deployments_are_not():
-    harness.need("podman", "busybox")
-    assert ctypes.CDLL(None).unshare(CLONE_NEWNS | CLONE_NEWNET) == 0
-    subprocess.run("mount --make-rprivate / && mount -t tmpfs tmpfs /run", shell=True, check=True)
-    with bed.Bed(1) as b, engine(b, b.nodes[0]):
-        node, smtp = b.nodes[0], harness.SmtpReceiver(WORLD, 25, b.world).start()
-        deploy("shop", "--restart=always", *SERVE)
+    harness.need("podman", "crun", "busybox")
+    with server() as (node, smtp):
+        node.sh("tar -ch /bin/busybox $(ldd /bin/busybox | grep -o '/[^ ]*') | podman import - localhost/box")
+        node.systemctl("start", "podman.socket")
+        deploy(node, "stopped", "--restart=always", *SERVE)
+        node.sh("podman stop stopped")
+        deploy(node, "failed-once", "localhost/box", "/bin/busybox", "false")
+        deploy(node, "one-off", "--rm", *SICK, *SERVE)
         watch(node)
-        redeploy_ten_times(node)
+        node.sh("echo shop >/etc/quptime-beat/containers")
+        await_look(node)  # which misses the shop, as in the middle of a deployment
+        for n_looks in [3] + [1] * 9:
+            deploy_slowly(node, n_looks)
         assert smtp.subjects() == ["UP web1"], smtp.subjects()
         assert "container " not in node.log(200, "-u", "quptime-beat")
-        b.all_see("web1", "up")
+        node.bed.all_see("web1", "up")
         print("# ten deployments: no finding", flush=True)
 
+        deploy(node, "sick", *SICK, *SERVE)
+        await_mail(smtp, "container sick is unhealthy", time.monotonic())
+        await_look(node)
         began = time.monotonic()
-        cause_troubles()
+        cause_troubles(node)
         for name, trouble in TROUBLES.items():
-            text = f"container {name} {trouble}"
-            wait_for(text, lambda: any(text in " ".join(mail.text.split()) for mail in smtp.mails), 600, every=1)
-            print(f"# {text}: after {time.monotonic() - began:.0f} s", flush=True)
+            await_mail(smtp, f"container {name} {trouble}", began)
+        wait_for("the healed one",
+                 lambda: "healed is restarted and never" in node.quctl("why", "web1", check=False).stdout, 600, every=5)
+        assert not any(".service" in mail.text for mail in smtp.mails)
 
         began = time.monotonic()
-        for name in TROUBLES:
-            deploy(name, "--restart=always", *SERVE)
+        node.systemctl("stop", "healer")
+        for name in "sick", "healed", *TROUBLES:
+            deploy(node, name, "--restart=always", *SERVE)
         wait_for("RECOVERED", lambda: smtp.subjects("RECOVERED"), 600, every=1)
         print(f"# recovered after {time.monotonic() - began:.0f} s: {smtp.subjects()}")
+
+
+def test_a_stopped_docker_stays_stopped():
+    harness.need("dockerd")
+    with server() as (node, smtp):
+        node.systemctl("enable", "--now", "docker")
+        watch(node)
+        await_look(node)
+        node.systemctl("stop", "docker")
+        await_mail(smtp, "because docker.service is not running", time.monotonic())
+        assert node.is_active("docker.socket") and node.show("ActiveState", "docker") == "inactive"
+        node.systemctl("start", "docker")
+        wait_for("RECOVERED", lambda: smtp.subjects("RECOVERED"), 600, every=1)
 
 
 if __name__ == "__main__":
