@@ -15,7 +15,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        part: [port, seeds, days, journeys, bench]
+        part: [readme-root, readme-user, port, seeds, days, journeys, bench]
     steps:
       - uses: actions/checkout@v6
         with:
