@@ -7,7 +7,7 @@ on:
 permissions:
   contents: read
 jobs:
-  version:
+  prerequisites:
     runs-on: ubuntu-24.04
     timeout-minutes: 5
     steps:
@@ -22,8 +22,12 @@ jobs:
             echo "::error::The tag is $GITHUB_REF_NAME, but meson.build has $meson and the changelog has $changelog."
             exit 1
           fi
+      - name: Try the key
+        env:
+          RELEASE_KEY: ${{ secrets.RELEASE_KEY }}
+        run: printenv RELEASE_KEY | .github/import-key
   test:
-    needs: version
+    needs: prerequisites
     uses: ./.github/workflows/test.yml
   check-release:
     needs: test
@@ -45,12 +49,15 @@ jobs:
       - name: Import the key
         env:
           RELEASE_KEY: ${{ secrets.RELEASE_KEY }}
-        run: printenv RELEASE_KEY | sudo -H gpg --batch --import
+        run: |
+          fingerprint="$(printenv RELEASE_KEY | sudo -H .github/import-key)"
+          echo "FINGERPRINT=$fingerprint" >>"$GITHUB_ENV"
       - name: Build
         run: |
-          key="$(sudo -H gpg --with-colons --list-secret-keys | awk -F: '/^fpr:/ { print $10; exit }')"
-          sudo -H tools/release "$GITHUB_REF_NAME" --key "$key" --output build-releases/new
+          sudo -H tools/release "$GITHUB_REF_NAME" --key "$FINGERPRINT" \
+            --image "ghcr.io/${GITHUB_REPOSITORY,,}" --output build-releases/new
       - name: Try the archive on this Ubuntu
+        continue-on-error: true # a release waits only for commands that a developer can run
         timeout-minutes: 5
         run: |
           sudo build-releases/new/install ./build-releases/new --archive

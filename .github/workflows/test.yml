@@ -20,46 +20,10 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        suite: [bookworm, trixie]
-        command:
-          - tools/test
-          - tools/test --here --part plain
-          - tools/test --here --part booted
-          - tools/test --here --part sanitized
-        include:
-          - {suite: bookworm, command: tools/test --here --part lint}
-          # Only Debian 12 has the clang-format that defines the layout, so that test is skipped here.
-          - {suite: trixie, command: env CI=false tools/test --here --part lint}
+        part: [basic, lint, booted, plain, sanitized]
     steps:
       - uses: actions/checkout@v6
         with:
           persist-credentials: false
-      - name: Install the tools
-        run: |
-          sudo apt-get update
-          sudo apt-get install -y --no-install-recommends debootstrap debian-archive-keyring
-      # The tests need Debian and root.
-      - name: Test in a minimal Debian
-        run: sudo env CI=true tools/check-bare --suite ${{ matrix.suite }} ${{ matrix.command }}
-  ubuntu:
-    runs-on: ubuntu-24.04
-    timeout-minutes: 60
-    steps:
-      - uses: actions/checkout@v6
-        with:
-          persist-credentials: false
-      - name: Build as in the README
-        run: sudo tools/package --isolated
-      - name: Try the packages
-        timeout-minutes: 10
-        run: |
-          sudo apt-get update
-          sudo apt-get install -y --no-remove ./build-packages/quptime_*.deb ./build-packages/quptime-http_*.deb
-          sudo .github/try-node
-          sudo apt-get purge -y quptime quptime-http
-      - name: Try the archive
-        timeout-minutes: 10
-        run: |
-          sudo tools/archive build-packages build-archive
-          sudo build-archive/install ./build-archive --archive --unsigned
-          sudo .github/try-node
+      - name: Test in a minimal Debian 12
+        run: sudo env CI=true tools/test --part ${{ matrix.part }}

@@ -4,6 +4,7 @@
 import os
 import pathlib
 import re
+import subprocess
 import tempfile
 
 from packages import (DEBIAN_ROOT, NEW, ROOT, WORK, WORLD, bare_system, booted, checkout, for_each_suite, harness,
@@ -19,6 +20,19 @@ def release(name="release", umask=0o022, **environment):
             run(source / "tools" / "release", NEW, "--key", "right@example.org", "--output", WORK / name, *OPTIONS,
                 umask=umask, env={**os.environ, **environment})
     return WORK / name
+
+
+def test_the_workflow_takes_only_a_key_that_signs():
+    def import_key(text):
+        with tempfile.TemporaryDirectory() as home:  # the agent ends with its folder
+            return subprocess.run(ROOT / ".github/import-key", input=text + "\n", text=True, capture_output=True,
+                                  env={**os.environ, "GNUPGHOME": home})
+
+    for text, says in ("", "is missing"), (output("gpg", "--export", "--armor", "right@"), "only a public key"):
+        done = import_key(text)
+        assert done.returncode == 1 and says in done.stderr, done
+    fingerprint = import_key(output("gpg", "--export-secret-keys", "--armor", "right@")).stdout.strip()
+    assert "right@example.org" in output("gpg", "--list-keys", f"0x{fingerprint}")
 
 
 def test_two_builds_are_the_same():

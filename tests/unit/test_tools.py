@@ -80,17 +80,32 @@ def test_a_log_that_lacks_a_test_is_incomplete():
             assert log.is_complete() == (n_lines == 2)
 
 
-def test_the_workflows_run_each_part():
+def jobs_of(workflow):
     import yaml
 
-    def matrix(file, job):
-        return yaml.safe_load((TOP / ".github/workflows" / file).read_text())["jobs"][job]["strategy"]["matrix"]
+    return yaml.safe_load((TOP / ".github/workflows" / workflow).read_text())["jobs"]
 
-    before_a_release = ["port", *parts.RUNS["tools/check-release"]]
+
+def test_a_release_waits_for_each_part_and_for_no_other_test():
+    before_a_release = ["readme-root", "readme-user", "port", *parts.RUNS["tools/check-release"]]
     assert f"all_parts=(landing {' '.join(before_a_release)})" in (TOP / "tools/check-release").read_text()
-    assert matrix("check-release.yml", "check")["part"] == before_a_release
-    for part in parts.RUNS[".ci/run"]:
-        assert f"--part {part}" in str(matrix("test.yml", "test"))
+    gates = {"test.yml": ["basic", *parts.RUNS[".ci/run"]], "check-release.yml": before_a_release}
+    assert {pathlib.Path(job["uses"]).name for job in jobs_of("release.yml").values() if "uses" in job} == set(gates)
+    for workflow, names in gates.items():
+        assert [job["strategy"]["matrix"] for job in jobs_of(workflow).values()] == [{"part": names}]
+
+
+def test_the_released_compose_file_names_its_image_and_builds_nothing():
+    import yaml
+
+    folder, image = TOP / "packaging/container", "example.org/quptime:1.2.3"
+    expected = yaml.safe_load((folder / "compose.yaml").read_text())
+    node, web = expected["services"].values()
+    node.pop("build", None)
+    web.pop("pull_policy", None)
+    for service in node, web, expected["x-confined"]:
+        service["image"] = f"${{QUPTIME_IMAGE:-{image}}}"
+    assert yaml.safe_load(subprocess.check_output([folder / "released-compose", image])) == expected
 
 
 def test_plain_meson_test_runs_the_unit_tests():
