@@ -15,7 +15,7 @@ import sys
 PACKAGES = {
     **{name: name for name in (
         "apprise", "borgmatic", "curl", "dbus-daemon", "fish", "glewlwyd", "gpg", "mandoc", "microsocks", "openssl",
-        "busybox", "cron", "dash", "podman",
+        "busybox", "cron", "crun", "dash", "podman",
         "prometheus", "prometheus-blackbox-exporter", "slapd", "squid", "strace", "tmux", "wireguard-go", "xdotool",
         "zsh", "chromium-headless-shell", "cockpit-bridge", "sudo")},
     "/usr/lib/dovecot/imap-login": "dovecot-imapd",
@@ -38,6 +38,7 @@ PACKAGES = {
     "cryptography": "python3-cryptography",
     "desktop-file-validate": "desktop-file-utils",
     "dnsmasq": "dnsmasq-base",
+    "dockerd": "docker.io",
     "dpkg-query": "dpkg",
     "gdbus": "libglib2.0-bin",
     "gi": "python3-gi",
