@@ -5,7 +5,7 @@
 #include "base/limits.h"
 #include "base/list.h"
 #include "base/text.h"
-#include "history/cards.h"
+#include "client/cards.h"
 
 /* ---- lifecycle ---- */
 

@@ -5,7 +5,6 @@
 
 #include "applet/text.h"
 #include "base/names.h"
-#include "ctl/call.h"
 
 #define NOT_ALLOWED                                                                                         \
         "Add a polkit rule on the node that allows you " BUS_ACTION_ON_CALL                                 \
@@ -42,10 +41,15 @@ static void ask(Feed *feed, const char *const *check_ids, Request request) {
                 return;
         }
         g_string_printf(json, "{\"%s\":{", request.kind->argument);
-        append_list(json, "checks", (char *const *) check_ids);
         if (request.kind->duration)
-                append_field(json, "duration", request.kind->duration);
-        g_string_append(json, "}}");
+                g_string_append_printf(json, "\"duration\":\"%s\",", request.kind->duration);
+        g_string_append(json, "\"checks\":[");
+        for (size_t i = 0; check_ids[i]; i++) {
+                g_autofree char *id = g_strescape(check_ids[i], /* exceptions= */ NULL);
+
+                g_string_append_printf(json, "%s\"%s\"", i > 0 ? "," : "", id);
+        }
+        g_string_append(json, "]}}");
         request.check_ids = g_strdupv((char **) check_ids);
         client_ask(client, request.kind->method, json->str, on_answer, g_memdup2(&request, sizeof request));
 }
