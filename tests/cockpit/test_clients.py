@@ -84,7 +84,7 @@ class Clients:
         facts = [problem["fact"] for problem in self.call("GetSummary")[0]["problems"]]
         troubles = {name: word for name in NAMES for word, predicate in PREDICATES.items()
                     if any(fact.startswith(f"{name} {predicate}") for fact in facts)}
-        return {row["name"]: (troubles.get(row["name"]), [phrases[hold["kind"]].format(**hold) for hold in row["holds"]])
+        return {row["name"]: (troubles.get(row["name"]), [phrases[one["kind"]].format(**one) for one in row["holds"]])
                 for row in self.call("ListChecks", "tt", 0, 0)[0] if row["name"] in NAMES}
 
     def in_quctl(self):
@@ -164,9 +164,9 @@ def play_three_sites(clients, shop, others):
 def test_all_clients_tell_one_story():
     with contextlib.ExitStack() as stack:
         clients = Clients(stack)
-        shop, api, flaky, hook = (kind(bed.WORLD, 0, clients.hosts.world).start()
-                                  for kind in [harness.HttpTarget] * 3 + [harness.SmtpReceiver])
-        mail = f"--host {bed.WORLD} --port {hook.port} --starttls=false --from q@example.com --to ops@example.com"
+        shop, api, flaky = (harness.HttpTarget(bed.WORLD, 8080 + n, clients.hosts.world).start() for n in range(3))
+        harness.SmtpReceiver(bed.WORLD, 25, clients.hosts.world).start()
+        mail = f"--host {bed.WORLD} --port 25 --starttls=false --from q@example.com --to ops@example.com"
         clients.node.run("sh", "-ec", f"""
             quctl alert add smtp first {mail} --default --after 0s
             quctl alert add smtp second {mail} --default --after 1h
