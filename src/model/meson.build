@@ -20,6 +20,7 @@ room_sources = files(
         'failed-test.c',
         'field.c',
         'fingerprint.c',
+        'finding-memory.c',
         'findings.c',
         'from-phrase.c',
         'form-words.c',

@@ -7,6 +7,7 @@
 #include "http/private-guard.h"
 #include "http/probe-targets.h"
 #include "model/beat.h"
+#include "model/finding-memory.h"
 #include "model/findings.h"
 #include "promise.h"
 #include "wire/codec.h"
@@ -56,6 +57,15 @@ static void try_findings(const char *text) {
         PROMISE(kept->len == sent->len);
 }
 
+/* Another node may have written anything into a memory. */
+static void try_memory(const char *text) {
+        g_autofree char *marks = g_strndup(text, FINDING_MARKS_MAX_BYTES);
+
+        finding_marks_add(&marks, text, FINDING_COVERED);
+        PROMISE(strlen(marks) <= FINDING_MARKS_MAX_BYTES);
+        PROMISE(finding_has_mark(marks, finding_key(marks, text), FINDING_COVERED));
+}
+
 /* No body may cost a job its beat. */
 static void try_beat(const char *text, Input body) {
         _cleanup_(beat_path_done) BeatPath path = {};
@@ -73,6 +83,7 @@ static void try_beat(const char *text, Input body) {
         if (call->options->message) /* it keeps its line breaks */
                 promise_clean(g_strdelimit(call->options->message, "\n", ' '), BEAT_MESSAGE_MAX_BYTES);
         try_findings(call->options->all_findings ?: "");
+        try_memory(call->options->all_findings ?: "");
         (void) object_free(&call_type, call);
 }
 
