@@ -214,6 +214,10 @@
     <!-- RunningSince: The time of a start that no beat has followed yet, or empty. -->
     <property name="RunningSince" type="s" access="read"/>
 
+    <!-- WorseAt: While a server is down, when a further failure last became worth a notification, after delays and
+      holds. At first, it is the time at which the master noted the outage. Empty while a node is older. -->
+    <property name="WorseAt" type="s" access="read"/>
+
     <!-- Ok: The number of fresh votes for up. -->
     <property name="Ok" type="t" access="read">
       <annotation name="org.freedesktop.DBus.Property.EmitsChangedSignal" value="false"/>

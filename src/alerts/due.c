@@ -2,6 +2,7 @@
 #include "alerts/due.h"
 
 #include "alerts/rules.h"
+#include "alerts/worse.h"
 
 typedef struct Due {
         usec_t at; /* USEC_INFINITY: it is held back */
@@ -19,7 +20,8 @@ static void add_alert(RuleResult next, Due *due) {
 }
 
 static bool is_acknowledged(Holds *holds, const Incident *incident) {
-        return incident->ack_until != incident->old_ack && holds_wait_until(holds, incident->ack_until);
+        return incident->ack_until != incident->old_ack &&
+               holds_wait_until(holds, incident_acknowledged_until(incident));
 }
 
 OutageInfo *due_describe(Holds *holds, const Check *check) {
@@ -27,6 +29,7 @@ OutageInfo *due_describe(Holds *holds, const Check *check) {
         Due due = { .at = USEC_INFINITY };
         const GPtrArray *alerts;
         OutageInfo *outage;
+        usec_t returns;
 
         if (!incident || incident->phase != INCIDENT_OPEN || check->disabled)
                 return NULL;
@@ -45,6 +48,8 @@ OutageInfo *due_describe(Holds *holds, const Check *check) {
         outage->id = g_strdup_printf("%" G_GUINT64_FORMAT ".%" G_GUINT64_FORMAT,
                         incident->since / USEC_PER_SEC, incident->restart);
         outage->is_behind = due.is_behind && due.at == USEC_INFINITY;
+        returns = worse_returns_to_desktops(holds, incident, check);
+        due.at = MAX(due.at, returns);
         if (due.at != USEC_INFINITY && !is_acknowledged(holds, incident) &&
                         !holds_period(holds, check, /* longer= */ 0))
                 outage->due_at = MAX(due.at, transition_began(incident->transition));

@@ -4,12 +4,11 @@
 #include "alerts/incidents.h"
 #include "alerts/silence.h"
 #include "alerts/waits.h"
+#include "alerts/worse.h"
 #include "model/beat.h"
 #include "model/findings.h"
 #include "model/item-note.h"
 #include "model/reason.h"
-
-#define FURTHER_EVERY_USEC USEC_PER_HOUR
 
 /* NULL: the check's last beat has no findings. */
 static const Beat *beat_with_findings(const Value *value, const Check *check) {
@@ -18,19 +17,16 @@ static const Beat *beat_with_findings(const Value *value, const Check *check) {
         return beat && beat_has_findings(beat) ? beat : NULL;
 }
 
-/* When the oldest finding began that the alert does not know. 0: there is none. */
-static usec_t untold_since(Holds *holds, const Beat *beat, const IncidentAlert *sent) {
-        /* A date from a clock that was far ahead must not hide all later findings. */
-        const bool is_plausible = sent->told_findings == findings_newest(beat->findings) ||
-                                  holds_has_happened(holds, sent->told_findings);
-        usec_t oldest = 0;
-
+/* Of ListedFinding: those that began since the alert's last message. The caller frees. */
+static GPtrArray *untold_findings(
+                Holds *holds, const Check *check, const Beat *beat, const IncidentAlert *sent) {
         if (sent->told_silence == beat->number)
-                return 0;
-        FOREACH (const BeatFinding, finding, beat->findings)
-                if (finding->since > (is_plausible ? sent->told_findings : 0))
-                        oldest = MIN(oldest ?: USEC_INFINITY, finding->since);
-        return oldest;
+                return findings_new();
+        return worse_findings_after(holds, check, sent->told_findings);
+}
+
+static FindingKey key_of(const Incident *incident, const ListedFinding *finding) {
+        return finding_key(incident->worse ? incident->worse->marks : NULL, finding->text);
 }
 
 /* The alert was last told that the server may be off, but it has reported since. */
@@ -40,38 +36,73 @@ static bool is_return_untold(const Incident *incident, const Beat *beat, const I
         return silence && sent->told_silence == silence->beat && beat->number != silence->beat;
 }
 
+/* What one finding waits for, before an alert is told of it. */
+typedef struct FindingWait {
+        usec_t since;
+        usec_t delay_end, hour_end;
+        bool is_acknowledged;
+} FindingWait;
+
+static usec_t release_of(const FindingWait *wait) {
+        return wait->is_acknowledged ? USEC_INFINITY : MAX(wait->delay_end, wait->hour_end);
+}
+
+static FindingWait find_wait(Holds *holds, const Incident *incident, const Check *check, const Alert *alert,
+                const IncidentAlert *sent, const ListedFinding *finding) {
+        const bool is_first = alert_is_first_level(holds, check, alert);
+        const Account *account = incident_account(incident);
+        const FindingKey key = key_of(incident, finding);
+        /* While a node is older, each further finding counts as a repeat. */
+        const usec_t told_at = incident->worse ? finding_time(sent->told_times, key) : sent->further_at;
+        usec_t start = wait_start_of_finding(incident, finding->since, sent->last_at);
+
+        /* Otherwise the end of a window would wake all levels together. */
+        if (!is_first && account && account->planned > 0)
+                start = MAX(start, account->since);
+        return (FindingWait){
+                .since = finding->since,
+                .delay_end = holds_wait_end(holds, start, wait_for_finding(down_delay(check, alert))),
+                .hour_end = holds_wait_end(holds, told_at, WORSE_REPEAT_USEC),
+                /* No message says that a finding has gone, so the first level always learns of its
+                 * return. */
+                .is_acknowledged = !is_first && worse_is_covered(incident, key),
+        };
+}
+
 RuleOutcome further_decide(Holds *holds, const Incident *incident, const Check *check, const Alert *alert,
                 const IncidentAlert *sent, RuleResult *details) {
         const Beat *beat = beat_with_findings(holds->value, check);
-        usec_t since, delay_end, hour_end = 0;
+        g_autoptr(GPtrArray) untold = NULL;
+        FindingWait next = { .is_acknowledged = true };
         bool has_returned;
 
         if (!beat)
                 return OUTCOME_ALREADY_TOLD;
         has_returned = is_return_untold(incident, beat, sent);
-        since = untold_since(holds, beat, sent);
-        if (since == 0) /* a return alone is good news, so nothing holds it back */
+        untold = untold_findings(holds, check, beat, sent);
+        if (untold->len == 0) /* a return alone is good news, so nothing holds it back */
                 return has_returned ? OUTCOME_REPORTS_AGAIN : OUTCOME_ALREADY_TOLD;
 
-        if (!has_returned) {
-                hour_end = holds_wait_end(holds, sent->further_at, FURTHER_EVERY_USEC);
-                /* An acknowledgement is about the failures that were known. It still stops the
-                 * escalation. */
-                details->wait.is_acknowledged =
-                                incident->ack_until > 0 && !alert_is_first_level(holds, check, alert);
+        FOREACH (const ListedFinding, finding, untold) {
+                FindingWait wait = find_wait(holds, incident, check, alert, sent, finding);
+
+                if (has_returned)
+                        wait = (FindingWait){ .since = wait.since, .delay_end = wait.delay_end };
+                if (release_of(&wait) <= release_of(&next))
+                        next = wait;
         }
-        delay_end = holds_wait_end(holds, since, wait_for_finding(down_delay(check, alert)));
-        details->wait.due = MAX(hour_end, delay_end);
-        details->hold = holds_find(holds, check, alert, since);
+        details->wait.is_acknowledged = next.is_acknowledged;
+        details->wait.due = MAX(next.hour_end, next.delay_end);
+        details->hold = holds_find(holds, check, alert, next.since);
         details->hold.is_probing = false; /* only a DOWN waits for that */
 
         if (details->hold.maintenance || details->hold.behind)
                 return OUTCOME_FURTHER_HELD;
         if (details->wait.is_acknowledged)
                 return OUTCOME_FURTHER_ACKNOWLEDGED;
-        if (holds->now < hour_end)
+        if (holds->now < next.hour_end)
                 return OUTCOME_FURTHER_AWAITS_HOUR;
-        return holds->now < delay_end ? OUTCOME_FURTHER_AWAITS_DELAY : OUTCOME_FURTHER_FAILURE;
+        return holds->now < next.delay_end ? OUTCOME_FURTHER_AWAITS_DELAY : OUTCOME_FURTHER_FAILURE;
 }
 
 static void explain(const Holds *holds, NoticeItem *item, Reason *reason_consumed) {
@@ -94,11 +125,22 @@ static void tell_silence(Holds *holds, const Check *check, const Silence *silenc
         explain(holds, item, silence_reason(holds, check));
 }
 
-static void tell_findings(Holds *holds, const Incident *incident, const Beat *beat, IncidentAlert *sent,
-                NoticeItem *item) {
-        if (item->event == NOTICE_REMINDER && untold_since(holds, beat, sent) > 0) {
+static void begin_hour(const Holds *holds, const Incident *incident, const GPtrArray *findings,
+                IncidentAlert *sent) {
+        sent->further_at = holds->now;
+        if (!incident || !incident->worse)
+                return;
+        FOREACH (const ListedFinding, finding, findings)
+                finding_times_set(&sent->told_times, key_of(incident, finding), holds->now);
+}
+
+static void tell_findings(Holds *holds, const Incident *incident, const Check *check, const Beat *beat,
+                IncidentAlert *sent, NoticeItem *item) {
+        g_autoptr(GPtrArray) untold = untold_findings(holds, check, beat, sent);
+
+        if (item->event == NOTICE_REMINDER && untold->len > 0) {
                 item_note_add(item, NOTED_FURTHER_FAILURE);
-                sent->further_at = holds->now;
+                begin_hour(holds, incident, untold, sent);
         }
         if (is_return_untold(incident, beat, sent)) {
                 if (item->event == NOTICE_REMINDER)
@@ -117,5 +159,5 @@ void further_failure_tell(Holds *holds, const Check *check, IncidentAlert *sent,
         if (incident && silence_find(holds, incident, check, &silence))
                 tell_silence(holds, check, &silence, sent, item);
         else if (beat)
-                tell_findings(holds, incident, beat, sent, item);
+                tell_findings(holds, incident, check, beat, sent, item);
 }

@@ -3,13 +3,14 @@
 
 /* A further failure of a host whose check is down already. Without this rule, one forgotten unit would hide
  * all later failures. For a new finding (model/findings.h), each alert that has the DOWN gets STILL DOWN
- * after its delay, at most once an hour. Without a delay:
+ * after its delay, but at most once an hour for the same finding. Without a delay:
  *
  *   10:00   a.service fails        DOWN
  *   10:05   b.service fails        STILL DOWN
- *   10:20   /var is full
- *   10:30   a.service is mended    nothing, and never for a finding that goes away
- *   11:05                          STILL DOWN, unless /var has room again
+ *   10:20   /var is full           STILL DOWN
+ *   10:30   b.service is mended    nothing, and never for a finding that goes away
+ *   10:40   b.service fails again
+ *   11:05                          STILL DOWN, unless it was mended again
  *
  * The changing output of an ordinary job is no further failure. The host's silence is one, but has no such
  * limit: alerts/silence.h. If the host returns with findings, no RECOVERED says that it runs again. So each

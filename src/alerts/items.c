@@ -83,7 +83,7 @@ static void note_down(NoticeItem *item, Holds *holds, const Incident *incident, 
                 item_note_add(item, NOTED_MAINTENANCE);
         if (sent->behind)
                 item_note_add_with(item, NOTED_BEHIND, &(ItemNote){ .subject = sent->behind });
-        if (incident->ack_until > 0)
+        if (incident_acknowledged_until(incident) > 0)
                 item_note_add(item, NOTED_ACKNOWLEDGED);
 }
 
@@ -165,7 +165,7 @@ static NoticeItem *make_item(Holds *holds, const Incident *incident, const Check
         item->incident = g_strdup(incident->id);
         item->since = incident->since;
         item->until = incident->expires;
-        if (incident->ack_until > 0 || event == NOTICE_ACKNOWLEDGED) {
+        if (incident_acknowledged_until(incident) > 0 || event == NOTICE_ACKNOWLEDGED) {
                 item->until = incident->ack_until;
                 item->by = g_strdup(incident->ack_by);
                 item->reason = g_strdup(incident->ack_reason);

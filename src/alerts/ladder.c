@@ -175,7 +175,7 @@ HoldDescription holds_describe(Holds *holds, const Check *check) {
                         shown.acknowledged = incident;
                 return shown;
         }
-        if (holds_wait_until(holds, incident->ack_until))
+        if (holds_wait_until(holds, incident_acknowledged_until(incident)))
                 shown.acknowledged = incident;
         shown.no_alert = true;
         FOREACH (const Alert, alert, holds->alerts) {

@@ -30,4 +30,5 @@ room_sources = files(
         'together.c',
         'waits.c',
         'withhold.c',
+        'worse.c',
 )

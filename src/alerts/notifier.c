@@ -16,6 +16,7 @@
 #include "alerts/silence.h"
 #include "alerts/together.h"
 #include "alerts/withhold.h"
+#include "alerts/worse.h"
 #include "base/limits.h"
 #include "base/text.h"
 #include "model/hold.h"
@@ -384,12 +385,25 @@ static void follow_account(Pass *pass, const Record *record, const Check *check)
                 ((Incident *) draft_edit(pass->draft, record))->account->failed_at = window_end;
 }
 
+static void follow_server(Pass *pass, const Record *record, const Check *check) {
+        const NotifierInputs *inputs = &pass->notifier->inputs;
+        const Incident *incident = draft_get(pass->draft, record);
+        const bool may_begin = inputs->has_new_facts && inputs->knows_worse &&
+                               value_is_server(pass->holds->value, check->id);
+
+        if ((incident->worse || may_begin) && has_room(pass) &&
+                        !worse_is_current(pass->holds, incident, check))
+                worse_update(pass->holds, draft_edit(pass->draft, record), check);
+}
+
 static void collect_incident(Pass *pass, const Record *record, const Check *check) {
         const Incident *incident = record->object;
 
         if (incident->kind == INCIDENT_OUTAGE && incident->phase == INCIDENT_OPEN && check &&
-                        !check->disabled)
+                        !check->disabled) {
                 follow_account(pass, record, check);
+                follow_server(pass, record, check);
+        }
         /* Votes from before this master do not end the incident, and the next may be an interval away. */
         if (incident->kind == INCIDENT_UNPROBED && incident->phase == INCIDENT_OPEN && check &&
                         !verdict_is_unprobed(pass->notifier->verdict, check->id))
@@ -773,7 +787,11 @@ void notifier_set_offline(Notifier *notifier, usec_t from, usec_t to) {
 }
 
 void notifier_set_inputs(Notifier *notifier, const NotifierInputs *inputs) {
-        if (notifier->inputs.may_mark != inputs->may_mark ||
+        const bool has_other_rules = notifier->inputs.knows_worse != inputs->knows_worse;
+
+        if (has_other_rules)
+                rests_clear(notifier->rests);
+        if (has_other_rules || notifier->inputs.may_mark != inputs->may_mark ||
                         memcmp(&notifier->inputs.receivers, &inputs->receivers, sizeof inputs->receivers) !=
                                         0)
                 notifier->hash = (RecordDigest){}; /* the last pass is outdated */

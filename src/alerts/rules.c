@@ -469,8 +469,8 @@ bool rules_acknowledges(
                 return false;
         if (!text_is_set(alert->hours))
                 return true;
-        return sent->knows && incident->phase == INCIDENT_OPEN && incident->ack_until > 0 &&
-               !holds_is_off_duty(holds, alert);
+        return sent->knows && incident->phase == INCIDENT_OPEN &&
+               incident_acknowledged_until(incident) > 0 && !holds_is_off_duty(holds, alert);
 }
 
 bool rules_is_over(Holds *holds, const Incident *incident) {

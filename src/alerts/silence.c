@@ -4,6 +4,7 @@
 #include "alerts/account.h"
 #include "alerts/missed-beats.h"
 #include "alerts/waits.h"
+#include "alerts/worse.h"
 #include "base/limits.h"
 #include "cluster/silent.h"
 #include "model/beat.h"
@@ -23,12 +24,14 @@ static Reason *reason_of_majority(const Holds *holds, const Check *check) {
         return late && late->votes > view->total / 2 ? reason_copy(late) : NULL;
 }
 
+Reason *silence_plain_reason(const Check *check) {
+        return reason_copy(&(Reason){
+                        .kind = REASON_SERVER_LATE, .limit = usec_add(check->every, beat_grace(check)) });
+}
+
 /* A new master may have no votes yet. */
 Reason *silence_reason(const Holds *holds, const Check *check) {
-        const Reason plain = { .kind = REASON_SERVER_LATE,
-                .limit = usec_add(check->every, beat_grace(check)) };
-
-        return reason_of_majority(holds, check) ?: reason_copy(&plain);
+        return reason_of_majority(holds, check) ?: silence_plain_reason(check);
 }
 
 /* The deadline that a server with findings has missed, by a majority. 0: it has missed none. */
@@ -97,8 +100,8 @@ usec_t silence_lead(const Value *value, const Check *check, const Transition *do
 /* ---- committing it ---- */
 
 /* The delays count from now, also if the deadline has passed without a master. */
-static void begin(const Holds *holds, const Incident *old, const Beat *beat, const Silence *found,
-                Delta *delta) {
+static void begin(Holds *holds, const Incident *old, const Check *check, const Beat *beat,
+                const Silence *found, Delta *delta) {
         const bool follows_other_failure = beat_has_findings(beat) || old->reopened;
         Incident *incident = incident_copy(old);
 
@@ -106,10 +109,12 @@ static void begin(const Holds *holds, const Incident *old, const Beat *beat, con
         incident->silence = silence_copy(found);
         incident->silence->down = account_balance(holds, old).down;
         if (follows_other_failure) {
-                wait_restart_for_silence(incident, /* all= */ old->ack_until > 0);
+                wait_restart_for_silence(incident, /* all= */ incident_acknowledged_until(old) > 0);
                 incident->silence->ack_until = old->ack_until;
                 incident->ack_until = 0;
         }
+        if (incident->worse)
+                worse_update(holds, incident, check);
         delta_put_object(delta, RECORD_INCIDENT, incident);
 }
 
@@ -142,11 +147,11 @@ static void update(Holds *holds, const Beat *beat, Delta *delta) {
 
         if (!check || !incident || incident->phase != INCIDENT_OPEN)
                 return;
-        if (incident->silence && incident->silence->end == 0) {
+        if (incident_lasting_silence(incident)) {
                 if (!server_silence(holds->value, check->id) || is_excused(holds, check, beat))
                         end(holds, incident, delta);
         } else if (holds->master->has_new_facts && silence_find(holds, incident, check, &found))
-                begin(holds, incident, beat, &found, delta);
+                begin(holds, incident, check, beat, &found, delta);
 }
 
 void silences_update(Holds *holds, Delta *delta) {

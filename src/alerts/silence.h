@@ -30,6 +30,7 @@ bool silence_is_untold(const Value *value, const Incident *incident, const Silen
                 const IncidentAlert *sent);
 /* For a message about a silent server. The caller frees. */
 struct Reason *silence_reason(const Holds *holds, const Check *check);
+struct Reason *silence_plain_reason(const Check *check); /* the same without votes */
 
 /* By how much the outage that this transition begins is older than its first failed vote. 0 unless a server
  * has fallen silent. */

@@ -58,6 +58,12 @@ usec_t wait_for_finding(usec_t delay) {
         return delay > 0 ? usec_add(delay, FINDING_ALLOWANCE_USEC) : 0;
 }
 
+usec_t wait_start_of_finding(const Incident *incident, usec_t since, usec_t told_at) {
+        const usec_t uncovered = incident_uncovered_since(incident);
+
+        return told_at < uncovered ? MIN(since, uncovered) : since;
+}
+
 /* When the time down reaches that sum, without the alert's pauses. sent may be NULL. */
 static usec_t find_due(const Holds *holds, const Incident *incident, const IncidentAlert *sent,
                 bool is_first, usec_t down) {
@@ -84,7 +90,7 @@ Wait wait_find(Holds *holds, const Incident *incident, const Check *check, const
         wait.delay = is_first ? first_delay(holds->value, check, alert, sent) : down_delay(check, alert);
         /* An acknowledgement stops the later levels. It stops the first one only if some alert has the DOWN,
          * so that no outage goes without any message. */
-        wait.is_acknowledged = holds_wait_by_all_clocks(holds, incident->ack_until) &&
+        wait.is_acknowledged = holds_wait_by_all_clocks(holds, incident_acknowledged_until(incident)) &&
                                (!is_first || is_told(holds->value, incident));
         if (wait.delay == 0)
                 return wait;
@@ -149,6 +155,15 @@ void wait_restart(Incident *incident) {
         if (!was_recovery_told(incident))
                 return;
         account->ladder_from = account->down;
+        FOREACH (IncidentAlert, sent, incident->alerts)
+                sent->time_held = sent->held_from = 0;
+}
+
+void wait_restart_for_finding(const Holds *holds, Incident *incident) {
+        /* The acknowledgement has not stopped the first DOWN, which must not be postponed. */
+        if (!incident->account || !is_told(holds->value, incident))
+                return;
+        incident->account->ladder_from = account_balance(holds, incident).down;
         FOREACH (IncidentAlert, sent, incident->alerts)
                 sent->time_held = sent->held_from = 0;
 }

@@ -142,6 +142,7 @@ void show_check_state(Bus *bus, const Check *check, CheckInfo *info) {
                 info->unstable_since = status->unstable_since;
                 info->unstable_until = check_status_settled_at(status);
         }
+        info->worse_at = incident_worse_at(value_incident(snapshot_value(bus->snapshot), check->id));
         info->ok = view.ok;
         info->total = view.total;
         info->detail = g_strdup(view.detail);

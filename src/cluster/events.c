@@ -19,6 +19,13 @@ static bool is_transition(const CheckStatus *old, const CheckStatus *new) {
         return new->state != (old ? old->state : CHECK_UNKNOWN);
 }
 
+static bool has_got_worse(const Incident *old, const Incident *new) {
+        if (!old || !old->worse || !new->worse)
+                return false;
+        return old->worse->restart == new->worse->restart &&
+               old->worse->journal->at != new->worse->journal->at;
+}
+
 static void add_incident(GArray *events, ClusterEvent event) {
         const Incident *old = event.old, *new = event.new;
 
@@ -26,6 +33,10 @@ static void add_incident(GArray *events, ClusterEvent event) {
                 return;
         if (new->ack_until != (old ? old->ack_until : 0))
                 add(events, CLUSTER_ACKNOWLEDGED, event);
+        if (has_got_worse(old, new))
+                add(events, CLUSTER_WORSE, event);
+        if (incident_worse_at(old) != incident_worse_at(new))
+                add(events, CLUSTER_WORSE_AT, event);
 
         FOREACH (const IncidentAlert, sent, new->alerts) {
                 const IncidentAlert *was = old ? incident_find_alert(old, sent->alert_id) : NULL;

@@ -17,6 +17,8 @@ typedef enum ClusterEventKind {
         CLUSTER_OBSERVED,     /* Certificate or Beat, of a check that both values have */
         CLUSTER_BLIND,        /* Blind */
         CLUSTER_ACKNOWLEDGED, /* Incident: an acknowledgement began, ended or has another end */
+        CLUSTER_WORSE,        /* Incident: a server that is down has a further failure */
+        CLUSTER_WORSE_AT,     /* Incident: it has another incident_worse_at() */
         CLUSTER_NOTIFIED,     /* Incident: a DOWN was made for the alert in `sent` */
         CLUSTER_NOTICE,       /* Notice */
         CLUSTER_PERIOD,       /* Period */

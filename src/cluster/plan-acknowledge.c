@@ -7,6 +7,9 @@
 #include "base/limits.h"
 #include "base/text.h"
 #include "cluster/plan.h"
+#include "model/beat.h"
+#include "model/finding-memory.h"
+#include "model/findings.h"
 #include "wire/codec.h"
 
 static bool applies_to(const Acknowledgement *request, const Incident *incident) {
@@ -17,7 +20,24 @@ static bool applies_to(const Acknowledgement *request, const Incident *incident)
         return incident->phase == INCIDENT_OPEN || incident_is_known(incident);
 }
 
-static void acknowledge(Incident *incident, const Acknowledgement *request) {
+/* What a lasting acknowledgement covers stays covered. Otherwise two findings that take turns could never
+ * both be acknowledged. */
+static void cover_findings(const Value *value, Incident *incident, usec_t until) {
+        const Beat *beat = value_object(value, RECORD_BEAT, incident->transition->check->id);
+        g_autoptr(GPtrArray) findings = beat ? beat_findings(beat) : NULL;
+        Worse *worse = incident->worse;
+
+        if (!incident_knows_cover(incident))
+                finding_marks_clear(&worse->marks, FINDING_COVERED);
+        FOREACH (const ListedFinding, finding, findings)
+                finding_marks_add(&worse->marks, finding->text, FINDING_COVERED);
+        worse->ack_until = until;
+        worse->uncovered = 0;
+}
+
+static void acknowledge(const Value *value, Incident *incident, const Acknowledgement *request) {
+        if (incident->worse)
+                cover_findings(value, incident, request->until);
         g_free(incident->ack_by);
         g_free(incident->ack_reason);
         incident->ack_by = text_clean(request->by ?: "", NAME_MAX_BYTES);
@@ -94,7 +114,7 @@ bool plan_acknowledge(Plan *plan) {
                         continue;
                 incident = incident_copy(value_incident(plan->value, check->id));
                 if (request->until > 0)
-                        acknowledge(incident, request);
+                        acknowledge(plan->value, incident, request);
                 else
                         incident_end_acknowledgement(incident);
                 plan_affects(plan, check->name);

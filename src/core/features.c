@@ -27,6 +27,7 @@ static const uint64_t feature_levels[_FEATURE_MAX] = {
         [FEATURE_GUARD] = LEVEL_SEVENTH_RELEASE,
         [FEATURE_RECEIVERS] = LEVEL_SEVENTH_RELEASE,
         [FEATURE_NEW_FACTS] = LEVEL_EIGHTH_RELEASE,
+        [FEATURE_WORSE] = LEVEL_NINTH_RELEASE,
 };
 
 static bool is_below(const Core *core, const char *node_id, uint64_t needed, bool with_unknown) {

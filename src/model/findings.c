@@ -156,6 +156,12 @@ static const char *how_to_skip(const char *text, bool is_unit_or_mount) {
         return "to skip a finder's finding, add its first word to the server's " IGNORE_FILE;
 }
 
+void findings_keep_after(GPtrArray *list, usec_t date) {
+        for (unsigned i = list->len; i-- > 0;)
+                if (finding_at(list, i)->since <= date)
+                        g_ptr_array_remove_index(list, i);
+}
+
 /* The first word is the subject: "/var" or "a.service". A colon after a unit marks the state "failed". */
 char **findings_remedies(const GPtrArray *list) {
         GPtrArray *remedies = g_ptr_array_new();

@@ -30,6 +30,7 @@ char *findings_join(const GPtrArray *list);
 bool findings_are_cut(const GPtrArray *list);
 /* Dates the list of a beat at `at`, and moves the newest to the front. known: that of the previous beat. */
 void findings_date(GPtrArray *list, usec_t at, const GPtrArray *known);
+void findings_keep_after(GPtrArray *list, usec_t date); /* those with a later date */
 /* What the reader can do on the server apart from a repair, one line for each remedy. May be empty. */
 char **findings_remedies(const GPtrArray *list);
 

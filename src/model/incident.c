@@ -2,6 +2,7 @@
 #include "model/incident.h"
 
 #include "base/limits.h"
+#include "model/finding-memory.h"
 #include "model/from-phrase.h"
 #include "model/reason.h"
 
@@ -30,6 +31,8 @@ static const Field incident_alert_fields[] = {
         FIELD(IncidentAlert, told_findings, FIELD_USEC),
         FIELD(IncidentAlert, told_silence, FIELD_UINT),
         FIELD(IncidentAlert, further_at, FIELD_USEC),
+        FIELD(IncidentAlert, told_times, FIELD_STRING, .max = FINDING_TIMES_MAX_BYTES,
+                        .flags = FIELD_NEW_FACT),
         FIELD(IncidentAlert, extra, FIELD_EXTRA, .max = STATE_EXTRA_MAX_BYTES),
 };
 const ObjectType incident_alert_type = OBJECT_TYPE(IncidentAlert, "alert", incident_alert_fields);
@@ -77,6 +80,23 @@ static const Field silence_fields[] = {
 };
 const ObjectType silence_type = OBJECT_TYPE(Silence, "silence", silence_fields);
 
+static const Field audience_fields[] = {
+        FIELD(Audience, at, FIELD_USEC),
+        FIELD(Audience, findings, FIELD_USEC),
+        FIELD(Audience, silence, FIELD_UINT),
+};
+const ObjectType audience_type = OBJECT_TYPE(Audience, "audience", audience_fields);
+
+static const Field worse_fields[] = {
+        FIELD(Worse, marks, FIELD_STRING, .max = FINDING_MARKS_MAX_BYTES),
+        FIELD(Worse, journal, FIELD_OBJECT, .object = &audience_type, .flags = FIELD_REQUIRED),
+        FIELD(Worse, desktop, FIELD_OBJECT, .object = &audience_type, .flags = FIELD_REQUIRED),
+        FIELD(Worse, restart, FIELD_UINT),
+        FIELD(Worse, ack_until, FIELD_USEC),
+        FIELD(Worse, uncovered, FIELD_USEC),
+};
+const ObjectType worse_type = OBJECT_TYPE(Worse, "worse", worse_fields);
+
 static const Field incident_fields[] = {
         FIELD(Incident, id, FIELD_STRING, .max = NAME_MAX_BYTES, .flags = FIELD_REQUIRED),
         FIELD(Incident, kind, FIELD_ENUM, .names = &kinds, .newer = offsetof(Incident, newer_kind)),
@@ -100,6 +120,7 @@ static const Field incident_fields[] = {
         FIELD(Incident, restart, FIELD_UINT),
         FIELD(Incident, old_ack, FIELD_USEC),
         FIELD(Incident, silence, FIELD_OBJECT, .object = &silence_type, .flags = FIELD_NEW_FACT),
+        FIELD(Incident, worse, FIELD_OBJECT, .object = &worse_type, .flags = FIELD_NEW_FACT),
         FIELD(Incident, extra, FIELD_EXTRA, .max = STATE_EXTRA_MAX_BYTES),
 };
 const ObjectType incident_type = OBJECT_TYPE(Incident, "incident", incident_fields);
@@ -210,4 +231,38 @@ void incident_end_acknowledgement(Incident *incident) {
         incident->ack_until = 0;
         FOREACH (IncidentAlert, sent, incident->alerts)
                 sent->ack_ended = sent->knows;
+}
+
+const Silence *incident_lasting_silence(const Incident *incident) {
+        return incident->silence && incident->silence->end == 0 ? incident->silence : NULL;
+}
+
+bool incident_knows_cover(const Incident *incident) {
+        const Silence *silence = incident_lasting_silence(incident);
+        const usec_t suspended = silence ? silence->ack_until : 0;
+        const usec_t until = incident->ack_until ?: suspended;
+
+        return until > 0 && incident->worse && incident->worse->ack_until == until;
+}
+
+usec_t incident_uncovered_since(const Incident *incident) {
+        return incident->phase == INCIDENT_OPEN && incident_knows_cover(incident)
+                               ? incident->worse->uncovered
+                               : 0;
+}
+
+usec_t incident_acknowledged_until(const Incident *incident) {
+        return incident_uncovered_since(incident) > 0 ? 0 : incident->ack_until;
+}
+
+usec_t incident_worse_at(const Incident *incident) {
+        const Silence *silence;
+
+        if (!incident || !incident->worse || incident->phase != INCIDENT_OPEN)
+                return 0;
+        silence = incident_lasting_silence(incident);
+        if (silence && silence->beat != incident->worse->journal
+                                                        ->silence) /* an older master has taken over */
+                return 0;
+        return incident->worse->desktop->at;
 }

@@ -56,6 +56,7 @@ typedef struct IncidentAlert {
         usec_t told_findings;  /* the date of the newest one */
         uint64_t told_silence; /* the number of the beat after which the host fell silent */
         usec_t further_at;     /* of its latest STILL DOWN about a further failure */
+        char *told_times;      /* the same for each finding: model/finding-memory.h */
         char *extra;
 } IncidentAlert;
 DECLARE_OBJECT(IncidentAlert, incident_alert);
@@ -107,6 +108,26 @@ typedef struct Silence {
 } Silence;
 DECLARE_OBJECT(Silence, silence);
 
+/* What the journal or the desktops know of a server's failures. */
+typedef struct Audience {
+        usec_t at;        /* when they last learned of one */
+        usec_t findings;  /* as IncidentAlert.told_findings */
+        uint64_t silence; /* as IncidentAlert.told_silence */
+} Audience;
+DECLARE_OBJECT(Audience, audience);
+
+/* How the outage of a server has got worse: alerts/worse.h. */
+typedef struct Worse {
+        char *marks; /* model/finding-memory.h */
+        Audience *journal, *desktop;
+        uint64_t restart; /* the Incident.restart that both know of */
+        /* Of the acknowledgement that FINDING_COVERED is about. Any other is from an older master, and
+         * covers all findings. */
+        usec_t ack_until;
+        usec_t uncovered; /* since when the server has had findings that it does not cover, or 0 */
+} Worse;
+DECLARE_OBJECT(Worse, worse);
+
 typedef struct Incident {
         char *id; /* of an outage: the check's ID, "-", and a number; see went_down() */
         IncidentKind kind;
@@ -124,6 +145,7 @@ typedef struct Incident {
         usec_t resumed;       /* the end of the last time without a master while the check was up, or 0 */
         PastDown *past_down;  /* if the outage ended while a DOWN was queued; otherwise NULL */
         Silence *silence;     /* may be NULL or outdated: cluster/silent.h */
+        Worse *worse;         /* NULL: it is no server, or a node is older */
         bool is_inherited;    /* its end waits for the check's state: alerts/inherited.h */
         usec_t ack_until;     /* 0: not acknowledged */
         char *ack_by;
@@ -153,6 +175,15 @@ const Account *incident_account(const Incident *incident);
 /* Since when the check has been seen up without a break. */
 usec_t incident_up_since(const Incident *incident);
 void incident_end_acknowledgement(Incident *incident);
+const Silence *incident_lasting_silence(const Incident *incident); /* as committed; NULL: none */
+/* Whether Incident.worse says what the acknowledgement covers. A silence may have suspended that one. */
+bool incident_knows_cover(const Incident *incident);
+/* Since when an open outage has had findings that its acknowledgement does not cover, or 0. */
+usec_t incident_uncovered_since(const Incident *incident);
+/* Until when the present trouble is acknowledged. 0: it is not, so clients offer to acknowledge it. */
+usec_t incident_acknowledged_until(const Incident *incident);
+/* CheckInfo.worse_at. Accepts NULL. */
+usec_t incident_worse_at(const Incident *incident);
 
 /* The body of CHANGE_ACKNOWLEDGE. */
 typedef struct Acknowledgement {

@@ -863,6 +863,26 @@ MUTANTS = {
         "alerts/waits.c", "length = wait_for_finding(wait.delay);", ";"),
     "a further finding skips the delay": (
         "alerts/further.c", "wait_for_finding(down_delay(check, alert))", "0"),
+    "an acknowledgement covers later findings": (
+        "alerts/waits.c", "incident_acknowledged_until(incident)", "incident->ack_until"),
+    "an uncovered finding skips the delay": (
+        "alerts/worse.c", "wait_restart_for_finding(holds, incident);", ""),
+    "a covered finding escalates": (
+        "alerts/further.c", "!is_first && worse_is_covered(incident, key)", "false"),
+    "an ended acknowledgement still covers": (
+        "cluster/plan-acknowledge.c", "!incident_knows_cover(incident)", "false"),
+    "a new finding waits for the hour": (
+        "alerts/further.c", "finding_time(sent->told_times, key)", "sent->further_at"),
+    "each numbered finding is new": (
+        "model/finding-memory.c", "n_earlier >= DISTINCT_PER_FAMILY", "n_earlier >= 100"),
+    "a finding wakes all levels after a window": (
+        "alerts/further.c", "account->planned > 0", "false"),
+    "findings are remembered with an older node": (
+        "alerts/notifier.c", "&& inputs->knows_worse", ""),
+    "a repeat floods the journal": (
+        "alerts/worse.c", "worse->journal->at, WORSE_REPEAT_USEC", "worse->journal->at, 0"),
+    "a repeat floods the desktops": (
+        "alerts/worse.c", "worse->desktop->at, WORSE_REPEAT_USEC", "worse->desktop->at, 0"),
     "silence waits like a finding": (
         "alerts/waits.c", "&& !server_is_silent(holds->value, check->id)", ""),
     "a dead server is up until its deadline": (

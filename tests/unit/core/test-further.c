@@ -70,9 +70,11 @@ static void test_once_an_hour(void) {
         assert_run(SECOND_UNIT "; " UNIT, MINUTE, "STILL DOWN host");
         assert_last_says(SECOND_UNIT "; " UNIT);
         assert_last_says(FURTHER);
-        assert_run(DISK "; " SECOND_UNIT "; " UNIT, 58 * MINUTE, "");
+        assert_run(UNIT, 20 * MINUTE, "");
+        assert_run(DISK "; " UNIT, MINUTE, "STILL DOWN host"); /* it is no repeat */
+        assert_run(DISK "; " SECOND_UNIT "; " UNIT, 37 * MINUTE, "");
         assert_run(DISK "; " SECOND_UNIT, 2 * MINUTE, "STILL DOWN host");
-        assert_last_says(DISK "; " SECOND_UNIT);
+        assert_last_says(SECOND_UNIT "; " DISK);
         assert_run(DISK "; " SECOND_UNIT, 2 * HOUR, "");
         assert_run("", MINUTE, "RECOVERED host");
         cluster_end();
@@ -81,9 +83,9 @@ static void test_once_an_hour(void) {
 static void test_findings_that_go_away(void) {
         begin(1);
         assert_run(SECOND_UNIT "; " UNIT, MINUTE, "STILL DOWN host");
-        assert_run(DISK "; " SECOND_UNIT "; " UNIT, 10 * MINUTE, "");
-        assert_run(SECOND_UNIT "; " UNIT, 2 * HOUR, ""); /* it did not last until the hour was over */
-        assert_run(UNIT, 2 * HOUR, "");
+        assert_run(UNIT, 10 * MINUTE, "");
+        assert_run(SECOND_UNIT "; " UNIT, 10 * MINUTE, "");
+        assert_run(UNIT, 2 * HOUR, ""); /* the repeat did not last until the hour was over */
         assert_run(SECOND_UNIT "; " UNIT, MINUTE, "STILL DOWN host"); /* it has failed again */
         cluster_end();
 }
@@ -132,8 +134,9 @@ static void test_absent_cluster_is_no_silence(void) {
 
 static void test_failover(void) {
         begin(3);
-        assert_run(SECOND_UNIT "; " UNIT, MINUTE, "STILL DOWN host");
-        assert_run(DISK "; " SECOND_UNIT "; " UNIT, MINUTE, "");
+        assert_run(DISK "; " UNIT, MINUTE, "STILL DOWN host");
+        assert_run(UNIT, 30 * SEC, "");
+        assert_run(DISK "; " UNIT, 30 * SEC, "");
         for (unsigned i = 0; i < 3; i++) {
                 host_stop(i);
                 cluster_play(20 * SEC);
@@ -166,7 +169,9 @@ static void test_levels_and_acknowledgement(void) {
                         cluster_now().realtime + 24 * HOUR);
         assert_done(cluster_change(CHANGE_ACKNOWLEDGE, "", NULL, ack));
         (void) run(found, 10 * MINUTE);
-        assert_run(SECOND_UNIT "; " DISK "; " UNIT, 2 * HOUR, "STILL DOWN host"); /* only the first level */
+        assert_run(UNIT, 10 * MINUTE, "");
+        assert_run(DISK "; " UNIT, 2 * HOUR, "STILL DOWN host"); /* covered, so only the first level */
+        assert_run(SECOND_UNIT "; " DISK "; " UNIT, 2 * HOUR, "STILL DOWN host; STILL DOWN host");
         cluster_end();
 }
 

@@ -5,6 +5,7 @@
 
 #include <string.h>
 
+#include "alerts/due.h"
 #include "archives.h"
 #include "base/text.h"
 #include "model/beat.h"
@@ -222,7 +223,7 @@ static void test_return_with_a_new_finding(void) {
         assert_run(DISK, 20, ALL_DOWN);
         (void) run(UNIT "; " DISK, 20); /* each alert has had its message of the hour */
         assert_run(SILENT, 12, "11 STILL DOWN host");
-        assert_run("/srv gives errors; " DISK, 10, "1 STILL DOWN host");
+        assert_run("/srv gives errors; " DISK, 10, "1 STILL DOWN host; 5 STILL DOWN host");
         assert_last_says("/srv gives errors");
         end();
 }
@@ -322,6 +323,162 @@ static void test_findings_after_a_planned_reboot(void) {
         end();
 }
 
+/* ---- it gets worse ---- */
+
+#define ALL_FURTHER "1 STILL DOWN host; 5 STILL DOWN host; 15 STILL DOWN host"
+#define ESCALATES "1 STILL DOWN host; 5 STILL DOWN host; 15 DOWN host"
+#define DATABASE "postgresql.service: signal 9"
+
+static const Incident *incident(void) {
+        return value_incident(cluster_value(), "host");
+}
+
+static void acknowledge_findings(const char *findings) {
+        acknowledge();
+        (void) run(findings, 1);
+}
+
+static bool is_due_on_desktops(void) {
+        const usec_t now = cluster_now().realtime;
+        _cleanup_(holds_freep) Holds *holds =
+                        holds_new(cluster_value(), &rule_timing_default, /* master= */ NULL, now);
+        _cleanup_(outage_info_freep) OutageInfo *outage =
+                        due_describe(holds, value_check(cluster_value(), "host"));
+
+        return outage->due_at > 0 && outage->due_at <= now;
+}
+
+/* As run(), but returns the minutes in which the journal and the desktops get news. */
+static const char *run_news(const char *findings, unsigned minutes) {
+        static char story[512];
+        g_autoptr(GString) text = g_string_new(NULL);
+
+        for (unsigned minute = 0; minute < minutes; minute++) {
+                const usec_t logged = incident()->worse->journal->at, shown = incident_worse_at(incident());
+
+                (void) run(minute % 10 == 0 ? findings : SILENT, 1);
+                if (incident()->worse->journal->at != logged)
+                        g_string_append_printf(text, "%u journal ", minute);
+                if (incident_worse_at(incident()) != shown)
+                        g_string_append_printf(text, "%u desktop ", minute);
+        }
+        (void) g_strlcpy(story, text->str, sizeof story);
+        return g_strchomp(story);
+}
+
+#define assert_news(findings, minutes, expected) g_assert_cmpstr(run_news(findings, minutes), ==, expected)
+
+static void test_uncovered_finding_escalates(void) {
+        begin_acknowledged(1);
+        assert_run(UNIT "; " DISK, 4, "1 STILL DOWN host");
+        g_assert_cmpuint(incident_acknowledged_until(incident()), ==, 0);
+        assert_run(DISK, 30, "");
+        g_assert_cmpuint(incident_acknowledged_until(incident()), >, 0);
+        assert_run(DATABASE "; " DISK, 30, ESCALATES);
+        assert_last_says(DATABASE);
+        g_assert_null(strstr(((const Message *) cluster.mails->pdata[cluster.mails->len - 1])->body,
+                        "acknowledged"));
+        end();
+}
+
+static void test_covered_findings_return(void) {
+        begin_acknowledged(1);
+        assert_run(UNIT, 2, "1 STILL DOWN host");
+        acknowledge_findings(UNIT);
+        assert_run(DISK, 27, "1 STILL DOWN host");
+        assert_run(UNIT, 40, "31 STILL DOWN host");
+        g_assert_false(is_due_on_desktops());
+        end();
+}
+
+static void test_ended_acknowledgement_covers_nothing(void) {
+        begin_acknowledged(1);
+        assert_done(cluster_change(CHANGE_ACKNOWLEDGE, "", NULL, "{'all':true}"));
+        (void) run(UNIT, 2);
+        acknowledge_findings(UNIT);
+        assert_run(DISK "; " UNIT, 20, ESCALATES);
+        end();
+}
+
+static void test_numbered_findings(void) {
+        begin_acknowledged(1);
+        assert_run("/data1 is full", 20, ESCALATES);
+        acknowledge_findings("/data1 is full");
+        assert_run("/data2 is full", 20, ALL_FURTHER);
+        assert_run("/data3 is full", 20, ALL_FURTHER);
+        assert_run("/data4 is full", 20, "");
+        assert_run("/data5 is full", 60, "21 STILL DOWN host");
+        end();
+}
+
+static void test_short_findings_add_up(void) {
+        begin_acknowledged(1);
+        assert_run(UNIT, 1, "");
+        assert_run(DATABASE, 1, "0 STILL DOWN host");
+        end();
+}
+
+static void test_finding_in_a_window(void) {
+        begin_acknowledged(1);
+        assert_done(cluster_change(CHANGE_ADD, "window", NULL, "{'all':true,'duration':'30m'}"));
+        cluster_play(15 * SEC);
+        assert_news(DATABASE "; " DISK, 30, "0 journal");
+        assert_run(DATABASE "; " DISK, 20, ESCALATES);
+        g_assert_true(is_due_on_desktops());
+        end();
+}
+
+static void test_finding_and_failover(void) {
+        begin_acknowledged(3);
+        assert_run(DATABASE "; " DISK, 2, "1 STILL DOWN host");
+        for (unsigned i = 0; i < 3; i++) {
+                restart(i, 10 * SEC);
+                assert_mails(10 * SEC, "");
+        }
+        assert_run(DATABASE "; " DISK, 14, "2 STILL DOWN host; 12 DOWN host");
+        end();
+}
+
+static void test_acknowledged_before_the_upgrade(void) {
+        begin(3);
+        host_pose_as(2, LEVEL_EIGHTH_RELEASE);
+        assert_run(DISK, 10, "1 DOWN host; 5 DOWN host");
+        acknowledge_findings(DISK);
+        g_assert_null(incident()->worse);
+        host_pose_as(2, LEVEL_NINTH_RELEASE);
+        assert_run(UNIT "; " DISK, 20, "1 STILL DOWN host");
+        acknowledge_findings(UNIT "; " DISK);
+        assert_run(DATABASE "; " DISK, 20, ESCALATES);
+        end();
+}
+
+static void test_news(void) {
+        begin(1);
+        assert_run(DISK, 20, ALL_DOWN);
+        assert_news(UNIT "; " DISK, 1, "0 journal");
+        assert_news(DISK, 9, "");
+        assert_news(UNIT "; " DISK, 10, "1 desktop");
+        assert_news(DATABASE "; " DISK, 10, "0 journal 1 desktop");
+        assert_news(UNIT "; " DISK, 60, "50 journal 51 desktop");
+        report(UNIT "; " DISK);
+        cluster_play(30 * SEC);
+        assert_news(SILENT, 60, "19 journal 20 desktop");
+        assert_news(DISK, 10, "");
+        end();
+}
+
+static void test_desktops_behind_an_acknowledgement(void) {
+        begin_acknowledged(1);
+        assert_news(UNIT "; " DISK, 1, "0 journal");
+        g_assert_false(is_due_on_desktops());
+        assert_news(UNIT "; " DISK, 1, "0 desktop");
+        g_assert_true(is_due_on_desktops());
+        assert_news(DISK, 5, "");
+        assert_news(UNIT "; " DISK, 5, "");
+        g_assert_false(is_due_on_desktops());
+        end();
+}
+
 /* ---- dependents ---- */
 
 static void begin_with_site(void) {
@@ -392,6 +549,18 @@ int main(int argc, char **argv) {
         g_test_add_func("/servers/window-is-slightly-overrun", test_window_is_slightly_overrun);
         g_test_add_func("/servers/window-ends-before-the-deadline", test_window_ends_before_the_deadline);
         g_test_add_func("/servers/findings-after-a-planned-reboot", test_findings_after_a_planned_reboot);
+        g_test_add_func("/servers/uncovered-finding-escalates", test_uncovered_finding_escalates);
+        g_test_add_func("/servers/covered-findings-return", test_covered_findings_return);
+        g_test_add_func("/servers/ended-acknowledgement-covers-nothing",
+                        test_ended_acknowledgement_covers_nothing);
+        g_test_add_func("/servers/numbered-findings", test_numbered_findings);
+        g_test_add_func("/servers/short-findings-add-up", test_short_findings_add_up);
+        g_test_add_func("/servers/finding-in-a-window", test_finding_in_a_window);
+        g_test_add_func("/servers/finding-and-failover", test_finding_and_failover);
+        g_test_add_func("/servers/acknowledged-before-the-upgrade", test_acknowledged_before_the_upgrade);
+        g_test_add_func("/servers/news", test_news);
+        g_test_add_func("/servers/desktops-behind-an-acknowledgement",
+                        test_desktops_behind_an_acknowledgement);
         g_test_add_func("/servers/findings-hold-no-dependent", test_findings_hold_no_dependent);
         g_test_add_func("/servers/findings-excuse-no-brief-failure", test_findings_excuse_no_brief_failure);
         g_test_add_func("/servers/silence-holds-dependents", test_silence_holds_dependents);
