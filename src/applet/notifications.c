@@ -29,6 +29,7 @@ typedef struct Entry {
         usec_t due_usec;        /* for `wanted` */
         usec_t same_until_usec; /* an outage that begins later is another one; the cluster's time */
         char *episode;          /* Row.episode, which says it better */
+        usec_t worse_usec;      /* the last Row.worse_usec that was not 0 */
         Phase shown;            /* never PHASE_SAME */
         bool awaits_up;         /* it was reported down, and not yet up */
         char *id;
@@ -239,11 +240,13 @@ static void remember_title(Entry *entry, const Row *row) {
 }
 
 /* The check was renamed, or a server has changed between findings and silence. It has neither for a moment
- * before it comes up. */
+ * before it comes up. A daemon with Row.worse_usec says itself when a silence is due. */
 static bool is_title_outdated(const Entry *entry, const Row *row) {
         if (!g_str_equal(entry->name, row->name))
                 return true;
-        return entry->says_problem ? row->outage == OUTAGE_SILENT : row->outage == OUTAGE_FINDINGS;
+        if (entry->says_problem)
+                return row->outage == OUTAGE_SILENT && row->worse_usec == 0;
+        return row->outage == OUTAGE_FINDINGS;
 }
 
 /* ---- the notifications of many checks ---- */
@@ -374,6 +377,15 @@ static bool is_another_outage(Entry *entry, const Row *row, Phase phase) {
         return before && row->episode ? !g_str_equal(before, row->episode) : row->since_usec > limit_usec;
 }
 
+static bool has_got_worse(Entry *entry, const Row *row, Phase phase) {
+        const usec_t before = entry->worse_usec;
+
+        if (phase != PHASE_DOWN || row->worse_usec == 0)
+                return false;
+        entry->worse_usec = row->worse_usec;
+        return before > 0 && before != row->worse_usec;
+}
+
 /* Notes the phase. Returns false if the entry is no longer needed. */
 static bool observe(Notifications *notifications, Entry *entry, const Row *row) {
         const Phase phase = row ? phase_of(row) : PHASE_NOTHING;
@@ -381,14 +393,16 @@ static bool observe(Notifications *notifications, Entry *entry, const Row *row) 
         const bool awaits_cause = phase == PHASE_DOWN && row->has_dependencies && !row->episode;
         const usec_t wait = awaits_cause ? NOTIFICATIONS_DEPENDENT_USEC : NOTIFICATIONS_SETTLE_USEC;
         const bool is_another = row && is_another_outage(entry, row, phase);
+        const bool is_worse = row && has_got_worse(entry, row, phase);
+        const bool is_news = is_another || is_worse;
 
-        if (phase != entry->wanted || is_another)
+        if (phase != entry->wanted || is_news)
                 entry->due_usec = notifications->now_usec + (notifications->has_started ? wait : 0);
         entry->wanted = phase;
         if (!row || row->state == ROW_DISABLED)
                 entry->awaits_up = false;
-        if (phase == PHASE_NOTHING || is_another || (phase == PHASE_DOWN && entry->shown == PHASE_UP)) {
-                if (is_another && is_in_down(notifications, entry) &&
+        if (phase == PHASE_NOTHING || is_news || (phase == PHASE_DOWN && entry->shown == PHASE_UP)) {
+                if (is_news && is_in_down(notifications, entry) &&
                                 notifications->down.members) /* the same names need a new banner */
                         *notifications->down.members = '\0';
                 slots_remove(notifications->slots, entry->id);

@@ -121,6 +121,7 @@ RowChange row_update(Row *row, const CheckInfo *check, usec_t now_realtime) {
         row->stale_since_usec = check->stale_since;
         row->unstable_since_usec = unstable_since;
         row->unstable_until_usec = check->unstable_until;
+        row->worse_usec = check->worse_at;
         row->has_dependencies = check->check.depends_on && *check->check.depends_on;
         row->is_hidden = is_hidden;
 

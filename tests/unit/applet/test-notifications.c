@@ -258,6 +258,35 @@ static void test_incident_keeps_delays_and_holds(void) {
         g_assert_cmpstr(w.body, ==, "c1 is down: slow. c0 is down");
 }
 
+static void test_server_gets_worse(void) {
+        Reason *reason = reason_copy(&(Reason){ .kind = REASON_SERVER_FINDINGS, .votes = 1 });
+        _world_ w;
+
+        world_up(&w);
+        check(&w, 0)->state = CHECK_DOWN;
+        check(&w, 0)->reasons = object_list_new(&reason_type);
+        g_ptr_array_add(check(&w, 0)->reasons, reason);
+        AFTER(&w, SETTLE, "c0 has a problem");
+        check(&w, 0)->worse_at = 1; /* the last node was upgraded */
+        AFTER(&w, USEC_PER_MINUTE, "c0 has a problem");
+        g_assert_cmpuint(w.n_banners, ==, 1);
+
+        check(&w, 0)->worse_at++;
+        AFTER(&w, USEC_PER_MINUTE, "c0 has a problem");
+        g_assert_cmpuint(w.n_banners, ==, 2);
+        g_assert_cmpuint(w.n_acknowledged, ==, 1);
+
+        reason->kind = REASON_SERVER_LATE; /* its delay runs */
+        AFTER(&w, USEC_PER_MINUTE, "c0 has a problem");
+        check(&w, 0)->worse_at++;
+        AFTER(&w, USEC_PER_MINUTE, "c0 is not reporting");
+        g_assert_cmpuint(w.n_banners, ==, 3);
+
+        hold(&w, 0, HOLD_MAINTENANCE);
+        check(&w, 0)->worse_at++;
+        AFTER(&w, USEC_PER_MINUTE, "");
+}
+
 static void test_down_and_up(void) {
         _world_ w;
 
@@ -862,5 +891,6 @@ int main(int argc, char *argv[]) {
         g_test_add_func("/notifications/new-outage-after-sleep", test_new_outage_after_sleep);
         g_test_add_func("/notifications/dependency-holds-for-an-hour", test_dependency_holds_for_an_hour);
         g_test_add_func("/notifications/server", test_server);
+        g_test_add_func("/notifications/server-gets-worse", test_server_gets_worse);
         return g_test_run();
 }
