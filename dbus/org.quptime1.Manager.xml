@@ -1418,6 +1418,21 @@
     </signal>
 
     <!--
+      CheckWorsened: A server that is down has a further failure. No delay or hold applies to this signal.
+      A finding that returns causes it at most once an hour.
+      - cause: "finding" or "silence"
+      - when: the time at which the master noted it
+      - detail: the further findings, or the missed report
+    -->
+    <signal name="CheckWorsened">
+      <arg type="s" name="check_id"/>
+      <arg type="s" name="name"/>
+      <arg type="s" name="cause"/>
+      <arg type="s" name="when"/>
+      <arg type="s" name="detail"/>
+    </signal>
+
+    <!--
       AlertDelivered: An attempt to notify one recipient succeeded or failed.
       - alert, check: the names of the alert and the check
       - event: "DOWN", "RECOVERED", "REMINDER" or another message of quptime-notifications(7). A notification about

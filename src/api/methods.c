@@ -133,6 +133,7 @@ const Method methods[] = {
 const Signal signals[] = {
         { "CheckStateChanged", "s check_id, s name, s from, s to, s when, s detail" },
         { "CheckStabilityChanged", "s check_id, s name, s from, s to, s when, s detail" },
+        { "CheckWorsened", "s check_id, s name, s cause, s when, s detail" },
         { "AlertDelivered", "s notification_id, s alert, s check, s event, s recipient, s result, s answer" },
         { "NoteChanged", "s id, s thread, s status, s title, s text" },
         {}

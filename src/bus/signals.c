@@ -205,6 +205,13 @@ static void on_stability(
         add_signal(bus, "CheckStabilityChanged", arguments);
 }
 
+static void on_worse(void *userdata, const Check *check, const char *cause, usec_t at, const char *detail) {
+        g_autofree char *when = usec_to_rfc3339(at, /* without_fraction= */ false);
+        const char *const arguments[] = { check->id, check->name ?: "", cause, when, detail, NULL };
+
+        add_signal(userdata, "CheckWorsened", arguments);
+}
+
 static void on_delivery(
                 void *userdata, const Notice *notice, const NoticeItem *item, const Recipient *recipient) {
         const Check *check = item->transition->check;
@@ -239,6 +246,7 @@ static const ManagerObserver observer = {
         .object_changed = on_object_changed,
         .transition = on_transition,
         .stability = on_stability,
+        .worse = on_worse,
         .delivery = on_delivery,
         .note = on_note,
         .overview = make_overview,

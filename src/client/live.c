@@ -543,6 +543,14 @@ static void on_transition(Live *live, sd_bus_message *message,
                 notify(live->userdata, &t);
 }
 
+static void on_worse(Live *live, sd_bus_message *message) {
+        ClientWorse w;
+
+        if (live->observer->worse && sd_bus_message_read(message, "sssss", &w.check_id, &w.check, &w.cause,
+                                                     &w.when, &w.detail) >= 0)
+                live->observer->worse(live->userdata, &w);
+}
+
 static void on_delivery(Live *live, sd_bus_message *message) {
         ClientDelivery d;
 
@@ -584,6 +592,8 @@ static int on_signal(sd_bus_message *message, void *userdata, sd_bus_error *rete
                 on_transition(live, message, live->observer->transition);
         else if (sd_bus_message_is_signal(message, BUS_INTERFACE_MANAGER, "CheckStabilityChanged"))
                 on_transition(live, message, live->observer->stability);
+        else if (sd_bus_message_is_signal(message, BUS_INTERFACE_MANAGER, "CheckWorsened"))
+                on_worse(live, message);
         else if (sd_bus_message_is_signal(message, BUS_INTERFACE_MANAGER, "AlertDelivered"))
                 on_delivery(live, message);
         if (!live->observer->node_only && !live->observer->on_demand && outdates_copy(live, message))

@@ -10,6 +10,7 @@
 #include "cluster/voters.h"
 #include "config/merge.h"
 #include "core/core.h"
+#include "effects/worse-news.h"
 #include "loop/journal.h"
 
 /* A commit can cause ten thousand entries, which would block the loop. */
@@ -417,6 +418,10 @@ static void announce(LocalNode *local, const ClusterEvent *event, const Value *b
         case CLUSTER_OBSERVED:
                 local->observer->object_changed(local->observer_userdata, RECORD_CHECK, event->id);
                 break;
+        case CLUSTER_WORSE:
+        case CLUSTER_WORSE_AT:
+                worse_news_announce(local, event, after);
+                break;
         case CLUSTER_TRANSITION:
                 announce_transition(local, after, event->old, event->new);
                 break;
@@ -454,6 +459,9 @@ static void log_event(LocalNode *local, const ClusterEvent *event, const Value *
                 break;
         case CLUSTER_ACKNOWLEDGED:
                 log_acknowledgement(after, event->new);
+                break;
+        case CLUSTER_WORSE:
+                worse_news_log(event, after);
                 break;
         case CLUSTER_INVITED:
                 log_invitation(event->new);

@@ -20,4 +20,5 @@ room_sources = files(
         'test-messages.c',
         'watched-file.c',
         'window-timer.c',
+        'worse-news.c',
 )

@@ -43,6 +43,7 @@ static const struct {
         [EVENT_MAINTENANCE] = { "2f1c6f0c3b5d4c1ea3a4a7b0cf1e7a60", LOG_NOTICE },
         [EVENT_ACKNOWLEDGED] = { "2f1c6f0c3b5d4c1ea3a4a7b0cf1e7a61", LOG_NOTICE },
         [EVENT_TRANSITION] = { "2f1c6f0c3b5d4c1ea3a4a7b0cf1e7a11", LOG_NOTICE },
+        [EVENT_WORSE] = { "2f1c6f0c3b5d4c1ea3a4a7b0cf1e7a64", LOG_WARNING },
         [EVENT_UNSTABLE] = { "2f1c6f0c3b5d4c1ea3a4a7b0cf1e7a62", LOG_WARNING },
         [EVENT_UNSTABLE_ENDED] = { "2f1c6f0c3b5d4c1ea3a4a7b0cf1e7a63", LOG_NOTICE },
         [EVENT_MISSED] = { "2f1c6f0c3b5d4c1ea3a4a7b0cf1e7a24", LOG_NOTICE },

@@ -33,6 +33,7 @@ typedef enum Event {
         EVENT_MAINTENANCE,
         EVENT_ACKNOWLEDGED,
         EVENT_TRANSITION,
+        EVENT_WORSE,
         EVENT_UNSTABLE, /* a check got that mark */
         EVENT_UNSTABLE_ENDED,
         EVENT_MISSED, /* summary after this node was offline */

@@ -24,6 +24,8 @@ typedef struct ManagerObserver {
         /* The mark "unstable" began, ended or has another phase. detail may be NULL. */
         void (*stability)(void *userdata, const Check *check, Instability from, Instability to,
                         const char *detail);
+        /* A server that is down has a further failure. cause: "finding" or "silence". */
+        void (*worse)(void *userdata, const Check *check, const char *cause, usec_t at, const char *detail);
         void (*delivery)(void *userdata, const Notice *notice, const NoticeItem *item,
                         const Recipient *recipient);
         void (*note)(void *userdata, const StatusNote *note); /* it was added, replaced or withdrawn */

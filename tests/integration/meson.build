@@ -65,6 +65,7 @@ foreach t : [
         'redirects',
         'signals',
         'unstable',
+        'worse',
 ] + (curl_tls == 'openssl' ? ['tls_groups'] : [])
         test(
                 t,

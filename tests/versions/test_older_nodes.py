@@ -2,8 +2,11 @@
 """Real daemons of earlier releases in a cluster with this one. The findings of a server beyond its short sentence
 stand for all new facts."""
 
+import json
+
 import released
 from harness import Cluster, Node, main, wait_for
+from offers import MANAGER, busctl
 
 N_FINDINGS = 20
 LAST_FINDING = f"worker-{N_FINDINGS - 1}.service"
@@ -92,6 +95,58 @@ def test_a_node_joins():
         restart(new, "1.3.0")
         new.quctl("join", token, "--outbound-only")
         await_agreement(first, new)
+
+
+def test_acknowledgements_with_1_4_0():
+    def report(*units):
+        findings = "; ".join(f"{unit}.service: timeout" for unit in units)
+        wait_for("a master", lambda: node.status()["master"])
+        busctl(node, "call", *MANAGER, "Beat", "sa{sv}", "server", 3, "fail", "b", "true", "findings", "b", "true",
+               "message", "s", findings)
+        wait_for("the outage", lambda: node.check_state("server")["state"] == "down")
+
+    def is_acknowledged_with(*units):
+        report(*units)
+        wait_for("the entry", lambda: f"server got worse: {units[0]}.service" in node.text())
+        return is_acknowledged(node)
+
+    def is_acknowledged(at):
+        return any(hold["kind"] == "acknowledged" for hold in shown(at)["holds"])
+
+    def shown(at):
+        return json.loads(at.quctl("--json=short", "check", "list", "server").stdout)[0]
+
+    with Cluster(1) as cluster:
+        node = cluster.nodes[0]
+        node.programs = released.programs("1.4.0")
+        cluster.up()
+        node.quctl("check", "add", "beat", "server", "--for-server")
+        report("logrotate")
+        node.quctl("ack", "server")
+
+        restart(node, None)
+        wait_for("the new fact", lambda: shown(node)["worse_at"])
+        assert is_acknowledged_with("cron", "logrotate")
+        node.quctl("ack", "server")
+
+        restart(node, "1.4.0")  # it keeps what is covered
+        report("logrotate")
+        restart(node, None)
+        assert not is_acknowledged_with("postgresql", "logrotate")
+
+        restart(node, "1.4.0")  # its own acknowledgement covers everything
+        report("logrotate")
+        node.quctl("ack", "server")
+        restart(node, None)
+        assert is_acknowledged_with("nginx", "logrotate")
+
+        old = Node(cluster.base, "old")
+        cluster.nodes.append(old)
+        restart(old, "1.4.0")
+        old.init(cluster.secret)
+        old.quctl("join", node.quctl("--quiet", "node", "invite").stdout.strip())
+        await_agreement(node, old)
+        assert is_acknowledged(old)
 
 
 if __name__ == "__main__":

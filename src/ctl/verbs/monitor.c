@@ -139,6 +139,28 @@ static void on_stability(void *userdata, const ClientTransition *t) {
         print_check_event(userdata, "stability", t, print_stability);
 }
 
+static void on_worse(void *userdata, const ClientWorse *w) {
+        const Monitor *monitor = userdata;
+        g_autofree char *time = NULL;
+        usec_t when;
+
+        if (!is_wanted(monitor, w->check_id, NULL) || usec_from_rfc3339(w->when, &when) < 0)
+                return;
+        time = time_text(monitor, when);
+        if (monitor->context->json != JSON_OFF) {
+                g_autofree char *json = client_arguments("check_id", w->check_id, "check", w->check, "cause",
+                                w->cause, "detail", w->detail, NULL);
+                g_autofree char *members = members_of(json);
+
+                print_json(time, "worse", members);
+        } else {
+                g_autofree char *words = g_strconcat(w->check, ": ", NULL);
+
+                print_text(time, "worse", words, COLOR_BAD, w->cause, w->detail);
+        }
+        printed(monitor);
+}
+
 static void on_delivery(void *userdata, const ClientDelivery *d) {
         const Monitor *monitor = userdata;
         g_autofree char *time = now_text(monitor);
@@ -266,6 +288,7 @@ static const ClientObserver observer = {
         .changed = on_changed,
         .transition = on_transition,
         .stability = on_stability,
+        .worse = on_worse,
         .delivery = on_delivery,
 };
 
@@ -310,6 +333,7 @@ const Verb verb_monitor = {
         .help = "Show events as they happen",
         .more = "Events are notifications, and changes of state, stability, master, quorum or "
                 "configuration.\n"
+                "A further failure of a server that is down is an event too.\n"
                 "If you name checks, only their events are shown. Press Ctrl-C to stop.\n",
         .listed_by = "ListChecks",
         .run = run_monitor,
