@@ -94,33 +94,28 @@ find_own_unit() {
         cgroup=$(sed -nE 's/^[0-9]+:(name=systemd)?:(.*\.(service|scope))(\/.*)?$/\2/p' /proc/self/cgroup)
         unit=${cgroup##*/} manager=--system unit_properties=
         ! contains "$cgroup" "/user@$beat_uid.service/" || manager=--user
-        ! is_in_service || unit_properties=$(ask_systemd systemctl show -p MainPID -p KillMode "$unit" | tr '\n' ' ')
+        [ -n "$unit" ] || return 0
+        unit_properties=$(ask_systemd systemctl show -p MainPID,KillMode,ActiveState "$unit" | tr '\n' ' ')
 } </dev/null 2>/dev/null
-
-is_in_service() {
-        case $unit in
-        '') [ -n "${INVOCATION_ID:-}" ] ;;
-        *) [ "${unit##*.}" = service ] ;;
-        esac
-}
 
 is_main_process() {
         [ $$ = 1 ] || has_word "$unit_properties" "MainPID=$$"
 }
 
-# The end of a service or container kills its background processes. But cron and a desktop's terminal are services
-# that outlast the job.
-would_background_be_killed() {
-        ! is_main_process || return 0
-        is_in_service && [ -n "${INVOCATION_ID:-}" ] && [ ! -t 0 ] && ! has_word "$unit_properties" KillMode=process
+# cron and a desktop's terminal are services too, but they outlast the job.
+is_command_of_service() {
+        [ -n "${INVOCATION_ID:-}" ] && [ "${unit##*.}" != scope ] && [ ! -t 0 ]
+}
+
+# The end of a service or container kills its background processes, and a unit that is being stopped waits for them.
+may_stay_in_background() {
+        ! is_main_process || return 1
+        ! has_word "$unit_properties" KillMode=process || return 0
+        ! is_command_of_service && ! has_word "$unit_properties" ActiveState=deactivating
 }
 
 start_retries() {
-        if ! is_in_service && ! is_main_process; then
-                retry_apart retry_in_background || { may_start_unit && retry_apart retry_in_unit; }
-        elif ! { may_start_unit && retry_apart retry_in_unit; }; then
-                ! would_background_be_killed && retry_apart retry_in_background
-        fi
+        { may_start_unit && retry_apart retry_in_unit; } || { may_stay_in_background && retry_apart retry_in_background; }
 }
 
 arrange_retries() {

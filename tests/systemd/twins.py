@@ -246,6 +246,15 @@ def another_process_of_a_user_gives_up():
     assert site.await_end() == "success exited 0" and "Giving up" in site.read("log"), site.read("log")
 
 
+def the_stopped_session_of_a_user():
+    site = Site("refuse")
+    process = subprocess.Popen(f"exec systemd-run --quiet --scope --uid nobody --unit {site.unit} {site.wrapper} "
+                               f"sh -c 'echo $$ >{site.dir}/ready; exec sleep 999'", shell=True, stderr=subprocess.PIPE)
+    await_job(site)
+    sh(f"systemctl stop {site.unit}.scope")
+    assert b"Giving up" in process.communicate()[1]
+
+
 def the_cron_job_of_a_user():
     site = Site("refuse")
     site.start_by_cron(f"sh -c '{site.wrapper} false; echo $? >{site.dir}/status'", "nobody")
