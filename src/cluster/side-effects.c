@@ -581,7 +581,10 @@ static void compare_receiver(Comparison *c, const Peer *removed) {
                 if (beat && beat_has_details(beat) && g_strcmp0(beat->node_id, removed->node_id) == 0)
                         g_ptr_array_add(stranded, g_strdup(name_of(check)));
         }
-        say_list(c, subject, "took the last beats of these checks, which now need another node:", stranded);
+        say_list(c, subject,
+                        "took the last beats of these checks. If their hosts have learned no other node, "
+                        "give them the lines of \"quctl check urls NAME\":",
+                        stranded);
 }
 
 static void compare_receivers(Comparison *c) {

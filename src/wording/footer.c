@@ -98,7 +98,8 @@ static const char *advice_for_node(const NoticeItem *item) {
 static const char *advice_for_job(const GPtrArray *reasons) {
         FOREACH (const Reason, reason, reasons) {
                 if (reason->down > 0) /* the node that took its last beat */
-                        return "the job may have run; check its log, and let it report to each node";
+                        return "the job may have run; check its log, and let it report to each node\n"
+                               "for its URLs, run: quctl check urls NAME";
                 if (reason->lacks_first_beat)
                         return "no beat has arrived yet; check the job and its log\n"
                                "if this is a server, run there: quptime-beat host --test";

@@ -203,7 +203,7 @@ def test_a_job_follows_the_cluster():
         with serving(first, first.address, port):
             report("released", RELEASED_SCRIPT)
             report("learned")
-        assert "need another node: job\n" in second.quctl("node", "remove", first.name).stderr
+        assert '"quctl check urls NAME": job\n' in second.quctl("node", "remove", first.name).stderr
         wait_for("the new master", lambda: second.status()["master"] == second.node_id)
         with serving(second, second.address, port):
             report("followed")

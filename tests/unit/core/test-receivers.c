@@ -96,6 +96,7 @@ static void test_other_node(void) {
         assert_mails(12 * MINUTE, "DOWN job");
         assert_last_says("within 15 min; node a took the last beat, and is away");
         assert_last_says("let it report to each node");
+        assert_last_says("quctl check urls");
         cluster_end();
 
         begin(3, 0x3); /* it is back before the deadline */
