@@ -130,7 +130,7 @@ arrange_retries() {
                 retry &
                 wait $!
         else
-                warn "$trouble Giving up, because this process cannot retry apart from its caller. $answers"
+                warn "$trouble Cannot retry without holding up the caller. $answers"
         fi
 }
 
@@ -141,7 +141,7 @@ report_end() {
         find_queue
         if ! enqueue_result "$output"; then
                 send_result "$status" "$run_id" "$output" ||
-                        warn "$trouble Giving up, because none of $queue_dirs is writable. $answers"
+                        warn "$trouble Cannot retry, because none of $queue_dirs is writable. $answers"
                 rm -rf "$beat_dir"
                 return
         fi

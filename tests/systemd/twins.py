@@ -243,7 +243,7 @@ def the_main_process_of_a_user_waits():
 def another_process_of_a_user_gives_up():
     site = Site("refuse")
     site.start_service(site.wrapper + "true", "User=nobody", is_pre=True)
-    assert site.await_end() == "success exited 0" and "Giving up" in site.read("log"), site.read("log")
+    assert site.await_end() == "success exited 0" and "Cannot retry" in site.read("log"), site.read("log")
 
 
 def the_stopped_session_of_a_user():
@@ -252,7 +252,7 @@ def the_stopped_session_of_a_user():
                                f"sh -c 'echo $$ >{site.dir}/ready; exec sleep 999'", shell=True, stderr=subprocess.PIPE)
     await_job(site)
     sh(f"systemctl stop {site.unit}.scope")
-    assert b"Giving up" in process.communicate()[1]
+    assert b"Cannot retry" in process.communicate()[1]
 
 
 def the_cron_job_of_a_user():

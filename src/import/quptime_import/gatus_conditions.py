@@ -274,7 +274,7 @@ class Conditions:
         elif self.limit_ms and self.kind != "icmp":
             self.check["slower_than"] = duration(self.limit_ms / 1000)
             if self.limit_ms < timeout * 1000:
-                self.result.note_for_all("with [RESPONSE_TIME], a slow site counts as down; to tell it from a dead one, "
+                self.result.note_for_all("with [RESPONSE_TIME], a slow site is down; to tell it from a dead one, "
                                          "move slower_than to a second check, as in quptime-checks(7)")
         elif 0 < self.limit_ms < timeout * 1000:
             self.append("conditions", f"rtt < {duration(self.limit_ms / 1000)}")

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
-"""The signals of a job, and the results that no node takes at once. tests/systemd/test_twins.py has the real systemd."""
+"""The signals of a job, and the results that no node takes at once. tests/systemd/test_twins.py adds systemd."""
 
 import fcntl
 import functools
@@ -67,7 +67,7 @@ def test_a_descriptor_that_dash_cannot_close():
         hold_retries(server)
         (server.bin / "bash").symlink_to("sh")
         high = fcntl.fcntl(null, fcntl.F_DUPFD, 200)
-        assert b"Giving up" in server.run("false", pass_fds=[high])[2] and not server.processes()
+        assert b"Cannot retry" in server.run("false", pass_fds=[high])[2] and not server.processes()
         os.close(high)
         assert b"Retrying" in server.run("false")[2]
 
