@@ -406,7 +406,7 @@ static bool observe(Notifications *notifications, Entry *entry, const Row *row) 
                                 notifications->down.members) /* the same names need a new banner */
                         *notifications->down.members = '\0';
                 slots_remove(notifications->slots, entry->id);
-                entry->has_news |= entry->shown != PHASE_NOTHING;
+                entry->has_news |= entry->shown == PHASE_DOWN;
                 entry->shown = PHASE_NOTHING;
         }
         return phase == PHASE_DOWN || entry->awaits_up || slots_have(notifications->slots, entry->id);

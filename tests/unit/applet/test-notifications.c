@@ -245,6 +245,28 @@ static void test_incident(void) {
         AFTER(&w, SETTLE, "3 checks are up again");
 }
 
+static void test_incident_returns_and_gets_worse(void) {
+        _world_ w;
+
+        begin_incident(&w, 2, 0);
+        AFTER(&w, USEC_PER_MINUTE, "2 checks are down");
+        check(&w, 0)->state = check(&w, 1)->state = CHECK_UP;
+        AFTER(&w, USEC_PER_MINUTE, "2 checks are up again");
+
+        set_outage(&w, 0, "2", USEC_PER_DAY);
+        set_outage(&w, 1, "2", USEC_PER_DAY + USEC_PER_MINUTE);
+        check(&w, 1)->worse_at = 1;
+        for (unsigned i = 0; i < 2; i++, w.now_realtime += USEC_PER_MINUTE)
+                AFTER(&w, USEC_PER_MINUTE, "2 checks are down");
+        g_assert_cmpuint(w.n_banners, ==, 3);
+
+        check(&w, 1)->worse_at++;
+        check(&w, 1)->detail = g_strdup("/var is full");
+        AFTER(&w, USEC_PER_MINUTE, "2 checks are down");
+        g_assert_cmpuint(w.n_banners, ==, 4);
+        g_assert_cmpstr(w.body, ==, "c1 is down: /var is full. c0 is down");
+}
+
 static void test_incident_keeps_delays_and_holds(void) {
         _world_ w;
 
@@ -858,8 +880,9 @@ static void test_dependency_holds_for_an_hour(void) {
 
 int main(int argc, char *argv[]) {
         g_test_init(&argc, &argv, NULL);
-        g_test_add_func("/applet/notifications/incident", test_incident);
-        g_test_add_func("/applet/notifications/incident-keeps-delays-and-holds",
+        g_test_add_func("/notifications/incident", test_incident);
+        g_test_add_func("/notifications/incident-returns", test_incident_returns_and_gets_worse);
+        g_test_add_func("/notifications/incident-keeps-delays-and-holds",
                         test_incident_keeps_delays_and_holds);
         g_test_add_func("/notifications/down-and-up", test_down_and_up);
         g_test_add_func("/notifications/outages-at-the-start", test_outages_at_the_start);
