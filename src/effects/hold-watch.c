@@ -60,6 +60,9 @@ static GPtrArray *describe(Holds *holds, const Check *check) {
         else if (period)
                 add(&list, HOLD_AFTER_MAINTENANCE, period_label(holds->value, period),
                                 usec_add(period->end, holds->timing->grace), period->reason);
+        /* Scripts may look for "up (RECOVERED at", so an acknowledgement follows it. */
+        if (recovery > 0)
+                add(&list, HOLD_RECOVERING, /* name= */ NULL, recovery, /* reason= */ NULL);
         if (incident)
                 add(&list, HOLD_ACKNOWLEDGED, incident->ack_by, incident->ack_until, incident->ack_reason);
         if (found.hold.behind)
@@ -68,8 +71,6 @@ static GPtrArray *describe(Holds *holds, const Check *check) {
                 add(&list, HOLD_NO_ALERT, /* name= */ NULL, /* until= */ 0, /* reason= */ NULL);
         if (ladder_next(holds, check, &next))
                 add_copy(&list, &next);
-        if (recovery > 0)
-                add(&list, HOLD_RECOVERING, /* name= */ NULL, recovery, /* reason= */ NULL);
         return list;
 }
 

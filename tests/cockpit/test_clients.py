@@ -142,23 +142,25 @@ def play_a_server(clients):
     return {"web1": ("not reporting", ["acknowledged by root"])}
 
 
-def play_three_sites(clients, shop, others):
+def play_three_sites(clients, shop):
     shop.status = 503
-    clients.agree({**others, **dict.fromkeys(SITES, ("down", ["DOWN to second"]))})
+    clients.agree(dict.fromkeys(SITES, ("down", ["DOWN to second"])))
     clients.page.sees("second at ", ".incident")
     for name in SITES:
         assert name in clients.quctl("why cart") and name in clients.page.text(".incident")
     wait_for("one notification", lambda: list(clients.desktop.notifications()) == ["3 checks are down"], 60)
     clients.desktop.press_button("3 checks are down")
-    clients.agree({**others, **dict.fromkeys(SITES, ("down", ["acknowledged by root"]))})
+    clients.agree(dict.fromkeys(SITES, ("down", ["acknowledged by root"])))
 
     shop.status = 200
-    clients.agree({**others, **dict.fromkeys(SITES, (None, ["acknowledged by root", "RECOVERED"]))})
+    clients.agree(dict.fromkeys(SITES, (None, ["RECOVERED", "acknowledged by root"])))
+    for text in "3 checks are up again", "Acknowledged by root", "Unacknowledge":
+        clients.page.sees(text, ".incident")
     clients.page.until("""[...document.querySelectorAll("li.check")].find(row => row.innerText.includes("cart"))
         .querySelector(".action button").click(); return true""")
     clients.page.submit("Unacknowledge")
     assert "acknowledged by root" not in clients.in_the_bus()["cart"][1]
-    clients.agree(others)  # after RECOVERED, a relapse escalates again
+    clients.agree({})  # after RECOVERED, a relapse escalates again
 
 
 def test_all_clients_tell_one_story():
@@ -178,8 +180,8 @@ def test_all_clients_tell_one_story():
             quctl check add beat web1 --every 1h
             quctl beat web1""")
         clients.agree({})
+        play_three_sites(clients, shop)
         lasting = play_a_server(clients)
-        play_three_sites(clients, shop, lasting)
 
         api.delay = 2.5
         lasting["slow"] = ("down", ["DOWN to second"])
