@@ -129,6 +129,7 @@ interface Why {
 /** What the cards of one check are drawn from. */
 interface CheckPage {
     mayGetLimit: boolean; // for its response time
+    second?: Row; // the check that has such a limit for it
     check: Check;
     explanation: Row;
     hours: Row[];

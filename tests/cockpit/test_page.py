@@ -254,6 +254,7 @@ def test_the_past_shows_an_unstable_check():
     page.until("return document.querySelector('.probes .d').title.includes('502')")
     page.until("return /unstable \\d/.test(document.querySelector('.card > .bars:has(.a)').ariaLabel)")
     page.sees("Alerts: ops", "[data-key=Incidents] .item")
+    page.sees("ongoing", "[data-key=Incidents] .item")
     page.sees("502", "[data-key=Incidents] .item")
     quctl("check", "remove", "flaky")
 
@@ -533,6 +534,9 @@ def test_warn_when_slow():
     assert (second["depends_on"], second["tags"], second["after"]) == (["till"], [], "8m0s"), second
     assert second["slower_than"] == "9s" and second["ignore_expiry"], second
     assert second["alert_ids"] == ["desk"] and "chief" in second["suppress_alert_ids"], second
+    page.go("checks/till")
+    page.sees("till-slow", ".overview")
+    assert "Warn when slow" not in page.buttons()
 
     page.go("pages")
     page.click("Edit", row="tills")
@@ -542,9 +546,41 @@ def test_warn_when_slow():
         page.type(name)
     page.submit("Save")
     assert [{"check": "till", "by": "till-slow"}] in [row["degraded_by"] for row in quctl("page", "list")]
+
+    world.http.delay = 0.1
+    quctl("check", "edit", "till-slow", "--slower-than", "20ms", "--interval", "1s")
+    page.go("checks/till-slow")
+    page.click("Tell customers")
+    page.until("return input('impact').value == 'minor'")
+    page.sees("till is degraded", "dialog")
+    page.submit("Publish", text="The till is slow.")
+    note = wait_for("the note", lambda: [row for row in quctl("note", "list") if "till" in row["text"]])[0]
+    assert note["checks"] == [check("till")["id"]], note
+    world.http.delay = 0
+    quctl("check", "edit", "till-slow", "--slower-than", "9s")
+    page.click("Resolve")
+    page.submit("Publish", text="It is fast again.")
+    wait_for("its end", lambda: [row["status"] for row in quctl("note", "list") if row["thread"] == note["id"]] ==
+             ["investigating", "resolved"])
     for noun, names in ("page", ["tills"]), ("check", ["till-slow", "till"]), ("alert", ["desk", "chief"]):
         for name in names:
             quctl(noun, "remove", name)
+
+
+def test_a_slow_time_does_not_raise_the_proposed_limit():
+    def limit(hours, nodes):
+        """hours: the average and the fastest answer of each, in ms. nodes: their last probes."""
+        known = {"hours": [{"count": 1, "sum": 1000 * mean, "minimum": 1000 * least} for mean, least in hours],
+                 "explanation": {"alerts": [], "votes": [{"recent": [{"result": "ok", "total": ms}]} for ms in nodes]}}
+        row = {"name": "till", "timeout": "10s", "suppress_alert_ids": [], "conditions": []}
+        return page.run(f"""return import(new URL("forms/second-check.js", document.baseURI)).then(
+            module => module.secondCheckOf({json.dumps(known)}, {json.dumps(row)}).values.slower_than)""")
+
+    page = visit("checks")
+    assert limit([(700, 3)], ["1.2s"]) == "500ms"
+    assert limit([(200, 150)] * 4 + [(1500, 150)], ["2s", "2.1s"]) == "900ms"
+    assert limit([(3, 2)], ["3ms", "600ms"]) == "1800ms"
+    assert limit([(1000, 900)], ["1s"]) == "3000ms"
 
 
 def test_a_copy_asks_for_its_secrets():

@@ -17,7 +17,7 @@ import { followTarget } from "./target.js";
 
 /** They decide whether and how a page shows a check. */
 const PUBLIC_FIELDS = ["name", "tags", "disabled", "depends_on"];
-/** "Warn when slow" shows them above the sections. */
+/** "Warn when slow" shows them first, so that a phone needs no scrolling. */
 const SLOW_FIELDS = ["slower_than", "after"];
 
 /** @typedef {import("./form.js").Form} Form */
@@ -180,8 +180,9 @@ export async function copyCheck(id) {
 export async function warnWhenSlow(page) {
     const { row, fields, values } = await readForCopy(page.check.id);
     const second = secondCheckOf(page, row);
-    const shown = fields.map(field => SLOW_FIELDS.includes(field.name)
-        ? { ...field, section: "", required: field.name === "slower_than" } : field);
+    const first = fields.filter(field => SLOW_FIELDS.includes(field.name))
+        .map(field => ({ ...field, section: "", required: field.name === "slower_than" }));
+    const shown = [...first, ...fields.filter(field => !SLOW_FIELDS.includes(field.name))];
     openNewCheck(`Warn when ${row.name} is slow`, shown, { ...values, ...second.values }, { intro: second.intro });
 }
 

@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
 // The settings of a second check, which goes down while the target of the first one is slow.
 
+import { call } from "../host.js";
 import { currentCluster } from "../live.js";
+import { cached } from "../past.js";
 import { millisecondsOf, millisecondsText } from "../ui/words.js";
 
 export const TIMED_KINDS = ["http", "tcp", "tls", "dns", "udp"];
@@ -9,20 +11,54 @@ export const TIMED_KINDS = ["http", "tcp", "tls", "dns", "udp"];
 const DELAY = "8m"; // tests/unit/core/test-slow-sites.c counts the messages that it gives
 const LIMIT_FACTOR = 3;
 const LIMIT_MIN_MS = 500;
+const ENOUGH_HOURS = 5;
+const SEARCH_MAX_CHARACTERS = 60;
+const SEARCH_MAX_ROWS = 50;
 const PROMPT_MS = 60 * 1000; // such a delay only bridges a restart, and is no escalation
+
+/** @param {Row} first a row of ListChecks() @returns {Promise<Row | undefined>} its second check */
+export function findSecondCheck({ id, name, target }) {
+    return cached(`second ${id} ${currentCluster()?.node.ConfigVersion}`, async () => {
+        const search = [...target].slice(0, SEARCH_MAX_CHARACTERS).join("");
+        const [, , rows] = await call("QueryChecks", { search, sort: "name", limit: SEARCH_MAX_ROWS });
+        return rows.find((/** @type {Row} */ row) => row.target === target && row.slower_than !== "0s" &&
+            (row.depends_on.includes(name) || row.depends_on.includes(id)));
+    });
+}
 
 /** @param {number[]} values */
 const median = values => [...values].sort((a, b) => a - b)[Math.floor(values.length / 2)] ?? 0;
 
+/** @param {number} ms @param {number} usualMs */
+const isSlow = (ms, usualMs) => ms > Math.max(LIMIT_FACTOR * usualMs, LIMIT_MIN_MS);
+
 /**
- * The hours are only those of this node, so a distant node counts with its last probes. 0: no probe has passed.
- * @param {CheckPage} page
+ * One slow time can spoil the average of two hours. If there are hardly more, the fastest answer shows that.
+ * @param {Row[]} hours at least one
  */
-function usualMilliseconds({ hours, explanation }) {
+function usualOfHours(hours) {
+    const average = median(hours.map(hour => hour.sum / hour.count / 1000));
+    const fastest = Math.min(...hours.map(hour => hour.minimum / 1000));
+    return hours.length < ENOUGH_HOURS && isSlow(average, fastest) ? fastest : average;
+}
+
+/**
+ * The hours are only those of this node, so a distant node counts with its last probes. But people often come here
+ * while the site is slow for all nodes. These probes then only say how much longer the distant one takes.
+ * @param {CheckPage} page
+ * @returns {{usualMs: number, slowMs?: number}} usualMs is 0 if no probe has passed
+ */
+function responseTimes({ hours, explanation }) {
     /** @param {{recent: Row[]}} vote */
     const ofNode = ({ recent }) =>
         median(recent.filter(probe => probe.result === "ok").map(probe => millisecondsOf(probe.total)));
-    return Math.max(median(hours.map(hour => hour.sum / hour.count / 1000)), ...explanation.votes.map(ofNode));
+    const ofNodes = explanation.votes.map(ofNode).filter(Boolean);
+    const farthest = Math.max(0, ...ofNodes);
+    const nearest = Math.min(farthest, ...ofNodes);
+    const here = hours.length > 0 ? usualOfHours(hours) : farthest;
+    if (isSlow(nearest, here))
+        return { usualMs: here + farthest - nearest, slowMs: nearest };
+    return { usualMs: Math.max(here, farthest) };
 }
 
 /** @param {number} usualMs @param {Row} row */
@@ -45,7 +81,7 @@ function splitAlerts(names) {
  * @param {Row} row
  */
 export function secondCheckOf(page, row) {
-    const usualMs = usualMilliseconds(page);
+    const { usualMs, slowMs } = responseTimes(page);
     const { first, later } = splitAlerts(page.explanation.alerts);
     const values = {
         name: `${row.name}-slow`,
@@ -62,6 +98,7 @@ export function secondCheckOf(page, row) {
     const sentences = [
         `This second check goes down while ${row.name} is slow.`,
         usualMs > 0 ? `An answer usually takes ${millisecondsText(usualMs)}.` : "No probe has passed. Enter a limit.",
+        slowMs && `At present, it takes ${millisecondsText(slowMs)}.`,
         later.length > 0 && `It suppresses today's later alerts: ${later.map(alert => alert.name).join(", ")}.`,
         "A default alert that you add later will apply to it.",
     ];

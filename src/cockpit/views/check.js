@@ -2,6 +2,7 @@
 // One check. It begins with what a person needs at night: the cause, who saw it, who was told, and the runbook.
 
 import { change, isAdministrator, may } from "../access.js";
+import { addressOfCheck } from "../address.js";
 import { readCards } from "../cards.js";
 import { readSummary } from "../checks.js";
 import { replaceBeatUrl, showBeatUrls } from "../forms/beat-url.js";
@@ -10,7 +11,7 @@ import { endMaintenance, startMaintenance } from "../forms/maintenance.js";
 import { writeNote } from "../forms/note.js";
 import { removeObject } from "../forms/object.js";
 import * as onCall from "../forms/on-call.js";
-import { TIMED_KINDS } from "../forms/second-check.js";
+import { TIMED_KINDS, findSecondCheck } from "../forms/second-check.js";
 import { switchCheck } from "../forms/switch.js";
 import { list, quctl } from "../host.js";
 import { cached } from "../past.js";
@@ -88,7 +89,7 @@ function whoWasTold({ explanation, past }) {
 
 /** @param {CheckPage} page @param {Why} why @param {Card | undefined} card */
 function facts(page, why, card) {
-    const { check, explanation } = page;
+    const { check, explanation, second } = page;
     // The escalation names the delays.
     const isHeld = check.holds.some(hold => !["waiting", "escalating"].includes(hold.kind));
     const reasons = check.holds.map(hold => hold.reason).filter(Boolean);
@@ -97,6 +98,7 @@ function facts(page, why, card) {
         whoWasTold(page),
         entry("Escalation", why.escalation),
         entry("On hold", isHeld ? [[check.held, ...reasons].join(": ")] : []),
+        entry("When slow", second ? [el("a", { href: addressOfCheck(second.id) }, second.name)] : []),
         entry("Runbook", hasRunbook ? [withLinks(explanation.description)] : []));
 }
 
@@ -149,12 +151,15 @@ export async function checkView(cluster, id) {
         readPast(found.id, now),
         cardsOf(cluster, found.id),
     ]);
+    const hasNoLimit = TIMED_KINDS.includes(found.type) && found.slower_than === "0s" && !found.invert;
+    const second = hasNoLimit ? await findSecondCheck(found) : undefined;
     /** @type {CheckPage} */
     const page = {
         check,
         explanation: why.explanation,
         hours: why.response_times,
-        mayGetLimit: TIMED_KINDS.includes(found.type) && found.slower_than === "0s" && !found.invert,
+        mayGetLimit: hasNoLimit && !second,
+        second,
         problems: problemsOf(cluster, check.id),
         nodes: cluster.summary.nodes,
         past,
