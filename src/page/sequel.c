@@ -107,9 +107,9 @@ GPtrArray *sequel_find_threads(const Sequel *sequel, const GPtrArray *notes, con
         GPtrArray *found = g_ptr_array_new();
 
         add_same_subject(threads, draft, note_is_notice(draft), found);
-        if (found->len == 0 && sequel && !note_is_notice(draft))
-                add_same_incident(threads, sequel, found);
         if (found->len == 0 && may_mean_notice)
                 add_same_subject(threads, draft, /* is_notice= */ true, found);
+        if (found->len == 0 && sequel && !note_is_notice(draft))
+                add_same_incident(threads, sequel, found);
         return found;
 }

@@ -137,6 +137,9 @@ def test_a_resolved_part_leaves_a_recovered_one_green():
         s.note("shop", "--impact=major")
         s.note("shop", RESOLVED)
         s.expect("none", ["monitoring"])
+        notice = s.note("shop", "--impact=none")
+        s.note("shop", RESOLVED)
+        assert notice in s.said.stdout, s.said
 
 
 def test_resolve_ends_acknowledgements():
