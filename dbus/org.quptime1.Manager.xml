@@ -806,7 +806,7 @@
         Beyond the newest 2000 of the page, only the first outage and the last one of each service are listed.
       - recovered (s): if the incident is open, a recovery of its services that its outages may lack
       - updates (aa{sv}): the notes, with id, at, edited, status, impact and text (s), and keeps_state (b).
-        With settled (b), its services are well again, and other notes say how the incident stands.
+        With settled (b), its services are well again, and other notes give the status of the incident.
 
       Each row of maintenance has id, text, announced, changed, from, until (s) and services (as).
     -->

@@ -24,7 +24,8 @@ class Shop:
                         for name in ("shop", "search", "mail", "shop-slow", "db")}
         self.node.quctl("alert", "add", "webhook", "ops", "--default", "--url", self.hook.url)
         for name, target in self.targets.items():
-            self.node.quctl("check", "add", "tcp", name, f"127.0.0.1:{target.port}", "--interval=1s", "--unstable=false")
+            self.node.quctl("check", "add", "tcp", name, f"127.0.0.1:{target.port}", "--interval=1s",
+                            "--unstable=false")
         self.node.quctl("page", "add", "public", "--checks=shop,search,mail", "--degraded-by", "shop=shop-slow")
         for name in self.targets:
             cluster.all_see(name, "up")

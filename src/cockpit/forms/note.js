@@ -66,7 +66,10 @@ export async function readThreads() {
 /** @param {Row[]} thread newest first */
 export const isOpen = ([last]) => last.status !== "resolved" || last.leaves_open;
 
-/** The note that an update of the whole thread continues. @param {Row} last the newest one */
+/**
+ * The note that an update of the whole thread continues.
+ * @param {Row} last the newest one
+ */
 export async function leadingNote(last) {
     const open = last.leaves_open ? await list("FindThreads", {}) : [];
     return open.find(note => note.thread === last.thread) ?? last;

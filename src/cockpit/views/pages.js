@@ -3,7 +3,9 @@
 
 import { may } from "../access.js";
 import { readNames } from "../forms/names.js";
-import { continueThread, correctNote, isOpen, leadingNote, readThreads, withdrawNote, writeNote } from "../forms/note.js";
+import {
+    continueThread, correctNote, isOpen, leadingNote, readThreads, withdrawNote, writeNote,
+} from "../forms/note.js";
 import { removeObject } from "../forms/object.js";
 import { servicesOf } from "../forms/page-layout.js";
 import { addPage, editPage } from "../forms/page.js";

@@ -2,6 +2,8 @@
 
 /* AddNote() takes a whole note. So these verbs read the earlier notes, to continue a thread or to edit. */
 
+#include <assert.h>
+
 #include "base/limits.h"
 #include "base/text.h"
 #include "base/timestamp.h"
@@ -338,6 +340,7 @@ static ExitStatus take_thread(
         last = parts_last(parts, typed);
         if (last->status == NOTE_RESOLVED)
                 last = parts_lead(parts) ?: last_of_thread(notes, typed->thread);
+        assert(last);
         if (parts->open->len > 1 && new->checks)
                 new->keeps_others = strv_overlap(new->checks, last->checks) || !sets_state(arguments);
         else if (parts->open->len > 1)
