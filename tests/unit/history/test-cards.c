@@ -93,6 +93,22 @@ static void test_a_note_keeps_it_open(void) {
         expect(&m, NULL, &note, "");
 }
 
+static void test_an_acknowledgement_keeps_it_open(void) {
+        _cleanup_(master_done) Master m = master_begin(1, 1);
+        g_autoptr(GPtrArray) cards = NULL;
+
+        master_go_down(&m, CHECK);
+        master_wait(&m, MINUTE);
+        acknowledge(&m, CHECK);
+        come_up(&m, CHECK);
+        expect(&m, NULL, NULL, "[0]");
+        cards = list(&m, NULL, NULL);
+        FOREACH (const CardCheck, check, ((Card *) cards->pdata[0])->checks)
+                g_assert_true(check->is_acknowledged && !check->is_down);
+        master_wait(&m, 60 * MINUTE);
+        expect(&m, NULL, NULL, "");
+}
+
 static void test_planned_work_has_none(void) {
         _cleanup_(master_done) Master m = master_begin(1, 2);
 
@@ -172,6 +188,7 @@ int main(int argc, char **argv) {
         g_test_init(&argc, &argv, NULL);
         g_test_add_func("/history/cards/together-and-apart", test_together_and_apart);
         g_test_add_func("/history/cards/a-note-keeps-it-open", test_a_note_keeps_it_open);
+        g_test_add_func("/history/cards/acknowledged", test_an_acknowledgement_keeps_it_open);
         g_test_add_func("/history/cards/planned-work-has-none", test_planned_work_has_none);
         g_test_add_func("/history/cards/behind-a-dependency", test_behind_a_dependency);
         g_test_add_func("/history/cards/notified-only-after-delivery", test_notified_only_after_delivery);
