@@ -55,6 +55,13 @@ static void come_up(Master *m, const char *check_id) {
         master_vote(m, check_id, OBSERVATION_OK);
 }
 
+/* The RECOVERED of an acknowledged check waits, and then needs a current vote. */
+static void stay_up(Master *m, const char *check_id) {
+        master_wait(m, 30 * MINUTE);
+        master_vote(m, check_id, OBSERVATION_OK);
+        master_wait(m, 30 * MINUTE);
+}
+
 static void test_together_and_apart(void) {
         _cleanup_(master_done) Master m = master_begin(1, 3);
 
@@ -69,7 +76,7 @@ static void test_together_and_apart(void) {
 
         come_up(&m, CHECK);
         come_up(&m, SECOND);
-        master_wait(&m, 60 * MINUTE);
+        stay_up(&m, CHECK);
         g_assert_null(value_incident(m.value, SECOND));
         expect(&m, NULL, NULL, "[2!]");
         expect(&m, SECOND, NULL, "[0 1] [2!]");
@@ -105,7 +112,7 @@ static void test_an_acknowledgement_keeps_it_open(void) {
         cards = list(&m, NULL, NULL);
         FOREACH (const CardCheck, check, ((Card *) cards->pdata[0])->checks)
                 g_assert_true(check->is_acknowledged && !check->is_down);
-        master_wait(&m, 60 * MINUTE);
+        stay_up(&m, CHECK);
         expect(&m, NULL, NULL, "");
 }
 
