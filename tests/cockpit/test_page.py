@@ -552,12 +552,13 @@ def test_warn_when_slow():
     page.go("checks/till-slow")
     page.click("Tell customers")
     page.until("return input('impact').value == 'minor'")
-    page.sees("till is degraded", "dialog")
+    page.sees("Degraded performance of till", "dialog")
     page.submit("Publish", text="The till is slow.")
     note = wait_for("the note", lambda: [row for row in quctl("note", "list") if "till" in row["text"]])[0]
     assert note["checks"] == [check("till")["id"]], note
     world.http.delay = 0
     quctl("check", "edit", "till-slow", "--slower-than", "9s")
+    page.sees("Resolve", ".incident")
     page.click("Resolve")
     page.submit("Publish", text="It is fast again.")
     wait_for("its end", lambda: [row["status"] for row in quctl("note", "list") if row["thread"] == note["id"]] ==

@@ -180,7 +180,7 @@ export async function copyCheck(id) {
 export async function warnWhenSlow(page) {
     const { row, fields, values } = await readForCopy(page.check.id);
     const second = secondCheckOf(page, row);
-    const first = fields.filter(field => SLOW_FIELDS.includes(field.name))
+    const first = SLOW_FIELDS.flatMap(name => fields.filter(field => field.name === name))
         .map(field => ({ ...field, section: "", required: field.name === "slower_than" }));
     const shown = [...first, ...fields.filter(field => !SLOW_FIELDS.includes(field.name))];
     openNewCheck(`Warn when ${row.name} is slow`, shown, { ...values, ...second.values }, { intro: second.intro });
