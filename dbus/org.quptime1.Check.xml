@@ -218,6 +218,10 @@
       holds. At first, it is the time at which the master noted the outage. Empty while a node is older. -->
     <property name="WorseAt" type="s" access="read"/>
 
+    <!-- LateSince: When the report of a late server was due, or empty. It is also empty if the check is stale, or
+      down for that silence. -->
+    <property name="LateSince" type="s" access="read"/>
+
     <!-- Ok: The number of fresh votes for up. -->
     <property name="Ok" type="t" access="read">
       <annotation name="org.freedesktop.DBus.Property.EmitsChangedSignal" value="false"/>

@@ -313,6 +313,7 @@
       - every, schedule, grace, last_beat, beat_duration, beat_message, beat_source, running_since (s): likewise
       - beat_output (s): the last message of a job, with its line breaks
       - findings (aa{sv}): those of a server's last report, the newest first, with text and since (s); a list that was cut ends with the text "and more"
+      - late_since (s): as in org.quptime1.Check
       - next_beat (s): when the next beat is expected
 
       If an alert of the check has a delay or hours, or news about a server waits, ladder (aa{sv}) has a row for each

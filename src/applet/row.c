@@ -36,7 +36,7 @@ bool row_can_acknowledge(const Row *row) {
 }
 
 char *row_state_text(const Row *row, bool is_current, usec_t now_realtime) {
-        const usec_t since = row->stale ? row->stale_since_usec : row->since_usec;
+        const usec_t since = row->stale ? row->stale_since_usec : (row->late_since_usec ?: row->since_usec);
         char *text;
 
         if (row->state == ROW_DISABLED)
@@ -99,9 +99,10 @@ RowChange row_update(Row *row, const CheckInfo *check, usec_t now_realtime) {
                                                                             : NULL;
         const bool is_hidden = node_check_is_hidden(check);
         const usec_t unstable_since = check_is_unstable(check) ? check->unstable_since : 0;
+        const usec_t late_since = check_is_late(check) ? check->late_since : 0;
         bool moved = row->state != state || row->is_hidden != is_hidden, changed = row->stale != stale;
 
-        moved |= row->unstable_since_usec != unstable_since;
+        moved |= row->unstable_since_usec != unstable_since || row->late_since_usec != late_since;
         changed |= row->unstable_until_usec != check->unstable_until;
         changed |= row->word != check_marked_word(check);
         changed |= update_text(&row->name, check->check.name);
@@ -119,6 +120,7 @@ RowChange row_update(Row *row, const CheckInfo *check, usec_t now_realtime) {
         row->stale = stale;
         row->since_usec = check->since;
         row->stale_since_usec = check->stale_since;
+        row->late_since_usec = late_since;
         row->unstable_since_usec = unstable_since;
         row->unstable_until_usec = check->unstable_until;
         row->worse_usec = check->worse_at;

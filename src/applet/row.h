@@ -44,6 +44,7 @@ struct _Row {
         usec_t unstable_since_usec; /* likewise; 0 unless check_is_unstable() */
         usec_t unstable_until_usec; /* as in CheckInfo */
         usec_t worse_usec;          /* likewise */
+        usec_t late_since_usec;     /* likewise; 0 unless check_is_late() */
         usec_t recovery_usec;       /* likewise: when HOLD_RECOVERING ends */
         unsigned hold_kinds;        /* a bit for each HoldKind */
         bool has_dependencies;

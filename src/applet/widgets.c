@@ -11,12 +11,12 @@ void label_show(GtkLabel *label, const char *text) {
         gtk_widget_set_visible(GTK_WIDGET(label), *text != '\0');
 }
 
-void icon_show(GtkImage *icon, RowState state, bool is_unstable) {
+void icon_show(GtkImage *icon, RowState state, bool is_marked) {
         static const char *const classes[] = { [ROW_DOWN] = "error",
                 [ROW_UNKNOWN] = "warning",
                 [ROW_UP] = "success",
                 [ROW_DISABLED] = "dim-label" };
-        const char *class = state == ROW_UP && is_unstable ? "warning" : classes[state];
+        const char *class = state == ROW_UP && is_marked ? "warning" : classes[state];
 
         if (g_strcmp0(gtk_image_get_icon_name(icon), state_icon(state)) == 0 &&
                         gtk_widget_has_css_class(GTK_WIDGET(icon), class))
@@ -61,7 +61,7 @@ void check_widgets_show(const CheckWidgets *widgets, const Row *row, const Board
         const bool can_end = board->is_current && row_has_hold(row, HOLD_ACKNOWLEDGED);
 
         icon_show(widgets->icon, board->is_current || row->state == ROW_DISABLED ? row->state : ROW_UNKNOWN,
-                        row->unstable_since_usec > 0);
+                        row->unstable_since_usec > 0 || row->late_since_usec > 0);
         label_show(widgets->name, row->name);
         label_show(widgets->detail, row->detail);
         label_show(widgets->state, line);

@@ -10,7 +10,7 @@
 #define BUILT(builder, name) ((void *) gtk_builder_get_object(builder, name))
 
 void label_show(GtkLabel *label, const char *text); /* an empty label is hidden */
-void icon_show(GtkImage *icon, RowState state, bool is_unstable);
+void icon_show(GtkImage *icon, RowState state, bool is_marked);
 
 /* The widgets that show one check. */
 typedef struct CheckWidgets {

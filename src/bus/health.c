@@ -108,9 +108,10 @@ static unsigned hash_detail(const CheckView *view) {
         return hash;
 }
 
-usec_t health_record_check(Health *health, const Check *check, const CheckView *view, usec_t now) {
+usec_t health_record_check(
+                Health *health, const Check *check, const CheckView *view, bool is_late, usec_t now) {
         const Reading new = {
-                .digest = (unsigned) view->total,
+                .digest = (unsigned) view->total * 2 + is_late,
                 .doubt = view->stale ? view->doubt : DOUBT_NONE,
                 .stale_since = view->stale ? usec_sub(now, view->stale_for) : 0,
                 .detail = hash_detail(view),

@@ -20,7 +20,8 @@ Health *health_free(Health *health);
 void health_record(Health *health, RecordKind kind, const char *id, unsigned digest);
 /* Returns the time since which the check is stale, or 0. Unlike a time that is computed from the view's
  * age, it is the same in each reading. now: the cluster's clock */
-usec_t health_record_check(Health *health, const Check *check, const CheckView *view, usec_t now);
+usec_t health_record_check(
+                Health *health, const Check *check, const CheckView *view, bool is_late, usec_t now);
 
 /* signals */
 

@@ -16,6 +16,7 @@
 #include "cluster/periods.h"
 #include "config/json-entries.h"
 #include "config/secrets.h"
+#include "history/late-reports.h"
 #include "model/answer-reason.h"
 #include "model/credential.h"
 #include "model/from-phrase.h"
@@ -93,7 +94,8 @@ static void show_beat(CheckInfo *info, const Beat *beat) {
 
 /* The texts are borrowed until the next call. A down check always has a reason: if no fresh vote gives one,
  * that of the deciding round. */
-static CheckView read_votes(Bus *bus, const Check *check, usec_t *ret_stale_since) {
+static CheckView read_votes(Bus *bus, const Check *check, usec_t *ret_stale_since, usec_t *ret_late_since) {
+        const usec_t now = manager_time(bus->manager);
         const CheckStatus *status = value_object(snapshot_value(bus->snapshot), RECORD_STATUS, check->id);
         const CheckView *found;
         CheckView view = manager_check_view(bus->manager, check->id, &found) >= 0 ? *found : (CheckView){};
@@ -102,14 +104,15 @@ static CheckView read_votes(Bus *bus, const Check *check, usec_t *ret_stale_sinc
                 view.detail = status->detail;
                 view.reasons = status->reasons;
         }
-        *ret_stale_since = health_record_check(bus->health, check, &view, manager_time(bus->manager));
+        *ret_late_since = view.stale ? 0 : late_report_since(snapshot_value(bus->snapshot), check->id, now);
+        *ret_stale_since = health_record_check(bus->health, check, &view, *ret_late_since > 0, now);
         return view;
 }
 
 void read_check_health(Bus *bus, const Check *check) {
-        usec_t stale_since;
+        usec_t stale_since, late_since;
 
-        (void) read_votes(bus, check, &stale_since);
+        (void) read_votes(bus, check, &stale_since, &late_since);
 }
 
 static GPtrArray *show_reasons(const Check *check, const CheckView *view) {
@@ -131,7 +134,7 @@ void show_check_state(Bus *bus, const Check *check, CheckInfo *info) {
         const CheckStatus *status = value_object(snapshot_value(bus->snapshot), RECORD_STATUS, check->id);
         const Certificate *certificate =
                         value_object(snapshot_value(bus->snapshot), RECORD_CERTIFICATE, check->id);
-        const CheckView view = read_votes(bus, check, &info->stale_since);
+        const CheckView view = read_votes(bus, check, &info->stale_since, &info->late_since);
 
         info->certificate_expires = certificate ? certificate->expires : 0;
         info->certificate_warning = certificate ? certificate_first_warning(certificate) : 0;

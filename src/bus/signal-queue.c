@@ -164,7 +164,7 @@ static int send_object(const Note *note, sd_bus *sd) {
                 return sd_bus_emit_properties_changed(sd, path, interface, "Alerts", "Holds", NULL);
         case NOTE_STATE:
                 return sd_bus_emit_properties_changed(sd, path, interface, "State", "Since", "Total",
-                                "Detail", "Reasons", "StaleSince", "StaleReason", NULL);
+                                "Detail", "Reasons", "StaleSince", "StaleReason", "LateSince", NULL);
         default: /* all that announce their changes */
                 return sd_bus_emit_properties_changed_strv(sd, path, interface, NULL);
         }

@@ -20,6 +20,7 @@ interface CheckName extends Named {
 interface Check extends CheckName {
     type: string;
     beat_source: string;
+    late_since: string | null;
     target: string;
     holds: { kind: string, name: string, reason: string }[];
     group: string;

@@ -128,7 +128,7 @@ Color check_state_color(const CheckInfo *check) {
         if (check->stale_since > 0)
                 return COLOR_DIM;
         if (check_is(check, CHECK_UP))
-                return check_is_unstable(check) ? COLOR_NOTICE : COLOR_GOOD;
+                return check_is_marked(check) ? COLOR_NOTICE : COLOR_GOOD;
         return check_is(check, CHECK_DOWN) ? COLOR_BAD : COLOR_DIM;
 }
 

@@ -67,8 +67,8 @@ static void append_worst_problem(GString *json, const CheckInfo *check, const Cl
 static void append_check(GString *json, const CheckInfo *check, const SummaryStyle *style,
                 const ClusterReading *reading) {
         const usec_t now = reading->at;
-        static const char *const keys[] = { "id", "name", "type", "beat_source", "target", "tags", "holds",
-                NULL };
+        static const char *const keys[] = { "id", "name", "type", "beat_source", "late_since", "target",
+                "tags", "holds", NULL };
         const ReportRow *report =
                         style->reports ? g_hash_table_lookup(style->reports, check->check.id) : NULL;
 

@@ -44,7 +44,7 @@ char *unstable_reason(Instability instability, const char *detail, usec_t until,
         return instability_reason(instability, detail, last_failure);
 }
 
-char *check_detail_text(const CheckInfo *check, usec_t now_realtime) {
+static char *latest_result_text(const CheckInfo *check, usec_t now_realtime) {
         g_autofree char *text = NULL;
 
         if (check_is_unstable(check)) {
@@ -67,6 +67,12 @@ char *check_detail_text(const CheckInfo *check, usec_t now_realtime) {
                 return g_strdup_printf("%slast beat %s", check->running_since > 0 ? "running; " : "", text);
         }
         return g_strdup("");
+}
+
+char *check_detail_text(const CheckInfo *check, usec_t now_realtime) {
+        g_autofree char *text = latest_result_text(check, now_realtime);
+
+        return check->late_since > 0 ? g_strconcat("the next report is late; ", text, NULL) : TAKE_PTR(text);
 }
 
 char *test_results_text(const GPtrArray *results, bool is_check, bool *ret_delivered) {

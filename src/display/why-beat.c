@@ -4,6 +4,7 @@
 
 #include "base/text.h"
 #include "client/hold-text.h"
+#include "display/text.h"
 #include "display/why.h"
 #include "model/beat.h"
 #include "model/findings.h"
@@ -27,6 +28,15 @@ const Reason *why_find_reason(const Explanation *e, ReasonKind kind) {
 bool why_has_current_findings(const Explanation *e) {
         return list_length(e->findings) > 0 && why_find_reason(e, REASON_SERVER_FINDINGS) &&
                !why_find_reason(e, REASON_SERVER_LATE);
+}
+
+char *why_late(const Explanation *e, usec_t now_realtime) {
+        g_autofree char *overdue = text_age(usec_sub(now_realtime, e->late_since));
+        g_autofree char *last = past_time_text(e->last_beat, now_realtime);
+        const ListedFinding *newest = list_length(e->findings) > 0 ? e->findings->pdata[0] : NULL;
+
+        return g_strdup_printf("%s is late: its report was due %s ago. Its last report (%s) %s%s", e->name,
+                        overdue, last, newest ? "said: " : "had no findings.", newest ? newest->text : "");
 }
 
 /* An older daemon has only the message. */

@@ -143,6 +143,9 @@ char *why_cause(const Explanation *e, usec_t now_realtime) {
         if (e->disabled)
                 return g_strdup_printf("%s is disabled.", e->name);
 
+        if (e->late_since > 0 && current_state(e) != CHECK_UNKNOWN)
+                return why_late(e, now_realtime);
+
         switch (current_state(e)) {
         case CHECK_DOWN:
                 return down_text(e, age, failures);
@@ -156,10 +159,11 @@ char *why_cause(const Explanation *e, usec_t now_realtime) {
 void why_prepend_cause(GPtrArray *lines, const Explanation *explanation, usec_t now_realtime) {
         g_autofree char *cause = why_cause(explanation, now_realtime);
         const CheckState state = current_state(explanation);
-        const bool is_unstable = state == CHECK_UP && text_is_set(explanation->instability);
+        const bool is_marked = state == CHECK_UP &&
+                               (text_is_set(explanation->instability) || explanation->late_since > 0);
         Line *line = line_new();
 
-        line_add(line, is_unstable ? COLOR_NOTICE : headline_color(state), cause);
+        line_add(line, is_marked ? COLOR_NOTICE : headline_color(state), cause);
         g_ptr_array_insert(lines, 0, line_new());
         g_ptr_array_insert(lines, 0, line);
 }

@@ -211,12 +211,15 @@ static void add_beat(Page *page) {
         const Explanation *e = page->e;
         g_autofree char *every = span_text(page, e->every), *grace = span_text(page, e->grace);
         g_autofree char *next = text_time(e->next_beat), *started = text_time(e->running_since);
+        g_autofree char *overdue = text_age(usec_sub(page->style->now_realtime, e->late_since));
 
         add_last_beat(page);
         if (e->running_since > 0)
                 line_printf(add_label(page, "running"), COLOR_NONE, "since %s", started);
         line_printf(add_label(page, "expected"), COLOR_NONE, "%s (%s%s, grace %s)", next,
                         e->every > 0 ? "every " : "", text_is_set(e->schedule) ? e->schedule : every, grace);
+        if (e->late_since > 0)
+                line_printf(add_label(page, "late"), COLOR_NOTICE, "for %s", overdue);
 }
 
 static void add_description(Page *page) {

@@ -42,6 +42,7 @@ void why_prepend_cause(GPtrArray *lines, const Explanation *explanation, usec_t 
 /* servers and jobs */
 bool why_is_about_beats(const Explanation *e);
 bool why_is_about_server(const Explanation *e);
+char *why_late(const Explanation *e, usec_t now_realtime); /* the cause, if Explanation.late_since is set */
 const Reason *why_find_reason(const Explanation *e, ReasonKind kind); /* of a fresh vote, or NULL */
 bool why_has_current_findings(const Explanation *e);                  /* false once the server is silent */
 /* The findings of a server with their remedies, or the output of a job. Without either, the title is

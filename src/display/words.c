@@ -16,6 +16,8 @@
 const char *check_marked_word(const CheckInfo *check) {
         if (check_is(check, CHECK_DOWN))
                 return outage_word(outage_kind(check));
+        if (check_is_late(check))
+                return "up, late";
         return check_is_unstable(check) ? UNSTABLE_WORDS : check_word(check);
 }
 
@@ -24,6 +26,8 @@ usec_t check_word_since(const CheckInfo *check) {
                 return 0;
         if (check_is_unstable(check))
                 return check->unstable_since;
+        if (check_is_late(check))
+                return check->late_since;
         return check_is(check, CHECK_UNKNOWN) ? check->stale_since : check->since;
 }
 
@@ -63,7 +67,7 @@ char *check_phrase(const CheckInfo *check, usec_t now_realtime) {
                 return state_phrase(check->state, check_marked_word(check), check_info_stale_words(check),
                                 usec_sub(now_realtime, check->stale_since));
         return state_phrase(check->state, check_marked_word(check), /* stale= */ NULL,
-                        usec_sub(now_realtime, check->since));
+                        usec_sub(now_realtime, check_word_since(check)));
 }
 
 static char *abstentions_text(const CheckInfo *check, uint64_t n) {

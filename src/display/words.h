@@ -7,7 +7,8 @@
 #include "model/problem.h"
 #include "problems/groups.h"
 
-const char *check_marked_word(const CheckInfo *check); /* check_word(), "up, unstable" or outage_word() */
+/* check_word(), "up, unstable", "up, late" or outage_word() */
+const char *check_marked_word(const CheckInfo *check);
 /* When that began. 0: not known */
 usec_t check_word_since(const CheckInfo *check);
 /* "down for 4m", "up, unstable for 2h", "was up, stale for 2m: no master" */

@@ -20,7 +20,7 @@ static const char *predicate_of(const CheckInfo *check) {
         case SERVICE_UP:
                 return "is up";
         case SERVICE_DEGRADED:
-                return "is up, but unstable";
+                return check_is_late(check) ? "is late" : "is up, but unstable";
         case SERVICE_PAUSED:
                 return "is disabled";
         default:

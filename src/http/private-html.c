@@ -109,7 +109,7 @@ ServiceState private_service_state(CheckState state) {
 }
 
 ServiceState private_state_of(const CheckInfo *check) {
-        if (check_is_unstable(check))
+        if (check_is_marked(check))
                 return SERVICE_DEGRADED;
         return check->check.disabled ? SERVICE_PAUSED : private_service_state(check_info_state(check));
 }

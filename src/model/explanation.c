@@ -104,6 +104,7 @@ static const Field explanation_fields[] = {
         FIELD(Explanation, beat_output, FIELD_STRING),
         FIELD(Explanation, findings, FIELD_LIST, .object = &listed_finding_type),
         FIELD(Explanation, running_since, FIELD_TIME),
+        FIELD(Explanation, late_since, FIELD_TIME),
         FIELD(Explanation, next_beat, FIELD_TIME),
         FIELD(Explanation, node_id, FIELD_STRING, .max = NAME_MAX_BYTES),
         FIELD(Explanation, term, FIELD_UINT),

@@ -125,6 +125,7 @@ typedef struct Explanation {
         char *beat_output;   /* of a job: its message with the line breaks */
         GPtrArray *findings; /* of a server: ListedFinding */
         usec_t running_since;
+        usec_t late_since;
         usec_t next_beat; /* when it is expected; 0: never */
 
         /* the source */

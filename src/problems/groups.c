@@ -22,6 +22,14 @@ bool check_is_unstable(const CheckInfo *check) {
         return check_is(check, CHECK_UP) && check->instability != INSTABILITY_NONE;
 }
 
+bool check_is_late(const CheckInfo *check) {
+        return check_is(check, CHECK_UP) && check->late_since > 0;
+}
+
+bool check_is_marked(const CheckInfo *check) {
+        return check_is_unstable(check) || check_is_late(check);
+}
+
 /* No signal announces the detail, so a client may have none yet, or one of an earlier phase. After a
  * restart, the mark also outlasts the failures that the nodes remember. An outage does not move
  * last_failure, so probes may have failed since then. */
@@ -97,7 +105,7 @@ CheckUrgency check_urgency(const CheckInfo *check) {
 
         if (group == GROUP_DOWN)
                 return (CheckUrgency){ group, .is_later = is_explained(check), .down_since = check->since };
-        return (CheckUrgency){ group, .is_later = !is_disputed(check) };
+        return (CheckUrgency){ group, .is_later = !is_disputed(check) && !check_is_late(check) };
 }
 
 /* Outages that need a person come first, and among them the newest. */

@@ -27,6 +27,8 @@ const char *check_word(const CheckInfo *check); /* "down", "up", "unknown" or "d
 bool check_has_state(const CheckInfo *check, char *const *states);
 /* It is up, and has the mark "unstable". An outage or a stale state is the greater news. */
 bool check_is_unstable(const CheckInfo *check);
+bool check_is_late(const CheckInfo *check);   /* a server that is still up, although its report is overdue */
+bool check_is_marked(const CheckInfo *check); /* unstable or late */
 /* Why a check has that mark. detail: CheckInfo.unstable_detail. last_failure: CheckInfo.unstable_until as
  * text, or NULL. The caller frees the result. */
 char *instability_reason(Instability instability, const char *detail, const char *last_failure);

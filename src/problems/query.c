@@ -90,6 +90,8 @@ static char *searched_text(const CheckInfo *check, const GPtrArray *problems) {
                         check->check.target ?: "", check->detail ?: "");
         if (check->beat_source)
                 g_string_append_printf(text, " %s", check->beat_source);
+        if (check->late_since > 0)
+                g_string_append(text, " late");
         for (char **tag = check->check.tags; tag && *tag; tag++)
                 g_string_append_printf(text, " %s", *tag);
         FOREACH (const Problem, problem, problems)

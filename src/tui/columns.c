@@ -142,7 +142,7 @@ static const ListColumn check_columns[N_CHECK_COLUMNS] = {
 static Style state_style(const CheckInfo *check) {
         if (check->stale_since > 0)
                 return STYLE_DIM;
-        if (check_is_unstable(check))
+        if (check_is_marked(check))
                 return STYLE_NOTICE;
         return check_is(check, CHECK_UP) ? STYLE_GOOD : check_is(check, CHECK_DOWN) ? STYLE_BAD : STYLE_DIM;
 }

@@ -18,6 +18,7 @@ import subprocess
 
 import harness
 from harness import Failure
+from test_http import HTTP, get, served
 
 from gi.repository import Gio, GLib
 
@@ -322,6 +323,29 @@ def error_of(node, method, *arguments):
         return node.call(method, *arguments)
     except CallError as error:
         return error.name
+
+
+def test_a_late_server():
+    """No commit marks that moment."""
+    if not os.path.exists(HTTP):
+        return "needs the package libsoup-3.0-dev"
+    with single_node() as node, served(node, public=True) as root:
+        def read(*words):
+            return json.loads(node.quctl("--json=short", *words).stdout)
+
+        token = node.quctl("--quiet", "check", "add", "beat", "web1", "--every", "3s", "--grace", "1h",
+                           "--new-token").stdout.strip()
+        assert get(f"{root}/beat/web1/{token}/0?findings=1")[0] == 200
+        wait_until("a signal", lambda: any(node.shows("Check", "LateSince")) and "up" in node.shows("Check", "State"))
+        row = read("check", "show", "web1")
+        assert row["late_since"] > row["last_beat"] and not row["stale_since"], row
+        assert read("why", "web1")["late_since"] == read("status")["checks"][0]["late_since"] == row["late_since"]
+        assert "the next report is late; last beat" in node.quctl("status", "--check=checks").stdout
+        with served(node, private=True) as private:
+            assert "up, late for " in get(f"{private}/")[1]
+        node.quctl("check", "edit", "web1", "--every", "1h")
+        wait_until("the next signal", lambda: not any(node.shows("Check", "LateSince")))
+    return None
 
 
 def test_paths_and_notes():

@@ -34,7 +34,7 @@ NOW = r"\(cluster version now \d+\)\n"
 LISTS = {"status", "why", "node list", "check list", "alert list", "trust list", "config show", "alert render", "monitor",
          "doctor"}
 CHECK_KEYS = ["id", "name", "type", "target", "state", "ok", "total", "alerts", "detail", "holds", "instability",
-              "unstable_detail", "dissent", "reasons"]
+              "unstable_detail", "dissent", "reasons", "late_since"]
 STATUS_KEYS = ["node_id", "term", "master", "quorum", "quorum_live", "quorum_need", "version", "node", "peers", "alerts",
                "checks"]
 ROOT = pathlib.Path(__file__).resolve().parents[2]

@@ -287,7 +287,7 @@ def test_one_announcement_for_each_flip_on_each_node():
             wait_for("both transitions were told", lambda node=node: len(
                 [s for s in announced(node)[1] if s[0] == "CheckStateChanged"]) == 2)
             found, signals = announced(node)
-            health = {"State", "Since", "Detail", "Reasons", "Total", "StaleSince", "StaleReason"}
+            health = {"State", "Since", "Detail", "Reasons", "Total", "StaleSince", "StaleReason", "LateSince"}
             # nothing besides, of this or any other object
             for where, interface, changed in found:
                 assert (where, interface, set(changed)) == (path, "org.quptime1.Check", health), found

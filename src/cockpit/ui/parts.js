@@ -19,10 +19,12 @@ export const toneOf = word => TONES[word] ?? "dim";
  * Planned work is not red. A check that is up stays green if its problem needs no action.
  * @param {Check} check
  */
-export function toneOfCheck({ severity, group }) {
+export function toneOfCheck({ severity, group, late_since: lateSince }) {
     if (severity === "critical" || severity === "warning")
         return toneOf(severity);
-    return group === "up" ? "good" : "dim";
+    if (group !== "up")
+        return "dim";
+    return lateSince ? "notice" : "good";
 }
 
 /**

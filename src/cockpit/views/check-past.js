@@ -52,11 +52,13 @@ function expiryFigure({ explanation, problems, now }) {
 function beatFigures({ explanation, now }) {
     const { last_beat: last, next_beat: next, running_since: running, beat_source: source } = explanation;
     const noun = source === "job" ? "run" : "report";
+    const isLate = source === "server" && explanation.state === "up" ? explanation.late_since
+        : Date.parse(next) < Date.parse(now);
     const took = millisecondsOf(explanation.beat_duration);
     return [
         figure(`Last ${noun}`, last ? timeText(last) : "none", took > 0 ? `took ${secondsText(took / 1000)}` : ""),
         running ? figure("Running since", timeText(running), "")
-            : figure(`Next ${noun}`, next ? timeText(next) : "–", Date.parse(next) < Date.parse(now) ? "late" : ""),
+            : figure(`Next ${noun}`, next ? timeText(next) : "–", isLate ? "late" : ""),
     ];
 }
 

@@ -49,7 +49,7 @@ static void print_troubles(const Context *context, const GPtrArray *checks) {
         FOREACH (const CheckInfo, check, checks) {
                 g_autofree char *reason = NULL;
 
-                if (!check_is_unstable(check) && !check_dissent(check))
+                if (!check_is_marked(check) && !check_dissent(check))
                         continue;
                 if (lines->len == 0)
                         (void) lines_add(lines);

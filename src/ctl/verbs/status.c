@@ -114,7 +114,7 @@ static ExitStatus print_json(Report *report, Context *context) {
                 "problem", NULL };
         static const char *const alert_keys[] = { "id", "name", "pending", "failing_since", "answer", NULL };
         const char *const check_keys[] = { "id", "name", "type", "target", "state", "ok", "total", "holds",
-                "alerts", "detail", "reasons", "instability", "unstable_detail", "dissent",
+                "alerts", "detail", "reasons", "instability", "unstable_detail", "dissent", "late_since",
                 report->checks.shows_tags ? "tags" : NULL, NULL };
         static const Field fields[] = {
                 FIELD(NodeInfo, node_id, FIELD_STRING),

@@ -39,6 +39,8 @@ static const Situation situations[] = {
                         "the connection of the node may be the cause" },
         { "uff", "", CHECK_UP, "2 checks are up, but unstable", "" },
         { "uF", "", CHECK_DOWN, "svc1 is down", "10", "refused" },
+        { "uo", "", CHECK_UP, "All 2 checks are up", "10", "p, late" },
+        { "O", "", CHECK_DOWN, "svc0 is down", "0", "the next report is late; disk" },
         { "xuu", "", CHECK_UP, "2 checks are up", "120" },
         { "w", "", CHECK_UNKNOWN, "1 check is waiting for the first result", "0" },
         { "wu", "", CHECK_UP, "1 check is up", "10" },
@@ -68,7 +70,7 @@ static const struct {
         const char *detail, *hold, *doubt;
         Instability instability;
         const char *unstable_detail, *dissent;
-        usec_t unstable_until;
+        usec_t unstable_until, late_since;
 } samples[] = {
         { 'u', CHECK_UP },
         { 'p', CHECK_UP, "timeout" },
@@ -79,6 +81,8 @@ static const struct {
         { 'e', CHECK_UP, .instability = INSTABILITY_SETTLING, .unstable_until = NOW - 20 * USEC_PER_SEC },
         { 't', CHECK_UP, .instability = INSTABILITY_UPLINK },
         { 'F', CHECK_DOWN, "refused", .instability = INSTABILITY_FAILING },
+        { 'o', CHECK_UP, .late_since = NOW - 3 * USEC_PER_MINUTE },
+        { 'O', CHECK_DOWN, "disk", .late_since = NOW - 3 * USEC_PER_MINUTE },
         { 'w', CHECK_UNKNOWN },
         { 'x', CHECK_DOWN }, /* disabled */
         { 'd', CHECK_DOWN, "refused" },
@@ -107,6 +111,7 @@ static CheckInfo *new_check(char letter, unsigned number) {
         check->unstable_since = samples[i].instability != INSTABILITY_NONE ? NOW - USEC_PER_MINUTE : 0;
         check->unstable_until = samples[i].unstable_until;
         check->unstable_detail = g_strdup(samples[i].unstable_detail);
+        check->late_since = samples[i].late_since;
         check->dissent = g_strdup(samples[i].dissent);
         check->stale_reason = g_strdup(samples[i].doubt);
         check->stale_since = samples[i].doubt ? NOW - USEC_PER_MINUTE : 0;

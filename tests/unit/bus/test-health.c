@@ -16,7 +16,7 @@ typedef struct Fixture {
 } Fixture;
 
 static usec_t take_reading(Fixture *f) {
-        return health_record_check(f->health, &f->check, &f->view, f->now);
+        return health_record_check(f->health, &f->check, &f->view, /* is_late= */ false, f->now);
 }
 
 /* Looks once a second, and returns the number of signals. */

@@ -253,6 +253,7 @@ Not healthy: 1 node is not live, 1 check is down, 1 alert is failing.
                             "instability": "none",
                             "unstable_detail": "",
                             "dissent": "",
+                            "late_since": None,
                         },
                         {
                             "id": "00000001-0000-4000-8000-000000000000",
@@ -269,6 +270,7 @@ Not healthy: 1 node is not live, 1 check is down, 1 alert is failing.
                             "instability": "none",
                             "unstable_detail": "",
                             "dissent": "",
+                            "late_since": None,
                         },
                     ],
                 },

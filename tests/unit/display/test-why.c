@@ -195,6 +195,18 @@ static void test_silent_server(void) {
         assert_titles(e, (WhyStyle){ .for_people = true }, "FINDINGS OF THE LAST REPORT\nNOTIFICATIONS\n");
 }
 
+static void test_late_server(void) {
+        _cleanup_(explanation_freep) Explanation *e =
+                        failed_beat("server", (Reason){ REASON_SERVER_FINDINGS });
+        g_autofree char *cause = NULL;
+
+        e->late_since = NOON + 55 * USEC_PER_MINUTE;
+        e->findings = findings_parse("/a is full");
+        cause = why_cause(e, NOON + USEC_PER_HOUR);
+        g_assert_cmpstr(cause, ==,
+                        "web1 is late: its report was due 5m ago. Its last report (12:00) said: /a is full");
+}
+
 static void test_job(void) {
         _cleanup_(explanation_freep) Explanation *e =
                         failed_beat("job", (Reason){ REASON_JOB_FAILED, .text = "no space", .status = 3 });
@@ -217,5 +229,6 @@ int main(int argc, char *argv[]) {
         g_test_add_func("/why/server", test_server);
         g_test_add_func("/why/silent-server", test_silent_server);
         g_test_add_func("/why/job", test_job);
+        g_test_add_func("/why/late-server", test_late_server);
         return g_test_run();
 }
