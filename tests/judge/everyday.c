@@ -36,6 +36,7 @@ static struct {
         GHashTable *undelivered; /* IDs of the mails that were tried */
         uint64_t n_changes;
         usec_t began;           /* CLOCK_REALTIME of second 0 */
+        Value *explained;       /* when "quctl why" was last asked */
         Core *paused;           /* of the first node */
         LookupReach reach[3];   /* what each daemon has learned of its resolver */
         unsigned n_requests[3]; /* of each node, to the flaky site */
@@ -474,6 +475,17 @@ static bool is_overdue(Watched what) {
         return what == SERVER && (world.day->server[world.t] & REPORT_IS_MISSING);
 }
 
+/* After each commit, and otherwise once a minute: with 30 findings, a forecast is expensive. */
+static void ask_why(const Host *host) {
+        if (core_value(host->core) == world.explained && world.t % MINUTES(1) != 0)
+                return;
+        (void) value_unref(world.explained);
+        world.explained = value_ref((Value *) core_value(host->core));
+        for (Watched what = 0; what < NODE_A; what++)
+                if (day_asks_why(world.day, what))
+                        outputs_read_forecasts(host, what, world.began, world.t, world.evidence->forecasts);
+}
+
 static void look(uint64_t *n_entries) {
         const Host *host = users_host();
 
@@ -485,9 +497,7 @@ static void look(uint64_t *n_entries) {
                 if (day_is_down(world.day, what, world.t) || was_just_red(what) || is_overdue(what))
                         world.evidence->of[what].moments[world.t / MOMENT_EVERY] =
                                         outputs_read_totals(host, what);
-        for (Watched what = 0; world.t % LOOK_EVERY == 0 && what < NODE_A; what++)
-                if (day_asks_why(world.day, what))
-                        outputs_read_forecasts(host, what, world.began, world.t, world.evidence->forecasts);
+        ask_why(host);
         if (*n_entries != value_history(core_value(host->core))->next)
                 outputs_read_history(host, world.evidence);
         *n_entries = value_history(core_value(host->core))->next;
@@ -524,6 +534,7 @@ Evidence *everyday_play(const Day *day) {
         for (Watched what = 0; what < FIRST_ALERT; what++)
                 world.evidence->of[what].last = outputs_read_totals(users_host(), what);
         world.evidence->report = outputs_read_report(users_host());
+        (void) value_unref(world.explained);
         cluster_end();
         archives_end();
         cluster_options = (ClusterOptions){};
