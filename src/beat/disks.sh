@@ -75,15 +75,20 @@ report_shortage() { # TEXT AMOUNT BEGINS_BELOW ENDS_AT
         fi
 }
 
-# A disk is full when df says 100 %. But the last percent of 10 TB lasts for weeks, and no message would mark its end.
-# So there must also be fewer than 65,536 blocks left, which is usually 256 MiB. The same holds for inodes.
-check_use() { # ALL FREE AVAILABLE TEXT_OVER_LIMIT TEXT_FULL
+# There is a further finding when df says 100 %. A small disk is then full. But the last percent of 10 TB lasts for weeks,
+# so a large disk is "over 99 %" first, and full below 65,536 blocks, which is usually 256 MiB. The same holds for inodes.
+check_use() { # ALL FREE AVAILABLE TEXT_BEFORE_PERCENTAGE TEXT_AFTER_IT TEXT_FULL
         # Longer numbers mean "no limit", and would overflow.
         { [ ${#1} -le 16 ] && [ ${#2} -le 16 ] && [ ${#3} -le 16 ] && [ "$1" -gt "$2" ]; } || return 0
         size=$(($1 - $2 + $3))
-        reserve=$((size < 6553600 ? size / 100 + 1 : 65536))
-        report_shortage "$4" $((100 * $3)) $(((100 - beat_limit) * size)) $(((102 - beat_limit) * size))
-        report_shortage "$5" "$3" "$reserve" $((3 * reserve))
+        limits=$beat_limit reserve=$((size / 100 + 1))
+        if [ "$reserve" -gt 65536 ]; then
+                limits="$beat_limit 99" reserve=65536
+        fi
+        for limit in $limits; do
+                report_shortage " $4 $limit % $5" $((100 * $3)) $(((100 - limit) * size)) $(((102 - limit) * size))
+        done
+        report_shortage " $6" "$3" "$reserve" $((3 * reserve))
 }
 
 # Sets $figures to a line for each mount point, or fails and sets $trouble. That is empty if it is no finding.
@@ -108,9 +113,8 @@ check_file_systems() { # MOUNT_POINT...
         if measure "$@"; then
                 printf '%s\n' "$figures" | for mount; do
                         read -r blocks free available inodes free_inodes || exit
-                        check_use "$blocks" "$free" "$available" " is over $beat_limit % full" " is full"
-                        check_use "$inodes" "$free_inodes" "$free_inodes" \
-                                " has used over $beat_limit % of its inodes" " has run out of inodes"
+                        check_use "$blocks" "$free" "$available" "is over" "full" "is full"
+                        check_use "$inodes" "$free_inodes" "$free_inodes" "has used over" "of its inodes" "has run out of inodes"
                 done
         elif [ $# -gt 1 ]; then
                 for mount; do

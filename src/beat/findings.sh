@@ -10,7 +10,7 @@ read_ignore_file() {
         quote=$(printf '("|\047|\342\200[\230-\236])')
         tr -d '\000\376\377' <"$beat_ignore_file" | tr '\r' '\n' | sed -E "
                 s/$invisible//g; s/^$space+//; s/$space+\$//; /^(#|\$)/d; p
-                s/$space+#.*//; s/^$quote(.*)$quote\$/\\2/"
+                s/$space+#.*//; s/^$quote(.*)$quote\$/\\2/; s/^[[:blank:]]+//; s/[[:blank:]]+\$//"
 } 2>/dev/null
 
 matches() { # NAME LINE PATTERN

@@ -12,7 +12,8 @@ list_absent_mounts() {
                 }
                 function is_remote() {
                         if ($1 ~ /^(\/dev\/|[A-Z]+=)/) return 0
-                        if ($3 ~ /^(nfs4?|cifs|smb3|smbfs|ceph|glusterfs|davfs|afs|lustre)$/ || has_option("_netdev")) return 1
+                        if ($1 ~ /^([^\/]+:|\/\/)/) return 1 # nas:/data, //nas/data, or a URL
+                        if ($3 ~ /^(nfs4?|cifs|smb3|ceph|glusterfs|afs)$/ || has_option("_netdev")) return 1
                         return $3 ~ /^(fuse|sshfs|s3fs|gcsfuse|rclone)/ && $1 !~ /^([a-z]+#)?\//
                 }
                 { is_mounted[$5] = 1 }
@@ -29,12 +30,20 @@ list_absent_mounts() {
                 }'
 }
 
-# Prints the type of the uppermost mount there, if there is one.
-print_mount_type() { # PATH
-        printf '%s\n' "$mount_table" | path=$1 awk '
-                { point = $5; gsub(/\\040/, " ", point) }
-                point == ENVIRON["path"] { sub(/.* - /, ""); type = $1 }
-                END { print type }'
+# Prints "mounted PATH" for each mount point, and also "waiting PATH" if entering it would trigger an automount.
+describe_mount_points() {
+        printf '%s\n' "$mount_table" | awk '
+                { point = $5; gsub(/\\040/, " ", point); is_waiting[point] = index($0, " - autofs ") } # the last is uppermost
+                END {
+                        for (point in is_waiting) {
+                                print "mounted", point
+                                if (is_waiting[point]) print "waiting", point
+                        }
+                }'
+}
+
+is_mount_point() { # mounted | waiting, PATH
+        contains "$beat_newline$mount_points$beat_newline" "$beat_newline$1 $2$beat_newline"
 }
 
 # With /home -> var/home, fstab has the first name and the mount table has the second. This follows the links one name
@@ -47,15 +56,18 @@ is_mounted_through_links() { # PATH
                 '' | .) continue ;;
                 ..) reached=${reached%/*} && continue ;;
                 esac
-                { [ "$n_links" -lt 8 ] && [ "$(print_mount_type "$reached")" != autofs ]; } || return 1
-                target=$(unless_hanging readlink "$reached/$step") || return 1
+                { [ "$n_links" -lt 8 ] && ! is_mount_point waiting "$reached"; } || return 1
+                target=
+                if ! is_mount_point mounted "$reached/$step"; then # a mount point is no link
+                        target=$(unless_hanging readlink "$reached/$step") || return 1
+                fi
                 case $target in
                 '') reached=$reached/$step && continue ;;
                 /*) reached= ;;
                 esac
                 ahead=$target/$ahead n_links=$((n_links + 1))
         done
-        [ -n "$(print_mount_type "$reached")" ]
+        is_mount_point mounted "$reached"
 }
 
 # A boot does not wait for a disk with "nofail". For four minutes, such a disk only keeps the findings that it had.
@@ -63,6 +75,7 @@ is_mounted_through_links() { # PATH
 find_missing_disks() {
         absent=$(list_absent_mounts) || return
         [ -n "$absent" ] || return 0
+        mount_points=$(describe_mount_points) || return
         printf '%s\n' "$absent" | while read -r escaped; do
                 mount=$(printf %b "$escaped")
                 if is_ignored "$mount" || is_mounted_through_links "$mount"; then

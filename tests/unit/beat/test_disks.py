@@ -20,6 +20,9 @@ LABEL=a /mnt/gone/ ext4 defaults,nofail 0 2
 /dev/h /mnt/ignored ext4 defaults
 nas:/i /mnt/nfs nfs4 defaults
 //nas/j /mnt/smb cifs defaults
+nas:/i /mnt/guessed-nfs auto defaults
+//nas/j /mnt/guessed-smb auto defaults
+fs-1:/ /mnt/efs efs tls
 me@nas: /mnt/ssh fuse.sshfs defaults
 /dev/k /mnt/read\040only ext4 ro
 /srv /mnt/bound none bind
@@ -58,7 +61,7 @@ def no_automount_is_entered(server):
     server.replace("timeout", '#!/bin/sh\necho "$@" >>~/commands; exec /usr/bin/timeout "$@"')
     assert look(server, fstab="/dev/a /mnt/link/a ext4", mounts="ln -s lazy link") == ["/mnt/link/a is not mounted"]
     commands = (server.dir / "commands").read_text().splitlines()
-    assert [line for line in commands if "lazy" in line or "link/" in line] == ["-s KILL 11 readlink /mnt/lazy"]
+    assert [line for line in commands if "lazy" in line or "/link" in line] == ["-s KILL 11 readlink /mnt/link"]
 
 
 def a_full_disk_is_a_further_finding(server):
@@ -68,7 +71,10 @@ def a_full_disk_is_a_further_finding(server):
 
     over = "/mnt is over 90 % full"
     assert leave(20) == [over] and leave(5) == [f"/mnt is full; {over}"] and leave(25) == []
-    assert leave(10**6, size=10**9, inodes=f"{2**64 - 1} {2**64 - 9}") == [over]
+    large, nearly = 10**9, f"/mnt is over 99 % full; {over}"
+    assert leave(large // 50, large, inodes=f"{2**64 - 1} {2**64 - 9}") == [over]
+    assert leave(large // 200, large) == [nearly] and leave(9, large) == [f"/mnt is full; {nearly}"]
+    assert leave(large // 50, large) == [nearly] and leave(large // 25, large) == [over]
     assert leave(500, inodes="20 0") == ["/mnt has run out of inodes; /mnt has used over 90 % of its inodes"]
 
 
@@ -82,7 +88,8 @@ def a_healthy_look_starts_few_processes(server):
     """In a new PID namespace, the last process ID is their number."""
     look(server)
     server.script[:0] = [shutil.which("unshare"), "-pf", "/bin/sh", "-c", '"$@"; /bin/sh -c "echo \\$\\$"', "sh"]
-    assert look(server, mounts="for d in $(seq 20); do mkdir $d; mount -t tmpfs none $d; done") == []
+    mounts = "for d in $(seq 20); do mkdir $d; mount -t tmpfs none $d; done; ln -s /mnt/1 link"
+    assert look(server, fstab="none /mnt/link tmpfs", mounts=mounts) == []
     print("# processes:", int(server.said))
     assert int(server.said) <= 90
 

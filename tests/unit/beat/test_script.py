@@ -427,7 +427,7 @@ def ignore_files_as_people_save_them(server):
     server.urls.write_text(server.node.url)
     file = server.dir / "mine"
     for text, encoding in (("a  # is old\r'b\\x2dc'\r/*\rtypo", "utf-8-sig"), ("a\r\nb*\r\n/*\r\ntypo\r\n", "utf-16"),
-                           ("\u201ca.service\u201d\t#old\n\n # a comment\nb*\u00a0\n/*\ntypo # new\n", "utf-8")):
+                           ("\u201ca.service \u201d\t#old\n\n # a comment\nb*\u00a0\n/*\ntypo # new\n", "utf-8")):
         file.write_text(text, encoding)
         assert server.look("--test", "--ignore-file", file) == [""], text
         assert server.said.count("ignores nothing") == 1 and '"typo" ignores nothing' in server.said, server.said
