@@ -88,3 +88,18 @@ read_process() { # PID | self
         set -- ${beat_rest##*) }
         process_state=$1 process_group=$3 process_start=${20}
 } 2>/dev/null
+
+# For "sh -c": runs its arguments without the caller's directory and descriptors, each of which may be a lock.
+# dash cannot close a descriptor above 9: it takes the number for a command, and fails.
+# shellcheck disable=SC2016
+beat_leave_caller='for path in /proc/self/fd/*; do
+                [ "${path##*/}" -le 2 ] || [ ! -L "$path" ] || eval "exec ${path##*/}>&-"
+        done
+        cd / && exec "$@"'
+
+beat_timeout='' # around a job: "clean", or "lingering" if timeout leaves a process behind, as that of BusyBox does
+
+exec_with_limit() { # SECONDS COMMAND...
+        [ "$beat_timeout" != lingering ] || exec sh -c "$beat_leave_caller" sh timeout "$@"
+        exec timeout "$@"
+}

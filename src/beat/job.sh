@@ -152,9 +152,8 @@ send_start() {
         done
 }
 
-# curl may wait for a name server beyond its own limit. The timeout of BusyBox would leave a process behind.
 find_timeout() {
-        ! timeout --version >/dev/null 2>&1 || beat_timeout='timeout --foreground -s KILL'
+        if timeout --version >/dev/null 2>&1; then beat_timeout=clean; else beat_timeout=lingering; fi
 }
 
 # The caller is released within 30 seconds: 2 for the messages, 20 for the nodes, and 7 to start the retries.

@@ -66,7 +66,7 @@ find_scope() { # HOST:PORT
         beat_lines=${1%:*} scope=
         case $beat_lines in
         \[*) beat_lines=${beat_lines#?} && beat_lines=${beat_lines%?} ;;
-        *[!0-9.]*) beat_lines=$(is_before "$lookups_end" && exec timeout 2 getent ahosts "$beat_lines") ;;
+        *[!0-9.]*) beat_lines=$(is_before "$lookups_end" && exec_with_limit 2 getent ahosts "$beat_lines") ;;
         esac
         while take_line; do
                 if is_private "${beat_text%% *}"; then kind=private; else kind=public; fi

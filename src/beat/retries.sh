@@ -53,7 +53,7 @@ ask_systemd() { # PROGRAM ARGUMENT...
         program=$1
         shift
         share_time 2
-        timeout "$seconds" "$program" "$manager" --no-ask-password "$@"
+        (exec_with_limit "$seconds" "$program" "$manager" --no-ask-password "$@")
 }
 
 # Without default dependencies, the unit also starts while the boot waits for the caller. If it fails, it is unloaded.
@@ -68,15 +68,10 @@ may_start_unit() {
         [ "$beat_uid" = 0 ] || [ "$manager" = --user ]
 }
 
-# Any inherited descriptor may be a lock. dash cannot close one above 9: it takes the number for a command, and fails.
 retry_in_background() {
         set -- "$(command -v bash || echo sh)"
         ! command -v setsid || set -- setsid "$1"
-        # shellcheck disable=SC2016
-        "$@" -c 'for path in /proc/self/fd/*; do
-                        [ "${path##*/}" -le 2 ] || [ ! -L "$path" ] || eval "exec ${path##*/}>&-"
-                done
-                exec sh "$0" retry "$1"' "$script" "$handover"
+        "$@" -c "$beat_leave_caller" sh sh "$script" retry "$handover"
 }
 
 retry_apart() { # retry_in_unit | retry_in_background

@@ -4,7 +4,6 @@
 
 beat_deadline=''  # the second by which all nodes must have been tried, if a caller waits
 beat_rejecting='' # the nodes that have rejected the check or its token, and are not asked again
-beat_timeout=''   # a command that limits the time of curl
 
 # Such a curl still obeys --insecure, so any host would get the token.
 curl_ignores_pins() {
@@ -55,8 +54,8 @@ call_curl() { # URL [CURL_OPTION...]
         share_time "$n_untried"
         set -- curl -q -gsS --max-time "$seconds" -o /dev/null -D - \
                 -w '\nIP address %{remote_ip}\nHTTP status %{http_code}\n' -K - "$@"
-        # shellcheck disable=SC2086
-        [ -z "$beat_timeout" ] || set -- $beat_timeout "${seconds%.*}.9" "$@"
+        # curl may wait for a name server beyond its own limit.
+        [ "$beat_timeout" != clean ] || set -- timeout --foreground -s KILL "${seconds%.*}.9" "$@"
         echo "url = \"$beat_url\"" | LC_NUMERIC=C "$@" 2>&1 | tail -c 8192
 }
 
