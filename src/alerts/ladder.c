@@ -75,9 +75,13 @@ const char *ladder_undelivered(const Value *value, const Check *check, const Ale
 }
 
 static bool has_ladder(Holds *holds, const Check *check, const GPtrArray *alerts) {
-        FOREACH (const Alert, alert, alerts)
-                if (down_may_wait(check, alert) || forecast(holds, check, alert).message == RULE_UPDATE)
+        FOREACH (const Alert, alert, alerts) {
+                const RuleResult next = forecast(holds, check, alert);
+
+                if (down_may_wait(check, alert) || next.message == RULE_UPDATE ||
+                                next.reason == HOLD_AWAITS_TURN)
                         return true;
+        }
         return false;
 }
 
@@ -116,23 +120,30 @@ static bool waits_without_alert(Holds *holds, const Incident *incident, const Ch
 /* Whether the delay is over, and the message is later only because the alert is off duty. The applet then
  * notifies at once: a delay applies to a desktop too, but the hours of an alert do not. news: not held. */
 static bool waits_only_for_hours(Holds *holds, const Incident *incident, const RuleResult *news) {
-        return news->at != MAX(news->wait.due, incident->transition->when) &&
+        return news->reason != HOLD_AWAITS_TURN &&
+               news->at != MAX(news->wait.due, incident->transition->when) &&
                !holds_wait_until(holds, news->wait.due);
 }
 
-static const Incident *open_outage(const Holds *holds, const Check *check) {
-        const Incident *incident = value_incident(holds->value, check->id);
-
-        return incident && incident->phase == INCIDENT_OPEN && !check->disabled ? incident : NULL;
+static bool waits_for_time(const RuleResult *next) {
+        return next->reason == HOLD_AWAITS_TURN || !hold_kind_is_in(next->reason, HOLD_IN_LADDER);
 }
 
-RuleResult ladder_next_news(Holds *holds, const Check *check, HoldInfo *ret) {
-        const Incident *incident = open_outage(holds, check);
-        RuleResult first = { .reason = HOLD_NONE };
+/* HoldInfo.reason, or NULL. Released clients reject a new kind or member of HoldInfo, but show this text. */
+static char *explain_wait(const RuleResult *next) {
+        if (next->reason == HOLD_AWAITS_TURN)
+                return (char *) hold_kind_to_string(next->reason);
+        return next->message == RULE_UPDATE ? (char *) "further failure" : NULL;
+}
+
+bool ladder_next(Holds *holds, const Check *check, HoldInfo *ret) {
+        const Incident *incident = value_incident(holds->value, check->id);
 
         *ret = (HoldInfo){ .kind = HOLD_WAITING };
-        if (!incident)
-                return first;
+        if (!incident || incident->phase != INCIDENT_OPEN || check->disabled)
+                return false;
+        if (holds_alerts_of(holds, check)->len == 0)
+                return waits_without_alert(holds, incident, check, ret);
         FOREACH (const Alert, alert, holds->alerts) {
                 RuleResult next;
                 bool is_immediate;
@@ -143,24 +154,41 @@ RuleResult ladder_next_news(Holds *holds, const Check *check, HoldInfo *ret) {
                 is_immediate = next.at > 0 && next.at <= incident->transition->when;
                 if (next.message != RULE_FIRST_MESSAGE || is_immediate)
                         ret->kind = HOLD_ESCALATING; /* this alert has its DOWN, or gets it at once */
-                if (!is_bad_news(&next) || is_immediate || hold_kind_is_in(next.reason, HOLD_IN_LADDER))
+                if (!is_bad_news(&next) || is_immediate || !waits_for_time(&next))
                         continue;
                 ret->only_hours |= waits_only_for_hours(holds, incident, &next);
                 if (!ret->name || (next.at ?: USEC_INFINITY) < (ret->until ?: USEC_INFINITY)) {
                         ret->name = alert->name;
                         ret->until = next.at;
-                        first = next;
+                        ret->reason = explain_wait(&next);
                 }
         }
-        return first;
+        return ret->name;
 }
 
-bool ladder_next(Holds *holds, const Check *check, HoldInfo *ret) {
-        const Incident *incident = open_outage(holds, check);
+HoldInfo ladder_recovery(Holds *holds, const Check *check) {
+        const Incident *incident = value_incident(holds->value, check->id);
+        HoldInfo latest = { .kind = HOLD_RECOVERING };
 
-        if (incident && holds_alerts_of(holds, check)->len == 0)
-                return waits_without_alert(holds, incident, check, ret);
-        return ladder_next_news(holds, check, ret).message != RULE_NO_MESSAGE;
+        if (!incident || incident->phase != INCIDENT_UP)
+                return latest;
+        FOREACH (const IncidentAlert, sent, incident->alerts) {
+                const Alert *alert = value_object(holds->value, RECORD_ALERT, sent->alert_id);
+                RuleResult next;
+                usec_t until;
+
+                if (!sent->knows || !alert || alert->disabled || holds_is_off_duty(holds, alert))
+                        continue;
+                next = rules_forecast(holds, incident, check, alert, sent);
+                until = next.reason == HOLD_AWAITS_TURN
+                                        ? next.at
+                                        : rules_recovery_time(holds, incident, check, alert, sent);
+                if (until > latest.until) {
+                        latest.until = until;
+                        latest.reason = explain_wait(&next);
+                }
+        }
+        return latest;
 }
 
 HoldDescription holds_describe(Holds *holds, const Check *check) {

@@ -14,7 +14,7 @@
 #include "model/explanation.h"
 
 /* Of LadderStep, the shortest delay first. The caller owns the list. NULL: no alert has a delay or hours,
- * and no news about a server waits. */
+ * and no news about a server waits, and nothing awaits a turn. */
 GPtrArray *ladder_new(Holds *holds, const Check *check);
 
 /* LadderStep.undelivered: why no recipient has the DOWN that was made at sent_at. NULL: one has it. That is
@@ -25,8 +25,9 @@ const char *ladder_undelivered(const Value *value, const Check *check, const Ale
  * DOWN, or a STILL DOWN that is no mere reminder. It borrows the name of the alert. Returns false if there
  * is none. */
 bool ladder_next(Holds *holds, const Check *check, HoldInfo *ret);
-/* The same, but returns what the rules say about that news. RULE_NO_MESSAGE: no alert awaits any. */
-RuleResult ladder_next_news(Holds *holds, const Check *check, HoldInfo *ret);
+
+/* The last RECOVERED that waits, among the alerts on duty. Its time is 0 if none does. */
+HoldInfo ladder_recovery(Holds *holds, const Check *check);
 
 /* What is shown beside a check's state. Maintenance of the check itself is reported in every state. */
 typedef struct HoldDescription {

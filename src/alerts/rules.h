@@ -48,8 +48,6 @@ NoticeEvent rules_first_event(IncidentKind kind); /* DOWN for an outage */
 /* Until when the RECOVERED to an alert waits or has waited, apart from its hours. 0: it leaves at once. */
 usec_t rules_recovery_time(Holds *holds, const Incident *incident, const Check *check, const Alert *alert,
                 const IncidentAlert *sent);
-/* The latest of these times among the alerts that are on duty. 0: none is held back. */
-usec_t rules_held_recovery(Holds *holds, const Check *check);
 
 /* Whether the RECOVERED of the incident has had to wait, so that only new votes can release it. */
 bool rules_recovery_needs_votes(Holds *holds, const Incident *incident, const Check *check);

@@ -59,6 +59,7 @@ interface Card {
     undelivered: string[];
     next_alert: string;
     next_at: string;
+    next_reason?: string;
     thread: string;
     note: string;
     may_resolve: boolean;

@@ -99,6 +99,8 @@ char *check_holds_phrase(const CheckInfo *check, usec_t now_realtime) {
                 g_autofree char *phrase = hold_phrase(hold, now_realtime);
 
                 g_string_append_printf(all, "%s%s", all->len > 0 ? ", " : "", phrase);
+                if (hold_is_forecast(hold) && text_is_set(hold->reason))
+                        g_string_append_printf(all, " (%s)", hold->reason);
         }
         return g_string_free(all, /* free_segment= */ FALSE);
 }

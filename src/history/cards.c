@@ -38,6 +38,7 @@ static const Field card_fields[] = {
         FIELD(Card, undelivered, FIELD_STRV),
         FIELD(Card, next_alert, FIELD_STRING),
         FIELD(Card, next_at, FIELD_TIME),
+        FIELD(Card, next_reason, FIELD_STRING),
         FIELD(Card, thread, FIELD_STRING),
         FIELD(Card, note, FIELD_STRING),
         FIELD(Card, may_resolve, FIELD_BOOL),
@@ -261,15 +262,19 @@ static void add_notified(const Value *value, const Outage *outage, Card *card) {
 
 static void add_next(Holds *holds, const Check *check, Card *card) {
         HoldInfo next;
-        const RuleResult news = ladder_next_news(holds, check, &next);
 
-        if (!next.name || (news.message == RULE_FIRST_MESSAGE && strv_has(card->notified, next.name)))
+        if (!ladder_next(holds, check, &next) || !next.name)
+                return;
+        if (!next.reason && strv_has(card->notified, next.name)) /* one more check of the same outage */
+
                 return;
         if (card->next_alert && (card->next_at ?: USEC_INFINITY) <= (next.until ?: USEC_INFINITY))
                 return;
         g_free(card->next_alert);
         card->next_alert = g_strdup(next.name);
         card->next_at = next.until;
+        g_free(card->next_reason);
+        card->next_reason = g_strdup(next.reason);
 }
 
 static void add_check(const Survey *survey, const Outage *outage, Card *card) {

@@ -42,7 +42,8 @@ typedef struct Card {
         char **notified; /* names of alerts */
         char **undelivered;
         char *next_alert;
-        usec_t next_at; /* 0: not known */
+        usec_t next_at;    /* 0: not known */
+        char *next_reason; /* as in HoldInfo */
 
         /* of its newest unresolved note */
         char *thread;

@@ -43,7 +43,9 @@ typedef enum HoldPlace {
                         "waits for a probe that confirms the expiry date")                                  \
         X(HOLD_RENEWING, "renewing", HOLD_IN_WITHHELD, "waits while the nodes confirm a renewal")           \
         X(HOLD_SPACED, "spaced", HOLD_IN_WITHHELD,                                                          \
-                        "waits, because the alert gets one such message in 10 minutes")
+                        "waits, because the alert gets one such message in 10 minutes")                     \
+        X(HOLD_AWAITS_TURN, "awaits turn", HOLD_IN_LADDER | HOLD_IN_WITHHELD,                               \
+                        "waits, because unstable checks now share one message in 15 minutes")
 
 #define HOLD_KIND_MEMBER(kind, name, places, sentence) kind,
 typedef enum HoldKind {
@@ -65,6 +67,12 @@ typedef struct HoldInfo {
         bool only_hours; /* the delay of an alert is over, and its DOWN waits only for its hours */
 } HoldInfo;
 DECLARE_OBJECT(HoldInfo, hold_info);
+
+/* Whether it gives the time of a message. Its reason is then a few words of the daemon, and not of a
+ * user. */
+static inline bool hold_is_forecast(const HoldInfo *hold) {
+        return hold->kind == HOLD_WAITING || hold->kind == HOLD_ESCALATING || hold->kind == HOLD_RECOVERING;
+}
 
 #define WITHHELD_SHOWN_MAX 256 /* of one check, in one answer */
 

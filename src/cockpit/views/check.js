@@ -92,7 +92,9 @@ function facts(page, why, card) {
     const { check, explanation, second } = page;
     // The escalation names the delays.
     const isHeld = check.holds.some(hold => !["waiting", "escalating"].includes(hold.kind));
-    const reasons = check.holds.map(hold => hold.reason).filter(Boolean);
+    // The phrase has the daemon's own reasons, but not those of users.
+    const reasons = check.holds.filter(hold => !["waiting", "escalating", "recovering"].includes(hold.kind))
+        .map(hold => hold.reason).filter(Boolean);
     const hasRunbook = explanation.description && !card?.runbooks.includes(explanation.description);
     return el("dl", {},
         whoWasTold(page),

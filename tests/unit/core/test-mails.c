@@ -4,7 +4,7 @@
 
 #include <string.h>
 
-#include "alerts/rules.h"
+#include "alerts/ladder.h"
 #include "cluster.h"
 #include "core/messages.h"
 #include "wire/codec.h"
@@ -53,7 +53,7 @@ static usec_t held_recovery(void) {
         _cleanup_(holds_freep) Holds *holds =
                         holds_new(cluster_value(), &rule_timing_default, NULL, cluster_now().realtime);
 
-        return rules_held_recovery(holds, value_check(cluster_value(), "web"));
+        return ladder_recovery(holds, value_check(cluster_value(), "web")).until;
 }
 
 static void assert_replies(const Message *mail, const Message *first) {
