@@ -115,17 +115,19 @@ usec_t account_unconfirmed(
                 const Incident *incident, const Skipped *skipped, usec_t instant, bool is_left_down) {
         const Account *account = incident_account(incident);
         Balance balance;
-        bool is_trusted;
+        bool is_bound, is_trusted;
 
         if (!account || !account->evidence)
                 return 0;
         balance = balance_at(incident, skipped, instant);
+        is_bound = is_left_down || is_lower_bound(account, &balance);
         if (incident->transition->check->type == CHECK_BEAT)
                 is_trusted = findings_still_hold(account->evidence, skipped, instant);
         else
-                is_trusted = failed_probe_still_holds(account->evidence,
-                                is_left_down || is_lower_bound(account, &balance), instant);
-        return is_trusted ? 0 : usec_sub(balance.down, account->evidence->down);
+                is_trusted = failed_probe_still_holds(account->evidence, is_bound, instant);
+        if (is_trusted)
+                return 0;
+        return usec_sub(balance.down, account->evidence->down);
 }
 
 /* Frequent probes commit no evidence, so the caller says how much watched time before the instant lacks it.
