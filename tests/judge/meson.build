@@ -19,6 +19,8 @@ foreach t : [
         ['judge-spoiled', ['plain'], ['--spoil']],
         ['judge-one-node', ['plain'], ['one*']],
         ['judge-stories', ['plain'], ['story/one/*', 'story/three/*/1']],
+        ['judge-twins', ['plain'], ['twin/one/*trifle*/database', 'twin/one/trifle/acked/*', 'twin/one/*outage*/refusal']],
+        ['judge-noise', ['plain'], ['noise/one/*-20', 'noise/one/*data*', 'noise/one/*five*', 'noise/one/*ceph*']],
         ['judge-nights', ['plain'], ['--every', '7', 'night/one/*']],
 ]
         test(t[0], quptime_judge, suite: ['sim'] + t[1], args: t[2], timeout: 900)
