@@ -1042,6 +1042,19 @@ FOR_THE_JUDGE = {
     "RECOVERED promises STABLE to all levels": (
         "alerts/gather.c", "instability_is_known(holds->value, due->check->id, alert)",
         "((const CheckStatus *) value_object(holds->value, RECORD_STATUS, due->check->id))->instability"),
+    "a trifle's acknowledgement covers a dead database": (
+        "alerts/worse.c", "return finding_has_mark(incident->worse->marks, key, FINDING_COVERED);", "return true;"),
+    # The judge acknowledges for 12 hours, so this compares a finding with the time of that command.
+    "each finding is a new outage, without a limit": (
+        "alerts/further.c", "holds_wait_end(holds, told_at, WORSE_REPEAT_USEC)", "0",
+        "alerts/further.c", "worse_is_covered(incident, key)", "finding->since + 12 * USEC_PER_HOUR < incident->ack_until",
+        "alerts/worse.c", "if (!worse_is_covered(incident, finding_key(incident->worse->marks, finding->text)))",
+        "if (finding->since + 12 * USEC_PER_HOUR > incident->ack_until)"),
+    "each new figure wakes all levels": (
+        "model/finding-memory.c", "n_earlier >= DISTINCT_PER_FAMILY", "false"),
+    "two minutes up end an acknowledgement": (
+        "alerts/incidents.c", "if (hides_next_outage(value, incident, check))",
+        "if (incident->ack_until > 0 && transition->when > incident->transition->when + 2 * USEC_PER_MINUTE)"),
 }
 MUTANTS.update(FOR_THE_JUDGE)
 
