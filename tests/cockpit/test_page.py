@@ -554,7 +554,7 @@ def test_warn_when_slow():
     page.until("return input('impact').value == 'minor'")
     page.sees("Degraded performance of till", "dialog")
     page.submit("Publish", text="The till is slow.")
-    note = wait_for("the note", lambda: [row for row in quctl("note", "list") if "till" in row["text"]])[0]
+    note = wait_for("the note", lambda: [row for row in quctl("note", "list") if "The till" in row["text"]])[0]
     assert note["checks"] == [check("till")["id"]], note
     world.http.delay = 0
     quctl("check", "edit", "till-slow", "--slower-than", "9s")
