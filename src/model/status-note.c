@@ -43,7 +43,7 @@ static const Field fields[] = {
                         .gate = { LEVEL_FOURTH_RELEASE, "A note can have an impact", .applies = is_shown }),
         FIELD(StatusNote, text, FIELD_STRING, .max = NOTE_MAX_BYTES, .flags = FIELD_TEXT),
         FIELD(StatusNote, keeps_state, FIELD_BOOL),
-        FIELD(StatusNote, keeps_others, FIELD_BOOL),
+        FIELD(StatusNote, keeps_others, FIELD_BOOL, .flags = FIELD_NEW_FACT),
         FIELD(StatusNote, keeps_ids, FIELD_BOOL, .flags = FIELD_INTERNAL),
         FIELD(StatusNote, extra, FIELD_EXTRA, .max = STATE_EXTRA_MAX_BYTES),
 #define N_INFO_FIELDS 3
