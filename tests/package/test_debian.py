@@ -60,6 +60,19 @@ def lifecycle(suite):
         assert node.sh("systemctl is-system-running") == "running"
 
 
+def test_the_packages_survive_the_renaming_of_libcurl():
+    """The backports of Debian 13 have libcurl4-gnutls."""
+    with bare_system("trixie") as root:
+        run(DEBIAN_ROOT, root, build("bookworm", NEW), "sh", "-ec", """
+            sed -n 's/ trixie / trixie-backports /p' /etc/apt/sources.list >/etc/apt/sources.list.d/backports.list
+            apt-get -qq update
+            apt-get -qq install ./quptime_*.deb ./quptime-http_*.deb
+            apt-get -qq install -t trixie-backports libcurl4-gnutls
+            quptimed --version; quptime-http --version
+            dpkg --purge quptime quptime-http
+            apt-get -qq install --no-remove ./quptime_*.deb ./quptime-http_*.deb""")
+
+
 def beside_a_new_polkit(suite):
     """apt may configure the recommended polkitd after quptime has started."""
     def wait_for_the_inhibitor():
