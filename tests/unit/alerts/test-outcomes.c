@@ -88,6 +88,10 @@ static void unwatched(void) {
         s.check->disabled = true;
 }
 
+static void removed(void) {
+        s.check = check_free(s.check);
+}
+
 static void window_until_20(void) {
         const Period period = { .id = (char *) "p", .all = true, .start = AT(1), .end = AT(20) };
 
@@ -228,7 +232,7 @@ static const Situation situations[] = {
         { &OUTCOME_STAYED_DISABLED, { told, up_at_1, disabled } },
         { &OUTCOME_STAYED_DISABLED, { told, up_at_4, disabled, ended_for_good, down_again } },
         { &OUTCOME_NEVER_RECEIVED, { told, refused, up_at_4 } },
-        { &OUTCOME_LATE_DOWN_UNWANTED, { up_at_4, queued, disabled } },
+        { &OUTCOME_LATE_DOWN_UNWANTED, { up_at_4, queued, removed, disabled } },
         { &OUTCOME_LATE_DOWN_UNWANTED, { up_at_4, queued, for_other_checks } },
 };
 

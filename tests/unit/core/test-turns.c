@@ -8,6 +8,7 @@
 #include "alerts/ladder.h"
 #include "cluster.h"
 #include "delivery/notices.h"
+#include "history/cards.h"
 
 #define N_SITES 6
 #define STEADY 5
@@ -146,6 +147,16 @@ static void assert_death_is_told(void) {
         assert_sent(155 * SEC, "ops: DOWN s0");
 }
 
+static void assert_on_card(Holds *holds, usec_t at) {
+        g_autoptr(GPtrArray) notes = g_ptr_array_new();
+        g_autoptr(GPtrArray) cards = cards_list(holds, notes, &(CardFilter){}, &(uint64_t){ 0 });
+        const Card *card = cards->pdata[0];
+
+        g_ptr_array_set_free_func(cards, card_free_item);
+        g_assert_cmpstr(card->next_reason, ==, "awaits turn");
+        g_assert_cmpuint(card->next_at, ==, at);
+}
+
 /* What a node shows from the cluster state alone. Returns the time left. */
 static usec_t assert_shown(const char *name, NoticeEvent event) {
         const usec_t now = cluster_now().realtime;
@@ -164,6 +175,8 @@ static usec_t assert_shown(const char *name, NoticeEvent event) {
         g_assert_cmpstr(status.reason, ==, "awaits turn");
         g_assert_cmpuint(status.until, ==, step->next_at);
         g_assert_false(status.only_hours);
+        if (event == NOTICE_DOWN)
+                assert_on_card(holds, step->next_at);
         return step->next_at - now;
 }
 
