@@ -316,7 +316,7 @@
       - late_since (s): as in org.quptime1.Check
       - next_beat (s): when the next beat is expected
 
-      If an alert of the check has a delay or hours, if news about a server waits, or if a message awaits its turn,
+      If an alert of the check has a delay or hours, if a server's further failure waits, or if a message awaits its turn,
       ladder (aa{sv}) has a row for each alert, shortest delay first:
       - alert, hours, hours_for (s): the name and the hours of the alert
       - after (s): the longer delay of the check and the alert
@@ -729,7 +729,7 @@
         A check is public if ListPublicChecks() has it. It can still be acknowledged when it is up again.
       - changed, runbooks (as): at most 3 changes of targets and 3 descriptions, of the checks that are down
       - notified, undelivered (as): the alerts whose DOWN has arrived, and those whose DOWN has not
-      - next_alert, next_at (s): the next alert to get DOWN or news about a server, and when; or empty
+      - next_alert, next_at (s): the next alert to get DOWN or a server's further failure, and when; or empty
       - next_reason (s): "awaits turn" or "further failure", as in the property Holds; or empty
       - thread, note (s), may_resolve (b): the unresolved thread, its last text, and whether none of its checks is down
     -->
