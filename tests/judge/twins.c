@@ -65,8 +65,28 @@ typedef struct Pairing {
         bool has_three_nodes;
 } Pairing;
 
+/* A night takes long. So it is only told, and followed by two events: another site's outage, and the host's
+ * death. */
+static const Trouble overloaded_host = { "overloaded-host", .lead = MINUTES(40),
+        { { FROM_TO(0, 58), RACK_IS_FLAKY } }, .percent = 50, .times_out = true, .is_night = true };
+static const char *const events_at_night[] = { "refusal", "dead-rack" };
+
+#define N_BY_DAY (N_HANDLINGS * G_N_ELEMENTS(events) * G_N_ELEMENTS(troubles) * 2)
+
+static Pairing pairing_at_night(unsigned number) {
+        const char *name = events_at_night[take_digit(&number, G_N_ELEMENTS(events_at_night))];
+        Pairing pairing = { .trouble = &overloaded_host, .handling = TOLD, .has_three_nodes = number > 0 };
+
+        while (!g_str_equal(events[pairing.event].name, name))
+                pairing.event++;
+        return pairing;
+}
+
 static Pairing pairing_of(unsigned number) {
         Pairing pairing;
+
+        if (number >= N_BY_DAY)
+                return pairing_at_night(number - N_BY_DAY);
 
         pairing.handling = take_digit(&number, N_HANDLINGS);
         pairing.event = take_digit(&number, G_N_ELEMENTS(events));
@@ -76,7 +96,7 @@ static Pairing pairing_of(unsigned number) {
 }
 
 unsigned twin_count(void) {
-        return N_HANDLINGS * G_N_ELEMENTS(events) * G_N_ELEMENTS(troubles) * 2;
+        return N_BY_DAY + G_N_ELEMENTS(events_at_night) * 2;
 }
 
 void twin_name(Day *day, unsigned number) {
