@@ -22,7 +22,7 @@ interface Check extends CheckName {
     beat_source: string;
     late_since: string | null;
     target: string;
-    holds: { kind: string, name: string, reason: string }[];
+    holds: { kind: string, name: string, until: string, reason: string }[];
     group: string;
     state: string;
     word: string;
