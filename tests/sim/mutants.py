@@ -192,7 +192,7 @@ MUTANTS = {
     # who probes what
     "rounds count across two sets of voters": (
         "verdict/verdict.c", "ballot_set_voters(&votes->ballot, voters); check_votes_changed(verdict, votes, now_usec); "
-        "check_votes_restart(verdict, votes, now_usec);",
+        "check_votes_repeat_rounds(verdict, votes, now_usec);",
         "ballot_set_voters(&votes->ballot, voters); check_votes_changed(verdict, votes, now_usec);"),
     "a voter that left still counts": (
         "verdict/ballot.c", "if (!voters_include(voters, ballot->slots[i].voter)) return false;", ";"),
