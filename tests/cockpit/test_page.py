@@ -557,7 +557,7 @@ def test_warn_when_slow():
     note = wait_for("the note", lambda: [row for row in quctl("note", "list") if "The till" in row["text"]])[0]
     assert note["checks"] == [check("till")["id"]], note
     world.http.delay = 0
-    quctl("check", "edit", "till-slow", "--slower-than", "9s")
+    quctl("check", "edit", "till-slow", "--slower-than", "9s", "--interval", "30s")
     page.sees("Resolve", ".incident")
     page.click("Resolve")
     page.submit("Publish", text="It is fast again.")
