@@ -72,6 +72,7 @@ def test_the_build_leaves_no_tools() -> None:
 
         said = host.type("ann", BUILD.replace("sudo", "sudo QUPTIME_MIRROR=file:/missing"), "y\n")
         assert "Continue?" in said and "failed after" in said and not said.endswith("status 0"), said
+        assert "--container" in said.splitlines()[-2], said
         assert not host.leftovers()
 
         terminal = host.open_terminal("ann", BUILD)
