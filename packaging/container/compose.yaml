@@ -11,6 +11,12 @@ services:
   node:
     <<: *confined
     container_name: quptime
+    build:
+      context: ../..
+      dockerfile: packaging/container/Containerfile
+      args:
+        RESULT: ${QUPTIME_IMAGE:-runtime}
+        DEB_BUILD_OPTIONS: ${DEB_BUILD_OPTIONS:-noautodbgsym}
     environment:
       QUPTIME_NAME: ${QUPTIME_NAME:-alpha}
       QUPTIME_ADVERTISE: ${QUPTIME_ADVERTISE:-127.0.0.1:9901}
@@ -24,6 +30,7 @@ services:
   web:
     <<: *confined
     container_name: quptime-web
+    pull_policy: never # the node builds or pulls the image
     user: '9902:9902'
     command: quptime-http --public 0.0.0.0:9902 --private 0.0.0.0:9903 --metrics 0.0.0.0:9900
     environment:

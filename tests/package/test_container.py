@@ -1,83 +1,80 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
-"""docs/containers.md with Podman. The base image is made here, so that no registry is needed."""
+"""docs/containers.md and tools/package --container, with the engine of engines.py."""
 
-import ctypes
+import contextlib
 import functools
 import json
 import os
+import pathlib
 import re
 import socket
+import sqlite3
 import subprocess
 
-from packages import MAIL, ROOT, WORK, WORLD, harness, output, run, wait_for
+from engines import ENGINE, for_this_engine, remove_containers, running, uplink
+from packages import MAIL, ROOT, WORK, WORLD, apt, booted, checkout, harness, output, run, wait_for
 from page import Page
 from test_http import get
 
 NAMES = ("alpha", "bravo", "charlie")
-COMPOSE = ("podman-compose", "-f", ROOT / "packaging/container/three-nodes.yaml")
-CLONE_NEWNS, CLONE_NEWNET = 0x20000, 0x40000000
-
-
-def isolate_podman():
-    assert ctypes.CDLL(None).unshare(CLONE_NEWNS) == 0
-    run("mount", "--make-rprivate", "/")
-    for variable, text in {
-            "CONTAINERS_STORAGE_CONF": f'[storage]\ndriver="overlay"\ngraphroot="{WORK}/images"\nrunroot="{WORK}/run"\n',
-            "CONTAINERS_CONF": f'[containers]\ndefault_ulimits=["nofile=4096:4096","nproc=4096:4096"]\n'
-                               f'log_driver="k8s-file"\n'
-                               f'[engine]\ncgroup_manager="cgroupfs"\nevents_logger="none"\ntmp_dir="{WORK}/libpod"\n'
-                               f'runtime="runc"\n'
-                               f'[network]\nnetwork_backend="netavark"\nnetwork_config_dir="{WORK}/networks"\n'}.items():
-        (WORK / variable).write_text(text)
-        os.environ[variable] = str(WORK / variable)
-
-
-def isolate_network():
-    assert ctypes.CDLL(None).unshare(CLONE_NEWNET) == 0
-    run("sh", "-ec", f"mount -t tmpfs tmpfs /run; ip link set lo up; ip addr add {WORLD} dev lo")
-
-
-def build_image():
-    if subprocess.run(["podman", "image", "exists", "localhost/debian"]).returncode != 0:
-        run("bash", "-o", "pipefail", "-c", "mmdebstrap --variant=minbase --dpkgopt=force-unsafe-io trixie - "
-            "$QUPTIME_MIRROR | podman import - localhost/debian")
-    if subprocess.run(["podman", "image", "exists", "localhost/quptime"]).returncode != 0:
-        run("podman", "build", "--network=host", "--build-arg=BASE=localhost/debian", "--build-arg=DEB_BUILD_OPTIONS",
-            "-f", "packaging/container/Containerfile", "-t", "quptime", ".", cwd=ROOT)
+SECTIONS = ("Run a node", "Add a check, an alert and a page", "Watch a job", "Import from Uptime Kuma",
+            "Apply a mounted file", "Try three nodes")
+HAS_CHANGES = 5
 
 
 def quctl(name, *arguments):
-    return output("podman", "exec", name, "quctl", *arguments)
+    return output(ENGINE, "exec", name, "quctl", *arguments)
+
+
+def checks():
+    return {check["name"] for check in json.loads(quctl("quptime", "--json=short", "check", "list"))}
+
+
+def shell(script, status=0):
+    done = subprocess.run(["sh", "-ec", for_this_engine(script)], stdin=subprocess.DEVNULL, stdout=subprocess.PIPE,
+                          text=True, timeout=1800 * harness.PATIENCE)
+    assert done.returncode == status, done
+    return done.stdout
+
+
+def commands(section):
+    with Page("docs/containers.md", "package test") as page:
+        return {name: page.take(name, 1)[0].text for name in SECTIONS}[section]
 
 
 @functools.cache
-def prepare():
-    isolate_podman()
-    build_image()
-    isolate_network()
+def build_image():
+    with uplink():
+        shell(commands("Run a node"))
+    remove_containers()
 
 
-def follow(section):
-    """Runs the commands of a section, and returns their output."""
-    with Page("docs/containers.md", "package test") as page:
-        sections = {name: page.take(name) for name in ("Run a node", "Try three nodes")}
-    return "".join(output("sh", "-ec", block.text, cwd=ROOT, timeout=300 * harness.PATIENCE)
-                   for block in sections[section])
+@contextlib.contextmanager
+def started(section):
+    try:
+        build_image()
+        shell(commands(section).replace(" --build", ""))
+        yield
+    finally:
+        remove_containers()
+
+
+def replace_containers(file):
+    shell(f"cd packaging/container; docker compose -f {file} down; docker compose -f {file} up -d")
 
 
 def in_web(*command, user="9902"):
-    return subprocess.run(["podman", "exec", "--user", user, "quptime-web", *command], capture_output=True, text=True)
+    return subprocess.run([ENGINE, "exec", "--user", user, "quptime-web", *command], capture_output=True, text=True)
 
 
 def test_a_node_with_its_web_server():
-    prepare()
-    try:
-        said = follow("Run a node")
+    with started("Run a node"):
+        said = shell(commands("Watch a job")) + quctl("quptime", "page", "add", "status", "--checks", "backup")
         assert "systemctl" not in said, said
         beat = re.search(r"http://127.0.0.1:9902/beat/[\w/-]+", said)[0]
         wait_for("the page", lambda: "backup" in get(f"http://{WORLD}:9902/status/")[1], 60)
         assert (get(beat)[0], get(beat + "0")[0]) == (200, 404)
-        lines = subprocess.check_output("podman exec quptime quctl check urls backup".split(), text=True)
+        lines = quctl("quptime", "check", "urls", "backup")
         run("curl", "-fsS", "--noproxy", "*", "--insecure", "--pinnedpubkey", lines.split()[2],
             beat.replace("http:", "https:"))
         wait_for("the beat in the metrics", lambda: re.search(
@@ -95,23 +92,88 @@ def test_a_node_with_its_web_server():
         assert in_web("find", "/data", "/run/quptime-web", "-mindepth", "1", user="9901").stdout == \
             "/run/quptime-web/socket\n"
 
-        run("podman", "restart", "quptime")
+        run(ENGINE, "restart", "quptime")
         wait_for("a beat after the restart", lambda: get(beat)[0] == 200, 60)
-        for verb in (["down"], ["up", "-d"]):
-            run("podman-compose", "-f", ROOT / "packaging/container/compose.yaml", *verb)
+        replace_containers("compose.yaml")
         wait_for("a beat in new containers", lambda: get(beat)[0] == 200, 60)
-    finally:
-        subprocess.run("podman logs -n --tail=20 quptime quptime-web >&2", shell=True)
-        run("sh", "-c", "podman rm --all --force; podman volume rm --all")
+
+
+def test_an_outage_outlasts_the_containers():
+    smtp, web = harness.SmtpReceiver(WORLD, 587).start(), harness.HttpTarget(WORLD, 8081).start()
+    script = commands("Add a check, an alert and a page")
+    for example, ours in (("https://example.com", f"{web.url} --interval 3s"), ("smtp.example.com", WORLD),
+                          ("--smtp-user monitor --smtp-password-file -", "--starttls=false"), (" -it", "")):
+        script = script.replace(example, ours)
+    with started("Run a node"):
+        shell(script)
+        assert len(smtp.subjects("TEST")) == 1, smtp.subjects()
+        wait_for("the page", lambda: "is operational" in get(f"http://{WORLD}:9902/status/")[1], 90)
+        web.status = 500
+        wait_for("DOWN", lambda: smtp.subjects("DOWN website"), 60)
+        before = quctl("quptime", "fingerprint"), quctl("quptime", "config", "show")
+
+        replace_containers("compose.yaml")
+        web.status = 200
+        wait_for("RECOVERED", lambda: smtp.subjects("RECOVERED website"), 120)
+        assert len(smtp.subjects("DOWN")) == len(smtp.subjects("RECOVERED")) == 1, smtp.subjects()
+        assert (quctl("quptime", "fingerprint"), quctl("quptime", "config", "show")) == before
+        assert "status 500" in quctl("quptime", "history", "website")
+
+
+def test_an_import_and_a_mounted_file():
+    for folder in "app/data", "monitoring":
+        os.makedirs(folder)
+    with started("Run a node"), contextlib.closing(sqlite3.connect("app/data/kuma.db")) as database:
+        os.chmod("app/data/kuma.db", 0o600)
+        database.executescript("PRAGMA journal_mode=WAL;" + (ROOT / "tests/data/import/kuma.sql").read_text())
+        shell("docker create --name uptime-kuma localhost/quptime; docker cp app uptime-kuma:/")
+        script = commands("Import from Uptime Kuma")
+        shell(script, HAS_CHANGES)
+        shell(script.splitlines()[-1].replace("--dry-run", ""), HAS_CHANGES)
+        assert checks() >= {"web", "api", "db", "backup"}
+
+        pathlib.Path("monitoring/main.yaml").write_text(
+            "checks: [{name: ssh, type: tcp, target: '127.0.0.1:22'}]\n"
+            "alerts: [{name: ops, type: smtp, smtp_host: 127.0.0.1, smtp_from: a@example.org, smtp_to: [b@example.org]}]\n")
+        shell(commands("Apply a mounted file").replace("--dry-run", "--yes"), HAS_CHANGES)
+        assert checks() == {"ssh"}
+
+
+def test_a_released_image_is_never_replaced_by_a_build():
+    build_image()
+    image = "localhost/released:1.2.3"
+    shell(f"""mkdir released; packaging/container/released-compose {image} >released/compose.yaml
+        printf 'FROM localhost/quptime\\nENV ORIGIN=release\\n' >released/Dockerfile; docker build -t {image} released""")
+    for script in ("cd released; docker compose -f compose.yaml up -d",
+                   f"export QUPTIME_IMAGE={image}\n" + commands("Run a node")):
+        try:
+            shell(script)
+            for name in "quptime", "quptime-web":
+                assert output(ENGINE, "exec", name, "printenv", "ORIGIN") == "release"
+        finally:
+            remove_containers()
+
+
+def test_the_archive_from_a_container_runs_on_a_host():
+    folder = WORK / f"from-{ENGINE}"
+    with contextlib.ExitStack() as stack:
+        with uplink():
+            if not (folder / "install").exists():
+                run("tools/package", "--container", "--no-applet", "--output", folder)
+            node = stack.enter_context(booted("trixie", 1, folder)).nodes[0]
+        assert not output(ENGINE, "ps", "--all", "--quiet")
+        apt(node, "install ca-certificates tzdata")
+        node.sh(f"/srv/{folder.name}/install /srv/{folder.name} --archive --unsigned", timeout=600)
+        node.init()
+        node.quctl("check", "add", "icmp", "itself", node.address, "--interval", "1s")
+        wait_for("a probe", lambda: node.check_state("itself")["state"] == "up", 60)
 
 
 def test_three_containers_alert():
-    prepare()
     smtp, web = harness.SmtpReceiver(WORLD, 25).start(), harness.HttpTarget(WORLD, 8080).start()
-    try:
-        follow("Try three nodes")
+    with started("Try three nodes"):
         for name in NAMES:
-            process = output("podman", "exec", name, "cat", "/proc/1/status")
+            process = output(ENGINE, "exec", name, "cat", "/proc/1/status")
             assert "Uid:\t9901\t" in process and "CapBnd:\t0000000000000000" in process, process
         quctl("bravo", "alert", "add", "smtp", "ops", "--default", *MAIL)
         quctl("bravo", "check", "add", "http", "homepage", web.url, "--interval", "3s")
@@ -121,16 +183,14 @@ def test_three_containers_alert():
         web.status = 500
         wait_for("DOWN", lambda: smtp.subjects("DOWN homepage"), 60)
 
-        run(*COMPOSE, "down")  # new containers on the same volumes
-        run(*COMPOSE, "up", "-d")
+        replace_containers("three-nodes.yaml")
         web.status = 200
         wait_for("RECOVERED", lambda: smtp.subjects("RECOVERED homepage"), 120)
         print(f"# {smtp.subjects()}")
         assert len(smtp.subjects("DOWN")) == len(smtp.subjects("RECOVERED")) == 1
-    finally:
-        subprocess.run("podman logs -n --tail=20 alpha bravo charlie >&2", shell=True)
-        run("sh", "-c", "podman rm --all --force; podman volume rm --all")
 
 
 if __name__ == "__main__":
-    harness.main(globals())
+    with running(), checkout() as source:
+        os.chdir(source)
+        harness.main(globals())

@@ -1,0 +1,126 @@
+# SPDX-License-Identifier: LGPL-2.1-or-later
+"""The engine that $QUPTIME_ENGINE names, with its own storage and network: this host's Podman, or Debian 13's Docker.
+
+The base images are made here and imported under their usual names, so nothing is pulled from a registry."""
+
+import contextlib
+import ctypes
+import os
+import pathlib
+import subprocess
+
+from packages import DEBIAN_ROOT, WORK, WORLD, output, run, wait_for
+
+ENGINE = os.environ["QUPTIME_ENGINE"]
+CLONE_NEWNS, CLONE_NEWNET = 0x20000, 0x40000000
+BASES = {"trixie": "docker.io/library/debian:13-slim", "bookworm": "docker.io/library/debian:bookworm"}
+# As in Debian's images, there is no sources.list.
+MOVE_SOURCES = r"""cd "$1/etc/apt"
+sed -E 's/^deb (\[.*\] )?(\S+) (\S+) (.*)/Types: deb\nURIs: \2\nSuites: \3\nComponents: \4\n/' sources.list \
+    >sources.list.d/debian.sources
+rm sources.list"""
+
+
+def for_this_engine(script):
+    return script if ENGINE == "docker" else script.replace("docker compose", "podman-compose").replace(
+        "docker ", "podman ")
+
+
+def succeeds(*arguments):
+    return subprocess.run([ENGINE, *arguments], capture_output=True).returncode == 0
+
+
+def make_base(suite):
+    if not (WORK / f"{suite}.tar").exists():
+        run("mmdebstrap", "--variant=minbase", "--dpkgopt=force-unsafe-io", f"--customize-hook={MOVE_SOURCES}", suite,
+            WORK / "new.tar", *os.environ.get("QUPTIME_MIRROR", "").split())
+        (WORK / "new.tar").rename(WORK / f"{suite}.tar")
+
+
+def isolate():
+    assert ctypes.CDLL(None).unshare(CLONE_NEWNS | CLONE_NEWNET) == 0
+    (WORK / "resolv.conf").write_text("nameserver 10.0.2.3\n")  # of slirp4netns
+    run("sh", "-ec", f"""mount --make-rprivate /; mount -t tmpfs tmpfs /run
+        [ -e /etc/resolv.conf ] || install -D /dev/null "$(readlink -m /etc/resolv.conf)" # a link into /run
+        mount --bind "$0" /etc/resolv.conf
+        ip link set lo up; ip addr add {WORLD} dev lo""", WORK / "resolv.conf")
+
+
+@contextlib.contextmanager
+def uplink():
+    """Meanwhile, containers reach the Debian mirror."""
+    with subprocess.Popen(["nsenter", "--target", str(os.getppid()), "--net", "--mount", "slirp4netns", "--configure",
+                           "--disable-host-loopback", "--netns-type=path", f"/proc/{os.getpid()}/ns/net", "uplink"],
+                          stdout=subprocess.DEVNULL) as slirp:
+        try:
+            wait_for("the uplink", lambda: output("ip", "route", "show", "default"))
+            yield
+        finally:
+            slirp.terminate()
+
+
+@contextlib.contextmanager
+def podman():
+    for variable, text in {
+            "CONTAINERS_STORAGE_CONF": f'[storage]\ndriver="overlay"\ngraphroot="{WORK}/images"\n'
+                                       f'runroot="{WORK}/run"\n',
+            "CONTAINERS_CONF": f'[containers]\ndefault_ulimits=["nofile=4096:4096","nproc=4096:4096"]\n'
+                               f'log_driver="k8s-file"\n'
+                               f'[engine]\ncgroup_manager="cgroupfs"\nevents_logger="none"\ntmp_dir="{WORK}/libpod"\n'
+                               f'runtime="runc"\n'
+                               f'[network]\nnetwork_backend="netavark"\n'
+                               f'network_config_dir="{WORK}/networks"\n'}.items():
+        (WORK / variable).write_text(text)
+        os.environ[variable] = str(WORK / variable)
+    isolate()
+    yield
+
+
+def install_docker():
+    """Returns a system with Docker, in which the paths below WORK are the same as here."""
+    name = f"test-trixie-{output('dpkg', '--print-architecture')}"
+    root = pathlib.Path(output(DEBIAN_ROOT, name, env=os.environ | {"QUPTIME_ROOTS": str(WORK / "roots")}))
+    run(DEBIAN_ROOT, root, WORK, "bash", "-ec", """
+        command -v dockerd || { apt-get -qq update; apt-get -qq install docker.io docker-{cli,compose,buildx}; }
+        mkdir -p "${0%/*}"; ln -sfT /build "$0" """, WORK)
+    return root
+
+
+@contextlib.contextmanager
+def docker():
+    root = install_docker()
+    isolate()
+    with open(WORK / "dockerd.log", "w") as log, \
+            subprocess.Popen([DEBIAN_ROOT, root, WORK, "dockerd"], stdout=log, stderr=log) as system:
+        client = WORK / "bin/docker"
+        client.parent.mkdir(exist_ok=True)
+        client.write_text(f"#!/bin/sh\nexec nsenter --mount=/proc/{system.pid}/ns/mnt "
+                          f'--pid=/proc/{system.pid}/ns/pid_for_children env -C "$PWD" /usr/bin/docker "$@"\n')
+        client.chmod(0o755)
+        os.environ.update(PATH=f"{client.parent}:{os.environ['PATH']}", DOCKER_HOST="unix:///run/docker.sock")
+        try:
+            wait_for("Docker", lambda: "API listen" in (WORK / "dockerd.log").read_text(), 120)
+            yield
+        finally:
+            system.kill()
+
+
+@contextlib.contextmanager
+def running():
+    """Moves this process into the engine's network, for good."""
+    os.chdir(WORK)
+    for suite in BASES:
+        make_base(suite)
+    with {"docker": docker, "podman": podman}[ENGINE]():
+        for suite, name in BASES.items():
+            if not succeeds("image", "inspect", name):
+                run(ENGINE, "import", "--change", "ENV PATH=/usr/sbin:/usr/bin:/sbin:/bin", f"{suite}.tar", name)
+        yield
+
+
+def remove_containers():
+    for container in output(ENGINE, "ps", "--all", "--quiet").split():
+        subprocess.run(f"{ENGINE} logs --tail=20 {container} >&2", shell=True)
+        run(ENGINE, "rm", "--force", container)
+    for volume in output(ENGINE, "volume", "ls", "--quiet").split():
+        run(ENGINE, "volume", "rm", volume)
