@@ -183,7 +183,7 @@ char **findings_remedies(const GPtrArray *list) {
         if (can_reset)
                 g_ptr_array_insert(remedies, 0, g_strdup(HOW_TO_RESET));
         g_ptr_array_add(remedies, NULL);
-        return (char **) g_ptr_array_free(remedies, /* free_seg= */ FALSE);
+        return (char **) g_ptr_array_free(remedies, FALSE);
 }
 
 /* ---- in a Beat ---- */
