@@ -8,14 +8,16 @@
 # A result is a file QUEUE-NUMBER-STATUS-RUN with the end of the messages. While a process sends it, the name ends in
 # .PID.START_TIME. Only one process can win that rename, and the claim of a dead process is void.
 
-# Only a pin shows that two URL files belong to one cluster. A sandbox may leave only /dev/shm writable.
+beat_retry_seconds=300
+
+# Only a pin shows that two URL files belong to one cluster. A sandbox may leave only one of the places writable.
 find_queue() {
         beat_url=${beat_urls%%"$beat_newline"*}
         make_digest "${beat_pins:-$beat_url_file} ${beat_url#*://*/}"
         find_uid
         queue=$beat_digest queue_dirs=/tmp/quptime-beat-$beat_uid
         [ "$beat_uid" != 0 ] || queue_dirs=/run/quptime-beat/results
-        queue_dirs="$queue_dirs /dev/shm/quptime-beat-$beat_uid"
+        queue_dirs="$queue_dirs /dev/shm/quptime-beat-$beat_uid /var/tmp/quptime-beat-$beat_uid"
 }
 
 parse_result() { # FILE
@@ -74,6 +76,22 @@ send_result() { # STATUS RUN OUTPUT_FILE
         if [ -s "$3" ]; then send "$1?rid=$2" --data-binary "@$3"; else send "$1?rid=$2"; fi
 } >/dev/null
 
+has_outlived_retries() { # FILE
+        ended=$(date -r "$1" +%s) && [ $(($(date +%s) - ended)) -gt $beat_retry_seconds ]
+}
+
+# A node dates a result by its arrival. So yesterday's success would send RECOVERED just before today's failure, and
+# yesterday's failure would pass for today's. The note comes last, because a node keeps the end of the messages.
+send_claimed_result() {
+        if [ $n_waiting -gt 1 ] && has_outlived_retries "$claimed"; then
+                answers='' note='Reported late. This run ended on'
+                [ "$result_status" != 0 ] || return 0
+                ended=$(date -r "$claimed" '+%Y-%m-%d at %H:%M %Z')
+                grep -qF "$note" "$claimed" || printf '(%s %s.)\n' "$note" "$ended" >>"$claimed"
+        fi
+        send_result "$result_status" "$result_run" "$claimed"
+}
+
 # Fails if no node takes it. If another process is sending it, this only waits a moment. Call scan_queue first.
 send_oldest_result() {
         parse_result "$oldest_result"
@@ -82,7 +100,7 @@ send_oldest_result() {
         claimed=$unclaimed.$process_id.$process_start
         if is_claim_valid "$result_claim" || ! mv "$oldest_result" "$claimed"; then
                 sleep 1
-        elif send_result "$result_status" "$result_run" "$claimed" || [ -n "$is_rejected" ]; then
+        elif send_claimed_result || [ -n "$is_rejected" ]; then
                 rejection=${rejection:-$answers}
                 rm -f "$claimed"
         else

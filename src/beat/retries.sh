@@ -11,7 +11,7 @@ refresh_urls() {
 # Outlasts the reboot of a node. The tries are counted too, because the clock may be set back.
 retry() {
         read_clock
-        beat_deadline='' retries_end=$((beat_clock + 300)) n_tries=0
+        beat_deadline='' retries_end=$((beat_clock + beat_retry_seconds)) n_tries=0
         while [ $n_tries -lt 30 ] && is_before $retries_end; do
                 n_tries=$((n_tries + 1))
                 sleep 10
@@ -113,8 +113,11 @@ start_retries() {
         { may_start_unit && retry_apart retry_in_unit; } || { may_stay_in_background && retry_apart retry_in_background; }
 }
 
+# On a busy host, systemd needs the time that the nodes have left over.
 arrange_retries() {
-        read_clock && beat_deadline=$((beat_clock + 7)) beat_phase=ended
+        beat_phase=ended
+        is_before "$beat_deadline" || beat_deadline=$beat_clock
+        beat_deadline=$((beat_deadline + 7))
         find_own_unit
         if start_retries; then
                 warn "$trouble Retrying for 5 minutes. $answers"

@@ -240,6 +240,13 @@ def the_main_process_of_a_user_waits():
     assert site.await_end() == "exit-code exited 1"
 
 
+def a_sandbox_without_shared_memory():
+    site = Site("refuse")
+    site.start_service(site.wrapper + "false", "ProtectSystem=strict", "PrivateTmp=yes", "InaccessiblePaths=/dev/shm")
+    assert "exiting only then" in wait_for("it warns", lambda: site.read("log")), site.read("log")
+    site.expect_results(1)
+
+
 def another_process_of_a_user_gives_up():
     site = Site("refuse")
     site.start_service(site.wrapper + "true", "User=nobody", is_pre=True)

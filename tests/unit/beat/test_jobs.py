@@ -49,6 +49,19 @@ def results_keep_their_order(server):
     assert results(server) == ["0", "3", "0"] and server.node.beats[-2][1] == b"run 3\n"
 
 
+def an_old_result_does_not_pass_for_new(server):
+    server.env["TZ"] = "UTC"
+    hold_retries(server)
+    for status in 0, 3, 0:
+        server.run(f"echo run {status} >&2; exit {status}")
+        for file in server.waiting():
+            os.utime(file, (0, 1700000000))
+    server.node.beats.clear()
+    server.node.status = 200
+    assert server.run("exit 4") == (4, b"", b"") and results(server) == ["3", "4"] and not server.waiting()
+    assert server.node.beats[-2][1] == b"run 3\n(Reported late. This run ended on 2023-11-14 at 22:13 UTC.)\n"
+
+
 def retries_hold_no_lock_or_directory(server):
     hold_retries(server)
     with open(server.dir / "lock", "w") as lock:
@@ -67,7 +80,8 @@ def test_a_descriptor_that_dash_cannot_close():
         hold_retries(server)
         (server.bin / "bash").symlink_to("sh")
         high = fcntl.fcntl(null, fcntl.F_DUPFD, 200)
-        assert b"Cannot retry" in server.run("false", pass_fds=[high])[2] and not server.processes()
+        assert b"Cannot retry" in server.run("false", pass_fds=[high])[2]
+        wait_for("nothing retries", lambda: not server.processes())
         os.close(high)
         assert b"Retrying" in server.run("false")[2]
 
@@ -77,7 +91,8 @@ def test_a_node_that_rejects_is_not_asked_again():
         release = hold_retries(server)
         other.node.status = 404
         server.urls.write_text(other.node.url)
-        assert b"quctl check urls" in server.run("exit 1")[2] and not server.processes() and not server.waiting()
+        assert b"quctl check urls" in server.run("exit 1")[2] and not server.waiting()
+        wait_for("nothing retries", lambda: not server.processes())
         server.urls.write_text(f"{other.node.url}\n{server.node.url}")
         server.run("exit 2")
         release()
@@ -105,14 +120,29 @@ def test_a_killed_sender_loses_no_result():
         assert server.run("true") == (0, b"", b"") and results(server) == ["3", "0"]
 
 
+def stop_the_clock(server):
+    """The script reads its seconds from the file "clock"."""
+    server.replace("beat", server.script[1].read_text().replace("/proc/uptime", f"{server.dir}/clock"))
+    server.script[1] = server.bin / "beat"
+    (server.dir / "clock").write_text("0\n")
+
+
+def test_systemd_gets_the_time_that_the_nodes_leave():
+    with Server("dash") as server:
+        hold_retries(server)
+        stop_the_clock(server)
+        server.replace("sed", "#!/bin/sh\necho /system.slice/job.service\n")  # the answer about its cgroup
+        server.replace("timeout", '#!/bin/sh\n[ "$2" = systemctl ] || exec /usr/bin/timeout "$@"\necho $1 >limit\n')
+        server.run("true")
+        assert (server.dir / "limit").read_text() == "10\n"
+
+
 def test_hanging_nodes_share_the_time():
     """Each call of curl uses up its time on a simulated clock."""
     for n_nodes in 1, 3, 9:
         with Server("dash") as server:
             hold_retries(server)
-            server.replace("beat", server.script[1].read_text().replace("/proc/uptime", f"{server.dir}/clock"))
-            server.script[1] = server.bin / "beat"
-            (server.dir / "clock").write_text("0\n")
+            stop_the_clock(server)
             server.urls.write_text("".join(f"http://127.0.0.{n + 1}:1{PATH}\n" for n in range(n_nodes)))
             server.replace("curl", '#!/bin/sh\ngrep -v /start >>asked || exit\necho $(($(cat clock) + $4)) >clock\n')
             assert b"Retrying" in server.run("true")[2]
@@ -126,7 +156,8 @@ def test_the_copied_script_knows_its_version():
     assert f"version: '{version}'" in (ROOT / "meson.build").read_text()
 
 
-CASES = each_signal_arrives_once, results_keep_their_order, retries_hold_no_lock_or_directory
+CASES = (each_signal_arrives_once, results_keep_their_order, an_old_result_does_not_pass_for_new,
+         retries_hold_no_lock_or_directory)
 
 if __name__ == "__main__":
     signal.signal(signal.SIGINT, signal.SIG_DFL)

@@ -115,7 +115,8 @@ class Server(contextlib.ExitStack):
                       for file in pathlib.Path(folder).glob(queue + "-*"))
 
     def end_retries(self):
-        self.signal_all(signal.SIGKILL)
+        # A process may fork between the list and the signal.
+        wait_for("all processes have ended", lambda: self.signal_all(signal.SIGKILL) or not self.processes())
         for file in self.waiting():
             file.unlink(missing_ok=True)
 
