@@ -83,7 +83,7 @@ has_outlived_retries() { # FILE
 # A node dates a result by its arrival. So yesterday's success would send RECOVERED just before today's failure, and
 # yesterday's failure would pass for today's. The note comes last, because a node keeps the end of the messages.
 send_claimed_result() {
-        if [ $n_waiting -gt 1 ] && has_outlived_retries "$claimed"; then
+        if [ "$n_waiting" -gt 1 ] && has_outlived_retries "$claimed"; then
                 answers='' note='Reported late. This run ended on'
                 [ "$result_status" != 0 ] || return 0
                 ended=$(date -r "$claimed" '+%Y-%m-%d at %H:%M %Z')

@@ -93,8 +93,27 @@ find_own_unit() {
         unit_properties=$(ask_systemd systemctl show -p MainPID,KillMode,ActiveState "$unit" | tr '\n' ' ')
 } </dev/null 2>/dev/null
 
+# Prints the name of each setting of the unit that starts a process, once.
+list_kinds_of_commands() (
+        set +f && set --
+        for dir in /etc/systemd/system /run/systemd/* /usr/local/lib/systemd/system /usr/lib/systemd/system; do
+                for name in "$unit" "${unit%%@*}@.service"; do
+                        set -- "$@" "$dir/$name" "$dir/$name.d"/*.conf
+                done
+        done
+        grep -shoE '^[[:space:]]*(Exec(Condition|Start|Reload|Stop)[A-Za-z]*|Type *= *forking)' "$@" | sort -u
+)
+
+# With DynamicUser=, or without AF_UNIX, systemctl gets no answer. But if the unit has only ExecStart=, a process that
+# systemd itself has started is the main one.
 is_main_process() {
-        [ $$ = 1 ] || has_word "$unit_properties" "MainPID=$$"
+        if [ $$ = 1 ]; then
+                return 0
+        elif [ -n "$unit_properties" ]; then
+                has_word "$unit_properties" "MainPID=$$"
+        else
+                [ "${SYSTEMD_EXEC_PID:-}" = $$ ] && [ "$(list_kinds_of_commands)" = ExecStart ]
+        fi
 }
 
 # cron and a desktop's terminal are services too, but they outlast the job.

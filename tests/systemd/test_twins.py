@@ -28,7 +28,7 @@ def test_a_sample():
     play("shell,Ctrl-C,refuse", "cron,timeout,work", "ExecStart,stop,reject", "ExecStartPre,success,refuse",
          "a_sandbox_with_a_credential", "the_main_process_of_a_user_waits", "another_process_of_a_user_gives_up",
          "the_stopped_session_of_a_user", "the_cron_job_of_a_user", "a_service_of_a_users_manager",
-         "a_sandbox_without_shared_memory")
+         "a_sandbox_without_shared_memory", "a_sandbox_without_the_bus")
 
 
 def test_all_twins():

@@ -247,6 +247,18 @@ def a_sandbox_without_shared_memory():
     site.expect_results(1)
 
 
+def a_sandbox_without_the_bus():
+    site = Site("refuse")
+    sandbox = "DynamicUser=yes", "RestrictAddressFamilies=AF_INET"
+    site.start_service(site.wrapper + "true", *sandbox, is_pre=True)
+    assert site.await_end() == "success exited 0" and "Cannot retry" in site.read("log"), site.read("log")
+
+    site = Site("refuse")
+    sh(f"systemd-run --collect -p {' -p '.join(sandbox)} -p StandardError=append:{site.dir}/log {site.wrapper} false")
+    assert "exiting only then" in wait_for("it warns", lambda: site.read("log")), site.read("log")
+    site.expect_results(1)
+
+
 def another_process_of_a_user_gives_up():
     site = Site("refuse")
     site.start_service(site.wrapper + "true", "User=nobody", is_pre=True)
