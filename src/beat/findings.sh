@@ -46,6 +46,14 @@ was_found() { # NAME REST
                 END { exit !found }'
 }
 
+# New findings come first, and the others keep their order. So a limit cuts off only the oldest.
+order_findings() { # PREVIOUS_LINES
+        sort -u | previous=$1 awk '
+                BEGIN { n = split(ENVIRON["previous"], old, "\n"); for (i = 1; i <= n; i++) is_old[old[i]] = 1 }
+                { if ($0 in is_old) remains[$0] = 1; else print }
+                END { for (i = 1; i <= n; i++) if (old[i] in remains) print old[i] }'
+}
+
 # Keeps a finder's notes for the next look.
 remember() { # TOPIC LINES
         if [ -n "$2" ]; then

@@ -13,14 +13,6 @@ find_all() {
         run_finder finders find_with_programs
 }
 
-# New findings come first, and the others keep their order.
-order_findings() {
-        sort -u | previous=$previous awk '
-                BEGIN { n = split(ENVIRON["previous"], old, "\n"); for (i = 1; i <= n; i++) is_old[old[i]] = 1 }
-                { if ($0 in is_old) remains[$0] = 1; else print }
-                END { for (i = 1; i <= n; i++) if (old[i] in remains) print old[i] }'
-}
-
 # The nodes keep 30 findings. One more tells them that the list goes on. curl would take a leading @ for a file.
 join_findings() {
         sed '1s/^@/ @/; 1!s/^/; /; 31q' | tr -d '\n'
@@ -74,7 +66,7 @@ host() {
         ignored=$(read_ignore_file)
         read_clock && now=$beat_clock
         found=$(find_all)
-        findings=${found:+$(printf %s "$found" | order_findings)}
+        findings=${found:+$(printf %s "$found" | order_findings "$previous")}
         findings=${findings:-$found} # a failure of sort or awk is no recovery
         [ -n "$beat_test" ] || is_due || exit 0
 

@@ -49,7 +49,7 @@ describe_program_failure() { # OUTPUT
 clean_lines() {
         colour=$(printf '\033[[][0-9:;?]*[A-Za-z]|\033[(]B|\017')
         sed -E "s/$colour//g"'; s/^ +//; s/ +$//; /^(quptime-beat-status .*|and more)?$/d' | cut -b 1-200 |
-                tr ';\001-\011\013-\037' ',?' | sort -u
+                tr ';\001-\011\013-\037' ',?'
 }
 
 # The subject of "md0 is degraded" has one word, and that of "container shop is unhealthy" has two.
@@ -74,12 +74,13 @@ find_with_program() { # NAME
                 return
         fi
         failure=$(describe_program_failure "$output")
-        lines=$(printf '%s\n' "$output" | clean_lines)
+        known=$(recall "lines-$1")
+        lines=$(printf '%s\n' "$output" | clean_lines | order_findings "$known")
         if [ -z "$failure" ]; then
                 remember "lines-$1" "$lines"
         else # nothing is known to have recovered
                 print_finding "finder $1" " $failure"
-                lines=$({ printf '%s\n' "$lines"; recall "lines-$1"; } | clean_lines)
+                lines=$(printf '%s\n' "$lines" "$known" | clean_lines | order_findings "$known")
         fi
         lines=$(printf '%s\n' "$lines" | drop_ignored_lines 2>/dev/null | head -n 11)
         printf '%s\n' "$lines" | sed '/^$/d; 11d'

@@ -46,6 +46,14 @@ def a_bad_finder_hides_no_other(server):
                      "finder stuck does not finish", "found"}, found
 
 
+def old_lines_hide_no_new_one(server):
+    old = look_with(server, many="seq 10 20")
+    assert "shop is dead" in look_with(server, many="seq 10 20; echo shop is dead")
+    assert {"shop is dead", "web is dead"} < look_with(server, many="seq 10 20; echo shop is dead; echo web is dead")
+    assert {"shop is dead", "web is dead"} < look_with(server, many="false")
+    assert look_with(server, many="seq 10 20") == old
+
+
 def colours_and_a_byte_order_mark(server):
     assert look_with(server, red=r"printf '\033[1;31mmd0\033(B\033[m is gone\n\033[0m'") == {"md0 is gone"}
     (server.dir / "finders" / "red").write_text('#!/bin/bash\nnames=(md1); echo "$names is gone"\n', "utf-8-sig")
@@ -200,7 +208,7 @@ def deployments_cause_nothing(server):
 
 
 CASES = (each_line_is_a_finding, a_bad_finder_hides_no_other, the_raid_finder_of_the_manual, troubles_of_containers,
-         a_reboot_is_no_recovery, the_advice_replaces_a_broken_link, deployments_cause_nothing,
+         a_reboot_is_no_recovery, the_advice_replaces_a_broken_link, deployments_cause_nothing, old_lines_hide_no_new_one,
          colours_and_a_byte_order_mark, the_advice_skips_each_finding, restarts_by_another_program)
 
 if __name__ == "__main__":
