@@ -156,6 +156,8 @@ void further_failure_tell(Holds *holds, const Check *check, IncidentAlert *sent,
         const Beat *beat = beat_with_findings(holds->value, check);
         Silence silence;
 
+        if (item->event == NOTICE_DOWN) /* after RECOVERED, the alert takes all its findings for mended */
+                g_clear_pointer(&sent->told_times, g_free);
         if (incident && silence_find(holds, incident, check, &silence))
                 tell_silence(holds, check, &silence, sent, item);
         else if (beat)

@@ -153,11 +153,13 @@ static void catch_up(const Holds *holds, const Incident *incident, const Check *
         };
 }
 
-/* The change of state has announced the first failures. */
+/* The change of state has announced the first failures. Those before a recovery make no repeat. */
 static void begin_outage(Holds *holds, Incident *incident, const Check *check) {
         if (!incident->worse)
                 incident->worse = worse_copy(&(Worse){ .journal = &(Audience){}, .desktop = &(Audience){} });
         incident->worse->restart = incident->restart;
+        finding_marks_clear(&incident->worse->marks, FINDING_LOGGED);
+        finding_marks_clear(&incident->worse->marks, FINDING_SHOWN);
         mark_findings(holds, check, incident->worse, /* after= */ 0, FINDING_LOGGED);
         catch_up(holds, incident, check, incident->worse->journal);
         catch_up(holds, incident, check, incident->worse->desktop);

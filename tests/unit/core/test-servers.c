@@ -467,6 +467,18 @@ static void test_news(void) {
         end();
 }
 
+/* A reboot seems to help, but the trifle returns, and then the database dies again. */
+static void test_no_repeat_after_a_recovery(void) {
+        begin(1);
+        assert_run(DISK, 2, "1 DOWN host");
+        assert_run(DATABASE "; " DISK, 2, "1 STILL DOWN host");
+        assert_run(HEALTHY, 2, "0 RECOVERED host");
+        assert_run(DISK, 2, "0 DOWN host");
+        assert_news(DATABASE "; " DISK, 2, "0 journal 1 desktop");
+        assert_last_says(DATABASE);
+        end();
+}
+
 static void test_desktops_behind_an_acknowledgement(void) {
         begin_acknowledged(1);
         assert_news(UNIT "; " DISK, 1, "0 journal");
@@ -559,6 +571,7 @@ int main(int argc, char **argv) {
         g_test_add_func("/servers/finding-and-failover", test_finding_and_failover);
         g_test_add_func("/servers/acknowledged-before-the-upgrade", test_acknowledged_before_the_upgrade);
         g_test_add_func("/servers/news", test_news);
+        g_test_add_func("/servers/no-repeat-after-a-recovery", test_no_repeat_after_a_recovery);
         g_test_add_func("/servers/desktops-behind-an-acknowledgement",
                         test_desktops_behind_an_acknowledgement);
         g_test_add_func("/servers/findings-hold-no-dependent", test_findings_hold_no_dependent);
