@@ -129,6 +129,29 @@ def test_a_note_keeps_the_other_parts_of_its_thread():
         s.expect("none", [])
 
 
+def test_a_thread_with_a_name_means_that_part():
+    with shop() as s:
+        s.become("down", "shop", "search")
+        thread, later = s.note("shop"), s.note("search")
+        s.become("up", "shop", "search")
+        s.note("shop", "--status=identified", "--impact=major")
+        for words in ((thread, "search", "--impact=minor", "--status=monitoring"),
+                      (thread, "search", RESOLVED), (thread, "search", RESOLVED), (later, RESOLVED), (later,)):
+            s.note("--thread", *words)
+            s.expect("major", ["identified"], ["shop"])
+        s.note("--thread", thread, "shop", "search")
+        assert "(identified" in s.said.stdout, s.said
+        s.note("--thread", thread, "mail", RESOLVED)
+        s.expect("none", [])
+
+        # A person has joined the checks, so either name resolves both.
+        thread = s.note("shop", "--new")
+        s.note("shop")
+        s.note("--thread", thread, "search")
+        s.note("--thread", thread, "shop", RESOLVED)
+        s.expect("none", [])
+
+
 def test_a_resolved_part_leaves_a_recovered_one_green():
     with shop() as s:
         s.become("down", "shop", "search")

@@ -324,12 +324,36 @@ static ExitStatus guess_thread(Context *context, const GPtrArray *notes, const A
         return STATUS_DONE;
 }
 
-/* The ID of a thread alone means all of it. With checks, or as the ID of a later note, it means that
- * part. */
+/* The ID of a later note means its part, and the ID of a thread means the part of the named checks. Returns
+ * the last note of that part, which may be resolved. NULL: the user means the whole thread. */
+static const StatusNote *find_meant_part(
+                const GPtrArray *notes, Parts *parts, const StatusNote *typed, const StatusNote *new) {
+        const bool is_thread_id = g_str_equal(typed->id, typed->thread);
+        const StatusNote *meant = is_thread_id ? NULL : typed, *last;
+        StatusNote subject = { .keeps_others = true };
+        bool may_have_parts = false;
+
+        FOREACH (const StatusNote, note, notes) {
+                if (g_strcmp0(note->thread, typed->thread) != 0)
+                        continue;
+                may_have_parts |= note->keeps_others;
+                if (is_thread_id && strv_overlap(new->checks, note->checks))
+                        meant = note;
+        }
+        if (!meant || !may_have_parts || new->all)
+                return NULL;
+
+        last = parts_last(parts, meant);
+        subject.checks = new->checks ?: last->checks;
+        if (!strv_overlap(subject.checks, last->checks)) /* the user joins other checks to it */
+                return NULL;
+        return parts_continued(parts, &subject) ?: last;
+}
+
 static ExitStatus take_thread(
                 const GPtrArray *notes, const Arguments *arguments, StatusNote *new, StatusNote **ret) {
         _cleanup_(parts_freep) Parts *parts = NULL;
-        const StatusNote *typed = NULL, *last;
+        const StatusNote *typed = NULL, *part, *last;
         ExitStatus status;
 
         status = find_note(notes, arguments_text(arguments, "thread"), &typed);
@@ -337,14 +361,14 @@ static ExitStatus take_thread(
                 return status;
 
         parts = parts_of_thread(notes, typed->thread);
-        last = parts_last(parts, typed);
-        if (last->status == NOTE_RESOLVED)
+        part = find_meant_part(notes, parts, typed, new);
+        last = part ?: parts_last(parts, typed);
+        if (!part && last->status == NOTE_RESOLVED)
                 last = parts_lead(parts) ?: last_of_thread(notes, typed->thread);
         assert(last);
-        if (parts->open->len > 1 && new->checks)
-                new->keeps_others = strv_overlap(new->checks, last->checks) || !sets_state(arguments);
-        else if (parts->open->len > 1)
-                new->keeps_others = !g_str_equal(typed->id, typed->thread) || !sets_state(arguments);
+        FOREACH (const StatusNote, other, parts->open)
+                if (other != last)
+                        new->keeps_others = part || !sets_state(arguments);
         *ret = status_note_copy(last);
         return STATUS_DONE;
 }
