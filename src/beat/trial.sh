@@ -64,7 +64,7 @@ send_to_each() ( # SUFFIX [CURL_OPTION...]
 
         [ -n "$failed_schemes" ] || exit 0
         if all_listed_nodes_work && ! has_word "$failed_schemes" https; then
-                echo "All present nodes answer. To drop the others, save the lines of \"quctl check urls NAME\" as $beat_url_file."
+                warn "All present nodes answer. To drop the others, save the lines of \"quctl check urls NAME\" as $beat_url_file."
                 exit 0
         fi
         warn 'Each node must run quptime-http-public.socket, and be reachable. See quptime-jobs(7).' \
