@@ -131,18 +131,16 @@ def test_the_port():
         assert curl(new_pin).stdout.startswith("HTTP/1.1 503 ")
 
 
-def test_a_person_is_asked_before_the_key_is_replaced():
+def test_a_script_on_a_terminal_replaces_the_key():
     with Cluster(1) as cluster:
         node = cluster.up().nodes[0]
         add_job(node)
-        for typed, options, is_replaced in (b"\n", [], False), (b"y\n", [], True), (b"n\n", ["--yes"], True):
-            pin, (ours, theirs) = pin_of(node), pty.openpty()
-            os.write(ours, typed)
-            status = subprocess.call([harness.QUCTL, "cluster", "rotate-beat-key", *options], env=node.env(),
-                                     stdin=theirs, stdout=theirs, stderr=theirs, timeout=SECONDS)
-            os.close(ours)
-            os.close(theirs)
-            assert (status == 0) == (pin_of(node) != pin) == is_replaced
+        pin, (ours, theirs) = pin_of(node), pty.openpty()
+        subprocess.run([harness.QUCTL, "cluster", "rotate-beat-key"], env=node.env(),
+                       stdin=theirs, stdout=theirs, stderr=theirs, timeout=SECONDS, check=True)
+        os.close(ours)
+        os.close(theirs)
+        assert pin_of(node) != pin
 
 
 def test_the_key_lasts_and_stays_secret():

@@ -9,7 +9,6 @@
 #include "base/secret.h"
 #include "base/text.h"
 #include "config/yaml.h"
-#include "ctl/ask.h"
 #include "ctl/beat-token.h"
 #include "ctl/confirm.h"
 #include "ctl/document.h"
@@ -90,22 +89,10 @@ static void list_checks_with_tokens(const Context *context, const Document *docu
         }
 }
 
-/* A script that captures the output would hide the question. */
-static bool confirm_rotation(const Arguments *arguments) {
-        if (arguments_bool(arguments, "yes") || !ask_possible() || !output_is_terminal())
-                return true;
-        (void) puts("Each server and job with a pin cannot report until it has new lines.\n"
-                    "A restore does not undo this.");
-        return ask_yes("Replace the key for beats?");
-}
-
 static ExitStatus run_rotate(Context *context, const Arguments *arguments) {
         _cleanup_(document_freep) Document *document = NULL;
         _cleanup_(answer_freep) Answer *answer = NULL;
         ExitStatus status;
-
-        if (!confirm_rotation(arguments))
-                return fail(STATUS_FAILED, ABORTED_TEXT);
 
         status = daemon_call(context, "RotateBeatKey", "{}", &answer);
         if (status != STATUS_DONE)
@@ -116,16 +103,11 @@ static ExitStatus run_rotate(Context *context, const Arguments *arguments) {
         return STATUS_DONE;
 }
 
-static const Flag rotate_flags[] = {
-        { .name = "yes", .letter = 'y', .type = FLAG_BOOL, .help = "Replace the key without asking" },
-        {},
-};
-
 const Verb verb_cluster_rotate_beat_key = {
         .name = "cluster rotate-beat-key",
         .help = "Replace a stolen key for beats",
-        .more = "Each server and job with a pin then needs the new lines of \"quctl check urls\".\n",
-        .flags = rotate_flags,
+        .more = "Each server and job with a pin then needs the new lines of \"quctl check urls\".\n"
+                "A restore does not undo this.\n",
         .method = "RotateBeatKey",
         .run = run_rotate,
 };
