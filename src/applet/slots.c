@@ -16,7 +16,7 @@ typedef struct Slot {
         GHashTable *named;    /* IDs of the checks in its text */
         GHashTable *news;     /* IDs of the rows that need a banner, borrowed */
         usec_t again_usec;    /* when several checks may get the next banner */
-        usec_t outdated_usec; /* since when it names a check that has left; 0: it names none */
+        usec_t outdated_usec; /* since when is_outdated(); 0: it is not */
 } Slot;
 
 struct Slots {
@@ -149,6 +149,17 @@ static GPtrArray *list_rows(const Slots *slots, const Slot *slot, const Board *b
         return rows;
 }
 
+/* A check stays in the slot of its outage while its RECOVERED waits, but no new banner may call it down. */
+static bool may_name(const Slot *slot, const Row *row) {
+        return slot->is_down == (row->state == ROW_DOWN);
+}
+
+static void keep_nameable(const Slot *slot, GPtrArray *rows) {
+        for (unsigned i = rows->len; i > 0; i--)
+                if (!may_name(slot, rows->pdata[i - 1]))
+                        (void) g_ptr_array_remove_index(rows, i - 1);
+}
+
 static char *title_of(const Slot *slot, const GPtrArray *rows) {
         const Row *first = rows->pdata[0];
 
@@ -211,11 +222,15 @@ static void show(const Slots *slots, Slot *slot, const GPtrArray *rows, const ch
                                         slot->is_down ? (const char *const *) ids->pdata : NULL });
 }
 
-static bool names_another(const Slot *slot, const GPtrArray *rows) {
+/* Whether the text names a check that has left, or lacks one that has relapsed. */
+static bool is_outdated(const Slot *slot, const GPtrArray *rows) {
         unsigned n = 0;
 
         FOREACH (const Row, row, rows)
-                n += g_hash_table_contains(slot->named, row->id);
+                if (g_hash_table_contains(slot->named, row->id))
+                        n++;
+                else if (g_hash_table_contains(slot->rows, row->id) && may_name(slot, row))
+                        return true;
         return n < g_hash_table_size(slot->named);
 }
 
@@ -229,11 +244,14 @@ static usec_t next_banner(const Slot *slot) {
 static usec_t update(const Slots *slots, Slot *slot, const Board *board, usec_t now_usec) {
         g_autoptr(GPtrArray) rows = list_rows(slots, slot, board);
 
-        if (!names_another(slot, rows))
+        if (!is_outdated(slot, rows))
                 slot->outdated_usec = 0;
         else if (slot->outdated_usec == 0)
                 slot->outdated_usec = now_usec;
 
+        keep_nameable(slot, rows);
+        if (rows->len == 0)
+                return USEC_INFINITY;
         if (next_banner(slot) <= now_usec) {
                 show(slots, slot, rows, /* text= */ NULL);
                 slot->again_usec = now_usec + NOTIFICATIONS_WINDOW_USEC;
@@ -266,6 +284,9 @@ bool slots_repeat(Slots *slots, const Board *board, const char *const *check_ids
                 if (slot->is_down && names_any(slot, check_ids)) {
                         g_autoptr(GPtrArray) rows = list_rows(slots, slot, board);
 
+                        keep_nameable(slot, rows);
+                        if (rows->len == 0)
+                                continue;
                         show(slots, slot, rows, text);
                         has_shown = true;
                 }

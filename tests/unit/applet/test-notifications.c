@@ -309,6 +309,26 @@ static void test_server_gets_worse(void) {
         AFTER(&w, USEC_PER_MINUTE, "");
 }
 
+static void test_incident_recovers_by_parts(void) {
+        _world_ w;
+
+        begin_incident(&w, 3, /* distance= */ 0);
+        AFTER(&w, SETTLE, "3 checks are down");
+        check(&w, 0)->state = check(&w, 1)->state = check(&w, 2)->state = CHECK_UP;
+        hold(&w, 1, HOLD_RECOVERING);
+        hold(&w, 2, HOLD_RECOVERING);
+        AFTER(&w, USEC_PER_MINUTE, "3 checks are down; c0 is up again");
+        g_assert_cmpuint(w.n_banners, ==, 2);
+
+        check(&w, 1)->state = CHECK_DOWN;
+        hold(&w, 1, -1);
+        AFTER(&w, USEC_PER_MINUTE, "c0 is up again; c1 is down");
+        check(&w, 2)->state = CHECK_DOWN;
+        hold(&w, 2, -1);
+        AFTER(&w, USEC_PER_MINUTE, "2 checks are down; c0 is up again");
+        g_assert_cmpuint(w.n_acknowledged, ==, 2);
+}
+
 static void test_down_and_up(void) {
         _world_ w;
 
@@ -884,6 +904,7 @@ int main(int argc, char *argv[]) {
         g_test_add_func("/notifications/incident-returns", test_incident_returns_and_gets_worse);
         g_test_add_func("/notifications/incident-keeps-delays-and-holds",
                         test_incident_keeps_delays_and_holds);
+        g_test_add_func("/applet/notifications/incident-recovers-by-parts", test_incident_recovers_by_parts);
         g_test_add_func("/notifications/down-and-up", test_down_and_up);
         g_test_add_func("/notifications/outages-at-the-start", test_outages_at_the_start);
         g_test_add_func("/notifications/disabled-and-removed", test_disabled_and_removed);
