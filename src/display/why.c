@@ -265,7 +265,8 @@ static void add_head(Page *page) {
                 line_add(add_label(page, ""), COLOR_NOTICE,
                                 "No master responds, so later beats may be missing here.");
         add_last_change(page);
-        why_add_incident(page->lines, e, page->style);
+        if (g_strcmp0(e->state, "down") == 0)
+                why_add_incident(page->lines, e, page->style);
         add_stability(page);
         add_certificate(page);
         FOREACH (const HoldInfo, hold, e->holds)

@@ -122,6 +122,19 @@ def in_the_applet(shop):
         wait_until("nothing escalates", lambda: "The escalation continues" not in d.notifications())
 
 
+def test_why_names_no_incident_after_a_recovery():
+    with harness.Cluster(1) as cluster:
+        node = cluster.up().nodes[0]
+        for name in "dump", "sync":
+            node.quctl("check", "add", "beat", name, "--every", "1d")
+            node.quctl("beat", name, "--fail")
+            cluster.all_see(name, "down")
+        assert "failed with sync" in node.quctl("why", "dump").stdout
+        node.quctl("beat", "dump")
+        cluster.all_see("dump", "up")
+        assert "failed with" not in node.quctl("why", "dump").stdout
+
+
 def test_one_step_acknowledges_an_incident():
     def play(client):
         with harness.Cluster(1, timing=TIMING) as cluster:

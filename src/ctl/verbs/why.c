@@ -11,7 +11,9 @@
 #include "model/explanation.h"
 
 static void show(Context *context, const Explanation *explanation) {
-        g_autoptr(GPtrArray) cards = selection_read_cards(context, (char *[]){ explanation->id, NULL });
+        const bool is_down = g_strcmp0(explanation->state, "down") == 0;
+        g_autoptr(GPtrArray) cards =
+                        is_down ? selection_read_cards(context, (char *[]){ explanation->id, NULL }) : NULL;
         const WhyStyle style = {
                 .now_realtime = daemon_time(context),
                 .width = wanted_width(context),
