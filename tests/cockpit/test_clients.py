@@ -113,6 +113,15 @@ class Clients:
             return True
         wait_for(str(expected), compare, 240, every=2)
 
+    def all_offer_to_acknowledge(self, name):
+        """Of the only check that is down."""
+        self.dashboard.keys("/").type(name).keys("Enter", "A").wait(f"Acknowledge {name}")
+        self.dashboard.keys("Escape").gone(f"Acknowledge {name}")
+        self.dashboard.keys("Escape").wait(*NAMES)
+        assert [row[3] for row in self.desktop.rows() if row[0] == name] == ["Acknowledge"]
+        self.page.until("return document.querySelector('.incident [data-key=toggle]').innerText == 'Acknowledge'")
+        assert "Acknowledged by" not in self.page.text(".incident")
+
     def all_say(self, name, predicate, reason):
         """Of the only check that is down."""
         claim, (row,) = f"{name} {predicate}", self.call("FindChecks", "s", name)[0]
@@ -135,6 +144,10 @@ def play_a_server(clients):
     clients.report("postgresql.service: failed; logrotate.service: failed")
     clients.agree({"web1": ("has a problem", escalates)})
     clients.all_say("web1", "has a problem", "postgresql")
+    clients.all_offer_to_acknowledge("web1")
+    clients.desktop.press_button("web1 has a problem")
+    clients.agree({"web1": ("has a problem", ["acknowledged by root"])})
+
     clients.node.quctl("check", "edit", "web1", "--every", "10s", "--grace", "10s")
     clients.agree({"web1": ("not reporting", escalates)})
     clients.all_say("web1", "is not reporting", "no beat")
