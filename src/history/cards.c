@@ -266,7 +266,6 @@ static void add_next(Holds *holds, const Check *check, Card *card) {
         if (!ladder_next(holds, check, &next) || !next.name)
                 return;
         if (!next.reason && strv_has(card->notified, next.name)) /* one more check of the same outage */
-
                 return;
         if (card->next_alert && (card->next_at ?: USEC_INFINITY) <= (next.until ?: USEC_INFINITY))
                 return;
