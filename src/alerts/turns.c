@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "alerts/turns.h"
 
+#include "cluster/dependencies.h"
 #include "wording/request.h"
 
 #define FREE_MESSAGES 4
@@ -130,6 +131,46 @@ static bool may_be_chance(Turns *turns, Holds *holds, const Check *check, usec_t
         return true;
 }
 
+static bool may_wait(Turns *turns, Holds *holds, const Alert *alert, const Check *check, usec_t spare) {
+        return is_warned(holds, check, alert) &&
+               may_be_chance(turns, holds, check, holds->timing->grace + spare);
+}
+
+/* The check of the incident, if its DOWN to the alert was held behind `cause`. Otherwise NULL. */
+static const Check *find_held_check(
+                const Value *value, const Incident *incident, const Alert *alert, const Check *cause) {
+        const IncidentAlert *sent = incident_find_alert(incident, alert->id);
+        g_autoptr(GPtrArray) dependencies = NULL;
+        const Check *check;
+
+        if (incident->kind != INCIDENT_OUTAGE || incident->phase != INCIDENT_OPEN)
+                return NULL;
+        if (!sent || !sent->behind || sent->knows)
+                return NULL;
+        check = value_object(value, RECORD_CHECK, incident->transition->check->id);
+        if (!check)
+                return NULL;
+        dependencies = dependencies_of(value, check);
+        return g_ptr_array_find(dependencies, cause, NULL) ? check : NULL;
+}
+
+/* The DOWN of a dependency is also the only news of the outages behind it. So a router that still answers
+ * now and then must not wait while the shop behind it is dead. */
+static bool may_all_wait(Turns *turns, Holds *holds, const Alert *alert, const Check *check, usec_t spare) {
+        size_t n;
+        Record *const *incidents = value_slice(holds->value, RECORD_INCIDENT, &n);
+
+        if (!may_wait(turns, holds, alert, check, spare))
+                return false;
+        for (size_t i = 0; i < n; i++) {
+                const Check *held = find_held_check(holds->value, incidents[i]->object, alert, check);
+
+                if (held && !may_wait(turns, holds, alert, held, spare))
+                        return false;
+        }
+        return true;
+}
+
 /* From its release until it leaves, a DOWN may need a round and the alert's pause. */
 static usec_t time_to_leave(const Holds *holds) {
         return holds->timing->grace / 2;
@@ -148,13 +189,13 @@ static usec_t down_due_at(Holds *holds, const Due *due, const Alert *alert) {
  * without turns, such as an on-call service, must neither wait for this one nor overtake it. spare: is added
  * to the limits. */
 static usec_t limit_of_down(Turns *turns, Holds *holds, const Alert *alert, const Due *due, usec_t spare) {
-        const GPtrArray *others = holds_alerts_of(holds, due->check);
+        const GPtrArray *others;
         usec_t limit;
 
-        if (!is_warned(holds, due->check, alert) ||
-                        !may_be_chance(turns, holds, due->check, holds->timing->grace + spare))
+        if (!may_all_wait(turns, holds, alert, due->check, spare))
                 return 0;
         limit = holds_wait_end(holds, down_due_at(holds, due, alert), turn_length(holds));
+        others = holds_alerts_of(holds, due->check);
         FOREACH (const Alert, other, others)
                 if (holds_is_earlier_level(holds, due->check, alert, other) && !takes_turns(turns, other)) {
                         const usec_t later = down_due_at(holds, due, other) ?: USEC_INFINITY;

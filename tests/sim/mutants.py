@@ -990,7 +990,7 @@ MUTANTS = {
     "a steady check waits for its turn": (
         "alerts/turns.c", "return verdict_is_erratic(", "return true || verdict_is_erratic("),
     "the first news waits for its turn": (
-        "alerts/turns.c", "!is_warned(holds, due->check, alert)", "false"),
+        "alerts/turns.c", "return is_warned(holds, check, alert)", "return true"),
     "the end of each mark releases its RECOVERED": (
         "alerts/turns.c", "sent && sent->turn_at > 0", "false"),
     "a later level overtakes a turn": (

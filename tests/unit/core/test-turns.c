@@ -333,6 +333,28 @@ static void test_window(void) {
         cluster_end();
 }
 
+static void test_steady_check_behind(void) {
+        begin_turns(1);
+        add_sms();
+        change(CHANGE_EDIT, "check", "s5", "{'depends_on':['s0']}");
+        set(0, GASPING);
+        set(STEADY, DEAD);
+        assert_sent(95 * SEC, "ops: DOWN s0");
+        assert_sent(4 * MINUTE, "sms: DOWN s0");
+        cluster_end();
+}
+
+static void test_unstable_check_behind(void) {
+        begin_turns(1);
+        change(CHANGE_EDIT, "check", "s1", "{'depends_on':['s0']}");
+        set(0, GASPING);
+        set(1, GASPING);
+        assert_sent(4 * MINUTE, "");
+        set(1, DEAD);
+        assert_sent(155 * SEC, "ops: DOWN s0");
+        cluster_end();
+}
+
 static void set_hours(const char *alert, usec_t from) {
         const unsigned minute = (unsigned) (from % USEC_PER_DAY / MINUTE);
 
@@ -411,6 +433,8 @@ int main(int argc, char *argv[]) {
         g_test_add_func("/turns/webhook-gets-each-event", test_webhook_gets_each_event);
         g_test_add_func("/turns/acknowledgement", test_acknowledgement);
         g_test_add_func("/turns/window", test_window);
+        g_test_add_func("/turns/steady-check-behind", test_steady_check_behind);
+        g_test_add_func("/turns/unstable-check-behind", test_unstable_check_behind);
         g_test_add_func("/turns/hours", test_hours);
         g_test_add_func("/turns/long-interval", test_long_interval);
         g_test_add_func("/turns/failing-mail-server", test_failing_mail_server);
