@@ -570,10 +570,12 @@ static void compare_beats(Comparison *c) {
         say_lost_names(c, by_name);
 }
 
+#define URLS_ADVICE "to print them, run \"quctl check urls NAME\""
+
 /* A script that has learned the nodes keeps reporting, but curl alone may know no other node. */
 static void compare_receiver(Comparison *c, const Peer *removed) {
         g_autoptr(GPtrArray) checks = value_in_order(c->after, RECORD_CHECK), stranded = entries_new();
-        g_autofree char *subject = g_strconcat("node ", peer_name(removed), NULL);
+        g_autoptr(GString) fact = g_string_new(NULL);
 
         FOREACH (const Check, check, checks) {
                 const Beat *beat = value_object(c->before, RECORD_BEAT, check->id);
@@ -581,10 +583,15 @@ static void compare_receiver(Comparison *c, const Peer *removed) {
                 if (beat && beat_has_details(beat) && g_strcmp0(beat->node_id, removed->node_id) == 0)
                         g_ptr_array_add(stranded, g_strdup(name_of(check)));
         }
-        say_list(c, subject,
-                        "took the last beats of these checks. If their hosts have learned no other node, "
-                        "give them the lines of \"quctl check urls NAME\":",
-                        stranded);
+        if (stranded->len == 0)
+                return;
+        g_string_printf(fact,
+                        "node %s took the last beats of these checks, which need new URLs unless their "
+                        "hosts "
+                        "have learned another node: ",
+                        peer_name(removed));
+        short_list_append(fact, stranded, NAMED_MAX);
+        advise(c, fact->str, URLS_ADVICE, /* remedy_consumed= */ NULL);
 }
 
 static void compare_receivers(Comparison *c) {

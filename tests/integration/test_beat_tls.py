@@ -201,7 +201,8 @@ def test_a_job_follows_the_cluster():
         with serving(first, first.address, port):
             report("released", RELEASED_SCRIPT)
             report("learned")
-        assert '"quctl check urls NAME": job\n' in second.quctl("node", "remove", first.name).stderr
+        said = second.quctl("node", "remove", first.name).stderr
+        assert "another node: job;" in said and "quctl check urls NAME" in said, said
         wait_for("the new master", lambda: second.status()["master"] == second.node_id)
         with serving(second, second.address, port):
             report("followed")
