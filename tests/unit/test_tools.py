@@ -180,8 +180,9 @@ def test_a_wrong_tag_publishes_nothing():
     first, *later = jobs
     assert [jobs[name]["needs"] for name in later] == [first, *later[:-1]]
     version = subprocess.check_output([harness.QUCTL, "--version"], text=True).split()[-1]
+    comparison, = (step["run"] for step in jobs[first]["steps"] if "GITHUB_REF_NAME" in step.get("run", ""))
     for tag, status in (f"v{version}", 0), (f"v{version}.1", 1), (version, 1):
-        done = subprocess.run(["bash", "-ec", jobs[first]["steps"][-1]["run"]], cwd=TOP, capture_output=True,
+        done = subprocess.run(["bash", "-ec", comparison], cwd=TOP, capture_output=True,
                               env={**os.environ, "GITHUB_REF_NAME": tag})
         assert done.returncode == status, done
 
