@@ -208,8 +208,9 @@ def deployments_cause_nothing(server):
 
 
 CASES = (each_line_is_a_finding, a_bad_finder_hides_no_other, the_raid_finder_of_the_manual, troubles_of_containers,
-         a_reboot_is_no_recovery, the_advice_replaces_a_broken_link, deployments_cause_nothing, old_lines_hide_no_new_one,
-         colours_and_a_byte_order_mark, the_advice_skips_each_finding, restarts_by_another_program)
+         a_reboot_is_no_recovery, the_advice_replaces_a_broken_link, deployments_cause_nothing,
+         colours_and_a_byte_order_mark, the_advice_skips_each_finding, restarts_by_another_program,
+         old_lines_hide_no_new_one)
 
 if __name__ == "__main__":
     harness.main({f"test_{case.__name__}_{shell}": functools.partial(with_server, case, shell)
