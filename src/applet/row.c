@@ -36,7 +36,7 @@ bool row_can_acknowledge(const Row *row) {
 }
 
 char *row_state_text(const Row *row, bool is_current, usec_t now_realtime) {
-        const usec_t since = row->stale ? row->stale_since_usec : (row->late_since_usec ?: row->since_usec);
+        const usec_t since = row->stale ? row->stale_since_usec : row->word_since_usec;
         char *text;
 
         if (row->state == ROW_DISABLED)
@@ -121,6 +121,7 @@ RowChange row_update(Row *row, const CheckInfo *check, usec_t now_realtime) {
         row->since_usec = check->since;
         row->stale_since_usec = check->stale_since;
         row->late_since_usec = late_since;
+        row->word_since_usec = check_word_since(check);
         row->unstable_since_usec = unstable_since;
         row->unstable_until_usec = check->unstable_until;
         row->worse_usec = check->worse_at;

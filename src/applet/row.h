@@ -46,6 +46,7 @@ struct _Row {
         usec_t worse_usec;          /* likewise */
         usec_t late_since_usec;     /* likewise; 0 unless check_is_late() */
         usec_t recovery_usec;       /* likewise: when HOLD_RECOVERING ends */
+        usec_t word_since_usec;     /* check_word_since() */
         unsigned hold_kinds;        /* a bit for each HoldKind */
         bool has_dependencies;
         OutageKind outage; /* of the last time that it was down */

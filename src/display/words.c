@@ -28,6 +28,8 @@ usec_t check_word_since(const CheckInfo *check) {
                 return check->unstable_since;
         if (check_is_late(check))
                 return check->late_since;
+        if (check_is(check, CHECK_DOWN) && outage_kind(check) == OUTAGE_SILENT)
+                return MAX(check->since, check->last_beat); /* a finding may have begun the outage */
         return check_is(check, CHECK_UNKNOWN) ? check->stale_since : check->since;
 }
 

@@ -5,6 +5,7 @@
 #include "applet/text.h"
 #include "base/cleanup.h"
 #include "base/limits.h"
+#include "model/reason.h"
 
 #define _board_ _cleanup_(board_freep) Board
 #define NOW USEC_PER_HOUR
@@ -66,6 +67,16 @@ static void test_states(void) {
                         ROW_UNKNOWN, "Was up, stale for 4m: no master");
         assert_state((CheckInfo){ .state = CHECK_DOWN, .stale_since = before }, ROW_DOWN,
                         "Was down, stale for 4m: too few votes");
+}
+
+static void test_silence_after_findings(void) {
+        g_autoptr(GPtrArray) reasons = g_ptr_array_new();
+        CheckInfo server = { .state = CHECK_DOWN, .reasons = reasons };
+
+        g_ptr_array_add(reasons, &(Reason){ .kind = REASON_SERVER_LATE, .votes = 1 });
+        server.since = NOW - 50 * USEC_PER_MINUTE;
+        server.last_beat = NOW - 21 * USEC_PER_MINUTE;
+        assert_state(server, ROW_DOWN, "Not reporting for 21m");
 }
 
 static void test_menu_text(void) {
@@ -250,6 +261,7 @@ int main(int argc, char *argv[]) {
         g_test_add_func("/board/passes", test_passes);
         g_test_add_func("/board/holds", test_holds);
         g_test_add_func("/board/states", test_states);
+        g_test_add_func("/board/silence-after-findings", test_silence_after_findings);
         g_test_add_func("/board/menu-text", test_menu_text);
         g_test_add_func("/board/garbage", test_garbage);
         g_test_add_func("/board/limit", test_limit);
