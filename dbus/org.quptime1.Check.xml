@@ -278,8 +278,8 @@
         "waiting" if every alert waits for a delay or for its hours, or "escalating" if only some do
       - name (s): the window, the user, the dependency or only node, or the next alert, or empty
       - until (s): when the hold ends, or empty. For "recovering", RECOVERED is sent then if the check stays up.
-      - reason (s): the text that a user gave, or empty. The last three kinds have "awaits turn" if the message waits
-        for those of other unstable checks, and "further failure" if it is a STILL DOWN about a server.
+      - reason (s): the text that a user gave, or empty. "escalating" has "further failure" if the message
+        is a STILL DOWN about a server.
       - only_hours (b): the delay of an alert is over, and its DOWN waits only for its hours
     -->
     <property name="Holds" type="aa{sv}" access="read"/>

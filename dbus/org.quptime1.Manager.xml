@@ -316,15 +316,14 @@
       - late_since (s): as in org.quptime1.Check
       - next_beat (s): when the next beat is expected
 
-      If an alert of the check has a delay or hours, if a server's further failure waits, or if a message awaits its turn,
+      If an alert of the check has a delay or hours, or if a server's further failure waits,
       ladder (aa{sv}) has a row for each alert, shortest delay first:
       - alert, hours, hours_for (s): the name and the hours of the alert
       - after (s): the longer delay of the check and the alert
       - sent_at (s): the time of its DOWN in the present incident, or empty
       - undelivered (s): "pending" or "failed" if that DOWN has reached no recipient
       - next, next_at (s): the next message, such as "DOWN", "STILL DOWN" or "RECOVERED", and its time if that is known
-      - held (s): "maintenance", "behind", "acknowledged" or "not observed" if that holds the message back;
-        "awaits turn" if it waits for the next message about unstable checks, until next_at at the latest
+      - held (s): "maintenance", "behind", "acknowledged" or "not observed" if that holds the message back
 
       Each of at most 256 rows of withheld (aa{sv}) is a message that is due, but that the master does not send yet.
       There are none if the master does not answer.
@@ -333,7 +332,7 @@
         "end unconfirmed" or "renewing" for EXPIRING; "spaced" for UNSTABLE
         and STABLE; "awaits votes" or
         "nodes down" for CANNOT PROBE; "other checks" for DOWN, RECOVERED and PROBED AGAIN;
-        "awaits turn" for DOWN and RECOVERED; empty if this node does not know the reason
+        empty if this node does not know the reason
 
       The source of the explanation:
       - node_id, master, master_name (s), term (t), quorum (b): the status of this node
@@ -730,7 +729,7 @@
       - changed, runbooks (as): at most 3 changes of targets and 3 descriptions, of the checks that are down
       - notified, undelivered (as): the alerts whose DOWN has arrived, and those whose DOWN has not
       - next_alert, next_at (s): the next alert to get DOWN or a server's further failure, and when; or empty
-      - next_reason (s): "awaits turn" or "further failure", as in the property Holds; or empty
+      - next_reason (s): "further failure", as in the property Holds; or empty
       - thread, note (s), may_resolve (b): the unresolved thread, its last text, and whether none of its checks is down
     -->
     <method name="ListIncidentCards">

@@ -290,8 +290,6 @@ static NoticeItem *take(Holds *holds, const Alert *alert, const Due *due, const 
         if (due->event == NOTICE_RECOVERED && due->check &&
                         instability_is_known(holds->value, due->check->id, alert))
                 item_note_add(item, NOTED_STILL_UNSTABLE);
-        if (due->begins_turns)
-                item_note_add(item, NOTED_TURNS_BEGIN);
         opening_apply(alert, sent, item, is_first, holds->master->has_older_nodes);
         return item;
 }

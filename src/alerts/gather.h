@@ -10,7 +10,6 @@ typedef struct Due {
         NoticeEvent event;
         const Record *record; /* the incident; for NOTICE_UP, the status */
         const Check *check;   /* NULL: there is none */
-        bool begins_turns;    /* its message says so: alerts/turns.h */
 } Due;
 
 /* The alert's entry in the incident, to be changed. It is added if it is missing. */

@@ -115,7 +115,6 @@ static void note_sent(
         sent->ack_ended = sent->repeat = sent->queued = false;
         sent->time_held = sent->held_from = 0;
         sent->last_at = notice->created;
-        sent->turn_at = 0;
         sent->knows = incident->phase == INCIDENT_OPEN;
         sent->again = sent->again || !sent->knows;
         if (event == rules_first_event(incident->kind))

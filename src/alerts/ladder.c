@@ -75,13 +75,9 @@ const char *ladder_undelivered(const Value *value, const Check *check, const Ale
 }
 
 static bool has_ladder(Holds *holds, const Check *check, const GPtrArray *alerts) {
-        FOREACH (const Alert, alert, alerts) {
-                const RuleResult next = forecast(holds, check, alert);
-
-                if (down_may_wait(check, alert) || next.message == RULE_UPDATE ||
-                                next.reason == HOLD_AWAITS_TURN)
+        FOREACH (const Alert, alert, alerts)
+                if (down_may_wait(check, alert) || forecast(holds, check, alert).message == RULE_UPDATE)
                         return true;
-        }
         return false;
 }
 
@@ -120,19 +116,12 @@ static bool waits_without_alert(Holds *holds, const Incident *incident, const Ch
 /* Whether the delay is over, and the message is later only because the alert is off duty. The applet then
  * notifies at once: a delay applies to a desktop too, but the hours of an alert do not. news: not held. */
 static bool waits_only_for_hours(Holds *holds, const Incident *incident, const RuleResult *news) {
-        return news->reason != HOLD_AWAITS_TURN &&
-               news->at != MAX(news->wait.due, incident->transition->when) &&
+        return news->at != MAX(news->wait.due, incident->transition->when) &&
                !holds_wait_until(holds, news->wait.due);
-}
-
-static bool waits_for_time(const RuleResult *next) {
-        return next->reason == HOLD_AWAITS_TURN || !hold_kind_is_in(next->reason, HOLD_IN_LADDER);
 }
 
 /* HoldInfo.reason, or NULL. Released clients reject a new kind or member of HoldInfo, but show this text. */
 static char *explain_wait(const RuleResult *next) {
-        if (next->reason == HOLD_AWAITS_TURN)
-                return (char *) hold_kind_to_string(next->reason);
         return next->message == RULE_UPDATE ? (char *) "further failure" : NULL;
 }
 
@@ -154,7 +143,7 @@ bool ladder_next(Holds *holds, const Check *check, HoldInfo *ret) {
                 is_immediate = next.at > 0 && next.at <= incident->transition->when;
                 if (next.message != RULE_FIRST_MESSAGE || is_immediate)
                         ret->kind = HOLD_ESCALATING; /* this alert has its DOWN, or gets it at once */
-                if (!is_bad_news(&next) || is_immediate || !waits_for_time(&next))
+                if (!is_bad_news(&next) || is_immediate || hold_kind_is_in(next.reason, HOLD_IN_LADDER))
                         continue;
                 ret->only_hours |= waits_only_for_hours(holds, incident, &next);
                 if (!ret->name || (next.at ?: USEC_INFINITY) < (ret->until ?: USEC_INFINITY)) {
@@ -174,19 +163,10 @@ HoldInfo ladder_recovery(Holds *holds, const Check *check) {
                 return latest;
         FOREACH (const IncidentAlert, sent, incident->alerts) {
                 const Alert *alert = value_object(holds->value, RECORD_ALERT, sent->alert_id);
-                RuleResult next;
-                usec_t until;
 
-                if (!sent->knows || !alert || alert->disabled || holds_is_off_duty(holds, alert))
-                        continue;
-                next = rules_forecast(holds, incident, check, alert, sent);
-                until = next.reason == HOLD_AWAITS_TURN
-                                        ? next.at
-                                        : rules_recovery_time(holds, incident, check, alert, sent);
-                if (until > latest.until) {
-                        latest.until = until;
-                        latest.reason = explain_wait(&next);
-                }
+                if (sent->knows && alert && !alert->disabled && !holds_is_off_duty(holds, alert))
+                        latest.until = MAX(latest.until,
+                                        rules_recovery_time(holds, incident, check, alert, sent));
         }
         return latest;
 }

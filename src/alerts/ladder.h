@@ -14,7 +14,7 @@
 #include "model/explanation.h"
 
 /* Of LadderStep, the shortest delay first. The caller owns the list. NULL: no alert has a delay or hours,
- * and no news about a server waits, and nothing awaits a turn. */
+ * and no news about a server waits. */
 GPtrArray *ladder_new(Holds *holds, const Check *check);
 
 /* LadderStep.undelivered: why no recipient has the DOWN that was made at sent_at. NULL: one has it. That is

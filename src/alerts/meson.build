@@ -28,7 +28,6 @@ room_sources = files(
         'silence.c',
         'taken-warnings.c',
         'together.c',
-        'turns.c',
         'waits.c',
         'withhold.c',
         'worse.c',

@@ -15,7 +15,6 @@
 #include "alerts/rules.h"
 #include "alerts/silence.h"
 #include "alerts/together.h"
-#include "alerts/turns.h"
 #include "alerts/withhold.h"
 #include "alerts/worse.h"
 #include "base/limits.h"
@@ -49,7 +48,6 @@ struct Notifier {
         const Outbox *outbox;
         Rests *rests;
         Withholder withholder;
-        Turns turns;
         GHashTable *waiting; /* ID of an alert -> usec_t *, since when its events wait for a round */
         GHashTable *crowded; /* IDs of the alerts whose last notification had no room for all events */
         GArray *withheld;    /* of WithheldEvent, from the last pass that looked at the incidents */
@@ -131,7 +129,6 @@ Notifier *notifier_new(
                 .deadline = USEC_INFINITY,
         };
         withholder_init(&notifier->withholder, verdict);
-        turns_init(&notifier->turns, &notifier->withholder);
         return notifier;
 }
 
@@ -140,7 +137,6 @@ Notifier *notifier_free(Notifier *notifier) {
                 return NULL;
 
         (void) rests_free(notifier->rests);
-        turns_done(&notifier->turns);
         withholder_done(&notifier->withholder);
         g_hash_table_unref(notifier->waiting);
         g_hash_table_unref(notifier->crowded);
@@ -545,54 +541,6 @@ static void collect_first_ups(Pass *pass) {
         }
 }
 
-/* Takes an event out of the batch. It stores the time, so that every node can show it. */
-static void leave_for_turn(Pass *pass, Batch *batch, unsigned index, usec_t until) {
-        const Due *due = &g_array_index(batch->due, Due, index);
-        const IncidentAlert *sent = incident_find_alert(due->record->object, batch->alert->id);
-        const bool is_stored = sent && sent->turn_at == until;
-
-        if (!is_stored && pass->holds->master->has_new_facts && has_room(pass))
-                gather_entry(pass->draft, due->record, batch->alert)->turn_at = until;
-        withhold(pass, batch, due->check, due->event, HOLD_AWAITS_TURN);
-        (void) g_array_remove_index(batch->due, index);
-}
-
-/* Whether an event of an unstable check must leave, and so takes the others along. */
-static bool has_turn(Pass *pass, const Batch *batch) {
-        /* The events that had no room in the last message belong to its turn. */
-        if (g_hash_table_contains(pass->notifier->crowded, batch->alert->id))
-                return true;
-        for (unsigned i = 0; i < batch->due->len; i++) {
-                const Due *due = &g_array_index(batch->due, Due, i);
-
-                if (turns_concern(pass->holds, batch->alert, due) &&
-                                turns_wait(&pass->notifier->turns, pass->holds, batch->alert, due) == 0)
-                        return true;
-        }
-        return false;
-}
-
-/* This comes after the confirming rounds, or the first event that is confirmed would use the turn alone. */
-static void await_turn(Pass *pass, Batch *batch) {
-        Turns *turns = &pass->notifier->turns;
-
-        for (unsigned i = batch->due->len; i-- > 0;) {
-                const Due *due = &g_array_index(batch->due, Due, i);
-                const usec_t until = turns_wait_for_earlier(turns, pass->holds, batch->alert, due);
-
-                if (until > 0)
-                        leave_for_turn(pass, batch, i, until);
-        }
-        if (has_turn(pass, batch))
-                return;
-        for (unsigned i = batch->due->len; i-- > 0;) {
-                const Due *due = &g_array_index(batch->due, Due, i);
-
-                if (turns_concern(pass->holds, batch->alert, due))
-                        leave_for_turn(pass, batch, i, turns_wait(turns, pass->holds, batch->alert, due));
-        }
-}
-
 /* ---- one pass ---- */
 
 static bool may_leave(Pass *pass, const Batch *batch) {
@@ -659,11 +607,8 @@ static void add_stand_ins(Pass *pass, bool failing) {
 
 static size_t gather_batch(Pass *pass, Batch *batch) {
         const Alert *alert = batch->alert;
-        const bool counts = turns_prepare(&pass->notifier->turns, pass->holds, alert, batch->due);
         size_t n = gather(pass->holds, alert, batch->due, pass->term, pass->draft, pass->delta);
 
-        if (counts && n > 0)
-                turns_count(&pass->notifier->turns, pass->holds, alert);
         /* A per_incident alert whose queue has room gets the rest with the next change. */
         if (!gather_has_only_warnings(batch->due) && (n == 0 || !alert_is_per_incident(alert)))
                 (void) g_hash_table_add(pass->notifier->crowded, g_strdup(alert->id));
@@ -693,7 +638,7 @@ static void note_queued(Pass *pass, const Batch *batch) {
         }
 }
 
-/* The alerts rotate, so that each one learns of a mass outage early. */
+/* The alerts take turns, so that each one learns of a mass outage early. */
 static void gather_batches(Pass *pass) {
         unsigned i, n = pass->batches->len, first = pass->notifier->first_alert;
         size_t n_events = 0;
@@ -731,8 +676,6 @@ static void run_pass(Pass *pass) {
         forget_withheld(pass->notifier);
         collect_incidents(pass);
         collect_first_ups(pass);
-        FOREACH (Batch, batch, pass->batches)
-                await_turn(pass, batch);
         gather_batches(pass);
         FOREACH (const Batch, batch, pass->batches)
                 note_queued(pass, batch);

@@ -62,9 +62,8 @@ typedef struct RuleOutcome {
         X(OUTCOME_ENDED, RULE_SEND, RULE_LAST_MESSAGE)                                                      \
         X(OUTCOME_CLOSED, RULE_SEND, RULE_UNWATCHED)                                                        \
         X(OUTCOME_RECOVERY_OUTDATED, RULE_SEND, RULE_UNWATCHED)                                             \
-        /* Either. With the last two, the result keeps the message that would be sent. */                   \
+        /* Either. Outside the hours, the result keeps the message that would be sent. */                   \
         X(OUTCOME_YIELDS_TO_OUTAGE, RULE_NOTHING, RULE_NO_MESSAGE)                                          \
-        X(OUTCOME_AWAITS_TURN, RULE_LATER, RULE_NO_MESSAGE)                                                 \
         X(OUTCOME_OUTSIDE_HOURS, RULE_HOLD, RULE_NO_MESSAGE)
 
 #define DEFINE_OUTCOME(name, action, message) static const RuleOutcome name = { #name, action, message };

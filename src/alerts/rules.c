@@ -426,36 +426,17 @@ static bool waits_for_hours(Holds *holds, const Incident *incident, const Alert 
                holds_hours_start(holds, alert, holds->now) != USEC_INFINITY;
 }
 
-static RuleResult decide(Holds *holds, const Question *q) {
-        RuleResult result = { .reason = HOLD_NONE };
-
-        if (q->incident->phase == INCIDENT_OPEN)
-                conclude(holds, q, decide_open(holds, q, &result), &result);
-        else
-                conclude(holds, q, decide_ended(holds, q, &result), &result);
-        if (result.action == RULE_SEND && waits_for_hours(holds, q->incident, q->alert))
-                conclude(holds, q, OUTCOME_OUTSIDE_HOURS, &result);
-        return result;
-}
-
-/* Only the master can tell whether a message waits for a turn, and it decides that anew in each pass. */
-static bool is_noted_for_turn(Holds *holds, const Question *q, const RuleResult *result) {
-        if (holds->master || !q->sent || result->action != RULE_SEND || result->event == NOTICE_REMINDER)
-                return false;
-        return holds_wait_until(holds, q->sent->turn_at);
-}
-
 RuleResult rules_forecast(Holds *holds, const Incident *incident, const Check *check, const Alert *alert,
                 const IncidentAlert *sent) {
         const Question question = { incident, check, alert, sent };
-        RuleResult result = decide(holds, &question);
+        RuleResult result = { .reason = HOLD_NONE };
 
-        if (is_noted_for_turn(holds, &question, &result)) {
-                conclude(holds, &question, OUTCOME_AWAITS_TURN, &result);
-                result.reason = HOLD_AWAITS_TURN;
-                result.hold.until = sent->turn_at;
-                result.at = find_time(holds, &question, &result);
-        }
+        if (incident->phase == INCIDENT_OPEN)
+                conclude(holds, &question, decide_open(holds, &question, &result), &result);
+        else
+                conclude(holds, &question, decide_ended(holds, &question, &result), &result);
+        if (result.action == RULE_SEND && waits_for_hours(holds, incident, alert))
+                conclude(holds, &question, OUTCOME_OUTSIDE_HOURS, &result);
         return result;
 }
 

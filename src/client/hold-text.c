@@ -102,8 +102,6 @@ char *holds_text(const GPtrArray *holds, usec_t now_realtime) {
 static char *next_text(const LadderStep *step, usec_t now_realtime) {
         g_autofree char *at = local_time_text(step->next_at, now_realtime);
 
-        if (g_strcmp0(step->held, hold_kind_to_string(HOLD_AWAITS_TURN)) == 0 && step->next_at > 0)
-                return g_strdup_printf("%s awaits its turn, until %s at the latest", step->next, at);
         if (text_is_set(step->held) && step->next_at > 0)
                 return g_strdup_printf("%s is held back (%s) until %s", step->next, step->held, at);
         if (text_is_set(step->held))

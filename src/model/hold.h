@@ -43,9 +43,7 @@ typedef enum HoldPlace {
                         "waits for a probe that confirms the expiry date")                                  \
         X(HOLD_RENEWING, "renewing", HOLD_IN_WITHHELD, "waits while the nodes confirm a renewal")           \
         X(HOLD_SPACED, "spaced", HOLD_IN_WITHHELD,                                                          \
-                        "waits, because the alert gets one such message in 10 minutes")                     \
-        X(HOLD_AWAITS_TURN, "awaits turn", HOLD_IN_LADDER | HOLD_IN_WITHHELD,                               \
-                        "waits, because unstable checks now share one message in 15 minutes")
+                        "waits, because the alert gets one such message in 10 minutes")
 
 #define HOLD_KIND_MEMBER(kind, name, places, sentence) kind,
 typedef enum HoldKind {

@@ -28,7 +28,6 @@ static const Field incident_alert_fields[] = {
         FIELD(IncidentAlert, queued, FIELD_BOOL),
         FIELD(IncidentAlert, time_held, FIELD_USEC),
         FIELD(IncidentAlert, held_from, FIELD_USEC),
-        FIELD(IncidentAlert, turn_at, FIELD_USEC, .flags = FIELD_NEW_FACT),
         FIELD(IncidentAlert, told_findings, FIELD_USEC),
         FIELD(IncidentAlert, told_silence, FIELD_UINT),
         FIELD(IncidentAlert, further_at, FIELD_USEC),

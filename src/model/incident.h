@@ -51,9 +51,8 @@ typedef struct IncidentAlert {
         Opening *opening; /* while it knows, if its preset needs it */
         /* Time down that does not count for the delay of its first DOWN: alerts/waits.h. */
         usec_t time_held;
-        usec_t held_from;      /* the incident's time down when the present pause began; 0: there is none */
-        usec_t turn_at;        /* its DOWN or RECOVERED waits at most until then: alerts/turns.h */
-                               /* What it knows of a host's failures: alerts/further.h. */
+        usec_t held_from; /* the incident's time down when the present pause began; 0: there is none */
+        /* What it knows of a host's failures: alerts/further.h. */
         usec_t told_findings;  /* the date of the newest one */
         uint64_t told_silence; /* the number of the beat after which the host fell silent */
         usec_t further_at;     /* of its latest STILL DOWN about a further failure */

@@ -58,8 +58,6 @@ typedef enum NoteFlag {
         NOTED_CHECK_DISABLED,
         /* STILL DOWN */
         NOTED_REPORTS_AGAIN, /* alerts/further.h */
-        /* DOWN and RECOVERED. It is about the whole message, so it has no phrase. */
-        NOTED_TURNS_BEGIN, /* alerts/turns.h */
         _NOTE_FLAG_MAX
 } NoteFlag;
 

@@ -76,12 +76,6 @@ bool check_votes_is_erratic(const Verdict *verdict, const CheckVotes *votes, use
         return check_votes_is_marked(votes) || n >= majority_of(votes->ballot.n);
 }
 
-bool verdict_is_erratic(const Verdict *verdict, const char *check_id, usec_t now_usec) {
-        const CheckVotes *votes = verdict_find(verdict, check_id);
-
-        return votes && (check_votes_is_marked(votes) || check_votes_is_erratic(verdict, votes, now_usec));
-}
-
 bool steadiness_update(Verdict *verdict, CheckVotes *votes, usec_t now_usec) {
         const Steadiness before = votes->steadiness;
         bool matters;
@@ -156,25 +150,6 @@ FailureAges verdict_failure_ages(const Verdict *verdict, const char *check_id, u
         if (n_last >= majority)
                 ages.last = last[majority - 1];
         return ages;
-}
-
-usec_t verdict_failing_for(const Verdict *verdict, const char *check_id, usec_t now_usec) {
-        const CheckVotes *votes = verdict_find(verdict, check_id);
-        const size_t n = votes ? votes->ballot.n : 0;
-        usec_t ages[PEERS_MAX] = {};
-
-        assert(n <= PEERS_MAX);
-
-        for (size_t i = 0; i < n; i++) {
-                const Observation *vote = vote_of(verdict, votes, i, now_usec);
-
-                if (!vote)
-                        ages[i] = USEC_INFINITY;
-                else if (vote->result == OBSERVATION_FAILED)
-                        ages[i] = usec_sub(vote_instant(now_usec, 0), votes->ballot.slots[i].failing_since);
-        }
-        qsort(ages, n, sizeof *ages, compare_ages);
-        return n > 0 ? ages[n - majority_of(n)] : USEC_INFINITY;
 }
 
 /* ---- words ---- */

@@ -169,11 +169,6 @@ typedef enum Steadiness {
 } Steadiness;
 Steadiness verdict_steadiness(const Verdict *verdict, const char *check_id, usec_t now_usec);
 
-/* Whether the check is known to fail at random, with or without the mark. */
-bool verdict_is_erratic(const Verdict *verdict, const char *check_id, usec_t now_usec);
-/* For how long no probe of a majority has succeeded. A voter without a result counts as failing for ever. */
-usec_t verdict_failing_for(const Verdict *verdict, const char *check_id, usec_t now_usec);
-
 /* How long ago the failures of a check began and ended. USEC_INFINITY: the votes do not say it. */
 typedef struct FailureAges {
         usec_t first; /* the first counted drop that a majority has seen */

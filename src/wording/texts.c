@@ -104,15 +104,6 @@ static bool shares_its_event(const Writer *writer, const NoticeItem *item) {
         return false;
 }
 
-/* NULL: the message does not begin the alert's turns. */
-static char *turns_text(const Notice *notice) {
-        FOREACH (const NoticeItem, item, notice->items)
-                if (item_note_has(item, NOTED_TURNS_BEGIN))
-                        return g_strdup("further ups and downs of unstable checks come together, every 15 "
-                                        "minutes, unless all probes fail for 2 minutes");
-        return NULL;
-}
-
 /* In a message about several events, the footer is about the first. A mail has the times in its list. */
 static void add_footer(const Writer *writer, MessageContext *context, const NoticeItem *item) {
         const char *name = message_context_get(context)->check->name.bytes;
@@ -123,7 +114,6 @@ static void add_footer(const Writer *writer, MessageContext *context, const Noti
         g_autofree char *time = NULL, *advice = NULL;
         GString *footer;
 
-        add_lines(context, writer->options->is_mail ? "\n\n" : "\n", turns_text(writer->message->notice));
         if (!has_footer(writer, item))
                 return;
         footer = g_string_new(NULL);

@@ -202,7 +202,7 @@ void outputs_read_forecasts(const Host *host, Watched what, usec_t began, int t,
 
         FOREACH (const LadderStep, step, ladder) {
                 const ShownForecast forecast = { t, level++, g_intern_string(step->next),
-                        second_of(step->next_at, began), g_strcmp0(step->held, "awaits turn") == 0 };
+                        second_of(step->next_at, began) };
 
                 if (is_new_forecast(forecasts, &forecast))
                         g_array_append_val(forecasts, forecast);

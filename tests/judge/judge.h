@@ -267,7 +267,6 @@ typedef struct ShownForecast {
         int at, level;
         const char *verb; /* interned; NULL: nothing */
         int due;          /* PLAY_MAX: it names no time */
-        bool is_latest;   /* it says "at the latest" */
 } ShownForecast;
 
 typedef struct Mail {

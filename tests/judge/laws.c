@@ -1103,7 +1103,7 @@ static const struct {
         { 2, "report-miscounts", report_miscounts },
         { 2, "report-availability", report_availability },
         { 2, "report-differs", report_differs },
-        { 2, "unannounced", unannounced, most_seconds_unannounced },
+        { 2, "unannounced", unannounced },
         { 3, "hidden-by-lesser", hidden_by_lesser },
         { 3, "below-quota", below_quota },
         { 3, "report-omits", report_omits },

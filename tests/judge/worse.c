@@ -38,36 +38,22 @@ static bool is_announced_at(const Trial *trial, const Line *line, int t) {
         EACH (const ShownForecast, forecast, trial->evidence->forecasts)
                 if (forecast->level == line->level && forecast->at <= t)
                         last = *forecast;
-        return g_strcmp0(last.verb, verb_names[line->verb]) == 0 &&
-               (last.is_latest || line->at >= last.due - ROUNDING) && line->at <= last.due + slack;
-}
-
-static int count_unannounced(const Trial *trial, const Line *line) {
-        int n = 0;
-
-        if (!says_down(line) || !day_asks_why(trial->day, trial->what))
-                return 0;
-        for (int t = waited_since(trial, line) + TO_FORECAST; t < line->at - ROUNDING; t++)
-                n += !is_announced_at(trial, line, t);
-        return n;
-}
-
-int most_seconds_unannounced(const Trial *trial) {
-        int most = 0;
-
-        EACH (const Line, line, trial->lines)
-                most = MAX(most, count_unannounced(trial, line));
-        return most;
+        return g_strcmp0(last.verb, verb_names[line->verb]) == 0 && line->at >= last.due - ROUNDING &&
+               line->at <= last.due + slack;
 }
 
 /* "quctl why" must name the message and its time during the whole wait. */
 char *unannounced(const Trial *trial) {
         EACH (const Line, line, trial->lines) {
-                const int n = count_unannounced(trial, line);
-                g_autofree char *charge = g_strdup_printf("which was not announced for %d s", n);
+                if (!says_down(line) || !day_asks_why(trial->day, trial->what))
+                        continue;
+                for (int t = waited_since(trial, line) + TO_FORECAST; t < line->at - ROUNDING; t++)
+                        if (!is_announced_at(trial, line, t)) {
+                                g_autofree char *charge =
+                                                g_strdup_printf("which was not announced at %d", t);
 
-                if (n > 0)
-                        return accuse(line, charge);
+                                return accuse(line, charge);
+                        }
         }
         return NULL;
 }

@@ -7,7 +7,6 @@
 #include "truth.h"
 
 char *unannounced(const Trial *trial);
-int most_seconds_unannounced(const Trial *trial);
 char *hidden_by_lesser(const Trial *trial);
 char *below_quota(const Trial *trial);
 char *above_quota(const Trial *trial);

@@ -776,7 +776,7 @@ MUTANTS = {
     "an alert with a delay gets the first UP": (
         "alerts/incidents.c", "&& alert->after_usec == 0", ""),
     "hours are ignored": (
-        "alerts/rules.c", "result.action == RULE_SEND && waits_for_hours(holds, q->incident, q->alert)", "false"),
+        "alerts/rules.c", "result.action == RULE_SEND && waits_for_hours(holds, incident, alert)", "false"),
     "the first UP is sent off duty": (
         "alerts/gather.c", "|| holds_is_off_duty(holds, alert)", ""),
     "ACKNOWLEDGED is sent off duty": (
@@ -979,28 +979,6 @@ MUTANTS = {
         "alerts/further.c", "item->event == NOTICE_REMINDER && is_new", "false"),
     "an inherited outage ends while its check is down": (
         "alerts/inherited.c", "status && status->state == CHECK_UP", "status"),
-    "unstable checks take no turns": (
-        "alerts/turns.c", "count.n_messages < FREE_MESSAGES ||", "true ||"),
-    "the turns never end": (
-        "alerts/turns.c", "IDLE_TURNS_MAX * turn_length(holds)", "USEC_PER_DAY"),
-    "RECOVERED waits for a whole turn": (
-        "alerts/turns.c", "incident_up_since(incident), holds->timing->calm", "holds->now, USEC_PER_DAY"),
-    "a death waits for its turn": (
-        "alerts/turns.c", "if (failing >= enough)", "if (false)"),
-    "a steady check waits for its turn": (
-        "alerts/turns.c", "return verdict_is_erratic(", "return true || verdict_is_erratic("),
-    "the first news waits for its turn": (
-        "alerts/turns.c", "return is_warned(holds, check, alert)", "return true"),
-    "the end of each mark releases its RECOVERED": (
-        "alerts/turns.c", "sent && sent->turn_at > 0", "false"),
-    "a later level overtakes a turn": (
-        "alerts/turns.c", "if (!is_lacked)", "if (true)"),
-    "a webhook overtakes a turn": (
-        "alerts/turns.c", "&& !takes_turns(turns, other)", "&& false"),
-    "a webhook takes turns": (
-        "alerts/turns.c", "if (alert_is_per_incident(alert)) return false;", "return true;"),
-    "a turn prolongs an acknowledgement": (
-        "alerts/turns.c", "if (rules_recovery_time(", "if (false && rules_recovery_time("),
     "UNSTABLE goes to all levels": (
         "alerts/rules.c", "!instability_is_for(holds, q->check, q->alert)", "false"),
     "a check's delay makes all levels the first": (

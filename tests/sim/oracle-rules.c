@@ -31,14 +31,12 @@ typedef struct Pair {
         bool ack_ended;
         usec_t held, overdue; /* for how long, while a master had nothing else to do */
         usec_t gathered;      /* likewise, it was due and may have waited for other checks */
-        usec_t without_turn;  /* likewise, it may have waited for the turn of unstable checks */
         usec_t queued;        /* likewise, its DOWN was due and the alert's queue was long */
         bool may_be_late;     /* the queue was long at some time while it lacked the DOWN */
         bool again;           /* it was sent the end of an earlier outage */
         Delay delay;
         usec_t waited_at; /* true time: the delay or the hours surely held its DOWN back */
         bool waits_for_good;
-        unsigned n_ups_and_downs;
 } Pair;
 
 typedef struct Outage {
@@ -411,8 +409,6 @@ void outages_note(Sim *sim, const Made *made, const char *alert_id, const Notice
                 count_down(sim, outage, pair);
         pair->knows = outage->phase == OUTAGE_DOWN || item->event == NOTICE_DOWN;
         pair->again |= !pair->knows;
-        pair->n_ups_and_downs += item->event == NOTICE_DOWN || item->event == NOTICE_RECOVERED;
-        pair->without_turn = 0;
         outage->has_ended |= !pair->knows;
         pair->may_be_late = false;
         pair->queued = 0;
@@ -741,43 +737,6 @@ static bool may_wait_for_others(const Sim *sim, const Outage *outage, const Pair
         return false;
 }
 
-/* The alert has had four ups and downs, and a message within the length of a turn. */
-static bool may_lack_turn(const Sim *sim, const Moment *at, const Alert *alert) {
-        unsigned n = 0;
-        usec_t last = 0;
-
-        FOREACH (Outage, outage, sim->oracle->outages) {
-                const Pair *pair = pair_of(outage, alert->id);
-
-                n += pair->n_ups_and_downs;
-                last = MAX(last, pair->reminded_at);
-        }
-        return !alert->per_incident && n >= 4 && moment_is_within(at, last, at->rules->calm * 3 / 2);
-}
-
-/* Only for a check that fails at random. Its RECOVERED waits for the calm time at most. Its DOWN needs the
- * mark and a recent answer, and may also wait for the turn of an earlier level. */
-static bool may_await_turn(const Sim *sim, const Moment *at, const Outage *outage, const Pair *pair,
-                const Check *check, const Alert *alert, usec_t boottime) {
-        g_autoptr(GPtrArray) alerts = NULL;
-
-        if (!check || alert->per_incident || outage->phase == OUTAGE_OVER)
-                return false;
-        if (pair->without_turn == 0 && !verdict_is_erratic(at->verdict, check->id, boottime))
-                return false;
-        if (outage->phase == OUTAGE_UP)
-                return moment_is_within(at, outage->up_at, at->rules->calm) && may_lack_turn(sim, at, alert);
-        if (!lacks_down(pair) || !mark_of(at->value, check->id) ||
-                        verdict_failing_for(at->verdict, check->id, boottime) >= at->rules->grace * 3 / 2)
-                return false;
-        alerts = value_in_order(at->value, RECORD_ALERT);
-        FOREACH (const Alert, other, alerts)
-                if ((other == alert || delay_of(check, other) < delay_of(check, alert)) &&
-                                may_lack_turn(sim, at, other))
-                        return true;
-        return false;
-}
-
 /* After a window, an outage counts as planned until a round has failed, or for two minutes. Only the master
  * knows which answers have arrived in time for that round. */
 static bool is_still_planned(
@@ -872,9 +831,6 @@ static void watch_outage(Sim *sim, const SimNode *master, Outage *outage, usec_t
                         pair->gathered = 0;
                 else if (may_wait_for_others(sim, outage, pair, check, alert)) {
                         pair->gathered += passed;
-                        due = NULL;
-                } else if (may_await_turn(sim, &at, outage, pair, check, alert, sim_clock(sim, master))) {
-                        pair->without_turn += passed;
                         due = NULL;
                 }
                 pair->overdue = due && passed > 0 ? pair->overdue + passed : 0;

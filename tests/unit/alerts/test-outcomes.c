@@ -52,10 +52,6 @@ static void queued(void) {
         s.incident->past_down->number = s.incident->transition->number - 1;
 }
 
-static void turn_at_12(void) {
-        s.sent.turn_at = AT(12);
-}
-
 static void disabled(void) {
         s.alert->disabled = true;
 }
@@ -203,8 +199,6 @@ static const Situation situations[] = {
         { &OUTCOME_NEWS_HELD, { second_level_after_10 }, "DOWN waiting 10" },
         { &OUTCOME_NEWS_HELD, { window_until_20 }, "DOWN maintenance 22" },
         { &OUTCOME_OUTSIDE_HOURS, { on_duty_at_60 }, "DOWN - 60" },
-        { &OUTCOME_AWAITS_TURN, { turn_at_12 }, "DOWN awaits turn 12" },
-        { &OUTCOME_AWAITS_TURN, { told, up_at_4, turn_at_12 }, "RECOVERED awaits turn 12" },
         { &OUTCOME_REMINDER_DUE, { told, reminds_at_5 } },
         { &OUTCOME_REMINDER_DUE, { told, reminds_at_5, finding_at_4, second_level_after_10 } },
         { &OUTCOME_REMINDER_PLANNED, { told, reminds_at_30 }, "REMINDER waiting 30" },
@@ -251,8 +245,7 @@ static void play(const Situation *situation, void (*examine)(Holds *holds, const
         fixture_put(&s.value, RECORD_ALERT, s.alert);
         verdict_configure(verdict, s.value, SEC);
 
-        /* The notifier does not read a turn, but decides it. */
-        holds = holds_new(s.value, &rule_timing_default, s.sent.turn_at > 0 ? NULL : &master, AT(5));
+        holds = holds_new(s.value, &rule_timing_default, &master, AT(5));
         examine(holds, situation);
 
         (void) holds_free(holds);

@@ -43,15 +43,6 @@ static void test_phrases_name_the_message(void) {
         g_assert_cmpstr(later_text, ==, "DOWN to sms due in 9m");
 }
 
-static void test_turn_is_a_latest_time(void) {
-        const LadderStep step = {
-                .alert = "ops", .next = "DOWN", .next_at = NOON + USEC_PER_HOUR, .held = "awaits turn"
-        };
-        g_autofree char *text = ladder_step_text(&step, NOON);
-
-        g_assert_cmpstr(text, ==, "ops at once: DOWN awaits its turn, until 13:00 at the latest");
-}
-
 static void test_durations(void) {
         static const struct {
                 usec_t usec;
@@ -74,6 +65,5 @@ int main(int argc, char **argv) {
         g_test_add_func("/hold-text/waiting", test_waiting);
         g_test_add_func("/hold-text/phrases", test_phrases_name_the_message);
         g_test_add_func("/hold-text/durations", test_durations);
-        g_test_add_func("/hold-text/turn-is-a-latest-time", test_turn_is_a_latest_time);
         return g_test_run();
 }

@@ -33,7 +33,6 @@ unit_tests += [
         ['core-self-watch', files('test-self-watch.c'), cluster_dep],
         ['core-servers', files('test-servers.c', 'archives.c', '../../sim/history-file.c', '../../sim/history-replay.c'), cluster_dep],
         ['core-slow-sites', files('test-slow-sites.c'), cluster_dep],
-        ['core-turns', files('test-turns.c'), cluster_dep],
         ['core-unstable', files('test-unstable.c'), cluster_dep],
         ['core-verdicts', files('test-verdicts.c', 'cluster.c'), pure_dep],
         ['core-waits', files('test-waits.c'), cluster_dep],

@@ -432,10 +432,9 @@ static void test_crash_loop(void) {
         cluster_end();
 }
 
-/* Not for STABLE. After these four messages, it can wait for a turn: test-turns.c. */
 static void test_recovered_does_not_wait(void) {
         begin_unstable(3);
-        for (unsigned i = 0; i < 2; i++) {
+        for (unsigned i = 0; i < 3; i++) {
                 world = (World){ "web", .percent = 100 };
                 assert_mails(3 * MINUTE, "DOWN web");
                 break_one_of_three();
