@@ -54,7 +54,8 @@ static FindingWait find_wait(Holds *holds, const Incident *incident, const Check
         const FindingKey key = key_of(incident, finding);
         /* While a node is older, each further finding counts as a repeat. */
         const usec_t told_at = incident->worse ? finding_time(sent->told_times, key) : sent->further_at;
-        usec_t start = wait_start_of_finding(incident, finding->since, sent->last_at);
+        const usec_t before = worse_lasted_before(holds, incident, check, finding);
+        usec_t start = wait_start_of_finding(incident, finding->since, before, sent->last_at);
 
         /* Otherwise the end of a window would wake all levels together. */
         if (!is_first && account && account->planned > 0)
@@ -131,7 +132,8 @@ static void begin_hour(const Holds *holds, const Incident *incident, const GPtrA
         if (!incident || !incident->worse)
                 return;
         FOREACH (const ListedFinding, finding, findings)
-                finding_times_set(&sent->told_times, key_of(incident, finding), holds->now);
+                finding_times_set(&sent->told_times, FINDING_TIMES_MAX_BYTES, key_of(incident, finding),
+                                holds->now);
 }
 
 static void tell_findings(Holds *holds, const Incident *incident, const Check *check, const Beat *beat,

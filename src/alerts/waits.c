@@ -58,10 +58,11 @@ usec_t wait_for_finding(usec_t delay) {
         return delay > 0 ? usec_add(delay, FINDING_ALLOWANCE_USEC) : 0;
 }
 
-usec_t wait_start_of_finding(const Incident *incident, usec_t since, usec_t told_at) {
+usec_t wait_start_of_finding(const Incident *incident, usec_t since, usec_t lasted_before, usec_t told_at) {
         const usec_t uncovered = incident_uncovered_since(incident);
+        const usec_t start = since - MIN(lasted_before, usec_sub(since, told_at));
 
-        return told_at < uncovered ? MIN(since, uncovered) : since;
+        return told_at < uncovered ? MIN(start, uncovered) : start;
 }
 
 /* When the time down reaches that sum, without the alert's pauses. sent may be NULL. */
@@ -159,11 +160,15 @@ void wait_restart(Incident *incident) {
                 sent->time_held = sent->held_from = 0;
 }
 
-void wait_restart_for_finding(const Holds *holds, Incident *incident) {
+void wait_restart_for_finding(const Holds *holds, Incident *incident, usec_t lasted_before) {
+        Account *account = incident->account;
+
         /* The acknowledgement has not stopped the first DOWN, which must not be postponed. */
-        if (!incident->account || !is_told(holds->value, incident))
+        if (!account || !is_told(holds->value, incident))
                 return;
-        incident->account->ladder_from = account_balance(holds, incident).down;
+        account->ladder_from = usec_sub(account_balance(holds, incident).down, lasted_before);
+        if (account->planned > 0) /* the finding may have come and gone during the window */
+                account->ladder_from = MAX(account->ladder_from, account->down);
         FOREACH (IncidentAlert, sent, incident->alerts)
                 sent->time_held = sent->held_from = 0;
 }

@@ -41,8 +41,9 @@ Wait wait_find_silence(Holds *holds, const Incident *incident, const Check *chec
 usec_t wait_for_finding(usec_t delay);
 /* From when a finding counts for an alert that has the DOWN, and got its last message at told_at. Short
  * findings that follow each other behind an acknowledgement add up, as they do for an alert without the
- * DOWN. Otherwise a later level could overtake it. */
-usec_t wait_start_of_finding(const Incident *incident, usec_t since, usec_t told_at);
+ * DOWN. Otherwise a later level could overtake it. lasted_before: model/finding-returns.h. It counts back to
+ * told_at at most. */
+usec_t wait_start_of_finding(const Incident *incident, usec_t since, usec_t lasted_before, usec_t told_at);
 
 /* Whether CANNOT PROBE must still wait. A check without a verdict wakes a later level no sooner than its
  * outage would. Its incident opens after 10 minutes, so an alert with a delay of 30 minutes waits 20
@@ -58,8 +59,9 @@ void wait_resume(const Holds *holds, IncidentAlert *sent, const Incident *incide
  * check that keeps flapping still reaches every level, because an alert's second RECOVERED needs 10 calm
  * minutes. Call it after account_open(), and before the incident takes the transition. */
 void wait_restart(Incident *incident);
-/* A finding has just set the acknowledgement aside. All delays restart. */
-void wait_restart_for_finding(const Holds *holds, Incident *incident);
+/* A finding has just set the acknowledgement aside. All delays restart, with the time that this finding has
+ * lasted before. */
+void wait_restart_for_finding(const Holds *holds, Incident *incident, usec_t lasted_before);
 /* Incident.silence has just begun. Restarts the delay of each alert that has the DOWN. all: also of the
  * others. Without this they go on counting, because the silence must not postpone their DOWN. */
 void wait_restart_for_silence(Incident *incident, bool all);

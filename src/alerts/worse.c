@@ -3,7 +3,7 @@
 
 #include "alerts/waits.h"
 #include "model/beat.h"
-#include "model/findings.h"
+#include "model/finding-returns.h"
 
 static GPtrArray *present_findings(const Holds *holds, const Check *check) {
         const Beat *beat = value_object(holds->value, RECORD_BEAT, check->id);
@@ -28,6 +28,14 @@ GPtrArray *worse_findings_after(Holds *holds, const Check *check, usec_t date) {
         findings = present_findings(holds, check);
         findings_keep_after(findings, date);
         return findings;
+}
+
+usec_t worse_lasted_before(const Holds *holds, const Incident *incident, const Check *check,
+                const ListedFinding *finding) {
+        if (!incident->worse ||
+                        worse_is_covered(incident, finding_key(incident->worse->marks, finding->text)))
+                return 0;
+        return finding_lasted_before(value_object(holds->value, RECORD_BEAT, check->id), finding);
 }
 
 bool worse_is_covered(const Incident *incident, FindingKey key) {
@@ -76,7 +84,9 @@ static usec_t desktop_due_by(
                 first = holds_wait_end(holds, silence->since, delay);
         FOREACH (const ListedFinding, finding, findings) {
                 const FindingKey key = finding_key(worse->marks, finding->text);
-                const usec_t since = wait_start_of_finding(incident, finding->since, worse->desktop->at);
+                const usec_t before = worse_lasted_before(holds, incident, check, finding);
+                const usec_t since =
+                                wait_start_of_finding(incident, finding->since, before, worse->desktop->at);
                 usec_t due = holds_wait_end(holds, since, wait_for_finding(delay));
 
                 if (finding_has_mark(worse->marks, key, FINDING_SHOWN))
@@ -165,12 +175,22 @@ static void begin_outage(Holds *holds, Incident *incident, const Check *check) {
         catch_up(holds, incident, check, incident->worse->desktop);
 }
 
+/* The longest time that an uncovered finding has lasted before its return. */
+static usec_t uncovered_before(const Holds *holds, const Incident *incident, const Check *check) {
+        g_autoptr(GPtrArray) findings = present_findings(holds, check);
+        usec_t longest = 0;
+
+        FOREACH (const ListedFinding, finding, findings)
+                longest = MAX(longest, worse_lasted_before(holds, incident, check, finding));
+        return longest;
+}
+
 static void follow_cover(Holds *holds, Incident *incident, const Check *check) {
         if (!has_uncovered(holds, incident, check))
                 incident->worse->uncovered = 0;
         else if (incident->worse->uncovered == 0) {
                 incident->worse->uncovered = holds->now;
-                wait_restart_for_finding(holds, incident);
+                wait_restart_for_finding(holds, incident, uncovered_before(holds, incident, check));
         }
 }
 

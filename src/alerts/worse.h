@@ -15,6 +15,7 @@
 
 #include "alerts/holds.h"
 #include "model/finding-memory.h"
+#include "model/findings.h"
 
 #define WORSE_REPEAT_USEC USEC_PER_HOUR
 
@@ -26,6 +27,9 @@ void worse_update(Holds *holds, Incident *incident, const Check *check);
 
 /* Of ListedFinding: the server's findings that began after the one with that date. The caller frees. */
 GPtrArray *worse_findings_after(Holds *holds, const Check *check, usec_t date);
+/* As in model/finding-returns.h, but acknowledged trouble counts for no delay. */
+usec_t worse_lasted_before(const Holds *holds, const Incident *incident, const Check *check,
+                const ListedFinding *finding);
 bool worse_is_covered(const Incident *incident, FindingKey key); /* by an acknowledgement */
 
 /* If a finding or a silence has set an acknowledgement aside, the outage returns to the desktops only at

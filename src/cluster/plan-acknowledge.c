@@ -9,7 +9,7 @@
 #include "cluster/plan.h"
 #include "model/beat.h"
 #include "model/finding-memory.h"
-#include "model/findings.h"
+#include "model/finding-returns.h"
 #include "wire/codec.h"
 
 static bool applies_to(const Acknowledgement *request, const Incident *incident) {
@@ -35,9 +35,24 @@ static void cover_findings(const Value *value, Incident *incident, usec_t until)
         worse->uncovered = 0;
 }
 
-static void acknowledge(const Value *value, Incident *incident, const Acknowledgement *request) {
-        if (incident->worse)
-                cover_findings(value, incident, request->until);
+/* If such a finding returns, its time from before the acknowledgement must not wake the last level at
+ * once. */
+static void forget_gone_findings(Plan *plan, const char *check_id) {
+        const Beat *last = value_object(plan->value, RECORD_BEAT, check_id);
+        Beat *beat;
+
+        if (!last || !text_is_set(last->gone_at))
+                return;
+        beat = beat_copy(last);
+        findings_forget_gone(beat);
+        delta_put_object(plan->delta, RECORD_BEAT, beat);
+}
+
+static void acknowledge(Plan *plan, Incident *incident, const Acknowledgement *request) {
+        if (incident->worse) {
+                cover_findings(plan->value, incident, request->until);
+                forget_gone_findings(plan, incident->transition->check->id);
+        }
         g_free(incident->ack_by);
         g_free(incident->ack_reason);
         incident->ack_by = text_clean(request->by ?: "", NAME_MAX_BYTES);
@@ -114,7 +129,7 @@ bool plan_acknowledge(Plan *plan) {
                         continue;
                 incident = incident_copy(value_incident(plan->value, check->id));
                 if (request->until > 0)
-                        acknowledge(plan->value, incident, request);
+                        acknowledge(plan, incident, request);
                 else
                         incident_end_acknowledgement(incident);
                 plan_affects(plan, check->name);

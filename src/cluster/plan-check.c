@@ -6,7 +6,9 @@
 
 #include "base/text.h"
 #include "cluster/plan.h"
+#include "model/finding-returns.h"
 #include "model/findings.h"
+#include "model/incident.h"
 #include "model/peer.h"
 #include "model/to-phrase.h"
 #include "wire/codec.h"
@@ -184,6 +186,16 @@ static void keep_failure(const Plan *plan, const Beat *last, const Beat *report,
                                                                 /* failed= */ true, BEAT_REASON_MAX_BYTES);
 }
 
+/* That is a new fact, so it waits for Incident.worse. */
+static void keep_gone_findings(const Plan *plan, const Beat *last, Beat *beat) {
+        const Incident *incident = value_incident(plan->value, beat->check_id);
+
+        if (last && incident && incident->worse)
+                findings_remember_gone(beat, last);
+        else
+                findings_forget_gone(beat);
+}
+
 /* A report may contain a start and a beat, in either order. */
 static void apply_report(Beat *beat, const Beat *report) {
         bool starts = is_new(beat, report, report->started_at);
@@ -221,6 +233,7 @@ bool plan_beat(Plan *plan) {
         beat = beat_copy(last ?: &(Beat){ .check_id = check->id, .at = plan->change->asked_at });
         apply_report(beat, report);
         keep_failure(plan, last, report, beat);
+        keep_gone_findings(plan, last, beat);
         keep_overrun(plan, check, last, beat);
         if (!beat_equal(beat, last))
                 delta_put_object(plan->delta, RECORD_BEAT, TAKE_PTR(beat));

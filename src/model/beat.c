@@ -6,6 +6,7 @@
 #include "base/limits.h"
 #include "base/output-text.h"
 #include "base/text.h"
+#include "model/finding-memory.h"
 #include "model/findings.h"
 #include "model/to-phrase.h"
 
@@ -37,6 +38,8 @@ static const Field beat_fields[] = {
         FIELD(Beat, node_id, FIELD_STRING, .max = NAME_MAX_BYTES),
         FIELD(Beat, over_http, FIELD_BOOL),
         FIELD(Beat, unheard_from, FIELD_USEC),
+        FIELD(Beat, gone_at, FIELD_STRING, .max = FINDINGS_GONE_MAX_BYTES, .flags = FIELD_NEW_FACT),
+        FIELD(Beat, gone_after, FIELD_STRING, .max = FINDINGS_GONE_MAX_BYTES, .flags = FIELD_NEW_FACT),
         FIELD(Beat, extra, FIELD_EXTRA, .max = STATE_EXTRA_MAX_BYTES),
 };
 const ObjectType beat_type = OBJECT_TYPE(Beat, "beat", beat_fields);

@@ -48,6 +48,8 @@ typedef struct Beat {
         char *node_id;       /* of the node that took the beat; NULL: not known */
         bool over_http;
         usec_t unheard_from; /* since then, no live node takes beats over HTTP; 0: one does */
+        /* Of the findings that went away during an incident: model/finding-returns.h. */
+        char *gone_at, *gone_after;
         char *extra;
 } Beat;
 DECLARE_OBJECT(Beat, beat);

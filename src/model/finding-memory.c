@@ -178,7 +178,7 @@ usec_t finding_time(const char *times, FindingKey key) {
         return 0;
 }
 
-void finding_times_set(char **times, FindingKey key, usec_t time) {
+void finding_times_set(char **times, size_t max_bytes, FindingKey key, usec_t time) {
         const Entry entry = { key, (uint32_t) (usec_add(time, USEC_PER_SEC - 1) / USEC_PER_SEC) };
         g_autoptr(GArray) entries = parse(*times);
         const unsigned old = find_same(entries, key);
@@ -186,5 +186,5 @@ void finding_times_set(char **times, FindingKey key, usec_t time) {
         if (old < entries->len)
                 g_array_remove_index(entries, old);
         g_array_append_val(entries, entry);
-        store(times, entries, FINDING_TIMES_MAX_BYTES, /* precious= */ 0);
+        store(times, entries, max_bytes, /* precious= */ 0);
 }

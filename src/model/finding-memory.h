@@ -15,6 +15,7 @@
 
 #define FINDING_MARKS_MAX_BYTES 500 /* 50 findings */
 #define FINDING_TIMES_MAX_BYTES 510 /* 30 findings */
+#define FINDINGS_GONE_MAX_BYTES 340 /* 20 findings; a Beat has two such memories */
 #define FINDING_HASH_LENGTH 4
 
 typedef struct FindingKey {
@@ -37,7 +38,7 @@ bool finding_has_mark(const char *marks, FindingKey key, FindingMark mark);
 void finding_marks_add(char **marks, const char *text, FindingMark mark);
 void finding_marks_clear(char **marks, FindingMark mark);
 
-/* ---- when an alert was last told of each finding ---- */
+/* ---- a time for each finding, such as when an alert was last told of it ---- */
 
 usec_t finding_time(const char *times, FindingKey key); /* in whole seconds; 0: never */
-void finding_times_set(char **times, FindingKey key, usec_t time);
+void finding_times_set(char **times, size_t max_bytes, FindingKey key, usec_t time);

@@ -100,7 +100,7 @@ char *findings_cut(const char *text, size_t max) {
         return findings_join(first);
 }
 
-static const ListedFinding *find(const GPtrArray *list, const char *text) {
+const ListedFinding *findings_find(const GPtrArray *list, const char *text) {
         FOREACH (const ListedFinding, finding, list)
                 if (g_str_equal(finding->text, text))
                         return finding;
@@ -122,7 +122,7 @@ void findings_date(GPtrArray *list, usec_t at, const GPtrArray *known) {
 
         for (unsigned i = 0; i < count(list); i++) {
                 ListedFinding *finding = finding_at(list, i);
-                const ListedFinding *old = find(known, finding->text);
+                const ListedFinding *old = findings_find(known, finding->text);
 
                 finding->since = MIN(old ? old->since : since, RFC3339_LAST_USEC);
                 /* If "b" of "a; b; and more" goes away, the next list is "a; c". That "c" only had no

@@ -27,6 +27,7 @@ DECLARE_OBJECT(ListedFinding, listed_finding);
 GPtrArray *findings_new(void);               /* frees its elements */
 GPtrArray *findings_parse(const char *text); /* any bytes, or NULL */
 char *findings_join(const GPtrArray *list);
+const ListedFinding *findings_find(const GPtrArray *list, const char *text); /* borrowed, or NULL */
 bool findings_are_cut(const GPtrArray *list);
 /* Dates the list of a beat at `at`, and moves the newest to the front. known: that of the previous beat. */
 void findings_date(GPtrArray *list, usec_t at, const GPtrArray *known);

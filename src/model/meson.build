@@ -21,6 +21,7 @@ room_sources = files(
         'field.c',
         'fingerprint.c',
         'finding-memory.c',
+        'finding-returns.c',
         'findings.c',
         'from-phrase.c',
         'form-words.c',

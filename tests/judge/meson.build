@@ -19,7 +19,7 @@ foreach t : [
         ['judge-spoiled', ['plain'], ['--spoil']],
         ['judge-one-node', ['plain'], ['one*']],
         ['judge-stories', ['plain'], ['story/one/*', 'story/three/*/1']],
-        ['judge-twins', ['plain'], ['twin/one/*trifle*/database', 'twin/one/trifle/acked/*', 'twin/one/*outage*/refusal']],
+        ['judge-twins', ['plain'], ['twin/one/*trifle*/*database', 'twin/one/trifle/acked/*', 'twin/one/*outage*/refusal']],
         ['judge-overloaded-host', ['plain'], ['twin/one/overloaded-host/*']],
         ['judge-noise', ['plain'], ['noise/one/*-20', 'noise/one/*data*', 'noise/one/*five*', 'noise/one/*ceph*']],
         ['judge-nights', ['plain'], ['--every', '7', 'night/one/*']],

@@ -12,6 +12,8 @@ static const struct {
         SeriousEvent event;
 } events[] = {
         { "database", { SERVER, { BEYOND_ALL_DELAYS, .finding = DATABASE_FINDING } } },
+        { "flapping-database", { SERVER, { FROM_TO(0, 4), .finding = DATABASE_FINDING, .every = MINUTES(5),
+                                                         .times = 9 } } },
         { "full-disk", { SERVER, { BEYOND_ALL_DELAYS, .finding = DISK_FINDING } } },
         { "power-cut", { SERVER, { FROM_TO(0, 38), .server = SERVER_IS_DEAD } } },
         { "refusal", { WEBSITE, { BEYOND_ALL_DELAYS, SITE_REFUSES } } },

@@ -418,6 +418,33 @@ static void test_short_findings_add_up(void) {
         end();
 }
 
+/* The database fails for 4 minutes, and then works for one. */
+static void assert_flap(const char *expected) {
+        assert_run(DATABASE "; " DISK, 4, expected);
+        assert_run(DISK, 1, "");
+}
+
+static void test_flapping_finding_escalates(void) {
+        begin_acknowledged(1);
+        assert_flap("1 STILL DOWN host");
+        assert_flap("1 STILL DOWN host");
+        assert_flap("");
+        assert_flap("3 DOWN host");
+        assert_flap("");
+        end();
+}
+
+static void test_only_near_returns_add_up(void) {
+        begin_acknowledged(1);
+        assert_run(DATABASE "; " DISK, 1, "");
+        assert_run(DISK, 11, "");
+        assert_run(DATABASE "; " DISK, 1, "");
+        assert_run(DISK, 9, "");
+        assert_run(DATABASE "; " DISK, 1, "0 STILL DOWN host");
+        g_assert_true(is_due_on_desktops());
+        end();
+}
+
 static void test_finding_in_a_window(void) {
         begin_acknowledged(1);
         assert_done(cluster_change(CHANGE_ADD, "window", NULL, "{'all':true,'duration':'30m'}"));
@@ -457,7 +484,7 @@ static void test_news(void) {
         assert_run(DISK, 20, ALL_DOWN);
         assert_news(UNIT "; " DISK, 1, "0 journal");
         assert_news(DISK, 9, "");
-        assert_news(UNIT "; " DISK, 10, "1 desktop");
+        assert_news(UNIT "; " DISK, 10, "0 desktop"); /* its first minute counts */
         assert_news(DATABASE "; " DISK, 10, "0 journal 1 desktop");
         assert_news(UNIT "; " DISK, 60, "50 journal 51 desktop");
         report(UNIT "; " DISK);
@@ -474,7 +501,7 @@ static void test_no_repeat_after_a_recovery(void) {
         assert_run(DATABASE "; " DISK, 2, "1 STILL DOWN host");
         assert_run(HEALTHY, 2, "0 RECOVERED host");
         assert_run(DISK, 2, "0 DOWN host");
-        assert_news(DATABASE "; " DISK, 2, "0 journal 1 desktop");
+        assert_news(DATABASE "; " DISK, 2, "0 journal 0 desktop");
         assert_last_says(DATABASE);
         end();
 }
@@ -567,6 +594,8 @@ int main(int argc, char **argv) {
                         test_ended_acknowledgement_covers_nothing);
         g_test_add_func("/servers/numbered-findings", test_numbered_findings);
         g_test_add_func("/servers/short-findings-add-up", test_short_findings_add_up);
+        g_test_add_func("/servers/flapping-finding-escalates", test_flapping_finding_escalates);
+        g_test_add_func("/servers/only-near-returns-add-up", test_only_near_returns_add_up);
         g_test_add_func("/servers/finding-in-a-window", test_finding_in_a_window);
         g_test_add_func("/servers/finding-and-failover", test_finding_and_failover);
         g_test_add_func("/servers/acknowledged-before-the-upgrade", test_acknowledged_before_the_upgrade);
