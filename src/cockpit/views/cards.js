@@ -146,30 +146,20 @@ function acknowledgements(rows) {
         .map(text => el("p", { class: "dim" }, `Acknowledged by ${text}`));
 }
 
-/** @param {string} what @param {string} at @param {string | undefined} reason @param {string} now */
-function forecast(what, at, reason, now) {
-    return [what, at && `at ${nearTimeText(at, now)}`, reason && `(${reason})`].filter(Boolean).join(" ");
+/** @param {Card} card @param {string} now */
+function nextMessage({ next_alert: alert, next_at: at, next_reason: reason }, now) {
+    return [alert, at && `at ${nearTimeText(at, now)}`, reason && `(${reason})`].filter(Boolean).join(" ");
 }
 
-/** @param {Card} card @param {Check[]} rows @param {string} now */
-function nextMessages(card, rows, now) {
-    const ends = rows.flatMap(row => row.holds).filter(hold => hold.kind === "recovering" && hold.reason);
-    const [end] = ends.sort((a, b) => a.until.localeCompare(b.until));
-    return distinct([
-        card.next_alert && forecast(card.next_alert, card.next_at, card.next_reason, now),
-        end ? forecast("RECOVERED", end.until, end.reason, now) : "",
-    ]);
-}
-
-/** @param {Card} card @param {Check[]} rows @param {Row[]} outages @param {string} now */
-function facts(card, rows, outages, now) {
+/** @param {Card} card @param {Row[]} outages @param {string} now */
+function facts(card, outages, now) {
     return el("dl", {},
         entry("Changed", distinct([...card.changed, ...outages.map(outage => outage.changed)])),
         entry("Runbook", card.runbooks.map(withLinks)),
         entry("Told", card.down > 0 ? [card.notified.join(", ") || "nobody yet"] : []),
         entry("Not told", card.undelivered.map(name => el("span", { class: "bad" }, `${name}: not delivered`))),
         entry("Alerts", distinct([distinct(outages.flatMap(outage => outage.notified)).join(", ")])),
-        entry("Next", nextMessages(card, rows, now)),
+        entry("Next", card.next_alert ? [nextMessage(card, now)] : []),
         entry("Last note", card.note ? [card.note] : []));
 }
 
@@ -190,7 +180,7 @@ async function drawCard({ hasQuorum, summary: { time: now } }, card, allRows) {
             checkChips(card, rows),
             causes(card, failures),
             hasQuorum && buttons(card)),
-        el("div", { class: "stack" }, acknowledgements(rows), facts(card, rows, outages, now)));
+        el("div", { class: "stack" }, acknowledgements(rows), facts(card, outages, now)));
 }
 
 function showAllCards() {

@@ -93,7 +93,7 @@ function facts(page, why, card) {
     // The escalation names the delays.
     const isHeld = check.holds.some(hold => !["waiting", "escalating"].includes(hold.kind));
     // The phrase has the daemon's own reasons, but not those of users.
-    const reasons = check.holds.filter(hold => !["waiting", "escalating", "recovering"].includes(hold.kind))
+    const reasons = check.holds.filter(hold => !["waiting", "escalating"].includes(hold.kind))
         .map(hold => hold.reason).filter(Boolean);
     const hasRunbook = explanation.description && !card?.runbooks.includes(explanation.description);
     return el("dl", {},
