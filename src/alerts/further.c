@@ -54,7 +54,8 @@ static FindingWait find_wait(Holds *holds, const Incident *incident, const Check
         const FindingKey key = key_of(incident, finding);
         /* While a node is older, each further finding counts as a repeat. */
         const usec_t told_at = incident->worse ? finding_time(sent->told_times, key) : sent->further_at;
-        const usec_t before = worse_lasted_before(holds, incident, check, finding);
+        /* Time that has caused a message does not count for a second one. */
+        const usec_t before = told_at > 0 ? 0 : worse_lasted_before(holds, incident, check, finding);
         usec_t start = wait_start_of_finding(incident, finding->since, before, sent->last_at);
 
         /* Otherwise the end of a window would wake all levels together. */
@@ -126,14 +127,11 @@ static void tell_silence(Holds *holds, const Check *check, const Silence *silenc
         explain(holds, item, silence_reason(holds, check));
 }
 
-static void begin_hour(const Holds *holds, const Incident *incident, const GPtrArray *findings,
-                IncidentAlert *sent) {
-        sent->further_at = holds->now;
+static void note_told(const Incident *incident, const GPtrArray *findings, usec_t at, IncidentAlert *sent) {
         if (!incident || !incident->worse)
                 return;
         FOREACH (const ListedFinding, finding, findings)
-                finding_times_set(&sent->told_times, FINDING_TIMES_MAX_BYTES, key_of(incident, finding),
-                                holds->now);
+                finding_times_set(&sent->told_times, FINDING_TIMES_MAX_BYTES, key_of(incident, finding), at);
 }
 
 static void tell_findings(Holds *holds, const Incident *incident, const Check *check, const Beat *beat,
@@ -142,8 +140,11 @@ static void tell_findings(Holds *holds, const Incident *incident, const Check *c
 
         if (item->event == NOTICE_REMINDER && untold->len > 0) {
                 item_note_add(item, NOTED_FURTHER_FAILURE);
-                begin_hour(holds, incident, untold, sent);
+                sent->further_at = holds->now;
+                note_told(incident, untold, holds->now, sent);
         }
+        if (item->event == NOTICE_DOWN) /* it begins no hour, so the first return need not wait */
+                note_told(incident, untold, usec_sub(holds->now, WORSE_REPEAT_USEC), sent);
         if (is_return_untold(incident, beat, sent)) {
                 if (item->event == NOTICE_REMINDER)
                         item_note_add(item, NOTED_REPORTS_AGAIN);

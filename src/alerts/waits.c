@@ -167,8 +167,6 @@ void wait_restart_for_finding(const Holds *holds, Incident *incident, usec_t las
         if (!account || !is_told(holds->value, incident))
                 return;
         account->ladder_from = usec_sub(account_balance(holds, incident).down, lasted_before);
-        if (account->planned > 0) /* the finding may have come and gone during the window */
-                account->ladder_from = MAX(account->ladder_from, account->down);
         FOREACH (IncidentAlert, sent, incident->alerts)
                 sent->time_held = sent->held_from = 0;
 }

@@ -186,12 +186,13 @@ static void keep_failure(const Plan *plan, const Beat *last, const Beat *report,
                                                                 /* failed= */ true, BEAT_REASON_MAX_BYTES);
 }
 
-/* That is a new fact, so it waits for Incident.worse. */
+/* That is a new fact, so it waits for Incident.worse. Time in a window does not count. */
 static void keep_gone_findings(const Plan *plan, const Beat *last, Beat *beat) {
         const Incident *incident = value_incident(plan->value, beat->check_id);
+        const Account *account = incident && incident->worse ? incident->account : NULL;
 
-        if (last && incident && incident->worse)
-                findings_remember_gone(beat, last);
+        if (last && account && account->kind != TIME_MAINTENANCE)
+                findings_remember_gone(beat, last, account->planned > 0 ? account->since : 0);
         else
                 findings_forget_gone(beat);
 }

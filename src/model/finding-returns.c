@@ -13,20 +13,21 @@ usec_t finding_lasted_before(const Beat *beat, const ListedFinding *finding) {
         return has_returned ? finding_time(beat->gone_after, key) : 0;
 }
 
-static void remember(Beat *beat, const ListedFinding *gone) {
+static void remember(Beat *beat, const ListedFinding *gone, usec_t counts_from) {
         const FindingKey key = finding_key(/* marks= */ NULL, gone->text);
-        const usec_t lasted = finding_lasted_before(beat, gone) + usec_sub(beat->at, gone->since);
+        const usec_t lasted = finding_lasted_before(beat, gone) +
+                              usec_sub(beat->at, MAX(gone->since, counts_from));
 
         finding_times_set(&beat->gone_at, FINDINGS_GONE_MAX_BYTES, key, beat->at);
         finding_times_set(&beat->gone_after, FINDINGS_GONE_MAX_BYTES, key, lasted);
 }
 
-void findings_remember_gone(Beat *beat, const Beat *last) {
+void findings_remember_gone(Beat *beat, const Beat *last, usec_t counts_from) {
         g_autoptr(GPtrArray) before = beat_findings(last), present = beat_findings(beat);
 
         FOREACH (const ListedFinding, finding, before)
                 if (finding->since > 0 && !findings_find(present, finding->text))
-                        remember(beat, finding);
+                        remember(beat, finding, counts_from);
 }
 
 void findings_forget_gone(Beat *beat) {

@@ -15,6 +15,6 @@
 /* finding: one of that beat. 0: it has not returned. */
 usec_t finding_lasted_before(const Beat *beat, const ListedFinding *finding);
 
-/* Adds the findings that only the previous beat has. */
-void findings_remember_gone(Beat *beat, const Beat *last);
+/* Adds the findings that only the previous beat has, with their time since counts_from. */
+void findings_remember_gone(Beat *beat, const Beat *last, usec_t counts_from);
 void findings_forget_gone(Beat *beat);

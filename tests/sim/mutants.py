@@ -868,7 +868,7 @@ MUTANTS = {
     "an uncovered finding skips the delay": (
         "alerts/worse.c", "wait_restart_for_finding(holds, incident, uncovered_before", "(void) (uncovered_before"),
     "a finding that returns begins its delays again": (
-        "cluster/plan-check.c", "findings_remember_gone(beat, last);", "(void) 0;"),
+        "cluster/plan-check.c", "if (last && account &&", "if (false && last && account &&"),
     "a covered finding escalates": (
         "alerts/further.c", "!is_first && worse_is_covered(incident, key)", "false"),
     "an ended acknowledgement still covers": (

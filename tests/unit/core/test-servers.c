@@ -445,6 +445,23 @@ static void test_only_near_returns_add_up(void) {
         end();
 }
 
+static void test_told_time_counts_once(void) {
+        begin_acknowledged(1);
+        assert_run(DATABASE "; " DISK, 90, ESCALATES);
+        assert_run(DISK, 8, "");
+        assert_run(DATABASE "; " DISK, 20, ALL_FURTHER);
+        end();
+}
+
+static void test_planned_time_does_not_add_up(void) {
+        begin_acknowledged(1);
+        assert_done(cluster_change(CHANGE_ADD, "window", NULL, "{'all':true,'duration':'30m'}"));
+        assert_run(DATABASE "; " DISK, 28, "");
+        assert_run(DISK, 9, "");
+        assert_run(DATABASE "; " DISK, 20, ESCALATES);
+        end();
+}
+
 static void test_finding_in_a_window(void) {
         begin_acknowledged(1);
         assert_done(cluster_change(CHANGE_ADD, "window", NULL, "{'all':true,'duration':'30m'}"));
@@ -596,6 +613,8 @@ int main(int argc, char **argv) {
         g_test_add_func("/servers/short-findings-add-up", test_short_findings_add_up);
         g_test_add_func("/servers/flapping-finding-escalates", test_flapping_finding_escalates);
         g_test_add_func("/servers/only-near-returns-add-up", test_only_near_returns_add_up);
+        g_test_add_func("/servers/told-time-counts-once", test_told_time_counts_once);
+        g_test_add_func("/servers/planned-time-does-not-add-up", test_planned_time_does_not_add_up);
         g_test_add_func("/servers/finding-in-a-window", test_finding_in_a_window);
         g_test_add_func("/servers/finding-and-failover", test_finding_and_failover);
         g_test_add_func("/servers/acknowledged-before-the-upgrade", test_acknowledged_before_the_upgrade);
