@@ -197,10 +197,11 @@ void outputs_read_forecasts(const Host *host, Watched what, usec_t began, int t,
         const Value *value = core_value(host->core);
         _cleanup_(holds_freep) Holds *holds =
                         holds_new(value, &rule_timing_default, /* master= */ NULL, now_of(host).realtime);
-        g_autoptr(GPtrArray) ladder = ladder_new(holds, value_check(value, watched_names[what]));
+        _cleanup_(explanation_freep) Explanation *why = explanation_new();
         int level = 0;
 
-        FOREACH (const LadderStep, step, ladder) {
+        why->ladder = ladder_new(holds, value_check(value, watched_names[what]));
+        FOREACH (const LadderStep, step, why->ladder) {
                 const ShownForecast forecast = { t, level++, g_intern_string(step->next),
                         second_of(step->next_at, began) };
 
