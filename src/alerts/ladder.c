@@ -155,18 +155,17 @@ bool ladder_next(Holds *holds, const Check *check, HoldInfo *ret) {
         return ret->name;
 }
 
-HoldInfo ladder_recovery(Holds *holds, const Check *check) {
+usec_t ladder_recovery(Holds *holds, const Check *check) {
         const Incident *incident = value_incident(holds->value, check->id);
-        HoldInfo latest = { .kind = HOLD_RECOVERING };
+        usec_t latest = 0;
 
         if (!incident || incident->phase != INCIDENT_UP)
-                return latest;
+                return 0;
         FOREACH (const IncidentAlert, sent, incident->alerts) {
                 const Alert *alert = value_object(holds->value, RECORD_ALERT, sent->alert_id);
 
                 if (sent->knows && alert && !alert->disabled && !holds_is_off_duty(holds, alert))
-                        latest.until = MAX(latest.until,
-                                        rules_recovery_time(holds, incident, check, alert, sent));
+                        latest = MAX(latest, rules_recovery_time(holds, incident, check, alert, sent));
         }
         return latest;
 }

@@ -26,8 +26,8 @@ const char *ladder_undelivered(const Value *value, const Check *check, const Ale
  * is none. */
 bool ladder_next(Holds *holds, const Check *check, HoldInfo *ret);
 
-/* The last RECOVERED that waits, among the alerts on duty. Its time is 0 if none does. */
-HoldInfo ladder_recovery(Holds *holds, const Check *check);
+/* The time of the last RECOVERED that waits, among the alerts on duty. 0: none does. */
+usec_t ladder_recovery(Holds *holds, const Check *check);
 
 /* What is shown beside a check's state. Maintenance of the check itself is reported in every state. */
 typedef struct HoldDescription {

@@ -50,7 +50,7 @@ static GPtrArray *describe(Holds *holds, const Check *check) {
         const HoldDescription found = check->disabled ? (HoldDescription){} : holds_describe(holds, check);
         const Period *period = found.hold.maintenance;
         const Incident *incident = found.acknowledged;
-        const HoldInfo recovery = ladder_recovery(holds, check);
+        const usec_t recovery = ladder_recovery(holds, check);
         GPtrArray *list = NULL;
         HoldInfo next;
 
@@ -61,8 +61,8 @@ static GPtrArray *describe(Holds *holds, const Check *check) {
                 add(&list, HOLD_AFTER_MAINTENANCE, period_label(holds->value, period),
                                 usec_add(period->end, holds->timing->grace), period->reason);
         /* Scripts may look for "up (RECOVERED at", so an acknowledgement follows it. */
-        if (recovery.until > 0)
-                add_copy(&list, &recovery);
+        if (recovery > 0)
+                add(&list, HOLD_RECOVERING, /* name= */ NULL, recovery, /* reason= */ NULL);
         if (incident)
                 add(&list, HOLD_ACKNOWLEDGED, incident->ack_by, incident->ack_until, incident->ack_reason);
         if (found.hold.behind)

@@ -53,7 +53,7 @@ static usec_t held_recovery(void) {
         _cleanup_(holds_freep) Holds *holds =
                         holds_new(cluster_value(), &rule_timing_default, NULL, cluster_now().realtime);
 
-        return ladder_recovery(holds, value_check(cluster_value(), "web")).until;
+        return ladder_recovery(holds, value_check(cluster_value(), "web"));
 }
 
 static void assert_replies(const Message *mail, const Message *first) {
