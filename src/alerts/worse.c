@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "alerts/worse.h"
 
+#include <assert.h>
+
 #include "alerts/waits.h"
 #include "model/beat.h"
 #include "model/finding-returns.h"
@@ -196,6 +198,8 @@ static void follow_cover(Holds *holds, Incident *incident, const Check *check) {
 
 void worse_update(Holds *holds, Incident *incident, const Check *check) {
         Worse *worse;
+
+        assert(incident->kind == INCIDENT_OUTAGE && incident->phase == INCIDENT_OPEN);
 
         if (is_new_outage(incident))
                 begin_outage(holds, incident, check);

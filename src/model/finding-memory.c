@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "model/finding-memory.h"
 
+#include <assert.h>
 #include <string.h>
 
 #include <glib.h>
@@ -57,6 +58,8 @@ static unsigned find_dispensable(const GArray *entries, uint32_t precious) {
 
 /* precious: entries with one of these bits are forgotten last */
 static void store(char **memory, GArray *entries, size_t max_bytes, uint32_t precious) {
+        assert(max_bytes >= KEY_LENGTH + strlen("ffffffff ")); /* the newest entry must fit */
+
         for (;;) {
                 g_free(*memory);
                 *memory = format(entries);
