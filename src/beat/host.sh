@@ -13,7 +13,7 @@ find_all() {
         run_finder finders find_with_programs
 }
 
-# The nodes keep 30 findings. One more tells them that the list goes on. curl would take a leading @ for a file.
+# The nodes keep 30 findings. One more tells them that the list is longer. curl would take a leading @ for a file.
 join_findings() {
         sed '1s/^@/ @/; 1!s/^/; /; 31q' | tr -d '\n'
 }

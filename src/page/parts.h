@@ -35,6 +35,6 @@ const StatusNote *parts_last(Parts *parts, const StatusNote *note);
 /* The note that says how the thread stands: the newest in `open` that still reports trouble, or else the
  * newest. NULL: the thread is resolved. */
 const StatusNote *parts_lead(const Parts *parts);
-/* Whether the part of this note is nearer to its end than another one, so it must not speak for the
+/* Whether the part of this note is nearer to its end than another one, so its status is not that of the
  * thread. */
 bool parts_is_settled(Parts *parts, const StatusNote *note);
