@@ -73,6 +73,8 @@ foreach page, name : {
         'operations': 'quptime-operations',
         'presets': 'quptime-presets',
         'probes': 'quptime-probes',
+        'recovery': 'quptime-recovery',
+        'servers': 'quptime-servers',
         'status-page': 'quptime-status-page',
         'targets': 'quptime-targets',
         'troubleshooting': 'quptime-troubleshooting',

@@ -60,7 +60,7 @@ groups:
           severity: critical
         annotations:
           summary: quptime has no quorum
-          description: 'No outages are reported. See "man quptime-operations".'
+          description: 'No outages are reported. See "man quptime-recovery".'
 
       - alert: QuptimeNodeDoesNotCount
         expr: max by (job, node_id, address) (quptime_peer_counted and on (job, instance) quptime_quorum == 1) == 0

@@ -26,7 +26,7 @@ char *node_address_advice(const Peer *node, bool has_quorum) {
 
 char *node_loss_advice(const Peer *node, bool has_quorum) {
         if (!has_quorum)
-                return g_strdup("see \"Recover from a lost majority\" in \"man quptime-operations\"");
+                return g_strdup("see \"Recover from a lost majority\" in \"man quptime-recovery\"");
         return g_strdup_printf("run \"quctl node replace %s\"", peer_name(node));
 }
 

@@ -327,7 +327,7 @@ static void print_for_server(Context *context, char *const *urls, Obstacle obsta
                 (void) puts("\nOn the server, install the package quptime-beat, and paste these lines as "
                             "root.\n"
                             "\"quctl check urls\" prints the URLs again. For other systems, see "
-                            "quptime-jobs(7).\n");
+                            "quptime-servers(7).\n");
         (void) fputs(commands, stdout);
         (void) fflush(stdout);
         print_advice(context, urls, obstacle, stderr);

@@ -280,13 +280,13 @@ static void add_quorum(const ManagerStatus *status, GPtrArray *findings) {
 static const char *quorum_advice(const LocalNode *local, const ManagerStatus *status) {
         if (status->live >= status->need)
                 return "an election takes a few seconds; if it lasts longer, follow the findings about the "
-                       "other nodes, or see \"man quptime-operations\"";
+                       "other nodes, or see \"man quptime-recovery\"";
         if (outsiders_has_unknown(local->outsiders, now_boottime()))
                 return "this node rejects an unknown node that names this cluster; if nodes were replaced "
                        "while this one was off, run \"quctl doctor\" on a new node; otherwise see \"man "
-                       "quptime-operations\"";
+                       "quptime-recovery\"";
         return "start the other nodes, or follow the findings about them; if they are lost, see \"man "
-               "quptime-operations\"";
+               "quptime-recovery\"";
 }
 
 static void check_removed_hosts(const LocalNode *local, GPtrArray *findings) {

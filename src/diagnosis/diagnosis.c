@@ -128,7 +128,7 @@ static char *silence_advice(const LocalNode *local, const Peer *peer, const Peer
                                 remedy_advise_change(has_quorum, removal));
         else
                 g_string_append_printf(advice, "; if the node is lost, %s%s", loss,
-                                has_quorum ? ", or see \"man quptime-operations\"" : "");
+                                has_quorum ? ", or see \"man quptime-recovery\"" : "");
         return g_string_free(advice, /* free_segment= */ FALSE);
 }
 

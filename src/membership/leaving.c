@@ -108,7 +108,7 @@ Leaving *leaving_free(Leaving *leaving) {
 static char *still_listed(const char *why, const char *node_id) {
         return g_strdup_printf("this node has not left its cluster, because %s; unless this host was a "
                                "copy, run \"quctl node remove %s\" on a node that has a quorum; if none has "
-                               "one, see \"man quptime-operations\"",
+                               "one, see \"man quptime-recovery\"",
                         why, node_id ?: "NAME");
 }
 

@@ -112,7 +112,7 @@ bool remedy_needs_quorum(const Remedy *remedy) {
 }
 
 const char *remedy_advise_change(bool has_quorum, const char *advice) {
-        return has_quorum ? advice : "restore the quorum first; see \"man quptime-operations\"";
+        return has_quorum ? advice : "restore the quorum first; see \"man quptime-recovery\"";
 }
 
 RemedyAction remedy_action_to_edit(const char *type_name) {

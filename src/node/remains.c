@@ -107,12 +107,12 @@ size_t remains_n_nodes(const Remains *remains) {
 char *remains_remedy(size_t n_nodes, const char *name) {
         if (n_nodes == 0)
                 return g_strdup("\"quptimed --reset\", then join the cluster again or restore a backup; see "
-                                "\"man quptime-operations\"");
+                                "\"man quptime-recovery\"");
         if (n_nodes == 1)
                 return g_strdup("\"quptimed --recover\", which keeps the configuration and the history");
         if (n_nodes == 2)
                 return g_strdup("\"quptimed --reset\" here; the other node then has no quorum, so continue "
-                                "there with \"Recover from a lost majority\" in \"man quptime-operations\"");
+                                "there with \"Recover from a lost majority\" in \"man quptime-recovery\"");
         return g_strdup_printf("\"quptimed --reset\" here, and \"quctl node replace %s\" on another node; "
                                "on a copy of a working node, run only the first",
                         name ?: "NAME");

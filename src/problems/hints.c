@@ -35,7 +35,7 @@ static const struct {
                                       "unknown node that names this cluster",
                         SEE_DOCTOR) },
         [HINT_NO_QUORUM] = { WORDS(
-                        "without a quorum, no outages are reported", "; see \"man quptime-operations\"") },
+                        "without a quorum, no outages are reported", "; see \"man quptime-recovery\"") },
         [HINT_SECOND_CLUSTER] = { WORDS("a removed node still runs, so two clusters may send notifications",
                                                   "; run \"quctl node reset\" on each host that \"quctl "
                                                   "doctor\" names"),

@@ -126,12 +126,12 @@ def test_advice_for_dead_nodes():
         d.kill()
         shows("quctl node remove")
         assert a.quctl("status", "--check=alerts", check=False).returncode == 6
-        assert "man quptime-operations" in until(a, f"peer {d.name}", "fail")["remedy"]
+        assert "man quptime-recovery" in until(a, f"peer {d.name}", "fail")["remedy"]
         c.kill()
-        shows('no outages are reported; see "man quptime-operations"')
+        shows('no outages are reported; see "man quptime-recovery"')
         shows("?/4")
         refused = a.quctl("node", "remove", d.advertise, check=False)
-        assert refused.returncode == 4 and "man quptime-operations" in refused.stderr, refused
+        assert refused.returncode == 4 and "man quptime-recovery" in refused.stderr, refused
 
 
 def test_no_alert_passes_untested():

@@ -484,7 +484,7 @@ def test_recover():
         b.kill()
         wait_for("no master", lambda: not survivor.status()["master"])
         lost, = findings(survivor, "peer node1")
-        assert "quptime-operations" in lost["remedy"] and "node replace" not in lost["remedy"], lost
+        assert "quptime-recovery" in lost["remedy"] and "node replace" not in lost["remedy"], lost
         assert "systemctl stop" in recover(survivor, "yes\nnode3\n").stderr
         survivor.kill()
         for typed in ("", "no\nnode3\n", "yes\nyes\n"):

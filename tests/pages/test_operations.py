@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
-"""Each procedure of quptime-operations(7), after the failure that it is written for."""
+"""Each procedure of quptime-recovery(7) and quptime-operations(7), after the failure that it is written for."""
 
 import re
 import time
@@ -34,7 +34,7 @@ def recover_from_a_lost_majority(hosts, page):
     destroy(hosts.bravo)
     destroy(hosts.charlie)
     wait_for("no quorum", lambda: hosts.alpha.quctl("status", check=False).returncode == 4, every=0.5)
-    wait_for("doctor's advice", lambda: "man quptime-operations" in hosts.alpha.quctl("doctor", check=False).stdout)
+    wait_for("doctor's advice", lambda: "man quptime-recovery" in hosts.alpha.quctl("doctor", check=False).stdout)
     hosts.run(page.take("Recover from a lost majority", 1))
     wait_for("a quorum", lambda: hosts.alpha.quctl("status", "--check=quorum"))
     assert not hosts.alpha.sh("find /etc/quptime /var/lib/quptime* -type f ! -user _quptime")
@@ -42,7 +42,7 @@ def recover_from_a_lost_majority(hosts, page):
     hosts.alpha.quctl("alert", "test", "oncall")
     hosts.bravo.boot()
     hosts.charlie.boot()
-    add, = Page(page.path).take("Add a node")
+    add, = Page("docs/operations.md").take("Add a node")
     hosts.run([Block("", None, add.text.replace("delta", name)) for name in ("bravo", "charlie")])
     hosts.run(page.take("Verify the alerts"))
     assert "senders" not in hosts.bravo.quctl("status", check=False).stdout
@@ -99,7 +99,7 @@ def purge(node):
     node.sh("systemctl daemon-reload; systemd-tmpfiles --create quptime.conf")
 
 
-def back_up_and_restore(hosts, page):
+def back_up_and_restore(hosts, page, recovery):
     alpha, now = hosts.alpha, int(time.time())
     report = f"quctl report --since @{now - 86400} --until @{now}"
     alpha.sh(f"""set -e
@@ -117,7 +117,7 @@ def back_up_and_restore(hosts, page):
     assert 'check "gateway"' in hosts.run(page.take("Rehearse a restore"))
     assert alpha.status()["version"] == version
     alpha.sh("test ! -e /run/rehearsal && test $(pgrep -cx quptimed) = 1")
-    preview, restore = page.take("Restore a backup")
+    preview, restore = recovery.take("Restore a backup")
     hosts.alpha.sh("quctl check remove gateway && quctl alert remove oncall")
     hosts.run([preview], status=5)
     hosts.run([restore, preview])
@@ -152,15 +152,17 @@ def move_a_node(hosts, page):
 
 
 def test_operations():
-    with booted(4) as hosts, Page("docs/operations.md") as page:
+    with booted(4) as hosts, Page("docs/operations.md") as upkeep, Page("docs/recovery.md") as recovery:
         hosts.create_cluster()
         hosts.alpha.quctl("check", "edit", "website", "--interval", "30s", "--target", "https://me:pw@example.com")
         before = checks_and_alerts(hosts.alpha)
         assert all(secret in before for secret in ("first password", "/token", "me:pw@"))
-        for procedure in (replace_a_dead_node, recover_from_a_lost_majority, reset_a_damaged_node, change_a_key,
-                          add_remove_and_uninstall, back_up_and_restore, upgrade, monitor, move_a_node):
+        for procedure, *pages in ((replace_a_dead_node, recovery), (recover_from_a_lost_majority, recovery),
+                                  (reset_a_damaged_node, recovery), (change_a_key, upkeep),
+                                  (add_remove_and_uninstall, upkeep), (back_up_and_restore, upkeep, recovery),
+                                  (upgrade, upkeep), (monitor, upkeep), (move_a_node, upkeep)):
             print(f"# {procedure.__name__}", flush=True)
-            procedure(hosts, page)
+            procedure(hosts, *pages)
             hosts.wait_until_healthy()
             assert checks_and_alerts(hosts.charlie) == before
 

@@ -86,9 +86,11 @@ def watch_a_server(hosts, page):
 
 
 def monitor_jobs(hosts):
-    with Page("docs/jobs.md") as page:
-        hosts.run(page.take("Servers and jobs"))
+    with Page("docs/servers.md") as page:
+        hosts.run(page.take("Servers"))
         watch_a_server(hosts, page)
+    with Page("docs/jobs.md") as page:
+        hosts.run(page.take("Jobs"))
         hosts.run(page.take("Monitor a cron job or a backup") + page.take("On a node") + page.take("Watch a timer"))
     hosts.bravo.run("runuser", "-u", "backup", "--", "quctl", "beat", "db-backup",
                     "--token-file", "/etc/db-backup.token")
