@@ -16,15 +16,16 @@ quptime-beat host [OPTION...]
 
 "run" runs a job, and reports its start, its exit status and the end of its messages.
 "host" reports failed units, and full or broken file systems. Run it every minute.
+It reports containers only if you enable their finder. "host --test" prints the command.
 
-  --url-file FILE     Read the URLs of the check, one for each node (host: /etc/quptime-beat/host.url)
+  --url-file FILE     Read the URLs of the nodes from FILE (default for host: /etc/quptime-beat/host.url)
   --shell LINE        run: Run a quoted line with cd, && or |, as "bash -o pipefail -c" does
   --no-output         run: Do not report the output
   --test              host: Report now, to every node, and print the results
   --limit PERCENT     host: Report file systems that are fuller than this (default: 90)
-  --ignore-file FILE  host: Skip the units, disks and containers here (default: /etc/quptime-beat/ignore)
-  --finder-dir DIR    host: Report each line that the programs here print (default: /etc/quptime-beat/finders)
-  --state-dir DIR     host: Remember the last report here (default: /run/quptime-beat)'
+  --ignore-file FILE  host: Skip the units, disks and containers in FILE (default: /etc/quptime-beat/ignore)
+  --finder-dir DIR    host: Report each line that the programs in DIR print (default: /etc/quptime-beat/finders)
+  --state-dir DIR     host: Remember the last report in DIR (default: /run/quptime-beat)'
 }
 
 warn() {

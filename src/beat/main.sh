@@ -35,6 +35,7 @@ while [ $# -gt 0 ]; do
         *:-h | *:--help) usage && exit ;;
         run:--no-output) beat_no_output=yes ;;
         host:--test) beat_test=yes ;;
+        run:--test) refuse '"run" has no option --test. To test the setup, run the real job once, and then "quctl why NAME" on a node.' ;;
         "$beat_verb":--*=*) set_option "${1%%=*}" "${1#*=}" ;;
         *:--url-file | *:--shell | *:--ignore-file | *:--state-dir | *:--finder-dir | *:--limit)
                 set_option "$1" "${2:-}" && shift

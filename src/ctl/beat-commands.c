@@ -2,6 +2,7 @@
 #include "ctl/beat-commands.h"
 
 #include <glib.h>
+#include <string.h>
 
 #include "base/text.h"
 #include "display/text.h"
@@ -13,6 +14,7 @@
 #define CURL_WITH_RETRIES CURL " --retry " RETRIES " --retry-delay " RETRY_DELAY_SEC
 /* cron takes commands of up to 1,000 bytes. A cluster of 9 nodes has no quorum if these are all dead. */
 #define CRON_URLS_MAX 5
+#define FILE_NAME_MAX_BYTES 64
 #define SERVER_DIR "/etc/quptime-beat"
 
 /* cron takes % for a line break. Both cron and the shell remove the backslash. */
@@ -62,15 +64,28 @@ char *beat_url_file(char *const *urls, const char *pin) {
 }
 
 /* A here-document keeps the token out of the process list. */
-char *beat_commands_for_server(char *const *urls, const char *pin) {
+char *beat_commands_to_save(const char *path, char *const *urls, const char *pin) {
         static const char warn_of_older_script[] =
                         "grep -qs pinnedpubkey \"$(command -v quptime-beat)\" ||\n"
                         "    echo 'Warning: Install the current quptime-beat. An older one does not "
                         "encrypt.' >&2\n";
         g_autofree char *file = beat_url_file(urls, pin);
 
-        return g_strconcat("mkdir -p " SERVER_DIR " && (umask 077 && cat >" SERVER_DIR
-                           "/host.url) <<'END'\n",
-                        file, "END\n", pin ? warn_of_older_script : "",
+        return g_strconcat("(umask 077 && cat >", path, ") <<'END'\n", file, "END\n",
+                        pin ? warn_of_older_script : "", NULL);
+}
+
+char *beat_commands_for_server(char *const *urls, const char *pin) {
+        g_autofree char *save = beat_commands_to_save(SERVER_DIR "/host.url", urls, pin);
+
+        return g_strconcat("mkdir -p " SERVER_DIR " && ", save,
                         "quptime-beat host --test; systemctl enable --now quptime-beat.timer\n", NULL);
+}
+
+/* Replacing the other characters could give two jobs the same file. */
+char *beat_path_for_job(const char *name, const char *id) {
+        const size_t n_plain = strspn(name, G_CSET_a_2_z G_CSET_A_2_Z G_CSET_DIGITS "._-");
+        const bool is_plain = !name[n_plain] && n_plain <= FILE_NAME_MAX_BYTES;
+
+        return g_strconcat("/etc/", is_plain ? name : id, ".url", NULL);
 }

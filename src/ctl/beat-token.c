@@ -11,11 +11,13 @@
 #include "client/units.h"
 #include "cluster/beat-url.h"
 #include "ctl/beat-commands.h"
+#include "ctl/confirm.h"
 #include "ctl/fields.h"
 #include "ctl/id-prefix.h"
 #include "ctl/json.h"
 #include "ctl/output.h"
 #include "ctl/verbs.h"
+#include "display/text.h"
 
 #define FLAG_NEW_TOKEN "new-token"
 #define FLAG_FOR_SERVER "for-server"
@@ -56,7 +58,7 @@ static const ObjectType new_token_type = OBJECT_TYPE(NewToken, "token", new_toke
 const Flag beat_token_flags[] = {
         { .name = FLAG_NEW_TOKEN,
                         .type = FLAG_BOOL,
-                        .help = "Generate the token of a beat check, and print a curl command" },
+                        .help = "Generate the token, and print commands that report a job" },
         { .name = FLAG_FOR_SERVER,
                         .type = FLAG_BOOL,
                         .help = "Generate the token, and print commands that watch a server's disks and "
@@ -68,8 +70,12 @@ bool beat_token_is_wanted(const Flag *flags, const Arguments *arguments) {
                (arguments_bool(arguments, FLAG_NEW_TOKEN) || arguments_bool(arguments, FLAG_FOR_SERVER));
 }
 
+static bool is_new_check(const Context *context) {
+        return context->verb->kind;
+}
+
 static void prepare_for_server(Context *context, const Arguments *arguments, GString *json) {
-        const bool is_new = context->verb->kind;
+        const bool is_new = is_new_check(context);
 
         if (is_new && !arguments_given(arguments, "every") && !arguments_given(arguments, "schedule"))
                 append_field(json, "every", SERVER_EVERY);
@@ -329,29 +335,35 @@ static void print_for_server(Context *context, char *const *urls, Obstacle obsta
                             "\"quctl check urls\" prints the URLs again. For other systems, see "
                             "quptime-servers(7).\n");
         (void) fputs(commands, stdout);
+        if (!context->quiet)
+                (void) puts("\nThe server then reports its disks and units. Containers are not watched by "
+                            "default.\n"
+                            "If the server has Docker or Podman, the pasted lines print how to watch them.");
         (void) fflush(stdout);
         print_advice(context, urls, obstacle, stderr);
 }
 
-static void print_for_people(Context *context, char *const *urls, Obstacle obstacle) {
-        g_autofree char *command = beat_command_for_people(urls);
-        g_autofree char *pin = obtain_pin(context, urls), *file = beat_url_file(urls, pin);
-        g_auto(GStrv) lines = g_strsplit(g_strchomp(file), "\n", /* max_tokens= */ 0);
+static void print_for_job(
+                Context *context, const char *name, const char *id, char *const *urls, Obstacle obstacle) {
+        g_autofree char *pin = obtain_pin(context, urls), *path = beat_path_for_job(name, id);
+        g_autofree char *save = beat_commands_to_save(path, urls, pin),
+                        *curl = beat_command_for_people(urls);
+        g_autofree char *shown = text_escape(name), *word = text_shell_word(shown);
 
-        (void) puts("\nOn the job's host, save these lines in a file that only the job's user can read.\n"
-                    "\"quctl check urls\" prints them again.\n");
-        for (char **line = lines; *line; line++)
-                (void) printf("  %s\n", *line);
-        (void) printf("\nThen run the job like this:\n\n"
-                      "  quptime-beat run --url-file FILE -- PROGRAM\n\n"
-                      "If its line has more than one program, as with cd, && or |, see quptime-jobs(7):\n\n"
-                      "  quptime-beat run --url-file FILE --shell 'LINE'\n\n"
-                      "Without quptime-beat, run this directly after the job, as in \"JOB; COMMAND\":\n\n"
-                      "  %s\n",
-                        command);
-        if (pin)
-                (void) puts("\nThat command does not encrypt, and neither does quptime-beat before 1.4.0.");
+        (void) puts("\nOn the job's host, install the package quptime-beat, and paste this as root.");
+        if (!is_new_check(context))
+                (void) puts("If that host already has a URL file for this check, use its path instead.");
+        (void) printf("\n%s\n"
+                      "Then start the job like this, in its cron line or service:\n\n"
+                      "  quptime-beat run --url-file %s -- PROGRAM\n\n"
+                      "If the line has cd, && or |, write --shell 'LINE' instead of -- PROGRAM.\n"
+                      "If the job does not run as root, run \"chown USER %s\".\n"
+                      "To test the setup, run the job once, and then \"quctl why %s\" here.\n",
+                        save, path, path, word);
         print_advice(context, urls, obstacle, stdout);
+        (void) printf("\nIf you cannot install quptime-beat, append \";\" and this command to the "
+                      "job.\n%s\n  %s\n",
+                        pin ? "This command does not encrypt. See quptime-jobs(7).\n" : "", curl);
 }
 
 static void print_for_scripts(const Context *context, const char *url, Obstacle obstacle) {
@@ -366,6 +378,8 @@ static void print_for_scripts(const Context *context, const char *url, Obstacle 
 void beat_token_print(
                 Context *context, const Arguments *arguments, const Answer *answer, const char *id_or_name) {
         const bool is_for_server = arguments_bool(arguments, FLAG_FOR_SERVER);
+        const char *name = is_new_check(context) ? arguments_word(arguments, 0)
+                                                 : confirm_subject(context, id_or_name);
         g_autofree char *segment = NULL, *tail = NULL;
         g_auto(GStrv) urls = NULL;
         Obstacle obstacle;
@@ -382,7 +396,7 @@ void beat_token_print(
         else if (is_for_server)
                 print_for_server(context, urls, obstacle);
         else if (is_for_people(context))
-                print_for_people(context, urls, obstacle);
+                print_for_job(context, name, segment, urls, obstacle);
         else
                 print_for_scripts(context, urls[0], obstacle);
 }

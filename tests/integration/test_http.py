@@ -80,18 +80,55 @@ def test_metrics():
     return None
 
 
+def on_terminal(node, *args):
+    screen, terminal = os.openpty()
+    printed = b""
+    with subprocess.Popen([harness.QUCTL, "--no-pager", *args], env=node.env(), stdout=terminal):
+        os.close(terminal)
+        with contextlib.suppress(OSError):  # EIO at the end
+            while piece := os.read(screen, 4096):
+                printed += piece
+    os.close(screen)
+    return printed.decode().replace("\r", "")
+
+
+def test_the_lines_to_paste_for_a_job():
+    if not os.path.exists(HTTP):
+        return "needs the package libsoup-3.0-dev"
+    with Cluster(1) as cluster, served(cluster.up().nodes[0], public=True) as root:
+        node = cluster.nodes[0]
+        env = {"PATH": f"{harness.BUILD}/src/beat:{os.environ['PATH']}", "XDG_STATE_HOME": cluster.base}
+
+        def run(lines):
+            lines = lines.replace("http://127.0.0.1:9902", root).replace("/etc/", f"{cluster.base}/")
+            return subprocess.run(["sh", "-c", lines], env=env, capture_output=True, text=True)
+
+        for name in "backup", "Anna's 100% $HOME/dump":
+            printed = on_terminal(node, "check", "add", "beat", name, "--every", "1d", "--new-token")
+            pasted = run(re.search(r"^\(umask.*?\n\n", printed, re.M | re.S)[0])
+            assert (pasted.returncode, pasted.stderr) == (0, ""), pasted
+            path = f"{cluster.base}/{name if name == 'backup' else node.check_state(name)['id']}.url"
+            assert os.stat(path).st_mode & 0o777 == 0o600
+            wrapper = re.search("quptime-beat run .* -- PROGRAM", printed)[0]
+            refused = run(wrapper.replace("-- PROGRAM", "--test"))
+            assert refused.returncode == 2 and "run the real job once" in refused.stderr, refused
+            assert node.check_state(name)["state"] == "unknown"
+            assert run(wrapper.replace("PROGRAM", "true")).stderr == ""
+            wait_for("the beat", lambda name=name: node.check_state(name)["state"] == "up")
+        assert "Containers are not watched" in on_terminal(node, "check", "add", "beat", "web1", "--for-server")
+    return None
+
+
 def test_command_on_a_terminal():
     if not os.path.exists(HTTP):
         return "needs the package libsoup-3.0-dev"
     with Cluster(1) as cluster, served(cluster.up().nodes[0], public=True) as root:
-        node, (screen, terminal) = cluster.nodes[0], os.openpty()
+        node = cluster.nodes[0]
         node.quctl("check", "add", "beat", "job", "--every", "1d")
-        subprocess.run([harness.QUCTL, "check", "edit", "job", "--new-token"], env=node.env(), stdout=terminal,
-                       check=True)
-        printed = ""
-        while not (command := re.search(r"^  (\(.* curl .*)\r$", printed, re.M)):
-            printed += os.read(screen, 4096).decode(errors="replace")
-        assert printed.index("FILE -- PROGRAM") < printed.index("FILE --shell 'LINE'") < command.start()
+        printed = on_terminal(node, "check", "edit", "job", "--new-token")
+        command = re.search(r"^  (\(.* curl .*)$", printed, re.M)
+        assert "already has a URL file" in printed
+        assert printed.index("/etc/job.url -- PROGRAM") < printed.index("--shell 'LINE'") < command.start()
         node.stop()
         line = command[1].replace("http://127.0.0.1:9902", root).replace("sleep 10", "sleep 1")
         job = subprocess.Popen(f"export no_proxy='*'; (exit 3); {line}", shell=True, stderr=subprocess.PIPE)
