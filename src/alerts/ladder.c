@@ -192,7 +192,9 @@ HoldDescription holds_describe(Holds *holds, const Check *check) {
                         continue;
                 shown.no_alert = false;
                 next = forecast(holds, check, alert);
-                if (!is_bad_news(&next))
+                /* Rules for Prometheus take such a hold for an outage that needs no alarm, and would resolve
+                 * theirs. So only the ladder shows what holds a further failure back. */
+                if (next.message != RULE_FIRST_MESSAGE)
                         continue;
                 shown.hold.maintenance = next.hold.maintenance ?: shown.hold.maintenance;
                 shown.hold.behind = shown.hold.behind ?: next.hold.behind;

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
-"""A server without any alert gets worse: the journal, "quctl monitor" and the status."""
+"""A server gets worse: the journal, "quctl monitor" and the status."""
 
 import json
 import subprocess
@@ -52,6 +52,22 @@ def test_a_finding_and_a_silence():
         assert [event["cause"] for event in events()] == ["finding", "silence"]
         assert events()[0]["detail"] == DATABASE and node.text().count(f"web1 got worse: {DATABASE}") == 1
         assert shown(node)["worse_at"] != began
+
+
+def test_a_notified_outage_is_not_behind_a_later_one():
+    """With that hold, the example rules for Prometheus would resolve their alert."""
+    with Cluster(1, timing="confirm-delay=200ms") as cluster:
+        node, hook = cluster.up().nodes[0], harness.Webhook().start()
+        node.quctl("alert", "add", "webhook", "ops", "--default", "--url", hook.url)
+        node.quctl("check", "add", "beat", "web1", "--every", "1h")
+        report(node, TRIFLE)
+        wait_for("DOWN", lambda: hook.requests)
+        node.quctl("check", "add", "tcp", "gateway", "127.0.0.1:1", "--interval", "1s")
+        node.quctl("check", "edit", "web1", "--depends-on", "gateway")
+        cluster.all_see("gateway", "down")
+        report(node, DATABASE, TRIFLE)
+        wait_for("the forecast", lambda: "STILL DOWN is held back (behind)" in node.quctl("why", "web1").stdout)
+        assert not shown(node)["holds"]
 
 
 if __name__ == "__main__":
