@@ -52,8 +52,11 @@ static char *detail_of(const CheckInfo *check, usec_t now) {
         return TAKE_PTR(reason);
 }
 
-static void add_check(Table *table, const CheckInfo *check, usec_t now) {
-        const usec_t since = check_word_since(check);
+/* A script looks for "up" or "down", also in the row of a server. */
+static void add_check(Table *table, const CheckInfo *check, const SummaryStyle *style, usec_t now) {
+        const bool is_plain = style->for_scripts && (check_is(check, CHECK_DOWN) || check_is_late(check));
+        const char *word = is_plain ? check_word(check) : check_marked_word(check);
+        const usec_t since = is_plain ? check->since : check_word_since(check);
         g_autofree char *age = check_is_unstable(check) ? unstable_length(since, check->unstable_until, now)
                                                         : text_age(usec_sub(now, since));
         g_autofree char *detail = detail_of(check, now);
@@ -61,7 +64,7 @@ static void add_check(Table *table, const CheckInfo *check, usec_t now) {
         g_autofree char *tags = check->check.tags ? g_strjoinv(", ", check->check.tags) : NULL;
 
         table_add(table, check->check.name);
-        table_add_color(table, check_marked_word(check), check_state_color(check));
+        table_add_color(table, word, check_state_color(check));
         table_add(table, since > 0 ? age : "-");
         table_add(table, tags ?: "-");
         table_add(table, detail);
@@ -74,7 +77,7 @@ static void add_checks(GPtrArray *lines, const StatusSummary *summary, const Sum
         _cleanup_(table_freep) Table *table = table_new(headers, G_N_ELEMENTS(headers));
 
         FOREACH (const CheckInfo, check, checks)
-                add_check(table, check, summary->reading.at);
+                add_check(table, check, style, summary->reading.at);
         if (!style->shows_tags)
                 table_remove_column(table, "TAGS");
         table_add_fitted(table, &style->table, lines);

@@ -16,6 +16,7 @@ typedef struct StatusSummary {
 
 typedef struct SummaryStyle {
         TableStyle table;
+        bool for_scripts;
         bool shows_tags;
         bool shows_counts;   /* for JSON */
         GHashTable *reports; /* for JSON: check ID -> ReportRow with days; may be NULL */

@@ -341,6 +341,7 @@ def test_a_late_server():
         assert row["late_since"] > row["last_beat"] and not row["stale_since"], row
         assert read("why", "web1")["late_since"] == read("status")["checks"][0]["late_since"] == row["late_since"]
         assert "the next report is late; last beat" in node.quctl("status", "--check=checks").stdout
+        assert re.search(r"(?m)^web1 +up +\w+ +the next report is late", node.quctl("status", "--summary").stdout)
         with served(node, private=True) as private:
             assert "up, late for " in get(f"{private}/")[1]
         node.quctl("check", "edit", "web1", "--every", "1h")

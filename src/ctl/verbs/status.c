@@ -193,6 +193,7 @@ static GHashTable *read_reports(Context *context, const GPtrArray *checks) {
 static ExitStatus print_summary(Report *report, Context *context, const Arguments *arguments) {
         SummaryStyle style = {
                 .table = table_style(context, /* may_cut= */ false),
+                .for_scripts = !is_for_people(context),
                 .shows_tags = report->checks.shows_tags,
                 .shows_counts = status_query_is_given(arguments),
         };
