@@ -946,8 +946,7 @@
       - incidents (aa{sv}): past outages, each with id (s), and its start as since (s)
       - id (s): replaces all fields of that note, which keeps its time. An empty text then withdraws the note.
 
-      In a new note, a second check that no page shows is replaced by the services that it degrades. A note that
-      resolves an incident ends the acknowledgements of its checks that are up.
+      A note that resolves an incident ends the acknowledgements of its checks that are up.
 
       If ListNotes() has no note with that id or thread, the call fails with NotFound.
 

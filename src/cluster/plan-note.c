@@ -56,16 +56,6 @@ static bool is_shown_on(const Plan *plan, const StatusNote *note, const Page *pa
         return note->all;
 }
 
-/* Visitors know a second check only as a degraded service. */
-static void name_services(const Plan *plan, StatusNote *note) {
-        const bool is_only_degraded = public_replace_second_checks(plan->value, &note->checks);
-
-        if (is_only_degraded && !text_is_set(note->thread) && !text_is_set(note->impact)) {
-                g_free(note->impact);
-                note->impact = g_strdup(note_impact_to_string(IMPACT_MINOR));
-        }
-}
-
 /* A relapse would wait behind a dependency that is still acknowledged. */
 static void add_with_dependencies(const Value *value, const char *id, GHashTable *ids) {
         const Check *check = value_object(value, RECORD_CHECK, id);
@@ -131,8 +121,6 @@ bool plan_note(Plan *plan) {
         if (!is_acceptable(plan, note) || !resolve_checks(plan, note))
                 return false;
 
-        if (!text_is_set(note->id))
-                name_services(plan, note);
         if (plan->change->resolution)
                 end_acknowledgements(plan, plan->change->resolution);
         else if (!text_is_set(note->id) && note->status == NOTE_RESOLVED && !note_is_notice(note))

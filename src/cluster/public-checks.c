@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "cluster/public-checks.h"
 
-#include "base/limits.h"
 #include "cluster/dependencies.h"
 #include "cluster/page-checks.h"
 
@@ -45,38 +44,6 @@ GHashTable *public_services(const Value *value) {
                 }
         }
         return table;
-}
-
-/* One second check can degrade more services than a note may name. */
-static void add_id(GPtrArray *ids, const char *id) {
-        if (ids->len < PAGE_CHECKS_MAX && !g_ptr_array_find_with_equal_func(ids, id, g_str_equal, NULL))
-                g_ptr_array_add(ids, g_strdup(id));
-}
-
-bool public_replace_second_checks(const Value *value, char ***ids) {
-        g_autoptr(GHashTable) table = public_services(value);
-        g_autoptr(GPtrArray) degraded = g_ptr_array_new();
-        g_autoptr(GPtrArray) result = g_ptr_array_new_with_free_func(g_free);
-        bool has_others;
-
-        for (char **id = *ids; id && *id; id++) {
-                GPtrArray *services = g_hash_table_lookup(table, *id);
-
-                if (services && !g_ptr_array_find(services, value_object(value, RECORD_CHECK, *id), NULL))
-                        g_ptr_array_extend(degraded, services, /* func= */ NULL, /* user_data= */ NULL);
-                else
-                        add_id(result, *id);
-        }
-        if (degraded->len == 0)
-                return false;
-
-        has_others = result->len > 0;
-        FOREACH (const Check, service, degraded)
-                add_id(result, service->id);
-        g_ptr_array_add(result, NULL);
-        g_strfreev(*ids);
-        *ids = (char **) g_ptr_array_steal(result, /* len= */ NULL);
-        return !has_others;
 }
 
 GPtrArray *public_second_checks(const Value *value, char *const *ids) {

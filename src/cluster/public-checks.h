@@ -10,10 +10,6 @@
  * page. The caller frees the table, which borrows from the value. */
 GHashTable *public_services(const Value *value);
 
-/* Replaces each private second check in a list of IDs by its services. Returns true if the list had only
- * such checks. */
-bool public_replace_second_checks(const Value *value, char ***ids);
-
 /* Of Check: the second checks of the services with these IDs. It is cheap enough for each message, because
  * it reads only the pairs. The caller frees the array. */
 GPtrArray *public_second_checks(const Value *value, char *const *ids);

@@ -278,7 +278,6 @@ void page_survey_note(Archive *archive, const char *note, Call *call) {
                 return call_fail(call, CHANGE_INVALID, "%s", error);
 
         replace_names(local->value, draft->checks);
-        (void) public_replace_second_checks(local->value, &draft->checks);
         survey = survey_new(archive, &now, call);
         survey->draft = draft;
         FOREACH (const Page, page, pages) {

@@ -77,7 +77,6 @@ Resolution *resolution_find(Holds *holds, const GPtrArray *notes, const StatusNo
 
         add_subject(holds->value, draft, ids, resolution);
         named = list_of(ids);
-        (void) public_replace_second_checks(holds->value, &named);
         end.checks = named;
         parts = parts_of_thread(notes, previous->thread);
         parts_add(parts, &end);

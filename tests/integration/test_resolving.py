@@ -206,9 +206,14 @@ def test_slow_dead_well_and_resolved():
                 for row in s.call("ListPublicChecks")}
         assert rows == {"shop": (["shop"], "minor"), "shop-slow": (["shop"], "minor"),
                         "search": (["search"], "none"), "mail": (["mail"], "none")}, rows
-        thread = s.note("shop-slow")
-        s.note("shop-slow")
+        hidden = s.note("shop-slow")
+        assert "add a note about shop with --impact minor" in s.said.stderr, s.said
+        s.note("--thread", hidden)
+        s.expect("minor", [], ["shop"])
+        thread = s.note("shop", "--impact=minor")
         s.note("shop")
+        s.note("shop-slow", RESOLVED)
+        assert hidden in s.said.stdout, s.said
         s.expect("minor", ["investigating"], ["shop"])
         card, = wait_for("the note on the card", lambda: [card for card in s.cards() if card.get("thread")])
         assert card["checks"][0]["public"] and not card.get("may_resolve"), card

@@ -3,10 +3,12 @@
 stand for all new facts."""
 
 import json
+import re
 
 import released
 from harness import Cluster, Node, main, wait_for
 from offers import MANAGER, busctl
+from test_status_page import written
 
 N_FINDINGS = 20
 LAST_FINDING = f"worker-{N_FINDINGS - 1}.service"
@@ -53,6 +55,38 @@ def test_upgrade_from_1_2_0():
 
 def test_upgrade_from_1_3_0():
     upgrade_from("1.3.0")
+
+
+def test_a_script_of_1_4_0_gets_the_same():
+    """It notes the trouble of a private second check, and looks for servers that are down."""
+    def notes():
+        return json.loads(node.quctl("--json=short", "note", "list").stdout)
+
+    def add_note(*words):
+        n_before = len(notes())
+        assert "No page shows this note" in node.quctl("note", "add", "db2 lags", *words).stderr
+        wait_for("the note", lambda: len(notes()) > n_before)
+
+    with Cluster(1) as cluster:
+        node = cluster.nodes[0]
+        node.programs = released.programs("1.4.0")
+        cluster.up()
+        node.quctl("check", "add", "beat", "shop", "--every", "1h")
+        node.quctl("check", "add", "beat", "server", "--for-server", "--tags", "internal")
+        node.quctl("page", "add", "public", "--checks", "shop", "--degraded-by", "shop=server")
+        released.report_findings(node, "server", 1)
+        add_note("server")
+        for version in "1.4.0", None:
+            restart(node, version)
+            await_agreement(node)
+            wait_for("the row", lambda: re.search(r"(?m)^server +down +\w+ +.*worker-0",
+                                                  node.quctl("status", "--summary", check=False).stdout))
+            for words in (), ("server",), ("--tags", "internal"), ("--thread", notes()[0]["id"]):
+                add_note(*words)
+            assert len({note["thread"] for note in notes()}) == 1
+        add_note("server", "--status", "resolved")
+        add_note("server", "--new")
+        assert not any("db2 lags" in text for text in written(node, cluster.base / "www").values())
 
 
 def test_a_node_returns():

@@ -147,15 +147,31 @@ export async function resolveThread(prefix) {
 }
 
 /**
- * The daemon says which thread the note continues, and which further checks visitors see in that incident.
+ * No page shows a note about a second check, so a note for customers names the services that it degrades.
  * @param {Named[]} checks
+ * @param {Row[]} publicChecks of ListPublicChecks()
+ * @returns {Named[]}
  */
-export async function writeNote(checks = []) {
+function servicesOf(checks, publicChecks) {
+    const services = checks.flatMap(check => {
+        const row = publicChecks.find(({ id }) => id === check.id);
+        if (!row || row.services.includes(row.name))
+            return [check];
+        return publicChecks.filter(({ name }) => row.services.includes(name)).map(({ id, name }) => ({ id, name }));
+    });
+    return [...new Map(services.map(service => [service.id, service])).values()];
+}
+
+/**
+ * The daemon says which thread the note continues, and which further checks visitors see in that incident.
+ * @param {Named[]} chosen
+ */
+export async function writeNote(chosen = []) {
+    const publicChecks = await list("ListPublicChecks");
+    const checks = servicesOf(chosen, publicChecks);
     const [notes, together] =
         checks.length > 0 ? await call("FindThreads", { checks: checks.map(check => check.id) }) : [[], []];
-    const publicChecks = await list("ListPublicChecks");
-    const services = checks.flatMap(({ id, name }) => publicChecks.find(row => row.id === id)?.services ?? name);
-    const names = [...new Set([...services, ...together])].sort();
+    const names = [...new Set([...checks.map(check => check.name), ...together])].sort();
     const last = notes.pop();
     if (last) {
         continueThread(last, last.status === "resolved" ? "investigating" : last.status, names);
@@ -176,18 +192,20 @@ export async function writeNote(checks = []) {
 }
 
 /** @param {Row[]} outages rows of ListIncidents() */
-export function explainOutages(outages) {
+export async function explainOutages(outages) {
     const checks = outages.map(outage => ({ id: outage.check_id, name: outage.check }));
     const incidents = outages.map(({ id, start }) => ({ id, since: start }));
     if (outages.length === 0)
         throw new Error("The history on this node lacks the outage.");
     if (outages.some(outage => !outage.end))
         return writeNote(checks);
+    const ids = servicesOf(checks, await list("ListPublicChecks")).map(({ id }) => id);
+    const wasDown = checks.some(({ id }) => ids.includes(id));
     return openNoteForm({
         title: `Explain the outage of ${namesText(checks, 1)}`,
         intro: `Status pages show this note with the outage of ${timeText(outages[0].start)}.`,
         fields: [TITLE, TEXT],
-    }, values => ({ ...values, status: "resolved", checks: checks.map(check => check.id), incidents }));
+    }, values => ({ ...values, ...!wasDown && { impact: "minor" }, status: "resolved", checks: ids, incidents }));
 }
 
 /**

@@ -9,6 +9,7 @@
 #include "base/timestamp.h"
 #include "client/history.h"
 #include "client/hold-text.h"
+#include "cluster/public-checks.h"
 #include "ctl/call.h"
 #include "ctl/confirm.h"
 #include "ctl/headlines.h"
@@ -105,6 +106,20 @@ static void report_headlines(Context *context, const StatusNote *note, const Ans
                                 answer->id);
 }
 
+/* An older daemon does not say which service a second check degrades. */
+static void warn_of_hidden_note(Context *context, const StatusNote *note) {
+        _cleanup_(client_error_done) ClientError error = {};
+        _cleanup_(answer_freep) Answer *answer = NULL;
+
+        warn("No page shows this note. Run \"quctl page list\" to see which checks are public.");
+        if (client_call(context->client, "ListPublicChecks", /* json= */ NULL, &answer, &error) < 0)
+                return;
+        FOREACH (const PublicCheck, check, answer->public_checks)
+                if (strv_has(note->checks, check->id ?: "") && check->services && *check->services)
+                        warn("%s is private. To inform visitors, add a note about %s with --impact minor.",
+                                        check->name, *check->services);
+}
+
 /* impact: that of its thread, or NULL */
 static ExitStatus send_note(
                 Context *context, const Arguments *arguments, const StatusNote *note, const char *impact) {
@@ -135,7 +150,7 @@ static ExitStatus send_note(
                                 "services that have recovered stay operational, unless you give --status or "
                                 "--impact");
         if (!pages && text_is_set(note->text))
-                warn("No page shows this note. Run \"quctl page list\" to see which checks are public.");
+                warn_of_hidden_note(context, note);
         report_headlines(context, note, answer);
         return STATUS_DONE;
 }
