@@ -62,9 +62,9 @@ class Run:
         return table(["part", "figure", "this build", "other", "ratio (spread)", "bound"], rows)
 
     def text(self) -> str:
-        verdict = f"**It failed:** {'; '.join(self.failures())}." if self.failures() else "It passed."
+        verdict = f"**It failed:** {'; '.join(self.failures())}." if self.failures() else "All bounds hold."
         parts = [part for part in PARTS if part in self.figures]
-        return f"{self.about}\nThe run took {self.minutes:.0f} minutes. {verdict}\n\n{self.table(parts)}"
+        return f"{self.about}\nThis run takes {self.minutes:.0f} minutes. {verdict}\n\n{self.table(parts)}"
 
 
 def needs(run: Run) -> str:

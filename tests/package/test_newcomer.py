@@ -10,9 +10,10 @@ import subprocess
 
 from packages import DEBIAN_ROOT, NEW, bare_system, booted, build, checkout, harness, run, wait_for
 from hosts import Hosts
-from page import ROOT, Page
+from page import Page
+from walk import follow_the_readme
 
-CLONE, BUILD, INSTALL = Page("README.md", "package test").take("Install")[0].text.splitlines()
+BUILD, INSTALL = Page("README.md", "package test").take("Install")[0].text.splitlines()
 BUILD_TOOLS = re.compile(r"(gcc|g\+\+|cpp|clang|binutils|make|meson)|.*-dev")
 SUDO = "apt-get -qq install sudo; echo 'ann ALL=(ALL) NOPASSWD: ALL' >/etc/sudoers.d/ann"
 
@@ -53,7 +54,6 @@ class Host:
 
 @contextlib.contextmanager
 def host_with_a_clone() -> collections.abc.Iterator[Host]:
-    assert CLONE.startswith("git clone ")
     with bare_system("bookworm") as root, checkout() as source:
         compile_nothing(source / "packaging/debian")
         run("sh", "-ec", "git repack -adq; rm .git/objects/info/alternates", cwd=source)  # the system sees only /build
@@ -113,30 +113,23 @@ def test_a_build_on_the_host_asks_first() -> None:
 
 
 def test_three_nodes_watch_a_fourth_server() -> None:
-    section = "Watch a server and a job"
-    with booted("bookworm", 4, build("bookworm", NEW)) as bed, Page("README.md") as page:
+    install_script = Page("README.md", "package test").take("Watch your servers")[0].text
+    with booted("bookworm", 4, build("bookworm", NEW)) as bed:
         *nodes, server = bed.nodes
         for host in bed.nodes:
-            command = INSTALL if host in nodes else Page("README.md", "package test").take(section)[0].text
-            host.sh(f"cd /root; ln -s /srv/{NEW} build-packages; export DEBIAN_FRONTEND=noninteractive\n"
-                    + command.removeprefix("sudo "), input="y\n", timeout=600)
+            host.sh(f"ln -s /srv/{NEW} /root/build-packages")
+            for command in [INSTALL, install_script] if host in nodes else [install_script]:
+                host.sh("cd /root; export DEBIAN_FRONTEND=noninteractive\n" + command.removeprefix("sudo "),
+                        input="y\n", timeout=600)
             assert not any(map(BUILD_TOOLS.fullmatch, host.sh("dpkg-query -W -f '${Package} '").split()))
         assert not server.sh("find /usr -name quptimed")
 
         hosts = Hosts(bed)
-        hosts.run(page.take("Create a cluster"))
-        hosts.run(page.take("Add a check and an alert"), on="alpha")
-        hosts.run(page.take("Grow to three hosts"))
-        hosts.wait_until_healthy()
-        printed = hosts.run(page.take(section) + page.take("In a browser"))
-        pasted = re.search(r"(?ms)^mkdir .*?\.timer$", printed)
-        url = re.search(r"curl .* (http://\S+)", printed)
-        job = re.search(r"(?m)^0 2 \* \* \* root (.+)", (ROOT / "README.md").read_text())
-        assert pasted and url and job, printed
-        assert server.run("sh", "-s", input=pasted[0]).stdout.count(": OK\n") == 3
+        pasted = follow_the_readme(hosts, vault=None)  # these systems have no SSH
+        assert server.run("sh", "-s", input=pasted).stdout.count(": OK\n") == 3
         assert "example.com status" in server.sh("curl -fsS http://alpha.example.com:9902/public/")
 
-        server.sh(f"echo {url[1]} >/etc/backup.url; ln -s /bin/false /usr/local/bin/backup; ! {job[1]}")
+        hosts.alpha.sh("cd /proc; ! /etc/cron.daily/quptime")  # cp cannot write there
         server.sh("mount -t tmpfs -o size=64k none /mnt; head -c 64k /dev/zero >/mnt/file")
         for text in "exit status 1", "/mnt is over 90 % full":
             wait_for(text, lambda: any(text in mail.text for mail in hosts.smtp.mails), 240, every=1)

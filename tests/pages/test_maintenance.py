@@ -24,7 +24,7 @@ def test_maintenance():
                    "--from=q@example.com", "--to=o@example.com", "--default")
         for name in ("website", "db", "gateway"):
             node.quctl("check", "add", "tcp", name, f"127.0.0.1:{harness.free_port()}", "--interval=1s")
-        node.quctl(*shlex.split(Page("README.md").take("In a browser")[0].text)[1:])
+        node.quctl(*shlex.split(Page("README.md").take("Publish a status page")[0].text.splitlines()[-1])[1:])
         cluster.all_see("website", "down")
 
         planned = run("Planned work")

@@ -22,11 +22,15 @@ def destroy(node):
 
 
 def replace_a_dead_node(hosts, page):
+    hosts.alpha.quctl("check", "add", "beat", "charlie-host", "--for-server")
     destroy(hosts.charlie)
     wait_for("a dead node", lambda: not all(peer["live"] for peer in hosts.alpha.status()["peers"]), every=0.5)
     hosts.run(page.take("Replace a dead node", 1))
     hosts.charlie.boot()
-    hosts.run(page.take("Replace a dead node"))
+    hosts.run(page.take("Replace a dead node") + page.take("Set up the new host"))
+    hosts.bed.all_see("charlie-host", "up", [hosts.alpha])
+    hosts.charlie.systemctl("disable", "--now", "quptime-beat.timer", "quptime-http-public.socket")
+    hosts.alpha.quctl("check", "remove", "charlie-host")
 
 
 def recover_from_a_lost_majority(hosts, page):

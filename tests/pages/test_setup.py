@@ -8,6 +8,7 @@ import subprocess
 
 from hosts import NAMES, bed, booted, harness, main, three_nodes, wait_for
 from page import PAGES, ROOT, Page
+from walk import follow_the_readme
 
 QU_CONFIGURATION = """version: 41
 checks:
@@ -21,23 +22,6 @@ alerts:
 def as_installed():
     """Starts the service, as the package does."""
     return Page("docs/installation.md").take("Verify the installation")
-
-
-def follow_the_readme(hosts):
-    with Page("README.md") as page:
-        hosts.run(as_installed() + page.take("Create a cluster"))
-        hosts.run(page.take("Add a check and an alert"), on="alpha")
-        assert len(hosts.smtp.subjects("TEST")) == 1
-        hosts.run(page.take("Grow to three hosts"))
-        hosts.wait_until_healthy()
-        hosts.bed.all_see("website", "up", [hosts.alpha])
-        assert "ops after 1m" in hosts.alpha.quctl("why", "website").stdout
-        printed = hosts.run(page.take("Watch a server and a job"))
-        assert "quptime-beat.timer" in printed and "curl " in printed, printed
-        hosts.run(page.take("In a browser"))
-        wait_for("the page", lambda: "website is operational" in hosts.bravo.sh(
-            "curl -sS http://alpha.example.com:9902/public/"), 60, every=0.5)
-        hosts.outage_is_mailed()
 
 
 def add_checks_and_alerts(hosts):
@@ -87,10 +71,8 @@ def watch_a_server(hosts, page):
 
 def monitor_jobs(hosts):
     with Page("docs/servers.md") as page:
-        hosts.run(page.take("Servers"))
         watch_a_server(hosts, page)
     with Page("docs/jobs.md") as page:
-        hosts.run(page.take("Jobs"))
         hosts.run(page.take("Monitor a cron job or a backup") + page.take("On a node") + page.take("Watch a timer"))
     hosts.bravo.run("runuser", "-u", "backup", "--", "quctl", "beat", "db-backup",
                     "--token-file", "/etc/db-backup.token")
@@ -117,7 +99,9 @@ def test_readme_and_its_recipes():
         hosts.alpha.fresh()
         hosts.smtp.mails.clear()
 
-        follow_the_readme(hosts)
+        hosts.run(as_installed())
+        follow_the_readme(hosts, vault=hosts.charlie)
+        hosts.outage_is_mailed()
         add_checks_and_alerts(hosts)
 
         wait_for("all is well", lambda: hosts.bravo.sh("quctl status && quctl history website"), 60)

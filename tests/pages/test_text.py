@@ -42,7 +42,7 @@ def test_no_recipe_adds_a_name_of_the_readme():
 
 
 def test_each_page_with_commands_has_a_test():
-    tests = "".join(path.read_text() for path in (ROOT / "tests" / "pages").glob("test_*.py"))
+    tests = "".join(path.read_text() for path in (ROOT / "tests" / "pages").glob("*.py"))
     for path in set(PAGES) - {"docs/dbus.md", "docs/cockpit.md"}:  # test_busctl.py and tests/cockpit/ run these
         assert not Page(path).left or f'Page("{path}") as ' in tests, path
         assert not re.search("```(console|bash|shell)", (ROOT / path).read_text()), f'{path}: use "sh" for commands'

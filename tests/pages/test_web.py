@@ -33,10 +33,10 @@ def follow_the_pages(hosts, page):
     readme = Page("README.md")
     hosts.run(readme.take("Create a cluster", 1))  # one host is enough, and has no elections
     hosts.wait_until_healthy(["alpha"])
-    hosts.run(readme.take("Add a check and an alert", 2), on="alpha")
+    hosts.run(readme.take("Add a check and an alert"), on="alpha")
     get_certificate(hosts)
 
-    hosts.run(readme.take("In a browser") + page.take("Prepare the node"), on="alpha")
+    hosts.run(readme.take("Publish a status page") + page.take("Prepare the node"), on="alpha")
     hosts.alpha.systemctl("start", "caddy")  # as its package does
     hosts.run(page.take("With Caddy"), replace={"hash-password": 'hash-password <<<"$PASSWORD"'})
     authority = hosts.alpha.sh("cat /var/lib/caddy/.local/share/caddy/pki/authorities/local/root.crt")
@@ -122,6 +122,7 @@ def test_web():
         for name in "nginx.conf", "quptime.caddy":
             hosts.alpha.sh(f"install -D -m 644 /dev/stdin {EXAMPLES}/{name}",
                            input=(ROOT / "docs" / "examples" / name).read_text())
+        page.take("Serve from several nodes")  # test_address.py runs it
         beat = follow_the_pages(hosts, page)
         assert_all_three_work(hosts, beat)
         assert_down_links_to_the_check(hosts)
