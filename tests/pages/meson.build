@@ -12,3 +12,16 @@ foreach t, suite : {'setup': 'systemd', 'operations': 'systemd', 'problems': 'sy
                 env: {'QUPTIME_BUILD': meson.project_build_root(), 'QUPTIME_PATIENCE': patience},
         )
 endforeach
+
+foreach t : ['readme', 'address']
+        test(
+                'pages-' + t,
+                python,
+                args: ['-B', files('test_' + t + '.py')],
+                suite: ['systemd', 'release'],
+                protocol: 'tap',
+                timeout: 1800,
+                depends: installed,
+                env: {'QUPTIME_BUILD': meson.project_build_root(), 'QUPTIME_PATIENCE': patience},
+        )
+endforeach
