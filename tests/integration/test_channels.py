@@ -20,6 +20,7 @@ ROOT = pathlib.Path(__file__).resolve().parents[2]
 PAGE = (ROOT / "docs/channels.md").read_text()
 PRESETS = {path.stem for path in (ROOT / "src/presets").glob("*.yaml")}
 REFERENCE = (ROOT / "docs/presets.md").read_text()
+RULES = (ROOT / "docs/notification-rules.md").read_text()
 PAGER = re.search(r"(?s)title: Office pager.*?(?=```)", REFERENCE)[0]
 TWILIO_KEY = re.search(r"(?s)title: Twilio with an API key.*?(?=```)", REFERENCE)[0]
 
@@ -261,7 +262,7 @@ def test_the_page_shows_the_real_messages():
         event("CANNOT PROBE", detail="3 abstain: no route"), event("PROBED AGAIN")]
     rendered = [subprocess.run([QUCTL, "alert", "render", "--type=slack", "--body=", "--data=-"], input=json.dumps(data),
                                capture_output=True, text=True, check=True).stdout for data in events]
-    assert "\n".join(re.findall(r"(?s)```text\n(🔴.*?)```", PAGE)) == "\n".join(rendered), rendered
+    assert "\n".join(re.findall(r"(?s)```text\n(🔴.*?)```", RULES)) == "\n".join(rendered), rendered
     types = PAGE.partition("\n## Types of alerts")[2].partition("\n## ")[0]
     assert set(re.findall(r"`([a-z-]+)`", types)) - {"command", "smtp"} == PRESETS
 

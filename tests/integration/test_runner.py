@@ -256,8 +256,8 @@ def test_the_password_of_a_url_is_hidden():
 
 
 def test_a_command_gets_all_items_and_the_same_input_again():
-    page = (pathlib.Path(__file__).resolve().parents[2] / "docs" / "channels.md").read_text()
-    example = json.loads(re.search("## Run a program.*?```json(.*?)```", page, re.S)[1])
+    page = (pathlib.Path(__file__).resolve().parents[2] / "docs" / "presets.md").read_text()
+    example = json.loads(re.search("## The input of a program.*?```json(.*?)```", page, re.S)[1])
     with host(",gather=3s") as h:
         h.start_runner("alerts")
         h.program("pager", "cat >>$BASE/input; test $(wc -l <$BASE/input) != 1")

@@ -83,7 +83,7 @@ def test_the_pages_use_each_of_the_terms():
 def title_of(preset):
     link = f"[{preset['title']}]({preset['docs']})." if preset["docs"].startswith("https:") else f"{preset['title']}."
     return (link + (" Opens and resolves incidents." if preset.get("per_incident") else "")
-            + (" Shows a repeated message once." if preset.get("repeat") == "merged" else ""))
+            + (" Hides duplicates." if preset.get("repeat") == "merged" else ""))
 
 
 def row_of(name, field):
@@ -93,7 +93,7 @@ def row_of(name, field):
 
 
 def test_the_options_of_each_service_are_those_of_its_preset():
-    services = (ROOT / "docs/presets.md").read_text().partition("\n## Built-in services\n")[2].partition("\n## ")[0]
+    services = (ROOT / "docs/channels.md").read_text().partition("\n## Built-in services\n")[2].partition("\n## ")[0]
     sections = dict(part.split("\n\n", 1) for part in services.split("\n### ")[1:])
     presets = {path.stem: yaml.safe_load(path.read_text()) for path in (ROOT / "src/presets").glob("*.yaml")}
     assert list(sections) == sorted(presets)

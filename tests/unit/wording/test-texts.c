@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-/* The variants of the default texts. docs/channels.md has the usual text of each event, and a test compares
- * it. */
+/* The variants of the default texts. docs/notification-rules.md has the usual text of each event, and a test
+ * compares it. */
 #include "model/item-note.h"
 #include "model/reason.h"
 #include "wording/message-zone.h"
