@@ -159,7 +159,8 @@ def test_the_archive_from_a_container_runs_on_a_host():
     with contextlib.ExitStack() as stack:
         with uplink():
             if not (folder / "install").exists():
-                run("tools/package", "--container", "--no-applet", "--output", folder)
+                shell("git archive --prefix='build-download/a copy/' HEAD | tar -x")  # as downloaded, without .git
+                run("build-download/a copy/tools/package", "--container", "--no-applet", "--output", folder)
             node = stack.enter_context(booted("trixie", 1, folder)).nodes[0]
         assert not output(ENGINE, "ps", "--all", "--quiet")
         apt(node, "install ca-certificates tzdata")
