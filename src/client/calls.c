@@ -105,6 +105,12 @@ int client_error_from_bus(const Client *client, ClientError *reterr, const sd_bu
                         !sd_bus_error_has_name(error, SD_BUS_ERROR_DISCONNECTED))
                 return client_error_set_remedy(reterr, code, START_COMMANDS,
                                 "The daemon is not running: " BUS_NAME " is not on this bus");
+        /* On the private socket, sd-bus rejects a client whose PID the daemon cannot see. */
+        if (r == -EPERM && !client->connection.destination)
+                return client_error_set(reterr, -EACCES,
+                                "The daemon cannot identify this process. If the daemon runs in a "
+                                "container, "
+                                "run quctl in that container, as with \"docker exec\".");
 
         switch (-r) {
         case ETIMEDOUT:
