@@ -26,6 +26,7 @@ SCRIPT = ROOT / "src" / "beat" / "quptime-beat"
 TOKEN = os.urandom(16).hex()
 PATH = f"/beat/check/{TOKEN}"
 TIMEOUT = 60 * harness.PATIENCE
+ENDLESS_OUTPUT = "while echo y; do :; done; exit 1"  # at a closed pipe, not every yes(1) fails
 SYSTEMCTL = """#!/bin/sh
 case $1 in
 list-units) cat "$HOME/units" ;;
@@ -271,7 +272,7 @@ def output_keeps_its_order_and_its_errors(server):
     assert server.run(job, stderr=subprocess.STDOUT)[1] == in_order.encode()
     with open("/dev/full", "wb") as full:
         assert server.run("echo dump | cat", stdout=full)[0] == 1 and b"No space" in server.node.beats[-1][1]
-    process = server.start("exec yes")
+    process = server.start(ENDLESS_OUTPUT)
     process.stdout.close()
     assert process.wait(TIMEOUT) == 128 + signal.SIGPIPE
 
@@ -291,7 +292,7 @@ def a_failed_write_is_no_success(server):
         assert (server.dir / "finished").exists()
         assert server.run("echo locked; exit 3", stdout=full, stderr=full)[0] == 3
         assert server.node.beats[-1][1] == b"locked\n"
-    for job in "exec yes", "echo short":
+    for job in ENDLESS_OUTPUT, "echo short":
         # Python ignores SIGPIPE, as systemd does.
         process = server.start("read -r line; " + job, stderr=subprocess.STDOUT, restore_signals=False)
         process.stdout.close()

@@ -5,6 +5,7 @@
 
 #include "base/limits.h"
 #include "harness.h"
+#include "transport/state.h"
 
 static bool all_up(void *userdata) {
         Node **nodes = userdata;
@@ -165,6 +166,8 @@ static void test_queue_limit(void) {
         int r = 0;
 
         three(nodes);
+        /* A dial that is under way could replace the full connection, and the peer would stay up. */
+        RUN_WHILE(link_by_node_id(nodes[0]->transport, nodes[1]->node_id)->dialling);
         for (unsigned i = 0; i < 4 && r == 0; i++)
                 r = transport_send(nodes[0]->transport, nodes[1]->node_id, "big", big, false);
         g_assert_cmpint(r, ==, -ENOBUFS);
