@@ -18,7 +18,7 @@ from test_http import get
 
 NAMES = ("alpha", "bravo", "charlie")
 SECTIONS = ("Run a node", "Add a check, an alert and a page", "Watch a job", "Import from Uptime Kuma",
-            "Apply a mounted file", "Try three nodes")
+            "Apply a mounted file", "Back up", "Upgrade", "Try three nodes")
 HAS_CHANGES = 5
 
 
@@ -94,8 +94,14 @@ def test_a_node_with_its_web_server():
 
         run(ENGINE, "restart", "quptime")
         wait_for("a beat after the restart", lambda: get(beat)[0] == 200, 60)
-        replace_containers("compose.yaml")
+        with uplink():
+            shell(commands("Upgrade"))
         wait_for("a beat in new containers", lambda: get(beat)[0] == 200, 60)
+        shell(commands("Back up").replace("~", str(WORK)))
+
+    with started("Run a node"):
+        shell(f"docker exec -i quptime quctl restore --yes - <{WORK}/quptime.backup")
+        wait_for("a beat after the restore", lambda: get(beat)[0] == 200, 60)
 
 
 def test_an_outage_outlasts_the_containers():
@@ -129,7 +135,7 @@ def test_an_import_and_a_mounted_file():
         shell("docker create --name uptime-kuma localhost/quptime; docker cp app uptime-kuma:/")
         script = commands("Import from Uptime Kuma")
         shell(script, HAS_CHANGES)
-        shell(script.splitlines()[-1].replace("--dry-run", ""), HAS_CHANGES)
+        shell(script.splitlines()[-1].replace("--dry-run", "--yes"), HAS_CHANGES)
         assert checks() >= {"web", "api", "db", "backup"}
 
         pathlib.Path("monitoring/main.yaml").write_text(
@@ -137,6 +143,8 @@ def test_an_import_and_a_mounted_file():
             "alerts: [{name: ops, type: smtp, smtp_host: 127.0.0.1, smtp_from: a@example.org, smtp_to: [b@example.org]}]\n")
         shell(commands("Apply a mounted file").replace("--dry-run", "--yes"), HAS_CHANGES)
         assert checks() == {"ssh"}
+        outside = commands("Apply a mounted file").replace("--pid container:quptime", "")
+        assert "run quctl in that container" in shell("exec 2>&1\n" + outside, 1)
 
 
 def test_a_released_image_is_never_replaced_by_a_build():
