@@ -143,6 +143,21 @@ static bool is_failure_to_look(const char *text) {
         return g_strv_contains(texts, text);
 }
 
+/* NULL: the finding is that of a custom finder, or about quptime-beat itself. */
+static const char *how_to_investigate(const char *text, bool is_unit, bool is_mount) {
+        if (is_unit)
+                return "to read a unit's log, run on the server: journalctl -eu UNIT";
+        if (g_str_has_prefix(text, "container "))
+                return "to read a container's log, run on the server: docker logs NAME (or podman)";
+        if (!is_mount)
+                return NULL;
+        if (g_str_has_suffix(text, " full"))
+                return "to see what fills a disk, run on the server: du -xhd2 PATH | sort -h";
+        if (g_str_has_suffix(text, " inodes"))
+                return "to see what uses the inodes, run on the server: du -xd2 --inodes PATH | sort -n";
+        return "to look for errors of a disk, run on the server: journalctl -eb -p warning";
+}
+
 static const char *how_to_skip(const char *text, bool is_unit_or_mount) {
         if (is_unit_or_mount)
                 return "to stop watching a unit or disk, list it in the server's " IGNORE_FILE;
@@ -162,9 +177,14 @@ void findings_keep_after(GPtrArray *list, usec_t date) {
                         g_ptr_array_remove_index(list, i);
 }
 
+static void add_once(GPtrArray *lines, const char *line) {
+        if (line && !g_ptr_array_find_with_equal_func(lines, line, g_str_equal, /* index_= */ NULL))
+                g_ptr_array_add(lines, g_strdup(line));
+}
+
 /* The first word is the subject: "/var" or "a.service". A colon after a unit marks the state "failed". */
 char **findings_remedies(const GPtrArray *list) {
-        GPtrArray *remedies = g_ptr_array_new();
+        GPtrArray *remedies = g_ptr_array_new(), *skips = g_ptr_array_new();
         bool can_reset = false;
 
         FOREACH (const ListedFinding, finding, list) {
@@ -172,16 +192,16 @@ char **findings_remedies(const GPtrArray *list) {
                 g_autofree char *subject = g_strndup(text, strcspn(text, " "));
                 const bool is_mount = *subject == '/';
                 const bool is_unit = !is_mount && strchr(subject, '.');
-                const char *remedy = how_to_skip(text, is_unit || is_mount);
 
                 if (g_str_equal(text, MORE))
                         continue;
                 can_reset |= is_unit && g_str_has_suffix(subject, ":");
-                if (!g_ptr_array_find_with_equal_func(remedies, remedy, g_str_equal, /* index_= */ NULL))
-                        g_ptr_array_add(remedies, g_strdup(remedy));
+                add_once(remedies, how_to_investigate(text, is_unit, is_mount));
+                add_once(skips, how_to_skip(text, is_unit || is_mount));
         }
         if (can_reset)
-                g_ptr_array_insert(remedies, 0, g_strdup(HOW_TO_RESET));
+                add_once(remedies, HOW_TO_RESET);
+        g_ptr_array_extend_and_steal(remedies, skips);
         g_ptr_array_add(remedies, NULL);
         return (char **) g_ptr_array_free(remedies, FALSE);
 }

@@ -133,6 +133,11 @@ static void test_remedies(void) {
                 { "a.service keeps failing and restarting", false, true, "a unit or disk" },
                 { "systemd does not answer", false, false, "cannot be skipped" },
                 { "container a.b keeps restarting", false, true, "\"container NAME\"" },
+                { "/my disk is full", false, true, "what fills a disk" },
+                { "/var has run out of inodes", false, true, "--inodes PATH" },
+                { "/var is not mounted", false, true, "errors of a disk" },
+                { UNIT, true, true, "journalctl -eu UNIT" },
+                { "container shop is unhealthy", false, true, "docker logs NAME" },
                 { "md0 is degraded", false, true, "its first word" },
                 { "finder raid does not finish; and more", false, false, "/etc/quptime-beat/finders" },
         };
