@@ -133,11 +133,16 @@ char *ladder_step_text(const LadderStep *step, usec_t now_realtime) {
         return g_string_free(text, /* free_segment= */ FALSE);
 }
 
-char *withheld_text(const Withheld *withheld) {
+const char *event_word(const char *event, bool for_people) {
+        return for_people && g_strcmp0(event, "REMINDER") == 0 ? "STILL DOWN" : event;
+}
+
+char *withheld_text(const Withheld *withheld, bool for_people) {
         const int kind = hold_kind_from_string(withheld->reason);
         const bool is_known = hold_kind_is_in(kind, HOLD_IN_WITHHELD); /* the master may be newer */
 
-        return g_strdup_printf("%s to %s %s", text_is_set(withheld->event) ? withheld->event : "a message",
+        return g_strdup_printf("%s to %s %s",
+                        text_is_set(withheld->event) ? event_word(withheld->event, for_people) : "a message",
                         withheld->alert ?: "",
                         is_known ? hold_kind_sentence((HoldKind) kind) : "is held back");
 }

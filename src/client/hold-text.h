@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* How all clients describe what holds notifications back. The caller frees the texts. */
+/* How all clients describe what holds notifications back. The caller frees the texts that are not const. */
 
 #include "model/explanation.h"
 
@@ -16,7 +16,9 @@ char *hold_text(const HoldInfo *hold, usec_t now_realtime);
 char *hold_phrase(const HoldInfo *hold, usec_t now_realtime);
 /* To follow a state: " (maintenance until 04:00, behind router)", or "". */
 char *holds_text(const GPtrArray *holds, usec_t now_realtime);
+/* People get the word in the subject of the message, "STILL DOWN". Scripts keep "REMINDER". */
+const char *event_word(const char *event, bool for_people);
 /* "DOWN to sms waits for a round that confirms the outage" */
-char *withheld_text(const Withheld *withheld);
+char *withheld_text(const Withheld *withheld, bool for_people);
 /* "sms after 10m: DOWN due at 14:15" */
 char *ladder_step_text(const LadderStep *step, usec_t now_realtime);

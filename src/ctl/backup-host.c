@@ -81,7 +81,8 @@ ExitStatus backup_choose_jobs(
                 (void) backup_job_free(g_ptr_array_steal_index(head->jobs, i));
         }
         if (n_due > 0)
-                warn("A job that was due after the backup waits for its next beat. This applies to %u %s "
+                warn("A server or job that was due after the backup waits for its next beat. This applies "
+                     "to %u %s "
                      "%s.",
                                 n_due, n_due == 1 ? "check:" : "checks, such as", example);
         return status;

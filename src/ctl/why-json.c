@@ -112,7 +112,7 @@ static void append_sentences(GString *json, const Explanation *explanation, usec
                 g_strv_builder_add(builder, text);
         }
         FOREACH (const Withheld, withheld, explanation->withheld) {
-                g_autofree char *text = withheld_text(withheld);
+                g_autofree char *text = withheld_text(withheld, /* for_people= */ true);
 
                 g_strv_builder_add(builder, text);
         }

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-/* What "quctl doctor" finds about the jobs that may report over HTTP. */
+/* What "quctl doctor" finds about the servers and jobs that may report over HTTP. */
 
 #include <glib.h>
 
@@ -14,6 +14,14 @@ static bool reports_locally(const Value *value, const Check *check) {
         const Beat *beat = value_object(value, RECORD_BEAT, check->id);
 
         return beat && beat_has_details(beat) && text_is_set(beat->node_id) && !beat->over_http;
+}
+
+/* Only the first beat shows whether a check is for a server or a job. */
+static const char *noun_of(const Value *value, const Check *check) {
+        const Beat *beat = value_object(value, RECORD_BEAT, check->id);
+        const char *source = beat ? beat_source(beat) : NULL;
+
+        return source ?: "check";
 }
 
 /* The gate of the key does not stop a node that joins later, or that is downgraded. */
@@ -44,8 +52,8 @@ void diagnosis_check_beats(const LocalNode *local, GPtrArray *findings) {
                 finding_add(findings, "beats", GRADE_WARN,
                                 "run \"systemctl enable --now " PUBLIC_SOCKET_UNIT
                                 "\", which is in the package quptime-http",
-                                "this node takes no beats over HTTP, although job %s has a token%s",
-                                remote->name,
+                                "this node takes no beats over HTTP, although %s %s has a token%s",
+                                noun_of(local->value, remote), remote->name,
                                 core_receivers(local->core, instant_now()) == RECEIVERS_NONE
                                                 ? "; no live node takes them"
                                                 : "");

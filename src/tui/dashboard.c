@@ -14,6 +14,7 @@
 #include <unistd.h>
 
 #include "client/connection.h"
+#include "client/hold-text.h"
 #include "ctl/call.h"
 #include "ctl/output.h"
 #include "tui/actions.h"
@@ -157,7 +158,8 @@ static void on_transition(void *userdata, const ClientTransition *t) {
 }
 
 static void on_delivery(void *userdata, const ClientDelivery *d) {
-        g_autofree char *text = g_strdup_printf("%s %s for %s: %s", d->check, d->event, d->alert, d->result);
+        g_autofree char *text = g_strdup_printf("%s %s for %s: %s", d->check,
+                        event_word(d->event, /* for_people= */ true), d->alert, d->result);
         Dashboard *dashboard = userdata;
 
         layout_set_event(&dashboard->layout, g_str_equal(d->result, "delivered"), text,

@@ -206,7 +206,7 @@ def test_a_job_needs_a_node_that_takes_its_beats():
         def doctor():
             return node.quctl("doctor", check=False).stdout
 
-        assert "this node takes no beats over HTTP, although job job has a token" in doctor()
+        assert "this node takes no beats over HTTP, although check job has a token" in doctor()
         with served(node, public=True) as root:
             url = f"{root}/beat/job/{token}"
             wait_for("the doctor", lambda: "takes no beats" not in doctor())
@@ -217,9 +217,10 @@ def test_a_job_needs_a_node_that_takes_its_beats():
             shows_long_list(node, url, shown()["id"])
             # Restored, the findings would be a failed job, and the server's next report a further failure.
             assert not json.loads(node.quctl("backup", "-").stdout.splitlines()[0]).get("jobs")
-            assert get(url)[0] == 200
+            assert get(url + "?findings=1")[0] == 200
             wait_for("the recovery", lambda: shown()["state"] == "up")
         wait_for("the doctor", lambda: "no live node takes them" in doctor())
+        assert "although server job has a token" in doctor()
         node.quctl("check", "edit", "job", "--every", "1s", "--grace", "1s")
         wait_for("the reason", lambda: "no live node takes beats over HTTP" in shown()["detail"])
         assert shown()["state"] == "up"

@@ -56,7 +56,7 @@ function lastFailure({ name, failure }) {
 /** @param {Row} delivery */
 const deliveryCells = delivery => [
     timeText(delivery.at || delivery.created),
-    delivery.event,
+    delivery.event === "REMINDER" ? "STILL DOWN" : delivery.event, // as in the subject of the message
     delivery.alert,
     delivery.recipient,
     el("span", { class: toneOf(delivery.result) }, delivery.result),

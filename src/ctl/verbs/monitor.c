@@ -6,6 +6,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "client/hold-text.h"
 #include "ctl/call.h"
 #include "ctl/check-list.h"
 #include "ctl/deprecated.h"
@@ -177,8 +178,9 @@ static void on_delivery(void *userdata, const ClientDelivery *d) {
                 deprecated_append_delivery(all, d->notice);
                 print_json(time, "delivery", all->str);
         } else {
-                g_autofree char *words = g_strdup_printf(
-                                "%s of %s through %s to %s: ", d->event, d->check, d->alert, d->recipient);
+                g_autofree char *words = g_strdup_printf("%s of %s through %s to %s: ",
+                                event_word(d->event, is_for_people(monitor->context)), d->check, d->alert,
+                                d->recipient);
                 Color color = g_str_equal(d->result, "delivered") ? COLOR_GOOD
                               : g_str_equal(d->result, "pending") ? COLOR_NOTICE
                                                                   : COLOR_BAD;

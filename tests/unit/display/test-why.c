@@ -178,6 +178,7 @@ static void test_server(void) {
         assert_report(e, "web1 has a problem. The newest of 2 findings: /a is full\n\n"
                          "  /a is full (since 12:00)\n"
                          "  /b is full (since 12:00)\n\n"
+                         "To see what fills a disk, run on the server: du -xhd2 PATH | sort -h\n"
                          "To stop watching a unit or disk, list it in the server's "
                          "/etc/quptime-beat/ignore\n");
         assert_titles(e, (WhyStyle){ .for_people = true }, "FINDINGS\nNOTIFICATIONS\n");
@@ -218,6 +219,26 @@ static void test_job(void) {
         assert_titles(e, (WhyStyle){ .for_people = true }, "OUTPUT OF THE LAST RUN\nNOTIFICATIONS\n");
 }
 
+static void test_only_a_pipe_says_reminder(void) {
+        _cleanup_(explanation_freep) Explanation *e = failed_beat("job", (Reason){ REASON_JOB_FAILED });
+
+        e->deliveries = object_list_new(&delivery_report_type);
+        g_ptr_array_add(e->deliveries, delivery_report_copy(&(DeliveryReport){
+                                                       .event = "REMINDER", .result = "delivered" }));
+        e->withheld = object_list_new(&withheld_type);
+        g_ptr_array_add(e->withheld, withheld_copy(&(Withheld){ "ops", "REMINDER", "newer" }));
+        for (int for_people = 0; for_people <= 1; for_people++) {
+                g_autoptr(GPtrArray) lines = why_lines(e, &(WhyStyle){ .for_people = for_people });
+                unsigned n = 0;
+
+                FOREACH (const Line, line, lines)
+                        for (unsigned i = 0; i < line->spans->len; i++)
+                                n += g_str_has_prefix(g_array_index(line->spans, Span, i).text,
+                                                for_people ? "STILL DOWN" : "REMINDER");
+                g_assert_cmpuint(n, ==, 2);
+        }
+}
+
 int main(int argc, char *argv[]) {
         g_setenv("TZ", "UTC", /* overwrite= */ TRUE);
         g_test_init(&argc, &argv, NULL);
@@ -230,5 +251,6 @@ int main(int argc, char *argv[]) {
         g_test_add_func("/why/silent-server", test_silent_server);
         g_test_add_func("/why/job", test_job);
         g_test_add_func("/why/late-server", test_late_server);
+        g_test_add_func("/why/reminder", test_only_a_pipe_says_reminder);
         return g_test_run();
 }
