@@ -16,6 +16,7 @@
 #include "ctl/id-prefix.h"
 #include "ctl/json.h"
 #include "ctl/output.h"
+#include "ctl/public-url.h"
 #include "ctl/verbs.h"
 #include "display/text.h"
 
@@ -110,13 +111,6 @@ ExitStatus beat_token_generate(Context *context, const Arguments *arguments, GSt
         return STATUS_DONE;
 }
 
-/* The advertised host, with the brackets of an IPv6 address. */
-static char *host_of(const char *advertise) {
-        const char *colon = advertise ? strrchr(advertise, ':') : NULL;
-
-        return colon ? g_strndup(advertise, (size_t) (colon - advertise)) : g_strdup("HOST");
-}
-
 /* The setting may name the site alone. */
 static char *url_of_setting(const char *setting) {
         GString *url = g_string_new(setting);
@@ -144,13 +138,12 @@ static bool is_in_container(void) {
         return text_is_set(g_getenv(ENV_UNPRIVILEGED_SOCKET));
 }
 
-static const char *how_to_serve(const Context *context) {
+static const char *when_served(const Context *context) {
         if (is_in_container())
-                return "The node accepts it while \"quptime-http --public\" runs.";
+                return "while \"quptime-http --public\" runs.";
         if (unit_is_installed(client_message_bus(context->client), PUBLIC_SOCKET_UNIT))
-                return "The node accepts it after you run\n\"systemctl enable --now " PUBLIC_SOCKET_UNIT
-                       "\".";
-        return "The node accepts it after you install the package quptime-http and run\n"
+                return "after you run\n\"systemctl enable --now " PUBLIC_SOCKET_UNIT "\".";
+        return "after you install the package quptime-http and run\n"
                "\"systemctl enable --now " PUBLIC_SOCKET_UNIT "\".";
 }
 
@@ -159,10 +152,12 @@ static char *advice_for_curl(const Context *context, Obstacle obstacle) {
         switch (obstacle) {
         case OBSTACLE_NOT_SERVED:
                 if (is_in_container())
-                        return g_strdup_printf("\n%s To have another address\nprinted, run "
-                                               "\"quctl cluster edit --beat-url https://HOST/beat/\".\n",
-                                        how_to_serve(context));
-                return g_strdup_printf("\n%s For TLS, see quptime-web(7).\n", how_to_serve(context));
+                        return g_strdup_printf(
+                                        "\nThe node accepts it %s To have another address\nprinted, run "
+                                        "\"quctl cluster edit --beat-url https://HOST/beat/\".\n",
+                                        when_served(context));
+                return g_strdup_printf("\nThe node accepts it %s For TLS, see quptime-web(7).\n",
+                                when_served(context));
         case OBSTACLE_LOOPBACK_SOCKET:
                 return g_strdup(ADVICE_FOR_PROXY);
         case OBSTACLE_NO_ADDRESS:
@@ -181,16 +176,18 @@ static bool is_loopback(const char *host_or_address) {
 
 /* The URL of this node, up to the ID. address: of its socket, or NULL. */
 static char *own_url(const char *host, const char *address, Obstacle *ret_obstacle) {
+        g_autofree char *url = NULL;
+
         if (!address) {
                 *ret_obstacle = OBSTACLE_NOT_SERVED;
                 return g_strdup_printf("http://%s:%d/beat/", host, PUBLIC_PORT);
         }
-        if (g_str_has_prefix(address, "[::]:") || g_str_has_prefix(address, "0.0.0.0:")) {
+        if (listens_everywhere(address))
                 *ret_obstacle = is_loopback(host) ? OBSTACLE_NO_ADDRESS : OBSTACLE_NONE;
-                return g_strdup_printf("http://%s%s/beat/", host, strrchr(address, ':'));
-        }
-        *ret_obstacle = is_loopback(address) ? OBSTACLE_LOOPBACK_SOCKET : OBSTACLE_NONE;
-        return g_strdup_printf("http://%s/beat/", address);
+        else
+                *ret_obstacle = is_loopback(address) ? OBSTACLE_LOOPBACK_SOCKET : OBSTACLE_NONE;
+        url = public_url(host, address);
+        return g_strconcat(url, "/beat/", NULL);
 }
 
 /* Assumes that the other nodes have the port of this one. */
@@ -202,7 +199,7 @@ static void add_urls_of_others(Context *context, const char *address, const char
         if (client_read(context->client, "ListPeers", &peers, &ignored) < 0)
                 return;
         FOREACH (const PeerInfo, info, peers) {
-                g_autofree char *host = host_of(info->peer.advertise);
+                g_autofree char *host = advertised_host(info->peer.advertise);
                 g_autofree char *url = g_strconcat(
                                 "http://", host, port ?: ":" G_STRINGIFY(PUBLIC_PORT), "/beat/", tail, NULL);
 
@@ -222,7 +219,7 @@ static char **find_urls(Context *context, const char *tail, Obstacle *ret_obstac
         const char *address = addresses ? *addresses : NULL;
         const bool is_set = client_read_node(context->client, &node, &ignored) >= 0 &&
                             text_is_set(node->beat_url);
-        g_autofree char *host = host_of(node ? node->advertise : NULL), *first = NULL;
+        g_autofree char *host = advertised_host(node ? node->advertise : NULL), *first = NULL;
         GPtrArray *urls = g_ptr_array_new();
 
         *ret_obstacle = OBSTACLE_NONE;
@@ -312,7 +309,7 @@ static void print_json(Context *context, const Answer *answer, char *token, char
 /* For a URL file. It must not get its address from beat_url, which would take away the pin. */
 static void print_advice(const Context *context, char *const *urls, Obstacle obstacle, FILE *stream) {
         if (obstacle == OBSTACLE_NOT_SERVED)
-                (void) fprintf(stream, "\n%s\n", how_to_serve(context));
+                (void) fprintf(stream, "\nThis node accepts beats %s\n", when_served(context));
         if (obstacle == OBSTACLE_LOOPBACK_SOCKET)
                 (void) fputs(ADVICE_FOR_PROXY, stream);
         else if (obstacle != OBSTACLE_NONE && is_loopback(urls[0] + strlen("http://")))
@@ -336,7 +333,7 @@ static void print_for_server(Context *context, char *const *urls, Obstacle obsta
                             "quptime-servers(7).\n");
         (void) fputs(commands, stdout);
         if (!context->quiet)
-                (void) puts("\nThe server then reports its disks and units. Containers are not watched by "
+                (void) puts("\nThe server reports its disks and units. Containers are not watched by "
                             "default.\n"
                             "If the server has Docker or Podman, the pasted lines print how to watch them.");
         (void) fflush(stdout);
@@ -358,7 +355,8 @@ static void print_for_job(
                       "  quptime-beat run --url-file %s -- PROGRAM\n\n"
                       "If the line has cd, && or |, write --shell 'LINE' instead of -- PROGRAM.\n"
                       "If the job does not run as root, run \"chown USER %s\".\n"
-                      "To test the setup, run the job once, and then \"quctl why %s\" here.\n",
+                      "To test the setup, run the job once, and then \"quctl why %s\" here.\n"
+                      "\"quctl check urls\" prints the URLs again.\n",
                         save, path, path, word);
         print_advice(context, urls, obstacle, stdout);
         (void) printf("\nIf you cannot install quptime-beat, append \";\" and this command to the "

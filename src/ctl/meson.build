@@ -29,6 +29,7 @@ room_sources = files(
         'output.c',
         'pager.c',
         'presets.c',
+        'public-url.c',
         'repeated-add.c',
         'report-json.c',
         'run.c',

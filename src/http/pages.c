@@ -10,7 +10,6 @@
 #define REFRESH_USEC (5 * USEC_PER_SEC)
 #define RECENT_USEC (15 * USEC_PER_SEC) /* up to this age, a copy is served while the daemon is busy */
 #define UNVISITED_SEC 60
-#define NOT_FOUND_TEXT "Not found. A status page is at /NAME/.\n"
 
 /* A call that is repeated on demand. */
 typedef struct Refresh {
@@ -268,17 +267,10 @@ static bool is_in_directory_of_root(const char *path) {
 
 /* ---- responses ---- */
 
+/* Customers read this. The text reveals neither the names of pages nor which hosts have one. */
 static void respond_not_found(Request *request) {
-        request_respond_text(request, SOUP_STATUS_NOT_FOUND, NOT_FOUND_TEXT);
-}
-
-/* The text is the same for every host, so it does not reveal which hosts have a page. */
-static void respond_unknown_host(Request *request) {
         request_respond_text(request, SOUP_STATUS_NOT_FOUND,
-                        NOT_FOUND_TEXT "For a page at the root of a host, a proxy must pass on the header "
-                                       "Host:\n"
-                                       "  nginx:  proxy_set_header Host $host;\n"
-                                       "  Apache: ProxyPreserveHost On\n");
+                        "Not found. Check that you have the full address of the status page.\n");
 }
 
 static void respond_unavailable(Request *request) {
@@ -346,7 +338,7 @@ static void serve_unnamed(HttpPages *pages, Request *request, const char *path) 
         else if (root)
                 serve_copy(copy_get(pages, root), request, path);
         else if (pages->names)
-                respond_unknown_host(request);
+                respond_not_found(request);
         else
                 respond_unavailable(request);
 }

@@ -118,7 +118,10 @@ def test_metrics_over_http():
         node.systemctl("start", "quptime-http-public.socket")
         public = "curl --silent --show-error --noproxy '*' --max-time 60 http://127.0.0.1:9902"
         token = node.sh("quctl --quiet check add beat job --every 1d --new-token")
-        node.sh("quctl page add public --title Jobs --checks job --time-zone Asia/Tokyo")
+        for command in "add public --title Jobs --checks job --time-zone Asia/Tokyo", "show public":
+            on_terminal = node.sh(f"script -qec 'quctl --no-pager page {command}' /dev/null")
+            assert f"http://{node.address}:9902/public/" in on_terminal.split(), on_terminal
+        assert node.sh(f"{public}/") == "Not found. Check that you have the full address of the status page."
         assert node.sh(f"{public}/beat/job/{token}") == "OK"
         assert "Asia/Tokyo" in node.sh(f"{public}/public/")
         assert "quptime_" not in node.sh(f"{public}/metrics")

@@ -12,6 +12,7 @@
 #include "ctl/json.h"
 #include "ctl/output.h"
 #include "ctl/pager.h"
+#include "ctl/public-url.h"
 #include "ctl/verbs.h"
 #include "model/page.h"
 #include "page/page.h"
@@ -135,6 +136,10 @@ static ExitStatus run_show(Context *context, const Arguments *arguments) {
                 return status;
         if (!answer || !answer->page)
                 return fail(STATUS_FAILED, "The daemon's answer has no page.");
+        if (is_for_people(context) && !text_is_set(answer->page->url)) {
+                g_free(answer->page->url);
+                answer->page->url = public_url_of_page(context, answer->page->name ?: "");
+        }
 
         pager_open(context);
         if (context->json != JSON_OFF)

@@ -16,6 +16,7 @@
 #include "ctl/json.h"
 #include "ctl/output.h"
 #include "ctl/pager.h"
+#include "ctl/public-url.h"
 #include "wire/codec.h"
 
 #define TAG_PREFIX "tag:"
@@ -199,8 +200,11 @@ static void print_services(Context *context, const char *id) {
 static void print_address(Context *context, const char *name) {
         sd_bus *bus = client_message_bus(context->client);
         g_auto(GStrv) addresses = bus ? unit_addresses(bus, PUBLIC_SOCKET_UNIT) : NULL;
+        g_autofree char *url = is_for_people(context) ? public_url_of_page(context, name) : NULL;
 
-        if (addresses && *addresses)
+        if (url) /* a full stop would become part of the link */
+                inform(context, "This node serves it at %s", url);
+        else if (addresses && *addresses)
                 confirm_phrase(context, "this node serves it at /%s/ on %s", name, *addresses);
         else if (text_is_set(g_getenv(ENV_UNPRIVILEGED_SOCKET))) /* as in a container */
                 confirm_phrase(context, "\"quptime-http --public\" serves it at /%s/", name);
@@ -300,7 +304,7 @@ static const Flag edit_flags[] = {
         { .name = "after", .type = FLAG_TEXT, .value = "DURATION", .field = "after",
           .help = "List an outage as an incident only after this time, such as 2m" },
         { .name = "url", .type = FLAG_TEXT, .value = "URL", .field = "url", .max = TARGET_MAX_BYTES,
-          .help = "Link to this address; the root of a host is served at /" },
+          .help = "Set the public address of the page, such as https://status.example.com/" },
         { .name = "only-by-name", .type = FLAG_BOOL, .field = "only_by_name",
           .help = "Serve the page only at /NAME/, and not at / of its host" },
         { .name = "time-zone", .type = FLAG_TEXT, .value = "ZONE", .field = "time_zone", .standard = "UTC",
@@ -316,10 +320,15 @@ static const Flag edit_flags[] = {
 };
 /* clang-format on */
 
+#define ROOT_HELP                                                                                           \
+        "If --url has no path, the page is also served at / of that host. A reverse proxy must then "       \
+        "pass on the header Host. See quptime-web(7)."
+
 const Verb verb_page_add = {
         .name = "page add",
         .args = "NAME",
         .help = "Add a public status page",
+        .more = ROOT_HELP,
         .flags = edit_flags + 1,
         .method = "AddPage",
         .run = run_add,
@@ -329,8 +338,8 @@ const Verb verb_page_edit = {
         .name = "page edit",
         .args = "ID|NAME",
         .help = "Change a status page",
-        .more = "--group, --label, --degraded-by and --link change one entry each. Nothing after the "
-                "\"=\" removes the entry.",
+        .more = "--group, --label, --degraded-by and --link change one entry each. To remove an entry, end "
+                "the option with \"=\", as in --label web=.\n" ROOT_HELP,
         .flags = edit_flags,
         .listed_by = "ListPages",
         .method = "EditPage",
