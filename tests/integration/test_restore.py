@@ -27,6 +27,15 @@ def backup(node: Node) -> str:
     return str(node.quctl("backup", "-").stdout)
 
 
+def test_only_a_real_restore_warns_of_recipients() -> None:
+    with Cluster(2, timing=TIMING) as cluster:
+        old, new = map(begin, cluster.nodes)
+        old.quctl("alert", "add", "webhook", "hook", "--url", "http://127.0.0.1:9/")
+        plan = new.quctl("restore", "--dry-run", "-", input=backup(old), check=False)
+        assert plan.returncode == 5 and "recipients" not in plan.stderr, plan
+        assert "real recipients" in new.quctl("restore", "-", input=backup(old)).stderr
+
+
 def test_a_move_with_an_overlap() -> None:
     with Cluster(3, timing=TIMING) as cluster:
         old, target, other = begin(cluster.nodes[0]), harness.HttpTarget().start(), harness.HttpTarget().start()

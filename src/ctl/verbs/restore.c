@@ -246,9 +246,9 @@ static void warn_of_alerts(const Restore *restore) {
         FOREACH (const Alert, alert, restore->saved->alerts)
                 has_alert = has_alert || !alert->disabled;
         if (has_alert && !restore->is_own)
-                warn("The restored alerts start at once, and notify their real recipients, also of "
-                     "jobs that still report to another cluster. To rehearse a restore, see "
-                     "\"man quptime-operations\".");
+                warn("If this node has a network, the restored alerts notify their real recipients at once. "
+                     "That includes DOWN for servers and jobs that still report to another cluster. "
+                     "The rehearsal in \"man quptime-operations\" has no network, and notifies no one.");
 }
 
 /* The list with the entry whose name is refused: "alerts[2].name". NULL: the error is about something
@@ -339,6 +339,7 @@ static ExitStatus carry_out(const Restore *restore, const Draft *draft, bool dif
 
 static ExitStatus propose(const Restore *restore, const Arguments *arguments, const char *text) {
         const Draft draft = { .text = text, .label = restore->backup.label, .adopt = true };
+        const bool is_dry_run = arguments_bool(arguments, "dry-run");
         Context *context = restore->context;
         _cleanup_(client_error_done) ClientError error = { 0 };
         g_autoptr(GPtrArray) differences = NULL, warnings = NULL;
@@ -350,10 +351,13 @@ static ExitStatus propose(const Restore *restore, const Arguments *arguments, co
         FOREACH (DocumentWarning, warning, warnings)
                 warning->line = warning->column = 0;
         warnings_show(warnings, draft.label);
-        if (differences->len > 0)
+        if (differences->len > 0 && !is_dry_run)
                 warn_of_alerts(restore);
         show_plan(context, &restore->backup, differences);
-        if (arguments_bool(arguments, "dry-run")) {
+        if (is_dry_run) {
+                if (is_for_people(context))
+                        inform(context, "This dry run changed nothing and notified no one. A real restore "
+                                        "starts the alerts at once.");
                 if (context->json != JSON_OFF)
                         json_print_list(&document_change_type, differences, context->json);
                 return differences->len > 0 ? STATUS_DIFFERENT : STATUS_DONE;
@@ -413,7 +417,8 @@ static const Flag restore_flags[] = {
         { .name = "dry-run", .type = FLAG_BOOL, .help = "Only show what would change" },
         { .name = "missing",
                         .type = FLAG_BOOL,
-                        .help = "Only add the entries that are gone, and the references to them" },
+                        .help = "Restore only missing entries, such as a removed check, and the references "
+                                "to them" },
         { .name = "no-history", .type = FLAG_BOOL, .help = "Restore only the configuration" },
         {},
 };
