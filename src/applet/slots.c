@@ -160,9 +160,18 @@ static void keep_nameable(const Slot *slot, GPtrArray *rows) {
                         (void) g_ptr_array_remove_index(rows, i - 1);
 }
 
+static bool all_have_findings(const GPtrArray *rows) {
+        FOREACH (const Row, row, rows)
+                if (row->outage != OUTAGE_FINDINGS)
+                        return false;
+        return true;
+}
+
 static char *title_of(const Slot *slot, const GPtrArray *rows) {
         const Row *first = rows->pdata[0];
 
+        if (rows->len > 1 && slot->is_down && all_have_findings(rows))
+                return g_strdup_printf("%u servers have problems", rows->len);
         if (rows->len > 1)
                 return checks_are(rows->len, slot->is_down ? "down" : "up again");
         return g_strconcat(first->name, " ", slot->is_down ? outage_predicate(first->outage) : "is up again",

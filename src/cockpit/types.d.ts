@@ -27,6 +27,7 @@ interface Check extends CheckName {
     state: string;
     word: string;
     predicate: string;
+    slow: boolean;
     text: string;
     reason: string;
     held: string;

@@ -8,6 +8,7 @@
 #include "display/chart.h"
 #include "display/history-text.h"
 #include "display/words.h"
+#include "model/reason.h"
 #include "problems/hints.h"
 #include "problems/of-alerts.h"
 #include "problems/of-checks.h"
@@ -64,6 +65,11 @@ static void append_worst_problem(GString *json, const CheckInfo *check, const Cl
         append_field(json, "fact", worst->fact);
 }
 
+static bool is_slow(const CheckInfo *check) {
+        return check_is(check, CHECK_DOWN) && outage_kind(check) == OUTAGE_DOWN &&
+               reasons_find(check->reasons, REASON_TOO_SLOW);
+}
+
 static void append_check(GString *json, const CheckInfo *check, const SummaryStyle *style,
                 const ClusterReading *reading) {
         const usec_t now = reading->at;
@@ -78,6 +84,8 @@ static void append_check(GString *json, const CheckInfo *check, const SummarySty
         append_field(json, "word", check_marked_word(check));
         append_field(json, "predicate",
                         check_is(check, CHECK_DOWN) ? outage_predicate(outage_kind(check)) : "");
+        append_name(json, "slow");
+        g_string_append(json, is_slow(check) ? "true" : "false");
         append_taken(json, "text", check_phrase(check, now));
         append_taken(json, "reason", check_reason(check, now));
         append_taken(json, "held", check_holds_phrase(check, now));

@@ -550,6 +550,7 @@ def test_warn_when_slow():
     world.http.delay = 0.1
     quctl("check", "edit", "till-slow", "--slower-than", "20ms", "--interval", "1s")
     page.go("checks/till-slow")
+    page.sees("till-slow is too slow", ".incident")
     page.click("Tell customers")
     page.until("return input('impact').value == 'minor'")
     page.sees("Degraded performance of till", "dialog")

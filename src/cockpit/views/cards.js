@@ -47,6 +47,10 @@ function titleOf(card, rows) {
     const subject = n === 1 ? sampleOf(card)[0].name : countText(n, "check");
     const [is, was] = n === 1 ? ["is", "was"] : ["are", "were"];
     const only = card.down === 1 && rows.find(row => row.name === subject);
+    if (card.down > 0 && rows.filter(row => row.slow).length === card.down)
+        return ["bad", `${subject} ${is} too slow`];
+    if (card.down > 1 && rows.filter(row => row.word === "has a problem").length === card.down)
+        return ["bad", `${card.down} servers have problems`];
     if (only && only.predicate)
         return ["bad", `${subject} ${only.predicate}`];
     if (card.down > 0)

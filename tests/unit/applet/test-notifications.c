@@ -245,6 +245,21 @@ static void test_incident(void) {
         AFTER(&w, SETTLE, "3 checks are up again");
 }
 
+static void test_incident_of_servers(void) {
+        for (unsigned n_servers = 1; n_servers <= 2; n_servers++) {
+                _world_ w;
+
+                begin_incident(&w, 2, 0);
+                for (unsigned i = 0; i < n_servers; i++) {
+                        check(&w, i)->reasons = object_list_new(&reason_type);
+                        g_ptr_array_add(check(&w, i)->reasons,
+                                        reason_copy(&(Reason){
+                                                        .kind = REASON_SERVER_FINDINGS, .votes = 1 }));
+                }
+                AFTER(&w, USEC_PER_MINUTE, n_servers == 2 ? "2 servers have problems" : "2 checks are down");
+        }
+}
+
 static void test_incident_returns_and_gets_worse(void) {
         _world_ w;
 
@@ -936,5 +951,6 @@ int main(int argc, char *argv[]) {
         g_test_add_func("/notifications/dependency-holds-for-an-hour", test_dependency_holds_for_an_hour);
         g_test_add_func("/notifications/server", test_server);
         g_test_add_func("/notifications/server-gets-worse", test_server_gets_worse);
+        g_test_add_func("/applet/notifications/incident-of-servers", test_incident_of_servers);
         return g_test_run();
 }
