@@ -190,6 +190,6 @@ static ExitStatus run_types(Context *context, const Arguments *arguments) {
 const Verb verb_alert_types = {
         .name = "alert types",
         .help = "List the types of alerts",
-        .more = "Run \"quctl alert add TYPE -h\" to list the options of a type. See quptime-presets(7).\n",
+        .more = "Run \"quctl alert add TYPE -h\" to list the options of a type. See quptime-channels(7).\n",
         .run = run_types,
 };

@@ -14,9 +14,9 @@
           .help = "Show only checks that contain this text" }, \
         { .name = "group", .value = "GROUP", \
           .choices = "attention down stale unstable up waiting disabled maintenance", \
-          .help = "Show only the checks of this group" }, \
+          .help = "Show only one group, such as attention, down or maintenance" }, \
         { .name = "sort", .value = "ORDER", .names = &check_order_table, .standard = "urgency", \
-          .help = "Choose the order of the checks" }, \
+          .help = "Sort by urgency, severity, name or response" }, \
         { .name = "offset", .type = FLAG_NUMBER, .value = "N", .help = "Skip the first N checks" }, \
         { .name = "limit", .type = FLAG_NUMBER, .value = "N", \
           .standard = G_STRINGIFY(STATUS_TERMINAL_ROWS) " on a terminal", \

@@ -82,7 +82,7 @@ static ExitStatus run_show(Context *context, const Arguments *arguments) {
 static const Flag show_flags[] = {
         { .name = "portable",
                         .type = FLAG_BOOL,
-                        .help = "Omit IDs, versions and nodes, as a start for Git" },
+                        .help = "Omit IDs, versions and nodes, so that you can keep the file in Git" },
         {},
 };
 

@@ -12,6 +12,10 @@
 #include "display/wrap.h"
 
 #define HELP_WIDTH 80
+#define PURPOSE "Control quptime, the clustered uptime monitor.\n"
+#define LAST_LINES                                                                                          \
+        "Run \"quctl COMMAND -h\" to list the options of a command.\n"                                      \
+        "See quptime(7) for an introduction and quctl(1) for details.\n"
 
 /* "-x, --name=VALUE" */
 static char *option_text(const Flag *flag) {
@@ -85,23 +89,38 @@ bool verbs_have_prefix(const char *prefix) {
         return false;
 }
 
+static void print_verb_line(const Verb *verb) {
+        g_autofree char *usage = g_strdup_printf("%s %s", verb->name, verb->args ?: "");
+
+        (void) printf("  %-28s  %s\n", g_strchomp(usage), verb->help);
+}
+
+/* The everyday commands are those before the second heading. */
+static void print_overview(void) {
+        const Verb *const *verb = verbs_all();
+
+        (void) printf("quctl [OPTION…] COMMAND …\n\n" PURPOSE "\n%s:\n", verb_heading(*verb));
+        do
+                print_verb_line(*verb++);
+        while (!verb_heading(*verb));
+        (void) printf("\nSetup and backups: init, join, edit, backup, restore\n"
+                      "Command families: check, alert, maintenance, page, note, node, config, cluster\n\n"
+                      "Run \"quctl check\" to list one family, or \"quctl help\" for all commands and\n"
+                      "the general options, such as --json and --host.\n" LAST_LINES);
+}
+
 static void verbs_print_help(const char *prefix) {
-        (void) printf("quctl [OPTION…] %s%sCOMMAND …\n\n"
-                      "Control quptime, the clustered uptime monitor.\n",
-                        prefix, *prefix ? " " : "");
+        (void) printf("quctl [OPTION…] %s%sCOMMAND …\n\n" PURPOSE, prefix, *prefix ? " " : "");
         (void) fputs(*prefix ? "\nCommands:\n"
                              : "To see only one family of commands, run \"quctl check\", or use alert,\n"
                                "maintenance, page, note, node or config in place of check.\n",
                         stdout);
         for (const Verb *const *verb = verbs_all(); *verb; verb++) {
-                g_autofree char *usage = NULL;
-
                 if (!verb_has_prefix(*verb, prefix))
                         continue;
                 if (!*prefix && verb_heading(*verb))
                         (void) printf("\n%s:\n", verb_heading(*verb));
-                usage = g_strdup_printf("%s %s", (*verb)->name, (*verb)->args ?: "");
-                (void) printf("  %-28s  %s\n", g_strchomp(usage), (*verb)->help);
+                print_verb_line(*verb);
         }
         if (*prefix && verb_has_prefix(&verb_check_add, prefix))
                 (void) printf("\n" SHORT_ADD_HELP);
@@ -109,9 +128,7 @@ static void verbs_print_help(const char *prefix) {
                 print_flags("Connection options (before the command; -H and -M anywhere)", connection_flags);
                 print_flags("General options", output_flags);
         }
-        (void) printf("\n"
-                      "Run \"quctl COMMAND -h\" to list the options of a command.\n"
-                      "See quptime(7) for an introduction and quctl(1) for details.\n");
+        (void) printf("\n" LAST_LINES);
 }
 
 /* prefix: "check add ". Returns "http, tcp, icmp". Caller frees. */
@@ -159,6 +176,7 @@ static ExitStatus wrong_verb(char *const *words) {
 
 ExitStatus verbs_help(Context *context, char *const *words) {
         g_autofree char *prefix = g_strjoinv(" ", (char **) words);
+        const bool wants_overview = !words[0] && context->verb != &verb_help && is_for_people(context);
         const Verb *verb;
         size_t n;
 
@@ -173,6 +191,8 @@ ExitStatus verbs_help(Context *context, char *const *words) {
         pager_open(context);
         if (verb)
                 verb_print_help(verb);
+        else if (wants_overview)
+                print_overview();
         else
                 verbs_print_help(prefix);
         return STATUS_DONE;

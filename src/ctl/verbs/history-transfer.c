@@ -40,6 +40,6 @@ static ExitStatus run_import(Context *context, const Arguments *arguments) {
 const Verb verb_history_import = {
         .name = "history import",
         .args = "FILE",
-        .help = "Fill in what the history lacks from an export",
+        .help = "Add missing history from an exported file",
         .run = run_import,
 };

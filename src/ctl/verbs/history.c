@@ -125,7 +125,7 @@ static const Flag history_flags[] = {
         HISTORY_FILTER_FLAGS(NULL),
         { .name = "unstable",
                         .type = FLAG_BOOL,
-                        .help = "List unstable periods also in a pipe and in JSON" },
+                        .help = "Include unstable periods (default: only on a terminal)" },
         {},
 };
 

@@ -347,7 +347,7 @@ static const Flag report_flags[] = {
         { .name = "bars",
                         .type = FLAG_TEXT,
                         .value = "days|hours",
-                        .help = "Add the bars of a status page to the JSON" },
+                        .help = "Add the figures of each day or hour to the JSON" },
         { .name = "send",
                         .type = FLAG_TEXT,
                         .value = "ALERT",
@@ -360,9 +360,10 @@ const Verb verb_report = {
         .args = "[CHECK]",
         .help = "Show the availability of the checks",
         .more = "AVAILABILITY is the share of the observed time in which a check was up.\n"
-                "OBSERVED is the share of the time with a verdict. Both are rounded down.\n"
+                "OBSERVED is the share of the time in which its state was known.\n"
+                "Both are rounded down.\n"
                 "Withdrawn outages count as not observed.\n"
-                "UNSTABLE is the time up in which the check failed some of its requests.",
+                "UNSTABLE is the time in which the check was up, but failed some of its requests.",
         .flags = report_flags,
         .run = run_report,
 };

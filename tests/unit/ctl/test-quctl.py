@@ -1393,8 +1393,9 @@ class Pager(Terminal):
             (["node", "list"], "Quorum"),
             (["trust", "list"], "FINGERPRINT"),
             (["--json=short", "status"], '"quorum"'),
-            (["help"], "Everyday commands:"),
-            (["--help"], "Everyday commands:"),
+            (["help"], "node rotate-key"),
+            (["--help"], "Command families:"),
+            (["--full", "--help"], "node rotate-key"),
             (["status", "-h"], "quctl status"),
         ):
             process, master = self.terminal(*args, pager=f"{self.pager} -x")
