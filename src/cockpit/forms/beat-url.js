@@ -54,15 +54,19 @@ async function describeServing(urls, onServed) {
     return [offer, notes, text => isServedHere ? text.replaceAll(`${origin}/`, `${serving.origin}/`) : text];
 }
 
-/** @param {Row} check @param {string} curlCommand */
-function cronLines(check, curlCommand) {
+/** @param {Row} check @param {string} urlFile @param {string} curlCommand */
+function jobLines(check, urlFile, curlCommand) {
+    const isPlain = /^[\w.-]{1,64}$/.test(check.name); // as in beat_path_for_job()
+    const path = `/etc/${isPlain ? check.name : check.id.replace(/[^\w-]/g, "_")}.url`;
     const { times, zone } = cronTimesOf(check);
     const start = times ? `${times} ` : "";
-    const wrapper = `${start}quptime-beat run --url-file FILE`;
+    const wrapper = `${start}quptime-beat run --url-file ${path}`;
     const title = times ? `For crontab -e${zone && `, on a host with the time zone ${zone}`}` : "For one program";
     return [
-        el("p", { class: "small dim" },
-            "Install quptime-beat on the job's host. Save these lines there, in a FILE that only its user can read."),
+        ...copyable("On the job's host, install the package quptime-beat, and paste this as root",
+            `(umask 077 && cat >${path}) <<'END'\n${urlFile}END\n`),
+        el("p", { class: "small dim" }, `If the job does not run as root, run "chown USER ${path}". ` +
+            "If the job already has a URL file, use its path instead."),
         ...copyable(title, `${wrapper} -- PROGRAM`),
         ...copyable("For a line with cd, && or |", `${wrapper} --shell 'LINE'`),
         ...copyable("With curl alone, which does not use a pin", `${start}your-job; ${curlCommand}`),
@@ -90,8 +94,7 @@ async function showPrinted(id, verb, { asRoot, isNewServer }) {
         const forServer = copyable("On the server, install the package quptime-beat, and paste this as root",
             named(printed.server_commands));
         const forJob = [
-            copyable("URL file", named(printed.url_file.trimEnd())),
-            cronLines(check, named(printed.terminal_command)),
+            jobLines(check, named(printed.url_file), named(printed.terminal_command)),
             !check.beat_source && // only the first beat shows what the check is for
                 el("details", {}, el("summary", {}, "For the disks and services of a server"), forServer),
         ];
@@ -100,7 +103,7 @@ async function showPrinted(id, verb, { asRoot, isNewServer }) {
 
     await describe();
     const purpose = isServer
-        ? "The server then reports its failed services and full disks."
+        ? "The server then reports its failed services and full disks. Containers are not watched by default."
         : "The job reports to one of these URLs after each run.";
     const { dialog } = openForm({
         title: isServer ? `Watch ${check.name}` : `The URL of ${check.name}`,
