@@ -112,7 +112,7 @@ static void append_sentences(GString *json, const Explanation *explanation, usec
                 g_strv_builder_add(builder, text);
         }
         FOREACH (const Withheld, withheld, explanation->withheld) {
-                g_autofree char *text = withheld_text(withheld, /* for_people= */ true);
+                g_autofree char *text = withheld_text(withheld, /* for_people= */ false);
 
                 g_strv_builder_add(builder, text);
         }
@@ -132,7 +132,7 @@ static void append_report(GString *json, const Explanation *explanation, const W
 char *why_summary_json(Context *context, const Explanation *explanation) {
         const usec_t now = daemon_time(context);
         const WhyStyle style = {
-                .now_realtime = now, .as_cells = true, .for_people = true, .is_brief = true
+                .now_realtime = now, .as_cells = true, .for_people = true, .is_brief = true, .is_json = true
         };
         g_autoptr(GPtrArray) lines = why_lines(explanation, &style);
         GString *json = g_string_new("{");

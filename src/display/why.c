@@ -19,6 +19,10 @@ typedef struct Page {
         GPtrArray *lines;
 } Page;
 
+static bool uses_subject_words(const Page *page) {
+        return page->style->for_people && !page->style->is_json;
+}
+
 static bool is_narrow(const Page *page) {
         return page->style->width > 0 && page->style->width < WIDE_LEAST;
 }
@@ -272,7 +276,7 @@ static void add_head(Page *page) {
         FOREACH (const HoldInfo, hold, e->holds)
                 add_hold(page, hold);
         FOREACH (const Withheld, withheld, e->withheld) {
-                g_autofree char *text = withheld_text(withheld, page->style->for_people);
+                g_autofree char *text = withheld_text(withheld, uses_subject_words(page));
 
                 line_add(add_label(page, "held"), COLOR_NOTICE, text);
         }
@@ -491,7 +495,7 @@ static void add_telling(const Page *page, Table *table, const DeliveryReport *te
 
         if (!is_narrow(page))
                 add_count(table, telling->number);
-        table_add(table, event_word(telling->event, page->style->for_people));
+        table_add(table, event_word(telling->event, uses_subject_words(page)));
         table_add(table, telling->alert);
         table_add(table, telling->recipient);
         table_add_color(table, result, result_color(telling));

@@ -15,6 +15,7 @@ typedef struct WhyStyle {
         bool for_people;   /* in the words of display/words.h */
         bool is_brief;     /* without the ID, the term, the rule and the rounds */
         bool omits_report; /* the caller shows why_add_report() itself */
+        bool is_json;      /* events keep the names that scripts know */
         const struct Card *card; /* the incident of the check; may be NULL */
         /* Appends more lines below the head; may be NULL. */
         void (*add_more)(GPtrArray *lines, unsigned width, void *userdata);

@@ -98,7 +98,7 @@ function facts(page, why, card) {
     const hasRunbook = explanation.description && !card?.runbooks.includes(explanation.description);
     return el("dl", {},
         whoWasTold(page),
-        entry("Escalation", why.escalation),
+        entry("Escalation", why.escalation.map(line => line.replace(/^REMINDER to /, "STILL DOWN to "))),
         entry("On hold", isHeld ? [[check.held, ...reasons].join(": ")] : []),
         entry("When slow", second ? [el("a", { href: addressOfCheck(second.id) }, second.name)] : []),
         entry("Runbook", hasRunbook ? [withLinks(explanation.description)] : []));
