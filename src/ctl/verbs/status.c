@@ -269,7 +269,7 @@ static const Flag status_flags[] = {
         CHECK_TAG_FLAGS,
         { .name = "summary",
                         .type = FLAG_BOOL,
-                        .help = "Print what a terminal gets, also into a pipe or as JSON" },
+                        .help = "Show the short summary, even in a pipe or as JSON" },
         { .name = "bars", .type = FLAG_BOOL, .help = "Add 90 days of history to the JSON of --summary" },
         STATUS_QUERY_FLAGS,
         {},
