@@ -1,6 +1,8 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 """The README's set-up can be left alone, with its default times. The fourth host is both web1 and vault."""
 
+import yaml
+
 from hosts import NAMES, Hosts, bed, booted, main, wait_for
 from page import Page
 from walk import BACKUP, HOST_CHECKS, follow_the_readme
@@ -67,9 +69,12 @@ def restore(hosts: Hosts) -> None:
     hosts.run(recovery.take("Verify the alerts"))
 
 
-def entries(node: bed.Node) -> str:
-    """The checks, alerts and pages, with their secrets."""
-    return node.sh("sed -n '/^checks:/,$p' /etc/quptime/cluster.yaml")
+def entries(node: bed.Node) -> list[object]:
+    """With their secrets."""
+    configuration = yaml.safe_load(node.sh("cat /etc/quptime/cluster.yaml"))
+    for page in configuration["pages"]:
+        page.pop("origin", None)  # a restore adds it, so that the feed keeps its IDs
+    return [configuration[key] for key in ("checks", "alerts", "pages", "beat_key")]
 
 
 def test_the_set_up_can_be_left_alone() -> None:
@@ -82,11 +87,12 @@ def test_the_set_up_can_be_left_alone() -> None:
         assert_disks_are_watched(hosts)
         assert_a_failed_copy_is_mailed(hosts, server)
 
+        hosts.alpha.sh(DAILY_JOB)  # the previous backup was made while its own check was down
         before = entries(hosts.alpha)
         lose_all_nodes(hosts)
         hosts.smtp.mails.clear()
         restore(hosts)
-        assert "first password" in before and entries(hosts.charlie) == before
+        assert "first password" in str(before) and entries(hosts.charlie) == before, before
         assert "/ is over 90 % full" in hosts.alpha.sh("quctl history bravo-host")
         assert "example.com status" in server.sh("curl -fsS http://alpha.example.com:9902/public/")
         for check in "website", "backup", *HOST_CHECKS:
@@ -95,7 +101,7 @@ def test_the_set_up_can_be_left_alone() -> None:
 
         server.sh(FULL_DISK)  # it still has the URLs and the pin of the lost cluster
         hosts.alpha.quctl("check", "edit", "backup", "--every", "1m", "--grace", "1s")  # instead of waiting a day
-        wait_for_mail(hosts, "DOWN", "backup", "no beat")
+        wait_for_mail(hosts, "DOWN", "backup", "has not reported")
         wait_for_mail(hosts, "DOWN", "web1", "/mnt is over 90 % full")
 
 
