@@ -52,6 +52,15 @@ function show(turn, content) {
     }
 }
 
+/** @param {View} view @param {Cluster} cluster @param {string} id */
+async function viewOrError(view, cluster, id) {
+    try {
+        return await view(cluster, id);
+    } catch (error) {
+        return emptyState("This cannot be shown", /** @type {Error} */ (error).message);
+    }
+}
+
 async function draw() {
     const turn = ++lastStarted;
     const reading = currentReading();
@@ -66,11 +75,12 @@ async function draw() {
     const tab = TABS.find(candidate => candidate.name === (ALIASES[name] ?? name)) ?? TABS[0];
     document.body.classList.toggle("in-doubt", !reading.cluster.hasQuorum);
     update(byId("header"), header(reading.cluster.overview, TABS, tab.name));
-    try {
-        show(turn, await tab.view(reading.cluster, id));
-    } catch (error) {
-        show(turn, emptyState("This cannot be shown", /** @type {Error} */ (error).message));
-    }
+
+    // If the address changes meanwhile, the view may mix both, such as the rows of page 1 with the numbers of page 2.
+    const address = cockpit.location.href;
+    const content = await viewOrError(tab.view, reading.cluster, id);
+    if (cockpit.location.href === address)
+        show(turn, content);
 }
 
 /** A view that only changes its options keeps the focus. */

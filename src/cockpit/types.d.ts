@@ -222,7 +222,13 @@ interface ProcessError {
 
 declare const cockpit: {
     hidden: boolean;
-    location: { path: string[], options: Row, go(path: string[]): void, replace(path: string[], options?: Row): void };
+    location: {
+        href: string;
+        path: string[];
+        options: Row;
+        go(path: string[]): void;
+        replace(path: string[], options?: Row): void;
+    };
     transport: { control(command: string, options: object): void };
     jump(address: string): void;
     addEventListener(event: "locationchanged" | "visibilitychange", handler: () => void): void;

@@ -605,6 +605,24 @@ def test_a_copy_asks_for_its_secrets():
     page.sees("shop", ".checks")
 
 
+def turn_the_page_during_a_search(page):
+    """Returns the first row that appears together with the numbers of the second page."""
+    page.run("""const view = document.querySelector("main");
+        window.firstRow = null;
+        new MutationObserver((_, observer) => {
+            if (view.innerText.includes("51–100 of 120")) {
+                window.firstRow = view.querySelector(".check a").innerText;
+                observer.disconnect();
+            }
+        }).observe(view, { subtree: true, childList: true, characterData: true });
+
+        const next = [...view.querySelectorAll("button")].find(button => button.innerText == "Next");
+        next.focus();
+        window.addEventListener("hashchange", () => next.click(), { once: true });
+        window.location.hash += "&search=job";""")
+    return page.until("return window.firstRow")
+
+
 def test_the_page_reads_only_the_rows_that_it_shows():
     def names():
         return page.run("return [...document.querySelectorAll('.check a')].map(link => link.innerText)")
@@ -618,8 +636,7 @@ def test_the_page_reads_only_the_rows_that_it_shows():
     page.sees("1–50 of 120")
     assert names() == [f"job-{n}" for n in range(50)]
     page.activate("Select job-0")
-    page.click("Next")
-    page.sees("51–100 of 120")
+    assert turn_the_page_during_a_search(page) == "job-50"
     page.sees("1 selected")
     assert "job-99" in "".join(page.received) and "job-100" not in "".join(page.received)
 

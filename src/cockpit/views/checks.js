@@ -63,9 +63,9 @@ const lastDrawn = { address: "", ids: [] };
  * A row that has left the page is read by its ID. If one of those checks is gone, their rows give way.
  * @param {Cluster} cluster
  * @param {Check[]} wanted
+ * @param {string} address from before the rows were read
  */
-async function keepStill(cluster, wanted) {
-    const address = JSON.stringify(cockpit.location.options);
+async function keepStill(cluster, wanted, address) {
     const isInUse = document.querySelector(".checks:hover, .checks :focus-visible") && address === lastDrawn.address;
     const ids = isInUse ? lastDrawn.ids : [];
     const missing = ids.filter(id => !wanted.some(check => check.id === id));
@@ -180,6 +180,7 @@ function readPage(cluster) {
 
 /** @param {Cluster} cluster */
 export async function checksView(cluster) {
+    const address = cockpit.location.href;
     const linked = option("incident") ? [option("incident")] : [];
     const [summary, { cards, total }] = await Promise.all([readPage(cluster), readCards(linked)]);
     const lastPage = Math.max(Math.ceil(summary.counts.total / PAGE_SIZE) - 1, 0);
@@ -187,7 +188,8 @@ export async function checksView(cluster) {
     if (isPastTheEnd)
         setOptions({ page: String(lastPage + 1) });
 
-    const [shown, selected] = await Promise.all([keepStill(cluster, summary.checks), readSelected(cluster, summary)]);
+    const [shown, selected] =
+        await Promise.all([keepStill(cluster, summary.checks, address), readSelected(cluster, summary)]);
     return [
         await incidentCards(cluster, cards, total),
         otherProblems(cluster, shown, cards),
