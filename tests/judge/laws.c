@@ -271,8 +271,6 @@ static int lead_of_mails(const Trial *trial) {
 
                 if (next >= G_N_ELEMENTS(trial->outputs->moments) || !moments[next].is_read)
                         continue;
-                if (line->verb == DOWN && !begins_with_its_duration(trial, line))
-                        continue;
                 if (says_down(line) && first_span(line, &span))
                         most = MAX(most, span.duration.down - moments[next].history.down);
         }

@@ -213,6 +213,9 @@ bool first_span(const Line *line, Span *ret) {
                 /* A check's own gap can precede the time down that it shares with others. */
                 if (line->verb == DOWN && g_str_has_suffix(before, "not observed for "))
                         continue;
+                /* The DOWN of a relapse says how long its RECOVERED will wait. */
+                if (line->verb == DOWN && g_str_has_suffix(before, "once it has been up for "))
+                        continue;
                 *ret = *span;
                 return true;
         }
