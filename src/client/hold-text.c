@@ -80,7 +80,9 @@ char *hold_phrase(const HoldInfo *hold, usec_t now_realtime) {
                 return text_is_set(hold->name) ? g_strconcat("DOWN due in ", span, NULL)
                                                : hold_text(hold, now_realtime);
         case HOLD_ESCALATING:
-                return g_strdup_printf("DOWN to %s due in %s", hold->name ?: "", span);
+                /* The daemon gives a reason only for a further failure, if the alert has its DOWN. */
+                return g_strdup_printf("%s to %s due in %s",
+                                text_is_set(hold->reason) ? "STILL DOWN" : "DOWN", hold->name ?: "", span);
         default:
                 return hold_text(hold, now_realtime);
         }

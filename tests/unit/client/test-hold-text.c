@@ -37,10 +37,14 @@ static void test_waiting(void) {
 static void test_phrases_name_the_message(void) {
         const HoldInfo first = { HOLD_WAITING, "ops", NOON + 44 * USEC_PER_SEC };
         const HoldInfo later = { HOLD_ESCALATING, "sms", NOON + 9 * USEC_PER_MINUTE };
+        const HoldInfo further = { HOLD_ESCALATING, "ops", NOON + USEC_PER_MINUTE,
+                .reason = "further failure" };
         g_autofree char *first_text = hold_phrase(&first, NOON), *later_text = hold_phrase(&later, NOON);
+        g_autofree char *further_text = hold_phrase(&further, NOON);
 
         g_assert_cmpstr(first_text, ==, "DOWN due in 44s");
         g_assert_cmpstr(later_text, ==, "DOWN to sms due in 9m");
+        g_assert_cmpstr(further_text, ==, "STILL DOWN to ops due in 1m");
 }
 
 static void test_durations(void) {
