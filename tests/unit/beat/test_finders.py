@@ -108,13 +108,14 @@ class Engine(socketserver.UnixStreamServer):
         host.callback(self.shutdown)
 
     def put(self, name, status="running", *, health=None, error="", restarts=0, policy="always", tries=0, version=0,
-            remove=False, labels=None, started=0, passed=0):
+            remove=False, labels=None, started=0, passed=0, code=137, finished="2026-01-01T01:00:00Z"):
         log = [{"Start": f"2026-01-01T00:{passed:02}:01Z", "ExitCode": 0, "Output": "{\n"},
                {"Start": f"2026-01-01T00:{started:02}:02Z", "ExitCode": 1, "Output": ""}]
         self.containers[name] = {
             "Id": hashlib.sha256(f"{name}{version}".encode()).hexdigest(),
             "Args": ['"},"State":{"Status":"created"', "C:\\", "", '\\"', ":"],
-            "State": {"Status": status, "ExitCode": 137, "Error": error, "StartedAt": f"2026-01-01T00:{started:02}:00Z",
+            "State": {"Status": status, "ExitCode": code, "Error": error,
+                      "StartedAt": f"2026-01-01T00:{started:02}:00Z", "FinishedAt": finished,
                       **({"Health": {"Status": health, "Log": log}} if health else {})},
             "Name": f"/{name}", "RestartCount": restarts, "Mounts": [{"Name": "data"}], "Config": {"Labels": labels},
             "HostConfig": {"RestartPolicy": {"Name": policy, "MaximumRetryCount": tries}, "AutoRemove": remove}}
@@ -158,6 +159,20 @@ def troubles_of_containers(server):
     engine.put("sick", health="healthy", version=1)
     engine.put("loop", restarts=9)
     assert [engine.look() for _ in range(9)] == [["loop keeps restarting"]] * 8 + [[]]
+
+
+def containers_that_a_reboot_has_left_off(server):
+    """Podman 5.4 shows them as "Exited (0)", with the end of their previous run, if they had one."""
+    engine = Engine(server)
+    never, earlier = "0001-01-01T00:00:00Z", "2025-12-31T23:59:59.99Z"
+    engine.put("first-run", "exited", code=0, finished=never)
+    engine.put("second-run", "exited", code=0, finished=earlier, policy="unless-stopped")
+    engine.put("stopped", "exited", code=0)
+    engine.put("paused", "paused", code=0, finished=never)
+    engine.put("no-policy", "exited", code=0, finished=never, policy="no")
+    engine.put("quick-job", "exited", code=0, finished=earlier, policy="on-failure")
+    engine.put("stopped-crash-loop", "exited", code=1, finished=earlier)
+    assert [engine.look() for _ in range(3)] == [[], [], ["first-run did not start", "second-run did not start"]]
 
 
 def restarts_by_another_program(server):
@@ -210,7 +225,7 @@ def deployments_cause_nothing(server):
 CASES = (each_line_is_a_finding, a_bad_finder_hides_no_other, the_raid_finder_of_the_manual, troubles_of_containers,
          a_reboot_is_no_recovery, the_advice_replaces_a_broken_link, deployments_cause_nothing,
          colours_and_a_byte_order_mark, the_advice_skips_each_finding, restarts_by_another_program,
-         old_lines_hide_no_new_one)
+         old_lines_hide_no_new_one, containers_that_a_reboot_has_left_off)
 
 if __name__ == "__main__":
     harness.main({f"test_{case.__name__}_{shell}": functools.partial(with_server, case, shell)
