@@ -76,7 +76,9 @@ static char *total_text(const DigestTotal *total, DigestClass counts_as) {
 }
 
 static void add_totals(GString *body, const Digest *digest) {
+        g_autofree char *in_all = counted(digest->n_incidents, "incident");
         const char *separator = "";
+        uint64_t sum = 0;
 
         if (digest_is_empty(digest))
                 g_string_append(body, "no check was observed.");
@@ -87,7 +89,10 @@ static void add_totals(GString *body, const Digest *digest) {
                         continue;
                 g_string_append_printf(body, "%s%s.", separator, total);
                 separator = "\n";
+                sum += digest->totals[counts_as].n_incidents;
         }
+        if (sum > digest->n_incidents) /* the lines would seem to contradict the subject */
+                g_string_append_printf(body, "\nSome failed together, which makes %s in all.", in_all);
 }
 
 /* For the subject: "3 incidents, 99.950% available" */

@@ -86,6 +86,19 @@ static void test_beats_are_counted_apart(void) {
                               "  from 2026-05-11 00:00, no DOWN was sent: 502 • forged");
 }
 
+static void test_shared_incident_is_explained(void) {
+        _cleanup_(digest_freep) Digest *digest = week();
+        g_autofree char *text = NULL;
+
+        add_check(digest, (Sample){ "blog", .down = 300 });
+        add_check(digest, (Sample){ "web1", .down = 300, .counts_as = DIGEST_SERVER });
+        digest_finish(digest);
+        text = text_of(digest, REPORT_TEXT_MAX_BYTES, /* hides_reasons= */ false);
+        g_assert_true(g_str_has_prefix(text, "1 incident,"));
+        g_assert_nonnull(strstr(text,
+                        "1 server had 1 incident.\nSome failed together, which makes 1 incident in all.\n"));
+}
+
 static void test_each_check_is_named_once(void) {
         _cleanup_(digest_freep) Digest *digest = week();
 
@@ -165,6 +178,7 @@ static void test_many_checks_stay_short(void) {
 int main(int argc, char **argv) {
         g_test_init(&argc, &argv, NULL);
         g_test_add_func("/reports/digest/beats-are-counted-apart", test_beats_are_counted_apart);
+        g_test_add_func("/reports/digest/shared-incident-is-explained", test_shared_incident_is_explained);
         g_test_add_func("/reports/digest/each-check-is-named-once", test_each_check_is_named_once);
         g_test_add_func("/reports/digest/removed-checks", test_removed_checks);
         g_test_add_func("/reports/digest/unobserved-time-is-not-up", test_unobserved_time_is_not_up);
