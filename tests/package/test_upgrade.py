@@ -20,6 +20,7 @@ from page import Page
 PACKAGES = ("quptime", "quptime-http")
 NOTE = "We are working on it."
 FINDING = "/mnt is over 90 % full"
+CHIEF_DELAY = 30
 ENCRYPTED = "Beats are encrypted."
 UPGRADE = Page("docs/operations.md", "package test").take("Upgrade")[0].text
 BROWSER = urllib.request.build_opener(urllib.request.ProxyHandler({}))
@@ -91,8 +92,12 @@ def report(node, since, until):
 
 def events(smtp):
     """The start of each subject. A relay that is busy for minutes also causes messages about its alert."""
-    return [" ".join(subject.split()[:2]) for subject in smtp.subjects()
+    return [re.match(r"[A-Z ]+ \w+", subject)[0] for subject in smtp.subjects()
             if not subject.startswith(("ALERT ", "REPORT "))]
+
+
+def mail_to_port(port):
+    return [port if word == "25" else word for word in MAIL]
 
 
 def is_marked(check):
@@ -106,21 +111,21 @@ def upgrade_by_the_manual(host, commands=UPGRADE):
 
 
 class Server:
-    """The server app, with the script and the timer of the last release."""
+    """A host with the script and the timer of the last release."""
 
-    def __init__(self, host, node):
-        self.host, self.node = host, node
+    def __init__(self, name, host, node, percent):
+        self.name, self.host, self.node, self.percent = name, host, node, percent
         install(host, LAST_RELEASE, ["quptime-beat"])
-        host.run("sh", "-s", input=node.quctl("check", "add", "beat", "app", "--for-server", "--tags", "shop").stdout)
+        host.run("sh", "-s", input=node.quctl("check", "add", "beat", name, "--for-server", "--tags", "shop").stdout)
 
     def turn(self, word):
-        fill = "mount -t tmpfs -o size=64k none /mnt; head -c 60k /dev/zero >/mnt/file"
+        fill = f"mount -t tmpfs -o size=400k none /mnt; head -c {4 * self.percent}k /dev/zero >/mnt/file"
         self.host.sh(fill if word == "DOWN" else "umount /mnt")
 
     def report_to_each_node(self):
         said = self.host.sh("quptime-beat host --test")
         assert said.count(": OK") == 3 and FINDING in said, said
-        assert FINDING in self.node.check_state("app")["detail"]
+        assert FINDING in self.node.check_state(self.name)["detail"]
         return said
 
     def upgrade(self):
@@ -130,13 +135,16 @@ class Server:
 
 
 class Shop:
-    """A cluster of the last release with five websites, a flaky one, a server, two jobs, a page and two alerts."""
+    """A cluster of the last release with five websites, a flaky one, two servers, two jobs and a page.
+
+    The alert ops is the first level. The alert chief is the second level of the servers."""
 
     def __init__(self, bed):
         self.bed = bed
         self.smtp = harness.SmtpReceiver(WORLD, 25, bed.world).start()
         self.busy_smtp = harness.SmtpReceiver(WORLD, 26, bed.world).start()
         self.busy_smtp.mode = "busy"
+        self.chief_smtp = harness.SmtpReceiver(WORLD, 27, bed.world).start()
         self.targets = {f"web{i}": harness.HttpTarget(WORLD, 8080 + i, bed.world).start() for i in range(5)}
         self.flaky = harness.HttpTarget(WORLD, 8090, bed.world).start()
         self.beats = {}
@@ -156,27 +164,42 @@ class Shop:
             added = self.master.quctl("--quiet", "check", "add", "beat", name, "--every", every, "--grace", "10s",
                                       "--tags", "shop", "--new-token")
             self.beats[name] = f"beat/{name}/{added.stdout.strip()}"
-        self.server = Server(server_host, self.master)
+        self.first, self.last = (node for node in bed.nodes if node is not self.master)
+        self.servers = {"app": Server("app", server_host, self.master, percent=94),
+                        "full": Server("full", self.last, self.master, percent=100)}
         self.master.quctl("page", "add", "public", "--tags", "shop")
 
     def add_alerts(self):
         """After the first results, which would cause UP."""
         send_beat(self.bed.nodes, self.beats["backup"])
-        for name in (*self.targets, "flaky", "app", *self.beats):
+        for name in (*self.targets, "flaky", *self.servers, *self.beats):
             self.bed.all_see(name, "up")
         self.master.quctl("alert", "add", "smtp", "ops", *MAIL, "--default")
-        self.master.quctl("alert", "add", "smtp", "busy", *("26" if word == "25" else word for word in MAIL))
+        self.master.quctl("alert", "add", "smtp", "busy", *mail_to_port("26"))
+        self.master.quctl("alert", "add", "smtp", "chief", *mail_to_port("27"), "--after", f"{CHIEF_DELAY}s")
+        for name in self.servers:
+            self.master.quctl("check", "edit", name, "--alerts", "chief")
         self.master.quctl("check", "edit", "web0", "--alerts", "busy")
 
     def turn(self, name, word):
         if name in self.beats:
             send_beat(self.bed.nodes, self.beats[name] + ("/fail" if word == "DOWN" else ""))
-        elif name == "app":
-            self.server.turn(word)
+        elif name in self.servers:
+            self.servers[name].turn(word)
         else:
             self.targets[name].status = 500 if word == "DOWN" else 200
-        self.expected.append(f"{word} {name}")
-        self.wait_for_mail(f"{word} {name}")
+        self.expect(f"{word} {name}")
+
+    def expect(self, event):
+        self.expected.append(event)
+        self.wait_for_mail(event)
+
+    def assert_acknowledged(self):
+        for node in self.bed.nodes:
+            for name in self.servers:
+                holds = node.check_state(name)["holds"]
+                assert "acknowledged" in [hold["kind"] for hold in holds], holds
+        assert not self.chief_smtp.mails, self.chief_smtp.subjects()
 
     def wait_for_mail(self, event, seconds=180):
         def has_arrived():
@@ -210,14 +233,16 @@ class Shop:
 def test_upgrade_during_an_outage():
     with booted("bookworm", 4, build("bookworm", LAST_RELEASE), build("bookworm", NEW)) as bed:
         shop = Shop(bed)
-        master = shop.master
-        first, last = (node for node in bed.nodes if node is not master)
+        master, first, last = shop.master, shop.first, shop.last
         with job([master, first, last], shop.beats["sync"]) as requests:
             shop.add_alerts()
             begin = int(time.time()) + 1
             shop.turn("web0", "DOWN")
             shop.turn("backup", "DOWN")
-            shop.turn("app", "DOWN")
+            for name in shop.servers:
+                shop.turn(name, "DOWN")
+                master.quctl("ack", name)
+                shop.expect(f"ACKNOWLEDGED {name}")
             shop.flaky.is_flaky = True
             wait_for("the pending DOWN", lambda: shop.busy_smtp.attempts, 60)
             shop.wait_for_mail("UNSTABLE flaky")
@@ -231,17 +256,29 @@ def test_upgrade_during_an_outage():
 
             master.quctl("backup", "/root/quptime.backup")
             for node, failing in ((first, "web1"), (master, "web2"), (last, "web3")):
+                if node is last:  # otherwise its new finding could share a mail with the DOWN
+                    last.systemctl("disable", "--now", "quptime-beat.timer")
                 shop.upgrade(node, failing)
                 shop.all_pages_have(old_ids)
                 shop.all_have_the_mark()
-                shop.server.report_to_each_node()
-            shop.server.upgrade()
+                shop.servers["app"].report_to_each_node()
+                shop.assert_acknowledged()
+            last.systemctl("enable", "--now", "quptime-beat.timer")
+            shop.servers["app"].upgrade()
+            # The last release could not tell 100 % from 91 %, so this is news. Only the first level gets it.
+            shop.expect("STILL DOWN full")
+            assert any("/mnt is full" in mail.text for mail in shop.smtp.mails)
+            time.sleep(CHIEF_DELAY + 45)  # an escalation would arrive 30 s after the delay
+            shop.assert_acknowledged()
+            master.quctl("unack", "app")
+            shop.expect("STILL DOWN app")
+            wait_for("the escalation", lambda: shop.chief_smtp.mails, 180)
 
             assert "STABLE flaky" not in events(shop.smtp)
             shop.flaky.is_flaky = False
             shop.busy_smtp.mode = "accept"
             wait_for("the DOWN from before the upgrade", lambda: shop.busy_smtp.mails, 300)
-            failed = ("web0", "web1", "web2", "web3", "backup", "app")
+            failed = ("web0", "web1", "web2", "web3", "backup", *shop.servers)
             for name in failed:
                 shop.turn(name, "RECOVERED")
             shop.wait_for_mail("STABLE flaky", 300)
@@ -261,7 +298,8 @@ def test_upgrade_during_an_outage():
         assert [event for event in events(shop.smtp) if "flaky" not in event] == shop.expected
         assert [event for event in events(shop.smtp) if "flaky" in event] == ["UNSTABLE flaky", "STABLE flaky"]
         assert events(shop.busy_smtp) == ["DOWN web0", "RECOVERED web0"]
-        assert rows.keys() == {*shop.targets, "flaky", "app", *shop.beats}
+        assert events(shop.chief_smtp) == ["DOWN app", "RECOVERED app"]
+        assert rows.keys() == {*shop.targets, "flaky", *shop.servers, *shop.beats}
         for name, row in rows.items():
             assert (row["incidents"], row["down"] > 0, row["blind"]) == (name in failed, name in failed, 0), row
             assert (row["unstable"] > 0) == (name == "flaky"), row
