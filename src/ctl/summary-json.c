@@ -65,7 +65,11 @@ static void append_worst_problem(GString *json, const CheckInfo *check, const Cl
         append_field(json, "fact", worst->fact);
 }
 
+/* A site that is slow for one node, and broken for the others, is down. */
 static bool is_slow(const CheckInfo *check) {
+        FOREACH (const Reason, reason, check->reasons)
+                if (!reason->abstains && reason->kind != REASON_TOO_SLOW)
+                        return false;
         return check_is(check, CHECK_DOWN) && outage_kind(check) == OUTAGE_DOWN &&
                reasons_find(check->reasons, REASON_TOO_SLOW);
 }

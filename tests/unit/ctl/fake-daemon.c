@@ -31,7 +31,7 @@
 #define RANGE                                                                                               \
         "{\"from\":\"" SEEN "\",\"to\":\"" SEEN "\",\"until\":\"9000-01-01T00:00:00Z\",\"complete\":true}"
 
-static char *opt_socket, *opt_bus, *opt_log, *opt_hint, *opt_via, *opt_time, *opt_cause;
+static char *opt_socket, *opt_bus, *opt_log, *opt_hint, *opt_via, *opt_time, *opt_cause, *opt_reasons;
 static char **opt_fail, **opt_stall, *opt_die, *opt_wrong;
 static gboolean opt_chatter, opt_no_quorum, opt_uninitialized, opt_given_secret, opt_evil, opt_stale,
                 opt_held, opt_disabled;
@@ -57,6 +57,7 @@ static const GOptionEntry entries[] = {
         { "via", 0, 0, G_OPTION_ARG_STRING, &opt_via, "", "NODE-ID" },
         { "time", 0, 0, G_OPTION_ARG_STRING, &opt_time, "the cluster's clock", "TIME" },
         { "cause", 0, 0, G_OPTION_ARG_STRING, &opt_cause, "of the first vote, and of an incident", "TEXT" },
+        { "reasons", 0, 0, G_OPTION_ARG_STRING, &opt_reasons, "of the checks that are down", "JSON" },
         { "checks", 0, 0, G_OPTION_ARG_INT, &opt_checks, "how many", "N" },
         {},
 };
@@ -203,6 +204,8 @@ static void append_check(GString *json, unsigned i) {
                            : evil("dial timeout", "503 \xc2\x9b"
                                                   "2J\xe2\x80\xae"),
                         stale);
+        if (opt_reasons && !up)
+                g_string_append_printf(json, ",\"reasons\":%s", opt_reasons);
         if (opt_held && !up)
                 g_string_append(json, ",\"holds\":[{\"kind\":\"acknowledged\"},{\"kind\":\"behind\"}]");
         g_string_append(json, up ? ",\"alerts\":[{\"name\":\"oncall\",\"default\":false},"

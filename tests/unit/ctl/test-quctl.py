@@ -178,6 +178,16 @@ Not healthy: 1 node is not live, 1 check is down, 1 alert is failing.
         text = self.out("status", "--summary", "--search=db2", "--offset=11", status=6)
         self.assertIn("Use an --offset below 11.", text)
 
+    def is_called_slow(self, other_reason):
+        self.daemon("--reasons=" + json.dumps([{"kind": "too-slow"}, other_reason]))
+        return '"slow":true' in self.out("status", "--summary", "--json=short", status=6)
+
+    def test_a_check_is_slow_although_a_node_abstains(self):
+        self.assertTrue(self.is_called_slow({"kind": "no-route", "abstains": True}))
+
+    def test_a_check_with_another_failure_is_not_slow(self):
+        self.assertFalse(self.is_called_slow({"kind": "connection-refused"}))
+
     def test_no_legend_and_quiet(self):
         self.daemon()
         text = self.out("status", "--no-legend", status=6)
