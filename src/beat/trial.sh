@@ -67,7 +67,7 @@ send_to_each() ( # SUFFIX [CURL_OPTION...]
                 warn "All present nodes answer. To drop the others, save the lines of \"quctl check urls NAME\" as $beat_url_file."
                 exit 0
         fi
-        warn 'Each node must run quptime-http-public.socket, and be reachable. See quptime-jobs(7).' \
+        warn 'Each node must run quptime-http-public.socket, and be reachable. See quptime-servers(7).' \
                 'If the nodes have changed, save the new lines of "quctl check urls NAME".'
         exit 1
 )
