@@ -74,7 +74,7 @@
     <!-- JsonComparisons: The entries of Json that are comparisons, such as "load != 5". To edit them, set json. -->
     <property name="JsonComparisons" type="as" access="read"/>
 
-    <!-- Conditions: Further expectations, such as "body !contains Error". See quptime-checks(7). -->
+    <!-- Conditions: Further expectations, such as "body !contains Error". See quptime-probes(7). -->
     <property name="Conditions" type="as" access="read"/>
 
     <!-- Follow: Whether an HTTP check follows redirects: "on" or "off". -->

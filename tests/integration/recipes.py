@@ -1,6 +1,6 @@
 #!/usr/bin/python3
 # SPDX-License-Identifier: LGPL-2.1-or-later
-"""Runs the recipes for databases and gRPC of docs/checks.md against real servers, through the real runner.
+"""Runs the recipes for databases and gRPC of docs/plugins.md against real servers, through the real runner.
 
 No other test needs these servers, so this is no part of tools/test. Run it as root after changing a recipe:
 
@@ -27,7 +27,7 @@ import harness
 import test_runner
 from harness import wait_for
 
-MANUAL = (pathlib.Path(__file__).resolve().parents[2] / "docs/checks.md").read_text()
+MANUAL = (pathlib.Path(__file__).resolve().parents[2] / "docs/plugins.md").read_text()
 CREDENTIALS = pathlib.Path("/run/credentials/quptime-runner@checks.service")
 OWN_PROGRAMS = pathlib.Path("/usr/local/lib/quptime-plugins")
 PASSWORD = "right-horse-battery"

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
-"""The commands of the pages on maintenance, the history and status pages. They need a daemon, but no booted host."""
+"""The commands of the pages on maintenance, outages, history, reports and status pages. They need no booted host."""
 
 import json
 import shlex
@@ -9,10 +9,11 @@ from page import ROOT, Page
 
 
 def test_maintenance():
-    with harness.Cluster(1, timing="confirm-delay=100ms") as cluster, Page("docs/maintenance.md") as page:
-        def run(section):
+    with harness.Cluster(1, timing="confirm-delay=100ms") as cluster, Page("docs/outages.md") as outages:
+        def run(page, section):
             return "".join(node.quctl(*shlex.split(line)[1:]).stdout
-                           for block in page.take(section) for line in block.text.replace("2026-11-17 14:09", start).splitlines())
+                           for block in page.take(section)
+                           for line in block.text.replace("2026-11-17 14:09", start).splitlines())
 
         def ended_outage():
             rows = json.loads(node.quctl("history", "website", "--json").stdout)
@@ -27,30 +28,36 @@ def test_maintenance():
         node.quctl(*shlex.split(Page("README.md").take("Publish a status page")[0].text.splitlines()[-1])[1:])
         cluster.all_see("website", "down")
 
-        planned = run("Planned work")
-        assert "planned maintenance move from " in planned and "updated maintenance move from " in planned
-        assert run("Recurring windows").count(" 04:00:00 CE") == 3
-        assert "updated alert ops" in run("Reminders")
-        assert "acknowledged website" in run("Acknowledge an outage")
-        assert "updated check website" in run("Dependencies")
+        with Page("docs/maintenance.md") as page:
+            planned = run(page, "Planned work")
+            assert "planned maintenance move from " in planned and "updated maintenance move from " in planned
+            assert run(page, "Recurring windows").count(" 04:00:00 CE") == 3
+
+        notifications = Page("docs/notifications.md")  # test_setup.py runs all of it
+        assert "updated alert ops" in run(notifications, "Reminders")
+        assert "acknowledged website" in run(outages, "Acknowledge an outage")
+        assert "updated check website" in run(notifications, "Dependencies")
 
         with Page("docs/history.md") as page:
-            assert "connection refused" in run("What happened")
-            assert "connection refused" in run("When was a check unstable?")
-            node.quctl("check", "disable", "website")
-            start = harness.wait_for("the end of the outage", ended_outage)
-            assert "reinstated the outage of website" in run("Withdraw a false alarm")
-            assert "TOTAL" in run("Report the availability")
-            assert "website" in run("Response times")
-            run("Send a report each week or month")
-            assert smtp.subjects("REPORT")
+            assert "connection refused" in run(page, "What happened")
+            assert "connection refused" in run(page, "When was a check unstable?")
+            assert "website" in run(page, "Response times")
             (query,) = page.take("Which server answered, and with what?")  # systemd/test_journal.py runs this one
             assert query.text.replace("website", "homepage") in (ROOT / "man/quptime-journal.7").read_text()
 
+        with Page("docs/reports.md") as page:
+            node.quctl("check", "disable", "website")
+            start = harness.wait_for("the end of the outage", ended_outage)
+            assert "reinstated the outage of website" in run(page, "Withdraw a false alarm")
+            assert "TOTAL" in run(page, "Report the availability")
+            run(page, "Send a report each week or month")
+            assert smtp.subjects("REPORT")
+
         with Page("docs/status-page.md") as page:
-            assert "/customers/feed.atom" in run("Add a page")
-            run("Explain an outage with a note")
-            run("Change the page")
+            assert "/customers/feed.atom" in run(page, "Add a page")
+            run(outages, "Explain an outage with a note")
+            run(outages, "Write other notes")
+            run(page, "Change the page")
             for text in ("Shop: ", "mailto:help@example.org", "The shop is slow.", "Support is closed"):
                 harness.wait_for(f'"{text}" on the page',
                                  lambda: text in node.quctl("page", "show", "customers").stdout)

@@ -46,6 +46,7 @@ def escalate(hosts):
         assert "manager after 30m" in hosts.run(page.take("Why was I woken?"))
         hosts.run(page.take("A target that fails some of its requests"))
         wait_for("the setting", lambda: re.search(r"unstable: \W?off", hosts.alpha.quctl("config", "show").stdout))
+        hosts.run(page.take("Reminders") + page.take("Dependencies"))
 
 
 def watch_a_server(hosts, page):
@@ -113,7 +114,7 @@ def test_readme_and_its_recipes():
         monitor_jobs(hosts)
         # test_maintenance.py checks what these print.
         for path, sections in (("docs/status-page.md", ("Add a page", "Change the page")),
-                               ("docs/maintenance.md", ("Planned work", "Reminders", "Dependencies"))):
+                               ("docs/maintenance.md", ("Planned work",))):
             hosts.run([block for section in sections for block in Page(path).take(section)])
         enable_targets(hosts)
 

@@ -290,7 +290,7 @@ def test_on_call_needs_no_right_to_configure():
         return WHY
     node = bed.shared().cluster()
     bob, ann = people(node)[1], User(node, "ann")
-    rule = re.search(r"(?s)```js\n(.*?)```", (bed.ROOT / "docs" / "maintenance.md").read_text())[1]
+    rule = re.search(r"(?s)```js\n(.*?)```", (bed.ROOT / "docs" / "outages.md").read_text())[1]
     node.sh("groupadd oncall; useradd -G oncall ann; cat >/etc/polkit-1/rules.d/50-quptime-on-call.rules;"
             "systemctl restart polkit", input=rule)
     node.quctl("check", "add", "tcp", "closed", "127.0.0.1:1", "--interval=1s")

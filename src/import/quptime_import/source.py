@@ -10,7 +10,7 @@ DURATION_PART = rf"(\d+\.?\d*|\.\d+)({'|'.join(UNITS)})"
 FLAGS = {**dict.fromkeys("true yes y on 1".split(), True), **dict.fromkeys("false no n off 0".split(), False)}
 # Stands for an environment variable that is not set. The characters are for private use.
 UNSET = "\ue000{}\ue001"
-# The headings of the recipes in docs/checks.md, each with how the names of its monitors and URL schemes begin.
+# The headings of the recipes in docs/plugins.md, each with how the names of its monitors and URL schemes begin.
 RECIPES = {"PostgreSQL": "postgres|pgsql", "MariaDB": "mysql|mariadb", "Redis": "redis|valkey", "gRPC": "grpc",
            "Other programs": "mongo|sql ?server|mssql|oracle"}
 
@@ -22,7 +22,7 @@ class Skip(Exception):
 def unsupported(noun: str, kind: str) -> Skip:
     """For a kind of monitor that no type of check replaces. noun: what the input calls its kinds."""
     recipe = next((name for name, kinds in RECIPES.items() if re.match(kinds, kind, re.IGNORECASE)), None)
-    advice = f'; add an exec check by the recipe "{recipe}" in quptime-checks(7)' if recipe else ""
+    advice = f'; add an exec check by the recipe "{recipe}" in quptime-plugins(7)' if recipe else ""
     return Skip(f"the {noun} {kind} is not supported{advice}")
 
 
