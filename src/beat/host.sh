@@ -48,6 +48,26 @@ load_state() {
         { read -r sent_at && previous=$(cat); } <"$state_file" || previous=$(cat "$(name_lasting_copy)")
 } 2>/dev/null
 
+# The report of --test counts, so it takes the options of the last regular look, unless it has its own.
+# Otherwise it would end the finding of a disk at 85 %, if the timer has --limit=80.
+share_options() {
+        if [ -n "$beat_test" ]; then
+                beat_limit=${beat_limit:-$(recall limit)}
+                beat_ignore_file=${beat_ignore_file:-$(recall ignore-file)}
+                beat_finder_dir=${beat_finder_dir:-$(recall finder-dir)}
+        else
+                remember limit "$beat_limit"
+                remember ignore-file "$beat_ignore_file"
+                remember finder-dir "$beat_finder_dir"
+        fi
+}
+
+use_default_options() {
+        beat_limit=${beat_limit:-90}
+        beat_ignore_file=${beat_ignore_file:-/etc/quptime-beat/ignore}
+        beat_finder_dir=${beat_finder_dir:-/etc/quptime-beat/finders}
+}
+
 # Each beat costs every node a write to its disk. The half minute makes it the tenth look, and not the eleventh.
 is_due() {
         case $sent_at in
@@ -61,7 +81,10 @@ host() {
         can_send || exit 1
         make_digest "$beat_urls"
         state_file=$beat_state_dir/$beat_digest
-        make_own_dir "$beat_state_dir" 2>/dev/null # save_state warns
+        if make_own_dir "$beat_state_dir" 2>/dev/null; then # otherwise save_state warns
+                share_options
+        fi
+        use_default_options
         load_state
         ignored=$(read_ignore_file)
         read_clock && now=$beat_clock

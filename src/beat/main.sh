@@ -18,8 +18,8 @@ set_option() { # NAME VALUE
         esac
 }
 
-beat_verb=${1:-} beat_url_file='' beat_line='' beat_no_output='' beat_test='' beat_limit=90
-beat_ignore_file=/etc/quptime-beat/ignore beat_state_dir=/run/quptime-beat beat_finder_dir=/etc/quptime-beat/finders
+beat_verb=${1:-} beat_url_file='' beat_line='' beat_no_output='' beat_test='' beat_limit=''
+beat_ignore_file='' beat_state_dir=/run/quptime-beat beat_finder_dir=''
 case $beat_verb in
 run) shift ;;
 host) shift && beat_url_file=/etc/quptime-beat/host.url ;;

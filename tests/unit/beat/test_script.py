@@ -376,7 +376,7 @@ def only_changes_are_sent_and_the_newest_come_first(server):
     body, = server.look()
     assert body.split("; ") == [f"{unit}: exit status 2" for unit in ["z.service", *many[:30]]]
 
-    state, = (server.dir / "state").iterdir()
+    state, = (path for path in (server.dir / "state").iterdir() if not path.suffix)
     sent_at, rest = state.read_text().split("\n", 1)
     state.write_text(f"{max(int(sent_at) - 600, 0) or 'never'}\n{rest}")
     assert server.look() == [body]
@@ -472,6 +472,11 @@ def full_file_systems(server):
     for percent, sent in (96, full), (97, []), (89, []), (88, [""]), (89, []):
         assert server.look(mounts=f"{disk} disk var {4 * percent}k") == sent, percent
     assert server.look("--limit", "80", mounts=disk + "disk var 340k") == ["/mnt/var is over 80 % full"]
+    server.urls.write_text(server.node.url)
+    server.look("--limit", "80", mounts=disk + "disk var 340k")
+    assert server.look("--test", "--limit", "95", mounts=disk + "disk var 340k") == [""]
+    assert server.look("--test", mounts=disk + "disk var 340k") == ["/mnt/var is over 80 % full"]
+    assert server.look(mounts=disk + "disk var 340k") == server.look("--test", mounts=disk + "disk var 340k") == [""]
     return None
 
 
