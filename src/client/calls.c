@@ -85,7 +85,7 @@ static int not_allowed(const Client *client, const char *text, ClientError *rete
         at = strrchr(options->where, '@');
         return client_error_set(reterr, -EACCES,
                         "%.*s. Use \"-H root@%s\", or add a polkit rule on the node; see \"man "
-                        "quptime-maintenance\".",
+                        "quptime-outages\".",
                         length, text, at ? at + 1 : options->where);
 }
 
