@@ -249,6 +249,8 @@ def test_upgrade_during_an_outage():
             shop.all_have_the_mark()
             middle = int(time.time())
             master.quctl("note", "add", NOTE, "web0", "--title", "The shop fails")
+            # An open unstable period counts only until its last committed failure.
+            wait_for("a later failure", lambda: report(master, middle, middle + 1)["flaky"]["unstable"], 180, every=5)
             old_report = report(master, begin, middle)
             shop.all_pages_have(set())
             old_ids = feed_ids(master)
