@@ -49,7 +49,8 @@ class Host:
         return set(re.findall(r"(?m)^Package: (.+)", (self.root / "var/lib/dpkg/status").read_text()))
 
     def leftovers(self) -> list[pathlib.Path]:
-        return [*self.root.glob("var/*/quptime-*")]
+        """The link var/run leads out of the system, to the /run of this machine."""
+        return [path for path in self.root.glob("var/*/quptime-*") if not path.parent.is_symlink()]
 
 
 @contextlib.contextmanager
