@@ -160,13 +160,14 @@ class Shop:
         for name, target in self.targets.items():
             self.master.quctl("check", "add", "http", name, target.url, "--interval", "3s", "--tags", "shop")
         self.master.quctl("check", "add", "http", "flaky", self.flaky.url, "--interval", "1s", "--tags", "shop")
+        self.first, self.last = (node for node in bed.nodes if node is not self.master)
+        self.servers = {"app": Server("app", server_host, self.master, percent=94),
+                        "full": Server("full", self.last, self.master, percent=100)}
+        # After the installations, because sync is down unless its first beat follows soon.
         for name, every in (("sync", "20s"), ("backup", "1d")):
             added = self.master.quctl("--quiet", "check", "add", "beat", name, "--every", every, "--grace", "10s",
                                       "--tags", "shop", "--new-token")
             self.beats[name] = f"beat/{name}/{added.stdout.strip()}"
-        self.first, self.last = (node for node in bed.nodes if node is not self.master)
-        self.servers = {"app": Server("app", server_host, self.master, percent=94),
-                        "full": Server("full", self.last, self.master, percent=100)}
         self.master.quctl("page", "add", "public", "--tags", "shop")
 
     def add_alerts(self):
