@@ -25,8 +25,13 @@ static const char *skip(const char *p) {
                 return p + strcspn(p, ";") - 1;
         if (*p != '"' && *p != '\'')
                 return p;
-        while (end[1] && *++end != *p)
-                end += *end == '\\' && end[1];
+        while (end[1]) {
+                end++;
+                if (*end == *p)
+                        break;
+                if (*end == '\\' && end[1])
+                        end++;
+        }
         return end;
 }
 
