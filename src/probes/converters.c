@@ -11,7 +11,7 @@ static const char *const web_charsets[] = { "WINDOWS-1251", "WINDOWS-1250", "WIN
         "WINDOWS-1254", "WINDOWS-1255", "WINDOWS-1256", "WINDOWS-1257", "WINDOWS-1258", "ISO-8859-2",
         "ISO-8859-3", "ISO-8859-4", "ISO-8859-5", "ISO-8859-6", "ISO-8859-7", "ISO-8859-8", "ISO-8859-10",
         "ISO-8859-13", "ISO-8859-14", "ISO-8859-15", "ISO-8859-16", "KOI8-R", "KOI8-U", "IBM866",
-        "MACINTOSH", "MAC-CYRILLIC", "CP874", "GB18030", "BIG5-HKSCS", "CP932", "EUC-JP-MS", "ISO-2022-JP",
+        "MACINTOSH", "MACCYRILLIC", "CP874", "GB18030", "BIG5-HKSCS", "CP932", "EUC-JP-MS", "ISO-2022-JP",
         "CP949", "UTF-16LE", "UTF-16BE", NULL };
 
 static bool can_convert(const char *name) {

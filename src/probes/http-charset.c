@@ -81,7 +81,7 @@ static const char *iconv_name(const char *label) {
                 { " x-cp1250 win-1250 ", "WINDOWS-1250" },
                 { " x-cp1251 win-1251 cp-1251 ", "WINDOWS-1251" },
                 { " x-mac-roman ", "MACINTOSH" },
-                { " x-mac-cyrillic x-mac-ukrainian ", "MAC-CYRILLIC" },
+                { " x-mac-cyrillic x-mac-ukrainian ", "MACCYRILLIC" },
                 { " iso-8859-8-i iso-8859-8-e logical visual ", "ISO-8859-8" },
                 { " iso-8859-6-i iso-8859-6-e ", "ISO-8859-6" },
                 { " iso-8859-11 tis-620 windows-874 dos-874 ", "CP874" },
