@@ -490,6 +490,8 @@ def test_every_field_of_every_check_survives_its_form():
         page.click("Edit")
         wanted.append(edit_and_rename(fields, values))
     await_stored("check", wanted)
+    for values in wanted:  # most of them fail, and would share an incident with the checks of later cases
+        quctl("check", "remove", values["name"], "--yes")
 
 
 def test_every_field_of_every_alert_survives_its_form():
@@ -520,6 +522,7 @@ def test_a_row_gives_an_expiry_once():
 
 def test_warn_when_slow():
     page = visit("checks")
+    world.http.status = 200  # so that no other outage shares the card
     for name, delay in ("desk", "0s"), ("chief", "30m"):
         quctl("alert", "add", "webhook", name, "--url", world.http.url, "--tags", "till", "--after", delay)
     quctl("check", "add", "http", "till", world.http.url, "--expect", "200,503", "--tags", "till")
