@@ -162,10 +162,12 @@ static bool is_just_after_maintenance(
 bool history_was_confirming(const Sim *sim, const char *check_id, uint64_t second) {
         const GPtrArray *values = sim->oracle->chronicle.values;
 
-        for (unsigned v = values->len; v-- > 1 && value_history(values->pdata[v])->until > second;) {
+        for (unsigned v = values->len; v-- > 1;) {
                 const Incident *was = value_incident(values->pdata[v - 1], check_id);
                 const Incident *is = value_incident(values->pdata[v], check_id);
 
+                if (value_history(values->pdata[v])->until <= second)
+                        break;
                 if (!is || is->phase != INCIDENT_OPEN || (was && was->phase == INCIDENT_OPEN))
                         continue;
                 if (second + is->transition->lead / USEC_PER_SEC + 2 >=
