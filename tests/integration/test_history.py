@@ -344,7 +344,7 @@ def test_a_backup_restores_the_old_cluster_and_a_new_one():
         refused(first, 1, 'the name "ops" is already in use. Rename or remove', "restore", "-", input=text)
         first.quctl("alert", "edit", "ops", "--name=mine")
         assert first.quctl("restore", "--dry-run", "-", input=text, check=False).returncode == 5
-        assert "alerts start at once" in first.quctl("restore", "-", input=text).stderr
+        assert "real recipients at once" in first.quctl("restore", "-", input=text).stderr
         first.kill()
         assert any("Payments fail." in node.quctl("history", "export", check=False).stdout for node in others)
         cluster.settled()

@@ -92,7 +92,7 @@ def proxy_by_apache(servers, name, lines):
 
 
 def test_root_behind_each_proxy():
-    """With the two lines of docs/web.md, the page is at the root. With only the first, the 404 names the second."""
+    """With the two lines of docs/web.md, the page is at the root. With only the first, visitors get a plain 404."""
     if not HTTP.exists():
         return "needs the package libsoup-3.0-dev"
     manual = (DOCS / "web.md").read_text()
@@ -112,7 +112,7 @@ def test_root_behind_each_proxy():
 
             start(servers, f"plain-{name}", [forward])
             status, text = visit(f"plain-{name}", "/", {"Host": HOST})
-            assert status == 404 and keep_host in text, (status, text)
+            assert status == 404 and "full address" in text and keep_host not in text, (status, text)
     return None
 
 
