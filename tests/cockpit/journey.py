@@ -7,7 +7,7 @@ import re
 
 import bed
 import preview
-from harness import wait_for
+from harness import wait_for, weekday_in
 
 SHELL_WORDS = re.compile(r"quctl|(?<![\w-])--\w")
 ALLOWED = "quctl node invite"  # joining needs a shell
@@ -168,15 +168,15 @@ class Journey:
         self.await_published("the end", lambda incidents: [row["status"] for row in incidents] == ["resolved"])
 
     def plan_weekly_maintenance(self):
-        page = self.page
+        page, day, later_day = self.page, weekday_in(3), weekday_in(4)
         self.use("Maintenance")
         self.use("Add maintenance")
-        self.submit("Save", when="Repeating", days="Every Saturday", all=True, name="patches")
-        page.sees("Every Saturday at 03:00", "main")
+        self.submit("Save", when="Repeating", days=f"Every {day}", all=True, name="patches")
+        page.sees(f"Every {day} at 03:00", "main")
         self.use("Edit")
-        self.submit("Save", days="Every Tuesday")
-        page.sees("Every Tuesday at 03:00", "main")
-        assert page.call("ListWindows")[0][0]["schedule"]["v"] == "Tue 03:00 UTC"
+        self.submit("Save", days=f"Every {later_day}")
+        page.sees(f"Every {later_day} at 03:00", "main")
+        assert page.call("ListWindows")[0][0]["schedule"]["v"] == f"{later_day[:3]} 03:00 UTC"
 
     def withdraw_a_false_alarm(self):
         self.use("History")

@@ -73,6 +73,11 @@ def wait_for(what, condition, seconds=20.0, every=0.05):
         time.sleep(max(every, min((time.monotonic() - begin) / 4, 10 * every, 0.5)))
 
 
+def weekday_in(days):
+    """Such as "Monday". A window on a fixed day would begin during some runs, and hold back their messages."""
+    return time.strftime("%A", time.gmtime(time.time() + days * 86400))
+
+
 # Not a bound on speed: it only ends a test that hangs, with a message.
 HANG_SECONDS = 180
 

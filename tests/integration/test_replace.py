@@ -5,7 +5,7 @@ import contextlib
 import json
 import os
 
-from harness import Cluster, main, wait_for
+from harness import Cluster, main, wait_for, weekday_in
 
 import yaml
 
@@ -17,10 +17,10 @@ ALERTS = """alerts:
   - {name: chat, type: discord, url: {file: hook}}
   - {name: phone, type: slack, url: {credential: phone}}
 maintenance:
-  - {name: weekly, all: true, schedule: Sun 03:00 UTC}
+  - {name: weekly, all: true, schedule: WEEKDAY 03:00 UTC}
   - {name: past, all: true, start: '2020-01-01T00:00:00Z'}
   - {name: past too, all: true, schedule: 2020-01-01 UTC}
-"""
+""".replace("WEEKDAY", weekday_in(3)[:3])
 
 
 class Repository:

@@ -28,6 +28,7 @@ DONE, REFUSED, USAGE, NO_DAEMON, NO_QUORUM = range(5)
 UNHEALTHY = 6
 UUID = r"[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}"
 TIME = r"\d{4}-\d\d-\d\dT\d\d:\d\d:\d\dZ"
+DAY, LATER_DAY = harness.weekday_in(3)[:3], harness.weekday_in(4)[:3]
 VERSION = r"cluster version \d+\n"
 NOW = r"\(cluster version now \d+\)\n"
 # what prints an object or a list: each has a row with JSON
@@ -382,8 +383,8 @@ HOLDS = [
     no(REFUSED, "unack nobody", '"nobody"'),
     ok("maintenance start database --name work", "started maintenance work until .* — " + VERSION),
     no(REFUSED, "maintenance start nobody", '"nobody"'),
-    ok("maintenance add weekly database --schedule 'Sun 03:00 UTC'",
-       r"Next windows:\n(  Sun .*\n)+added maintenance weekly — " + VERSION),
+    ok(f"maintenance add weekly database --schedule '{DAY} 03:00 UTC'",
+       rf"Next windows:\n(  {DAY} .*\n)+added maintenance weekly — " + VERSION),
     no(USAGE, "maintenance add x database --schedule never", "schedule"),
     ok("maintenance list", r"(?s)NAME +STATE +FROM +UNTIL +CHECKS .*work +active .*"),
     ok("--json=short maintenance list", keys=["id", "name", "checks", "tags", "all", "start", "schedule", "duration",
@@ -392,7 +393,7 @@ HOLDS = [
     ok("maintenance edit work --all --announce Upgrade.", "updated maintenance work until .* — " + VERSION),
     ok("maintenance list", r"(?s).* ANNOUNCEMENT\n.*work +active [^\n]* all [^\n]* Upgrade\.\n.*"),
     ok("maintenance edit work --checks database --announce ''", "updated maintenance work until .* — " + VERSION),
-    ok("maintenance edit weekly --schedule 'Sat 03:00 UTC'", "updated maintenance weekly .*— " + VERSION),
+    ok(f"maintenance edit weekly --schedule '{LATER_DAY} 03:00 UTC'", "updated maintenance weekly .*— " + VERSION),
     no(REFUSED, "maintenance edit weekly --at 'Sat 03:00 UTC'", "one-off"),
     no(REFUSED, "maintenance edit nobody --reason x", '"nobody"'),
     no(USAGE, "maintenance edit work", "nothing to change"),
@@ -818,7 +819,7 @@ CONFIRMED = [
     ("alpha", "ack {down}", "Acknowledged db."),
     ("alpha", "unack db", "Ended the acknowledgement of db."),
     ("alpha", "maintenance start web --name work", "Started maintenance work until .*"),
-    ("alpha", "maintenance add weekly web --schedule 'Sun 03:00 UTC'", "Added maintenance weekly."),
+    ("alpha", f"maintenance add weekly web --schedule '{DAY} 03:00 UTC'", "Added maintenance weekly."),
     ("alpha", "maintenance edit work --reason kernel", "Updated maintenance work until .*"),
     ("alpha", "maintenance extend work", "Extended maintenance work until .*"),
     ("alpha", "maintenance end {maintenance_work}", "Ended maintenance work."),
