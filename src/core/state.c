@@ -49,7 +49,7 @@ const Verdict *core_verdict(const Core *core) {
 
 CoordinatorNow core_coordinator_now(const Core *core, Instant now) {
         return (CoordinatorNow){ .now_usec = now.boottime,
-                .realtime_usec = now.realtime,
+                .realtime_usec = clock_of_cluster(core_clock(core), now.boottime),
                 .leader = consensus_leader(core->consensus),
                 .is_master = core_is_master(core, now),
                 .term = consensus_term(core->consensus) };

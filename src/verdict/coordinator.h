@@ -21,7 +21,7 @@ typedef struct Coordinator Coordinator;
 /* Fill this in again for each call of coordinator_next(): a suspended master may have lost its lease. */
 typedef struct CoordinatorNow {
         usec_t now_usec;      /* CLOCK_BOOTTIME */
-        usec_t realtime_usec; /* CLOCK_REALTIME at the same instant */
+        usec_t realtime_usec; /* the cluster's time at the same instant */
         const char *leader;   /* node ID; "": unknown */
         bool is_master;       /* consensus_acts() of this node, now */
         uint64_t term;

@@ -234,6 +234,19 @@ static void test_planned_work(void) {
         cluster_end();
 }
 
+static void test_planned_work_with_wrong_clocks(void) {
+        begin(3);
+        cluster.hosts[1].clock_error = (int64_t) HOUR;
+        cluster_play(MINUTE);
+        cluster.hosts[2].clock_error = -(int64_t) HOUR;
+        cluster_play(MINUTE);
+        assert_done(cluster_change(CHANGE_ADD, "window", NULL, "{'all':true,'duration':'31m'}"));
+        world = (World){ "web", .percent = 25 };
+        cluster_play(30 * MINUTE);
+        g_assert_cmpint(mark_of("web"), ==, INSTABILITY_NONE);
+        cluster_end();
+}
+
 static void test_one_poor_path(void) {
         _cleanup_(check_view_freep) CheckView *lossy = NULL, *early = NULL, *refused = NULL;
 
@@ -689,6 +702,7 @@ int main(int argc, char **argv) {
         g_test_add_func("/unstable/not/long-outage", test_long_outage);
         g_test_add_func("/unstable/not/three-deployments", test_three_deployments);
         g_test_add_func("/unstable/not/planned-work", test_planned_work);
+        g_test_add_func("/unstable/not/planned-work-with-wrong-clocks", test_planned_work_with_wrong_clocks);
         g_test_add_func("/unstable/not/one-poor-path", test_one_poor_path);
         g_test_add_func("/unstable/cause/dependency", test_dependency);
         g_test_add_func("/unstable/true-period", test_true_period);
