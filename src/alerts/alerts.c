@@ -145,7 +145,7 @@ void alert_failure_add(AlertFailure *failure, const Value *value, const Alert *a
                 if (!has_failed(value, alert, notice, recipient))
                         continue;
                 keep_earliest(&failure->since, notice->created);
-                if (!notice_is_only_about_alerts(notice))
+                if (!notice_is_only_about_alerts(notice) && !notice_is_overtaken(value, notice))
                         keep_earliest(&failure->checks_since, notice->created);
                 if (recipient->state == DELIVERY_OWED && recipient->retry_at > 0)
                         keep_earliest(&failure->retry_at, recipient->retry_at);

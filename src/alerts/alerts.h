@@ -26,7 +26,8 @@ bool alert_was_edited(const Value *before, const Alert *alert);
  * recipient gets a later notification. If it began an incident, it counts for as long as that is open. */
 typedef struct AlertFailure {
         usec_t since; /* CLOCK_REALTIME, creation of the oldest such notification */
-        /* These two leave out the notifications that are only about other alerts. 0: there is none. */
+        /* These two leave out the notifications that are only about other alerts, and the warnings that an
+         * outage has overtaken. 0: there is none. */
         usec_t checks_since;         /* like `since` */
         usec_t pending_since;        /* creation of the oldest pending notification, failed or not */
         const char *answer;          /* of the last attempt; borrowed from the value */

@@ -976,6 +976,26 @@ static void test_warning_behind_an_overtaken_one_is_not_late(void) {
         finish();
 }
 
+/* It is not retried during the outage, so ALERT FAILING would last although the service works. */
+static void test_overtaken_warning_starts_no_alert_failing(void) {
+        AlertFailure failure;
+
+        start();
+        fixture_put(&value, RECORD_ALERT, fixture_discord("hook", true));
+        warn(NOTICE_EXPIRING, CHECK, /* second_id= */ NULL);
+        EXPECT("START hook EXPIRING webhook 1");
+        flip(CHECK, CHECK_DOWN);
+        settle("hook", NOTICE_EXPIRING, "webhook", ATTEMPT_UNKNOWN);
+        EXPECT("START hook DOWN webhook 1");
+        g_assert_true(alert_failure(value, value_object(value, RECORD_ALERT, "hook"), &failure));
+        g_assert_cmpuint(failure.checks_since, ==, 0);
+
+        settle("hook", NOTICE_DOWN, "webhook", ATTEMPT_UNKNOWN);
+        g_assert_true(alert_failure(value, value_object(value, RECORD_ALERT, "hook"), &failure));
+        g_assert_cmpuint(failure.checks_since, >, 0);
+        finish();
+}
+
 /* As for a certificate that has expired. It does not hold back RECOVERED, which the next DOWN would wait
  * for. */
 static void test_warning_during_an_outage(void) {
@@ -1087,6 +1107,8 @@ int main(int argc, char **argv) {
         g_test_add_func("/delivery/outbox/warning/overtaken", test_down_overtakes_warnings);
         g_test_add_func("/delivery/outbox/warning/behind-overtaken",
                         test_warning_behind_an_overtaken_one_is_not_late);
+        g_test_add_func("/delivery/outbox/warning/overtaken-fails",
+                        test_overtaken_warning_starts_no_alert_failing);
         g_test_add_func("/delivery/outbox/warning/during-an-outage", test_warning_during_an_outage);
         g_test_add_func("/delivery/outbox/warning/other-check",
                         test_outage_hides_no_warning_about_another_check);
