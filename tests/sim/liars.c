@@ -134,9 +134,10 @@ static void ask_out_of_step(Sim *sim, const SimNode *from, const SimNode *to, bo
 }
 
 /* It announces a shutdown that never comes, and claims what only the master may say. */
-static void lie_about_itself(Sim *sim, const SimNode *from, const SimNode *to) {
+static void lie_about_itself(Sim *sim, SimNode *from, const SimNode *to) {
         HeartbeatResult result = { (char *) BAD_NAME };
 
+        from->has_feigned_reboot = true;
         net_inject(sim, from, to, METHOD_SHUTDOWN, &shutdown_params_type, &(ShutdownParams){ true });
         net_inject(sim, from, to, METHOD_HEARTBEAT_STATE, &heartbeat_result_type, &result);
         if (g_strcmp0(core_heartbeat_problem(to->core), BAD_NAME) == 0)

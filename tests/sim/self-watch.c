@@ -37,8 +37,13 @@ bool self_watch_is_behind(const Sim *sim, const SimNode *node) {
         return node->behind_at > 0 && sim->now < node->behind_at + LATE_USEC + DECIDE_USEC;
 }
 
+/* The master cannot tell a false announcement from a true one. It has no date, so only the first counts. */
+static unsigned n_announced(const SimNode *node) {
+        return node->n_reboots + node->has_feigned_reboot;
+}
+
 static bool is_looping(const Sim *sim, const SimNode *node) {
-        return node->n_reboots >= 3 &&
+        return n_announced(node) >= 3 &&
                sim->now < node->rebooted_at + sim->rules.calm + sim->skew + LATE_USEC + DECIDE_USEC;
 }
 
@@ -155,7 +160,7 @@ void self_watch_reboot(Sim *sim) {
         SimNode *node = operators_someone(sim);
 
         /* After a loop, the node must be up by the time that the cluster has to rest. */
-        if (node && (node->n_reboots < 2 || (sim->rules.calm < USEC_PER_MINUTE && sim->skew == 0)))
+        if (node && (n_announced(node) < 2 || (sim->rules.calm < USEC_PER_MINUTE && sim->skew == 0)))
                 announce(sim, node);
 }
 
