@@ -62,8 +62,10 @@ void work_committed(Sim *sim, SimNode *node, const CoreEffect *effect) {
         node->seen.is_reconfigured = true;
         marks_committed(sim, node, effect->commit.before, effect->commit.after);
         voters_committed(sim, node, effect->commit.before, effect->commit.after);
-        if (value_n_voters(effect->commit.before) != value_n_voters(effect->commit.after))
+        if (value_n_voters(effect->commit.before) != value_n_voters(effect->commit.after)) {
                 node->seen.voters_changed = sim->now;
+                g_clear_pointer(&node->seen.first_of_batch, g_free); /* the new voters repeat all rounds */
+        }
         if (value_find(effect->commit.before, RECORD_STATUS, node->seen.first_of_batch) !=
                         value_find(effect->commit.after, RECORD_STATUS, node->seen.first_of_batch))
                 g_clear_pointer(&node->seen.first_of_batch, g_free);
