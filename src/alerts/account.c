@@ -361,7 +361,8 @@ static Excuse present_excuse(Holds *holds, const Check *check) {
         holds_wake_at(holds, (usec_t) excuse.next_start * USEC_PER_SEC);
         if (!excuse.period || holds_wait_until(holds, (usec_t) excuse.time.start * USEC_PER_SEC))
                 return (Excuse){};
-        holds_wake_at(holds, (usec_t) excuse.time.end * USEC_PER_SEC);
+        if (!holds_wait_by_all_clocks(holds, (usec_t) excuse.time.end * USEC_PER_SEC))
+                return (Excuse){};
         return excuse;
 }
 

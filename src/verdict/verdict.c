@@ -455,11 +455,16 @@ bool verdict_is_contradicted(const Verdict *verdict, const char *check_id) {
                                         &n_unrefuted) > 0;
 }
 
+/* A round in an outage ends once the check cannot come up. With two voters, one failure ends it. */
+static bool keeps_down(const Tally *tally) {
+        return tally->not_ok > 0 && 2 * tally->not_ok >= tally->n;
+}
+
 bool verdict_has_failed_since(const Verdict *verdict, const char *check_id, usec_t since) {
         const CheckVotes *votes = verdict_find(verdict, check_id);
 
         return votes && votes->n_past > 0 && votes->past[0].opened_at >= since &&
-               votes->past[0].said == CHECK_DOWN;
+               keeps_down(&votes->past[0].tally);
 }
 
 usec_t verdict_failure_age(const Verdict *verdict, const char *check_id, usec_t now_usec) {

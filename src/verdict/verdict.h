@@ -98,7 +98,7 @@ bool verdict_is_proposed(const Verdict *verdict, const char *check_id);
 bool verdict_is_deciding(const Verdict *verdict, const char *check_id);
 /* Whether a vote contradicts the committed state. */
 bool verdict_is_contradicted(const Verdict *verdict, const char *check_id);
-/* Whether a round that opened then or later has found the check down. */
+/* Whether a round that opened then or later has failed on at least half of the voters. */
 bool verdict_has_failed_since(const Verdict *verdict, const char *check_id, usec_t since);
 /* How long ago a majority has last failed. USEC_INFINITY: this node knows of no such majority. */
 usec_t verdict_failure_age(const Verdict *verdict, const char *check_id, usec_t now_usec);

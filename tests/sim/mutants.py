@@ -294,7 +294,7 @@ MUTANTS = {
     "the end of a delay wakes no rule": (
         "alerts/rules.c", "holds_wake_at(holds, result.wait.due);", ""),
     "the end of an excuse wakes no rule": (
-        "alerts/account.c", "holds_wake_at(holds, (usec_t) excuse.time.end * USEC_PER_SEC);", ""),
+        "alerts/account.c", "!holds_wait_by_all_clocks(holds, (usec_t) excuse.time.end * USEC_PER_SEC)", "false"),
     "a known cause is never examined again": (
         "alerts/causes.c", "MIN(LOOK_AGAIN_USEC, holds->timing->grace)", "0"),
     "a repeated vote wakes no rule": (

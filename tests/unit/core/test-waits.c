@@ -1002,6 +1002,30 @@ static void test_window_of_a_dependency_holds_longer(void) {
         cluster_end();
 }
 
+static void test_dispute_ends_the_window_of_a_dependency(void) {
+        begin(2);
+        add_check("gateway", ",'suppress_alert_ids':['ops']");
+        edit("check", "web", "{'depends_on':['gateway'],'after':'1m'}");
+        assert_done(cluster_change(CHANGE_ADD, "window", NULL, "{'checks':['gateway'],'duration':'2h'}"));
+        set_failing(true);
+        assert_sent(30 * MINUTE, "");
+        cluster.hosts[1].clock_error = (int64_t) (3 * HOUR);
+        assert_sent(2 * MINUTE, "ops: DOWN web");
+        cluster_end();
+}
+
+static void test_delay_after_a_window_with_any_number_of_nodes(void) {
+        for (unsigned n_nodes = 2; n_nodes <= 4; n_nodes++) {
+                begin(n_nodes);
+                edit("alert", "ops", "{'after':'3m'}");
+                start_window("5m");
+                set_failing(true);
+                assert_sent(7 * MINUTE + 50 * SEC, "");
+                assert_sent(20 * SEC, "ops: DOWN web");
+                cluster_end();
+        }
+}
+
 static void test_disabling_confirms_no_recovery(void) {
         begin(1);
         for (unsigned i = 0; i < 4; i++) {
@@ -1084,6 +1108,9 @@ int main(int argc, char **argv) {
         g_test_add_func("/waits/cannot-probe", test_cannot_probe_is_gathered_and_climbs);
         g_test_add_func("/waits/holds/dependency", test_dependency_holds_for_an_hour);
         g_test_add_func("/waits/holds/window-of-dependency", test_window_of_a_dependency_holds_longer);
+        g_test_add_func("/waits/excuse/dispute", test_dispute_ends_the_window_of_a_dependency);
+        g_test_add_func("/waits/excuse/any-number-of-nodes",
+                        test_delay_after_a_window_with_any_number_of_nodes);
         g_test_add_func("/waits/holds/disabled", test_disabling_confirms_no_recovery);
         g_test_add_func("/waits/holds/reminder", test_reminder_has_no_old_reason);
         return g_test_run();
