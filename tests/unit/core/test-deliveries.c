@@ -40,6 +40,24 @@ static bool hold_attempts(Host *host, const CoreEffect *effect) {
         return true;
 }
 
+static bool stall_after_an_attempt(Host *host, const CoreEffect *effect) {
+        if (!hold_attempts(host, effect))
+                return false;
+
+        cluster.now += 30 * SEC;
+        g_assert_false(core_is_master(host->core, host_now(host)));
+        for (CoreEffect *next; (next = core_next(host->core, host_now(host))); core_effect_free(next))
+                g_assert_cmpint(next->kind, !=, CORE_DELIVER);
+        return true;
+}
+
+static void test_lease_ends_between_two_attempts(void) {
+        begin_outage(stall_after_an_attempt);
+        assert_done(cluster_change(CHANGE_EDIT, "alert", "ops", "{'smtp_to':['a@x.test','b@x.test']}"));
+        play_until(held_number > 0);
+        cluster_end();
+}
+
 static unsigned n_redirected;
 
 static bool answer_302(Host *host, const CoreEffect *effect) {
@@ -272,6 +290,7 @@ static void test_a_notification_needs_its_template(void) {
 
 int main(int argc, char **argv) {
         g_test_init(&argc, &argv, NULL);
+        g_test_add_func("/deliveries/lease-ends-between-attempts", test_lease_ends_between_two_attempts);
         g_test_add_func("/deliveries/lease-ends", test_the_lease_ends_before_the_last_bytes);
         g_test_add_func("/deliveries/request-again", test_a_request_comes_again);
         g_test_add_func("/deliveries/newer-alert", test_a_request_for_a_newer_alert);
