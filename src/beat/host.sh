@@ -48,6 +48,13 @@ load_state() {
         { read -r sent_at && previous=$(cat); } <"$state_file" || previous=$(cat "$(name_lasting_copy)")
 } 2>/dev/null
 
+remember_path() { # TOPIC PATH
+        case $2 in
+        '' | /*) remember "$@" ;;
+        *) remember "$1" "${PWD%/}/$2" ;;
+        esac
+}
+
 # The report of --test counts, so it takes the options of the last regular look, unless it has its own.
 # Otherwise it would end the finding of a disk at 85 %, if the timer has --limit=80.
 share_options() {
@@ -57,8 +64,8 @@ share_options() {
                 beat_finder_dir=${beat_finder_dir:-$(recall finder-dir)}
         else
                 remember limit "$beat_limit"
-                remember ignore-file "$beat_ignore_file"
-                remember finder-dir "$beat_finder_dir"
+                remember_path ignore-file "$beat_ignore_file"
+                remember_path finder-dir "$beat_finder_dir"
         fi
 }
 

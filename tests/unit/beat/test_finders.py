@@ -213,6 +213,13 @@ def the_advice_replaces_a_broken_link(server):
     assert os.readlink(link).endswith("/share/quptime-beat/finders/containers")
 
 
+def a_test_in_another_directory(server):
+    server.urls.write_text(server.node.url)
+    look_with(server, mine="echo found")
+    server.look("--finder-dir", "finders", cwd=server.dir)
+    assert server.look("--test", cwd="/") == ["found"]
+
+
 def deployments_cause_nothing(server):
     engine = Engine(server)
     (server.dir / "required").write_text("shop\n")
@@ -225,7 +232,7 @@ def deployments_cause_nothing(server):
 CASES = (each_line_is_a_finding, a_bad_finder_hides_no_other, the_raid_finder_of_the_manual, troubles_of_containers,
          a_reboot_is_no_recovery, the_advice_replaces_a_broken_link, deployments_cause_nothing,
          colours_and_a_byte_order_mark, the_advice_skips_each_finding, restarts_by_another_program,
-         old_lines_hide_no_new_one, containers_that_a_reboot_has_left_off)
+         old_lines_hide_no_new_one, containers_that_a_reboot_has_left_off, a_test_in_another_directory)
 
 if __name__ == "__main__":
     harness.main({f"test_{case.__name__}_{shell}": functools.partial(with_server, case, shell)

@@ -145,7 +145,7 @@ class Server(contextlib.ExitStack):
         (self.dir / "units").write_text("".join([f"{unit} loaded failed failed A job\n" for unit in failed] +
                                                 [f"{unit} loaded activating start A job\n" for unit in activating]))
 
-    def look(self, *options, mounts=None, status=0):
+    def look(self, *options, mounts=None, status=0, cwd=None):
         """Returns the bodies that the node gets. mounts: commands that make the only mounts that count."""
         ignored = "/*" if mounts is None else "/\n/[!m]*\n/m[!n]*\n/mnt/ignored/"
         (self.dir / "ignore").write_text(f"# a comment\r\n  old-*.service \r\nnoisy\n{ignored}")
@@ -155,7 +155,7 @@ class Server(contextlib.ExitStack):
             command = [shutil.which("unshare"), "-rm", "/bin/sh", "-ec",
                        f'(PATH=/usr/bin:/bin; mount -t tmpfs none /mnt; cd /mnt; {mounts}); exec "$@"', "sh", *command]
         self.node.beats.clear()
-        done = subprocess.run(command, env=self.env, capture_output=True, text=True, timeout=TIMEOUT)
+        done = subprocess.run(command, env=self.env, cwd=cwd, capture_output=True, text=True, timeout=TIMEOUT)
         self.said = done.stdout + done.stderr
         assert done.returncode == status and TOKEN not in self.said, done
         assert all(suffix == ("fail" if body else "0") + "?findings=1" for suffix, body in self.node.beats)
