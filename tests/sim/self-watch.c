@@ -118,6 +118,12 @@ static void note_master(Sim *sim, SimNode *node, bool has_master) {
         seen->master_term = term;
 }
 
+/* The lease of a node that is stopped within a turn can lapse, and be renewed before the turn ends. */
+void self_watch_follow(Sim *sim, SimNode *node) {
+        if (node->has_backlog && !*consensus_master(node_consensus(node), sim_clock(sim, node)))
+                note_master(sim, node, /* has_master= */ false);
+}
+
 void self_watch_turn_ended(Sim *sim, SimNode *node) {
         const bool has_master = *consensus_master(node_consensus(node), sim_clock(sim, node));
 
