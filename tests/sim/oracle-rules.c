@@ -646,6 +646,7 @@ static void follow_outage(Sim *sim, Outage *outage, const Value *after) {
 void outages_follow(Sim *sim, const Value *after) {
         size_t n;
         Record *const *states = value_slice(after, RECORD_STATUS, &n);
+        const Skipped skipped = history_skipped(value_history(sim->oracle->newest));
 
         FOREACH (Outage, outage, sim->oracle->outages)
                 follow_outage(sim, outage, after);
@@ -660,7 +661,8 @@ void outages_follow(Sim *sim, const Value *after) {
                         .check_id = g_strdup(status->check_id),
                         .since = status->since,
                         .committed_at = sim->now,
-                        .skipped = history_skipped(value_history(sim->oracle->newest)).total,
+                        .skipped = skipped.total,
+                        .may_lack_time = skipped.to > status->since, /* a gap before the commit */
                         .pairs = g_ptr_array_new_with_free_func(pair_free) };
                 g_ptr_array_add(sim->oracle->outages, outage);
                 follow_outage(sim, outage, after);
