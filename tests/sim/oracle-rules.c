@@ -447,7 +447,8 @@ static bool keeps_acknowledgement(const Value *before, const Outage *outage) {
         return old && old->ack_until > 0 && old->ack_until == outage->ack_until;
 }
 
-/* The delays start again after a RECOVERED. That is sure for all levels only if none is left to make, and if an alert that got one still exists. */
+/* The delays start again after a RECOVERED. That is sure for all levels only if none is left to make, and
+ * if an alert that got one still exists. */
 static void count_anew(const Sim *sim, Outage *outage, const Value *value) {
         bool is_sure = sim->skew == 0, has_ended = false, is_remembered = false;
 
