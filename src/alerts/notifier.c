@@ -396,6 +396,11 @@ static void follow_server(Pass *pass, const Record *record, const Check *check) 
                 worse_update(pass->holds, draft_edit(pass->draft, record), check);
 }
 
+/* A RECOVERED restarts the delays of all alerts at a relapse, even if its own alert has been removed. */
+static bool only_records_recovered(const Incident *incident, const IncidentAlert *sent) {
+        return incident->phase == INCIDENT_UP && sent->again && !sent->knows && !sent->queued;
+}
+
 static void collect_incident(Pass *pass, const Record *record, const Check *check) {
         const Incident *incident = record->object;
 
@@ -418,7 +423,7 @@ static void collect_incident(Pass *pass, const Record *record, const Check *chec
 
                 if (batch)
                         collect_for_alert(pass, record, check, batch, sent);
-                else
+                else if (!only_records_recovered(incident, sent))
                         (void) incident_alert_free(g_ptr_array_remove_index(
                                         ((Incident *) draft_edit(pass->draft, record))->alerts, i));
         }

@@ -261,6 +261,22 @@ static void test_later_levels_count_anew(void) {
         cluster_end();
 }
 
+static void test_recovered_outlasts_its_alert(void) {
+        begin_ladder(1);
+        set_failing(true);
+        assert_sent(9 * MINUTE, "ops: DOWN web");
+        set_failing(false);
+        assert_sent(MINUTE, "ops: RECOVERED web");
+        add_alert("chat", "");
+        assert_done(cluster_change(CHANGE_REMOVE, "alert", "ops", NULL));
+        assert_sent(MINUTE, "");
+        set_failing(true);
+        assert_sent(9 * MINUTE, "chat: DOWN web");
+        assert_sent(2 * MINUTE, "sms: DOWN web");
+        g_assert_cmpuint(outage()->alerts->len, ==, 2);
+        cluster_end();
+}
+
 static void test_later_level_does_not_overtake(void) {
         begin_ladder(1);
         add_check("router", ""); /* only ops applies to it */
@@ -1086,6 +1102,7 @@ int main(int argc, char **argv) {
                         test_acknowledgement_spares_the_first_level);
         g_test_add_func("/waits/delay/first-level-is-on-duty", test_first_level_is_on_duty);
         g_test_add_func("/waits/delay/later-levels-count-anew", test_later_levels_count_anew);
+        g_test_add_func("/waits/delay/recovered-outlasts-its-alert", test_recovered_outlasts_its_alert);
         g_test_add_func("/waits/delay/later-level-does-not-overtake", test_later_level_does_not_overtake);
         g_test_add_func("/waits/delay/reported-failure-skips-the-first-delay",
                         test_reported_failure_skips_the_first_delay);
