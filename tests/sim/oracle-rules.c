@@ -34,7 +34,6 @@ typedef struct Pair {
         usec_t queued;        /* likewise, its DOWN was due and the alert's queue was long */
         bool may_be_late;     /* the queue was long at some time while it lacked the DOWN */
         bool again;           /* it was sent the end of an earlier outage */
-        bool has_ended;       /* its RECOVERED was made since the check came up */
         Delay delay;
         usec_t waited_at; /* true time: the delay or the hours surely held its DOWN back */
         bool waits_for_good;
@@ -46,6 +45,7 @@ typedef struct Outage {
         usec_t since, up_at, ack_until;
         usec_t time_up;     /* between the outages of the incident */
         usec_t ladder_from; /* the time down at its last RECOVERED */
+        bool has_ended;     /* RECOVERED was made since the check came up */
         bool is_blind;
         bool may_lack_time;  /* a part of it may have been planned or not observed */
         usec_t skipped;      /* Skipped.total at the last look */
@@ -409,7 +409,7 @@ void outages_note(Sim *sim, const Made *made, const char *alert_id, const Notice
                 count_down(sim, outage, pair);
         pair->knows = outage->phase == OUTAGE_DOWN || item->event == NOTICE_DOWN;
         pair->again |= !pair->knows;
-        pair->has_ended |= !pair->knows;
+        outage->has_ended |= !pair->knows;
         pair->may_be_late = false;
         pair->queued = 0;
         pair->ack_ended = false;
@@ -447,20 +447,12 @@ static bool keeps_acknowledgement(const Value *before, const Outage *outage) {
         return old && old->ack_until > 0 && old->ack_until == outage->ack_until;
 }
 
-/* The delays start again after a RECOVERED. That is sure for all levels only if none is left to make, and
- * if an alert that got one still exists. */
-static void count_anew(const Sim *sim, Outage *outage, const Value *value) {
-        bool is_sure = sim->skew == 0, has_ended = false, is_remembered = false;
+/* It is sure for all levels only if no RECOVERED is left to make. */
+static void count_anew(const Sim *sim, Outage *outage) {
+        bool is_sure = sim->skew == 0;
 
-        FOREACH (Pair, pair, outage->pairs) {
+        FOREACH (const Pair, pair, outage->pairs)
                 is_sure &= !pair->knows && !pair->may_be_late;
-                has_ended |= pair->has_ended;
-                is_remembered |= pair->has_ended && value_find(value, RECORD_ALERT, pair->alert_id);
-                pair->has_ended = false;
-        }
-        if (!has_ended)
-                return;
-        is_sure &= is_remembered;
         if (is_sure)
                 outage->ladder_from += time_down(outage, outage->up_at);
         outage->may_lack_time |= !is_sure;
@@ -483,7 +475,9 @@ static void goes_down_again(Sim *sim, Outage *outage, const CheckStatus *status,
                 must_reopen |= pair->knows && !pair->may_forget && !had_hours && !has;
                 pair->waited_at = 0;
         }
-        count_anew(sim, outage, after);
+        if (outage->has_ended)
+                count_anew(sim, outage);
+        outage->has_ended = false;
         outage->time_up += usec_sub(status->since, outage->up_at);
         outage->reopened = g_strcmp0(status->incident, outage->id) == 0;
         outage->phase = outage->reopened ? OUTAGE_DOWN : OUTAGE_OVER;
