@@ -108,6 +108,7 @@ static usec_t after_window(const Moment *at) {
 /* check: `held`, or one of its dependencies. Validation rejects cycles. */
 static const char *hold_of_dependencies(
                 const Moment *at, const Check *held, const Check *check, const Alert *alert, usec_t since) {
+        const usec_t until_steady = MAX(at->rules->grace, at->excused_for);
         const char *hold = NULL;
 
         for (char **p = check->depends_on; p && *p && !hold; p++) {
@@ -118,7 +119,7 @@ static const char *hold_of_dependencies(
                         continue;
                 if (moment_in_window(at, other, after_window(at)) &&
                                 (!status || status->state != CHECK_UP ||
-                                                moment_is_within(at, status->since, at->rules->grace)))
+                                                moment_is_within(at, status->since, until_steady)))
                         return "a window covers a dependency";
                 if (status &&
                                 (oracle_applies(alert, other) ||

@@ -36,7 +36,7 @@ typedef struct Moment {
         const Verdict *verdict; /* NULL: rounds hold nothing back */
         usec_t behind, ahead;   /* as in ClusterClock */
         bool pauses_only;       /* see moment_pauses() */
-        usec_t excused_for;     /* with pauses_only: a window pauses for so much longer */
+        usec_t excused_for;     /* with pauses_only: this long after a window or a dependency's return */
 } Moment;
 
 /* What a master surely does with a delay. */
