@@ -18,6 +18,7 @@ typedef struct World {
         char *folder, *socket;
         GDBusServer *server;
         GDBusConnection *connection; /* of the one client */
+        unsigned registration;       /* of the manager on it */
         GDBusNodeInfo *manager;
         unsigned n_checks;
         unsigned readings;   /* calls for the first page of ListChecks() */
@@ -138,14 +139,23 @@ static GVariant *on_get(GDBusConnection *connection, const char *sender, const c
         }
 }
 
+/* A call that GDBus has already queued would outlive the connection, and reach the world of a past test. */
+static void hang_up(World *w) {
+        if (!w->connection)
+                return;
+        g_assert_true(g_dbus_connection_unregister_object(w->connection, w->registration));
+        g_dbus_connection_close_sync(w->connection, NULL, NULL);
+        g_clear_object(&w->connection);
+}
+
 static gboolean on_connection(GDBusServer *server, GDBusConnection *connection, World *w) {
         static const GDBusInterfaceVTable vtable = { on_call, on_get, NULL };
 
-        g_clear_object(&w->connection);
+        hang_up(w);
         w->connection = g_object_ref(connection);
-        g_assert_cmpuint(g_dbus_connection_register_object(connection, BUS_PATH, w->manager->interfaces[0],
-                                         &vtable, w, NULL, NULL),
-                        !=, 0);
+        w->registration = g_dbus_connection_register_object(
+                        connection, BUS_PATH, w->manager->interfaces[0], &vtable, w, NULL, NULL);
+        g_assert_cmpuint(w->registration, !=, 0);
         return TRUE;
 }
 
@@ -160,12 +170,12 @@ static void daemon_start(World *w) {
 }
 
 static void daemon_stop(World *w) {
-        if (w->server)
+        if (w->server) {
+                g_signal_handlers_disconnect_by_data(w->server, w); /* a connection may be queued too */
                 g_dbus_server_stop(w->server);
+        }
         g_clear_object(&w->server);
-        if (w->connection)
-                g_dbus_connection_close_sync(w->connection, NULL, NULL);
-        g_clear_object(&w->connection);
+        hang_up(w);
         (void) g_unlink(w->socket);
 }
 
