@@ -92,8 +92,13 @@ void withholder_watch_dependencies(Withholder *withholder, Holds *holds, const C
 
 /* Whether the round that was asked for under the key is still under way, and may still be awaited. */
 static bool awaits_round(Withholder *withholder, const Check *check, const char *key) {
-        const usec_t asked = note_request(withholder, key);
+        usec_t asked;
 
+        /* No round can begin while a transition awaits its commit. So the caller must ask again. */
+        if (verdict_is_proposed(withholder->verdict, check->id) &&
+                        !g_hash_table_contains(withholder->asked, key))
+                return true;
+        asked = note_request(withholder, key);
         return verdict_is_deciding(withholder->verdict, check->id) &&
                is_before(withholder, asked + CONFIRM_USEC);
 }

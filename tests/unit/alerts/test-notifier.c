@@ -360,6 +360,7 @@ static void depend_on_second(void) {
 
 /* Answers the rounds that have opened. Returns their number. */
 static unsigned answer_rounds(Verdict *verdict, ObservationResult of_first, usec_t now) {
+        const Certificate *served = value_object(value, RECORD_CERTIFICATE, CHECK);
         g_autoptr(GPtrArray) effects = NULL;
 
         verdict_tick(verdict, now);
@@ -369,6 +370,7 @@ static unsigned answer_rounds(Verdict *verdict, ObservationResult of_first, usec
                                 observation_copy(&(Observation){ .check_id = effect->check_id,
                                                 .revision = 1,
                                                 .round = effect->round,
+                                                .certificate_end = served ? served->expires : 0,
                                                 .result = g_str_equal(effect->check_id, CHECK)
                                                                           ? of_first
                                                                           : OBSERVATION_OK }),
@@ -715,6 +717,51 @@ static void test_conflict(void) {
         g_assert_true(incident_is_known(value_incident(value, "check-0001")));
 }
 
+static void commit_plans(Notifier *notifier, usec_t now) {
+        Delta *delta;
+
+        while ((delta = notifier_plan(notifier, value, TERM, now, WALL + now)) && !delta_is_empty(delta)) {
+                fixture_apply(&value, delta);
+                notifier_answered(notifier, CHANGE_DONE, now);
+        }
+        (void) delta_free(delta);
+}
+
+/* The rounds of a transition are over, and its commit may stall. They confirm nothing that is due later. */
+static void test_round_after_stalled_commit(void) {
+        static const usec_t stalls[] = { SEC, 90 * SEC };
+
+        for (size_t i = 0; i < G_N_ELEMENTS(stalls); i++) {
+                _cleanup_(verdict_freep) Verdict *verdict = verdict_new("node-0", &verdict_timing_default);
+                _cleanup_(outbox_freep) Outbox *outbox = outbox_new(0);
+                _cleanup_(notifier_freep) Notifier *notifier =
+                                notifier_new("node-0", &rule_timing_default, verdict, outbox);
+                usec_t now = SEC;
+
+                start(1);
+                serve(WALL + 2 * DAY);
+                verdict_configure(verdict, value, now);
+                verdict_lead(verdict, TERM, now);
+                verdict_confirm(verdict, CHECK, now);
+                for (; !verdict_is_proposed(verdict, CHECK); now += SEC) {
+                        g_assert_cmpuint(now, <, 2 * MINUTE);
+                        (void) answer_rounds(verdict, OBSERVATION_OK, now);
+                }
+                g_ptr_array_unref(verdict_take_effects(verdict));
+                commit_plans(notifier, now);
+
+                now += stalls[i];
+                fixture_commit_status(&value, CHECK, CHECK_UP, 1);
+                verdict_configure(verdict, value, now);
+                commit_plans(notifier, now);
+                g_assert_null(fixture_find(value, "oncall", NOTICE_EXPIRING));
+
+                g_assert_cmpuint(answer_rounds(verdict, OBSERVATION_OK, now), ==, 1);
+                commit_plans(notifier, now);
+                g_assert_nonnull(fixture_find(value, "oncall", NOTICE_EXPIRING));
+        }
+}
+
 static void test_corrected_pager(void) {
         const unsigned n_checks = 40;
         _cleanup_(value_unrefp) Value *before = NULL;
@@ -861,6 +908,7 @@ int main(int argc, char **argv) {
         g_test_add_func("/alerts/notifier/backlog-in-bytes", test_backlog_in_bytes);
         g_test_add_func("/alerts/notifier/alerts-take-turns", test_alerts_take_turns);
         g_test_add_func("/alerts/notifier/conflict", test_conflict);
+        g_test_add_func("/alerts/notifier/round-after-stalled-commit", test_round_after_stalled_commit);
         g_test_add_func("/alerts/notifier/corrected-pager", test_corrected_pager);
         g_test_add_func("/alerts/notifier/outages-behind-a-queue", test_outages_behind_a_queue);
         g_test_add_func("/alerts/notifier/outage-behind-a-full-message", test_outage_behind_a_full_message);
