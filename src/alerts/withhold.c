@@ -9,7 +9,7 @@
 #include "verdict/certificates.h"
 #include "verdict/pace.h"
 
-/* A DOWN waits at most this long for its confirming round. The confirmation then counts as long again. */
+/* A confirming round is awaited this long from its request. The confirmation then counts as long again. */
 #define CONFIRM_USEC USEC_PER_MINUTE
 #define RENEWAL_POLL_USEC (10 * USEC_PER_SEC) /* a vote with another certificate causes no pass by itself */
 
@@ -90,13 +90,16 @@ void withholder_watch_dependencies(Withholder *withholder, Holds *holds, const C
         }
 }
 
-/* Whether the round that was asked for under the key is still under way, and may still be awaited. */
+/* No round can begin while a transition awaits its commit. The request is then left to a later pass. */
+static bool can_begin_round(const Withholder *withholder, const Check *check) {
+        return !verdict_is_proposed(withholder->verdict, check->id);
+}
+
+/* Whether the round of the key cannot begin yet, or is under way and may still be awaited. */
 static bool awaits_round(Withholder *withholder, const Check *check, const char *key) {
         usec_t asked;
 
-        /* No round can begin while a transition awaits its commit. So the caller must ask again. */
-        if (verdict_is_proposed(withholder->verdict, check->id) &&
-                        !g_hash_table_contains(withholder->asked, key))
+        if (!g_hash_table_contains(withholder->asked, key) && !can_begin_round(withholder, check))
                 return true;
         asked = note_request(withholder, key);
         return verdict_is_deciding(withholder->verdict, check->id) &&
@@ -128,7 +131,7 @@ static bool is_confirmed(Withholder *withholder, Holds *holds, const Incident *i
         if (!was_held && !is_taken_over && !may_be_repaired(withholder, holds, incident, check))
                 return true;
         key = g_strdup_printf("%s down %" G_GUINT64_FORMAT, incident->id, waited_until);
-        if (!g_hash_table_contains(withholder->asked, key))
+        if (!g_hash_table_contains(withholder->asked, key) && can_begin_round(withholder, check))
                 verdict_confirm(withholder->verdict, check->id, withholder->now);
         holds_wake_on_round(holds);
         return !awaits_round(withholder, check, key);

@@ -693,6 +693,19 @@ static void test_alerts_take_turns(void) {
         g_assert_nonnull(fixture_find(value, "oncall", NOTICE_DOWN));
 }
 
+/* Leads until the first check's transition awaits its commit. Returns the time by then. */
+static usec_t propose_up(Verdict *verdict, usec_t now) {
+        verdict_configure(verdict, value, now);
+        verdict_lead(verdict, TERM, now);
+        verdict_confirm(verdict, CHECK, now);
+        for (; !verdict_is_proposed(verdict, CHECK); now += SEC) {
+                g_assert_cmpuint(now, <, 2 * MINUTE);
+                (void) answer_rounds(verdict, OBSERVATION_OK, now);
+        }
+        g_ptr_array_unref(verdict_take_effects(verdict));
+        return now;
+}
+
 /* Among many flapping checks, one is always about to change its state. */
 static void test_conflict(void) {
         _cleanup_(verdict_freep) Verdict *verdict = verdict_new("node-0", &verdict_timing_default);
@@ -704,13 +717,7 @@ static void test_conflict(void) {
         start(2);
         flip(0, CHECK_DOWN, WALL);
         flip(1, CHECK_DOWN, WALL);
-        verdict_configure(verdict, value, now);
-        verdict_lead(verdict, TERM, now);
-        verdict_confirm(verdict, CHECK, now);
-        for (; !verdict_is_proposed(verdict, CHECK); now += SEC) {
-                g_assert_cmpuint(now, <, 2 * MINUTE);
-                (void) answer_rounds(verdict, OBSERVATION_OK, now);
-        }
+        now = propose_up(verdict, now);
         notifier_answered(notifier, CHANGE_CONFLICT, now);
         fixture_apply(&value, notifier_plan(notifier, value, TERM, now + SEC, WALL));
         g_assert_false(incident_is_known(value_incident(value, CHECK)));
@@ -740,14 +747,7 @@ static void test_round_after_stalled_commit(void) {
 
                 start(1);
                 serve(WALL + 2 * DAY);
-                verdict_configure(verdict, value, now);
-                verdict_lead(verdict, TERM, now);
-                verdict_confirm(verdict, CHECK, now);
-                for (; !verdict_is_proposed(verdict, CHECK); now += SEC) {
-                        g_assert_cmpuint(now, <, 2 * MINUTE);
-                        (void) answer_rounds(verdict, OBSERVATION_OK, now);
-                }
-                g_ptr_array_unref(verdict_take_effects(verdict));
+                now = propose_up(verdict, now);
                 commit_plans(notifier, now);
 
                 now += stalls[i];
@@ -760,6 +760,34 @@ static void test_round_after_stalled_commit(void) {
                 commit_plans(notifier, now);
                 g_assert_nonnull(fixture_find(value, "oncall", NOTICE_EXPIRING));
         }
+}
+
+/* The end of each round causes a pass. So a request in each pass would probe the dependency in a loop. */
+static void test_no_probes_during_stalled_commit(void) {
+        _cleanup_(verdict_freep) Verdict *verdict = verdict_new("node-0", &verdict_timing_default);
+        _cleanup_(outbox_freep) Outbox *outbox = outbox_new(0);
+        _cleanup_(notifier_freep) Notifier *notifier =
+                        notifier_new("node-0", &rule_timing_default, verdict, outbox);
+        Alert *delayed = fixture_discord("oncall", true);
+        usec_t now;
+
+        start(2);
+        depend_on_second();
+        delayed->after_usec = MINUTE;
+        fixture_put(&value, RECORD_ALERT, delayed);
+        fixture_commit_status(&value, "check-0001", CHECK_UP, 1);
+        flip(0, CHECK_DOWN, WALL);
+        for (now = propose_up(verdict, MINUTE); now < 3 * MINUTE; now += SEC) {
+                commit_plans(notifier, now);
+                g_assert_cmpuint(answer_rounds(verdict, OBSERVATION_OK, now), ==, 0);
+        }
+
+        verdict_transition_failed(verdict, CHECK, now);
+        commit_plans(notifier, now);
+        g_assert_null(fixture_find(value, "oncall", NOTICE_DOWN));
+        g_assert_cmpuint(answer_rounds(verdict, OBSERVATION_FAILED, now), ==, 2);
+        commit_plans(notifier, now);
+        g_assert_nonnull(fixture_find(value, "oncall", NOTICE_DOWN));
 }
 
 static void test_corrected_pager(void) {
@@ -909,6 +937,7 @@ int main(int argc, char **argv) {
         g_test_add_func("/alerts/notifier/alerts-take-turns", test_alerts_take_turns);
         g_test_add_func("/alerts/notifier/conflict", test_conflict);
         g_test_add_func("/alerts/notifier/round-after-stalled-commit", test_round_after_stalled_commit);
+        g_test_add_func("/alerts/notifier/no-probes-during-stall", test_no_probes_during_stalled_commit);
         g_test_add_func("/alerts/notifier/corrected-pager", test_corrected_pager);
         g_test_add_func("/alerts/notifier/outages-behind-a-queue", test_outages_behind_a_queue);
         g_test_add_func("/alerts/notifier/outage-behind-a-full-message", test_outage_behind_a_full_message);
