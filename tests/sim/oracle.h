@@ -94,6 +94,7 @@ struct Oracle {
         GHashTable *rounds;  /* check id -> GPtrArray of Round, in order */
         GHashTable *decided; /* "check/number/state/node/term" -> Value that it was decided on */
         GHashTable *asked;   /* check id -> usec_t *, when another node was last asked for a round */
+        GHashTable *erratic; /* "check/round" -> whether the check was erratic when it opened */
         GHashTable *moved;   /* "node check" -> usec_t *, when that node saw the voters change */
 
         /* oracle-work.c */
