@@ -259,17 +259,12 @@ def test_upgrade_during_an_outage():
 
             master.quctl("backup", "/root/quptime.backup")
             for node, failing in ((first, "web1"), (master, "web2"), (last, "web3")):
-                if node is last:  # otherwise its new finding could share a mail with the DOWN
-                    last.systemctl("disable", "--now", "quptime-beat.timer")
                 shop.upgrade(node, failing)
                 shop.all_pages_have(old_ids)
                 shop.all_have_the_mark()
                 shop.servers["app"].report_to_each_node()
                 shop.assert_acknowledged()
-            last.systemctl("enable", "--now", "quptime-beat.timer")
             shop.servers["app"].upgrade()
-            # The last release could not tell 100 % from 91 %, so this is news. Only the first level gets it.
-            shop.expect("STILL DOWN full")
             assert any("/mnt is full" in mail.text for mail in shop.smtp.mails)
             time.sleep(CHIEF_DELAY + 45)  # an escalation would arrive 30 s after the delay
             shop.assert_acknowledged()

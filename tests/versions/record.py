@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 """record.py SOURCE NAME: records the release that is built in SOURCE/build, as tests/versions/NAME/.
 
-Run it with tests/alone. The release must be 1.4.0 or later. docs/development/compatibility.md lists the files."""
+Run it with tests/alone. The release must be 1.5.0 or later. docs/development/compatibility.md lists the files."""
 
 import contextlib
 import json
@@ -18,7 +18,7 @@ from harness import Cluster, SmtpReceiver, TcpTarget, Webhook, free_port, wait_f
 from messages import messages  # noqa: E402
 from offers import offers  # noqa: E402
 from pipes import transcript  # noqa: E402
-from tour import FEATURES, add_failed_server_and_job, output, run, younger_offers  # noqa: E402
+from tour import FEATURES, FINDINGS, add_failed_server_and_job, output, report_failure, run, younger_offers  # noqa: E402
 
 FILES = "node.yaml", "cluster.yaml", "trust.yaml", "register.mark", "keys/private.pem", "keys/cert.pem"
 
@@ -75,6 +75,9 @@ def fill(node):
     node.quctl("cluster", "rotate-beat-key")  # with --beat-url, no other command makes a key
     node.quctl("ack", "server", "--reason", "trifle")
     node.quctl("page", "edit", "store", "--degraded-by", "shop=typo")
+    report_failure(node, "server", "findings b true", f"{FINDINGS}; db.service: exit status 1")
+    wait_for("the further finding", lambda: "got worse: db.service" in node.text())
+    report_failure(node, "server", "findings b true", FINDINGS)  # the node remembers the one that has gone
 
 
 def find_note(node, text):
@@ -116,12 +119,17 @@ def dump(path):
         return "".join(f"{readable(line)}\n" for line in [*pragmas, *db.iterdump()])
 
 
+def offered_by_others(folder):
+    paths = [path for path in HERE.glob("*/offers.txt") if path.parent != folder]
+    return {line for path in paths for line in path.read_text().splitlines()}
+
+
 def record(source, folder):
     programs = source / "build" / "src"
     (folder / "keys").mkdir(parents=True, exist_ok=True)
     with one_node(programs) as node:
         offered = offers(node, programs, source, SmtpReceiver().start().port) | younger_offers(programs)
-        (folder / "offers.txt").write_text("".join(f"{line}\n" for line in sorted(offered)))
+        (folder / "offers.txt").write_text("".join(f"{line}\n" for line in sorted(offered - offered_by_others(folder))))
     with one_node(programs) as node:
         fill(node)
         record_history(node, folder)

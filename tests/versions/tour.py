@@ -70,13 +70,16 @@ READING_BEATS = (
 )
 # Since 1.4.0.
 CHANGING_BEATS = ("ack server", "cluster rotate-beat-key")
+# Since 1.5.0.
+CHANGING_INCIDENTS = ("ack --incident dump",)
 CALLS = (
     "ListPeers", "ListChecks tt 0 0", "FindChecks s shop", "ListProbes tt 0 0", "GetCounters", "ListAlerts",
     "ListAlertTypes", "ExplainCheck s shop", "ExplainCheck s job", "ListWindows", "ListPages", "GetPage s store",
     "ListNotes", "ListInvitations", "GetReport a{sv}st 2 days b true structured b true '' 0",
     "ListIncidents a{sv}st 0 '' 0", "GetResponseTimes sa{sv} cache 0", "ExportHistory s ''", "TestAlert s mail",
-    "ListIncidentCards a{sv} 0",
+    "ListIncidentCards a{sv} 0", "ListPublicChecks",
 )
+FINDINGS = "logrotate.service: exit status 2; /var is over 90 % full"
 
 
 def output(node, *command):
@@ -97,14 +100,17 @@ def run(node, command, *options, check=True, **values):
     return node.quctl(*options, *shlex.split(string.Template(command).substitute(values)), check=check)
 
 
+def report_failure(node, name, fact, message):
+    """As quptime-http does for quptime-beat."""
+    busctl(node, "call", *MANAGER, "Beat", "sa{sv}", name, 4, *f"fail b true http b true {fact}".split(),
+           "message", "s", message)
+
+
 def add_failed_server_and_job(node):
-    """They report as quptime-http does for quptime-beat."""
-    findings = "logrotate.service: exit status 2; /var is over 90 % full"
-    for name, options, fact, message in (("server", "--for-server", "findings b true", findings),
+    for name, options, fact, message in (("server", "--for-server", "findings b true", FINDINGS),
                                          ("dump", "--every 1d --new-token", "exit_status t 3", "No space left")):
         run(node, f"check add beat {name} {options} --tags hosts")
-        busctl(node, "call", *MANAGER, "Beat", "sa{sv}", name, 4, *f"fail b true http b true {fact}".split(),
-               "message", "s", message)
+        report_failure(node, name, fact, message)
         await_outage(node, name)
 
 
@@ -136,7 +142,7 @@ def tour(programs, *options):
         play(CHANGING + FAILING, check=False)
         add_failed_server_and_job(node)
         wait_for("the history", lambda: output(node, "report", "server")[0]["down"])
-        play(READING_BEATS + CHANGING_BEATS, check=True)
+        play(READING_BEATS + CHANGING_BEATS + CHANGING_INCIDENTS, check=True)
     return results, replies
 
 
