@@ -1,30 +1,24 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
 // What the user may do. This only selects the buttons: the daemon asks polkit about each call.
 
-import { announceEdit, call, callAsRoot, events, list, run } from "./host.js";
+import { announceEdit, call, callAsRoot, events, list } from "./host.js";
 import { redraw } from "./live.js";
+import { surroundings } from "./surroundings.js";
 import { noteEdited, showError } from "./ui/messages.js";
 
-const ACTIONS = ["configure", "pause", "test", "on-call", "announce", "manage-trust"];
-const PRINT_GRANTED = 'for a; do if pkcheck -a "org.quptime1.$a" -p $$ >&2; then echo "$a"; fi & done; wait';
+const ACTIONS = ["configure", "pause", "test", "on-call", "announce", "manage-peers", "manage-trust"];
 
-const session = cockpit.dbus(null, { bus: "internal" });
 /** @type {string[]} */
 let granted = [];
 let hasRoot = false;
 
-async function readAdministrativeAccess() {
-    const [{ v: method }] =
-        await session.call("/superuser", "org.freedesktop.DBus.Properties", "Get", ["cockpit.Superuser", "Current"]);
-    hasRoot = method !== "none" && method !== "init";
-}
-
 /** @param {() => void} onChange */
 export async function watchAccess(onChange) {
-    session.subscribe({ path: "/superuser" }, () => readAdministrativeAccess().then(onChange));
-    await readAdministrativeAccess();
-    const output = await run(["sh", "-c", PRINT_GRANTED, "sh", ...ACTIONS]);
-    granted = output.split("\n").filter(Boolean);
+    await surroundings.watchRoot(isOn => {
+        hasRoot = isOn;
+        onChange();
+    });
+    granted = await surroundings.readGranted(ACTIONS);
 }
 
 /**

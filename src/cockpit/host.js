@@ -1,16 +1,18 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
 // The ways to the host: D-Bus and programs, both through Cockpit's connection.
 
-const NAME = "org.quptime1";
+import { surroundings } from "./surroundings.js";
+import { outputOf, startProcess } from "./surroundings/process.js";
+
 const PATH = "/org/quptime1";
 const MANAGER = "org.quptime1.Manager";
-const BUS = "org.freedesktop.DBus";
 const PROPERTIES = "org.freedesktop.DBus.Properties";
-const ENVIRONMENT = ["LC_ALL=C.UTF-8", "QUPTIME_NO_START=1"];
 const CALL_TIMEOUT_MS = 90000; // a trial may take a minute
 const UNHEALTHY_STATUSES = [1, 4, 6]; // with these, "status" and "doctor" may still print their answer
 
-const bus = cockpit.dbus(BUS, { bus: "system" });
+/** The first arguments of each command for quctl. */
+export const QUCTL = surroundings.quctl;
+
 /** @type {BusClient | null} */
 let daemon = null;
 let daemonName = "";
@@ -25,8 +27,7 @@ export function announceEdit() {
     announceChange();
 }
 
-bus.subscribe({ member: "NameOwnerChanged", arg0: NAME }, announceChange);
-bus.addEventListener("close", announceChange);
+surroundings.watchDaemon(announceChange);
 
 /** @param {any} value @returns {any} */
 function withoutVariants(value) {
@@ -67,27 +68,20 @@ async function send(client, iface, method, args) {
     return withoutVariants(await client.call(PATH, iface, method, variants.map(variant => variant.v), options));
 }
 
-/** @returns {Promise<boolean>} */
-export async function isRunning() {
-    const [hasOwner] = await bus.call("/org/freedesktop/DBus", BUS, "NameHasOwner", [NAME]);
-    return hasOwner;
-}
+export const isRunning = async () => await surroundings.findDaemon() !== "";
 
-/** Unlike a message to NAME, one to the unique name never starts a daemon that an administrator has stopped. */
 async function uniqueName() {
-    try {
-        const [name] = await bus.call("/org/freedesktop/DBus", BUS, "GetNameOwner", [NAME]);
-        return name;
-    } catch {
+    const name = await surroundings.findDaemon().catch(() => "");
+    if (!name)
         throw new Error("The daemon is not reachable.");
-    }
+    return name;
 }
 
 async function connect() {
     const name = await uniqueName();
     if (!daemon || name !== daemonName) {
         daemon?.close();
-        daemon = cockpit.dbus(name, { bus: "system" });
+        daemon = surroundings.connect(name);
         daemonName = name;
         daemon.subscribe({ path: PATH, member: "PropertiesChanged" }, announceChange);
         daemon.subscribe({ path: PATH, member: "CheckStateChanged" }, announceChange);
@@ -108,7 +102,7 @@ export async function call(method, ...args) {
 
 /** @param {string} method @param {unknown[]} args @returns {Promise<any[]>} */
 export async function callAsRoot(method, ...args) {
-    const client = cockpit.dbus(await uniqueName(), { bus: "system", superuser: "require" });
+    const client = surroundings.connect(await uniqueName(), surroundings.asRoot);
     return send(client, MANAGER, method, args).finally(() => client.close());
 }
 
@@ -122,15 +116,19 @@ export async function list(method, ...args) {
     return rows;
 }
 
-/** @param {string[]} argv @param {{asRoot?: boolean, accepted?: number[]}} options @returns {Promise<string>} */
-export function run(argv, { asRoot = false, accepted = [] } = {}) {
-    const options = { err: "message", environ: ENVIRONMENT, superuser: asRoot ? "require" : undefined };
-    return new Promise((resolve, reject) => cockpit.spawn(argv, options).then(resolve, (error, output) => {
-        if (output && accepted.includes(Number(error.exit_status)))
-            resolve(output);
-        else
-            reject(new Error(error.message.replace(/^error: /, "")));
-    }));
+/**
+ * @param {string[]} argv
+ * @param {{asRoot?: boolean} & Row} options the others are those of cockpit.spawn()
+ */
+export const spawn = (argv, { asRoot = false, ...options } = {}) =>
+    startProcess(argv, { ...options, ...asRoot && surroundings.asRoot });
+
+/** @param {string[]} argv @param {{asRoot?: boolean, accepted?: number[], input?: string}} options */
+export function run(argv, { asRoot = false, accepted = [], input } = {}) {
+    const process = spawn(argv, { asRoot });
+    if (input !== undefined)
+        process.input(input);
+    return outputOf(process, accepted);
 }
 
 /** A browser may use an old name that the host lacks, such as Asia/Calcutta. Then the present offset serves. */
@@ -152,7 +150,7 @@ export const timeZoneName = async () => (await timeZone).replace(/^local.*/, "UT
  * @param {string[]} args
  */
 export async function quctlText(...args) {
-    return run(["env", `TZ=${await timeZone}`, "quctl", "--system", ...args], { accepted: UNHEALTHY_STATUSES });
+    return run(["env", `TZ=${await timeZone}`, ...QUCTL, ...args], { accepted: UNHEALTHY_STATUSES });
 }
 
 /** @param {string[]} args */

@@ -12,7 +12,7 @@ import { sentenceOf } from "./ui/words.js";
 import { alertsView } from "./views/alerts.js";
 import { checkView } from "./views/check.js";
 import { checksView } from "./views/checks.js";
-import { header } from "./views/header.js";
+import { header, sessionBar } from "./views/header.js";
 import { historyView } from "./views/history.js";
 import { maintenanceView } from "./views/maintenance.js";
 import { nodesView } from "./views/nodes.js";
@@ -65,7 +65,7 @@ async function draw() {
     const turn = ++lastStarted;
     const reading = currentReading();
     if (reading?.phase !== "ready") {
-        update(byId("header"), null);
+        update(byId("header"), sessionBar());
         show(turn, reading ? unavailableView(reading) : loading());
         return;
     }

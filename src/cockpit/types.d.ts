@@ -5,7 +5,7 @@
 type Row = Record<string, any>;
 type Content = Node | string | false | null | undefined | Content[];
 type Tone = "good" | "bad" | "notice" | "dim" | "";
-type Action = "configure" | "pause" | "test" | "on-call" | "announce" | "manage-trust";
+type Action = "configure" | "pause" | "test" | "on-call" | "announce" | "manage-peers" | "manage-trust";
 
 interface Named {
     id: string;
@@ -220,7 +220,60 @@ interface ProcessError {
     exit_status: number | null;
 }
 
+/** Its data is text, or with the option "binary" a Uint8Array. */
+interface Process {
+    then(done: (output: any, errors: string) => void, failed: (error: ProcessError, output: any) => void): void;
+    input(data?: string | Uint8Array | null, hasMore?: boolean): Process;
+    stream(handler: (data: any) => void): Process;
+    close(problem?: string): void;
+}
+
+/** Whether the node serves status pages and takes beats. */
+interface Serving {
+    state: "missing" | "off" | "local" | "on";
+    /** Where this host is reached once it is on. It is empty if only its own web server can do that. */
+    origin: string;
+    socket?: string;
+    /** What to do if the state is "missing". */
+    advice?: string;
+}
+
+/** All that differs between a host and a container. An optional action is missing where it is impossible. */
+interface Surroundings {
+    watchDaemon(onChange: () => void): void;
+    /** A name that changes with each start of the daemon, or "" if it is not running. */
+    findDaemon(): Promise<string>;
+    connect(name: string, options?: object): BusClient;
+    quctl: string[];
+
+    /** The options that give a connection or a program administrative access. */
+    asRoot: object;
+    /** Returns after the first call of onChange(). */
+    watchRoot(onChange: (hasRoot: boolean) => void): Promise<void>;
+    readGranted(actions: string[]): Promise<string[]>;
+
+    /** Of Cockpit, as this browser reaches it. */
+    address: string;
+    /** The kinds of checks and alerts that cannot run here. */
+    missingKinds: string[];
+    readServing(node: Row): Promise<Serving>;
+    serve?(): Promise<unknown>;
+    start?(): Promise<unknown>;
+    /** Takes the place of start(). */
+    howToStart?: string;
+    showLog?(unit: string): void;
+    logOut?(): void;
+}
+
+interface ServiceSettings {
+    /** Its path, escaped for a D-Bus address. */
+    socket: string;
+    public_port: number;
+}
+
 declare const cockpit: {
+    manifests: { quptime?: { service?: ServiceSettings } };
+    logout(): void;
     hidden: boolean;
     location: {
         href: string;
@@ -233,8 +286,6 @@ declare const cockpit: {
     jump(address: string): void;
     addEventListener(event: "locationchanged" | "visibilitychange", handler: () => void): void;
     dbus(name: string | null, options: object): BusClient;
-    spawn(argv: string[], options: object): {
-        then(done: (output: string) => void, failed: (error: ProcessError, output: string) => void): void;
-    };
+    spawn(argv: string[], options: object): Process;
     user(): Promise<{ name: string }>;
 };

@@ -3,6 +3,7 @@
 
 import { change, readWarnings } from "../access.js";
 import { list } from "../host.js";
+import { surroundings } from "../surroundings.js";
 import { el } from "../ui/dom.js";
 import { clearMessages, showError, showMessage, takeEdited, withEdited } from "../ui/messages.js";
 import { button, callout } from "../ui/parts.js";
@@ -43,14 +44,28 @@ export async function formFieldsOf(noun, row) {
 }
 
 /**
+ * Leaves out the kinds that cannot run here.
+ * @param {Field} field the choice of the kind
+ * @param {string} selected stays, because a copied check may run on other nodes
+ * @returns {Field}
+ */
+function withUsableKinds(field, selected) {
+    const isOffered = (field.choices ?? []).map(kind => kind === selected || !surroundings.missingKinds.includes(kind));
+    /** @param {string[] | undefined} texts one for each kind */
+    const offered = texts => texts?.filter((_, index) => isOffered[index]);
+    const { choices, titles, cautions } = field;
+    return { ...field, choices: offered(choices), titles: offered(titles), cautions: offered(cautions) };
+}
+
+/**
  * The target comes before the name, which is derived from it.
  * @param {Noun} noun
  * @param {string} kind
  */
 export async function fieldsOfNew(noun, kind) {
-    const [choiceOfKind, fields] = await Promise.all([fieldsOf(noun, ""), formFieldsOf(noun, { type: kind })]);
+    const [[choiceOfKind], fields] = await Promise.all([fieldsOf(noun, ""), formFieldsOf(noun, { type: kind })]);
     const target = fields.filter(field => field.name === "target");
-    return [...choiceOfKind, ...target, ...fields.filter(field => !target.includes(field))];
+    return [withUsableKinds(choiceOfKind, kind), ...target, ...fields.filter(field => !target.includes(field))];
 }
 
 /**

@@ -3,6 +3,7 @@
 
 import { may } from "../access.js";
 import { currentCluster } from "../live.js";
+import { surroundings } from "../surroundings.js";
 import { button } from "../ui/parts.js";
 import { addAlert, editAlert, testAlert } from "./alert.js";
 import { addCheck, editCheck } from "./check.js";
@@ -17,9 +18,7 @@ const go = (...path) => cockpit.location.go(path);
 /** @param {string} name the daemon takes it for an ID too */
 const objectNamed = name => ({ id: name, name });
 
-/** @param {string} unit */
-const showLogOf = unit => cockpit.jump(`/system/logs#/?priority=info&service=${encodeURIComponent(unit)}.service`);
-export const showLog = () => showLogOf("quptime");
+export const showLog = () => surroundings.showLog?.("quptime");
 
 /**
  * `act` gets the subject. If it returns a form, that shows the remedy's field.
@@ -42,7 +41,7 @@ const BUTTONS = {
     "remove-window": { label: "Show the maintenance", act: () => go("maintenance") },
     "edit-page": { label: "Edit the page", needs: "configure", tab: "pages", act: name => editPage(name) },
     "resolve-note": { label: "Resolve", needs: "announce", tab: "pages", act: resolveThread },
-    "show-log": { label: "Show the log", act: unit => showLogOf(unit || "quptime") },
+    "show-log": { label: "Show the log", act: unit => surroundings.showLog?.(unit || "quptime") },
 };
 /** The other remedies concern the hosts, and the doctor explains them. */
 const OTHER_BUTTON = { label: "Examine", act: () => go("nodes") };
@@ -53,13 +52,16 @@ const OTHER_BUTTON = { label: "Examine", act: () => go("nodes") };
  */
 export const mendButton = remedy => remedy?.action && remedy.action in BUTTONS ? remedyButton(remedy) : null;
 
+/** @param {Remedy} remedy */
+const isImpossible = ({ action }) => action === "show-log" && !surroundings.showLog;
+
 /** @param {Remedy | undefined} remedy */
 export function remedyButton(remedy) {
     if (!remedy?.action || remedy.action === "none" || !currentCluster())
         return null;
     const { label, needs, tab, act } = BUTTONS[remedy.action] ?? OTHER_BUTTON;
     const isOnItsPage = label === "Details" && cockpit.location.path.length > 1;
-    if (isOnItsPage)
+    if (isOnItsPage || isImpossible(remedy))
         return null;
     if (tab && !remedy.subject)
         return button(`Show the ${tab}`, () => go(tab));

@@ -2,8 +2,9 @@
 // The summary of health and the tabs, above every view.
 
 import { mayOnlyRead } from "../access.js";
+import { surroundings } from "../surroundings.js";
 import { el } from "../ui/dom.js";
-import { icon, toneOf } from "../ui/parts.js";
+import { button, icon, toneOf } from "../ui/parts.js";
 
 /** @param {Overview} overview */
 function toneOfAll({ severity, state }) {
@@ -12,10 +13,15 @@ function toneOfAll({ severity, state }) {
     return state === "up" ? "good" : "dim";
 }
 
+/** On a host, Cockpit's shell has such a bar. */
+export const sessionBar = () => surroundings.logOut && el("div", { class: "spread", "data-key": "session" },
+    el("b", {}, "quptime"), button("Log out", surroundings.logOut, "quiet"));
+
 /** @param {Overview} overview @param {{name: string, title: string}[]} tabs @param {string} current */
 export function header(overview, tabs, current) {
     const rest = `${overview.text.slice(`${overview.headline}.`.length)} ${overview.attention}`.trim();
     return [
+        sessionBar(),
         el("div", { class: "health", role: "status" },
             icon(toneOfAll(overview)),
             el("div", {}, el("h1", {}, overview.headline), el("p", { class: "dim" }, rest))),

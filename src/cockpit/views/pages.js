@@ -22,8 +22,6 @@ const THREADS_STEP = 20;
 /** @type {Record<string, string>} by impact */
 const KINDS = { none: "notice", minor: "degraded", major: "disrupted" };
 
-/** @typedef {import("../serving.js").Serving} Serving */
-
 /**
  * A public address does not say whether a web server can get the pages from this host.
  * @param {Serving} serving

@@ -1,0 +1,91 @@
+// SPDX-License-Identifier: LGPL-2.1-or-later
+// In a container and in the demo, Cockpit serves only this page. The one login has the daemon's private socket, and so
+// all rights. There is no systemd, and no shell of Cockpit that logs out or reconnects.
+
+import { publicNameOf } from "./host-name.js";
+
+const PING_TIMEOUT_MS = 90000;
+const RETRY_MS = 3000;
+
+/** Cockpit's connection never comes back, so the page loads again once the service answers. */
+function reloadWhenServed() {
+    setTimeout(async () => {
+        const response = await fetch("/ping", { cache: "no-store" }).catch(() => null);
+        if (response?.ok)
+            location.reload();
+        else
+            reloadWhenServed();
+    }, RETRY_MS);
+}
+
+/**
+ * Cockpit does not report that a socket was closed, so a ping finds that out. Each new connection gets a new number.
+ * @param {() => BusClient} connect
+ * @returns {Surroundings["findDaemon"]}
+ */
+function daemonFinder(connect) {
+    /** @type {BusClient | null} */
+    let current = null;
+    let number = 0;
+
+    /** @returns {Promise<string>} */
+    async function find() {
+        const isNew = !current;
+        const client = current = current ?? connect();
+        try {
+            await client.call("/", "org.freedesktop.DBus.Peer", "Ping", [], { type: "", timeout: PING_TIMEOUT_MS });
+            return String(number);
+        } catch (error) {
+            if (/\.Timeout$/.test(/** @type {Error} */ (error).name))
+                throw error;
+            if (current === client) {
+                client.close();
+                current = null;
+                number++;
+            }
+            return isNew ? "" : find(); // the daemon may only have restarted
+        }
+    }
+    return find;
+}
+
+/** @param {ServiceSettings} settings @returns {Surroundings} */
+export function inContainer({ socket, public_port: publicPort }) {
+    const connect = () => cockpit.dbus(null, { bus: "none", address: `unix:path=${socket}` });
+    const find = daemonFinder(connect);
+    let isCutOff = false;
+
+    document.querySelector("base")?.remove(); // Cockpit adds it, and the links between the views would follow it
+    document.title = "quptime";
+    return {
+        watchDaemon(onChange) {
+            cockpit.dbus(null, { bus: "internal" }).addEventListener("close", () => {
+                isCutOff = true;
+                onChange();
+                reloadWhenServed();
+            });
+        },
+        async findDaemon() {
+            const name = isCutOff ? "" : await find();
+            if (isCutOff)
+                throw new Error("The browser has no connection to the host.");
+            return name;
+        },
+        connect,
+        quctl: ["quctl"],
+
+        asRoot: {},
+        watchRoot: async onChange => onChange(true),
+        readGranted: async actions => actions,
+
+        address: location.origin,
+        missingKinds: ["unit", "exec", "command"],
+        readServing: async node => ({
+            state: node.TakesBeats ? "on" : "missing",
+            origin: `http://${publicNameOf(node) ?? "127.0.0.1"}:${publicPort}`,
+            advice: "Start the container quptime-web.",
+        }),
+        howToStart: "Start the container quptime. If it stops again, its log has the cause.",
+        logOut: () => cockpit.logout(),
+    };
+}
