@@ -1536,6 +1536,10 @@
       with the id "second-cluster" has the kind "other" here.
     -->
     <property name="LocalProblems" type="aa{sv}" access="read"/>
+    <!-- TakesBeats: Whether quptime-http(8) takes beats and serves status pages for this node; see ServeBeats(). -->
+    <property name="TakesBeats" type="b" access="read">
+      <annotation name="org.freedesktop.DBus.Property.EmitsChangedSignal" value="false"/>
+    </property>
     <!-- Time: The cluster's clock. It dates all other times, and may differ from the caller's. -->
     <property name="Time" type="s" access="read">
       <annotation name="org.freedesktop.DBus.Property.EmitsChangedSignal" value="false"/>

@@ -31,8 +31,12 @@ static void server_free(void *p) {
         g_free(p);
 }
 
+bool beat_servers_take_beats(const BeatServers *servers) {
+        return servers && (servers->list->len > 0 || servers->socket_may_listen);
+}
+
 static void tell_manager(const BeatServers *servers) {
-        const bool takes = servers->list->len > 0 || servers->socket_may_listen;
+        const bool takes = beat_servers_take_beats(servers);
 
         if (takes || servers->has_waited)
                 manager_set_takes_beats(servers->bus->manager, takes);

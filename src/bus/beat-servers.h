@@ -12,6 +12,8 @@ typedef struct BeatServers BeatServers;
 BeatServers *beat_servers_new(Bus *bus);
 BeatServers *beat_servers_free(BeatServers *servers);
 
+bool beat_servers_take_beats(const BeatServers *servers); /* accepts NULL */
+
 void beat_servers_follow_system(BeatServers *servers);                        /* Bus.system has changed */
 void beat_servers_forget(BeatServers *servers, const Connection *connection); /* before it is freed */
 request_handler_t serve_beats;

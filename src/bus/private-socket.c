@@ -82,8 +82,9 @@ static int serve(const PrivateSocket *s, int connected_fd, const struct ucred *p
         r = sd_bus_set_server(sd, /* b= */ true, id);
         if (r < 0)
                 return r;
-        /* Otherwise sd-bus rejects a client whose PID it cannot see, as from another container. */
-        r = sd_bus_set_anonymous(sd, s->kind->unprivileged);
+        /* Otherwise sd-bus rejects a client whose PID it cannot see, as from another container. The kernel
+         * still gives the UID of such a client, and on_connect() has checked it. */
+        r = sd_bus_set_anonymous(sd, s->kind->unprivileged || peer->pid == 0);
         if (r < 0)
                 return r;
         r = sd_bus_negotiate_fds(sd, !s->kind->unprivileged);

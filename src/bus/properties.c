@@ -11,6 +11,7 @@
 #include "base/names.h"
 #include "base/text.h"
 #include "base/url-login.h"
+#include "bus/beat-servers.h"
 #include "bus/deprecated.h"
 #include "bus/internal.h"
 #include "cluster/periods.h"
@@ -334,6 +335,7 @@ NodeInfo *show_node(Bus *bus) {
                 .hint = (char *) status.hint,
                 .plain_hint = (char *) status.plain_hint,
                 .problems = status.problems,
+                .takes_beats = beat_servers_take_beats(bus->beat_servers),
                 .time = manager_time(bus->manager),
         };
         shown = node_info_copy(&info);

@@ -120,6 +120,7 @@ static const Field node_info_fields[] = {
         FIELD(NodeInfo, hint, FIELD_STRING),
         FIELD(NodeInfo, plain_hint, FIELD_STRING),
         FIELD_AS("local_problems", NodeInfo, problems, FIELD_LIST, .object = &local_problem_type),
+        FIELD(NodeInfo, takes_beats, FIELD_BOOL, .flags = FIELD_LIVE),
         FIELD(NodeInfo, time, FIELD_TIME, .flags = FIELD_LIVE),
 };
 const ObjectType node_info_type = OBJECT_TYPE(NodeInfo, "node", node_info_fields);
