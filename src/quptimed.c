@@ -19,6 +19,7 @@
 #include <time.h>
 #include <unistd.h>
 
+#include "api/container.h"
 #include "api/paths.h"
 #include "base/loglevel.h"
 #include "base/names.h"
@@ -451,8 +452,10 @@ static int recover_files(const Paths *paths, const char *damage, int damage_code
         if (!remains->config || !remains->config->state_id)
                 (void) printf("Review the address and port in the new %s/" FILE_NODE ".\n",
                                 paths->config_dir);
-        (void) puts("If these files are from before other nodes joined, reset this node and add it again,\n"
-                    "or two clusters send notifications. Otherwise run \"systemctl start quptime\".");
+        (void) printf("If these files are from before other nodes joined, reset this node and add it "
+                      "again,\n"
+                      "or two clusters send notifications. Otherwise run \"%s\".\n",
+                        DAEMON_COMMAND("start"));
         return EXIT_SUCCESS;
 }
 
@@ -479,8 +482,11 @@ static bool ask_others(const Recovery *recovery, bool force) {
                         "If the nodes run but cannot elect a master, add --force, and reset the other nodes "
                         "afterwards.\n",
                         names,
-                        call.can_resume ? "Start the daemon with \"systemctl start quptime\", and check "
-                                          "\"quctl doctor\"."
+                        call.can_resume ? advice_for_here("Start the daemon with \"systemctl start "
+                                                          "quptime\", and check "
+                                                          "\"quctl doctor\".",
+                                                          "Start the node's container, and check \"quctl "
+                                                          "doctor\".")
                                         : "The cluster continues without this node. Run \"quptimed "
                                           "--reset\", and join it again.");
         return false;
@@ -516,8 +522,8 @@ static int recover(bool force) {
         syslog(LOG_DAEMON | LOG_WARNING, "Recovered from a lost majority: removed all nodes except %s.",
                         name);
         (void) printf("\nNode %s is now the only node, with a new cluster secret.\n"
-                      "Run \"systemctl start quptime\", then \"quctl node invite\" for each new host.\n",
-                        name);
+                      "Run \"%s\", then \"quctl node invite\" for each new host.\n",
+                        name, DAEMON_COMMAND("start"));
         return EXIT_SUCCESS;
 }
 

@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 room_sources = files(
         'answer.c',
+        'container.c',
         'form-fields.c',
         'history.c',
         'json.c',

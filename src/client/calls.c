@@ -12,6 +12,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "api/container.h"
 #include "api/json.h"
 #include "api/rows.h"
 #include "base/names.h"
@@ -105,7 +106,7 @@ int client_error_from_bus(const Client *client, ClientError *reterr, const sd_bu
                         !sd_bus_error_has_name(error, SD_BUS_ERROR_DISCONNECTED))
                 return client_error_set_remedy(reterr, code, START_COMMANDS,
                                 "The daemon is not running: " BUS_NAME " is not on this bus");
-        /* On the private socket, sd-bus rejects a client whose PID the daemon cannot see. */
+        /* On the private socket, a daemon before 1.6.0 rejects a client whose PID it cannot see. */
         if (r == -EPERM && !client->connection.destination)
                 return client_error_set(reterr, -EACCES,
                                 "The daemon cannot identify this process. If the daemon runs in a "
@@ -122,9 +123,10 @@ int client_error_from_bus(const Client *client, ClientError *reterr, const sd_bu
         case ENOTCONN:
         case EPIPE:
                 return client_error_set(reterr, -ENOTCONN,
-                                "The daemon closed the connection before replying. %sRun \"systemctl status "
-                                "quptime\" to see whether the daemon is running.",
-                                may_change(method) ? MAYBE_APPLIED ". " : "");
+                                "The daemon closed the connection before replying. %sRun \"%s\" to see "
+                                "whether the daemon is running.",
+                                may_change(method) ? MAYBE_APPLIED ". " : "",
+                                advice_for_here("systemctl status quptime", "docker ps"));
         case EACCES:
         case EPERM:
                 return not_allowed(client, text, reterr);

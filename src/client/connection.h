@@ -3,6 +3,7 @@
 
 /* Finds the daemon and connects. quctl(1), CONNECTION, describes the order. */
 
+#include "api/container.h"
 #include "client/client.h"
 #include "client/error.h"
 #include "client/ssh.h"
@@ -36,5 +37,7 @@ int client_bus_has_owner(sd_bus *bus, const char *name);
 int client_bus_can_start(sd_bus *bus, const char *name);
 
 #define START_COMMANDS                                                                                      \
-        "Start the daemon with \"systemctl start quptime\", start its container, or run \"quptimed\" in "   \
-        "the foreground."
+        advice_for_here("Start the daemon with \"systemctl start quptime\", start its container, or run "   \
+                        "\"quptimed\" in "                                                                  \
+                        "the foreground.",                                                                  \
+                        "Start the node's container, or wait until it has started.")

@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "api/container.h"
 #include "base/list.h"
 #include "base/text.h"
 #include "client/units.h"
@@ -157,6 +158,8 @@ void backup_name_units(const Context *context, const BackupHead *head, const Doc
                       enabled = context->host || context->machine ? NULL : backup_enabled_units();
         g_autoptr(GString) own = g_string_new(NULL), of_http = g_string_new(NULL);
 
+        if (is_in_container())
+                return;
         for (char **unit = wanted; *unit; unit++)
                 if (is_optional_unit(*unit) && !strv_has(enabled, *unit) && !strv_has(unit + 1, *unit))
                         g_string_append_printf(g_str_has_prefix(*unit, "quptime-http") ? of_http : own,

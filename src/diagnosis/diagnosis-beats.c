@@ -4,6 +4,7 @@
 
 #include <glib.h>
 
+#include "api/container.h"
 #include "base/names.h"
 #include "base/text.h"
 #include "diagnosis/diagnosis.h"
@@ -50,8 +51,9 @@ void diagnosis_check_beats(const LocalNode *local, GPtrArray *findings) {
         }
         if (remote)
                 finding_add(findings, "beats", GRADE_WARN,
-                                "run \"systemctl enable --now " PUBLIC_SOCKET_UNIT
-                                "\", which is in the package quptime-http",
+                                advice_for_here("run \"systemctl enable --now " PUBLIC_SOCKET_UNIT
+                                                "\", which is in the package quptime-http",
+                                                "start the container quptime-web"),
                                 "this node takes no beats over HTTP, although %s %s has a token%s",
                                 noun_of(local->value, remote), remote->name,
                                 core_receivers(local->core, instant_now()) == RECEIVERS_NONE

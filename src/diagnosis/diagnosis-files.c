@@ -3,6 +3,7 @@
 #include <errno.h>
 #include <unistd.h>
 
+#include "api/container.h"
 #include "base/names.h"
 #include "base/secret.h"
 #include "diagnosis/diagnosis.h"
@@ -80,7 +81,7 @@ static char *rebuild_advice(const LocalNode *local) {
         if (n_nodes > 1 && local_has_quorum(local))
                 return g_strdup("run \"quctl node reset\" while the daemon still runs, then join the "
                                 "cluster again");
-        return g_strconcat("run \"systemctl stop quptime\" and ", command, NULL);
+        return g_strdup_printf("run \"%s\" and %s", DAEMON_COMMAND("stop"), command);
 }
 
 void diagnosis_check_files(const LocalNode *local, GPtrArray *findings) {

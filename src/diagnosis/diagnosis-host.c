@@ -12,6 +12,7 @@
 #include <sys/timex.h>
 #include <unistd.h>
 
+#include "api/container.h"
 #include "base/names.h"
 #include "diagnosis/diagnosis.h"
 #include "diagnosis/guard-check.h"
@@ -26,6 +27,7 @@
 #define DESCRIPTORS_SPARE 256 /* besides one for each check and a few for each peer */
 #define DISK_WARN_BYTES (256 * 1024 * 1024)
 #define DISK_FAIL_BYTES (16 * 1024 * 1024)
+#define DISK_ADVICE "check that the disk works and has free space"
 #define JOURNAL_SOCKET "/run/systemd/journal/socket"
 
 /* ProtectClock= forbids adjtimex(). The client then asks timedate1 instead. */
@@ -36,7 +38,9 @@ static void check_clock(const LocalNode *local, GPtrArray *findings) {
         if (r < 0)
                 return;
         if (r == TIME_ERROR || now.status & STA_UNSYNC)
-                finding_add(findings, "clock", GRADE_WARN, "enable a time service: timedatectl set-ntp true",
+                finding_add(findings, "clock", GRADE_WARN,
+                                advice_for_here("enable a time service: timedatectl set-ntp true",
+                                                "enable a time service on the container's host"),
                                 "the system clock is not synchronised: times in notifications may be wrong");
         else
                 finding_add(findings, "clock", GRADE_OK, NULL, "the system clock is synchronised");
@@ -74,8 +78,11 @@ static void check_icmp(const LocalNode *local, GPtrArray *findings) {
 
         if (r < 0)
                 finding_add(findings, "icmp", needed ? GRADE_FAIL : GRADE_WARN,
-                                "sysctl -w net.ipv4.ping_group_range=\"0 65535\", and add the setting "
-                                "to /etc/sysctl.d/",
+                                advice_for_here("sysctl -w net.ipv4.ping_group_range=\"0 65535\", and add "
+                                                "the setting "
+                                                "to /etc/sysctl.d/",
+                                                "set the container's sysctl net.ipv4.ping_group_range to "
+                                                "include its group"),
                                 "echo requests are not allowed (%s): this node abstains from icmp checks",
                                 g_strerror(-r));
         else
@@ -173,9 +180,12 @@ static void check_abstentions(const LocalNode *local, const Prober *prober, Chec
                         example = check;
         }
         if (example)
-                finding_add(findings, name, GRADE_FAIL, remedy, "this node abstains from %zu %s %s %s: %s",
-                                n_abstained, name, n_abstained == 1 ? "check," : "checks, such as",
-                                example->name, prober_abstention(prober, example->id));
+                finding_add(findings, name, GRADE_FAIL,
+                                advice_for_here(remedy, "a container cannot run this kind of check; give "
+                                                        "the check only nodes on hosts, or remove it"),
+                                "this node abstains from %zu %s %s %s: %s", n_abstained, name,
+                                n_abstained == 1 ? "check," : "checks, such as", example->name,
+                                prober_abstention(prober, example->id));
 }
 
 static void check_targets(const Targets *targets, GPtrArray *findings) {
@@ -209,6 +219,8 @@ static void check_disk(const LocalNode *local, GPtrArray *findings) {
 static void check_journal(const LocalNode *local, GPtrArray *findings) {
         if (access(JOURNAL_SOCKET, W_OK) >= 0)
                 finding_add(findings, "journal", GRADE_OK, NULL, "logging to the journal");
+        else if (is_in_container())
+                finding_add(findings, "journal", GRADE_OK, NULL, "logging to the container's log");
         else
                 finding_add(findings, "journal", GRADE_WARN,
                                 "run quptimed as a systemd service, or collect its standard error",
@@ -263,7 +275,9 @@ static void check_authorities(const LocalNode *local, GPtrArray *findings) {
         if (n > 0)
                 finding_add(findings, "ca", GRADE_OK, NULL, "%u CA certificates in %s", n, file);
         else
-                finding_add(findings, "ca", GRADE_FAIL, "install the package ca-certificates",
+                finding_add(findings, "ca", GRADE_FAIL,
+                                advice_for_here("install the package ca-certificates",
+                                                "mount CA certificates there, or add them to the image"),
                                 "no CA certificates in %s, so this node cannot verify servers", file);
 }
 
@@ -323,8 +337,8 @@ static void check_cluster(LocalNode *local, GPtrArray *findings) {
                                 "another node reports that this node was removed");
         else if (!status.quorum && status.n_voters == 1)
                 finding_add(findings, "cluster", GRADE_FAIL,
-                                "check that the disk works and has free space; see \"journalctl -u "
-                                "quptime\"",
+                                advice_for_here(DISK_ADVICE "; see \"journalctl -u quptime\"",
+                                                DISK_ADVICE "; see \"docker logs quptime\""),
                                 "no quorum: the only node cannot store changes");
         else if (!status.quorum)
                 finding_add(findings, "cluster", GRADE_FAIL, quorum_advice(local, &status),

@@ -7,6 +7,7 @@
  *   phases    resolve 1.2ms, connect 14ms, first byte 31ms, total 47ms
  *   header    x-request-id: 7f3c */
 
+#include "api/container.h"
 #include "base/names.h"
 #include "base/text.h"
 #include "display/history-text.h"
@@ -65,6 +66,11 @@ void why_add_failures(GPtrArray *lines, const Explanation *explanation, const Wh
                         add_failure(lines, vote->name, vote->failure);
         if (!has_shell)
                 return;
+        if (is_in_container()) {
+                line_add(lines_add(lines), COLOR_DIM, "Each node has the earlier ones in its log:");
+                line_add(lines_add(lines), COLOR_NONE, LOG_COMMAND);
+                return;
+        }
         line_add(lines_add(lines), COLOR_DIM, "Each node has the earlier ones in its journal:");
         line_printf(lines_add(lines), COLOR_NONE,
                         "journalctl MESSAGE_ID=2f1c6f0c3b5d4c1ea3a4a7b0cf1e7a80 " JOURNAL_CHECK "=%s", id);

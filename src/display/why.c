@@ -4,6 +4,7 @@
 #include <assert.h>
 #include <string.h>
 
+#include "api/container.h"
 #include "base/text.h"
 #include "client/hold-text.h"
 #include "display/cells.h"
@@ -517,8 +518,8 @@ static void add_deliveries(Page *page) {
 
         add_section(page, "NOTIFICATIONS");
         if (!deliveries || deliveries->len == 0) {
-                line_add(lines_add(page->lines), COLOR_NONE,
-                                "No recent notifications. For older ones, run \"journalctl -u quptime\".");
+                line_printf(lines_add(page->lines), COLOR_NONE,
+                                "No recent notifications. For older ones, run \"%s\".", LOG_COMMAND);
                 return;
         }
         for (guint i = 0; i < deliveries->len; i++)

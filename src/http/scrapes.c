@@ -182,9 +182,11 @@ void scrapes_refreshed(Scrapes *scrapes, int error) {
                 scrapes->pause_end_usec = 0;
         if (scrapes->step != STEP_LIVE_COPY)
                 return;
-        if (error == -ENOTCONN)
-                fail_all(scrapes, "Cannot connect to the daemon. " START_COMMANDS);
-        else if (error < 0)
+        if (error == -ENOTCONN) {
+                g_autofree char *text = g_strconcat("Cannot connect to the daemon. ", START_COMMANDS, NULL);
+
+                fail_all(scrapes, text);
+        } else if (error < 0)
                 fail_all(scrapes, client_problem(client));
         else if (!client_node(client)->initialized)
                 finish(scrapes);

@@ -5,6 +5,7 @@
 #include <errno.h>
 #include <fcntl.h>
 
+#include "api/container.h"
 #include "base/names.h"
 #include "diagnosis/guard-check.h"
 #include "diagnosis/reach.h"
@@ -311,10 +312,8 @@ static void compare_node(const IdentityFiles *files) {
                 journal_event(EVENT_WARNING, NULL, "The next start will fail: %s",
                                 error ?: FILE_NODE " is missing.");
         else if (!node_config_equal(config, files->config))
-                journal_event(EVENT_WARNING, NULL,
-                                "%s/" FILE_NODE
-                                " has changed. To apply it, run \"systemctl restart quptime\".",
-                                files->paths->config_dir);
+                journal_event(EVENT_WARNING, NULL, "%s/" FILE_NODE " has changed. To apply it, run \"%s\".",
+                                files->paths->config_dir, DAEMON_COMMAND("restart"));
 }
 
 void manager_reload(Manager *m) {

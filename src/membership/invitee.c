@@ -8,6 +8,7 @@
 #include <errno.h>
 #include <string.h>
 
+#include "api/container.h"
 #include "base/secret.h"
 #include "base/text.h"
 #include "config/host.h"
@@ -238,8 +239,8 @@ char *invitee_repeat_advice(const LocalNode *local, const InitOptions *options) 
         if (!listens_elsewhere(local, options))
                 return TAKE_PTR(edit);
         return g_strdup_printf("%s To listen elsewhere, change bind_addr or bind_port in %s/node.yaml, and "
-                               "run \"systemctl restart quptime\".",
-                        edit, local->files->paths->config_dir);
+                               "run \"%s\".",
+                        edit, local->files->paths->config_dir, DAEMON_COMMAND("restart"));
 }
 
 /* A used token has left no invitation, but it names the node that made it. */

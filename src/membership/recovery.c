@@ -9,6 +9,7 @@
 #include <unistd.h>
 
 #include "alerts/alerts.h"
+#include "api/container.h"
 #include "base/secret.h"
 #include "loop/timer.h"
 #include "membership/first-state.h"
@@ -77,7 +78,8 @@ static int open_files(Recovery *recovery, bool *reterr_is_damaged, char **reterr
         r = identity_files_open_at(TAKE_PTR(paths), &recovery->files, reterr_is_damaged, reterr_text);
         if (r == -EBUSY) {
                 g_free(*reterr_text);
-                return FAIL(r, reterr_text, "The daemon is running. Run \"systemctl stop quptime\" first.");
+                return FAIL(r, reterr_text, "The daemon is running. Run \"%s\" first.",
+                                DAEMON_COMMAND("stop"));
         }
         if (r >= 0 && !identity_files_is_initialized(recovery->files))
                 return FAIL(-ENOENT, reterr_text,

@@ -9,6 +9,7 @@
 #include <sys/timex.h>
 #include <unistd.h>
 
+#include "api/container.h"
 #include "base/names.h"
 #include "base/text.h"
 #include "client/connection.h"
@@ -218,7 +219,9 @@ static void test_clock(Doctor *doctor) {
         if (r > 0)
                 found(doctor, "clock", "ok", "", "the system clock is synchronized");
         else
-                found(doctor, "clock", "warn", "enable a time service: timedatectl set-ntp true",
+                found(doctor, "clock", "warn",
+                                advice_for_here("enable a time service: timedatectl set-ntp true",
+                                                "enable a time service on the container's host"),
                                 r == 0 ? "the system clock is not synchronized; times in notifications may "
                                          "be wrong"
                                        : "cannot determine whether the system clock is synchronized");
@@ -339,8 +342,10 @@ static ExitStatus run_doctor(Context *context, const Arguments *arguments) {
                                         error.problem);
                 else
                         found(&doctor, "daemon", "fail",
-                                        "run \"systemctl status quptime\", and check that quctl and "
-                                        "quptimed have the same version",
+                                        advice_for_here("run \"systemctl status quptime\", and check that "
+                                                        "quctl and "
+                                                        "quptimed have the same version",
+                                                        "see \"docker logs quptime\""),
                                         "%s", error.text);
         }
 

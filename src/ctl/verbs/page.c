@@ -3,6 +3,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "api/container.h"
 #include "base/limits.h"
 #include "base/names.h"
 #include "base/short-list.h"
@@ -206,7 +207,7 @@ static void print_address(Context *context, const char *name) {
                 inform(context, "This node serves it at %s", url);
         else if (addresses && *addresses)
                 confirm_phrase(context, "this node serves it at /%s/ on %s", name, *addresses);
-        else if (text_is_set(g_getenv(ENV_UNPRIVILEGED_SOCKET))) /* as in a container */
+        else if (is_in_container())
                 confirm_phrase(context, "\"quptime-http --public\" serves it at /%s/", name);
         else if (unit_is_installed(bus, PUBLIC_SOCKET_UNIT))
                 confirm_phrase(context,
