@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
-# One node with its web server. Set the variables in the file .env beside this one. See docs/containers.md.
+# One node with its web server and its browser client.
+# Set the variables in the file .env beside this one. See docs/containers.md.
 x-confined: &confined
   image: ${QUPTIME_IMAGE:-localhost/quptime}
   restart: always
@@ -24,7 +25,7 @@ services:
     sysctls:
       - net.ipv4.ping_group_range=9901 9901 # for ICMP checks
     ports: ['9901:9901']
-    volumes: ['data:/data', 'socket:/run/quptime-web']
+    volumes: ['data:/data', 'socket:/run/quptime-web', 'spool:/var/tmp']
 
   # Never give this service the volume "data". It has all secrets, and a socket with all rights.
   web:
@@ -39,6 +40,26 @@ services:
     ports: ['9902:9902', '127.0.0.1:9903:9903', '127.0.0.1:9900:9900']
     volumes: ['socket:/run/quptime-web:ro']
 
+  # Runs only with QUPTIME_BROWSER=1. Its login has all rights and secrets of the cluster.
+  cockpit:
+    <<: *confined
+    container_name: quptime-cockpit
+    pull_policy: never
+    deploy:
+      replicas: ${QUPTIME_BROWSER:-0} # podman-compose 1.0 would ignore a profile, and always start the service
+    command: quptime-cockpit --state /login --spool /var/tmp --address 0.0.0.0 ${QUPTIME_BROWSER_OPTIONS:- }
+    init: true
+    mem_limit: 512m
+    networks: [browser] # apart from the public web server
+    ports: ['127.0.0.1:9904:9904']
+    volumes: ['data:/data:ro', 'login:/login', 'spool:/var/tmp']
+
+networks:
+  default: {}
+  browser: {}
+
 volumes:
   data:
   socket:
+  login:
+  spool: # for uploads and backups, which may not fit into memory

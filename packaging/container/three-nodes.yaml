@@ -1,5 +1,7 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 # Three nodes on one host, to try quptime. For real use, run each node on its own host. See docs/containers.md.
+name: quptime-trial # otherwise Compose calls the real node an orphan, and offers to remove it
+
 x-node: &node
   image: localhost/quptime
   restart: always

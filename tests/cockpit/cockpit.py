@@ -14,9 +14,10 @@ PATIENCE_SECONDS = 60
 TAB_STOPS_MAX = 200
 
 # Each script sees the frame of the page, and as "scope" the open dialog or else all of the page.
-PRELUDE = """
+IN_SHELL = """
     const frame = top.document.querySelector('iframe[name$="/quptime"]');
-    const window = frame.contentWindow, document = window.document;
+    const window = frame.contentWindow, document = window.document;"""
+PRELUDE = """
     const scope = document.querySelector("dialog[open]") ?? document.body;
     const field = name => scope.querySelector(`label[for=field-${name}]`)?.parentElement;
     const input = name => scope.querySelector(`[name=${name}]`);
@@ -42,6 +43,8 @@ def start_cockpit(node):
 
 
 class CockpitPage(Browser):
+    prelude = IN_SHELL + PRELUDE
+
     def __init__(self, node):
         super().__init__(f"/proc/{node.bed.testbed('leader', node.name).stdout.strip()}/ns/net")
         self.user = None
@@ -69,7 +72,8 @@ class CockpitPage(Browser):
         self.until(click, label="Authenticate")
 
     def run(self, script, **variables):
-        return self.evaluate(f"(async ({{{', '.join(variables)}}}) => {{{PRELUDE}{script}}})({json.dumps(variables)})")
+        function = f"async ({{{', '.join(variables)}}}) => {{{self.prelude}{script}}}"
+        return self.evaluate(f"({function})({json.dumps(variables)})")
 
     def until(self, script, **variables):
         try:

@@ -31,6 +31,18 @@ test(
         },
 )
 
+# The page as a container serves it, and its login, with a plain daemon.
+test(
+        'cockpit-service',
+        python,
+        args: ['-B', files('test_service.py')],
+        suite: ['integration', 'plain'],
+        protocol: 'tap',
+        timeout: 600,
+        depends: programs,
+        env: {'QUPTIME_BUILD': meson.project_build_root(), 'QUPTIME_PATIENCE': patience},
+)
+
 # The public status page in Chromium, with a real daemon.
 test(
         'public-page',

@@ -1,0 +1,90 @@
+# SPDX-License-Identifier: LGPL-2.1-or-later
+"""The page as a container serves it, on the private socket of a plain daemon. It needs no booted host and no root.
+
+Import this module first: it puts the harness on the path."""
+
+import contextlib
+import os
+import pathlib
+import subprocess
+import sys
+
+TOP = pathlib.Path(__file__).resolve().parents[2]
+sys.path += [str(TOP / "tests" / name) for name in ("integration", "pages")]
+
+import harness  # noqa: E402
+from browser import Browser  # noqa: E402
+from cockpit import PATIENCE_SECONDS, PRELUDE, CockpitPage  # noqa: E402
+from test_http import get  # noqa: E402
+
+PROGRAM = TOP / "packaging/container/quptime-cockpit"
+
+
+class Service(contextlib.AbstractContextManager):
+    def __init__(self, node, *options):
+        harness.need("cockpit-bridge")
+        self.state = node.dir.with_name(f"{node.name}.login")
+        self.spool, self.log = self.state / "spool", self.state / "log"
+        self.spool.mkdir(parents=True, exist_ok=True)
+        port = harness.free_port()
+        self.url = f"http://127.0.0.1:{port}"
+        self.command = [PROGRAM, f"--state={self.state}", f"--spool={self.spool}", f"--port={port}",
+                        f"--page={TOP}/src/cockpit", *options]
+        self.env = node.env() | {"QUPTIME_CONTAINER": "1",
+                                 "PATH": f"{harness.QUCTL.resolve().parent}:{TOP}/src/import:{os.environ['PATH']}"}
+
+    def __enter__(self):
+        return self.start()
+
+    def __exit__(self, kind, value, traceback):
+        self.stop()
+        if kind:
+            print(f"---- Cockpit ----\n{self.log.read_text()[-3000:]}", file=sys.stderr)
+
+    def start(self):
+        with open(self.log, "ab") as log:
+            self.process = subprocess.Popen(self.command, env=self.env, stdin=subprocess.DEVNULL, stdout=log,
+                                            stderr=log, preexec_fn=harness.die_with_parent)
+        harness.wait_for("Cockpit", lambda: get(f"{self.url}/ping")[0] == 200)
+        return self
+
+    def stop(self):
+        self.process.terminate()
+        self.process.wait()
+
+    @property
+    def password(self):
+        """The generated one."""
+        return (self.state / "password").read_text().strip()
+
+
+class ServicePage(CockpitPage, contextlib.AbstractContextManager):
+    """The page fills the tab here, without Cockpit's shell."""
+
+    prelude = "const frame = { getBoundingClientRect: () => new DOMRect() };" + PRELUDE
+
+    def __init__(self, url, password, namespace=None):
+        harness.need("chromium-headless-shell")
+        Browser.__init__(self, namespace)
+        self.url, self.password, self.user = url, password, None
+
+    def __exit__(self, *error):
+        self.close()
+
+    def wait_for_login_form(self):
+        harness.wait_for("the login form", lambda: self.evaluate("document.activeElement.id == 'login-user-input'"),
+                         PATIENCE_SECONDS)
+
+    def type_login(self, user="admin"):
+        self.wait_for_login_form()
+        self.type(user)
+        self.press("Tab")
+        self.type(self.password)
+        self.press("Enter")
+        self.until("return document.querySelector('#header h1, #view h1').checkVisibility()")
+        self.user = user
+
+    def log_in(self, user="admin", link=None, size=(1280, 800)):
+        self.open(link or self.url)
+        self.resize(*size)
+        self.type_login(user)

@@ -1,0 +1,120 @@
+#!/usr/bin/python3
+# SPDX-License-Identifier: LGPL-2.1-or-later
+"""packaging/container/quptime-cockpit with this host's Cockpit and a plain daemon. It needs no container engine."""
+
+import os
+import pathlib
+import pwd
+import subprocess
+
+from service import Service, ServicePage
+
+import guards
+import harness
+import service_journey as journey
+from harness import Cluster
+from test_http import HTTP
+
+
+def test_from_the_login_to_an_acknowledged_outage():
+    shop, smtp, port = harness.HttpTarget().start(), harness.SmtpReceiver().start(), harness.free_port()
+    with Cluster(1, timing="confirm-delay=200ms") as cluster:
+        node = cluster.nodes[0]
+        node.more_env["QUPTIME_CONTAINER"] = "1"
+        cluster.up()
+        service = cluster.cleanup.enter_context(Service(node, f"--public-port={port}"))
+        page = cluster.cleanup.enter_context(ServicePage(service.url, service.password))
+        page.log_in()
+        assert page.evaluate("document.title") == "quptime"
+        journey.add_a_check(page, shop.url)
+        journey.add_a_tested_alert(page, smtp)
+        journey.publish_a_page(page)
+        page.sees("This host does not serve the pages. Start the container")
+
+        web = subprocess.Popen([HTTP, f"--public=127.0.0.1:{port}"], env=node.env(), preexec_fn=harness.die_with_parent)
+        cluster.cleanup.callback(web.terminate)
+        shop.status = 503
+        node.quctl("check", "edit", "shop", "--interval=2s", "--timeout=2s")
+        journey.acknowledge_from_the_mail(page, smtp, pwd.getpwuid(os.getuid()).pw_name)
+        journey.find_no_advice_for_a_host(page)
+        page.go("pages")
+        journey.follow_the_link_of_the_page(page)
+        guards.assert_confines_the_session(page)
+
+
+def test_the_page_outlasts_the_daemon_and_the_service():
+    with Cluster(1) as cluster, Service(node := cluster.up().nodes[0]) as service, \
+            ServicePage(service.url, service.password) as page:
+        def read_now():
+            page.run("window.cockpit.dispatchEvent('visibilitychange')")
+
+        page.log_in()
+        node.stop()
+        read_now()
+        page.sees("quptime is not running")
+        page.sees("Log out")
+        node.start()
+        read_now()
+        page.sees("First steps")
+
+        service.stop()
+        page.sees("The browser has no connection")
+        service.start()
+        page.type_login()
+
+
+def test_wrong_logins_get_nothing():
+    with Cluster(1) as cluster, Service(cluster.nodes[0]) as service:
+        guards.assert_refuses_wrong_logins(service.url, service.password)
+        assert "Secure" not in guards.log_in(service.url, service.password)
+        log = service.log.read_text()
+        assert "Refused a login." in log and "Traceback" not in log, log
+        for path in service.log, f"/proc/{service.process.pid}/cmdline", f"/proc/{service.process.pid}/environ":
+            assert service.password[:-1].encode() not in pathlib.Path(path).read_bytes(), path
+
+
+def test_a_secret_behind_a_proxy():
+    password = "größer: als zwölf"
+    with Cluster(1) as cluster:
+        secret = cluster.base / "secret"
+        secret.write_bytes(f"\ufeff{password}\r\n".encode())  # as an editor of Windows saves it
+        with Service(cluster.nodes[0], f"--password-file={secret}", "--for-tls-proxy") as service:
+            cookie, *attributes = guards.log_in(service.url, password).split("; ")
+            assert "Secure" in attributes, attributes
+            assert guards.opens_a_session(service.url, cookie, service.url.replace("http:", "https:"))
+            assert not guards.opens_a_session(service.url, cookie, service.url)
+            assert not (service.state / "password").exists()
+
+
+def test_a_bad_secret_stops_the_service():
+    with Cluster(1) as cluster:
+        secret = cluster.base / "secret"
+        service = Service(cluster.nodes[0], f"--password-file={secret}")
+        for content, cause in ((None, "No such file"), (b"", "too weak"), (b"hunter-1234\n", "too weak"),
+                               (b"ab" * 20, "too weak"), (b"hunter-12345\nmore\n", "one line"),
+                               ("hunter-12345".encode("utf-16"), "UTF-8"), (b"hunter" * 200, "larger than")):
+            if content is not None:
+                secret.write_bytes(content)
+            done = subprocess.run(service.command, env=service.env, capture_output=True, text=True,
+                                  timeout=harness.HANG_SECONDS)
+            line, = done.stderr.splitlines()
+            assert done.returncode == 1 and cause in line and str(secret) in line and "hunter" not in line, done
+        assert not (service.state / "password").exists()
+
+
+def test_a_start_keeps_the_password_and_removes_uploads():
+    with Cluster(2) as cluster:
+        with Service(cluster.nodes[0]) as service, Service(cluster.nodes[1]) as other:
+            password = service.password
+            assert password != other.password and (service.state / "password").stat().st_mode & 0o077 == 0
+        upload, foreign = service.spool / "quptime-upload/kuma.db", service.spool / "cockpit/file"
+        for path in upload, foreign:
+            path.parent.mkdir()
+            path.touch()
+        with service:
+            assert service.password == password
+            assert foreign.exists() and len(list(service.spool.glob("quptime-*"))) == 1 and not upload.exists()
+
+
+if __name__ == "__main__":
+    harness.main(globals())
