@@ -16,10 +16,12 @@ import subprocess
 import sys
 import tempfile
 import time
+import urllib.parse
 
 TOP = pathlib.Path(__file__).resolve().parents[1]
 sys.path.insert(0, str(TOP / "tests" / "integration"))
 import harness  # noqa: E402
+import quickstart_browser as browser  # noqa: E402
 import quickstart_company as company  # noqa: E402
 from made_up_past import import_history  # noqa: E402
 
@@ -28,6 +30,7 @@ harness.PATIENCE = max(harness.PATIENCE, 5)  # a busy machine is slow, which is 
 # The control sockets' paths must be short (unix(7): 108 bytes), so not below the clone. A run with --once has a folder
 # of its own, so that it neither ends a cluster that was left running nor another run.
 BASE = pathlib.Path(tempfile.gettempdir()) / f"quptime-quickstart-{os.getuid()}"
+NOT_RUNNING = 'The demo is not running. Start it with "tools/quickstart".'
 NOTE_TITLE = "The website was unreachable"
 BOLD, PLAIN = ("\033[1m", "\033[0m") if sys.stdout.isatty() and not os.environ.get("NO_COLOR") else ("", "")
 
@@ -121,6 +124,11 @@ def remember(processes):
     (BASE / "pids.json").write_text(json.dumps({str(p): started(p) for p in processes}))
 
 
+def still_running():
+    pids = json.loads((BASE / "pids.json").read_text())
+    return [int(pid) for pid, ticks in pids.items() if ticks and started(pid) == ticks]
+
+
 def stop_all():
     """Ends what an earlier run left, by pid, and removes its folder. How many there were."""
     n = 0
@@ -141,6 +149,10 @@ def stop_all():
             time.sleep(0.05)
     shutil.rmtree(BASE, ignore_errors=True)
     return n
+
+
+def describe_demo(**facts):
+    (BASE / "demo.json").write_text(json.dumps(facts))
 
 
 def make_base(once):
@@ -374,6 +386,7 @@ def run(once):
         processes.append(killed.process.pid)
         remember(processes)
         wait_for_pages(node, page, private)
+        describe_demo(socket=str(node.socket), public_port=urllib.parse.urlsplit(public).port)
     except (Exception, KeyboardInterrupt) as error:  # whatever it is: nothing may be left running
         print(f"\nquickstart: failed: {error or type(error).__name__}", file=sys.stderr)
         for node in cluster.nodes:
@@ -385,7 +398,10 @@ def run(once):
         print("\nquickstart: Every step succeeded. The demo cluster was removed.")
         return 0
     print(f"""
-All three nodes are running again. Open these in a browser:
+All three nodes are running again. To manage them in a browser, run:
+    tools/quickstart browser
+
+These pages need no login:
     {page:<34}# the status page, for customers
     {private:<34}# the private view, with all checks and their causes
 
@@ -396,13 +412,34 @@ Then try:
     tools/quickstart break http       # stop the website, and watch the pages; "fix http" starts it
     tools/quickstart fix server       # free the disk of web1
     tools/quickstart mail             # the notifications so far
-    tools/quickstart stop
+    tools/quickstart stop""")
+    return 0
 
-An installed node can also be managed in a browser, with Cockpit: see docs/cockpit.md.""")
+
+def serve_browser():
+    """A second call prints the same login again."""
+    description, folder = BASE / "demo.json", BASE / "browser"
+    is_ours = os.path.exists(description) and BASE.lstat().st_uid == os.getuid()
+    if not is_ours or not still_running():
+        sys.exit(NOT_RUNNING)
+    facts = json.loads(description.read_text())
+    if facts.get("browser_pid") not in still_running():
+        browser.install_cockpit()
+        port = harness.free_port()
+        server = browser.start(folder, pathlib.Path(facts["socket"]), harness.QUCTL, port, facts["public_port"])
+        remember([*still_running(), server.pid])
+        harness.wait_for("Cockpit", lambda: server.poll() is not None or page_text(f"http://127.0.0.1:{port}/ping"))
+        if server.poll() is not None:
+            sys.exit(f"quickstart: Cockpit did not start:\n{(folder / 'log').read_text()}")
+        facts.update(browser_pid=server.pid, address=browser.new_address(port))
+        describe_demo(**facts)
+    browser.print_login(folder, facts["address"])
     return 0
 
 
 def main(args):
+    if args[:1] == ["browser"]:
+        return serve_browser()
     if args[:1] == ["--world"]:
         serve_world(args[1])
     if args[:1] == ["stop"]:
@@ -422,7 +459,7 @@ def main(args):
                 print('Name a target: "http", "tcp" or "server".', file=sys.stderr)
                 return 2
         except OSError:
-            print('The demo is not running. Start it with "tools/quickstart".', file=sys.stderr)
+            print(NOT_RUNNING, file=sys.stderr)
             return 1
         return 0
     return run(once=args == ["--once"])

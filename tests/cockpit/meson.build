@@ -43,6 +43,18 @@ test(
         env: {'QUPTIME_BUILD': meson.project_build_root(), 'QUPTIME_PATIENCE': patience},
 )
 
+# The whole demo, and then its browser client.
+test(
+        'cockpit-demo',
+        python,
+        args: ['-B', files('test_demo.py')],
+        suite: ['integration', 'plain', 'release'],
+        protocol: 'tap',
+        timeout: 900,
+        depends: programs,
+        env: {'QUPTIME_BUILD': meson.project_build_root(), 'QUPTIME_PATIENCE': patience},
+)
+
 # The public status page in Chromium, with a real daemon.
 test(
         'public-page',
