@@ -1,6 +1,8 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 # Three nodes on one host, to try quptime. For real use, run each node on its own host. See docs/containers.md.
-name: quptime-trial # otherwise Compose calls the real node an orphan, and offers to remove it
+
+# In one project, Compose would offer to remove the real node as an orphan. podman-compose 1.0 needs the name after -p.
+name: quptime-trial
 
 x-node: &node
   image: localhost/quptime

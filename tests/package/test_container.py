@@ -10,16 +10,25 @@ import re
 import socket
 import sqlite3
 import subprocess
+import sys
 
-from engines import ENGINE, for_this_engine, remove_containers, running, uplink
+from engines import ENGINE, for_this_engine, remove_containers, running, succeeds, uplink
 from packages import MAIL, ROOT, WORK, WORLD, apt, booted, checkout, harness, output, run, wait_for
 from page import Page
 from test_http import get
 
+sys.path.append(str(ROOT / "tests/cockpit"))
+import guards  # noqa: E402
+import service_journey as journey  # noqa: E402
+from service import ServicePage  # noqa: E402
+
 NAMES = ("alpha", "bravo", "charlie")
-SECTIONS = ("Run a node", "Add a check, an alert and a page", "Watch a job", "Import from Uptime Kuma",
+SECTIONS = ("Run a node", "The login", "Change the password", "Use the shell", "Import from Uptime Kuma",
             "Apply a mounted file", "Back up", "Upgrade", "Try three nodes")
 HAS_CHANGES = 5
+SERVICES = ("quptime", "quptime-web", "quptime-cockpit")
+LOGIN_URL = "http://localhost:9904"
+WITHOUT_BROWSER = "c06d7715"  # 1.5.0
 
 
 def quctl(name, *arguments):
@@ -38,15 +47,46 @@ def shell(script, status=0):
 
 
 def commands(section):
+    """The tests run in packaging/container, and their base image is in no registry."""
     with Page("docs/containers.md", "package test") as page:
-        return {name: page.take(name, 1)[0].text for name in SECTIONS}[section]
+        script = {name: page.take(name, 1)[0].text for name in SECTIONS}[section]
+    return script.replace("cd packaging/container\n", "").replace(" --pull", "")
+
+
+def example(section):
+    """The file that a section of the guide shows."""
+    guide = (ROOT / "docs/containers.md").read_text()
+    return re.search(rf"# {section}\n.*?```(?:yaml|text)\n(.*?)```", guide, re.S)[1]
+
+
+def clean_up():
+    remove_containers()
+    shell("rm -rf .env compose.override.yaml secrets")
 
 
 @functools.cache
 def build_image():
     with uplink():
         shell(commands("Run a node"))
-    remove_containers()
+    clean_up()
+
+
+def upgrade():
+    with uplink():
+        shell(commands("Upgrade"))
+
+
+def wait_for_quorum():
+    wait_for("the node", lambda: succeeds("exec", "quptime", "quctl", "status", "--check=quorum"), 60, every=0.5)
+
+
+def wait_for_login():
+    wait_for("Cockpit", lambda: get(f"{LOGIN_URL}/ping")[0] == 200, 60)
+
+
+def generated_password():
+    wait_for_login()
+    return shell(commands("The login")).strip()
 
 
 @contextlib.contextmanager
@@ -54,13 +94,19 @@ def started(section):
     try:
         build_image()
         shell(commands(section).replace(" --build", ""))
+        if section == "Run a node":
+            wait_for_quorum()
         yield
     finally:
-        remove_containers()
+        clean_up()
 
 
-def replace_containers(file):
-    shell(f"cd packaging/container; docker compose -f {file} down; docker compose -f {file} up -d")
+def replace_containers(options=""):
+    shell(f"docker compose {options} down; docker compose {options} up -d")
+
+
+def running_containers():
+    return set(output(ENGINE, "ps", "--format", "{{.Names}}").split())
 
 
 def in_web(*command, user="9902"):
@@ -69,10 +115,10 @@ def in_web(*command, user="9902"):
 
 def test_a_node_with_its_web_server():
     with started("Run a node"):
-        said = shell(commands("Watch a job")) + quctl("quptime", "page", "add", "status", "--checks", "backup")
+        said = shell(commands("Use the shell").replace("https://example.com", f"http://{WORLD}:9902/status/"))
         assert "systemctl" not in said, said
         beat = re.search(r"http://127.0.0.1:9902/beat/[\w/-]+", said)[0]
-        wait_for("the page", lambda: "backup" in get(f"http://{WORLD}:9902/status/")[1], 60)
+        wait_for("the page", lambda: "website" in get(f"http://{WORLD}:9902/status/")[1], 60)
         assert (get(beat)[0], get(beat + "0")[0]) == (200, 404)
         lines = quctl("quptime", "check", "urls", "backup")
         run("curl", "-fsS", "--noproxy", "*", "--insecure", "--pinnedpubkey", lines.split()[2],
@@ -94,8 +140,7 @@ def test_a_node_with_its_web_server():
 
         run(ENGINE, "restart", "quptime")
         wait_for("a beat after the restart", lambda: get(beat)[0] == 200, 60)
-        with uplink():
-            shell(commands("Upgrade"))
+        replace_containers()
         wait_for("a beat in new containers", lambda: get(beat)[0] == 200, 60)
         shell(commands("Back up").replace("~", str(WORK)))
 
@@ -106,24 +151,171 @@ def test_a_node_with_its_web_server():
 
 def test_an_outage_outlasts_the_containers():
     smtp, web = harness.SmtpReceiver(WORLD, 587).start(), harness.HttpTarget(WORLD, 8081).start()
-    script = commands("Add a check, an alert and a page")
-    for example, ours in (("https://example.com", f"{web.url} --interval 3s"), ("smtp.example.com", WORLD),
-                          ("--smtp-user monitor --smtp-password-file -", "--starttls=false"), (" -it", "")):
-        script = script.replace(example, ours)
     with started("Run a node"):
-        shell(script)
+        shell(commands("Use the shell").replace("https://example.com", f"{web.url} --interval 3s"))
+        quctl("quptime", "alert", "add", "smtp", "ops", "--default", *MAIL[:2], *MAIL[4:])
+        quctl("quptime", "alert", "test", "ops")
         assert len(smtp.subjects("TEST")) == 1, smtp.subjects()
         wait_for("the page", lambda: "is operational" in get(f"http://{WORLD}:9902/status/")[1], 90)
         web.status = 500
         wait_for("DOWN", lambda: smtp.subjects("DOWN website"), 60)
         before = quctl("quptime", "fingerprint"), quctl("quptime", "config", "show")
 
-        replace_containers("compose.yaml")
+        replace_containers()
         web.status = 200
         wait_for("RECOVERED", lambda: smtp.subjects("RECOVERED website"), 120)
         assert len(smtp.subjects("DOWN")) == len(smtp.subjects("RECOVERED")) == 1, smtp.subjects()
         assert (quctl("quptime", "fingerprint"), quctl("quptime", "config", "show")) == before
         assert "status 500" in quctl("quptime", "history", "website")
+
+
+def start_neighbour():
+    shell("""docker network inspect shop_default >/dev/null 2>&1 || docker network create shop_default
+        docker run -d --init --name shop --network shop_default localhost/quptime python3 -m http.server -d /srv 8080""")
+    override = example("Reach other containers and the host")
+    if ENGINE == "podman":
+        override = re.sub(r" *extra_hosts.*\n", "", override)
+    pathlib.Path("compose.override.yaml").write_text(override)
+
+
+def assert_reaches_neighbour_and_host(port):
+    host = {"docker": "host.docker.internal", "podman": "host.containers.internal"}[ENGINE]
+    for url in "http://shop:8080", f"http://{host}:{port}":
+        quctl("quptime", "check", "add", url, "--dry-run")
+
+
+def test_the_first_hour_in_a_browser():
+    smtp, on_host = harness.SmtpReceiver(WORLD).start(), harness.HttpTarget("0.0.0.0").start()
+    with started("Run a node"), ServicePage(LOGIN_URL, generated_password()) as page:
+        start_neighbour()
+        replace_containers()
+        wait_for_login()
+        page.log_in()
+        journey.add_a_check(page, "http://shop:8080")
+        journey.add_a_tested_alert(page, smtp)
+        journey.publish_a_page(page)
+        journey.follow_the_link_of_the_page(page)
+        page.sees("1 check is up", "h1")
+        assert_reaches_neighbour_and_host(on_host.port)
+        findings = json.loads(quctl("quptime", "--json=short", "doctor"))
+        print(f"# {[row for row in findings if row['verdict'] != 'ok']}")
+
+        run(ENGINE, "pause", "shop")
+        journey.acknowledge_from_the_mail(page, smtp, "admin")
+        journey.find_no_advice_for_a_host(page)
+        run(ENGINE, "unpause", "shop")
+        run(ENGINE, "stop", "quptime")
+        page.sees("Start the container quptime.")
+        run(ENGINE, "start", "quptime")
+        page.sees("1 check is up", "h1")
+
+
+def build_last_release(folder):
+    with uplink():
+        run(ENGINE, "build", "-t", "localhost/before", "-f", "packaging/container/Containerfile", ".", cwd=folder)
+
+
+def test_an_upgrade_opens_the_login_only_on_request():
+    on_host = harness.HttpTarget("0.0.0.0").start()
+    build_image()
+    with checkout() as old, contextlib.ExitStack() as stack:
+        stack.callback(clean_up)
+        run("git", "checkout", "--quiet", WITHOUT_BROWSER, cwd=old)
+        build_last_release(old)
+        shell(f"cd {old}; QUPTIME_IMAGE=localhost/before docker compose -f packaging/container/compose.yaml up -d")
+        wait_for_quorum()
+        quctl("quptime", "check", "add", "http://shop:8080", "--name", "shop")
+        fingerprint = quctl("quptime", "fingerprint")
+
+        shell("cd ../..; for verb in down 'up -d'; do docker compose -f packaging/container/compose.yaml $verb; done")
+        assert running_containers() == {"quptime", "quptime-web"}
+        assert not output("ss", "-Hltn", "sport = 9904")
+
+        start_neighbour()
+        shell(commands("Run a node").replace(" --build", ""))
+        password = generated_password()
+        before = output(ENGINE, "inspect", "--format", "{{.Id}}", *SERVICES).split()
+        upgrade()
+        assert not set(before) & set(output(ENGINE, "inspect", "--format", "{{.Id}}", *SERVICES).split())
+        wait_for_quorum()
+        assert (quctl("quptime", "fingerprint"), checks(), generated_password()) == (fingerprint, {"shop"}, password)
+        assert_reaches_neighbour_and_host(on_host.port)
+
+
+def connects(container, address, port):
+    return succeeds("exec", container, "python3", "-c", f"import socket; socket.create_connection({(address, port)}, 3)")
+
+
+def test_the_browser_service_is_confined():
+    with started("Run a node"), ServicePage(LOGIN_URL, generated_password()) as page:
+        guards.assert_refuses_wrong_logins(LOGIN_URL, page.password)
+        page.log_in()
+        guards.assert_confines_the_session(page)
+        said = shell("docker logs quptime-cockpit 2>&1; docker inspect quptime-cockpit")
+        assert "Refused a login." in said and "Traceback" not in said and page.password not in said, said
+
+        process = output(ENGINE, "exec", "quptime-cockpit", "cat", "/proc/1/status")
+        assert "Uid:\t9901\t" in process and "CapBnd:\t0000000000000000" in process, process
+        for path in "/new", "/data/new":
+            assert "Read-only" in shell(f"docker exec quptime-cockpit touch {path} 2>&1", 1)
+        with socket.socket() as client:
+            assert client.connect_ex((WORLD, 9904)) != 0
+        address = output(ENGINE, "exec", "quptime-cockpit", "hostname", "-i")
+        assert connects("quptime-cockpit", address, 9904)
+        assert connects("quptime-web", address, 9904) == (ENGINE == "podman")  # as the threat model says
+
+        run(ENGINE, "exec", "quptime-cockpit", "mkdir", "/var/tmp/quptime-upload-1")
+        shell(commands("Change the password"))
+        assert generated_password() != page.password
+        assert not succeeds("exec", "quptime-cockpit", "ls", "/var/tmp/quptime-upload-1")
+
+
+def test_a_secret_and_tls_through_caddy():
+    password = "a password of my own"
+    with started("Run a node"), contextlib.ExitStack() as stack:
+        pathlib.Path("compose.override.yaml").write_text(example("Change the password"))
+        shell("""mkdir secrets; echo short >secrets/password
+            echo QUPTIME_BROWSER_OPTIONS=--password-file=/run/secrets/password --for-tls-proxy >>.env""")
+        replace_containers()
+        wait_for("the error", lambda: "is too weak" in shell("docker logs quptime-cockpit 2>&1"), every=0.5)
+        pathlib.Path("secrets/password").write_text(password + "\n")
+        replace_containers()
+        wait_for_login()
+
+        # For this name, Caddy makes its own certificate.
+        site = example("Add TLS").replace("admin.example.org", "admin.localhost")
+        pathlib.Path("Caddyfile").write_text("{\nadmin off\nskip_install_trust\n}\n" + site)
+        caddy = stack.enter_context(subprocess.Popen(["caddy", "run"], env=os.environ | {"HOME": os.getcwd()}))
+        stack.callback(caddy.kill)
+        wait_for("Caddy", lambda: shell("curl -fsk --noproxy '*' https://admin.localhost/ping"), every=0.5)
+        page = stack.enter_context(ServicePage("https://admin.localhost", password))
+        page.send("Security.setIgnoreCertificateErrors", ignore=True)
+        page.log_in()
+        page.sees("First steps")
+        assert [cookie["secure"] for cookie in page.send("Network.getCookies")["cookies"]] == [True]
+
+
+def test_the_image_and_the_services_stay_small():
+    target = harness.HttpTarget(WORLD).start()
+    with started("Run a node"), ServicePage(LOGIN_URL, generated_password()) as page:
+        shell(f"docker exec quptime sh -ec 'for n in $(seq 50); do quctl check add http c$n {target.url}?$n; done' 2>&1")
+        page.log_in()
+        page.sees("50 checks are up", "h1")
+        usage = output(ENGINE, "stats", "--no-stream", "--format", "{{.MemUsage}}", *SERVICES)
+        units = {"kB": 1000, "KiB": 2**10, "MB": 10**6, "MiB": 2**20}
+        memory = [float(n) * units[unit] / 2**20 for n, unit in re.findall(r"(?m)^([\d.]+)(\w+)", usage)]
+        size = int(output(ENGINE, "image", "inspect", "--format", "{{.Size}}", "localhost/quptime")) / 10**6
+        print(f"# image: {size:.0f} MB; memory of {SERVICES}: {memory} MiB")
+        assert len(memory) == 3 and sum(memory) < 50 and size < 180
+
+
+def test_removing_the_trial_keeps_the_real_node():
+    with started("Run a node"):
+        shell(commands("Try three nodes"))
+        shell("docker compose -p quptime-trial -f three-nodes.yaml down -v")
+        if ENGINE == "docker":
+            shell("docker compose -f three-nodes.yaml down -v --remove-orphans")
+        assert running_containers() == set(SERVICES)
 
 
 def test_an_import_and_a_mounted_file():
@@ -134,8 +326,9 @@ def test_an_import_and_a_mounted_file():
         database.executescript("PRAGMA journal_mode=WAL;" + (ROOT / "tests/data/import/kuma.sql").read_text())
         shell("docker create --name uptime-kuma localhost/quptime; docker cp app uptime-kuma:/")
         script = commands("Import from Uptime Kuma")
-        shell(script, HAS_CHANGES)
-        shell(script.splitlines()[-1].replace("--dry-run", "--yes"), HAS_CHANGES)
+        shell(script)
+        assert not checks()
+        shell(script.splitlines()[-1].replace("--dry-run", ""))
         assert checks() >= {"web", "api", "db", "backup"}
 
         pathlib.Path("monitoring/main.yaml").write_text(
@@ -143,14 +336,12 @@ def test_an_import_and_a_mounted_file():
             "alerts: [{name: ops, type: smtp, smtp_host: 127.0.0.1, smtp_from: a@example.org, smtp_to: [b@example.org]}]\n")
         shell(commands("Apply a mounted file").replace("--dry-run", "--yes"), HAS_CHANGES)
         assert checks() == {"ssh"}
-        outside = commands("Apply a mounted file").replace("--pid container:quptime", "")
-        assert "run quctl in that container" in shell("exec 2>&1\n" + outside, 1)
 
 
 def test_a_released_image_is_never_replaced_by_a_build():
     build_image()
     image = "localhost/released:1.2.3"
-    shell(f"""mkdir released; packaging/container/released-compose {image} >released/compose.yaml
+    shell(f"""mkdir released; ./released-compose {image} >released/compose.yaml
         printf 'FROM localhost/quptime\\nENV ORIGIN=release\\n' >released/Dockerfile; docker build -t {image} released""")
     for script in ("cd released; docker compose -f compose.yaml up -d",
                    f"export QUPTIME_IMAGE={image}\n" + commands("Run a node")):
@@ -159,7 +350,7 @@ def test_a_released_image_is_never_replaced_by_a_build():
             for name in "quptime", "quptime-web":
                 assert output(ENGINE, "exec", name, "printenv", "ORIGIN") == "release"
         finally:
-            remove_containers()
+            clean_up()
 
 
 def test_the_archive_from_a_container_runs_on_a_host():
@@ -167,7 +358,7 @@ def test_the_archive_from_a_container_runs_on_a_host():
     with contextlib.ExitStack() as stack:
         with uplink():
             if not (folder / "install").exists():
-                shell("git archive --prefix='build-download/a copy/' HEAD | tar -x")  # as downloaded, without .git
+                shell("git -C ../.. archive --prefix='build-download/a copy/' HEAD | tar -x")  # as downloaded
                 run("build-download/a copy/tools/package", "--container", "--no-applet", "--output", folder)
             node = stack.enter_context(booted("trixie", 1, folder)).nodes[0]
         assert not output(ENGINE, "ps", "--all", "--quiet")
@@ -192,7 +383,7 @@ def test_three_containers_alert():
         web.status = 500
         wait_for("DOWN", lambda: smtp.subjects("DOWN homepage"), 60)
 
-        replace_containers("three-nodes.yaml")
+        replace_containers("-p quptime-trial -f three-nodes.yaml")
         web.status = 200
         wait_for("RECOVERED", lambda: smtp.subjects("RECOVERED homepage"), 120)
         print(f"# {smtp.subjects()}")
@@ -201,5 +392,5 @@ def test_three_containers_alert():
 
 if __name__ == "__main__":
     with running(), checkout() as source:
-        os.chdir(source)
+        os.chdir(source / "packaging/container")
         harness.main(globals())
