@@ -1,0 +1,94 @@
+# SPDX-License-Identifier: LGPL-2.1-or-later
+"""A node as compose.yaml runs it, and that file. These cases need no container engine."""
+
+import json
+import os
+import pathlib
+import re
+import socket
+import subprocess
+
+import yaml
+
+import harness
+from harness import Cluster, Node, wait_for
+
+FOLDER = pathlib.Path(__file__).resolve().parents[2] / "packaging/container"
+DAEMONS_USER, OTHER_USER = 9901, 9902
+
+
+class ContainedNode(Node):
+    def env(self) -> dict[str, str]:
+        return super().env() | {"QUPTIME_CONTAINER": "1"}
+
+
+def test_no_command_gives_advice_for_a_host() -> None:
+    with Cluster(0) as cluster:
+        old, new = cluster.nodes = [ContainedNode(cluster.base, name) for name in ("old", "new")]
+        results = [old.quctl("status", check=False)]  # without a daemon
+        for node in old, new:
+            node.start().init()
+        results += [old.quctl("check", "add", "beat", "job", "--every", "1h", "--new-token"),
+                    old.quctl("page", "add", "status", "--checks", "job"),
+                    old.quctl("why", "job", check=False),
+                    old.quctl("backup", cluster.base / "backup"),
+                    new.quctl("restore", "--yes", cluster.base / "backup")]
+        for done in results:
+            assert not re.search("systemctl|journalctl|package quptime-http", done.stdout + done.stderr), done
+
+        findings = {row["name"]: row for row in json.loads(new.quctl("--json=short", "doctor", check=False).stdout)}
+        assert findings["journal"]["verdict"] == "ok", findings
+        assert findings["beats"]["remedy"] == "start the container quptime-web", findings
+
+
+def is_admitted(path: pathlib.Path, uid: int, login: str) -> bool:
+    with socket.socket(socket.AF_UNIX) as client:
+        client.settimeout(harness.HANG_SECONDS)
+        os.seteuid(uid)
+        try:
+            client.connect(str(path))
+        finally:
+            os.seteuid(0)
+        try:
+            client.sendall(f"\0AUTH {login}\r\n".encode())
+            return client.recv(64).startswith(b"OK")
+        except (BrokenPipeError, ConnectionResetError):
+            return False
+
+
+def test_the_private_socket_checks_a_peer_without_a_pid() -> str | None:
+    if os.geteuid() != 0:
+        return "needs root"
+    with Cluster(1) as cluster, open(harness.QUPTIMED, "rb") as program:  # its path may be closed to that user
+        node = cluster.nodes[0]
+        cluster.base.chmod(0o755)
+        os.chown(node.dir, DAEMONS_USER, DAEMONS_USER)
+        node.process = subprocess.Popen(
+            ["unshare", "--pid", "--kill-child", "--mount-proc", "setpriv", f"--reuid={DAEMONS_USER}",
+             f"--regid={DAEMONS_USER}", "--clear-groups", "--pdeathsig=KILL", f"/proc/self/fd/{program.fileno()}",
+             "--private-only"], env=node.env(), pass_fds=[program.fileno()], preexec_fn=harness.die_with_parent)
+        wait_for("the daemon", lambda: node.quctl("status", check=False).returncode != 3)
+        node.init()
+
+        node.dir.chmod(0o755)  # the modes alone would keep the other user out
+        node.socket.chmod(0o666)
+        logins = {uid: f"EXTERNAL {str(uid).encode().hex()}" for uid in (0, DAEMONS_USER, OTHER_USER)}
+        for uid in 0, DAEMONS_USER:
+            assert is_admitted(node.socket, uid, logins[uid]), uid
+        for login in *logins.values(), "ANONYMOUS 00":
+            assert not is_admitted(node.socket, OTHER_USER, login), login
+    return None
+
+
+def test_the_compose_files_leave_an_installation_as_it_is() -> None:
+    real, trial = (yaml.safe_load((FOLDER / name).read_text()) for name in ("compose.yaml", "three-nodes.yaml"))
+    assert "name" not in real and trial["name"] != FOLDER.name
+    assert real["volumes"]["data"] is None and not any(real["networks"].values())
+    cockpit = real["services"].pop("cockpit")
+    assert cockpit["deploy"]["replicas"].endswith(":-0}") and cockpit["ports"] == ["127.0.0.1:9904:9904"]
+    for other in real["services"].values():
+        assert not set(other.get("networks", ["default"])) & set(cockpit["networks"])
+
+
+if __name__ == "__main__":
+    harness.main(globals())
