@@ -6,6 +6,8 @@ import json
 import os
 import pathlib
 import re
+import shutil
+import sqlite3
 import subprocess
 import tempfile
 
@@ -25,6 +27,16 @@ def folder(files):
             file.parent.mkdir(parents=True, exist_ok=True)
             file.write_bytes(content if isinstance(content, bytes) else content.encode())
         yield pathlib.Path(name)
+
+
+def copy_of_running_kuma(place: pathlib.Path, statements: str) -> pathlib.Path:
+    """Writes kuma.db with the sample. What the statements change is only in kuma.db-wal."""
+    with folder({}) as live, contextlib.closing(sqlite3.connect(live / "kuma.db")) as db:
+        db.executescript(f"PRAGMA synchronous = OFF; {(DATA / 'kuma.sql').read_text()}"
+                         f"PRAGMA journal_mode = WAL; {statements}")
+        for name in "kuma.db", "kuma.db-wal":
+            shutil.copy(live / name, place)
+    return place / "kuma.db"
 
 
 def run(kind, path, **env):

@@ -37,6 +37,7 @@ foreach t : [
         'config',
         'replace',
         'import',
+        'import_add',
         'import_exporter',
         'import_gatus',
         'import_kuma',

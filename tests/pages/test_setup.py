@@ -153,8 +153,11 @@ def test_migrating_and_installation():
             node.run("sh", "-s", input=(ROOT / "units" / "post-install").read_text())
         hosts.run(installation.take("Verify the installation") + three_nodes())
         for_qu = {"uptime-kuma data/kuma.db": "qu /etc/quptime.qu/cluster.yaml"}
-        assert "timeout is out of range" in hosts.run(page.take("Import checks and alerts", 1), replace=for_qu)
-        preview_and_apply(hosts, page.take("Import checks and alerts"))
+        blocks = page.take("Import checks and alerts")
+        assert "timeout is out of range" in hosts.run(blocks, replace=for_qu)
+        enable = "quctl check enable --tags import:1"
+        assert enable in hosts.run(blocks, replace={**for_qu, " --dry-run": ""})
+        hosts.alpha.sh(f"{enable} && quctl alert default ops on")
         hosts.run(Page(page.path).take("Move the files of qu"))
         hosts.alpha.sh("test -e /etc/quptime/node.yaml && quctl alert test ops")
         assert {mail.sender for mail in hosts.smtp.mails} == {"qu@example.com"}

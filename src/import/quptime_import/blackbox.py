@@ -292,6 +292,6 @@ def convert(result: Result, path: pathlib.Path, named: pathlib.Path | None) -> N
             tags = [tag(text) for text in (*(job for job in target.jobs if job not in modules), target.module)]
             add_target(result, name, Source(modules[target.module]), target, list(dict.fromkeys(tags)))
     if result.lists["checks"]:
-        result.note("no check has an alert, because alerting rules are not carried over; add an alert", Rank.LOST)
+        result.note_no_alerts("no check has an alert, because alerting rules are not carried over; add an alert")
     elif not result.notes:
         result.note(f"no job in {prometheus_path} has targets and the metrics_path /probe")

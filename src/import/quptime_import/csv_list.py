@@ -160,7 +160,7 @@ def convert(result: Result, path: pathlib.Path) -> None:
                 interval = interval or 300 * is_robot
                 result.add_check(name, check, interval, min(30, interval) * is_robot)
     if result.lists["checks"]:
-        result.note("no check has an alert; add one", Rank.LOST)
+        result.note_no_alerts("no check has an alert; add one")
         if is_robot:
             result.note_for_all("the export lacks logins, headers and other settings, so UptimeRobot's defaults apply: "
                                 "5 minutes if there is no interval, a timeout of 30 seconds, and statuses below 400",

@@ -2,15 +2,19 @@
 """Convert the configuration of another monitor for "quctl config apply --replace".
 
 The result goes to standard output. Standard error lists what was not carried over.
+With --add, the result is added to the cluster instead.
 """
 
 import argparse
+import dataclasses
 import gc
+import json
 import pathlib
 import sys
 
-from . import blackbox, csv_list, gatus, kuma, qu, upptime
+from . import addition, blackbox, cluster, csv_list, files, gatus, intact, kuma, qu, upptime
 from .notices import MALFORMED
+from .plan import plan_of
 from .result import Result
 from .review import review
 from .source import Skip, Unreadable
@@ -25,16 +29,27 @@ def parse_arguments() -> argparse.Namespace:
     parser.add_argument("format", choices=[*CONVERTERS, "blackbox"])
     parser.add_argument("file", metavar="FILE", type=pathlib.Path,
                         help="The configuration; for gatus, uptime-kuma and upptime also a directory")
-    parser.add_argument("--secrets", metavar="DIR", type=pathlib.Path,
+    output = parser.add_mutually_exclusive_group()
+    output.add_argument("--add", action="store_true",
+                        help="Add the checks to the cluster, disabled, and keep all that exists")
+    output.add_argument("--json-plan", metavar="FILE", type=pathlib.Path,
+                        help='Print as JSON what --add would do; FILE is the output of "quctl config show"')
+    output.add_argument("--secrets", metavar="DIR", type=pathlib.Path,
                         help="Write secrets to files in this new directory, and refer to them")
     parser.add_argument("--prometheus", metavar="FILE", type=pathlib.Path,
                         help="Read the targets of blackbox from this file (default: prometheus.yml beside FILE)")
-    return parser.parse_args()
+    parser.add_argument("--dry-run", action="store_true", help="Only show what --add would do")
+    arguments = parser.parse_args()
+    if arguments.dry_run and not arguments.add:
+        parser.error("--dry-run needs --add")
+    return arguments
 
 
-def convert(arguments: argparse.Namespace) -> Result:
+def convert(arguments: argparse.Namespace, existing: addition.Existing | None = None) -> Result:
     path = arguments.file
-    result = Result(path if path.is_dir() else path.parent)
+    result = Result(path if path.is_dir() else path.parent, is_addition=bool(existing))
+    if existing:
+        intact.check(result, arguments.format, path)
     try:
         if arguments.format == "blackbox":
             blackbox.convert(result, path, arguments.prometheus)
@@ -45,14 +60,16 @@ def convert(arguments: argparse.Namespace) -> Result:
     except (RecursionError, *MALFORMED) as error:
         raise Unreadable(f"{path} is not in the format {arguments.format}. See quptime-import(1).") from error
     validate(result)
+    if existing:
+        addition.confine(result, existing)
     result.drop_needless_alerts()
     review(result, is_from_cluster=arguments.format == "qu")
     return result
 
 
-def run(arguments: argparse.Namespace) -> None:
+def write_file(arguments: argparse.Namespace) -> None:
     result = convert(arguments)
-    for line in result.lines():
+    for _, line in result.ranked_lines():
         print(line, file=sys.stderr)
     counts = [len(entries) for entries in result.lists.values()]
     if not any(counts):
@@ -64,6 +81,17 @@ def run(arguments: argparse.Namespace) -> None:
     print("Converted checks: {}, alerts: {}, maintenance windows: {}.".format(*counts), file=sys.stderr)
     if not arguments.secrets and result.secrets():
         print("The output contains secrets. To keep them out of Git, use --secrets DIR.", file=sys.stderr)
+
+
+def run(arguments: argparse.Namespace) -> None:
+    if arguments.add:
+        existing = cluster.read()
+        cluster.add(plan_of(convert(arguments, existing), existing), arguments.dry_run)
+    elif arguments.json_plan:
+        existing = addition.Existing(files.read_text(arguments.json_plan), arguments.json_plan)
+        print(json.dumps(dataclasses.asdict(plan_of(convert(arguments, existing), existing))))
+    else:
+        write_file(arguments)
 
 
 def main() -> None:

@@ -74,7 +74,7 @@ class Notices:
     def converting(self, name: Any) -> contextlib.AbstractContextManager[None]:
         return self.about(Subject(str(name) if isinstance(name, str | int) else ""))
 
-    def lines(self) -> list[str]:
+    def ranked_lines(self) -> list[tuple[Rank, str]]:
         lines = []
         keys: dict[tuple[Rank, str], list[str]] = {}
         for (rank, text, is_key), subjects in self.notes.items():
@@ -86,4 +86,5 @@ class Notices:
                 lines.append((rank, f"{names}: {text}"))
         lines += [(rank, f"{names}: {listed(texts)} {'are' if texts[1:] else 'is'} not carried over")
                   for (rank, names), texts in keys.items()]
-        return ["".join(filter(str.isprintable, line)) for _, line in sorted(lines, key=lambda line: line[0])]
+        return [(rank, "".join(filter(str.isprintable, line)))
+                for rank, line in sorted(lines, key=lambda line: line[0])]

@@ -30,8 +30,9 @@ SECRETS = {"checks": "password bearer oauth_secret secret_headers secret_data cl
 
 
 class Result(Notices):
-    def __init__(self, directory: pathlib.Path) -> None:
+    def __init__(self, directory: pathlib.Path, is_addition: bool = False) -> None:
         super().__init__()
+        self.is_addition = is_addition  # to a cluster, whose alerts may apply too
         self.directory = directory  # of the input
         self.lists: dict[str, list[Entry]] = {kind: [] for kind in ENTRIES_MAX}
         self.resolvers: list[str] = []
@@ -50,6 +51,10 @@ class Result(Notices):
                 yield entry
             else:
                 self.note_skipped("an entry of a list is not a mapping; check its indentation")
+
+    def note_no_alerts(self, text: str) -> None:
+        if not self.is_addition:
+            self.note(text, Rank.LOST)
 
     # ---- adding ----
 

@@ -34,7 +34,7 @@ def review_hosts(result: Result, entry: Entry) -> None:
 
 
 def review_check(result: Result, check: Entry) -> None:
-    if check["type"] == "beat":
+    if check["type"] == "beat" and not result.is_addition:  # an addition lists the URLs
         result.note('the job must now report with "quctl beat", or to http://NODE:9902/beat/CHECK/TOKEN, with /fail '
                     "appended for a failure", Rank.LOST)
     elif check["type"] == "http" and not check.get("follow") and (

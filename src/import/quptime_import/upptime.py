@@ -144,7 +144,6 @@ def convert(result: Result, path: pathlib.Path) -> None:
         with result.converting(entry.get("name")):
             convert_site(result, Source(entry), name, interval)
     if result.lists["checks"]:
-        result.note("no check has an alert, because Upptime keeps its notifications in secrets; add an alert",
-                    Rank.LOST)
+        result.note_no_alerts("no check has an alert, because Upptime keeps its notifications in secrets; add an alert")
         result.note_for_all("the nodes confirm a failure by voting, not by retries")
         result.note_keys(top.rest(), Rank.SERVER)

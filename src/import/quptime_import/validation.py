@@ -91,7 +91,7 @@ def note_dangling(result: Result, entry: Entry, field: str) -> None:
         raise Skip("the window applies to no check that was converted")
     if field != "alert_ids":
         result.note(f"{field} lost an entry that is missing or was skipped")
-    elif entry[field] or any(alert.get("default") for alert in result.lists["alerts"]):
+    elif entry[field] or result.is_addition or any(alert.get("default") for alert in result.lists["alerts"]):
         result.note("one of its alerts is missing or was skipped", Rank.LOST)
     else:
         result.note("the check now has no alert, because its alerts are missing or were skipped", Rank.LOST)

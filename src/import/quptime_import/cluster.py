@@ -1,0 +1,62 @@
+# SPDX-License-Identifier: LGPL-2.1-or-later
+"""--add: reads the cluster and adds a plan to it, through quctl."""
+
+import json
+import pathlib
+import subprocess
+
+from .addition import Existing
+from .plan import Plan, counted, quoted
+from .source import Unreadable
+from .validation import find_quctl
+
+STATUS_DIFFERENT = 5
+
+
+def quctl(*arguments: str, text: str = "") -> subprocess.CompletedProcess[str]:
+    program = find_quctl()
+    if not program:
+        raise Unreadable("--add needs quctl. Run the command on a node.")
+    done = subprocess.run([program, *arguments], input=text, capture_output=True, encoding="utf-8", check=False)
+    if done.returncode not in (0, STATUS_DIFFERENT):
+        raise Unreadable(done.stderr.strip())
+    return done
+
+
+def read() -> Existing:
+    return Existing(quctl("config", "show").stdout, pathlib.Path("cluster.yaml"))
+
+
+def print_jobs(jobs: list[dict[str, str]]) -> None:
+    print('Give each job its new URL, and then run "quctl check enable NAME":')
+    advice = ""
+    for job in jobs:
+        try:
+            printed = json.loads(quctl("--json=short", "check", "urls", job["id"]).stdout)
+            url, advice = printed["url"], printed["advice"]
+        except Unreadable:  # only root can read a token
+            url = f'to get a URL, run "quctl check edit {job["id"]} --new-token"'
+        print(f"  {quoted(job['name'])}: {url}")
+    if advice:
+        print(advice)
+
+
+def add(plan: Plan, is_dry_run: bool) -> None:
+    for line in plan.skipped + plan.warnings + plan.notes:
+        print(line, flush=True)
+    if not plan.checks:
+        raise Unreadable(plan.summary)
+    print("", plan.summary, *plan.notified, sep="\n", flush=True)
+
+    warnings = quctl("config", "diff", "--adopt", "-", text=plan.enabled_document).stderr
+    print(warnings.replace("(standard input): ", ""), end="")
+    if is_dry_run:
+        print("Nothing was changed. To import, repeat the command without --dry-run.")
+        return
+
+    quctl("config", "apply", "--adopt", "-", text=plan.document)
+    print(f"\nImported {counted(len(plan.checks), 'check')}.")
+    if n_probes := sum(check["role"] == "probe" for check in plan.checks):
+        print(f'To start {counted(n_probes, "probe")}, run "quctl check enable --tags {plan.tag}".')
+    if jobs := [check for check in plan.checks if check["role"] == "job"]:
+        print_jobs(jobs)

@@ -1,0 +1,99 @@
+# SPDX-License-Identifier: LGPL-2.1-or-later
+"""What an addition would do, in the words that both the shell and the page for Cockpit show."""
+
+import collections
+import copy
+import dataclasses
+
+from .addition import JOBS_TAG, Existing
+from .fields import Entry
+from .notices import Rank, Subject, listed
+from .result import Result
+
+NOUNS = {"checks": "check", "alerts": "alert", "maintenance": "maintenance window"}
+NAMES_SHOWN = 5
+
+
+@dataclasses.dataclass
+class Plan:
+    """quptime-import(1) describes the members."""
+
+    skipped: list[str]
+    warnings: list[str]
+    notes: list[str]
+    summary: str
+    notified: list[str]
+    checks: list[dict[str, str]]
+    tag: str
+    document: str
+    enabled_document: str
+
+
+def counted(n: int, noun: str) -> str:
+    return f"{n} {noun}{'' if n == 1 else 's'}"
+
+
+def quoted(name: str) -> str:
+    return "".join(filter(str.isprintable, str(Subject(name))))
+
+
+def is_set(alert: Entry, flag: str) -> bool:
+    return alert.get(flag) in (True, "true")
+
+
+def applies(alert: Entry, check: Entry) -> bool:
+    """As alert_applies() of the daemon, which cannot be asked about a check that does not exist yet."""
+    is_named = alert["name"] in check.get("alert_ids", [])
+    has_tag = any(tag in check.get("tags", []) for tag in alert.get("tags") or [])
+    is_off = is_set(alert, "disabled") or alert["name"] in check.get("suppress_alert_ids", [])
+    return (is_set(alert, "default") or is_named or has_tag) and not is_off
+
+
+def notified_lines(result: Result, existing: Existing) -> list[str]:
+    alerts = {f"the {age} alert {quoted(alert['name'])} ({alert['type']})": alert
+              for age, entries in (("existing", existing.entries("alerts")), ("new", result.lists["alerts"]))
+              for alert in entries}
+    groups = collections.defaultdict(list)
+    for check in result.lists["checks"]:
+        recipients = [words for words, alert in alerts.items() if applies(alert, check)]
+        groups[listed(recipients or ["no alert"])].append(quoted(check["name"]))
+
+    lines = []
+    for words, names in groups.items():
+        rest = [f"{len(names) - NAMES_SHOWN} more"] if len(names) > NAMES_SHOWN else []
+        lines.append(f"{listed(names[:NAMES_SHOWN] + rest)} will notify {words}.")
+    if result.lists["alerts"]:
+        lines.append("No new alert applies to an existing check, or to the failure of a node.")
+    return lines
+
+
+def summary_of(result: Result) -> str:
+    if result.lists["checks"]:
+        counts = [counted(len(entries), NOUNS[kind]) for kind, entries in result.lists.items() if entries]
+        return f"The import adds {listed(counts)}. The checks arrive disabled."
+    has_skipped = any(rank == Rank.SKIPPED for rank, _ in result.ranked_lines())
+    return f"There is nothing to add, because {'each check was skipped' if has_skipped else 'the file has no check'}."
+
+
+def role_of(check: Entry, probes_tag: str) -> str:
+    tags = check.get("tags", [])
+    return "job" if JOBS_TAG in tags else "probe" if probes_tag in tags else "paused"
+
+
+def enabled_text(result: Result, probes_tag: str) -> str:
+    """For the daemon's warnings. While the checks are disabled, it would call each alert and window useless."""
+    enabled = copy.copy(result)
+    checks = [{**check, "disabled": role_of(check, probes_tag) == "paused"} for check in result.lists["checks"]]
+    enabled.lists = {**result.lists, "checks": checks}
+    return enabled.text()
+
+
+def plan_of(result: Result, existing: Existing) -> Plan:
+    lines, tag = result.ranked_lines(), existing.unused_tag()
+    checks = [{"id": check["id"], "name": check["name"], "type": check["type"], "role": role_of(check, tag)}
+              for check in result.lists["checks"]]
+    return Plan(skipped=[line for rank, line in lines if rank == Rank.SKIPPED],
+                warnings=[line for rank, line in lines if rank in (Rank.EXPOSED, Rank.LOST)],
+                notes=[line for rank, line in lines if rank > Rank.LOST],
+                summary=summary_of(result), notified=notified_lines(result, existing),
+                checks=checks, tag=tag, document=result.text(), enabled_document=enabled_text(result, tag))
