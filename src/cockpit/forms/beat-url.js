@@ -15,7 +15,7 @@ import { rowWithId } from "./object.js";
 export const SERVER_TIMES = { every: "10m0s", grace: "10m0s" };
 
 /** @param {string} title @param {string} text */
-function copyable(title, text) {
+export function copyable(title, text) {
     const code = el("pre", {}, text);
     const copyButton = button("Copy", async () => {
         getSelection()?.selectAllChildren(code);
@@ -37,7 +37,7 @@ function copyable(title, text) {
  * @param {() => unknown} onServed
  * @returns {Promise<[Content, Content, (text: string) => string]>}
  */
-async function describeServing(urls, onServed) {
+export async function describeServing(urls, onServed) {
     const isChosen = Boolean(currentCluster()?.node.BeatUrl); // by the administrator, for a web server
     const serving = await readServing();
     const isServedHere = !isChosen && Boolean(serving.origin); // now or later, so that the lines stay valid

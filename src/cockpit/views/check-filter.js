@@ -5,6 +5,7 @@ import { may } from "../access.js";
 import { option, setOptions } from "../address.js";
 import { ORDERS, SEARCH_MAX } from "../checks.js";
 import { addCheck, addServer } from "../forms/check.js";
+import { importChecks } from "../forms/import.js";
 import { redraw } from "../live.js";
 import { el } from "../ui/dom.js";
 import { button, chip, choice } from "../ui/parts.js";
@@ -37,6 +38,7 @@ export function toolbar(summary) {
         el("div", { class: "actions rare" },
             tags.length > 0 && choice("Tag", tagOptions, option("tag"), tag => setFilter({ tag })),
             choice("Order", ORDERS, option("sort"), sort => setFilter({ sort })),
+            may("configure") && button("Import", importChecks),
             may("configure") && button("Watch a server", addServer)),
         may("configure") && button("Add check", addCheck, "primary"));
 }

@@ -28,7 +28,7 @@ def read() -> Existing:
 
 
 def print_jobs(jobs: list[dict[str, str]]) -> None:
-    print('Give each job its new URL, and then run "quctl check enable NAME":')
+    print('Give each job its new URL, and then run "quctl check enable NAME". For a failure, append /fail.')
     advice = ""
     for job in jobs:
         try:

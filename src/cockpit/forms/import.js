@@ -1,0 +1,139 @@
+// SPDX-License-Identifier: LGPL-2.1-or-later
+// Imports the checks of another monitor. quptime-import plans the addition, and the daemon checks and applies it.
+
+import { ask } from "../access.js";
+import { announceEdit, call, run } from "../host.js";
+import { el, update } from "../ui/dom.js";
+import { callout } from "../ui/parts.js";
+import { countText, sentenceOf } from "../ui/words.js";
+import { openForm } from "./form.js";
+import { showImported } from "./imported.js";
+import { fileField, upload } from "./upload.js";
+
+/**
+ * The output of "quptime-import --json-plan". Its documents have secrets, and are never shown.
+ * @typedef {object} Plan
+ * @property {string[]} skipped
+ * @property {string[]} warnings
+ * @property {string[]} notes
+ * @property {string} summary
+ * @property {string[]} notified
+ * @property {(Named & {type: string, role: string})[]} checks
+ * @property {string} document
+ * @property {string} enabled_document
+ */
+
+const EXISTING = ".existing.yaml";
+const ADOPT = { adopt: true };
+// A file of Gatus can read environment variables.
+const PLAN = `cd "$1" && exec env -i PATH="$PATH" LC_ALL=C.UTF-8 timeout --verbose 600 \
+    quptime-import --json-plan ${EXISTING} -- "$2" "$3"`;
+
+/** @param {string} source @param {Field} field @returns {Field} */
+const onlyFor = (source, field) => ({ ...field, isShown: values => values.source === source });
+
+/**
+ * The main field of each source has the name of that source.
+ * @type {Field[]}
+ */
+const FIELDS = [
+    {
+        name: "source", label: "From", input: "choice", choices: ["uptime-kuma", "gatus", "csv", "urls"],
+        titles: ["Uptime Kuma", "Gatus", "CSV file or UptimeRobot", "Pasted URLs"],
+    },
+    onlyFor("uptime-kuma", fileField("uptime-kuma", "kuma.db",
+        "Stop Kuma first, and copy this file from its data directory. MariaDB is not supported.")),
+    onlyFor("uptime-kuma", fileField("wal", "kuma.db-wal",
+        "If Kuma's directory has this file, add it. It contains the newest monitors.")),
+    onlyFor("gatus", fileField("gatus", "config.yaml",
+        "Replace each ${VARIABLE} with its value first, or its entry is skipped.")),
+    onlyFor("csv", fileField("csv", "File", "A table with the columns Name and URL, or the export of UptimeRobot.")),
+    onlyFor("urls", {
+        name: "urls", label: "URLs", input: "text", example: "https://www.example.com\nShop https://shop.example.com",
+        help: "Enter one URL on each line. A name may come before it.",
+    }),
+];
+
+/**
+ * @param {Row} values
+ * @param {import("./form.js").Form} form
+ * @returns {Promise<Plan | null>} null: the user has cancelled
+ */
+async function readPlan(values, form) {
+    const { source, wal } = values;
+    const isPasted = source === "urls";
+    if (!values[source])
+        throw Object.assign(new Error(isPasted ? "enter a URL" : "choose a file"), { field: source });
+
+    const file = isPasted ? new File([`${values.urls}\n`], "the list") : values[source];
+    const [existing] = await call("GetDocument");
+    const uploaded = await upload(form,
+        { [file.name]: file, ...wal && { [`${file.name}-wal`]: wal }, [EXISTING]: new Blob([existing]) });
+    if (!uploaded)
+        return null;
+
+    update(form.outcome, el("p", {}, "Reading the checks…"));
+    try {
+        const format = isPasted ? "csv" : source;
+        return JSON.parse(await run(["sh", "-c", PLAN, "sh", uploaded.directory, format, file.name]));
+    } catch (error) {
+        if (form.dialog.open)
+            throw new Error(`Nothing was imported: ${/** @type {Error} */ (error).message}`);
+        return null;
+    } finally {
+        uploaded.discard();
+    }
+}
+
+/** @param {string} title @param {string[]} lines @param {boolean} open */
+function section(title, lines, open) {
+    return lines.length > 0 && el("details", { open }, el("summary", {}, title),
+        el("ul", { class: "lines" }, lines.map(line => el("li", {}, line))));
+}
+
+/** @param {Plan} plan @param {Row[]} warnings of the daemon */
+function preview(plan, warnings) {
+    const skipped = section("Skipped", plan.skipped, true);
+    if (plan.checks.length === 0) {
+        const intro = [callout("notice", plan.summary), skipped, section("Warnings", plan.warnings, true)];
+        openForm({ title: "Nothing to import", intro, verb: "Close" });
+        return;
+    }
+
+    const names = plan.checks.map(({ name, type, role }) => `${name} (${type}${role === "paused" ? ", paused" : ""})`);
+    const form = openForm({
+        title: `Import ${countText(plan.checks.length, "check")}?`,
+        intro: [
+            el("p", {}, plan.summary),
+            skipped,
+            section("Notifications, once the checks are enabled", plan.notified, true),
+            section("Warnings", [...warnings.map(({ fact }) => sentenceOf(fact)), ...plan.warnings], true),
+            section("Other differences", plan.notes, false),
+            section("New checks", names, false),
+        ],
+        verb: "Import",
+        async submit() {
+            await ask("configure", "ApplyDocument", plan.document, ADOPT).finally(announceEdit);
+            showImported(plan.checks);
+        },
+    });
+    form.dialog.querySelector("summary")?.focus(); // a second Enter must not skip the preview
+}
+
+export function importChecks() {
+    openForm({
+        title: "Import checks",
+        intro: el("p", {}, "An import only adds, and you see a preview first. " +
+            "History and status pages are not imported."),
+        fields: FIELDS,
+        verb: "Preview",
+        async submit(values, form) {
+            const plan = await readPlan(values, form);
+            if (!plan)
+                return;
+            const [, warnings] = await ask("configure", "CheckDocument", plan.enabled_document, ADOPT);
+            if (form.dialog.open)
+                preview(plan, warnings);
+        },
+    });
+}

@@ -1,0 +1,110 @@
+// SPDX-License-Identifier: LGPL-2.1-or-later
+// After an import: a tag marks each check that was active in the old monitor, until a user decides about it.
+
+import { ask, isAdministrator } from "../access.js";
+import { QUCTL, announceEdit, list, run } from "../host.js";
+import { el, update } from "../ui/dom.js";
+import { showMessage } from "../ui/messages.js";
+import { callout } from "../ui/parts.js";
+import { countText, namesText } from "../ui/words.js";
+import { copyable, describeServing } from "./beat-url.js";
+import { openForm } from "./form.js";
+import { rowWithId } from "./object.js";
+import { confirmSwitch } from "./switch.js";
+
+/** @param {string} tag */
+export const isImportTag = tag => /^import:(\d+|job)$/.test(tag);
+
+/**
+ * Removes the tag, so that a check that is disabled later does not seem to wait again.
+ * @param {Named[]} checks
+ * @param {Row} fields what else to change
+ */
+async function settle(checks, fields) {
+    try {
+        for (const { id } of checks) {
+            /** @type {string[]} */
+            const tags = rowWithId(await list("FindChecks", id), id).tags;
+            await ask("configure", "EditCheck", id, { ...fields, tags: tags.filter(tag => !isImportTag(tag)) });
+        }
+    } finally {
+        announceEdit();
+    }
+}
+
+/** @param {Named[]} checks */
+export const enableImported = checks => confirmSwitch(checks, "Enable", async () => {
+    await settle(checks, { disabled: false });
+    showMessage(`Enabled ${checks.length === 1 ? checks[0].name : countText(checks.length, "check")}.`);
+});
+
+/** @param {Named[]} checks */
+export function keepDisabled(checks) {
+    openForm({
+        title: `Keep ${countText(checks.length, "check")} disabled?`,
+        intro: el("p", {}, `quptime does not monitor ${namesText(checks)}. You can enable a check later, in the list.`),
+        verb: "Keep disabled",
+        submit: () => settle(checks, {}),
+    });
+}
+
+/**
+ * Only root can read a token. No job uses its URL yet, so other users can get a new one instead.
+ * @param {Named} job
+ * @returns {Promise<string[]>}
+ */
+async function readFirstUrls({ id }) {
+    const verb = isAdministrator() ? ["urls"] : ["edit", "--new-token"];
+    const asRoot = isAdministrator();
+    return JSON.parse(await run([...QUCTL, "--json=short", "check", ...verb, "--", id], { asRoot })).urls;
+}
+
+/** @param {Element} place @param {Named[]} jobs */
+async function listUrls(place, jobs) {
+    /** @type {string[][]} */
+    const urls = [];
+    for (const job of jobs) {
+        if (!place.isConnected)
+            return;
+        urls.push(await readFirstUrls(job));
+    }
+
+    async function describe() {
+        const [offer, notes, named] = await describeServing(urls[0], describe);
+        update(place, [offer, jobs.map((job, index) => copyable(job.name, named(urls[index][0]))), notes]);
+    }
+    await describe();
+}
+
+/** @param {(Named & {role: string})[]} checks of the plan that was applied */
+export function showImported(checks) {
+    const [probes, jobs, paused] = ["probe", "job", "paused"].map(role => checks.filter(check => check.role === role));
+    const urls = el("div", { class: "stack" }, "Loading…");
+    const form = openForm({
+        title: `Imported ${countText(checks.length, "check")}`,
+        intro: [
+            el("p", {}, "The checks monitor nothing until you enable them. " +
+                "Keep the old monitor until a test of each alert has arrived."),
+            paused.length > 0 && el("p", {}, `Paused in the old monitor, and left disabled: ${namesText(paused)}.`),
+            jobs.length > 0 && el("p", {}, "Give each job its new URL, and then enable the job on the tab Checks. " +
+                "To report a failure, a job appends /fail."),
+            jobs.length > 0 && urls,
+        ],
+        verb: probes.length > 0 ? `Enable ${countText(probes.length, "probe")}` : "Done",
+        submit: probes.length > 0 ? enableProbes : undefined,
+    });
+
+    /** The form stays open if it has URLs to copy. */
+    async function enableProbes() {
+        await enableImported(probes);
+        update(form.outcome, callout("good", `Enabled ${countText(probes.length, "probe")}.`));
+        form.mainButton.remove();
+        form.cancelButton.focus();
+        return jobs.length === 0;
+    }
+
+    form.cancelButton.replaceChildren("Close");
+    form.cancelButton.focus(); // a second Enter must not enable the checks
+    if (jobs.length > 0)
+        listUrls(urls, jobs).catch(error => update(urls, callout("bad", error.message)));
+}
