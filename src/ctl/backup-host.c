@@ -151,19 +151,37 @@ static char **likely_units(const BackupHead *head, const Document *saved) {
         return g_strv_builder_end(units);
 }
 
-/* systemctl enables nothing if one unit is missing, so each package has its own command. */
+static bool is_of_main_package(const char *unit) {
+        return g_str_equal(unit, "quptime-backup.timer") || g_str_has_prefix(unit, "quptime-page@") ||
+               g_str_has_prefix(unit, "quptime-runner@");
+}
+
+static bool is_of_http_package(const char *unit) {
+        return g_str_equal(unit, "quptime-http.socket") || g_str_equal(unit, PUBLIC_SOCKET_UNIT) ||
+               g_str_equal(unit, "quptime-http-private.socket");
+}
+
+/* systemctl enables nothing if one unit is missing, so each package has its own command. Other units get
+ * none: quptime-beat.timer fails without its URL file, and a user's own unit is not on this host. */
 void backup_name_units(const Context *context, const BackupHead *head, const Document *saved) {
         sd_bus *bus = context->client ? client_message_bus(context->client) : NULL;
         g_auto(GStrv) wanted = likely_units(head, saved),
                       enabled = context->host || context->machine ? NULL : backup_enabled_units();
         g_autoptr(GString) own = g_string_new(NULL), of_http = g_string_new(NULL);
+        g_autoptr(GString) others = g_string_new(NULL);
 
         if (is_in_container())
                 return;
-        for (char **unit = wanted; *unit; unit++)
-                if (is_optional_unit(*unit) && !strv_has(enabled, *unit) && !strv_has(unit + 1, *unit))
-                        g_string_append_printf(g_str_has_prefix(*unit, "quptime-http") ? of_http : own,
-                                        " %s", *unit);
+        for (char **unit = wanted; *unit; unit++) {
+                if (!is_optional_unit(*unit) || strv_has(enabled, *unit) || strv_has(unit + 1, *unit))
+                        continue;
+                if (is_of_main_package(*unit))
+                        g_string_append_printf(own, " %s", *unit);
+                else if (is_of_http_package(*unit))
+                        g_string_append_printf(of_http, " %s", *unit);
+                else
+                        g_string_append_printf(others, "%s%s", others->len > 0 ? ", " : "", *unit);
+        }
         if (own->len > 0)
                 inform(context,
                                 "A restore enables no sockets or timers. If this host needs them, run "
@@ -175,4 +193,9 @@ void backup_name_units(const Context *context, const BackupHead *head, const Doc
                                                 ? ""
                                                 : "install the package quptime-http, and ",
                                 of_http->str);
+        if (others->len > 0)
+                inform(context,
+                                "The old host also ran %s. See \"Set up the new host\" in \"man "
+                                "quptime-recovery\".",
+                                others->str);
 }

@@ -36,6 +36,24 @@ def test_only_a_real_restore_warns_of_recipients() -> None:
         assert "real recipients" in new.quctl("restore", "-", input=backup(old)).stderr
 
 
+def test_a_kept_key_names_the_servers_that_it_locks_out() -> None:
+    with Cluster(2, timing=TIMING) as cluster:
+        old, new = map(begin, cluster.nodes)
+        for node, name in (old, "own-host"), (old, "web 1"), (new, "own-host"):
+            node.quctl("check", "add", "beat", name, "--for-server")
+        old.quctl("check", "add", "beat", "no-token", "--every=1d")
+        text, warning = backup(old), "the pin of the backup: web 1. "
+        for options in ["--dry-run"], ["--dry-run", "--json=short"], ["--json=short"]:
+            said = new.quctl("restore", "--missing", *options, "-", input=text, check=False).stderr
+            assert warning in said, said
+        assert "# pin" in shell(new, commands(said)[0]).stdout
+
+        old.quctl("check", "remove", "web 1")
+        assert "pin" not in old.quctl("restore", "--dry-run", "-", input=text, check=False).stderr
+        old.quctl("cluster", "rotate-beat-key")
+        assert warning in old.quctl("restore", "-", input=text).stderr
+
+
 def test_a_move_with_an_overlap() -> None:
     with Cluster(3, timing=TIMING) as cluster:
         old, target, other = begin(cluster.nodes[0]), harness.HttpTarget().start(), harness.HttpTarget().start()

@@ -22,8 +22,13 @@ def test_move_break_and_grow() -> None:
         def is_whole(node: bed.Node) -> bool:
             return figures(node, "web", end) == report and outages(node) == history
 
+        old.sh("cd /etc/systemd/system; mkdir -p timers.target.wants; "
+               "ln -s ../quptime-beat.timer ../quptime-mine.timer timers.target.wants")
         old.systemctl("start", "quptime-backup.service")
-        own, of_http = commands(new.quctl("restore", "-", input=old.sh("cat /var/backups/quptime/*")).stdout)
+        said = new.quctl("restore", "-", input=old.sh("cat /var/backups/quptime/*")).stdout
+        own, of_http = commands(said)
+        for unit in "quptime-beat.timer", "quptime-mine.timer":
+            assert unit in said and unit not in own + of_http, said
         new.sh(f"{own} && {of_http}")
         assert new.is_active("quptime-http.socket") and history and is_whole(new)
 

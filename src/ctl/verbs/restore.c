@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "base/calendar.h"
+#include "base/short-list.h"
 #include "base/text.h"
 #include "config/missing.h"
 #include "config/relink.h"
@@ -16,6 +17,7 @@
 #include "ctl/output.h"
 #include "ctl/transfer.h"
 #include "ctl/verbs.h"
+#include "model/beat-key.h"
 #include "model/document-list.h"
 #include "wire/codec.h"
 
@@ -111,14 +113,51 @@ static void choose_missing(Restore *restore, Document *chosen) {
         warn_of_some(left_out);
 }
 
+/* Clients get only the pin of the cluster's key. If they cannot, the keys count as different. */
+static bool has_other_key(const Restore *restore) {
+        g_autofree char *pin = beat_key_pin(restore->saved->beat_key);
+        _cleanup_(client_error_done) ClientError error = {};
+        _cleanup_(answer_freep) Answer *route = NULL;
+
+        if (!pin)
+                return false;
+        return client_call(restore->context->client, "GetBeatRoute", "{}", &route, &error) < 0 ||
+               g_strcmp0(route->pin, pin) != 0;
+}
+
+/* The cluster keeps its key, but the hosts of the checks that return may know only that of the backup. */
+static void warn_of_old_pins(const Restore *restore, const Document *chosen) {
+        g_autoptr(GHashTable) present =
+                        document_list_index(&document_lists[DOCUMENT_CHECKS], restore->current);
+        g_autoptr(GPtrArray) names = g_ptr_array_new();
+        g_autoptr(GString) list = g_string_new(NULL);
+        g_autofree char *word = NULL;
+
+        FOREACH (const Check, check, chosen->checks)
+                if (check->type == CHECK_BEAT && text_is_set(check->token) && check->name &&
+                                !g_hash_table_contains(present, check->id ?: ""))
+                        g_ptr_array_add(names, check->name);
+        if (names->len == 0 || !has_other_key(restore))
+                return;
+
+        short_list_append(list, names, WARNINGS_SHOWN);
+        word = text_shell_word(names->pdata[0]);
+        warn("This cluster keeps its own key for beats, so these servers and jobs cannot report with the "
+             "pin of the backup: %s. After the restore, give each a new URL file, as printed by "
+             "\"quctl check urls %s\".",
+                        list->str, word);
+}
+
 static char *choose_configuration(Restore *restore) {
         _cleanup_(document_freep) Document *chosen = document_copy(restore->saved);
 
         if (restore->only_missing)
                 choose_missing(restore, chosen);
         /* If the cluster's own backup has another key, that key was replaced since, and may be stolen. */
-        if (text_is_set(restore->current->beat_key) && (restore->is_own || restore->only_missing))
+        if (text_is_set(restore->current->beat_key) && (restore->is_own || restore->only_missing)) {
                 object_clear_field(object_field(&document_type, "beat_key"), chosen);
+                warn_of_old_pins(restore, chosen);
+        }
         review_windows(restore, chosen->maintenance);
         /* In another cluster, feed readers would otherwise show all entries again. */
         FOREACH (Page, page, chosen->pages)
