@@ -498,14 +498,17 @@ static void continue_monitoring(View *view, GArray *steps) {
 }
 
 GArray *view_steps(View *view, const PageIncident *incident) {
+        static const StepKind relapse = { OUTAGES_AGAIN, "again", "step-detected", "is-down-again" };
         static const StepKind kinds[] = {
                 { OUTAGES_RECOVERED, "up", "step-ended", "is-no-longer-down" },
                 { OUTAGES_UNOBSERVED, "unobserved", "state-unknown", "was-still-down" },
-                { OUTAGES_AGAIN, "again", "step-detected", "is-down-again" },
                 { OUTAGES_FIRST, "down", "step-detected", "is-down" },
         };
         GArray *steps = g_array_new(/* zero_terminated= */ FALSE, /* clear_= */ FALSE, sizeof(Step));
 
+        /* Times are whole seconds. A relapse is dated by its first failed probe and confirmed later, so it
+         * is newer than a note of the same second, which may say "Resolved". */
+        add_observations(view, incident, &relapse, steps);
         FOREACH (const PageUpdate, update, incident->updates) {
                 const char *status = text_is_set(update->status) ? update->status : "update";
                 const Step step = {
