@@ -82,12 +82,16 @@ static void put_head(Writer *out, View *view, bool reloads) {
         emit(out, "</style>\n</head>\n");
 }
 
-/* A reload throws a screen reader back to the top. So the way out is the first link. */
-static void put_navigation(Writer *out, View *view, bool reloads) {
-        emit(out, "<nav><a href=\"%s\">%s</a>", reloads ? PAGE_STILL : PAGE_INDEX,
+static void put_reload_link(Writer *out, View *view, bool reloads) {
+        emit(out, "<a href=\"%s\">%s</a>", reloads ? PAGE_STILL : PAGE_INDEX,
                         SAY(view, reloads ? "stop-reloading" : "reload"));
-        emit(out, "<a href=\"" PAGE_FEED "\">%s</a><a href=\"" PAGE_SUMMARY "\">JSON</a>",
-                        SAY(view, "feed"));
+}
+
+/* A reload throws a screen reader back to the top. So the way out is the first link, which the style shows
+ * only while it has the focus. The footer repeats it. */
+static void put_navigation(Writer *out, View *view, bool reloads) {
+        emit(out, "<nav>");
+        put_reload_link(out, view, reloads);
         FOREACH (const PageLink, link, view->data->links)
                 emit_link(out, link->url, link->text);
         emit(out, "</nav>");
@@ -290,12 +294,16 @@ static void put_past(Writer *out, View *view) {
         emit(out, "</div>\n");
 }
 
-static void put_footer(Writer *out, View *view) {
+static void put_footer(Writer *out, View *view, bool reloads) {
         emit(out, "<footer><p><b>%s</b>%s</p>\n", SAY(view, "availability"),
                         SAY(view, "about-availability", "percent", view_percent(view, "100")));
         emit(out, "<p><b>%s</b>%s</p>\n", SAY(view, "observed"), SAY(view, "about-observed"));
-        emit(out, "<p><b>%s</b>%s</p></footer>\n", SAY(view, "locations"),
+        emit(out, "<p><b>%s</b>%s</p>\n", SAY(view, "locations"),
                         SAY(view, "about-locations", "zone", view_zone_name(view)));
+        emit(out, "<p class=\"formats\">");
+        put_reload_link(out, view, reloads);
+        emit(out, "<a href=\"" PAGE_FEED "\">%s</a><a href=\"" PAGE_SUMMARY "\">JSON</a></p></footer>\n",
+                        SAY(view, "feed"));
 }
 
 static void put_document(Writer *out, View *view, const Writer *content, bool reloads) {
@@ -304,6 +312,7 @@ static void put_document(Writer *out, View *view, const Writer *content, bool re
         html_symbols(out);
         put_header(out, view, reloads);
         emit_written(out, content);
+        put_footer(out, view, reloads);
         if (reloads) {
                 emit(out, "<script>");
                 emit_constant(out, html_script);
@@ -322,7 +331,6 @@ void html_write(Writer *out, Writer *still, View *view) {
                 html_services(&content, view);
         put_past(&content, view);
         emit(&content, "</main>\n");
-        put_footer(&content, view);
         put_document(out, view, &content, /* reloads= */ true);
         put_document(still, view, &content, /* reloads= */ false);
         g_bytes_unref(writer_end(&content));

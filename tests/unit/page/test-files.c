@@ -102,6 +102,13 @@ static void test_down_again(void) {
         EXPECT(json, PAGE_FEED, "<published>2026-11-17T13:00:00Z</published><updated>2026-11-17T13:30:00Z");
 }
 
+static void test_relapse_follows_a_note_of_its_second(void) {
+        g_autofree char *html = file_of(NOTED("'again':'2026-11-17T13:30:00Z'", "13:30"), PAGE_INDEX);
+        const char *relapse = strstr(html, "is down again");
+
+        g_assert_true(relapse && strstr(relapse, "On it"));
+}
+
 static void test_end_of_monitoring(void) {
         EXPECT(NOW ",'services':[" WEB
                    "],'incidents':[{'since':'2026-11-17T13:00:00Z','until':'2026-11-17T13:01:00Z',"
@@ -240,6 +247,7 @@ static void test_reload(void) {
 
         EXPECT(json, PAGE_INDEX, "<meta http-equiv='refresh' content='60; url=index.html'>",
                         "<nav><a href='still.html'>", "!<noscript", "; script-src 'sha256-", "<script>");
+        EXPECT(json, PAGE_INDEX, "Stop reloading</a></nav></header>", ">JSON</a></p></footer>");
         EXPECT(json, PAGE_STILL, "!refresh", "!script", "<nav><a href='index.html'>",
                         "<h1>Website is operational</h1>");
 }
@@ -468,5 +476,6 @@ int main(int argc, char **argv) {
         g_test_add_func("/page/files/page-badge", test_page_badge);
         g_test_add_func("/page/files/after", test_after);
         g_test_add_func("/page/files/blocked-css", test_blocked_css);
+        g_test_add_func("/page/files/relapse-and-note", test_relapse_follows_a_note_of_its_second);
         return g_test_run();
 }
