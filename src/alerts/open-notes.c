@@ -7,6 +7,7 @@
 #include "base/list.h"
 #include "base/text.h"
 #include "cluster/public-checks.h"
+#include "model/history.h"
 #include "model/problem.h"
 #include "model/remedy.h"
 
@@ -67,6 +68,27 @@ bool open_note_is_current(const StatusNote *note, const Value *value) {
         return note->all && value_index_weight(value, RECORD_STATUS, VALUE_DOWN) > 0;
 }
 
+/* The list of open notes comes from the history file, so it lacks the latest entries of the value. Resolve
+ * releases an acknowledged RECOVERED in that very moment, and a message cannot be corrected afterwards. */
+static bool may_have_just_ended(const StatusNote *note, const Value *value) {
+        size_t n;
+        Record *const *records = value_slice(value, RECORD_ENTRY, &n);
+        const StatusNote *latest = NULL;
+
+        for (size_t i = 0; i < n; i++) {
+                const HistoryEntry *entry = records[i]->object;
+
+                FOREACH (const HistoryEvent, event, entry->events)
+                        if (event->note && g_strcmp0(event->note->thread, note->thread) == 0)
+                                latest = event->note;
+        }
+        return latest && (latest->status == NOTE_RESOLVED || !text_is_set(latest->text));
+}
+
+static bool belongs_in_message(const StatusNote *note, const Value *value, const char *check_id) {
+        return is_about(note, value, check_id) && !may_have_just_ended(note, value);
+}
+
 /* The text about the newest note, and how many others there are. NULL: there is none. */
 static char *describe_newest(const GPtrArray *notes, const Value *value, const char *check_id,
                 const StatusNote **ret_note) {
@@ -75,7 +97,7 @@ static char *describe_newest(const GPtrArray *notes, const Value *value, const c
         unsigned n = 0;
 
         FOREACH (const StatusNote, note, notes)
-                if (!note_is_notice(note) && (!check_id || is_about(note, value, check_id)) &&
+                if (!note_is_notice(note) && (!check_id || belongs_in_message(note, value, check_id)) &&
                                 has_subject(note, value)) {
                         newest = note;
                         n++;

@@ -405,6 +405,58 @@ static void test_recovered_points_out_an_open_note(void) {
         cluster_end();
 }
 
+#define RESOLVING_NOTE "{'thread':'t','checks':['web'],'status':'resolved','text':'It works.'}"
+
+/* The check is up again, and the acknowledgement holds its RECOVERED back. */
+static void begin_repaired(unsigned n_nodes, usec_t up_for) {
+        g_autofree char *ack = NULL;
+
+        begin(n_nodes);
+        play_targets(/* fail= */ true, MINUTE);
+        ack = g_strdup_printf(
+                        "{'all':true,'until':%" G_GUINT64_FORMAT "}", cluster_now().realtime + USEC_PER_DAY);
+        assert_done(cluster_change(CHANGE_ACKNOWLEDGE, NULL, NULL, ack));
+        play_targets(/* fail= */ false, up_for);
+        g_assert_cmpint(cluster_state("web"), ==, CHECK_UP);
+}
+
+static void test_recovered_omits_a_resolved_note(void) {
+        GPtrArray *notes = g_ptr_array_new_with_free_func(status_note_free_item);
+
+        begin_repaired(1, 20 * SEC);
+        g_ptr_array_add(notes, status_note_copy(&(StatusNote){ .thread = (char *) "t", .all = true }));
+        core_set_open_notes(cluster.hosts[0].core, notes);
+        assert_done(cluster_change(CHANGE_NOTE, NULL, NULL, RESOLVING_NOTE));
+        cluster_play(15 * SEC);
+        g_assert_null(strstr(mail_with("RECOVERED")->body, "still open"));
+        cluster_end();
+}
+
+/* seconds: from the note to the failure. If that is negative, the failure has no verdict yet. */
+static void play_relapse(unsigned n_nodes, usec_t up_for, int seconds) {
+        const Message *last;
+
+        begin_repaired(n_nodes, up_for);
+        if (seconds < 0)
+                play_targets(/* fail= */ true, (usec_t) -seconds * SEC);
+        assert_done(cluster_change(CHANGE_NOTE, NULL, NULL, RESOLVING_NOTE));
+        if (seconds > 0)
+                cluster_play((usec_t) seconds * SEC);
+        play_targets(/* fail= */ true, MINUTE);
+        last = cluster.mails->pdata[cluster.mails->len - 1];
+        g_assert_true(last != mail_with("ACKNOWLEDGED"));
+        assert_matches(last->subject, "DOWN web");
+        cluster_end();
+}
+
+static void test_relapse_around_resolve_is_told(void) {
+        for (unsigned n_nodes = 1; n_nodes <= 3; n_nodes += 2)
+                for (int seconds = -3; seconds <= 2; seconds++) {
+                        play_relapse(n_nodes, 20 * SEC, seconds);
+                        play_relapse(n_nodes, 70 * SEC, seconds); /* a late RECOVERED needs new votes */
+                }
+}
+
 static void test_unwatched_names_its_cause(void) {
         const NoticeItem *item;
 
@@ -453,6 +505,8 @@ int main(int argc, char **argv) {
         g_test_add_func("/mails/cause-first", test_a_cause_comes_first);
         g_test_add_func("/mails/several/down-again", test_several_are_down_again);
         g_test_add_func("/mails/open-note", test_recovered_points_out_an_open_note);
+        g_test_add_func("/mails/resolve/no-open-note", test_recovered_omits_a_resolved_note);
+        g_test_add_func("/mails/resolve/relapse", test_relapse_around_resolve_is_told);
         g_test_add_func("/mails/host", test_the_host_of_a_unit);
         g_test_add_func("/mails/skipped/released-words", test_a_released_node_skips_in_words);
         g_test_add_func("/mails/unwatched-names-its-cause", test_unwatched_names_its_cause);
