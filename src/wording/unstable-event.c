@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "wording/unstable-event.h"
 
+#include <string.h>
+
 #include "config/unstable-fit.h"
 
 #define N_TRIALS 4
@@ -66,8 +68,11 @@ const char *unstable_event_for(
         if (!has_own_branch(&expiring, &unstable, /* second= */ NULL) ||
                         !reads_like(&unstable, &recovered, &expiring))
                 return "unstable";
-        /* A branch that DOWN takes too calls nothing fine, so it is better than one about a certificate. */
-        if (reads_like(&unstable, &down, &expiring) && text_mentions_certificate(expiring.text->str))
+        /* A branch that DOWN takes too calls nothing fine, so it is better than one about a certificate. And
+         * if it names the event, it needs no stand-in. */
+        if (!reads_like(&unstable, &down, &expiring))
+                return "expiring";
+        if (text_mentions_certificate(expiring.text->str) || strcasestr(unstable.text->str, "unstable"))
                 return "unstable";
         return "expiring";
 }

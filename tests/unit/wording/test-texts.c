@@ -333,6 +333,10 @@ static void test_unstable_is_not_called_fine(void) {
                 { IF_DOWN OR_EXPIRING "look{{end}}!", "look!" },
                 { IF_DOWN OR_EXPIRING "The certificate ends{{else}}fine{{end}}", "UNSTABLE" },
                 { "{{if ne .Event \"expiring\"}}other{{else}}look{{end}}", "look" },
+                /* The general branch names the event. */
+                { "{{if eq .Event \"expiring\"}}Renew soon{{else}}{{.Verb}}!{{end}}", "UNSTABLE!" },
+                { "{{if ne .Event \"expiring\"}}is {{.VerbLower}}{{else}}Renew{{end}}", "is unstable" },
+                { "{{if eq .Event \"expiring\"}}Renew soon{{else}}[{{.Event}}]{{end}}", "[unstable]" },
                 /* RECOVERED has its own branch. */
                 { "{{if eq .Event \"recovered\"}}fine" OR_EXPIRING "renew{{else}}bad{{end}}", "bad" },
                 { "{{if eq .Verb \"RECOVERED\"}}fine" OR_EXPIRING "renew{{else}}bad{{end}}", "bad" },
