@@ -33,6 +33,29 @@ static size_t without_end(const char *line, size_t n) {
         return n;
 }
 
+/* The length of "535-5.7.8 " or of "535-" in a later line, as far as the text has these codes already. */
+static size_t repeated_length(const char *text, const char *line) {
+        const size_t code = strlen("535 ");
+        size_t enhanced;
+
+        if (strnlen(text, code) < code || strnlen(line, code) < code || strncmp(text, line, code - 1) != 0)
+                return 0;
+        enhanced = strspn(line + code, "0123456789.");
+        if (line[code + enhanced] == ' ' && strncmp(text + code, line + code, enhanced + 1) == 0)
+                return code + enhanced + 1;
+        return code;
+}
+
+void relay_text_append(GString *text, const char *line) {
+        if (text->len > 0) {
+                line += repeated_length(text->str, line);
+                g_string_append_c(text, ' ');
+        }
+        g_string_append(text, line);
+        if (text->len > 3 && text->str[3] == '-')
+                text->str[3] = ' ';
+}
+
 /* "250-first", "250 last" */
 void relay_reply_line(RelayReply *reply, const char *line, size_t n) {
         assert(reply);
@@ -42,9 +65,9 @@ void relay_reply_line(RelayReply *reply, const char *line, size_t n) {
         if (reply->over)
                 g_string_truncate(reply->text, 0);
         if (reply->text->len + n < RELAY_ANSWER_MAX_BYTES) {
-                if (reply->text->len > 0)
-                        g_string_append_c(reply->text, '\n');
-                g_string_append_len(reply->text, line, (gssize) n);
+                g_autofree char *copy = g_strndup(line ?: "", n);
+
+                relay_text_append(reply->text, copy);
         }
         reply->over = n < 4 || line[3] != '-';
 }

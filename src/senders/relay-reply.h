@@ -19,6 +19,10 @@ DEFINE_CLEANUP(RelayReply, relay_reply_free);
 /* steps: one line with its end; past RELAY_ANSWER_MAX_BYTES of one reply the rest is dropped */
 void relay_reply_line(RelayReply *reply, const char *line, size_t n);
 
+/* Joins the lines of a reply to one sentence: "535-5.7.8 Wrong" and "535 5.7.8 login." give
+ * "535 5.7.8 Wrong login." line: without its end. */
+void relay_text_append(GString *text, const char *line);
+
 /* Classifies the final reply code. */
 AttemptResult relay_result(unsigned code);
 /* The reply is its quote, and stays borrowed. */

@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "base/limits.h"
+#include "senders/relay-reply.h"
 
 typedef enum Step { STEP_MAIL, STEP_RCPT, STEP_DATA, STEP_MESSAGE, STEP_DOT, STEP_OVER } Step;
 
@@ -129,9 +130,7 @@ static int on_line(SmtpSession *session, const char *line) {
         if (session->reply->len + strlen(line) > RELAY_ANSWER_MAX_BYTES)
                 return -EBADMSG;
 
-        if (session->reply->len > 0)
-                g_string_append_c(session->reply, '\n');
-        g_string_append(session->reply, line);
+        relay_text_append(session->reply, line);
         if (line[3] == '-')
                 return 0;
 

@@ -27,8 +27,7 @@ int smtp_session_feed(SmtpSession *session, const char *bytes, size_t n);
 /* questions */
 /* True before the message and before the final dot. The caller must then check send_allowed_t. */
 bool smtp_session_needs_permission(const SmtpSession *session);
-bool smtp_session_is_complete(const SmtpSession *session); /* the dot is out, at least in part */
-bool smtp_session_is_over(const SmtpSession *session);     /* the final reply has arrived */
-unsigned smtp_session_code(const SmtpSession *session);    /* of that reply */
-const char *smtp_session_reply(
-                const SmtpSession *session); /* borrowed; all its lines, without the last line end */
+bool smtp_session_is_complete(const SmtpSession *session);  /* the dot is out, at least in part */
+bool smtp_session_is_over(const SmtpSession *session);      /* the final reply has arrived */
+unsigned smtp_session_code(const SmtpSession *session);     /* of that reply */
+const char *smtp_session_reply(const SmtpSession *session); /* borrowed; its lines are joined */

@@ -46,7 +46,7 @@ static void test_taken(void) {
         says(session, "250-2.0.0 Ok:\r\n250 2.0.0 queued\r\n");
         g_assert_true(smtp_session_is_over(session));
         g_assert_cmpuint(smtp_session_code(session), ==, 250);
-        g_assert_cmpstr(smtp_session_reply(session), ==, "250-2.0.0 Ok:\n250 2.0.0 queued");
+        g_assert_cmpstr(smtp_session_reply(session), ==, "250 2.0.0 Ok: queued");
 }
 
 /* a relay that answers what it was not asked has delivered nothing */
@@ -118,7 +118,7 @@ static void test_mail(void) {
         feed(session, "250-2.0.0\r\n250 queued\r\n");
         g_assert_true(smtp_session_is_over(session));
         g_assert_cmpuint(smtp_session_code(session), ==, 250);
-        g_assert_cmpstr(smtp_session_reply(session), ==, "250-2.0.0\n250 queued");
+        g_assert_cmpstr(smtp_session_reply(session), ==, "250 2.0.0 queued");
 }
 
 /* A refusal at each step, also before we have said all of it; and what is no SMTP. */
