@@ -286,6 +286,10 @@ static char *with_ascii_names(const DnsRecordType *type, const char *answer) {
         return g_strjoinv(" ", words);
 }
 
+static int compare_records(const void *a, const void *b) {
+        return g_strcmp0(*(char *const *) a, *(char *const *) b);
+}
+
 static char *missing(const DnsRecordType *type, const char *answer, const GPtrArray *records) {
         GString *s = g_string_new(NULL);
 
@@ -362,5 +366,7 @@ char *dns_reply_mismatch(const Check *check, const uint8_t *packet, size_t size)
                 return g_strdup("malformed reply");
         if (rcode != 0 || dns_rcode(check->dns_rcode) != 0)
                 return dns_rcode_mismatch(check, rcode);
+        /* Resolvers shuffle the records, and one fault must keep one text. */
+        g_ptr_array_sort(records, compare_records);
         return compare(check, type, records);
 }

@@ -247,7 +247,7 @@ def test_dns():
         world.expect({f"dns {line} --resolver {{ns}}": vote for line, vote in {
             "www.test --answer 192.0.2.11 --answer 192.0.2.10 --exact": UP,
             "bücher.test": UP,
-            "a.test --answer 192.0.2.1": 'failed: no A record "192.0.2.1"; found "192.0.2.1?", "192.0.2.1?"',
+            "a.test --answer 192.0.2.1": 'failed: no A record "192.0.2.1"; found "192.0.2.10", "192.0.2.11"',
             "a.test --answer 192.0.2.10 --exact": 'failed: unexpected A record "192.0.2.11"',
             "a.test. --record aaaa --answer 2001:DB8:0::1": UP,
             "www.test --record CNAME --answer A.test.": UP,
