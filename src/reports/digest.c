@@ -208,15 +208,29 @@ static DigestList list_of(const DigestCheck *check) {
         return check->counts_as == DIGEST_PROBED ? DIGEST_LIST_PROBED : DIGEST_LIST_BEATS;
 }
 
+/* An entry gives the causes of only one check. That suits sites which failed together, but each server and
+ * job has reported a cause of its own. The caller frees the text. */
+static char *own_causes(const DigestCheck *check) {
+        GString *text = g_string_new(NULL);
+
+        if (check->counts_as != DIGEST_PROBED && check->longest) {
+                g_string_append(text, check->longest->cause ?: "");
+                for (char **later = check->longest->later_causes; later && *later; later++)
+                        g_string_append_printf(text, "\n%s", *later);
+        }
+        return g_string_free(text, /* free_segment= */ FALSE);
+}
+
 /* Checks with the same key share an entry. The caller frees it. */
 static char *entry_key(const DigestCheck *check) {
         const ReportRow *row = check->row;
         const bool is_special = check->has_own_problem || row->unstable > 0;
         const bool was_only_unobserved = !check->attention && row->seconds.of[TIME_DOWN] == 0;
+        g_autofree char *causes = own_causes(check);
 
         if (!is_special && check->incidents)
-                return g_strdup_printf("incidents %u %u%s", list_of(check), check->counts_as,
-                                check->incidents->str);
+                return g_strdup_printf("incidents %u %u%s: %s", list_of(check), check->counts_as,
+                                check->incidents->str, causes);
         if (!is_special && was_only_unobserved)
                 return g_strdup_printf("unobserved %u", list_of(check));
         return g_strconcat("check ", row->id, NULL);
@@ -259,6 +273,7 @@ void digest_finish(Digest *digest) {
                 if (!check->is_selected)
                         continue;
                 digest->totals[check->counts_as].n_checks++;
+                digest->totals[check->counts_as].n_failed += check->incidents != NULL;
                 seconds_add(&digest->totals[check->counts_as].seconds, &check->row->seconds);
                 if (check->attention || is_imperfect(check->row))
                         list_check(digest, entries, check);

@@ -52,6 +52,7 @@ typedef enum DigestList {
 
 typedef struct DigestTotal {
         uint64_t n_checks;
+        uint64_t n_failed;    /* those with an incident */
         uint64_t n_incidents; /* in which one of them took part */
         Seconds seconds;
 } DigestTotal;

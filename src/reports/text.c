@@ -66,13 +66,25 @@ static char *total_text(const DigestTotal *total, DigestClass counts_as) {
 
         if (!availability)
                 return g_strconcat(checks, total->n_checks == 1 ? " was" : " were", " not observed", NULL);
-        text = g_string_new(checks);
-        g_string_append_printf(text, " had %s", incidents);
+        text = g_string_new(NULL);
+        if (counts_as != DIGEST_PROBED && total->n_failed > 0 && total->n_failed < total->n_checks)
+                g_string_printf(text, "%" PRIu64 " of ", total->n_failed);
+        g_string_append_printf(text, "%s had %s", checks, incidents);
         if (counts_as == DIGEST_PROBED)
                 g_string_append_printf(text, " and an availability of %s%%", availability);
         if (total->seconds.of[TIME_BLIND] > 0)
                 g_string_append_printf(text, ", with %s%% of the time observed", coverage);
         return g_string_free(text, /* free_segment= */ FALSE);
+}
+
+/* "quctl report" counts them, so its total differs. */
+static bool availability_omits_beats(const Digest *digest) {
+        const Seconds *probed = &digest->totals[DIGEST_PROBED].seconds;
+        uint64_t n_beats = 0;
+
+        for (DigestClass counts_as = DIGEST_SERVER; counts_as < DIGEST_NODE; counts_as++)
+                n_beats += digest->totals[counts_as].n_checks;
+        return n_beats > 0 && probed->of[TIME_UP] + probed->of[TIME_DOWN] > 0;
 }
 
 static void add_totals(GString *body, const Digest *digest) {
@@ -93,6 +105,8 @@ static void add_totals(GString *body, const Digest *digest) {
         }
         if (sum > digest->n_incidents) /* the lines would seem to contradict the subject */
                 g_string_append_printf(body, "\nSome failed together, which makes %s in all.", in_all);
+        if (availability_omits_beats(digest))
+                g_string_append(body, "\nThe availability leaves out servers and jobs.");
 }
 
 /* For the subject: "3 incidents, 99.950% available" */

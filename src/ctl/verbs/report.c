@@ -176,6 +176,7 @@ static void print_table(
         g_autofree char *summary =
                         rows->len == 0 ? g_strdup("No checks")
                                        : g_strdup_printf("%u check%s", rows->len, rows->len == 1 ? "" : "s");
+        unsigned n_table_lines;
 
         if (is_for_people(context))
                 add_rows_for_people(context, table, rows);
@@ -194,7 +195,11 @@ static void print_table(
         }
         if (rows->len > 0)
                 table_add_fitted(table, &style, lines);
+        n_table_lines = lines->len;
         history_add_legend(context, summary, range, zone, lines);
+        if (rows->len > 1 && lines->len > n_table_lines) /* on the same line, which scripts may cut off */
+                line_printf(lines->pdata[n_table_lines], COLOR_NONE,
+                                " The total includes servers and jobs, but no nodes.");
         print_wrapped(lines, wanted_width(context));
 }
 

@@ -20,6 +20,7 @@ typedef struct Sample {
         uint64_t down, blind;
         int64_t start; /* seconds after Monday began */
         uint64_t outages;
+        const char *cause;
         DigestClass counts_as;
         bool is_open, was_told, is_removed, is_left_out;
 } Sample;
@@ -47,7 +48,7 @@ static void add_check(Digest *digest, Sample sample) {
                                         .down = sample.down,
                                         .outages = sample.outages ?: 1,
                                         .notified = sample.was_told ? notified : NULL,
-                                        .cause = (char *) "502\n• forged" },
+                                        .cause = (char *) (sample.cause ?: "502\n• forged") },
                         "ops");
 }
 
@@ -81,7 +82,8 @@ static void test_beats_are_counted_apart(void) {
                               "From 2026-05-11 to 2026-05-17 (UTC), 1 check had no incident and an "
                               "availability of "
                               "100.000%, with 99.990% of the time observed.\n"
-                              "1 server had no incident.\n1 job had 1 incident.\n\n"
+                              "1 server had no incident.\n1 job had 1 incident.\n"
+                              "The availability leaves out servers and jobs.\n\n"
                               "Servers and jobs:\n• backup: down 2 h\n"
                               "  from 2026-05-11 00:00, no DOWN was sent: 502 • forged");
 }
@@ -97,6 +99,21 @@ static void test_shared_incident_is_explained(void) {
         g_assert_true(g_str_has_prefix(text, "1 incident,"));
         g_assert_nonnull(strstr(text,
                         "1 server had 1 incident.\nSome failed together, which makes 1 incident in all.\n"));
+}
+
+static void test_each_server_has_its_cause(void) {
+        _cleanup_(digest_freep) Digest *digest = week();
+
+        add_check(digest, (Sample){ "db1", .down = 600, .cause = "/ is full", .counts_as = DIGEST_SERVER });
+        add_check(digest, (Sample){ "web1", .down = 300, .cause = "nginx", .counts_as = DIGEST_SERVER });
+        add_check(digest, (Sample){ "web2", .down = 300, .cause = "nginx", .counts_as = DIGEST_SERVER });
+        add_check(digest, (Sample){ "web3", .counts_as = DIGEST_SERVER });
+        assert_report(digest, "1 incident\n"
+                              "From 2026-05-11 to 2026-05-17 (UTC), 3 of 4 servers had 1 incident.\n\n"
+                              "Servers and jobs:\n• db1: down 10 min\n"
+                              "  from 2026-05-11 00:00, no DOWN was sent: / is full\n"
+                              "• web1, web2\n  the worst: down 5 min\n"
+                              "  from 2026-05-11 00:00, no DOWN was sent: nginx");
 }
 
 static void test_each_check_is_named_once(void) {
@@ -183,5 +200,6 @@ int main(int argc, char **argv) {
         g_test_add_func("/reports/digest/removed-checks", test_removed_checks);
         g_test_add_func("/reports/digest/unobserved-time-is-not-up", test_unobserved_time_is_not_up);
         g_test_add_func("/reports/digest/many-checks-stay-short", test_many_checks_stay_short);
+        g_test_add_func("/reports/digest/each-server-has-its-cause", test_each_server_has_its_cause);
         return g_test_run();
 }
