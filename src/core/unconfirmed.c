@@ -79,6 +79,14 @@ Unconfirmed *unconfirmed_free(Unconfirmed *unconfirmed) {
 
 /* ---- looking ---- */
 
+/* The caller frees it. */
+static char *short_reason(const char *detail) {
+        const char *mark = strlen(detail) > REASON_MAX_BYTES ? "…" : "";
+        g_autofree char *start = text_clean(detail, REASON_MAX_BYTES - strlen(mark));
+
+        return g_strconcat(start, mark, NULL);
+}
+
 /* A single failed probe is often a lost packet, so a second one follows at once. */
 static void see_failed(Unconfirmed *unconfirmed, Core *core, Instant now, Record *check,
                 const Observation *observation) {
@@ -94,7 +102,7 @@ static void see_failed(Unconfirmed *unconfirmed, Core *core, Instant now, Record
         (void) record_unref(failure->check);
         failure->check = record_ref(check);
         g_free(failure->reason);
-        failure->reason = text_clean(observation->detail ?: "", REASON_MAX_BYTES);
+        failure->reason = short_reason(observation->detail ?: "");
         g_ptr_array_add(unconfirmed->listed, failure);
 }
 
