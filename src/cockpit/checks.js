@@ -6,7 +6,8 @@ import { quctl } from "./host.js";
 
 export const PAGE_SIZE = 50;
 export const SEARCH_MAX = 200;
-export const ORDERS = [["", "Problems first"], ["name", "By name"], ["response", "Slowest first"]];
+export const ORDERS =
+    [["", "Problems first"], ["name", "By name"], ["response", "Slowest first"], ["tag", "Grouped by tag"]];
 const GROUPS = ["attention", "down", "stale", "unstable", "up", "waiting", "disabled", "maintenance"];
 
 /** From 0. */

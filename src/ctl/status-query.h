@@ -16,7 +16,7 @@
           .choices = "attention down stale unstable up waiting disabled maintenance", \
           .help = "Show only one group, such as attention, down or maintenance" }, \
         { .name = "sort", .value = "ORDER", .names = &check_order_table, .standard = "urgency", \
-          .help = "Sort by urgency, severity, name or response" }, \
+          .help = "Sort by urgency, severity, name, response or tag" }, \
         { .name = "offset", .type = FLAG_NUMBER, .value = "N", .help = "Skip the first N checks" }, \
         { .name = "limit", .type = FLAG_NUMBER, .value = "N", \
           .standard = G_STRINGIFY(STATUS_TERMINAL_ROWS) " on a terminal", \

@@ -12,7 +12,7 @@
 #define GROUP_NAME_MAINTENANCE "maintenance"
 #define TAG_PREFIX "tag:"
 
-DEFINE_STRTAB(check_order, CheckOrder, "urgency", "severity", "name", "response");
+DEFINE_STRTAB(check_order, CheckOrder, "urgency", "severity", "name", "response", "tag");
 
 static const Field check_query_fields[] = {
         FIELD(CheckQuery, tags, FIELD_STRV),
@@ -38,6 +38,7 @@ const ObjectType query_counts_type = OBJECT_TYPE(QueryCounts, "counts", query_co
 typedef struct Match {
         const void *item;
         char *name; /* case-folded */
+        char *tag;  /* the first one, or NULL */
         CheckUrgency urgency;
         Severity severity;
         bool is_disabled;
@@ -128,12 +129,18 @@ static int compare_severities(const Match *a, const Match *b) {
         return a->is_disabled - b->is_disabled ?: compare_names(a, b);
 }
 
+static int compare_first_tags(const Match *a, const Match *b) {
+        return a->tag && b->tag ? strverscmp(a->tag, b->tag) : !a->tag - !b->tag;
+}
+
 static int compare_matches(const void *item_a, const void *item_b, void *userdata) {
         const Match *a = *(Match *const *) item_a, *b = *(Match *const *) item_b;
         const CheckOrder sort = ((const QueryRun *) userdata)->query->sort;
 
         if (sort == ORDER_SEVERITY)
                 return compare_severities(a, b);
+        if (sort == ORDER_TAG)
+                return compare_first_tags(a, b) ?: compare_severities(a, b);
         if (sort == ORDER_NAME)
                 return compare_names(a, b);
         if (sort == ORDER_RESPONSE && a->response_time != b->response_time)
@@ -158,6 +165,7 @@ static void match_free(void *data) {
         Match *match = data;
 
         g_free(match->name);
+        g_free(match->tag);
         g_free(match);
 }
 
@@ -210,6 +218,7 @@ static void keep(QueryRun *run, const CheckInfo *check, Severity severity, const
         const Match match = {
                 .item = item,
                 .name = fold(check->check.name ?: ""),
+                .tag = check->check.tags ? g_strdup(*check->check.tags) : NULL,
                 .urgency = check_urgency(check),
                 .severity = severity,
                 .is_disabled = check->check.disabled,

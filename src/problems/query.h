@@ -13,7 +13,8 @@ typedef enum CheckOrder {
         ORDER_URGENCY,  /* check_compare_urgency() */
         ORDER_SEVERITY, /* by the worst problem, then by urgency; checks without a problem by name */
         ORDER_NAME,
-        ORDER_RESPONSE /* the slowest first */
+        ORDER_RESPONSE, /* the slowest first */
+        ORDER_TAG       /* by the first tag, and then as ORDER_SEVERITY; checks without a tag come last */
 } CheckOrder;
 DECLARE_STRTAB(check_order, CheckOrder);
 

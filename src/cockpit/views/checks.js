@@ -131,6 +131,21 @@ function row(check, cluster) {
         el("div", { class: "action" }, actionOf(check, problems)));
 }
 
+/**
+ * Grouped by tag, a check is listed once, under its first tag. The daemon sorts them so, also across pages.
+ * @param {Check[]} checks
+ * @param {Cluster} cluster
+ */
+function rows(checks, cluster) {
+    if (option("sort") !== "tag")
+        return checks.map(check => row(check, cluster));
+    const tags = new Set(checks.map(check => check.tags[0]));
+    return [...tags].flatMap(tag => [
+        el("li", { class: "tag-heading", "data-key": `tag ${tag ?? ""}` }, el("h2", {}, tag ?? "Without a tag")),
+        ...checks.filter(check => check.tags[0] === tag).map(check => row(check, cluster)),
+    ]);
+}
+
 /** @param {number} page from 0 @param {number} total */
 function pager(page, total) {
     const end = Math.min((page + 1) * PAGE_SIZE, total);
@@ -159,7 +174,7 @@ function checkList(cluster, summary, shown, selected) {
                 maySelect() && selectAllBox(cluster, summary, selected), groupButtons(summary)),
             el("div", { class: "actions rare", role: "group", "aria-label": "The time that the bars show" }, spans)),
         shown.length > 0
-            ? el("ul", { class: "checks" }, shown.map(check => row(check, cluster)))
+            ? el("ul", { class: "checks" }, rows(shown, cluster))
             : emptyState("No check matches", "Change the search or the filters."),
         total > PAGE_SIZE && pager(pageInAddress(), total),
         selectionBar(selected));

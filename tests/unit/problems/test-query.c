@@ -53,6 +53,7 @@ static void assert_finds(CheckQuery query, const char *expected) {
 static void test_orders(void) {
         assert_finds((CheckQuery){}, "db planned web-10 Web-9 mail archive");
         assert_finds((CheckQuery){ .sort = ORDER_SEVERITY }, "db mail planned Web-9 web-10 archive");
+        assert_finds((CheckQuery){ .sort = ORDER_TAG }, "web-10 Web-9 db mail planned archive");
         assert_finds((CheckQuery){ .sort = ORDER_NAME }, "archive db mail planned Web-9 web-10");
         assert_finds((CheckQuery){ .sort = ORDER_RESPONSE, .limit = 3 }, "Web-9 web-10 db");
 }
