@@ -9,9 +9,10 @@ import { callout, icon, item, toneOf } from "../ui/parts.js";
 import { resultText } from "../ui/words.js";
 import { SERVER_TIMES, showNewBeatUrl } from "./beat-url.js";
 import { isSame } from "./control.js";
+import { copyOf, requireSecrets } from "./copy.js";
 import { openForm } from "./form.js";
 import { followHeadlines } from "./headlines.js";
-import { addTryButton, editObject, fieldsOfNew, formFieldsOf, reportSaved, rowWithId } from "./object.js";
+import { addTryButton, editObject, fieldsOfNew, reportSaved, rowWithId } from "./object.js";
 import { secondCheckOf } from "./second-check.js";
 import { followTarget } from "./target.js";
 
@@ -94,15 +95,6 @@ async function saveNew(form, values, trialText, isServer = false) {
     await reportSaved(form, `Added ${values.name}. ${trialText}`, version, () => openSaved(id));
 }
 
-/** @param {Form} form */
-function requireSecrets(form) {
-    const missing = form.controls.find(({ field, input, isEmpty }) =>
-        field.secret && field.required && isEmpty && !input?.disabled);
-    const error = new Error("A secret is not copied. Enter it again, or choose None");
-    if (missing)
-        throw Object.assign(error, { field: missing.field.name });
-}
-
 /** @param {string} title @param {Field[]} fields @param {Row} initial */
 function openNewCheck(title, fields, initial, { isServer = false, intro = "" } = {}) {
     const form = openForm({ title, intro, fields, values: initial, verb: "Add", submit });
@@ -155,30 +147,17 @@ export async function addServer() {
     });
 }
 
-/**
- * The browser has no stored secret, so the user enters it again. A beat check gets a new token.
- * @param {string} id
- */
-async function readForCopy(id) {
-    const row = await readCheck(id);
-    const fields = (await formFieldsOf("Check", row)).map(field =>
-        row[field.name]?.kept && row.type !== "beat" ? { ...field, required: true, example: "Enter it again" } : field);
-    const copied = fields.filter(field => !row[field.name]?.kept && row[field.name] !== field.default);
-    const values = Object.fromEntries(copied.flatMap(field => field.parts ?? field.name)
-        .map(name => [name, row[name]]));
-    return { row, fields, values: { ...values, type: row.type } };
-}
-
 /** @param {string} id */
 export async function copyCheck(id) {
-    const { row, fields, values } = await readForCopy(id);
-    openNewCheck(`Copy ${row.name}`, fields, { ...values, name: `${row.name}-copy` },
-        { isServer: row.beat_source === "server" });
+    const row = await readCheck(id);
+    const { fields, values } = await copyOf("Check", row);
+    openNewCheck(`Copy ${row.name}`, fields, values, { isServer: row.beat_source === "server" });
 }
 
 /** @param {CheckPage} page */
 export async function warnWhenSlow(page) {
-    const { row, fields, values } = await readForCopy(page.check.id);
+    const row = await readCheck(page.check.id);
+    const { fields, values } = await copyOf("Check", row);
     const second = secondCheckOf(page, row);
     const first = SLOW_FIELDS.flatMap(name => fields.filter(field => field.name === name))
         .map(field => ({ ...field, section: "", required: field.name === "slower_than" }));

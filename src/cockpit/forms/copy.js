@@ -1,0 +1,27 @@
+// SPDX-License-Identifier: LGPL-2.1-or-later
+// The form for a copy of a check or an alert. The browser has no stored secret, so the user enters it again.
+
+import { formFieldsOf } from "./object.js";
+
+/**
+ * The fields, and the values to begin with. A beat check needs no secret, because it gets a new token.
+ * @param {import("./object.js").Noun} noun
+ * @param {Row} row the original
+ */
+export async function copyOf(noun, row) {
+    const fields = (await formFieldsOf(noun, row)).map(field =>
+        row[field.name]?.kept && row.type !== "beat" ? { ...field, required: true, example: "Enter it again" } : field);
+    const copied = fields.filter(field => !row[field.name]?.kept && row[field.name] !== field.default);
+    const values = Object.fromEntries(copied.flatMap(field => field.parts ?? field.name)
+        .map(name => [name, row[name]]));
+    return { fields, values: { ...values, type: row.type, name: `${row.name}-copy` } };
+}
+
+/** @param {import("./form.js").Form} form */
+export function requireSecrets(form) {
+    const missing = form.controls.find(({ field, input, isEmpty }) =>
+        field.secret && field.required && isEmpty && !input?.disabled);
+    const error = new Error("A secret is not copied. Enter it again, or choose None");
+    if (missing)
+        throw Object.assign(error, { field: missing.field.name });
+}
