@@ -27,6 +27,11 @@ bool note_has_references(const Change *change) {
 void note_attach_resolution(Change *change, const GPtrArray *notes, Holds *holds) {
         _cleanup_(status_note_freep) StatusNote *note = note_of(change);
 
+        if (resolution_leaves_no_service(holds->value, notes, note)) {
+                note->keeps_others = false;
+                g_free(change->body);
+                change->body = codec_encode_text_as(&status_note_type, note, CODEC_PEOPLE);
+        }
         change->resolution = resolution_find(holds, notes, note);
 }
 

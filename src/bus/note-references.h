@@ -12,5 +12,5 @@
 bool note_has_references(const Change *change); /* false for any other kind of change */
 /* notes: of NoteInfo; may be NULL. Returns an error text, which the caller frees, or NULL. */
 char *note_references_missing(const Change *change, const GPtrArray *notes);
-/* Sets Change.resolution, which also follows from the earlier notes. */
+/* Sets Change.resolution, which also follows from the earlier notes. It may clear keeps_others. */
 void note_attach_resolution(Change *change, const GPtrArray *notes, Holds *holds);

@@ -88,3 +88,39 @@ Resolution *resolution_find(Holds *holds, const GPtrArray *notes, const StatusNo
         resolution->checks = list_of(ids);
         return resolution;
 }
+
+/* resolved: the IDs of the checks whose last note has resolved them */
+static void follow_note(const Value *value, const StatusNote *note, GHashTable *resolved) {
+        if (note->all)
+                g_hash_table_remove_all(resolved);
+        for (char **id = note->checks; id && *id; id++)
+                if (note->status == NOTE_RESOLVED)
+                        add_check(value, *id, resolved);
+                else
+                        (void) g_hash_table_remove(resolved, *id);
+}
+
+bool resolution_leaves_no_service(const Value *value, const GPtrArray *notes, const StatusNote *draft) {
+        g_autoptr(GHashTable) resolved = g_hash_table_new(g_str_hash, g_str_equal), public = NULL;
+        GHashTableIter iter;
+        bool is_for_all = false;
+        void *services;
+
+        if (!draft->keeps_others || draft->status != NOTE_RESOLVED || text_is_set(draft->id))
+                return false;
+        FOREACH (const StatusNote, note, notes)
+                if (g_strcmp0(note->thread, draft->thread) == 0) {
+                        follow_note(value, note, resolved);
+                        is_for_all |= note->all;
+                }
+        if (!is_for_all)
+                return false;
+
+        follow_note(value, draft, resolved);
+        public = public_services(value);
+        for (g_hash_table_iter_init(&iter, public); g_hash_table_iter_next(&iter, NULL, &services);)
+                FOREACH (const Check, service, (const GPtrArray *) services)
+                        if (!g_hash_table_contains(resolved, service->id))
+                                return false;
+        return true;
+}

@@ -12,3 +12,7 @@
  *
  * notes: of notes_current(). draft: as for AddNote(), with an ID or a thread. */
 Resolution *resolution_find(Holds *holds, const GPtrArray *notes, const StatusNote *draft);
+
+/* Whether a new note with keeps_others resolves the last public check that its thread has not resolved yet.
+ * It must then end the whole thread, because no name of a check ends the part of a note for all pages. */
+bool resolution_leaves_no_service(const Value *value, const GPtrArray *notes, const StatusNote *draft);
