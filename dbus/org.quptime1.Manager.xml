@@ -142,7 +142,8 @@
       - group (s): "down", "stale", "unstable", "up", "waiting", "disabled", "attention" or "maintenance"
       - search (s): terms that must all occur in the name, type, target, tags, detail or problems, ignoring case.
         The term "tag:NAME" requires that tag.
-      - sort (s): "urgency" (default), "severity" of the worst problem, "name", or "response" for the slowest first
+      - sort (s): "urgency" (default), "severity" of the worst problem, "name", "response" for the slowest first,
+        or "tag" for the first tag and then the severity, with the untagged checks last
       - offset, limit (t): as in ListChecks()
       - also (as): at most 200 IDs. These checks follow the page if they are not on it.
 
@@ -1160,12 +1161,22 @@
     <!--
       ListWarnings: Returns the warnings about the change that resulted in this version. A warning names an effect on
       status pages, windows or beat URLs, dropped notifications, or a new setting that can never take effect. The rows
-      are those of CheckDocument(). The node keeps the warnings of its clients' last 64 additions, edits, removals and
-      replacements of nodes. For any other version, the list is empty. If a warning concerns one field of a check or an
+      are those of CheckDocument(). The node keeps the warnings of its clients' last 64 additions, edits, removals,
+      acknowledgements, notes and replacements of nodes.
+      For any other version, the list is empty. If a warning concerns one field of a check or an
       alert, field has its name.
     -->
     <method name="ListWarnings">
       <arg type="t" name="version" direction="in"/>
+      <arg type="aa{sv}" name="warnings" direction="out"/>
+    </method>
+
+    <!--
+      ListLastWarnings: Like ListWarnings(), for the calling user's last Acknowledge(), Unacknowledge() or AddNote() on
+      this node. These return no version. A warning names an acknowledgement that was shortened, or one that a resolving
+      note has not ended.
+    -->
+    <method name="ListLastWarnings">
       <arg type="aa{sv}" name="warnings" direction="out"/>
     </method>
 

@@ -106,6 +106,7 @@ const Method methods[] = {
           METHOD_SLOW },
         { "GetDocument", "", "s text, t version", NULL, METHOD_LONG_ANSWER },
         { "ListWarnings", "t version", "aa{sv} warnings", NULL, 0 },
+        { "ListLastWarnings", "", "aa{sv} warnings", NULL, METHOD_PER_USER },
         { "ListEditedFields", "t version", "aa{sv} edited_fields", NULL, METHOD_LONG_ANSWER | METHOD_PER_USER },
         { "ExplainError", "s text", "a{sv} error", NULL, 0 },
         { "CheckDocument", "s text, a{sv} options", "aa{sv} differences, aa{sv} warnings", BUS_ACTION_CONFIGURE,

@@ -518,6 +518,7 @@ static const Verb verbs[] = {
         { "AddNote", change_object, .read_change = read_note, .type = &status_note_type },
         { "EditCluster", change_object, .read_change = read_edit, .type = &document_type },
         { "ListWarnings", call_manager, .question = ASK_LIST_WARNINGS },
+        { "ListLastWarnings", call_manager, .question = ASK_LAST_WARNINGS },
         { "ListEditedFields", call_manager, .question = ASK_LIST_EDITED },
         { "ExplainError", explain_error },
         { "GetDocument", call_manager, .question = ASK_GET_DOCUMENT },

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "base/limits.h"
+#include "base/span.h"
 #include "base/text.h"
 #include "cluster/plan.h"
 #include "model/beat.h"
@@ -20,17 +21,28 @@ static bool applies_to(const Acknowledgement *request, const Incident *incident)
         return incident->phase == INCIDENT_OPEN || incident_is_known(incident);
 }
 
+/* Returns false if the marks are full, so that a later finding has displaced an earlier one. */
+static bool mark_covered(Worse *worse, const GPtrArray *findings) {
+        FOREACH (const ListedFinding, finding, findings)
+                finding_marks_add(&worse->marks, finding->text, FINDING_COVERED);
+        FOREACH (const ListedFinding, finding, findings)
+                if (!finding_has_mark(
+                                    worse->marks, finding_key(worse->marks, finding->text), FINDING_COVERED))
+                        return false;
+        return true;
+}
+
 /* What a lasting acknowledgement covers stays covered. Otherwise two findings that take turns could never
- * both be acknowledged. */
+ * both be acknowledged. But if there is no room for all, the present findings come first. */
 static void cover_findings(const Value *value, Incident *incident, usec_t until) {
         const Beat *beat = value_object(value, RECORD_BEAT, incident->transition->check->id);
         g_autoptr(GPtrArray) findings = beat ? beat_findings(beat) : NULL;
         Worse *worse = incident->worse;
 
-        if (!incident_knows_cover(incident))
+        if (!incident_knows_cover(incident) || !mark_covered(worse, findings)) {
                 finding_marks_clear(&worse->marks, FINDING_COVERED);
-        FOREACH (const ListedFinding, finding, findings)
-                finding_marks_add(&worse->marks, finding->text, FINDING_COVERED);
+                (void) mark_covered(worse, findings);
+        }
         worse->ack_until = until;
         worse->uncovered = 0;
 }
@@ -109,6 +121,39 @@ static GPtrArray *select_checks(const Value *value, const Acknowledgement *reque
         return selected;
 }
 
+/* Also if a silence or a new finding suspends it, so that clients do not show it. */
+static usec_t acknowledgement_end(const Incident *incident) {
+        const Silence *silence = incident_lasting_silence(incident);
+
+        return MAX(incident->ack_until, silence ? silence->ack_until : 0);
+}
+
+/* "this shortens the acknowledgement of web1, which had 30 days left (ticket 12)" */
+static void warn_of_earlier_end(Plan *plan, const Acknowledgement *request, const GPtrArray *checks) {
+        g_autoptr(GPtrArray) names = g_ptr_array_new();
+        g_autoptr(GString) rest = g_string_new(NULL);
+        const Incident *longest = NULL;
+        g_autofree char *left = NULL;
+
+        FOREACH (const Check, check, checks) {
+                const Incident *old = value_incident(plan->value, check->id);
+
+                if (!applies_to(request, old) || acknowledgement_end(old) <= request->until)
+                        continue;
+                g_ptr_array_add(names, check->name);
+                if (!longest || acknowledgement_end(old) > acknowledgement_end(longest))
+                        longest = old;
+        }
+        if (!longest)
+                return;
+
+        left = span_text(usec_sub(acknowledgement_end(longest), plan->change->asked_at));
+        g_string_printf(rest, ", which had %s%s left", names->len > 1 ? "up to " : "", left);
+        if (text_is_set(longest->ack_reason))
+                g_string_append_printf(rest, " (%s)", longest->ack_reason);
+        plan_warn(plan, "this shortens the acknowledgement of ", names, rest->str);
+}
+
 bool plan_acknowledge(Plan *plan) {
         _cleanup_(acknowledgement_freep) Acknowledgement *request = NULL;
         g_autoptr(GHashTable) named = g_hash_table_new(NULL, NULL);
@@ -122,6 +167,8 @@ bool plan_acknowledge(Plan *plan) {
                 return false;
 
         checks = select_checks(plan->value, request, named);
+        if (request->until > 0)
+                warn_of_earlier_end(plan, request, checks);
         FOREACH (const Check, check, checks) {
                 Incident *incident;
 

@@ -93,6 +93,7 @@ static GHashTable *checks_of(const Value *value, const Resolution *resolution) {
  * a minute later, the alerts must get that. A check that is still down stays acknowledged. */
 static void end_acknowledgements(Plan *plan, const Resolution *resolution) {
         g_autoptr(GHashTable) ids = checks_of(plan->value, resolution);
+        g_autoptr(GPtrArray) kept = g_ptr_array_new();
         size_t n;
         Record *const *records = value_slice(plan->value, RECORD_INCIDENT, &n);
 
@@ -100,13 +101,21 @@ static void end_acknowledgements(Plan *plan, const Resolution *resolution) {
                 const Incident *old = records[i]->object;
                 Incident *incident;
 
-                if (old->phase != INCIDENT_UP || old->ack_until == 0 ||
-                                !g_hash_table_contains(ids, old->transition->check->id))
+                if (old->ack_until == 0 || !g_hash_table_contains(ids, old->transition->check->id))
+                        continue;
+                if (old->phase == INCIDENT_OPEN)
+                        g_ptr_array_add(kept, value_check(plan->value, old->transition->check->id)->name);
+                if (old->phase != INCIDENT_UP)
                         continue;
                 incident = incident_copy(old);
                 incident_end_acknowledgement(incident);
                 delta_put_object(plan->delta, RECORD_INCIDENT, incident);
         }
+        plan_warn(plan, "", kept,
+                        kept->len == 1 ? " is still down and stays acknowledged, so a relapse may notify no "
+                                         "one"
+                                       : " are still down and stay acknowledged, so a relapse may notify no "
+                                         "one");
 }
 
 bool plan_note(Plan *plan) {

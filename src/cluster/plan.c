@@ -9,10 +9,14 @@
 #include <string.h>
 
 #include "base/limits.h"
+#include "base/short-list.h"
+#include "base/text.h"
 #include "config/diagnostic.h"
 #include "model/error-parts.h"
 #include "model/remedy.h"
 #include "wire/codec.h"
+
+#define WARNING_NAMES_MAX 5
 
 /* text: the whole error. parts: the same, with its field. */
 static bool refuse(Plan *plan, ChangeOutcome outcome, const char *text, const Diagnostic *parts) {
@@ -20,6 +24,7 @@ static bool refuse(Plan *plan, ChangeOutcome outcome, const char *text, const Di
                 return false;
 
         plan->answer->outcome = outcome;
+        g_free(plan->answer->text); /* a warning */
         plan->answer->text = g_utf8_make_valid(text, (gssize) MIN(strlen(text), CHANGE_TEXT_MAX_BYTES / 4));
         plan->answer->error = error_parts_of(parts);
         return false;
@@ -87,6 +92,16 @@ bool plan_blame(Plan *plan, const char *field, Remedy *remedy_consumed) {
         parts->field = g_strdup(field);
         parts->remedy = remedy_consumed;
         return false;
+}
+
+void plan_warn(Plan *plan, const char *before, const GPtrArray *names, const char *after) {
+        g_autoptr(GString) text = g_string_new(before);
+
+        if (names->len == 0)
+                return;
+        short_list_append_prose(text, names, WARNING_NAMES_MAX);
+        g_free(plan->answer->text);
+        plan->answer->text = text_clean(g_string_append(text, after)->str, CHANGE_TEXT_MAX_BYTES / 4);
 }
 
 void plan_name_object(Plan *plan, const DocumentList *list, const void *object) {

@@ -43,6 +43,9 @@ bool plan_refuse_undecodable(Plan *plan, const Diagnostic *diagnostic, const cha
 bool plan_refuse_field(Plan *plan, const char *field, const char *text);
 /* After plan_refuse(), for a sentence that does not begin with its field. The remedy may be NULL. */
 bool plan_blame(Plan *plan, const char *field, struct Remedy *remedy_consumed);
+/* The warning of a change that is done: the text before the names, some of them, and the text after them.
+ * There is none without names. */
+void plan_warn(Plan *plan, const char *before, const GPtrArray *names, const char *after);
 void plan_name_object(Plan *plan, const DocumentList *list, const void *object);
 void plan_affects(Plan *plan, const char *name);
 /* Compares the fields that users see. */

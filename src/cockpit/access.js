@@ -70,6 +70,10 @@ export async function change(action, method, ...args) {
     const version = results[results.length - 1];
     if (typeof version === "number")
         events.dispatchEvent(new CustomEvent("warned", { detail: await readWarnings(version) }));
+    if (method === "Acknowledge" || method === "AddNote") { // they have no version
+        const [detail] = await ask(action, "ListLastWarnings").catch(() => [[]]);
+        events.dispatchEvent(new CustomEvent("warned", { detail }));
+    }
     if (method.startsWith("Edit")) {
         // The daemon answers only the user who made the edit. An older one lacks the method.
         const [edited] = await ask(action, "ListEditedFields", version).catch(() => [[]]);

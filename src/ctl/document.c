@@ -12,6 +12,7 @@
 #include "config/own-host.h"
 #include "config/yaml.h"
 #include "ctl/output.h"
+#include "ctl/verbs.h"
 #include "ctl/transfer.h"
 #include "display/text.h"
 #include "model/remedy.h"
@@ -245,9 +246,13 @@ static GPtrArray *list_warnings(Context *context) {
                         g_strdup_printf("{\"version\":%" G_GUINT64_FORMAT "}", context->changed_version);
         _cleanup_(client_error_done) ClientError error = {};
         _cleanup_(answer_freep) Answer *answer = NULL;
+        const char *method = context->verb->method ?: "";
 
-        if (context->changed_version == 0 ||
-                        client_call(context->client, "ListWarnings", json, &answer, &error) < 0)
+        if (g_str_equal(method, "Acknowledge") || g_str_equal(method, "AddNote")) /* they have no version */
+                (void) client_call(context->client, "ListLastWarnings", "{}", &answer, &error);
+        else if (context->changed_version > 0)
+                (void) client_call(context->client, "ListWarnings", json, &answer, &error);
+        if (!answer)
                 return g_ptr_array_new();
         return answer_take(&answer->warnings, document_warning_free_item);
 }

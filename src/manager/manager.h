@@ -114,6 +114,7 @@ void manager_document_apply(
 typedef enum QuestionKind {
         ASK_DIAGNOSE,       /* findings */
         ASK_LIST_WARNINGS,  /* version: the warnings about the recent manager_change() that made it */
+        ASK_LAST_WARNINGS,  /* about the last acknowledgement or note of this user */
         ASK_LIST_EDITED,    /* version: the fields that this change replaced, if it was an edit */
         ASK_GET_DOCUMENT,   /* the cluster configuration as YAML without secrets, and its version */
         ASK_EXPLAIN_CHECK,  /* id: an explanation within EXPLAIN_ASK_USEC, even without a master */
@@ -154,7 +155,7 @@ typedef struct Question {
         const char *state;
         const char *fields; /* JSON */
         uint64_t version;
-        const char *cause; /* ASK_LIST_EDITED: Change.cause of the changes that this user makes */
+        const char *cause; /* with METHOD_PER_USER: Change.cause of the changes that this user makes */
         const Change *change;
         char *const *targets;
 } Question;

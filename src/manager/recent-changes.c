@@ -13,8 +13,9 @@
 typedef struct Entry {
         char *id;
         char *cause;
-        Value *before;     /* NULL once the change is answered */
-        char *edited_kind; /* Change.object_kind, or NULL if the change is no edit */
+        Value *before;       /* NULL once the change is answered */
+        char *edited_kind;   /* Change.object_kind, or NULL if the change is no edit */
+        bool is_unversioned; /* an acknowledgement or a note */
         uint64_t version;
         GPtrArray *warnings;
         GPtrArray *edited; /* of EditedField, or NULL */
@@ -79,11 +80,13 @@ static Entry *add_entry(RecentChanges *recent, const char *id) {
 }
 
 void recent_changes_submitted(RecentChanges *recent, const Change *change, Value *value) {
+        const bool is_unversioned = change->kind == CHANGE_ACKNOWLEDGE || change->kind == CHANGE_NOTE;
         Entry *entry;
 
-        if (!may_warn(change))
+        if (!is_unversioned && !may_warn(change))
                 return;
         entry = add_entry(recent, change->id);
+        entry->is_unversioned = is_unversioned;
         entry->before = value_ref(value);
         entry->cause = g_strdup(change->cause);
         if (change->kind == CHANGE_EDIT || change->kind == CHANGE_EDIT_PAGE)
@@ -137,8 +140,9 @@ void recent_changes_answered(RecentChanges *recent, const ChangeAnswer *answer, 
         FOREACH (Entry, entry, recent->entries) {
                 if (!entry->before || !g_str_equal(entry->id, answer->id))
                         continue;
-                if (answer->outcome == CHANGE_DONE) {
+                if (answer->outcome == CHANGE_DONE)
                         take_answer(entry, answer);
+                if (answer->outcome == CHANGE_DONE && !entry->is_unversioned) {
                         if (entry->edited_kind)
                                 entry->edited = edited_fields_find(
                                                 entry->before, value, entry->edited_kind, answer->object_id);
@@ -155,7 +159,7 @@ void recent_changes_answered(RecentChanges *recent, const ChangeAnswer *answer, 
 
 static const Entry *find_entry(const RecentChanges *recent, uint64_t version) {
         FOREACH (const Entry, entry, recent->entries)
-                if (entry->version == version)
+                if (!entry->is_unversioned && entry->version == version)
                         return entry;
         return NULL;
 }
@@ -164,6 +168,13 @@ GPtrArray *recent_changes_warnings(const RecentChanges *recent, uint64_t version
         const Entry *entry = find_entry(recent, version);
 
         return entry ? entry->warnings : NULL;
+}
+
+GPtrArray *recent_changes_last_warnings(const RecentChanges *recent, const char *cause) {
+        FOREACH (const Entry, entry, recent->entries)
+                if (entry->is_unversioned && !entry->before && g_strcmp0(entry->cause, cause) == 0)
+                        return entry->warnings;
+        return NULL;
 }
 
 GPtrArray *recent_changes_edited(const RecentChanges *recent, uint64_t version, const char *cause) {

@@ -24,6 +24,8 @@ void recent_changes_applied(RecentChanges *recent, const ChangeAnswer *answer);
 
 /* Of Diagnostic, borrowed. NULL: no such change is kept. */
 GPtrArray *recent_changes_warnings(const RecentChanges *recent, uint64_t version);
+/* Likewise for the last acknowledgement or note with this Change.cause. These result in no version. */
+GPtrArray *recent_changes_last_warnings(const RecentChanges *recent, const char *cause);
 /* Likewise of EditedField. An edit may have deleted a secret, so only the user with its Change.cause gets
  * them. */
 GPtrArray *recent_changes_edited(const RecentChanges *recent, uint64_t version, const char *cause);

@@ -245,6 +245,12 @@ static void submit_uninvitation(Manager *m, const char *id, Call *call) {
 
 /* ---- questions ---- */
 
+static void list_last_warnings(const Manager *m, const Question *q, Call *call) {
+        GPtrArray *warnings = recent_changes_last_warnings(m->recent_changes, q->cause);
+
+        call_answer(call, &(ManagerAnswer){ .outcome = CHANGE_DONE, .warnings = warnings });
+}
+
 static void list_edited_fields(const Manager *m, const Question *q, Call *call) {
         const Answer results = { .edited_fields = recent_changes_edited(
                                                  m->recent_changes, q->version, q->cause) };
@@ -281,6 +287,8 @@ void manager_ask(Manager *m, const Question *q, manager_answer_t done, void *use
                 return call_answer(call, &(ManagerAnswer){ .outcome = CHANGE_DONE,
                                                          .warnings = recent_changes_warnings(
                                                                          m->recent_changes, q->version) });
+        case ASK_LAST_WARNINGS:
+                return list_last_warnings(m, q, call);
         case ASK_LIST_EDITED:
                 return list_edited_fields(m, q, call);
         case ASK_GET_DOCUMENT:

@@ -90,3 +90,11 @@ void change_report(ActionContext *context, const Answer *answer, const char *don
         request->json = g_strdup_printf("{\"version\":%" G_GUINT64_FORMAT "}", answer->version);
         client_ask(context->client, "ListWarnings", request->json, on_warnings, request);
 }
+
+void change_report_last_warnings(ActionContext *context, const char *done_text) {
+        Request *request = g_new0(Request, 1);
+
+        request->context = context;
+        request->done_text = g_strdup(done_text);
+        client_ask(context->client, "ListLastWarnings", "{}", on_warnings, request);
+}

@@ -16,6 +16,7 @@ typedef struct Request {
         FormDialog *dialog; /* NULL: closed */
         char *done_text;
         FormAnswered answered;
+        bool acknowledges;
         char *error; /* while the daemon is asked for its parts */
 } Request;
 
@@ -31,6 +32,8 @@ static void answered_plainly(
                 change_report(request->context, answer, request->done_text, /* is_from_form= */ true);
         else if (!dialog)
                 request->context->report(request->context->userdata, /* is_good= */ false, error);
+        if (!error && request->acknowledges)
+                change_report_last_warnings(request->context, request->done_text);
 }
 
 /* parts: of the error, or NULL */
@@ -87,6 +90,7 @@ void form_dialog_call(FormDialog *dialog, const char *method, const char *json, 
         request->dialog = dialog;
         request->done_text = g_strdup(done_text ?: "");
         request->answered = answered;
+        request->acknowledges = g_str_equal(method, "Acknowledge");
         dialog->request = request;
         form_set_error(dialog->form, /* name= */ NULL, NULL);
         form_set_busy(dialog->form, busy);

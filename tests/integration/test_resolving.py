@@ -181,6 +181,7 @@ def test_resolve_ends_acknowledgements():
         assert s.node.quctl("unack", "shop-slow", check=False).returncode != 0
         assert len(s.sent("RECOVERED")) == 2
         s.note("--thread", thread, RESOLVED)
+        assert "mail is still down and stays acknowledged" in s.said.stderr, s.said
         assert s.end_acknowledgements() == {"mail"}
 
         s.become("down", "shop")
@@ -197,6 +198,30 @@ def test_resolve_ends_acknowledgements():
             s.node.quctl("ack", "shop")
             act()
             assert s.end_acknowledgements() == left
+
+
+def test_resolving_each_service_ends_a_note_for_all_pages():
+    with shop() as s:
+        s.become("down", "shop", "search", "mail")
+        s.note("--all")
+        s.become("up", "shop", "search", "mail")
+        s.note("shop", RESOLVED)
+        assert "stays open" in s.said.stderr, s.said
+        assert "stays open" in s.node.quctl("note", "edit", s.note("search"), RESOLVED).stderr
+        s.expect("none", ["monitoring"])
+        s.note("mail", RESOLVED)
+        assert s.said.stderr == ""
+        s.expect("none", [])
+
+
+def test_a_shortened_acknowledgement_is_named():
+    with shop(2) as s:
+        s.become("down", "shop")
+        for node in s.cluster.nodes:
+            assert node.quctl("ack", "shop", "--for=30d", "--reason=ticket 12").stderr == ""
+            said = node.quctl("ack", "shop").stderr
+            assert re.search(r"shortens the acknowledgement of shop, which had (29|30) days left \(ticket 12\)", said), said
+            assert node.quctl("ack", "shop").stderr == ""
 
 
 def test_slow_dead_well_and_resolved():

@@ -120,6 +120,26 @@ static void warn_of_hidden_note(Context *context, const StatusNote *note) {
                                         check->name, *check->services);
 }
 
+/* The note is published, so notes that cannot be read are no error. */
+static void warn_of_open_part(Context *context, const char *id) {
+        _cleanup_(client_error_done) ClientError error = {};
+        _cleanup_(answer_freep) Answer *answer = NULL;
+        _cleanup_(parts_freep) Parts *parts = NULL;
+        const StatusNote *note;
+
+        if (client_call(context->client, "ListNotes", /* json= */ NULL, &answer, &error) < 0 ||
+                        !answer->notes)
+                return;
+        note = row_find(answer->notes, &note_info_type, id);
+        if (!note || note->status != NOTE_RESOLVED)
+                return;
+        parts = parts_of_thread(answer->notes, note->thread);
+        if (parts_lead(parts))
+                warn("The incident stays open, because another of its notes is unresolved. To resolve "
+                     "all, run \"quctl note add Resolved. --status resolved --thread %.8s\".",
+                                note->thread);
+}
+
 /* impact: that of its thread, or NULL */
 static ExitStatus send_note(
                 Context *context, const Arguments *arguments, const StatusNote *note, const char *impact) {
@@ -152,6 +172,9 @@ static ExitStatus send_note(
         if (!pages && text_is_set(note->text))
                 warn_of_hidden_note(context, note);
         report_headlines(context, note, answer);
+        if (note->status == NOTE_RESOLVED &&
+                        (note->id ? arguments_given(arguments, "status") : note->keeps_others))
+                warn_of_open_part(context, answer->id);
         return STATUS_DONE;
 }
 
@@ -428,21 +451,6 @@ static void warn_of_resolved_notice(const StatusNote *notice) {
                         quote);
 }
 
-/* The note is published, so notes that cannot be read are no error. */
-static void warn_of_open_part(Context *context, const char *thread) {
-        _cleanup_(client_error_done) ClientError error = {};
-        _cleanup_(answer_freep) Answer *answer = NULL;
-        const NoteInfo *last;
-
-        if (client_call(context->client, "ListNotes", /* json= */ NULL, &answer, &error) < 0)
-                return;
-        last = (const NoteInfo *) last_of_thread(answer->notes, thread);
-        if (last && last->leaves_open)
-                warn("The incident stays open, because a note about other checks is unresolved. To resolve "
-                     "all, run \"quctl note add Resolved. --status resolved --thread %.8s\".",
-                                thread);
-}
-
 /* Naming the cause does not say that a service which has recovered fails again. */
 static bool names_cause(const StatusNote *last, const StatusNote *note) {
         return last->status == NOTE_INVESTIGATING && note->status == NOTE_IDENTIFIED &&
@@ -476,8 +484,6 @@ static ExitStatus run_add(Context *context, const Arguments *arguments) {
         if (status == STATUS_DONE && last && note_is_notice(last) && note->status == NOTE_RESOLVED &&
                         !arguments_given(arguments, "thread") && !arguments_given(arguments, "impact"))
                 warn_of_resolved_notice(last);
-        if (status == STATUS_DONE && note->keeps_others && note->status == NOTE_RESOLVED)
-                warn_of_open_part(context, note->thread);
         return status;
 }
 

@@ -175,6 +175,23 @@ static void test_levels_and_acknowledgement(void) {
         cluster_end();
 }
 
+/* The marks have room for 50 findings, and the oldest of them is still present. */
+static void test_acknowledgement_with_full_marks(void) {
+        begin(1);
+        for (int i = 0; i < 55; i++) {
+                g_autofree char *findings =
+                                g_strdup_printf(UNIT "; %c%c.service: timeout", 'k' + i / 10, 'k' + i % 10);
+                g_autofree char *ack = g_strdup_printf(
+                                "{'all':true,'until':%" G_GUINT64_FORMAT "}", cluster_now().realtime + HOUR);
+
+                (void) run(findings, 5 * SEC);
+                assert_done(cluster_change(CHANGE_ACKNOWLEDGE, "", NULL, ack));
+                (void) run(findings, 5 * SEC);
+                g_assert_cmpuint(incident_acknowledged_until(value_incident(cluster_value(), "host")), >, 0);
+        }
+        cluster_end();
+}
+
 static void test_window(void) {
         begin(1);
         assert_done(cluster_change(CHANGE_ADD, "window", NULL, "{'all':true,'duration':'1h'}"));
@@ -231,5 +248,6 @@ int main(int argc, char **argv) {
         g_test_add_func("/further/window", test_window);
         g_test_add_func("/further/delay-of-the-check", test_delay_of_the_check);
         g_test_add_func("/further/long-list", test_long_list);
+        g_test_add_func("/further/full-marks", test_acknowledgement_with_full_marks);
         return g_test_run();
 }

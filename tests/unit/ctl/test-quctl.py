@@ -129,7 +129,8 @@ class Case(unittest.TestCase):
             return []
         with open(self.log, encoding="utf-8") as file:
             calls = [json.loads(line) for line in file]
-        return [call for call in calls if with_warnings or call["member"] not in ("ListWarnings", "ListEditedFields")]
+        afterwards = "ListWarnings", "ListLastWarnings", "ListEditedFields"
+        return [call for call in calls if with_warnings or call["member"] not in afterwards]
 
     def last(self, member):
         call = self.calls()[-1]

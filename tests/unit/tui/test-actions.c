@@ -103,7 +103,7 @@ static void on_call(void *userdata, sd_bus_message *call, const char *method) {
         else if (strcmp(method, "ListAlerts") == 0)
                 server_answer(call, "{\"alerts\":[{\"id\":\"a-1\",\"name\":\"oncall\",\"type\":\"smtp\","
                                     "\"pending\":2}]}");
-        else if (strcmp(method, "ListWarnings") == 0 || strcmp(method, "ListEditedFields") == 0)
+        else if (g_str_has_suffix(method, "Warnings") || strcmp(method, "ListEditedFields") == 0)
                 server_answer(call, "{}");
         else if (strcmp(method, "ExplainError") == 0)
                 server_answer(call, world->parts ?: "{}");
