@@ -16,6 +16,7 @@ import { percentText, secondsText } from "../ui/words.js";
 import { incidentCards } from "./cards.js";
 import { areControlsFolded, groupButtons, toolbar } from "./check-filter.js";
 import { maySelect, readSelected, selectAllBox, selectionBar, selectionBox } from "./check-selection.js";
+import { importedCard } from "./imported.js";
 import { TOLD_BY_THE_STATE, otherProblems, problemsOf, problemsOfHiddenChecks } from "./problems.js";
 import { firstSteps } from "./welcome.js";
 
@@ -208,6 +209,7 @@ export async function checksView(cluster) {
     return [
         await incidentCards(cluster, cards, total),
         otherProblems(cluster, shown, cards),
+        await importedCard(cluster),
         firstSteps(cluster),
         cluster.overview.checks > 0 && checkList(cluster, summary, shown, selected),
         problemsOfHiddenChecks(cluster, shown),
