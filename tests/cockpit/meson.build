@@ -55,6 +55,18 @@ test(
         env: {'QUPTIME_BUILD': meson.project_build_root(), 'QUPTIME_PATIENCE': patience},
 )
 
+# The lists of checks and alerts, likewise.
+test(
+        'cockpit-lists',
+        python,
+        args: ['-B', files('test_lists.py')],
+        suite: ['integration', 'plain'],
+        protocol: 'tap',
+        timeout: 600,
+        depends: programs,
+        env: {'QUPTIME_BUILD': meson.project_build_root(), 'QUPTIME_PATIENCE': patience},
+)
+
 # The public status page in Chromium, with a real daemon.
 test(
         'public-page',

@@ -2,7 +2,7 @@
 // The alerts: where notifications go.
 
 import { may } from "../access.js";
-import { addAlert, editAlert, linkMessages, testAlert } from "../forms/alert.js";
+import { addAlert, copyAlert, editAlert, linkMessages, testAlert } from "../forms/alert.js";
 import { removeObject, setEnabled } from "../forms/object.js";
 import { el } from "../ui/dom.js";
 import { badge, button, card, emptyState, item, toneOf } from "../ui/parts.js";
@@ -34,6 +34,7 @@ function row(alert, problems) {
     return item(alert.id, null, content,
         may("test") && button("Test", () => testAlert(alert), "quiet"),
         may("configure") && button("Edit", () => editAlert(alert.id), "quiet"),
+        may("configure") && button("Copy", () => copyAlert(alert.id), "quiet"),
         may("pause") && button(alert.disabled ? "Enable" : "Disable", toggle, "quiet"),
         may("configure") && button("Remove", () => removeObject("Alert", alert), "quiet danger"));
 }
