@@ -129,6 +129,33 @@ static void append_report(GString *json, const Explanation *explanation, const W
         append_lines(json, "report", lines);
 }
 
+static void append_finding(GString *json, const Explanation *explanation, const ListedFinding *finding) {
+        _cleanup_(finding_skip_done) FindingSkip skip = finding_skip(finding->text);
+        ListedFinding shown = *finding;
+
+        shown.is_acknowledged = why_finding_is_acknowledged(explanation, finding);
+        json_append_object(json, &shown_finding_type, &shown, /* names= */ NULL);
+        g_string_truncate(json, json->len - 1); /* more members follow */
+        append_field(json, "ignore_line", skip.line ?: "");
+        append_field(json, "ignore_remark", skip.remark ?: "");
+        g_string_append_c(json, '}');
+}
+
+static void append_findings(GString *json, const Explanation *explanation) {
+        g_auto(GStrv) advice = why_findings_advice(explanation);
+        const char *separator = "";
+
+        append_name(json, "findings");
+        g_string_append_c(json, '[');
+        FOREACH (const ListedFinding, finding, explanation->findings) {
+                g_string_append(json, separator);
+                append_finding(json, explanation, finding);
+                separator = ",";
+        }
+        g_string_append_c(json, ']');
+        append_list(json, "findings_advice", advice);
+}
+
 char *why_summary_json(Context *context, const Explanation *explanation) {
         const usec_t now = daemon_time(context);
         const WhyStyle style = {
@@ -140,6 +167,7 @@ char *why_summary_json(Context *context, const Explanation *explanation) {
         append_lines(json, "lines", lines);
         append_sentences(json, explanation, now);
         append_report(json, explanation, &style);
+        append_findings(json, explanation);
         append_name(json, "explanation");
         json_append_object(json, &explanation_type, explanation, /* names= */ NULL);
         append_incidents(json, context->client, explanation->id, now);

@@ -62,23 +62,78 @@ static Line *add_quoted(GPtrArray *lines, const char *text, const WhyStyle *styl
         return line;
 }
 
-static void add_findings(GPtrArray *lines, const Explanation *e, const WhyStyle *style) {
-        g_auto(GStrv) remedies = findings_remedies(why_has_current_findings(e) ? e->findings : NULL);
+/* An older daemon marks no finding, and says only whether all are acknowledged. */
+bool why_finding_is_acknowledged(const Explanation *e, const ListedFinding *finding) {
+        FOREACH (const HoldInfo, hold, e->holds)
+                if (hold->kind == HOLD_ACKNOWLEDGED)
+                        return true;
+        return finding->is_acknowledged;
+}
 
-        FOREACH (const ListedFinding, finding, e->findings) {
-                g_autofree char *since = past_time_text(finding->since, style->now_realtime);
-                Line *line = add_quoted(lines, finding->text, style);
+static void add_finding(GPtrArray *lines, const Explanation *e, const ListedFinding *finding,
+                const WhyStyle *style) {
+        const bool is_for_screen = style->for_people || style->as_cells;
+        g_autofree char *since = past_time_text(finding->since, style->now_realtime);
+        Line *line = add_quoted(lines, finding->text, style);
 
-                if (finding->since > 0)
-                        line_printf(line, COLOR_DIM, " (since %s)", since);
-        }
-        if (*remedies)
-                (void) lines_add(lines);
+        if (finding->since > 0)
+                line_printf(line, COLOR_DIM, " (since %s)", since);
+        if (!is_for_screen || finding_stands_for_rest(finding) || !why_has_current_findings(e))
+                return;
+        if (why_finding_is_acknowledged(e, finding))
+                line_add(line, COLOR_DIM, ", acknowledged");
+        else
+                line_add(line, COLOR_BAD, ", not acknowledged");
+}
+
+char **why_findings_advice(const Explanation *e) {
+        g_auto(GStrv) remedies = findings_investigations(why_has_current_findings(e) ? e->findings : NULL);
+        g_autoptr(GStrvBuilder) advice = g_strv_builder_new();
+
         if (findings_are_cut(e->findings))
-                line_add(lines_add(lines), COLOR_DIM,
-                                "To see all findings, run on the server: quptime-beat host --test");
-        for (char **remedy = remedies; *remedy; remedy++)
-                line_printf(lines_add(lines), COLOR_DIM, "%c%s", g_ascii_toupper(**remedy), *remedy + 1);
+                g_strv_builder_add(
+                                advice, "to see all findings, run on the server: quptime-beat host --test");
+        g_strv_builder_addv(advice, (const char **) remedies);
+        return g_strv_builder_end(advice);
+}
+
+static void add_advice(GPtrArray *lines, const char *advice) {
+        line_printf(lines_add(lines), COLOR_DIM, "%c%s", g_ascii_toupper(*advice), advice + 1);
+}
+
+/* The file takes comments, so a line also works if it is copied together with its remark. */
+static void add_ignore_lines(GPtrArray *lines, const GPtrArray *findings, const WhyStyle *style) {
+        g_autoptr(GHashTable) shown = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
+        g_autoptr(GPtrArray) other_ways = g_ptr_array_new();
+
+        FOREACH (const ListedFinding, finding, findings) {
+                _cleanup_(finding_skip_done) FindingSkip skip = finding_skip(finding->text);
+
+                if (!skip.line && skip.remark &&
+                                !g_ptr_array_find(other_ways, skip.remark, /* index_= */ NULL))
+                        g_ptr_array_add(other_ways, (char *) skip.remark);
+                if (!skip.line || !g_hash_table_add(shown, g_strdup(skip.line)))
+                        continue;
+                if (g_hash_table_size(shown) == 1)
+                        add_advice(lines, "to ignore a finding, add its line to the "
+                                          "server's " FINDINGS_IGNORE_FILE ":");
+                line_printf(add_quoted(lines, skip.line, style), COLOR_DIM, "  # %s", skip.remark);
+        }
+        FOREACH (const char, way, other_ways)
+                add_advice(lines, way);
+}
+
+static void add_findings(GPtrArray *lines, const Explanation *e, const WhyStyle *style) {
+        g_auto(GStrv) advice = why_findings_advice(e);
+
+        FOREACH (const ListedFinding, finding, e->findings)
+                add_finding(lines, e, finding, style);
+        if (why_has_current_findings(e))
+                (void) lines_add(lines);
+        for (char **text = advice; *text; text++)
+                add_advice(lines, *text);
+        if (why_has_current_findings(e))
+                add_ignore_lines(lines, e->findings, style);
 }
 
 static void add_output(GPtrArray *lines, const Explanation *e, const WhyStyle *style) {

@@ -102,7 +102,7 @@ static const Field explanation_fields[] = {
         FIELD(Explanation, beat_message, FIELD_STRING),
         FIELD(Explanation, beat_source, FIELD_STRING, .max = NAME_MAX_BYTES),
         FIELD(Explanation, beat_output, FIELD_STRING),
-        FIELD(Explanation, findings, FIELD_LIST, .object = &listed_finding_type),
+        FIELD(Explanation, findings, FIELD_LIST, .object = &shown_finding_type),
         FIELD(Explanation, running_since, FIELD_TIME),
         FIELD(Explanation, late_since, FIELD_TIME),
         FIELD(Explanation, next_beat, FIELD_TIME),

@@ -11,7 +11,9 @@
 #define MORE "and more"       /* also from quptime-beat */
 #define FINDING_MAX_BYTES 390 /* so the first one is whole in the message of a beat */
 
-#define IGNORE_FILE "/etc/quptime-beat/ignore"
+#define SUBJECT_MAX_BYTES 100 /* quptime-beat cuts a name there */
+
+#define HOW_TO_ASK "to get the line that ignores a finding, run on the server: quptime-beat host --test"
 #define HOW_TO_RESET "to clear a harmless failure, run on the server: systemctl reset-failed UNIT"
 
 static const Field listed_finding_fields[] = {
@@ -19,6 +21,13 @@ static const Field listed_finding_fields[] = {
         FIELD(ListedFinding, since, FIELD_TIME),
 };
 const ObjectType listed_finding_type = OBJECT_TYPE(ListedFinding, "finding", listed_finding_fields);
+
+static const Field shown_finding_fields[] = {
+        FIELD(ListedFinding, text, FIELD_STRING, .max = FINDING_MAX_BYTES, .flags = FIELD_REQUIRED),
+        FIELD(ListedFinding, since, FIELD_TIME),
+        FIELD_AS("acknowledged", ListedFinding, is_acknowledged, FIELD_BOOL),
+};
+const ObjectType shown_finding_type = OBJECT_TYPE(ListedFinding, "finding", shown_finding_fields);
 
 static const Field beat_finding_fields[] = {
         FIELD(BeatFinding, since, FIELD_USEC),
@@ -37,8 +46,12 @@ static ListedFinding *finding_at(const GPtrArray *list, unsigned i) {
         return list->pdata[i];
 }
 
+bool finding_stands_for_rest(const ListedFinding *finding) {
+        return g_strcmp0(finding->text, MORE) == 0;
+}
+
 bool findings_are_cut(const GPtrArray *list) {
-        return list_length(list) > 0 && g_strcmp0(finding_at(list, list->len - 1)->text, MORE) == 0;
+        return list_length(list) > 0 && finding_stands_for_rest(finding_at(list, list->len - 1));
 }
 
 static unsigned count(const GPtrArray *list) {
@@ -51,6 +64,13 @@ static void append(GPtrArray *list, const char *text, size_t max, usec_t since) 
 
         if (*clean && !findings_are_cut(list))
                 g_ptr_array_add(list, listed_finding_copy(&(ListedFinding){ clean, since }));
+}
+
+void findings_keep_first(GPtrArray *list, unsigned n) {
+        if (count(list) <= n)
+                return;
+        g_ptr_array_set_size(list, (int) n);
+        append(list, MORE, SIZE_MAX, /* since= */ 0);
 }
 
 char *findings_join(const GPtrArray *list) {
@@ -160,15 +180,16 @@ static const char *how_to_investigate(const char *text, bool is_unit, bool is_mo
 
 static const char *how_to_skip(const char *text, bool is_unit_or_mount) {
         if (is_unit_or_mount)
-                return "to stop watching a unit or disk, list it in the server's " IGNORE_FILE;
+                return "to stop watching a unit or disk, list it in the server's " FINDINGS_IGNORE_FILE;
         if (g_str_has_prefix(text, "container "))
-                return "to stop watching a container, add \"container NAME\" to the server's " IGNORE_FILE;
+                return "to stop watching a container, add \"container NAME\" to the "
+                       "server's " FINDINGS_IGNORE_FILE;
         if (g_str_has_prefix(text, "finder "))
                 return "to stop running a finder, remove it from the server's /etc/quptime-beat/finders";
         if (is_failure_to_look(text))
                 return "a failure to check the server cannot be skipped; run there: quptime-beat host "
                        "--test";
-        return "to skip a finder's finding, add its first word to the server's " IGNORE_FILE;
+        return "to skip a finder's finding, add its first word to the server's " FINDINGS_IGNORE_FILE;
 }
 
 void findings_keep_after(GPtrArray *list, usec_t date) {
@@ -183,7 +204,7 @@ static void add_once(GPtrArray *lines, const char *line) {
 }
 
 /* The first word is the subject: "/var" or "a.service". A colon after a unit marks the state "failed". */
-char **findings_remedies(const GPtrArray *list) {
+static char **list_remedies(const GPtrArray *list, bool with_skips) {
         GPtrArray *remedies = g_ptr_array_new(), *skips = g_ptr_array_new();
         bool can_reset = false;
 
@@ -197,13 +218,102 @@ char **findings_remedies(const GPtrArray *list) {
                         continue;
                 can_reset |= is_unit && g_str_has_suffix(subject, ":");
                 add_once(remedies, how_to_investigate(text, is_unit, is_mount));
-                add_once(skips, how_to_skip(text, is_unit || is_mount));
+                if (with_skips)
+                        add_once(skips, how_to_skip(text, is_unit || is_mount));
         }
         if (can_reset)
                 add_once(remedies, HOW_TO_RESET);
         g_ptr_array_extend_and_steal(remedies, skips);
         g_ptr_array_add(remedies, NULL);
         return (char **) g_ptr_array_free(remedies, FALSE);
+}
+
+char **findings_remedies(const GPtrArray *list) {
+        return list_remedies(list, /* with_skips= */ true);
+}
+
+char **findings_investigations(const GPtrArray *list) {
+        return list_remedies(list, /* with_skips= */ false);
+}
+
+/* ---- the line that ignores a finding ---- */
+
+static bool matches_any(const char *text, const char *const *patterns) {
+        for (; *patterns; patterns++)
+                if (g_pattern_match_simple(*patterns, text))
+                        return true;
+        return false;
+}
+
+/* A mount point may have spaces, so only the words of quptime-beat show where it ends. NULL: none do. */
+static char *mount_point_of(const char *text) {
+        static const char *const endings[] = { " is full", " is over * % full", " has run out of inodes",
+                " has used over * % of its inodes", " has become read-only", " gives errors",
+                " has recorded errors and needs fsck", " is not mounted", " does not answer",
+                " cannot be measured", NULL };
+
+        for (size_t size = strlen(text); size > 0; size--)
+                if (text[size] == ' ' && matches_any(text + size, endings))
+                        return g_strndup(text, size);
+        return NULL;
+}
+
+/* The text up to the end of the word that begins at this offset, without a colon. */
+static char *words_through(const char *text, size_t offset) {
+        const size_t size = offset + strcspn(text + offset, " ");
+
+        return g_strndup(text, size > 0 && text[size - 1] == ':' ? size - 1 : size);
+}
+
+/* In the file, other signs are patterns, comments or quotes. "," and "?" may also stand for a character that
+ * quptime-beat has replaced. */
+static bool is_certain_line(const char *line) {
+        if (!text_is_set(line) || strlen(line) >= SUBJECT_MAX_BYTES || g_str_has_suffix(line, " "))
+                return false;
+        for (const char *p = line; *p; p = g_utf8_next_char(p)) {
+                const bool is_unit_escape = g_str_has_prefix(p, "\\x");
+
+                if (!g_unichar_isalnum(g_utf8_get_char(p)) && !strchr(" /._-@:+=", *p) && !is_unit_escape)
+                        return false;
+        }
+        return true;
+}
+
+static FindingSkip guess_skip(const char *text) {
+        static const char *const units[] = { "*.service", "*.socket", "*.timer", "*.mount", "*.automount",
+                "*.swap", "*.path", "*.scope", "*.slice", "*.target", "*.device", NULL };
+        char *word;
+
+        if (*text == '/')
+                return (FindingSkip){ mount_point_of(text),
+                        "hides the whole disk, even if it is full or fails" };
+        if (g_str_has_prefix(text, "container "))
+                return (FindingSkip){ words_through(text, strlen("container ")),
+                        "hides every failure of this container" };
+        word = words_through(text, /* offset= */ 0);
+        if (matches_any(word, units))
+                return (FindingSkip){ word, "hides every failure of this unit" };
+        if (g_str_equal(word, "containers"))
+                return (FindingSkip){ word, "hides that no container is watched" };
+        return (FindingSkip){ word, "hides all findings with this first word, and a service of this name" };
+}
+
+FindingSkip finding_skip(const char *text) {
+        FindingSkip skip;
+
+        if (g_str_equal(text, MORE))
+                return (FindingSkip){};
+        if (g_str_has_prefix(text, "finder ") || is_failure_to_look(text))
+                return (FindingSkip){ .remark = how_to_skip(text, /* is_unit_or_mount= */ false) };
+        skip = guess_skip(text);
+        if (is_certain_line(skip.line))
+                return skip;
+        finding_skip_done(&skip);
+        return (FindingSkip){ .remark = HOW_TO_ASK };
+}
+
+void finding_skip_done(FindingSkip *skip) {
+        g_clear_pointer(&skip->line, g_free);
 }
 
 /* ---- in a Beat ---- */

@@ -15,12 +15,15 @@
 #define FINDINGS_LISTED_MAX 30
 #define FINDINGS_LISTED_MAX_BYTES 4096 /* of them all, as one text */
 #define FINDINGS_MAX 12                /* in the message of a beat */
+#define FINDINGS_IGNORE_FILE "/etc/quptime-beat/ignore"
 
 typedef struct ListedFinding {
         char *text;
-        usec_t since; /* of the first beat that had it, by the cluster's clock; 0: not known */
+        usec_t since;         /* of the first beat that had it, by the cluster's clock; 0: not known */
+        bool is_acknowledged; /* only in shown_finding_type, so it is never stored */
 } ListedFinding;
 DECLARE_OBJECT(ListedFinding, listed_finding);
+extern const ObjectType shown_finding_type; /* a ListedFinding for clients */
 
 /* ---- lists of ListedFinding ---- */
 
@@ -29,11 +32,25 @@ GPtrArray *findings_parse(const char *text); /* any bytes, or NULL */
 char *findings_join(const GPtrArray *list);
 const ListedFinding *findings_find(const GPtrArray *list, const char *text); /* borrowed, or NULL */
 bool findings_are_cut(const GPtrArray *list);
+bool finding_stands_for_rest(const ListedFinding *finding); /* it is "and more" */
+void findings_keep_first(GPtrArray *list, unsigned n);
 /* Dates the list of a beat at `at`, and moves the newest to the front. known: that of the previous beat. */
 void findings_date(GPtrArray *list, usec_t at, const GPtrArray *known);
 void findings_keep_after(GPtrArray *list, usec_t date); /* those with a later date */
 /* What the reader can do on the server apart from a repair, one line for each remedy. May be empty. */
 char **findings_remedies(const GPtrArray *list);
+/* The same for a reader who also gets finding_skip(). */
+char **findings_investigations(const GPtrArray *list);
+
+/* How to stop watching the subject of a finding. */
+typedef struct FindingSkip {
+        /* For FINDINGS_IGNORE_FILE. It comes from another host, so never put it into a command. NULL: there
+         * is no such line, or the finding does not give it for certain. */
+        char *line;
+        const char *remark; /* what the line hides, or else what to do instead; NULL for "and more" */
+} FindingSkip;
+FindingSkip finding_skip(const char *text);
+void finding_skip_done(FindingSkip *skip);
 
 /* The first findings that fit into a message of `max` bytes. text: any bytes, or NULL. */
 char *findings_cut(const char *text, size_t max);

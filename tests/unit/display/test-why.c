@@ -179,8 +179,9 @@ static void test_server(void) {
                          "  /a is full (since 12:00)\n"
                          "  /b is full (since 12:00)\n\n"
                          "To see what fills a disk, run on the server: du -xhd2 PATH | sort -h\n"
-                         "To stop watching a unit or disk, list it in the server's "
-                         "/etc/quptime-beat/ignore\n");
+                         "To ignore a finding, add its line to the server's /etc/quptime-beat/ignore:\n"
+                         "  /a  # hides the whole disk, even if it is full or fails\n"
+                         "  /b  # hides the whole disk, even if it is full or fails\n");
         assert_titles(e, (WhyStyle){ .for_people = true }, "FINDINGS\nNOTIFICATIONS\n");
         assert_titles(e, (WhyStyle){}, "FINDINGS\nRULE\nVOTES\nROUNDS\nNOTIFICATIONS\n");
 }
