@@ -157,6 +157,7 @@ static const Field incident_fields[] = {
         FIELD(IncidentRow, withdrawn_reason, FIELD_STRING),
         FIELD(IncidentRow, unstable, FIELD_UINT),
         FIELD(IncidentRow, changed, FIELD_STRING),
+        FIELD(IncidentRow, causes, FIELD_STRV),
 };
 const ObjectType incident_row_type = OBJECT_TYPE(IncidentRow, "incident", incident_fields);
 

@@ -119,6 +119,7 @@ typedef struct IncidentRow {
         char *withdrawn_reason;
         uint64_t unstable; /* seconds, as in ReportRow */
         char *changed;     /* what was different about the target */
+        char **causes;     /* for screens: causes_from_phrases(); only in the result of ListIncidents() */
         char *newer_kind;  /* Field.newer */
 
         Interval first_outage; /* for grouping_add(): neither sent nor copied */

@@ -114,7 +114,7 @@ static char *headline_of(const Summary *summary, const DaemonView *view, const O
                 return g_strdup(summary->troubles[TROUBLE_CONNECTION].title);
         if (view->is_connecting)
                 return g_strdup("Connecting…");
-        return shown_notification(overview->headline); /* a panel may interpret markup in a name */
+        return shown_notification(overview_title(overview)); /* a panel may interpret markup in a name */
 }
 
 static char *figures_of(const DaemonView *view, const Counts *counts) {

@@ -12,6 +12,7 @@
 #include "base/text.h"
 #include "base/zone.h"
 #include "core/history.h"
+#include "model/from-phrase.h"
 #include "wire/codec.h"
 
 #define DEFAULT_RANGE (7 * SECONDS_PER_DAY)
@@ -185,11 +186,14 @@ static bool add_incident_rows(Part *part, const char *check_id, GPtrArray *rows_
         const Cursor *cursor = &part->query->cursor;
 
         for (uint64_t i = g_str_equal(check_id, cursor->check_id) ? cursor->skip : 0; i < rows->len; i++) {
+                IncidentRow *row = rows->pdata[i];
+
                 if (part->answer->incidents->len >= part->query->limit) {
                         continue_at(part, check_id, i);
                         part->query->rows = g_steal_pointer(&rows);
                         return false;
                 }
+                row->causes = causes_from_phrases(row->cause, row->later_causes);
                 g_ptr_array_add(part->answer->incidents, g_steal_pointer(&rows->pdata[i]));
         }
         return true;

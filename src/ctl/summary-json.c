@@ -8,7 +8,6 @@
 #include "display/chart.h"
 #include "display/history-text.h"
 #include "display/words.h"
-#include "model/reason.h"
 #include "problems/hints.h"
 #include "problems/of-alerts.h"
 #include "problems/of-checks.h"
@@ -65,18 +64,10 @@ static void append_worst_problem(GString *json, const CheckInfo *check, const Cl
         append_field(json, "fact", worst->fact);
 }
 
-/* A site that is slow for one node, and broken for the others, is down. */
-static bool is_slow(const CheckInfo *check) {
-        FOREACH (const Reason, reason, check->reasons)
-                if (!reason->abstains && reason->kind != REASON_TOO_SLOW)
-                        return false;
-        return check_is(check, CHECK_DOWN) && outage_kind(check) == OUTAGE_DOWN &&
-               reasons_find(check->reasons, REASON_TOO_SLOW);
-}
-
 static void append_check(GString *json, const CheckInfo *check, const SummaryStyle *style,
                 const ClusterReading *reading) {
         const usec_t now = reading->at;
+        const bool is_slow = check_is(check, CHECK_DOWN) && outage_kind(check) == OUTAGE_SLOW;
         static const char *const keys[] = { "id", "name", "type", "beat_source", "late_since", "target",
                 "tags", "holds", NULL };
         const ReportRow *report =
@@ -87,9 +78,9 @@ static void append_check(GString *json, const CheckInfo *check, const SummarySty
         append_field(json, "state", check_word(check));
         append_field(json, "word", check_marked_word(check));
         append_field(json, "predicate",
-                        check_is(check, CHECK_DOWN) ? outage_predicate(outage_kind(check)) : "");
+                        check_is(check, CHECK_DOWN) ? outage_released_predicate(outage_kind(check)) : "");
         append_name(json, "slow");
-        g_string_append(json, is_slow(check) ? "true" : "false");
+        g_string_append(json, is_slow ? "true" : "false");
         append_taken(json, "text", check_phrase(check, now));
         append_taken(json, "reason", check_reason(check, now));
         append_taken(json, "held", check_holds_phrase(check, now));
@@ -140,7 +131,7 @@ static void append_failing_alerts(GString *json, const ClusterReading *reading) 
 
 char *summary_json(const StatusSummary *summary, const SummaryStyle *style) {
         static const char *const keys[] = { "state", "unstable", "headline", "text", "severity", "attention",
-                "problem_counts", "problems", NULL };
+                "problem_counts", "problems", "title", NULL };
         const ClusterReading *reading = &summary->reading;
         const Overview *overview = summary->overview;
         GString *json = g_string_new(NULL);

@@ -7,6 +7,7 @@
 #include "display/cells.h"
 #include "display/history-text.h"
 #include "display/words.h"
+#include "model/from-phrase.h"
 #include "model/remedy.h"
 #include "problems/headline.h"
 #include "problems/of-nodes.h"
@@ -25,23 +26,25 @@ static void add_remark(Table *table, const char *remark) {
 }
 
 /* A row stands for the problem of its check, so it names the option of the remedy. */
-static char *advised_reason(const CheckInfo *check, usec_t now) {
+static char *advised_reason(const CheckInfo *check, const SummaryStyle *style, usec_t now) {
         _cleanup_(remedy_freep) Remedy *edit = check_setting_remedy(check);
-        g_autofree char *reason = check_reason(check, now), *option = edit ? remedy_to_option(edit) : NULL;
+        g_autofree char *released = check_released_reason(check, now);
+        g_autofree char *reason =
+                        style->for_scripts ? g_strdup(released) : screen_text_from_phrase(released);
+        g_autofree char *option = edit ? remedy_to_option(edit) : NULL;
 
         return option && *reason ? g_strconcat(reason, "; check ", option, NULL) : TAKE_PTR(reason);
 }
 
-static char *detail_of(const CheckInfo *check, usec_t now) {
-        g_autofree char *reason = advised_reason(check, now),
+static char *detail_of(const CheckInfo *check, const SummaryStyle *style, usec_t now) {
+        g_autofree char *reason = advised_reason(check, style, now),
                         *time = text_response_time(check->response_time);
         const char *separator = *reason ? "; " : "";
 
         if (check_is_unstable(check) || check_dissent(check))
                 return TAKE_PTR(reason);
         if (check_is(check, CHECK_UP) && text_is_set(check->detail))
-                return g_strdup_printf("%u of %u nodes ok; %s", (unsigned) check->ok,
-                                (unsigned) check->total, reason);
+                return check_outvoted_reason(check, reason);
         if (check_is(check, CHECK_UP) && check->response_time > 0)
                 return g_strconcat(time, separator, reason, NULL);
         if (check->stale_since > 0 || (check_is(check, CHECK_UNKNOWN) && !*reason)) {
@@ -59,7 +62,7 @@ static void add_check(Table *table, const CheckInfo *check, const SummaryStyle *
         const usec_t since = is_plain ? check->since : check_word_since(check);
         g_autofree char *age = check_is_unstable(check) ? unstable_length(since, check->unstable_until, now)
                                                         : text_age(usec_sub(now, since));
-        g_autofree char *detail = detail_of(check, now);
+        g_autofree char *detail = detail_of(check, style, now);
         g_autofree char *holds = check_holds_phrase(check, now);
         g_autofree char *tags = check->check.tags ? g_strjoinv(", ", check->check.tags) : NULL;
 
@@ -159,7 +162,8 @@ GPtrArray *summary_lines(const StatusSummary *summary, const SummaryStyle *style
         GPtrArray *lines = lines_new();
         Line *line = lines_add(lines);
 
-        line_printf(line, overview_color(overview), "%s.", overview->headline);
+        line_printf(line, overview_color(overview), "%s.",
+                        style->for_scripts ? overview->headline : overview_title(overview));
         line_add(line, COLOR_NONE, rest);
         add_problems(lines, overview);
         (void) lines_add(lines);

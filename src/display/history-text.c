@@ -6,6 +6,7 @@
 
 #include "base/text.h"
 #include "base/zone.h"
+#include "model/from-phrase.h"
 
 char *text_seconds(uint64_t seconds) {
         static const struct {
@@ -117,7 +118,7 @@ static char *unstable_text(const IncidentRow *row, uint64_t seconds) {
         return g_string_free(text, /* free_segment= */ FALSE);
 }
 
-char *incident_cause_text(const IncidentRow *row, usec_t until) {
+char *incident_released_cause_text(const IncidentRow *row, usec_t until) {
         const uint64_t seconds = usec_sub(row->end ?: until, row->start) / USEC_PER_SEC;
         g_autofree char *length = text_seconds(seconds);
         g_autofree char *withdrawn = text_seconds(row->withdrawn);
@@ -147,4 +148,15 @@ char *incident_cause_text(const IncidentRow *row, usec_t until) {
         if (text_is_set(row->acknowledged_reason))
                 g_string_append_printf(text, " (acknowledged: %s)", row->acknowledged_reason);
         return g_string_free(text, /* free_segment= */ FALSE);
+}
+
+char *incident_cause_text(const IncidentRow *row, usec_t until) {
+        g_auto(GStrv) causes = causes_from_phrases(row->cause, row->later_causes);
+        IncidentRow shown = *row;
+
+        if (*causes) {
+                shown.cause = *causes;
+                shown.later_causes = causes + 1;
+        }
+        return incident_released_cause_text(&shown, until);
 }

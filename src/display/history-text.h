@@ -32,5 +32,6 @@ char *incident_end_text(const IncidentRow *row, GTimeZone *zone);
 /* The causes of an outage, or how long the check was unstable or not observed. until: the end of recorded
  * time. */
 char *incident_cause_text(const IncidentRow *row, usec_t until);
+char *incident_released_cause_text(const IncidentRow *row, usec_t until); /* as scripts know it */
 /* "4m2s", or ">=4m2s" for a lower bound */
 char *incident_down_text(const IncidentRow *row);

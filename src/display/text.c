@@ -10,6 +10,7 @@
 #include <unistd.h>
 
 #include "base/text.h"
+#include "client/hold-text.h"
 
 static bool is_joiner(gunichar c) {
         return c == 0x200c || c == 0x200d;
@@ -183,7 +184,7 @@ char *text_days_left(usec_t end_realtime, usec_t now_realtime) {
 
 char *text_beat(usec_t age, usec_t duration, const char *message) {
         usec_t unit = duration < USEC_PER_SEC ? USEC_PER_MSEC : USEC_PER_SEC;
-        g_autofree char *ago = text_age(age), *took = usec_to_duration(duration / unit * unit);
+        g_autofree char *ago = text_age(age), *took = duration_text(duration / unit * unit);
 
         return g_strdup_printf("%s ago%s%s%s%s", ago, duration > 0 ? ", took " : "",
                         duration > 0 ? took : "", text_is_set(message) ? ": " : "", message ?: "");

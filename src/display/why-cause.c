@@ -9,6 +9,7 @@
 #include "display/why.h"
 #include "display/words.h"
 #include "model/findings.h"
+#include "model/from-phrase.h"
 #include "model/to-phrase.h"
 #include "problems/outage-words.h"
 
@@ -36,10 +37,11 @@ static char *reasons_text(const Explanation *e, const char *result) {
 
         FOREACH (const ExplainedVote, vote, e->votes) {
                 const char *reason = objection_of(e, vote, result), *separator = " (";
+                g_autofree char *shown = screen_text_from_phrase(reason);
 
                 if (!reason || !g_hash_table_add(said, (char *) reason))
                         continue;
-                g_string_append_printf(text, "%s%s", text->len > 0 ? "; " : "", reason);
+                g_string_append_printf(text, "%s%s", text->len > 0 ? "; " : "", shown);
                 if (why_is_about_beats(e))
                         continue;
                 FOREACH (const ExplainedVote, other, e->votes)
@@ -121,7 +123,8 @@ static char *findings_text(const Explanation *e) {
 
 static char *down_text(const Explanation *e, const char *age, const char *failures) {
         const Reason *failed_run = why_find_reason(e, REASON_JOB_FAILED);
-        const char *reason = *failures ? failures : (e->decided_detail ?: "");
+        g_autofree char *decided = screen_text_from_phrase(e->decided_detail);
+        const char *reason = *failures ? failures : decided;
         g_autofree char *text = NULL;
 
         if (why_has_current_findings(e))

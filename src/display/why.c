@@ -10,6 +10,7 @@
 #include "display/cells.h"
 #include "display/table.h"
 #include "display/words.h"
+#include "model/from-phrase.h"
 #include "model/observation.h"
 
 #define WIDE_LEAST 120 /* on narrower terminals, tables omit some columns */
@@ -110,6 +111,7 @@ static void add_decision(Page *page) {
         const Explanation *e = page->e;
         /* The master decides at the majority, without waiting for the other votes. */
         const char *bound = e->decided_ok + e->decided_not_ok < e->voters ? "at least " : "";
+        g_autofree char *shown = screen_text_from_phrase(e->decided_detail);
         Line *line = add_label(page, "changed");
 
         line_printf(line, COLOR_NONE,
@@ -119,7 +121,7 @@ static void add_decision(Page *page) {
                         e->decided_ok > e->decided_not_ok ? bound : "", e->decided_ok,
                         e->decided_not_ok > e->decided_ok ? bound : "", e->decided_not_ok);
         if (text_is_set(e->decided_detail))
-                line_printf(line, COLOR_NONE, ": %s", e->decided_detail);
+                line_printf(line, COLOR_NONE, ": %s", page->style->for_people ? shown : e->decided_detail);
 }
 
 static void add_last_change(Page *page) {

@@ -5,6 +5,7 @@
 #include "base/text.h"
 #include "client/hold-text.h"
 #include "display/cells.h"
+#include "model/from-phrase.h"
 #include "problems/advice.h"
 #include "problems/outage-words.h"
 #include "problems/reasons.h"
@@ -81,7 +82,7 @@ static char *abstentions_text(const CheckInfo *check, uint64_t n) {
                         "%" G_GUINT64_FORMAT " node%s cannot probe: %s", n, n == 1 ? "" : "s", reasons);
 }
 
-char *check_reason(const CheckInfo *check, usec_t now_realtime) {
+char *check_released_reason(const CheckInfo *check, usec_t now_realtime) {
         const uint64_t n_abstentions = check_dissent(check) ? 0 : check_leading_abstentions(check);
 
         if (check_is_unstable(check)) /* the state has the word already */
@@ -91,6 +92,28 @@ char *check_reason(const CheckInfo *check, usec_t now_realtime) {
                 return g_strdup("");
         return n_abstentions > 0 ? abstentions_text(check, n_abstentions)
                                  : check_detail_text(check, now_realtime);
+}
+
+/* No signal announces the number of votes, so that of a live copy may be older than the detail. */
+char *check_outvoted_reason(const CheckInfo *check, const char *reason) {
+        if (check->ok >= check->total)
+                return g_strconcat("at least 1 node fails; ", reason, NULL);
+        return g_strdup_printf(
+                        "%u of %u nodes ok; %s", (unsigned) check->ok, (unsigned) check->total, reason);
+}
+
+/* It is up, and its reason is the bare error of a probe. The other reasons say whom they are about. */
+static bool has_outvoted_failure(const CheckInfo *check) {
+        if (check_group(check) != GROUP_UP || check->check.type == CHECK_BEAT)
+                return false;
+        return text_is_set(check->detail) && !check_dissent(check) && check_leading_abstentions(check) == 0;
+}
+
+char *check_reason(const CheckInfo *check, usec_t now_realtime) {
+        g_autofree char *released = check_released_reason(check, now_realtime);
+        g_autofree char *reason = screen_text_from_phrase(released);
+
+        return has_outvoted_failure(check) ? check_outvoted_reason(check, reason) : TAKE_PTR(reason);
 }
 
 char *check_holds_phrase(const CheckInfo *check, usec_t now_realtime) {

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "base/text.h"
+#include "model/findings.h"
 #include "model/phrases.h"
 #include "model/to-phrase.h"
 
@@ -121,6 +122,61 @@ GPtrArray *reasons_of_detail(const GPtrArray *reasons, const char *detail, Check
         g_autofree char *made = reasons_to_phrase(reasons);
 
         return g_str_equal(made, detail ?: "") ? reasons_copy(reasons) : reasons_from_phrase(detail, kind);
+}
+
+/* ---- for screens ---- */
+
+static bool names_limit(const char *detail) {
+        static const char *const starts[] = { PHRASE_NO_BEAT, "timeout after ", "TLS: timeout after ",
+                "STARTTLS: timeout after ", "too slow: " };
+
+        for (size_t i = 0; i < G_N_ELEMENTS(starts); i++)
+                if (after(detail, starts[i]))
+                        return true;
+        return false;
+}
+
+char *screen_text_from_phrase(const char *detail) {
+        const char *quote;
+        GString *text;
+
+        if (!detail || !names_limit(detail))
+                return g_strdup(detail ?: "");
+        quote = strstr(detail, PHRASE_EXCERPT) ?: strchr(detail, '\0');
+        text = g_string_new_len(detail, quote - detail);
+        (void) g_string_replace(text, "h0m0s", "h", /* limit= */ 0);
+        (void) g_string_replace(text, "m0s", "m", /* limit= */ 0);
+        return g_string_free(g_string_append(text, quote), /* free_segment= */ FALSE);
+}
+
+static void add_cause(GPtrArray *causes, const char *cause) {
+        if (*cause && !g_ptr_array_find_with_equal_func(causes, cause, g_str_equal, /* index_= */ NULL))
+                g_ptr_array_add(causes, g_strdup(cause));
+}
+
+/* A report has its newest finding first. */
+static void add_causes(GPtrArray *causes, const char *detail) {
+        g_autofree char *text = screen_text_from_phrase(detail);
+        g_autofree char *start = g_strconcat(reason_kind_to_phrase(REASON_SERVER_FINDINGS), ": ", NULL);
+        g_autoptr(GPtrArray) findings = findings_parse(after(text, start));
+        const bool is_cut = findings_are_cut(findings);
+
+        if (findings->len == 0)
+                add_cause(causes, text);
+        for (unsigned i = findings->len - is_cut; i > 0; i--)
+                add_cause(causes, ((const ListedFinding *) findings->pdata[i - 1])->text);
+        if (is_cut)
+                add_cause(causes, "more findings");
+}
+
+char **causes_from_phrases(const char *first, char *const *later) {
+        GPtrArray *causes = g_ptr_array_new();
+
+        add_causes(causes, first);
+        for (; later && *later; later++)
+                add_causes(causes, *later);
+        g_ptr_array_add(causes, NULL);
+        return (char **) g_ptr_array_free(causes, /* free_segment= */ FALSE);
 }
 
 /* ---- answers of senders ---- */

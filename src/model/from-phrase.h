@@ -21,6 +21,15 @@ GPtrArray *reasons_from_phrase(const char *detail, CheckKind kind);
  * master replaces a detail and keeps the fields that it does not know. Otherwise reasons_from_phrase(). */
 GPtrArray *reasons_of_detail(const GPtrArray *reasons, const char *detail, CheckKind kind);
 
+/* ---- for screens; the history has only the sentences ---- */
+
+/* "no beat within 20m0s" becomes "no beat within 20m". The output of a job or server stays as it is. Accepts
+ * NULL. The caller frees the result. */
+char *screen_text_from_phrase(const char *detail);
+/* The causes of an incident in the order of their appearance, each once. A finding of a server is a cause of
+ * its own. Both arguments may be NULL. The caller frees the result. */
+char **causes_from_phrases(const char *first, char *const *later);
+
 /* ---- answers of senders ---- */
 
 /* The kind, fault, status and field of a failed attempt. model/answer-reason.h completes them. */

@@ -154,14 +154,24 @@ static bool is_for_attention(ProblemKind kind) {
         return !statements[kind].is_in_text;
 }
 
-void headline_write(Overview *overview, const char *blindness, bool sees_outage) {
+/* "3 of 15 checks are down" stays, unless there is a more exact word for all three. */
+static char *title_of(const Overview *overview, bool is_blind, OutageTally outages) {
+        const Problem *worst = find_worst(overview, PROBLEM_CHECK_DOWN);
+        const bool has_exact_word = outages.kind != OUTAGE_DOWN && outages.kind != OUTAGE_LAST_SEEN;
+
+        if (is_blind || !worst || !has_exact_word)
+                return g_strdup(overview->headline);
+        return outage_title(outages, worst->subject);
+}
+
+void headline_write(Overview *overview, const char *blindness, OutageTally outages) {
         Speech speech = { overview, g_string_new(NULL) };
 
         assert(!overview->headline);
 
         if (blindness)
                 say(&speech, CHECK_UNKNOWN, g_strconcat("Status unknown: ", blindness, NULL));
-        say_outages(&speech, blindness, sees_outage);
+        say_outages(&speech, blindness, /* sees_outage= */ outages.kind != OUTAGE_LAST_SEEN);
         say_kind(&speech, CHECK_DOWN, PROBLEM_NODE_OFFLINE);
         say_kind(&speech, CHECK_DOWN, PROBLEM_NODE_UNCOUNTED);
         say_kind(&speech, CHECK_DOWN, PROBLEM_ALERT_FAILING);
@@ -173,10 +183,15 @@ void headline_write(Overview *overview, const char *blindness, bool sees_outage)
         if (!blindness && overview->groups[GROUP_DOWN] == 0)
                 say_other_checks(&speech);
         overview->text = g_string_free(speech.text, /* free_segment= */ FALSE);
+        overview->title = title_of(overview, blindness, outages);
         overview->attention = state_warnings(overview, is_for_attention);
 }
 
 /* ---- other texts ---- */
+
+const char *overview_title(const Overview *overview) {
+        return text_is_set(overview->title) ? overview->title : overview->headline;
+}
 
 char *overview_after_headline(const Overview *overview) {
         /* A daemon may have sent the overview, so its text need not begin with the headline. */

@@ -3,11 +3,14 @@
 
 /* The list of problems in brief: a sentence for each kind, or its first few entries. */
 
+#include "problems/outage-words.h"
 #include "problems/overview.h"
 
 /* Fills in the state and the texts, from the counts and the problems. blindness: why this node knows nothing
- * current, or NULL. sees_outage: a check is down and not stale. */
-void headline_write(Overview *overview, const char *blindness, bool sees_outage);
+ * current, or NULL. */
+void headline_write(Overview *overview, const char *blindness, OutageTally outages);
+/* The headline for screens, which call outages as their cards do. An older daemon has only the headline. */
+const char *overview_title(const Overview *overview);
 
 /* The caller frees the following texts. */
 

@@ -1,13 +1,35 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* What every client calls a check that is down. For a server, "down" would read as a dead machine, although
- * a server with findings runs, and a silent one may. */
+/* What every client calls one check that is down, or any number of them. For a server, "down" would read as
+ * a dead machine, although a server with findings runs, and a silent one may. */
 
 #include "model/info.h"
 
-typedef enum OutageKind { OUTAGE_DOWN, OUTAGE_LAST_SEEN, OUTAGE_FINDINGS, OUTAGE_SILENT } OutageKind;
+typedef enum OutageKind {
+        OUTAGE_DOWN,
+        OUTAGE_LAST_SEEN,
+        OUTAGE_FINDINGS,
+        OUTAGE_SILENT,
+        OUTAGE_SLOW
+} OutageKind;
 
-OutageKind outage_kind(const CheckInfo *check); /* its state must be down */
-const char *outage_word(OutageKind kind);       /* for a column: "not reporting" */
-const char *outage_predicate(OutageKind kind);  /* after its name: "is not reporting" */
+OutageKind outage_kind(const CheckInfo *check);              /* its state must be down */
+OutageKind outage_kind_of_reasons(const GPtrArray *reasons); /* of a current outage */
+const char *outage_word(OutageKind kind);                    /* for a column: "not reporting" */
+const char *outage_predicate(OutageKind kind);               /* after its name: "is not reporting" */
+/* For the texts that scripts read, in which a slow check "is down". */
+const char *outage_released_predicate(OutageKind kind);
+
+/* Several checks that are down. All zero at first. */
+typedef struct OutageTally {
+        unsigned n;
+        OutageKind kind; /* OUTAGE_DOWN if they differ */
+} OutageTally;
+
+void outage_tally_add(OutageTally *tally, OutageKind kind);
+
+/* The name is used only for a single check. The caller frees the titles. */
+char *outage_title(OutageTally tally, const char *name); /* "shop is too slow", "13 servers have problems" */
+/* "shop is up again". Without are_up, as after a check was disabled: "3 checks were down". */
+char *ended_outage_title(unsigned n, const char *name, bool are_up);

@@ -26,6 +26,7 @@ static const Field overview_fields[] = {
         FIELD_AS("unstable", Overview, is_unstable, FIELD_BOOL),
         FIELD(Overview, headline, FIELD_STRING),
         FIELD(Overview, text, FIELD_STRING),
+        FIELD(Overview, title, FIELD_STRING),
         FIELD(Overview, attention, FIELD_STRING),
         FIELD_AS("checks", Overview, n_checks, FIELD_UINT),
         FIELD_AS("checks_down", Overview, groups[GROUP_DOWN], FIELD_UINT),
@@ -46,7 +47,7 @@ struct OverviewBuilder {
         GPtrArray *found;                    /* of Problem: those that are not counted yet */
         GPtrArray *node_checks;              /* of CheckInfo; their problems depend on their nodes */
         Blindness blindness;
-        bool sees_outage;
+        OutageTally outages;
         GHashTable *causes; /* see checks_find_causes(); may be NULL */
 };
 
@@ -118,7 +119,8 @@ static void count_found(OverviewBuilder *builder, usec_t now) {
 void overview_builder_add(OverviewBuilder *builder, const ClusterReading *reading, const CheckInfo *check) {
         if (check_is_listed(check, reading))
                 builder->groups[check_group(check)]++;
-        builder->sees_outage |= check_is(check, CHECK_DOWN) && check->stale_since == 0;
+        if (check_is(check, CHECK_DOWN) && check_is_listed(check, reading))
+                outage_tally_add(&builder->outages, outage_kind(check));
         blindness_learn(&builder->blindness, check);
         if (check->check.type == CHECK_NODE)
                 g_ptr_array_add(builder->node_checks, check_info_copy(check));
@@ -174,7 +176,7 @@ Overview *overview_builder_finish(OverviewBuilder *builder, const ClusterReading
         if (reading->node->initialized && !reading->node->quorum)
                 postpone_changes(overview->problems);
         headline_write(overview, reading->node->quorum ? builder->blindness.words : "no quorum",
-                        builder->sees_outage);
+                        builder->outages);
         return overview;
 }
 

@@ -31,6 +31,7 @@ typedef struct Overview {
         bool is_unstable; /* the state is up, but the headline is about checks with that mark */
         char *headline;   /* "3 of 15 checks are down" */
         char *text;       /* "3 of 15 checks are down. Node charlie is offline." */
+        char *title;      /* the headline for screens; read it with overview_title() */
         char *attention;  /* what else needs a person: "2 checks expire soon.", or empty */
         uint64_t n_checks;
         uint64_t groups[GROUP_COUNT];

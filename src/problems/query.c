@@ -243,6 +243,9 @@ void query_run_add(QueryRun *run, const ClusterReading *reading, const CheckInfo
         problems_of_check(check, reading, /* causes= */ NULL, problems);
         FOREACH (const Problem, problem, problems)
                 severity = MAX(severity, problem->severity);
+        /* A late server is no problem yet, and notifies no one. But it must not hide among the healthy. */
+        if (check_is_late(check) && !check_find_hold(check, HOLD_MAINTENANCE))
+                severity = MAX(severity, SEVERITY_WARNING);
         count(run, check, severity);
         if (check_has_state(check, run->query->states) && is_in_group(run->query->group, check, severity) &&
                         is_found(run, check, problems))

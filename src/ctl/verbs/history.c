@@ -57,12 +57,14 @@ static Color color_of_end(const IncidentRow *row) {
         return row->end == 0 && is_outage_row(row) ? COLOR_BAD : color_of(row);
 }
 
-static void add_row(Table *table, const IncidentRow *row, const ReportRange *range, GTimeZone *zone) {
+static void add_row(const Context *context, Table *table, const IncidentRow *row, const ReportRange *range,
+                GTimeZone *zone) {
         const bool is_outage = is_outage_row(row);
         const Color color = color_of(row);
         g_autofree char *start = text_in_zone(row->start, zone, "%F %T"),
                         *end = incident_end_text(row, zone), *down = incident_down_text(row),
-                        *cause = incident_cause_text(row, range->until),
+                        *cause = is_for_people(context) ? incident_cause_text(row, range->until)
+                                                        : incident_released_cause_text(row, range->until),
                         *notified = row->notified ? g_strjoinv(",", row->notified) : NULL;
 
         table_add_color(table, start, color);
@@ -83,7 +85,7 @@ static void print_table(
         g_autofree char *summary = summary_of(rows);
 
         FOREACH (const IncidentRow, row, rows)
-                add_row(table, row, range, zone);
+                add_row(context, table, row, range, zone);
         if (rows->len > 0)
                 table_add_to(table, &style, lines);
         history_add_legend(context, summary, range, zone, lines);

@@ -3,4 +3,5 @@ unit_tests += [
         ['display-chart', files('test-chart.c'), ctl_dep],
         ['display-table', files('test-table.c'), ctl_dep],
         ['display-why', files('test-why.c'), ctl_dep],
+        ['display-words', files('test-words.c'), ctl_dep],
 ]
