@@ -35,7 +35,7 @@ typedef struct Entry {
         char *id;
         bool has_news;     /* for a notification that may name it already */
         char *name;        /* in the notification of its slot */
-        bool says_problem; /* that notification is about the findings of a server */
+        OutageKind outage; /* in the title of that notification */
 } Entry;
 
 /* A notification whose end is announced too. */
@@ -236,7 +236,7 @@ static void on_slot_withdrawn(void *userdata, const char *id) {
 static void remember_title(Entry *entry, const Row *row) {
         g_free(entry->name);
         entry->name = g_strdup(row->name);
-        entry->says_problem = row->outage == OUTAGE_FINDINGS;
+        entry->outage = row->outage;
 }
 
 /* The check was renamed, or a server has changed between findings and silence. It has neither for a moment
@@ -244,7 +244,9 @@ static void remember_title(Entry *entry, const Row *row) {
 static bool is_title_outdated(const Entry *entry, const Row *row) {
         if (!g_str_equal(entry->name, row->name))
                 return true;
-        if (entry->says_problem)
+        if (entry->outage == OUTAGE_SLOW) /* the site has stopped answering */
+                return row->outage == OUTAGE_DOWN;
+        if (entry->outage == OUTAGE_FINDINGS)
                 return row->outage == OUTAGE_SILENT && row->worse_usec == 0;
         return row->outage == OUTAGE_FINDINGS;
 }
@@ -305,11 +307,20 @@ static GPtrArray *list_down(Notifications *notifications) {
         return ids;
 }
 
+/* is_all: no other notification is about an outage */
+static char *down_title(const GPtrArray *rows, bool is_all) {
+        const OutageTally tally = rows_tally(rows);
+
+        if (tally.kind == OUTAGE_DOWN)
+                return checks_are(tally.n, is_all ? "down" : "also down");
+        return outage_title(tally, ((const Row *) rows->pdata[0])->name);
+}
+
 /* remark: precedes the names; may be NULL */
 static void show_down(Notifications *notifications, const GPtrArray *ids, const char *remark) {
         g_autoptr(GPtrArray) rows = g_ptr_array_new(), open = g_ptr_array_new_null_terminated(0, NULL, TRUE);
         g_autoptr(GString) body = g_string_new(remark);
-        g_autofree char *title = NULL;
+        g_autofree char *title = NULL, *findings = NULL;
         unsigned n = 0;
 
         FOREACH (const char, id, ids)
@@ -323,7 +334,10 @@ static void show_down(Notifications *notifications, const GPtrArray *ids, const 
                         g_ptr_array_add(open, row->id);
         }
 
-        title = checks_are(n, open->len == notifications->board->down->len ? "down" : "also down");
+        findings = rows_findings_text(rows);
+        if (*findings)
+                g_string_append_printf(body, ". %s", findings);
+        title = down_title(rows, /* is_all= */ open->len == notifications->board->down->len);
         show(notifications,
                         (Notification){ ID_DOWN, title, body->str, URGENCY_URGENT,
                                         .acknowledge = open->len > 0 && open->len <= CHANGE_AFFECTED_MAX

@@ -6,8 +6,11 @@
 #include "applet/text.h"
 #include "base/list.h"
 #include "display/cells.h"
+#include "display/incident.h"
 #include "display/words.h"
 #include "model/node-check.h"
+
+#define FINDINGS_SHOWN 4
 
 G_DEFINE_FINAL_TYPE(Row, row, G_TYPE_OBJECT)
 
@@ -56,6 +59,36 @@ char *row_menu_text(const Row *row) {
         const char *more = row->due == ROW_NOT_DUE && *row->holds ? row->holds : row->detail;
 
         return g_strconcat(row->name, row->stale ? " (stale)" : "", *more ? ": " : "", more, NULL);
+}
+
+/* ---- several outages ---- */
+
+const CardCheck *row_as_server(const Row *row) {
+        const CardCheck *check = card_find_check(row->card, row->id);
+
+        return check && (check->is_silent || list_length(check->findings) > 0) ? check : NULL;
+}
+
+OutageTally rows_tally(const GPtrArray *rows) {
+        OutageTally tally = {};
+
+        FOREACH (const Row, row, rows)
+                outage_tally_add(&tally, row->outage);
+        return tally;
+}
+
+char *rows_findings_text(const GPtrArray *rows) {
+        g_autoptr(GPtrArray) servers = g_ptr_array_new();
+        g_auto(GStrv) lines = NULL;
+
+        FOREACH (const Row, row, rows) {
+                const CardCheck *server = row_as_server(row);
+
+                if (server)
+                        g_ptr_array_add(servers, (void *) server);
+        }
+        lines = card_findings_lines(servers, FINDINGS_SHOWN);
+        return g_strjoinv(". ", lines);
 }
 
 /* ---- updating ---- */

@@ -82,3 +82,9 @@ int row_compare_items(const void *a, const void *b); /* for g_ptr_array_sort() *
 char *row_menu_text(const Row *row); /* "web (stale): refused"; caller frees */
 /* "Down for 4m", "Was up, stale for 2m: no master"; caller frees. is_current: the daemon is reachable. */
 char *row_state_text(const Row *row, bool is_current, usec_t now_realtime);
+
+/* Its entry in its card, if that has findings or is silent. Otherwise NULL. */
+const struct CardCheck *row_as_server(const Row *row);
+/* For lists of Row that are down. */
+OutageTally rows_tally(const GPtrArray *rows);
+char *rows_findings_text(const GPtrArray *rows); /* for a notification; may be empty; caller frees */

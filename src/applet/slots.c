@@ -160,22 +160,12 @@ static void keep_nameable(const Slot *slot, GPtrArray *rows) {
                         (void) g_ptr_array_remove_index(rows, i - 1);
 }
 
-static bool all_have_findings(const GPtrArray *rows) {
-        FOREACH (const Row, row, rows)
-                if (row->outage != OUTAGE_FINDINGS)
-                        return false;
-        return true;
-}
-
 static char *title_of(const Slot *slot, const GPtrArray *rows) {
         const Row *first = rows->pdata[0];
 
-        if (rows->len > 1 && slot->is_down && all_have_findings(rows))
-                return g_strdup_printf("%u servers have problems", rows->len);
-        if (rows->len > 1)
-                return checks_are(rows->len, slot->is_down ? "down" : "up again");
-        return g_strconcat(first->name, " ", slot->is_down ? outage_predicate(first->outage) : "is up again",
-                        NULL);
+        if (slot->is_down)
+                return outage_title(rows_tally(rows), first->name);
+        return ended_outage_title(rows->len, first->name, /* are_up= */ true);
 }
 
 static bool fail_alike(const GPtrArray *rows) {
@@ -187,12 +177,16 @@ static bool fail_alike(const GPtrArray *rows) {
         return true;
 }
 
+/* The findings come first, because the button acknowledges them, and the desktop cuts a long text. */
 static char *state_each(const GPtrArray *rows) {
-        GString *text = g_string_new(NULL);
+        g_autofree char *findings = rows_findings_text(rows);
+        GString *text = g_string_new(findings);
 
         FOREACH (const Row, row, rows)
-                g_string_append_printf(text, "%s%s %s%s%s", text->len > 0 ? ". " : "", row->name,
-                                outage_predicate(row->outage), *row->detail ? ": " : "", row->detail);
+                if (!row_as_server(row))
+                        g_string_append_printf(text, "%s%s %s%s%s", text->len > 0 ? ". " : "", row->name,
+                                        outage_predicate(row->outage), *row->detail ? ": " : "",
+                                        row->detail);
         return g_string_free(text, /* free_segment= */ FALSE);
 }
 

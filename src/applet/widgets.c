@@ -5,6 +5,8 @@
 #include "applet/text.h"
 #include "display/incident.h"
 
+#define FINDINGS_SHOWN 4
+
 void label_show(GtkLabel *label, const char *text) {
         if (!g_str_equal(gtk_label_get_text(label), text)) /* keeps a selection */
                 gtk_label_set_text(label, text);
@@ -51,12 +53,28 @@ static void offer_acknowledgement(GtkWidget *button, const Row *row) {
                         (const char **) ids->pdata);
 }
 
+/* A line for each finding of the other servers that "Acknowledge All" covers. */
+static char *other_findings(const Row *row) {
+        g_autoptr(GPtrArray) others = card_escalating(row_can_acknowledge(row) ? row->card : NULL);
+        g_auto(GStrv) lines = NULL;
+        GString *text = g_string_new(NULL);
+
+        (void) g_ptr_array_remove(others, (void *) row_as_server(row));
+        lines = card_findings_lines(others, FINDINGS_SHOWN);
+        for (char **line = lines; *line; line++) {
+                g_autofree char *shown = shown_text(*line);
+
+                g_string_append_printf(text, "\n%s", shown);
+        }
+        return g_string_free(text, /* free_segment= */ FALSE);
+}
+
 void check_widgets_show(const CheckWidgets *widgets, const Row *row, const Board *board) {
         g_autofree char *state = row_state_text(row, board->is_current, board->now_realtime);
         g_autofree char *raw = row->state == ROW_DOWN ? card_others_text(row->card, row->id) : NULL;
-        g_autofree char *others = shown_text(raw);
-        g_autofree char *line = g_strconcat(
-                        state, *row->holds ? " · " : "", row->holds, *others ? " · " : "", others, NULL);
+        g_autofree char *others = shown_text(raw), *findings = other_findings(row);
+        g_autofree char *line = g_strconcat(state, *row->holds ? " · " : "", row->holds,
+                        *others ? " · " : "", others, findings, NULL);
         const bool can_acknowledge = board->is_current && row_can_acknowledge(row);
         const bool can_end = board->is_current && row_has_hold(row, HOLD_ACKNOWLEDGED);
 
@@ -74,8 +92,10 @@ void check_widgets_show(const CheckWidgets *widgets, const Row *row, const Board
 }
 
 void check_widgets_describe(const CheckWidgets *widgets, GString *text) {
-        g_string_append_printf(text, "%s\t%s\t%s\t%s\n", gtk_label_get_text(widgets->name),
-                        gtk_label_get_text(widgets->state), gtk_label_get_text(widgets->detail),
+        g_autofree char *state = g_strdelimit(g_strdup(gtk_label_get_text(widgets->state)), "\n", ' ');
+
+        g_string_append_printf(text, "%s\t%s\t%s\t%s\n", gtk_label_get_text(widgets->name), state,
+                        gtk_label_get_text(widgets->detail),
                         gtk_widget_get_visible(widgets->acknowledge)
                                         ? gtk_button_get_label(GTK_BUTTON(widgets->acknowledge))
                                         : "");

@@ -6,6 +6,7 @@
 
 #include "alerts/explanation.h"
 #include "base/limits.h"
+#include "history/cards.h"
 #include "history/late-reports.h"
 #include "node/messages.h"
 #include "node/poll.h"
@@ -192,6 +193,8 @@ void explainer_ask(Explainer *explainer, const char *id_or_name, Call *call) {
         /* Peers do not get the holds: an older one would reject a kind that it does not know. */
         explanation->holds = hold_watch_list(explainer->hold_watch, check);
         explanation->ladder = hold_watch_ladder(explainer->hold_watch, check);
+        findings_mark_acknowledged(
+                        explanation->findings, value_incident(local->value, check->id), local_time(local));
         if (!explanation->stale)
                 explanation->late_since = late_report_since(local->value, check->id, local_time(local));
         inquiry = g_new0(Inquiry, 1);

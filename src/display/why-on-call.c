@@ -22,11 +22,18 @@ void why_add_incident(GPtrArray *lines, const Explanation *e, const WhyStyle *st
         g_autofree char *others = card_others_text(style->card, e->id);
         g_autofree char *name = text_shell_word(e->name ?: "");
         g_autoptr(GPtrArray) escalating = card_escalating(style->card);
+        g_auto(GStrv) findings = NULL;
 
         if (!others)
                 return;
         line_add(lines_add_labelled(lines, "incident"), COLOR_NONE, others);
-        if (escalating->len > 0 && style->for_people)
-                line_printf(lines_add_labelled(lines, ""), COLOR_NONE,
-                                "To acknowledge all, run \"quctl ack --incident %s\".", name);
+        if (escalating->len == 0 || !style->for_people)
+                return;
+        /* Its own findings have their section. */
+        (void) g_ptr_array_remove(escalating, (void *) card_find_check(style->card, e->id));
+        findings = card_findings_lines(escalating, FINDINGS_LISTED_MAX);
+        for (char **finding = findings; *finding; finding++)
+                line_add(lines_add_labelled(lines, ""), COLOR_NONE, *finding);
+        line_printf(lines_add_labelled(lines, ""), COLOR_NONE,
+                        "To acknowledge all, run \"quctl ack --incident %s\".", name);
 }

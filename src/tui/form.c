@@ -21,6 +21,7 @@ struct Form {
         Input *left;    /* borrowed */
         char *error;
         char *busy;
+        char *remark;
 };
 
 /* ---- lifecycle ---- */
@@ -45,8 +46,14 @@ Form *form_free(Form *form) {
         g_ptr_array_unref(form->inputs);
         g_free(form->error);
         g_free(form->busy);
+        g_free(form->remark);
         g_free(form);
         return NULL;
+}
+
+void form_set_remark(Form *form, const char *text) {
+        g_free(form->remark);
+        form->remark = g_strconcat("\n", text, NULL);
 }
 
 void form_add(Form *form, Input *input_consumed) {
@@ -284,6 +291,7 @@ static void draw_fields(Form *form, Canvas *canvas) {
         const unsigned labels = label_width(form), height = canvas_height(canvas);
         const unsigned x = labels + 2 * FIELD_SPACE;
         const unsigned width = canvas_width(canvas) > x ? canvas_width(canvas) - x : 1;
+        g_auto(GStrv) remark = form->remark ? wrap_text(form->remark, labels + width) : NULL;
         unsigned begin = 0, end = 0, line = 0;
 
         for (unsigned i = 0; i < form->inputs->len; i++) {
@@ -296,7 +304,7 @@ static void draw_fields(Form *form, Canvas *canvas) {
                 line += n;
         }
         if (form->focus >= form->inputs->len) /* the buttons, which follow the last field */
-                begin = end = line;
+                begin = end = line + (remark ? g_strv_length(remark) : 0);
         if (end > form->top + height)
                 form->top = end - height;
         if (begin < form->top)
@@ -307,6 +315,9 @@ static void draw_fields(Form *form, Canvas *canvas) {
                 draw_field(form, canvas, (int) line - (int) form->top, i, labels);
                 line += field_lines(form, i, width);
         }
+        for (char **text = remark; text && *text; text++)
+                (void) canvas_text(canvas, (int) line++ - (int) form->top, FIELD_SPACE, labels + width,
+                                STYLE_NOTICE, *text);
         if (form->top > 0)
                 (void) canvas_text(canvas, 0, 0, 1, STYLE_KEY, "↑");
         if (line > form->top + height)

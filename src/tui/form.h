@@ -23,6 +23,7 @@ Form *form_new(const char *title);
 Form *form_free(Form *form);
 DEFINE_CLEANUP(Form, form_free);
 void form_add(Form *form, Input *input_consumed);
+void form_set_remark(Form *form, const char *text); /* lines below the fields; copied */
 
 /* steps */
 FormResult form_key(Form *form, const Key *key);

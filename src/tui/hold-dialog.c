@@ -7,6 +7,8 @@
 #include "display/incident.h"
 #include "tui/form-dialog.h"
 
+#define FINDINGS_SHOWN 12
+
 static const struct {
         const char *title, *done, *method, *argument, *duration, *help;
 } kinds[] = {
@@ -22,6 +24,25 @@ typedef struct HoldDialog {
         char *check_id;
         char *check_name;
 } HoldDialog;
+
+/* NULL: the check has none. */
+static char *own_findings(const HoldDialog *self) {
+        const GPtrArray *checks = client_checks(self->base.context->client);
+
+        FOREACH (const CheckInfo, check, checks)
+                if (g_strcmp0(check->check.id, self->check_id) == 0 && check_info_has_findings(check))
+                        return g_strdup(check->detail);
+        return NULL;
+}
+
+/* The client reads no card while only one check is down. */
+static void add_findings(HoldDialog *self, const GPtrArray *escalating) {
+        g_auto(GStrv) lines = card_findings_lines(escalating, FINDINGS_SHOWN);
+        g_autofree char *text = *lines ? g_strjoinv("\n", lines) : own_findings(self);
+
+        if (text)
+                form_set_remark(self->base.form, text);
+}
 
 /* The dialog keeps this list, so a check that fails while it is open is not covered. */
 static void add_incident(HoldDialog *self) {
@@ -45,6 +66,7 @@ static void add_incident(HoldDialog *self) {
         if (ids->len > 0)
                 form_add(self->base.form,
                                 input_new_set(&spec, (const char **) choices->pdata, (char **) ids->pdata));
+        add_findings(self, escalating);
 }
 
 static char **chosen_ids(const HoldDialog *self) {

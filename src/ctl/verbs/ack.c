@@ -9,8 +9,20 @@
 #include "ctl/selection.h"
 #include "display/incident.h"
 
-static void warn_of_others(Context *context, char *const *acknowledged) {
-        g_autoptr(GPtrArray) cards = selection_read_cards(context, acknowledged);
+static void print_findings(const Context *context, const GPtrArray *cards, char *const *acknowledged) {
+        g_autoptr(GPtrArray) checks = g_ptr_array_new();
+        g_auto(GStrv) lines = NULL;
+
+        FOREACH (const Card, card, cards)
+                FOREACH (CardCheck, check, card->checks)
+                        if (strv_has(acknowledged, check->name ?: ""))
+                                g_ptr_array_add(checks, check);
+        lines = card_findings_lines(checks, CARDS_FINDINGS_MAX);
+        for (char **line = lines; *line; line++)
+                inform(context, "  %s", *line);
+}
+
+static void warn_of_others(const GPtrArray *cards, char *const *acknowledged) {
         g_autofree char *left_out = cards_left_out_text(cards, acknowledged);
 
         if (left_out)
@@ -74,8 +86,13 @@ static ExitStatus run(Context *context, const Arguments *arguments) {
         names = g_strjoinv(", ", answer->names);
         confirm_phrase(context, "%s %s%s", context->verb->done, names,
                         g_strv_length(answer->names) < CHANGE_AFFECTED_MAX ? "" : ", …");
-        if (context->verb == &verb_ack)
-                warn_of_others(context, answer->names);
+        if (context->verb == &verb_ack) {
+                g_autoptr(GPtrArray) cards = selection_read_cards(context, answer->names);
+
+                if (is_for_people(context) || arguments_bool(arguments, "incident"))
+                        print_findings(context, cards, answer->names);
+                warn_of_others(cards, answer->names);
+        }
         return STATUS_DONE;
 }
 

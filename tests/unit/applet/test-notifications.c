@@ -260,6 +260,17 @@ static void test_incident_of_servers(void) {
         }
 }
 
+static void test_slow_sites_stop_answering(void) {
+        _world_ w;
+
+        begin_incident(&w, 2, 0);
+        for (unsigned i = 0; i < 2; i++)
+                (void) reasons_add(&check(&w, i)->reasons, &(Reason){ .kind = REASON_TOO_SLOW, .votes = 1 });
+        AFTER(&w, USEC_PER_MINUTE, "2 checks are too slow");
+        ((Reason *) check(&w, 0)->reasons->pdata[0])->kind = REASON_TIMEOUT;
+        AFTER(&w, USEC_PER_MINUTE, "2 checks are down");
+}
+
 static void test_incident_returns_and_gets_worse(void) {
         _world_ w;
 
@@ -952,5 +963,6 @@ int main(int argc, char *argv[]) {
         g_test_add_func("/notifications/server", test_server);
         g_test_add_func("/notifications/server-gets-worse", test_server_gets_worse);
         g_test_add_func("/applet/notifications/incident-of-servers", test_incident_of_servers);
+        g_test_add_func("/applet/notifications/slow-sites", test_slow_sites_stop_answering);
         return g_test_run();
 }

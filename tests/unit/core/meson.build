@@ -2,6 +2,7 @@
 unit_tests += [
         ['core-absences', files('test-absences.c'), cluster_dep],
         ['core-beats', files('test-beats.c'), pure_dep],
+        ['core-cards', files('test-cards.c'), [cluster_dep, ctl_dep]],
         ['core-clock', files('test-clock.c'), cluster_dep],
         ['core-core', files('test-core.c'), pure_dep],
         ['core-deliveries', files('test-deliveries.c'), cluster_dep],
