@@ -69,6 +69,7 @@
       - state (s): "up", "down" or "unknown", by the checks, the nodes and the failing alerts alone
       - unstable (b): the state is "up", but the headline is about unstable checks
       - headline, text (s): the first statement about these, and all statements as sentences
+      - title (s): the headline for screens, such as "13 servers have problems"
       - attention (s): sentences about the other problems that need a person, or empty
       - checks, checks_down, checks_stale, checks_unstable, checks_up, checks_waiting, checks_disabled (t): counts
       - problem_counts (aa{sv}): "kind", "severity", "count", and how many of these are "due"
@@ -149,7 +150,7 @@
 
       The summary is that of GetSummary(), and the rows are those of ListChecks(). The counts are:
       - total (t): the matching checks on all pages
-      - attention, maintenance (t): all checks with a warning or worse, and all in a maintenance window
+      - attention, maintenance (t): all checks that are late or have a warning or worse, and all in a maintenance window
       - tags (as): the tags of all checks
     -->
     <method name="QueryChecks">
@@ -313,7 +314,7 @@
       - certificate_name (s): the CA certificate that ends first, or empty if the server's own certificate does
       - every, schedule, grace, last_beat, beat_duration, beat_message, beat_source, running_since (s): likewise
       - beat_output (s): the last message of a job, with its line breaks
-      - findings (aa{sv}): those of a server's last report, the newest first, with text and since (s); a list that was cut ends with the text "and more"
+      - findings (aa{sv}): those of a server's last report, the newest first, with text, since (s) and acknowledged (b); a list that was cut ends with the text "and more"
       - late_since (s): as in org.quptime1.Check
       - next_beat (s): when the next beat is expected
 
@@ -716,16 +717,19 @@
     <!--
       ListIncidentCards: Lists the open incidents. Each has the checks whose latest outages overlap and began within
       2 minutes, outside maintenance. It is open while one of them is down or acknowledged, or while a note about it
-      is unresolved.
+      is unresolved. Up to 10 minutes in which a check was up again do not count. A server moves to the newest card
+      that began with one of its findings. Cards that escalate precede the others.
       The filter may have checks (as), at most 256 IDs or names. Their cards come first, even if they are not open.
       At most 20 cards are returned, and total counts all. A card has:
       - id (s), selected (b): the ID of its first outage, and whether it has a check of the filter
       - since, until (s): the first verdict, and when the last check stopped being down, or empty
       - total, down (t): the number of its checks, and of those that are down
       - current (b): one of them is down now, and not only last seen down
+      - title (s), recovered (b): such as "shop is too slow", and whether all checks are up
       - checks (aa{sv}): at most 1000, with id, name (s), down, acknowledged, escalates and public (b). A check
         escalates if it is down, and neither acknowledged nor in maintenance. Such checks are left out last.
         With behind (b), a dependency holds that escalation back for now.
+        A server has silent (b), and findings as in ExplainCheck(); past 2000 in one answer, only its newest.
         A check is public if ListPublicChecks() has it. It can still be acknowledged when it is up again.
       - changed, runbooks (as): at most 3 changes of targets and 3 descriptions, of the checks that are down
       - notified, undelivered (as): the alerts whose DOWN has arrived, and those whose DOWN has not
@@ -1037,6 +1041,7 @@
       - acknowledged_by, acknowledged_reason (s): the latest acknowledgement
       - changed (s): what was different about the target when it first went down, as in the DOWN
       - later_causes (as): the other causes, of its later outages and in its notifications
+      - causes (as): for screens, each cause or finding once
       - withdrawn (t): the seconds that count as not observed instead of down; see WithdrawOutage()
       - withdrawn_by, withdrawn_reason (s): empty unless the outage is withdrawn
       - unstable (t): the seconds of an unstable period that GetReport() counts
