@@ -36,12 +36,20 @@ interface Check extends CheckName {
     fact: string;
 }
 
+interface Finding {
+    text: string;
+    since: string;
+    acknowledged: boolean;
+}
+
 interface CardCheck extends Named {
     down: boolean;
     escalates: boolean;
     behind: boolean;
     acknowledged: boolean;
     public: boolean;
+    silent: boolean;
+    findings?: Finding[];
 }
 
 /** A row of ListIncidentCards(). Its empty texts and false values are undefined. */
@@ -53,7 +61,8 @@ interface Card {
     down: number;
     checks: CardCheck[];
     selected: boolean;
-    current: boolean;
+    recovered: boolean;
+    title?: string;
     changed: string[];
     runbooks: string[];
     notified: string[];
@@ -87,6 +96,7 @@ interface Overview {
     severity: string;
     state: string;
     headline: string;
+    title?: string;
     text: string;
     attention: string;
     checks: number;
@@ -123,6 +133,8 @@ interface Report {
 interface Why {
     cause: string;
     escalation: string[];
+    findings: (Finding & { ignore_line: string, ignore_remark: string })[];
+    findings_advice: string[];
     report_title: string;
     report: { spans: { text: string, tone: string }[] }[];
     explanation: Row;

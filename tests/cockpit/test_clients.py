@@ -8,6 +8,7 @@ import json
 import os
 import re
 import shlex
+import time
 import types
 
 import bed
@@ -19,6 +20,9 @@ from tmux import Terminal
 
 SITES = ("cart", "login", "search")
 NAMES = (*SITES, "web1", "api", "slow", "flaky")
+SERVERS = [f"srv{n}" for n in range(1, 14)]
+TRIFLE, DATABASE = "logrotate.service: failed", "postgresql.service: failed"
+APART_SECONDS = 130  # more than the two minutes of a card, which no setting shortens
 # What a row says of a check, and what a sentence does.
 PREDICATES = {"down": "is down", "has a problem": "has a problem", "not reporting": "is not reporting",
               "unstable": "is up, but unstable"}
@@ -75,8 +79,8 @@ class Clients:
     def private(self, path=""):
         return self.node.sh(f"curl -fsS http://localhost:9903/{path}")
 
-    def report(self, findings):
-        self.call(*"Beat sa{sv} web1 3 fail b true findings b true message s".split(), findings)
+    def report(self, findings, name="web1"):
+        self.call("Beat", "sa{sv}", name, *"3 fail b true findings b true message s".split(), findings)
 
     def in_the_bus(self):
         phrases = {"acknowledged": "acknowledged by {name}", "waiting": "DOWN", "escalating": "DOWN to {name}",
@@ -132,6 +136,61 @@ class Clients:
             self.page.sees(text, ".incident")
         wait_for(claim, lambda: reason in self.desktop.notifications().get(claim, [""])[0], 120)
 
+    def all_have_headline(self, title):
+        wait_for(title, lambda: title in self.quctl("status") and title in self.private(), 120, every=2)
+        assert self.call("GetSummary")[0]["title"] == title
+        self.dashboard.wait(title)
+        self.page.sees(title, "h1")
+
+    def all_show_before_acknowledging(self, name, title, finding):
+        """A finding of another check on the card with that title."""
+        wait_for("why", lambda: finding in self.quctl(f"why {name}"), 120, every=2)
+        wait_for("the banner", lambda: finding in self.desktop.notifications().get(title, [""])[0], 240)
+        wait_for("the row", lambda: any(row[0] == name and finding in row[1] for row in self.desktop.rows()), 60)
+        self.dashboard.keys("/").type(name).keys("Enter", "A").wait(f"Acknowledge {name}", finding)
+        self.dashboard.keys("Escape").gone(f"Acknowledge {name}")
+        self.dashboard.keys("Escape")
+        self.page.sees(title, ".incident")
+        self.page.sees(finding, ".incident")
+        self.page.click("Acknowledge")
+        self.page.sees(finding, "dialog")
+        self.page.click("Cancel")
+
+
+def play_thirteen_servers(clients):
+    clients.node.sh(f"for name in {' '.join(SERVERS)}; do quctl check add beat $name --every 1h --tags fleet; done")
+    for name in SERVERS:
+        clients.report(TRIFLE, name)
+    clients.all_have_headline("13 servers have problems")
+    clients.report(f"{DATABASE}; {TRIFLE}", "srv13")
+    clients.all_show_before_acknowledging("srv9", "13 servers have problems", f"srv13: {DATABASE}")
+    assert f"srv13: {DATABASE}" in clients.quctl("ack --incident srv9")
+    clients.node.quctl("check", "remove", "--tags", "fleet", "--yes")
+
+
+def play_earlier_troubles(clients, shop):
+    """A blip of cart, and before it a trifle of the server db1."""
+    clients.node.quctl("check", "add", "beat", "db1", "--every", "1h")
+    clients.report(TRIFLE, "db1")
+    clients.hosts.all_see("db1", "down", [clients.node], 120)
+    clients.node.quctl("ack", "db1")
+    time.sleep(APART_SECONDS)
+    clients.node.quctl("check", "edit", "cart", "--target", f"http://{bed.WORLD}:1/")
+    clients.hosts.all_see("cart", "down", [clients.node], 120)
+    clients.node.quctl("check", "edit", "cart", "--target", shop.url)
+    clients.hosts.all_see("cart", "up", [clients.node], 120)
+    time.sleep(APART_SECONDS)
+
+
+def play_a_database_behind_a_trifle(clients):
+    """The trifle of db1 is minutes old."""
+    clients.report(f"{DATABASE}; {TRIFLE}", "db1")
+    clients.node.sh("quctl check add beat dump --every 1d && quctl beat dump --fail")
+    clients.all_show_before_acknowledging("dump", "2 checks are down", f"db1: {DATABASE}")
+    clients.desktop.press_button("2 checks are down")
+    clients.page.until("return !document.querySelector('.incident .primary')")
+    clients.node.sh("quctl check remove dump && quctl check remove db1")
+
 
 def play_a_server(clients):
     escalates = ["DOWN to second"]
@@ -167,8 +226,9 @@ def play_three_sites(clients, shop):
 
     shop.status = 200
     clients.agree(dict.fromkeys(SITES, (None, ["RECOVERED", "acknowledged by root"])))
-    for text in "3 checks are up again", "Acknowledged by root", "Unacknowledge":
-        clients.page.sees(text, ".incident")
+    clients.page.click("3 checks are up again")
+    for text in "Acknowledged by root", "Unacknowledge":
+        clients.page.sees(text, ".incident:not(.closed)")
     clients.page.until("""[...document.querySelectorAll("li.check")].find(row => row.innerText.includes("cart"))
         .querySelector(".action button").click(); return true""")
     clients.page.submit("Unacknowledge")
@@ -193,7 +253,10 @@ def test_all_clients_tell_one_story():
             quctl check add beat web1 --every 1h
             quctl beat web1""")
         clients.agree({})
+        play_thirteen_servers(clients)
+        play_earlier_troubles(clients, shop)
         play_three_sites(clients, shop)
+        play_a_database_behind_a_trifle(clients)
         lasting = play_a_server(clients)
 
         api.delay = 2.5

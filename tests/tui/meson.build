@@ -24,3 +24,19 @@ test(
         depends: [quptimed, quctl],
         env: {'QUPTIME_BUILD': meson.project_build_root(), 'QUPTIME_PATIENCE': patience},
 )
+
+# A busy outage in the browser and the terminal. It needs the shim of chaos/, which follows cockpit/.
+test(
+        'under-stress',
+        python,
+        args: ['-B', files('../cockpit/test_stress.py')],
+        suite: ['integration', 'plain'],
+        protocol: 'tap',
+        timeout: 600,
+        depends: programs + [chaos_shim],
+        env: {
+                'QUPTIME_BUILD': meson.project_build_root(),
+                'QUPTIME_PATIENCE': patience,
+                'PYTHONPATH': meson.current_source_dir(),
+        },
+)

@@ -55,15 +55,16 @@ export function askAndUnacknowledge(checks) {
 }
 
 /**
- * Covers only these checks, and names the others of their incidents. One that has recovered meanwhile is left out,
- * because the daemon would refuse all.
+ * Covers only these checks, and names the others of their incidents, and of incidents with a next message.
+ * One that has recovered meanwhile is left out, because the daemon would refuse all.
  * @param {Named[]} checks
  * @param {Row} values
  */
 export async function acknowledge(checks, values = {}) {
     const onBehalf = needsRoot("on-call") ? { user: (await cockpit.user()).name } : {};
     const ids = new Set(checks.map(check => check.id));
-    const related = (await readCards([...ids])).cards.filter(card => card.selected).flatMap(card => card.checks);
+    const { cards } = await readCards([...ids]);
+    const related = cards.filter(card => card.selected || card.next_alert).flatMap(card => card.checks);
     const recovered = new Set(related.filter(check => !check.down).map(check => check.id));
     const down = checks.filter(check => !recovered.has(check.id));
     const others = related.filter(check => check.escalates && !check.behind && !ids.has(check.id));
@@ -79,13 +80,15 @@ export async function acknowledge(checks, values = {}) {
  * The dialog keeps its list, so a check that fails while it is open is not covered.
  * @param {Named[]} checks
  * @param {Named[]} others of the same incident
+ * @param {Content} findings all that this covers on servers
  */
-export function askAndAcknowledge(checks, others = []) {
+export function askAndAcknowledge(checks, others = [], findings = null) {
     const form = openForm({
         title: `Acknowledge ${subjectText(checks)}`,
         intro: [
             el("p", {}, `This pauses the reminders and the escalation of ${namesText(checks)}. ` +
                 "A check that fails later is not covered."),
+            findings,
             others.length > 0 && callout("notice", leftOutText(others)),
         ],
         fields: [REASON, { ...DURATION, default: "12h" }],

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
 // A card for each incident. On a phone, its checks, its cause and its actions fit the first screen.
+// A card that needs no person takes one line, until the user opens it.
 
 import { may } from "../access.js";
 import { addressOfCheck } from "../address.js";
@@ -9,10 +10,13 @@ import { askAndAcknowledge, askAndUnacknowledge } from "../forms/on-call.js";
 import { redraw } from "../live.js";
 import { cached, readIncidents } from "../past.js";
 import { el } from "../ui/dom.js";
+import { findingList } from "../ui/findings.js";
 import { actions, button, entry, icon, withLinks } from "../ui/parts.js";
-import { countText, nearTimeText } from "../ui/words.js";
+import { countText, namesText, nearTimeText } from "../ui/words.js";
 
 const CARDS_SHOWN = 3;
+const LINES_SHOWN = 5;
+const FINDINGS_SHOWN = 2;
 const CHECKS_SHOWN = 4;
 const CHECKS_STEP = 100;
 const CHECKS_READ = 12; // of a card, for its causes
@@ -23,14 +27,24 @@ const NOTE_CHECKS_MAX = 200;
 const unticked = new Set();
 /** @type {Map<string, number>} how many checks a card shows, if the user has asked for more */
 const unfolded = new Map();
+/** @type {Map<string, boolean>} whether the user has opened or closed a card that needs no person */
+const opened = new Map();
 let showsAllCards = false;
 
 /** @param {Card} card @param {CardCheck} check */
 const keyOf = (card, check) => `${card.id} ${check.id}`;
 /** @param {string[]} texts */
 const distinct = texts => [...new Set(texts.filter(Boolean))];
-/** @param {Card} card those that are down come first */
-const sampleOf = card => [...card.checks].sort((a, b) => Number(b.down) - Number(a.down)).slice(0, CHECKS_READ);
+/** @param {CardCheck} check the findings of a server that reports are its cause */
+const needsCause = check => Boolean(check.down && (check.silent || !check.findings));
+/** @param {CardCheck} check */
+const rankOf = check => Number(needsCause(check)) + Number(Boolean(check.down));
+/** @param {Card} card the checks whose rows are read */
+const sampleOf = card => [...card.checks].sort((a, b) => rankOf(b) - rankOf(a)).slice(0, CHECKS_READ);
+/** @param {Card} card */
+const needsPerson = card => Boolean(card.may_resolve) || card.checks.some(check => check.escalates);
+/** @param {Card} card the reader of a link has asked for the selected one */
+const isOpen = card => needsPerson(card) || (opened.get(card.id) ?? Boolean(card.selected));
 
 /** @param {Card} card which has ended @param {CardCheck[]} checks @returns {Promise<Row[]>} from the history */
 async function readOutages({ since, until }, checks) {
@@ -41,22 +55,11 @@ async function readOutages({ since, until }, checks) {
 
 /* ---- the parts of a card ---- */
 
-/** @param {Card} card @param {Check[]} rows @returns {[Tone, string]} */
-function titleOf(card, rows) {
-    const n = card.down || card.total;
-    const subject = n === 1 ? sampleOf(card)[0].name : countText(n, "check");
-    const [is, was] = n === 1 ? ["is", "was"] : ["are", "were"];
-    const only = card.down === 1 && rows.find(row => row.name === subject);
-    if (card.down > 0 && rows.filter(row => row.slow).length === card.down)
-        return ["bad", `${subject} ${is} too slow`];
-    if (card.down > 1 && rows.filter(row => row.word === "has a problem").length === card.down)
-        return ["bad", `${card.down} servers have problems`];
-    if (only && only.predicate)
-        return ["bad", `${subject} ${only.predicate}`];
-    if (card.down > 0)
-        return ["bad", card.current ? `${subject} ${is} down` : `${subject} ${was} last seen down`];
-    const isUp = rows.length === card.total && rows.every(row => row.state === "up");
-    return isUp ? ["good", `${subject} ${is} up again`] : ["dim", `${subject} ${was} down`];
+/** @param {Card} card @returns {Tone} */
+function toneOfCard(card) {
+    if (card.recovered)
+        return "good";
+    return card.checks.some(check => check.escalates) ? "bad" : "dim";
 }
 
 /** @param {Card} card @param {CardCheck} check @param {Check | undefined} row */
@@ -65,9 +68,7 @@ function remarkOn(card, check, row) {
         return row?.state === "up" ? card.down > 0 && "up" : row?.state ?? "not down";
     if (check.acknowledged)
         return card.checks.some(other => other.escalates) && "acknowledged";
-    if (!check.escalates)
-        return "in maintenance";
-    return card.down > 1 && row?.word !== "down" && row?.word;
+    return !check.escalates && "in maintenance";
 }
 
 /** @param {Card} card @param {CardCheck} check @param {Check | undefined} row */
@@ -85,7 +86,8 @@ function checkChip(card, check, row) {
 
 /** @param {Card} card @param {Check[]} rows */
 function checkChips(card, rows) {
-    const shown = card.checks.slice(0, unfolded.get(card.id) ?? CHECKS_SHOWN);
+    const ordered = [...card.checks.filter(check => check.escalates), ...card.checks.filter(check => !check.escalates)];
+    const shown = ordered.slice(0, unfolded.get(card.id) ?? CHECKS_SHOWN);
     const label = `and ${card.total - shown.length} more`;
     const onclick = () => unfolded.set(card.id, shown.length + CHECKS_STEP) && redraw();
     return el("ul", { class: "actions" },
@@ -115,7 +117,8 @@ async function acknowledgeTicked(card) {
     const ticked = escalating.filter(check => !unticked.has(keyOf(card, check)));
     if (ticked.length === 0)
         throw new Error("Tick the checks that you want to acknowledge.");
-    askAndAcknowledge(ticked, escalating.filter(check => !check.behind && !ticked.includes(check)));
+    askAndAcknowledge(ticked, escalating.filter(check => !check.behind && !ticked.includes(check)),
+        findingList(ticked));
 }
 
 /** @param {Card} card */
@@ -167,24 +170,63 @@ function facts(card, outages, now) {
         entry("Last note", card.note ? [card.note] : []));
 }
 
+/** @param {Card} card a daemon that has not been restarted since the upgrade gives no title */
+const titleOf = card => card.title ?? namesText(card.checks, CHECKS_SHOWN);
+
+/** @param {Card} card @param {string} now */
+function timeOf({ since, until, recovered }, now) {
+    if (!until)
+        return `found ${nearTimeText(since, now)}`;
+    return `${recovered ? "since" : "until"} ${nearTimeText(until, now)}`;
+}
+
+/** @param {Card} card which needs no person */
+function whyClosed(card) {
+    if (card.checks.some(check => check.acknowledged))
+        return "acknowledged";
+    return card.down > 0 && "in maintenance";
+}
+
+/** @param {Card} card @param {string} now */
+function titleLine(card, now) {
+    const onclick = () => opened.set(card.id, !isOpen(card)) && redraw();
+    const opener = { class: "opener", "aria-expanded": String(isOpen(card)), onclick };
+    return el("div", { class: "title" },
+        icon(toneOfCard(card)),
+        el("h2", {}, needsPerson(card) ? titleOf(card) : el("button", opener, titleOf(card))),
+        el("span", { class: "small dim" }, (!isOpen(card) && whyClosed(card)) || timeOf(card, now)));
+}
+
+/** @param {Card} card its title says that already */
+const withoutLoneSilence = card => card.total === 1 ? [{ ...card.checks[0], silent: false }] : card.checks;
+
 /** @param {Cluster} cluster @param {Card} card @param {Check[]} allRows */
-async function drawCard({ hasQuorum, summary: { time: now } }, card, allRows) {
+async function openCard({ hasQuorum, summary: { time: now } }, card, allRows) {
     const sample = sampleOf(card);
-    const rows = sample.flatMap(({ id }) => allRows.find(row => row.id === id) ?? []);
+    /** @param {CardCheck[]} checks */
+    const rowsOf = checks => checks.flatMap(({ id }) => allRows.find(row => row.id === id) ?? []);
     const outages = card.down > 0 ? []
         : await cached(`card ${card.id} ${card.until}`, () => readOutages(card, sample).catch(() => []));
-    const failures = card.down > 0 ? rows.filter(row => row.state === "down")
-        : outages.map(outage => ({ name: outage.check, reason: outage.cause }));
-    const [tone, title] = titleOf(card, rows);
-    const time = card.until ? `until ${nearTimeText(card.until, now)}` : `found ${nearTimeText(card.since, now)}`;
-    return el("section", { class: "card incident", "data-tone": tone, "data-key": card.id, "aria-label": title },
+    const failures = card.down > 0 ? rowsOf(sample.filter(needsCause)).filter(row => row.state === "down")
+        : outages.map(outage => ({ name: outage.check, reason: outage.causes?.join("; ") ?? outage.cause }));
+    return [
         el("div", { class: "stack" },
-            el("div", { class: "title" }, icon(tone), el("h2", {}, title),
-                el("span", { class: "small dim" }, tone === "good" ? `since ${nearTimeText(card.until, now)}` : time)),
-            checkChips(card, rows),
+            titleLine(card, now),
+            checkChips(card, rowsOf(sample)),
             causes(card, failures),
+            findingList(withoutLoneSilence(card), FINDINGS_SHOWN),
             hasQuorum && buttons(card)),
-        el("div", { class: "stack" }, acknowledgements(rows), facts(card, outages, now)));
+        el("div", { class: "stack" }, acknowledgements(rowsOf(sample)), facts(card, outages, now)),
+    ];
+}
+
+/** @param {Cluster} cluster @param {Card} card @param {Check[]} rows */
+async function drawCard(cluster, card, rows) {
+    const attributes = { "data-tone": toneOfCard(card), "data-key": card.id, "aria-label": titleOf(card) };
+    if (isOpen(card))
+        return el("section", { class: "card incident", ...attributes }, await openCard(cluster, card, rows));
+    return el("section", { class: "card incident closed", ...attributes },
+        el("div", { class: "stack" }, titleLine(card, cluster.summary.time)));
 }
 
 function showAllCards() {
@@ -192,16 +234,36 @@ function showAllCards() {
     redraw();
 }
 
-/** @param {Cluster} cluster @param {Card[]} cards @param {number} total with those that the daemon has left out */
-export async function incidentCards(cluster, cards, total = cards.length) {
-    const shown = showsAllCards ? cards : cards.slice(0, CARDS_SHOWN);
-    const ids = shown.flatMap(sampleOf).map(({ id }) => id);
+/** @param {Card[]} cards all that need a person are shown before any other, except for that of a link */
+function chooseShown(cards) {
+    const urgent = cards.filter(needsPerson);
+    const others = cards.filter(card => !needsPerson(card));
+    if (showsAllCards)
+        return [urgent, others];
+    if (urgent.length > CARDS_SHOWN)
+        return [urgent.slice(0, CARDS_SHOWN), others.filter(card => card.selected)];
+    return [urgent, others.slice(0, LINES_SHOWN)];
+}
+
+/**
+ * @param {Cluster} cluster
+ * @param {Card[]} cards
+ * @param {number} total with those that the daemon has left out
+ * @param {Content} problems what else needs a person
+ */
+export async function incidentCards(cluster, cards, total = cards.length, problems = null) {
+    const [urgent, others] = chooseShown(cards);
+    const shown = [...urgent, ...others];
+    const ids = shown.filter(isOpen).flatMap(sampleOf).map(({ id }) => id);
     const known = cluster.summary.checks;
     const rows = ids.every(id => known.some(row => row.id === id)) ? known
         : await readSummary(cluster.summaries, ["--", ...ids]).then(({ checks }) => checks, () => known); // one is gone
+    const drawn = await Promise.all(shown.map(card => drawCard(cluster, card, rows)));
     const rest = countText(total - shown.length, "more incident");
     return [
-        await Promise.all(shown.map(card => drawCard(cluster, card, rows))),
+        drawn.slice(0, urgent.length),
+        problems,
+        drawn.slice(urgent.length),
         shown.length < total && el("p", { class: "dim", "data-key": "more" }, shown.length < cards.length
             ? el("button", { class: "chip", onclick: showAllCards }, `Show ${rest}`)
             : `The list has the checks of ${rest}.`),

@@ -174,7 +174,7 @@ export async function checkView(cluster, id) {
         await incidentCards(cluster, incidents),
         serving && offerServing(serving, "This host takes no beats by URL."),
         overview(page, why, incidents[0]),
-        reportCard(why),
+        reportCard(why, now),
         otherProblems(cluster, [check], incidents, "Other problems"),
         cards,
     ];

@@ -124,7 +124,7 @@ function row(check, cluster) {
             el("p", { class: "small dim clipped" },
                 el("span", { class: "kind" }, check.beat_source || check.type), check.target)),
         el("div", { class: "state" },
-            el("p", { class: "clipped", title: check.held || undefined },
+            el("p", {},
                 el("span", { class: tone }, check.text),
                 check.held && el("span", { class: "small dim" }, ` · ${check.held}`)),
             el("p", { class: check.fact ? "small" : "small dim" }, factsOf(check, problems))),
@@ -207,8 +207,7 @@ export async function checksView(cluster) {
     const [shown, selected] =
         await Promise.all([keepStill(cluster, summary.checks, address), readSelected(cluster, summary)]);
     return [
-        await incidentCards(cluster, cards, total),
-        otherProblems(cluster, shown, cards),
+        await incidentCards(cluster, cards, total, otherProblems(cluster, shown, cards)),
         await importedCard(cluster),
         firstSteps(cluster),
         cluster.overview.checks > 0 && checkList(cluster, summary, shown, selected),

@@ -24,7 +24,7 @@ export function header(overview, tabs, current) {
         sessionBar(),
         el("div", { class: "health", role: "status" },
             icon(toneOfAll(overview)),
-            el("div", {}, el("h1", {}, overview.headline), el("p", { class: "dim" }, rest))),
+            el("div", {}, el("h1", {}, overview.title ?? overview.headline), el("p", { class: "dim" }, rest))),
         mayOnlyRead() && el("p", { class: "small dim" },
             "You can only read. To make changes, turn on administrative access or ask for a role."),
         el("nav", { "aria-label": "Uptime" }, tabs.map(({ name, title }) =>

@@ -77,6 +77,9 @@ function remarks(incident) {
     ].filter(Boolean).join(" · ");
 }
 
+/** @param {Row} incident @returns {string[]} an older daemon has only the whole reports */
+const causesOf = incident => incident.causes ?? [incident.cause, ...incident.later_causes];
+
 /** @param {Row} incident */
 function buttonsOf(incident) {
     if (incident.kind === "unstable")
@@ -104,7 +107,7 @@ export function incidentRow(incident, now, { when, namesCheck }) {
             namesCheck && incident.check && [el("a", { href: addressOfCheck(incident.check_id) }, incident.check), " "],
             text,
             !incident.end && badge("ongoing", tone)),
-        el("p", { class: "small" }, [incident.cause, ...incident.later_causes].filter(Boolean).join("; then ")),
+        causesOf(incident).map(cause => el("p", { class: "small" }, cause)),
         incident.changed && el("p", { class: "small" }, `Changed: ${incident.changed}`),
         el("p", { class: "small dim" }, remarks(incident)),
     ];
