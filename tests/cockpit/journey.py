@@ -10,7 +10,6 @@ import preview
 from harness import wait_for, weekday_in
 
 SHELL_WORDS = re.compile(r"quctl|(?<![\w-])--\w")
-ALLOWED = "quctl node invite"  # joining needs a shell
 
 
 class Journey:
@@ -25,7 +24,7 @@ class Journey:
             const text = document.body.innerText;
             folded.forEach(details => details.open = false);
             return text;""")
-        assert not SHELL_WORDS.search(text.replace(ALLOWED, "")), text
+        assert not SHELL_WORDS.search(text), text
 
     def use(self, label, row=""):
         self.page.activate(label, row)

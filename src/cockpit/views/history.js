@@ -6,6 +6,7 @@ import { quctl, quctlText } from "../host.js";
 import { cached, readIncidents } from "../past.js";
 import { el } from "../ui/dom.js";
 import { actions, badge, button, card, chip, choice, emptyState, table } from "../ui/parts.js";
+import { saveFile } from "../ui/save-file.js";
 import { clockText, countText, dayText, percentText, secondsText } from "../ui/words.js";
 import { incidentRow, incompleteHistory } from "./incidents.js";
 
@@ -76,9 +77,7 @@ async function incidentsByDay({ from, to }, now) {
 async function downloadCsv(month, rows) {
     const ids = option("check") ? rows.map(row => row.id) : [];
     const file = new Blob([await quctlText("report", `--month=${month}`, "--csv", "--", ...ids)], { type: "text/csv" });
-    const link = el("a", { href: URL.createObjectURL(file), download: `quptime-${month}.csv` });
-    link.click();
-    URL.revokeObjectURL(link.href);
+    saveFile(file, `quptime-${month}.csv`);
 }
 
 /** @param {Report} row */

@@ -5,16 +5,20 @@ import { may, needsRoot } from "../access.js";
 import { addAlert, testAlert } from "../forms/alert.js";
 import { addCheck } from "../forms/check.js";
 import { openForm } from "../forms/form.js";
+import { importChecks } from "../forms/import.js";
+import { joinCluster } from "../forms/join.js";
 import { showLog } from "../forms/remedy.js";
-import { announceChange, events, run } from "../host.js";
+import { isEmpty, restoreBackup } from "../forms/restore.js";
+import { QUCTL, announceChange, events, run } from "../host.js";
 import { redraw } from "../live.js";
+import { surroundings } from "../surroundings.js";
 import { el } from "../ui/dom.js";
 import { showMessage } from "../ui/messages.js";
-import { button, card, icon, item } from "../ui/parts.js";
+import { actions, button, card, icon, item } from "../ui/parts.js";
 
 const HIDDEN_KEY = "quptime:first-steps-hidden";
 // The output has the cluster secret, which stays on the host.
-const INIT = 'exec quctl --system init "$@" >/dev/null';
+const INIT = ["sh", "-c", 'exec "$@" >/dev/null', "sh", ...QUCTL, "init"];
 
 /** @type {Field[]} */
 const INIT_FIELDS = [
@@ -29,7 +33,7 @@ let isGuiding = false;
 let isTested = false;
 
 function start() {
-    return run(["systemctl", "enable", "--now", "quptime"], { asRoot: true })
+    return surroundings.start?.()
         .catch(() => showMessage("quptime did not start.", "bad", button("Show the log", showLog, "quiet")));
 }
 
@@ -40,7 +44,7 @@ function initialize() {
         verb: "Set up",
         async submit(values) {
             const options = Object.entries(values).map(([name, value]) => `--${name}=${value}`);
-            await run(["sh", "-c", INIT, "sh", ...options], { asRoot: needsRoot("manage-trust") });
+            await run([...INIT, ...options], { asRoot: needsRoot("manage-trust") });
             announceChange();
         },
     });
@@ -52,9 +56,9 @@ function wholePage(title, text, ...content) {
         el("h1", {}, title), el("p", { class: "dim" }, text), content);
 }
 
-/** @param {string} label @param {() => unknown} action */
-function administratorButton(label, action) {
-    return may("manage-trust") ? button(label, action, "primary") : el("p", {}, "Turn on administrative access first.");
+/** @param {Content[]} buttons */
+function forAdministrators(...buttons) {
+    return may("manage-trust") ? actions(buttons) : el("p", {}, "Turn on administrative access first.");
 }
 
 /** @param {{phase: string, problem?: string}} reading */
@@ -62,12 +66,13 @@ export function unavailableView({ phase, problem }) {
     switch (phase) {
     case "stopped":
         return wholePage("quptime is not running", "This host monitors nothing, and knows no states.",
-            administratorButton("Start and enable", start));
+            surroundings.start
+                ? forAdministrators(button("Start and enable", start, "primary"))
+                : el("p", {}, surroundings.howToStart));
     case "new":
         return wholePage("Welcome to quptime", "Monitor websites, servers and jobs, and get notified if they fail.",
-            administratorButton("Set up this host", initialize),
-            el("p", { class: "small dim" },
-                "To join a cluster instead, run ", el("code", {}, "quctl node invite"), " on one of its nodes."));
+            forAdministrators(button("Set up this host", initialize, "primary"), button("Join a cluster", joinCluster)),
+            el("p", { class: "small dim" }, "To import monitors or restore a backup, set up this host first."));
     default:
         return wholePage("Status unknown", problem, el("p", { class: "small dim" }, "This page keeps trying."));
     }
@@ -85,10 +90,41 @@ events.addEventListener("tested", () => {
 });
 
 /**
+ * Restoring and joining need an empty node, so they are offered before the first check.
+ * @param {Cluster} cluster
+ */
+function waysToStart({ overview, alerts, summary }) {
+    const ways = [
+        {
+            title: "Start from scratch", text: "Enter a website, such as www.example.com. An alert comes next.",
+            offer: may("configure") && button("Add a check", addCheck, "primary"),
+        },
+        {
+            title: "Bring your monitors", text: "From Uptime Kuma, Gatus, a CSV file or a list of URLs.",
+            offer: may("configure") && button("Import", importChecks),
+        },
+        {
+            title: "Continue from a backup", text: "Get back the checks, alerts and history of an earlier node.",
+            offer: may("configure") && isEmpty(overview, alerts) && button("Restore a backup", restoreBackup),
+        },
+        {
+            title: "Become a further node", text: "If you already have a node, join before you add a check.",
+            offer: may("manage-trust") && isEmpty(overview, alerts) && summary.nodes.length === 1 &&
+                button("Join a cluster", joinCluster),
+        },
+    ];
+    const rows = ways.filter(way => way.offer).map(({ title, text, offer }) =>
+        item(title, null, [el("b", {}, title), el("p", { class: "small dim" }, text)], offer));
+    return card("First steps", null,
+        rows.length > 0 ? rows : el("p", { class: "dim" }, "An operator or an administrator can add the first check."));
+}
+
+/**
  * Shown from a missing check or alert until a test message is delivered.
  * @param {Cluster} cluster
  */
-export function firstSteps({ overview, alerts }) {
+export function firstSteps(cluster) {
+    const { overview, alerts } = cluster;
     const hasCheck = overview.checks > 0;
     const hasAlert = alerts.length > 0;
     if (!hasCheck || (!hasAlert && may("configure") && !localStorage.getItem(HIDDEN_KEY)))
@@ -97,14 +133,16 @@ export function firstSteps({ overview, alerts }) {
         isGuiding = false;
     if (!isGuiding)
         return null;
+    if (!hasCheck)
+        return waysToStart(cluster);
 
     const steps = [
-        { label: "Add a check", text: "Enter a website, such as www.example.com.", isDone: hasCheck, action: addCheck },
+        { label: "Add a check", isDone: true, action: addCheck },
         { label: "Add an alert", text: "Get notified by mail, chat or phone.", isDone: hasAlert, action: addAlert },
         { label: "Send a test", text: "Make sure that a message arrives.", action: () => testAlert(alerts[0]) },
     ];
     const next = steps.find(step => !step.isDone);
-    return card("First steps", hasCheck && button("Hide", hideGuide, "quiet"), steps.map((step, index) =>
+    return card("First steps", button("Hide", hideGuide, "quiet"), steps.map((step, index) =>
         item(step.label,
             step.isDone ? icon("good") : el("span", { class: "number" }, String(index + 1)),
             [el("b", {}, step.label), el("p", { class: "small dim" }, step.isDone ? "Done." : step.text)],

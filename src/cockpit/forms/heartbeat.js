@@ -1,0 +1,47 @@
+// SPDX-License-Identifier: LGPL-2.1-or-later
+// The URL that the cluster calls while it works. It is a secret, so the page only learns whether there is one.
+
+import { change } from "../access.js";
+import { call } from "../host.js";
+import { el } from "../ui/dom.js";
+import { showMessage } from "../ui/messages.js";
+import { openForm } from "./form.js";
+
+/** @type {Map<string, boolean>} */
+const isSetIn = new Map();
+
+/**
+ * The configuration may be large, so each version of it is read once.
+ * @param {Row} node the properties
+ */
+export async function hasHeartbeat(node) {
+    const version = `${node.ClusterId} ${node.ConfigVersion}`;
+    if (!isSetIn.has(version)) {
+        const [configuration] = await call("GetDocument");
+        isSetIn.clear();
+        isSetIn.set(version, /^heartbeat_url:/m.test(configuration));
+    }
+    return Boolean(isSetIn.get(version));
+}
+
+/** @param {boolean} isSet */
+export function editHeartbeat(isSet) {
+    openForm({
+        title: "Set the heartbeat URL",
+        intro: el("p", {}, "The cluster calls this URL every minute while it has a quorum. " +
+            "Get one from a heartbeat service, and allow a grace time of a few minutes there."),
+        fields: [{
+            name: "heartbeat_url", label: "URL", input: "line", secret: true,
+            example: "https://heartbeat.example.com/TOKEN", help: "To stop the calls, choose None.",
+        }],
+        values: { heartbeat_url: isSet ? { kept: true } : "" },
+        verb: "Save",
+        async submit(values, form) {
+            const { heartbeat_url: url } = form.changes();
+            if (url === undefined)
+                return;
+            await change("configure", "EditCluster", { heartbeat_url: url });
+            showMessage(url ? "Saved the heartbeat URL." : "Removed the heartbeat URL.");
+        },
+    });
+}

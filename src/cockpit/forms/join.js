@@ -1,0 +1,60 @@
+// SPDX-License-Identifier: LGPL-2.1-or-later
+// Lets a new or empty node join a cluster, with a token of invite.js.
+
+import { change } from "../access.js";
+import { currentCluster } from "../live.js";
+import { el } from "../ui/dom.js";
+import { showMessage } from "../ui/messages.js";
+import { openForm } from "./form.js";
+import { isOnlyLocal } from "./invite.js";
+import { ADDRESS_FIELD, OUTBOUND_FIELD, TWO_ARE_WEAKER, demand } from "./node.js";
+
+/** @type {Field[]} */
+const FIELDS = [
+    {
+        name: "token", label: "Token", input: "text", required: true,
+        help: "On a node of the cluster, open the tab Nodes, and choose \"Invite a node\".",
+    },
+    { name: "name", label: "Name", input: "line", example: "bravo", required: true, help: "Each node needs its own." },
+    {
+        ...ADDRESS_FIELD, example: "bravo.example.com:9901", required: false,
+        help: `${ADDRESS_FIELD.help} By default, the cluster takes the address that it sees.`,
+    },
+    OUTBOUND_FIELD,
+];
+
+/** @param {string} pasted a token, or the whole command that quctl prints */
+const tokenIn = pasted => pasted.replace(/^[^]*quctl\s+join\s/, "").replace(/\s--outbound-only$/, "");
+
+/**
+ * The errors of a join have no parts for a form, and advise commands.
+ * @param {Error} error
+ * @returns {never}
+ */
+function throwWithButtons(error) {
+    throw new Error(`${error.message}\nWithout a shell, correct the fields above. ` +
+        "The cluster's tab Nodes makes a new token, and edits the address of a node.");
+}
+
+export function joinCluster() {
+    const address = currentCluster()?.node.Advertise ?? "";
+    openForm({
+        title: "Join a cluster",
+        intro: el("p", {}, `This node gets the checks, alerts and passwords of the cluster. ${TWO_ARE_WEAKER}`),
+        fields: FIELDS,
+        values: { advertise: isOnlyLocal(address) ? "" : address },
+        verb: "Join",
+        async submit(values, form) {
+            const options = {
+                token: tokenIn(demand(values, "token")),
+                name: demand(values, "name"),
+                outbound_only: values.outbound_only,
+                ...values.advertise?.trim() && { advertise: values.advertise.trim() },
+            };
+            form.showOutcome(el("p", {}, "Joining may take a minute. It continues if you close this form."), []);
+            const [, name, advertise] = await change("manage-trust", "Join", options).catch(throwWithButtons);
+            showMessage(`Joined the cluster as node ${name}${advertise && ` at ${advertise}`}.`);
+            cockpit.location.go(["nodes"]);
+        },
+    });
+}

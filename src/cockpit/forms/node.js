@@ -1,0 +1,123 @@
+// SPDX-License-Identifier: LGPL-2.1-or-later
+// Changes of the nodes that a cluster has. invite.js and join.js add one.
+
+import { change, may } from "../access.js";
+import { el } from "../ui/dom.js";
+import { showMessage, showWarning } from "../ui/messages.js";
+import { button, callout } from "../ui/parts.js";
+import { namesText } from "../ui/words.js";
+import { openForm } from "./form.js";
+
+export const TWO_ARE_WEAKER = "Two nodes are weaker than one, until the third is there. If either of the two fails, " +
+    "no outage is reported, and you can change nothing, not even remove that node.";
+
+/** @type {Field} */
+export const ADDRESS_FIELD = {
+    name: "advertise", label: "Address", input: "line", example: "alpha.example.com:9901", required: true,
+    help: "The host and the TCP port at which the other nodes reach this node. Open that port in the firewall.",
+    isShown: values => !values.outbound_only,
+};
+
+/** @type {Field} */
+export const OUTBOUND_FIELD = {
+    name: "outbound_only", label: "Outbound-only", input: "bool",
+    help: "For a host behind NAT. A cluster can have one such node.",
+};
+
+/**
+ * For a field to which the daemon gives another meaning if it is empty.
+ * @param {Row} values
+ * @param {string} field
+ */
+export function demand(values, field) {
+    if (!values[field])
+        throw Object.assign(new Error("Fill in this field."), { field });
+    return values[field];
+}
+
+/**
+ * If the user has typed only a host, the node keeps its port.
+ * @param {Row} values
+ * @param {Row} peer
+ */
+export function typedAddress(values, peer) {
+    const typed = demand(values, "advertise");
+    const [port = ""] = peer.advertise?.match(/:\d+$/) ?? [];
+    return /^([^:]+|\[.*\])$/.test(typed) ? typed + port : typed;
+}
+
+/** @param {Row} peer of ListPeers() */
+export function editNode(peer) {
+    openForm({
+        title: `Edit node ${peer.name}`,
+        fields: [{ name: "name", label: "Name", input: "line", required: true }, ADDRESS_FIELD, OUTBOUND_FIELD],
+        values: { ...peer, outbound_only: !peer.advertise },
+        verb: "Save",
+        async submit(values) {
+            const name = demand(values, "name");
+            const advertise = values.outbound_only ? "" : typedAddress(values, peer);
+            const changed = Object.entries({ name, advertise }).filter(([key, value]) => value !== (peer[key] ?? ""));
+            if (changed.length === 0)
+                return;
+            await change("manage-peers", "EditNode", peer.node_id, Object.fromEntries(changed));
+            showMessage(`Saved node ${name}.`);
+        },
+    });
+}
+
+/** The node is removed by now, so an error here must not pass for a failed removal. */
+async function rotateSecret() {
+    try {
+        await change("manage-trust", "RotateSecret");
+        return true;
+    } catch (error) {
+        const { fact, message } = /** @type {Row} */ (error);
+        const retry = async () => await rotateSecret() && showMessage("Changed the cluster secret.");
+        showMessage(`The cluster secret was not changed: ${fact || message}`, "bad", button("Try again", retry));
+        return false;
+    }
+}
+
+/** @param {Row} peer @param {Row[]} peers all rows of ListPeers() */
+export function removeNode(peer, peers) {
+    const offline = peers.filter(each => !each.live && !each.joining).map(({ name }) => ({ name }));
+    openForm({
+        title: `Remove node ${peer.name}?`,
+        intro: el("div", { class: "stack" },
+            el("p", {}, `${peer.name} is ${peer.live ? "live" : "offline"}. The cluster blocks its key, so it can ` +
+                "join again only after a reset. Its disk keeps the passwords of your checks and alerts."),
+            peer.live && offline.length > 0 && callout("notice",
+                `Start or remove ${namesText(offline)} first. An offline node may otherwise be unable to return.`),
+            peers.length === 3 && callout("notice", TWO_ARE_WEAKER)),
+        fields: [{
+            name: "rotate", label: "Change the secret", input: "bool", default: "true",
+            help: "The removed host knows the cluster secret. Changing it also withdraws all invitations.",
+            isShown: () => may("manage-trust"),
+        }],
+        verb: "Remove",
+        isDangerous: true,
+        async submit({ rotate }) {
+            await change("manage-peers", "RemoveNode", peer.node_id);
+            if (!rotate)
+                showWarning("The removed host still knows the cluster secret.", null);
+            const isRotated = rotate && await rotateSecret();
+            showMessage(`Removed node ${peer.name}${isRotated ? ", and changed the cluster secret" : ""}.`);
+        },
+    });
+}
+
+/** @param {Row} node the properties of this node, which was removed */
+export function resetNode(node) {
+    openForm({
+        title: `Reset node ${node.Name}?`,
+        intro: "First make sure that the other nodes no longer list this node. It then starts empty, and can join " +
+            "a cluster again. Its old files stay on its disk, with the passwords of your checks and alerts.",
+        verb: "Reset",
+        isDangerous: true,
+        async submit() {
+            const [directory] = await change("manage-trust", "ResetNode", node.NodeId);
+            showMessage(`This node was reset. Its old files are in ${directory}.`, "notice");
+            cockpit.location.go(["checks"]);
+        },
+    });
+}

@@ -1,0 +1,135 @@
+// SPDX-License-Identifier: LGPL-2.1-or-later
+// Restores a backup on an empty node. Without a terminal, "quctl restore" does not ask, so the form previews and asks.
+
+import { needsRoot } from "../access.js";
+import { QUCTL, announceEdit, call, spawn } from "../host.js";
+import { offerServing, readServing } from "../serving.js";
+import { el } from "../ui/dom.js";
+import { callout } from "../ui/parts.js";
+import { countText, sentenceOf, timeText } from "../ui/words.js";
+import { openForm } from "./form.js";
+import { demand } from "./node.js";
+import { fileField, upload } from "./upload.js";
+
+const FILE_NAME = "the file"; // as the messages of quctl call it
+const STATUS_DIFFERENT = 5;
+const DATE_WITHIN_BYTES = 256;
+const NOUNS = ["check", "alert", "page"];
+
+/** @typedef {{output: string, warnings: string[]}} Outcome */
+
+/** @param {string | undefined} stderr */
+const messagesIn = stderr =>
+    (stderr ?? "").split(/^(?:warning|error): /m).map(text => sentenceOf(text.trim())).filter(Boolean);
+/** @param {string} stderr */
+const withoutWarnings = stderr => stderr.replace(/^warning: .*\n/gm, "");
+
+/** @param {string} directory of the upload @param {string[]} options @returns {Promise<Outcome>} */
+function runRestore(directory, options) {
+    const argv = [...QUCTL, "--json=short", "restore", ...options, FILE_NAME];
+    // Cockpit words a status other than 0 itself, and those words would pass for a warning.
+    const process = spawn(["sh", "-c", `"$@" || [ $? = ${STATUS_DIFFERENT} ]`, "sh", ...argv],
+        { directory, asRoot: needsRoot("configure") });
+    return new Promise((resolve, reject) => process.then(
+        (output, stderr) => resolve({ output, warnings: messagesIn(stderr) }),
+        error => reject(new Error(messagesIn(withoutWarnings(error.message)).join("\n")))));
+}
+
+/** @param {File} file which quctl has verified @param {Outcome} preview */
+async function describe(file, { output, warnings }) {
+    const [, created] = (await file.slice(0, DATE_WITHIN_BYTES).text()).match(/"created":"([^"]+)"/) ?? [];
+    const added = /** @type {Row[]} */ (JSON.parse(output)).filter(row => row.kind === "added");
+    const counts = NOUNS.map(noun => countText(added.filter(row => row.object === noun).length, noun));
+    return [
+        el("p", {}, el("b", {}, created ? `Backup of ${timeText(created)}` : "Backup"), `: ${counts.join(", ")}.`),
+        file.name.endsWith(".incomplete") && callout("notice", "This backup is incomplete. It may lack changes."),
+        warnings.map(text => callout("notice", text)),
+    ];
+}
+
+/** @param {string[]} warnings */
+async function showRestored(warnings) {
+    const serving = await readServing().catch(() => null);
+    openForm({
+        title: "The backup is restored",
+        intro: el("div", { class: "stack" },
+            el("p", {}, "The checks and alerts run again. If no node has an address of the old nodes, " +
+                "give each server and job its new URL."),
+            serving && offerServing(serving, "This host serves no status pages, and takes no beats."),
+            warnings.map(text => callout("notice", text))),
+        verb: "Done",
+    });
+}
+
+/** @param {Overview} overview @param {Row[]} alerts */
+export const isEmpty = (overview, alerts) => overview.checks === 0 && alerts.length === 0;
+
+/** Another user may have begun to work while the form was open. */
+async function demandEmpty() {
+    const [[overview], [alerts]] = await Promise.all([call("GetSummary"), call("ListAlerts")]);
+    if (!isEmpty(overview, alerts))
+        throw new Error("This node is no longer empty. Nothing was restored.");
+}
+
+export function restoreBackup() {
+    /** @type {{restore: () => Promise<void>, discard: () => unknown}?} */
+    let previewed = null;
+    let nInputs = 0;
+    let hasBegun = false; // a restore that fails halfway can be repeated
+
+    /** @param {File} file @param {string[]} options */
+    async function preview(file, options) {
+        const nInputsBefore = nInputs;
+        const uploaded = await upload(form, { [FILE_NAME]: file });
+        if (!uploaded)
+            return;
+        try {
+            const plan = await runRestore(uploaded.directory, ["--dry-run", ...options]);
+            const description = await describe(file, plan);
+            if (nInputs !== nInputsBefore)
+                throw new Error("The form has changed meanwhile. Preview it again.");
+            previewed = { restore: () => restore(uploaded.directory, options, plan), discard: uploaded.discard };
+            form.showOutcome(description, []);
+            form.mainButton.replaceChildren("Restore");
+            form.cancelButton.focus(); // or a second Enter would restore
+        } catch (error) {
+            uploaded.discard();
+            throw error;
+        }
+    }
+
+    /** @param {string} directory @param {string[]} options @param {Outcome} plan */
+    async function restore(directory, options, plan) {
+        if (!hasBegun)
+            await demandEmpty().then(() => { hasBegun = true; });
+        form.showOutcome(el("p", {}, "Restoring. This cannot be cancelled. Keep this page open."), []);
+        const { warnings } = await runRestore(directory, ["--yes", ...options]).finally(announceEdit);
+        form.dialog.close();
+        await showRestored(warnings.filter(text => !plan.warnings.includes(text)));
+    }
+
+    const form = openForm({
+        title: "Restore a backup",
+        intro: callout("notice", [el("b", {}, "Stop the old nodes first."), " The restored alerts notify their real " +
+            "recipients at once, and this node calls the same heartbeat URL."]),
+        fields: [
+            fileField("backup", "Backup", "It contains your secrets. The preview changes nothing."),
+            { name: "no_history", label: "No history", input: "bool", help: "Restore only the configuration" },
+        ],
+        verb: "Preview",
+        async submit(values) {
+            if (previewed)
+                await previewed.restore();
+            else
+                await preview(demand(values, "backup"), values.no_history ? ["--no-history"] : []);
+            return false;
+        },
+    });
+    form.dialog.addEventListener("input", () => {
+        nInputs++;
+        previewed?.discard();
+        previewed = null;
+        form.showOutcome(null, []);
+        form.mainButton.replaceChildren("Preview");
+    });
+}

@@ -1,0 +1,154 @@
+#!/usr/bin/python3
+# SPDX-License-Identifier: LGPL-2.1-or-later
+"""First steps, nodes and backups in Chromium, with plain daemons."""
+
+import contextlib
+import json
+
+from service import Service, ServicePage, harness
+import upkeep
+from harness import Cluster, wait_for
+from upkeep import TWO_ARE_WEAKER, finish, send
+
+MARKUP = "<img src=x><u>&amp;"
+
+
+@contextlib.contextmanager
+def page_of(node):
+    with Service(node) as service, ServicePage(service.url, service.password) as page:
+        page.log_in()
+        yield page
+        assert page.exceptions == []
+        wait_for("no file is left", lambda: not list(service.spool.glob("quptime-upload-*")))
+
+
+def rows(node, *command):
+    return json.loads(node.quctl("--json=short", *command).stdout)
+
+
+def start_alone(*nodes):
+    for node in nodes:
+        node.start()
+        node.init()
+
+
+def test_a_node_joins_and_is_removed_and_reset():
+    with Cluster(2) as cluster:
+        first, second = cluster.nodes
+        start_alone(first, second)
+        with page_of(first) as page, page_of(second) as other:
+            other.sees("First steps")
+            assert other.buttons() == ["Add a check", "Import", "Restore a backup", "Join a cluster"]
+
+            page.go("nodes")
+            page.activate("Invite a node")
+            send(page, "Save and invite")
+            page.sees("Fill in", "#field-advertise-problem")
+            assert rows(first, "node", "invitations") == []
+            withdrawn, said = upkeep.invite(page, first.address)
+            assert TWO_ARE_WEAKER in said and "Other hosts cannot reach" in said and first.advertise in said
+            page.activate("Withdraw")
+            wait_for("the withdrawal", lambda: not rows(first, "node", "invitations"))
+
+            other.activate("Join a cluster")
+            for token, cause in (withdrawn[:-5], "incomplete or mistyped"), (withdrawn, "was withdrawn"):
+                send(other, "Join", token=token, name="bravo")
+                other.sees(cause, ".outcome")
+            finish(other, "Cancel")
+            token, _ = upkeep.invite(page, first.advertise)
+            upkeep.join(other, f"  sudo quctl join {token[:40]}\n{token[40:]}\n", "bravo",
+                        advertise=f" {second.advertise} ")
+            page.sees(TWO_ARE_WEAKER, "[data-key=Nodes]")
+            other.go("checks")
+            other.sees("First steps")
+            assert "Join a cluster" not in other.buttons() and "Restore a backup" in other.buttons()
+
+            page.activate("Edit", "bravo")
+            finish(page, "Save", name="home", outbound_only=True)
+            assert [(peer["name"], peer.get("advertise") or "") for peer in rows(first, "node", "list")] == [
+                (first.name, first.advertise), ("home", "")]
+
+            with_old_secret = (first.dir / "node.yaml").read_text()
+            assert "home is live" in upkeep.remove(page, "home")
+            wait_for("a new secret", lambda: (first.dir / "node.yaml").read_text() != with_old_secret)
+            assert "Reset this node" not in page.buttons()
+            other.go("nodes")
+            other.activate("Reset this node")
+            finish(other, "Reset")
+            other.sees("Welcome to quptime")
+            assert other.buttons() == ["Set up this host", "Join a cluster"]
+
+
+def test_a_backup_moves_to_an_empty_node():
+    with Cluster(2) as cluster:
+        old, new = cluster.nodes
+        start_alone(old, new)
+        web = harness.HttpTarget().start()
+        cluster.cleanup.callback(web.stop)
+        heartbeat = f"{web.url}?token=hush-hush"
+        old.quctl("check", "add", "http", "café", web.url, "--description", MARKUP)
+        with page_of(old) as page:
+            page.sees("café")
+            assert not {"Restore a backup", "Join a cluster"} & set(page.buttons())
+            page.go("nodes")
+            page.activate("Set the URL")
+            send(page, "Save", heartbeat_url="ftp://localhost/")
+            page.sees("URL", "#field-heartbeat_url-problem")
+            finish(page, "Save", heartbeat_url=f"{heartbeat} ")
+            page.sees("Set. That service")
+            page.activate("Set the URL")
+            finish(page, "Save")  # keeps it
+            assert "hush-hush" not in "".join(page.received)
+            backup = upkeep.back_up(page, cluster.base)
+        old.stop()
+
+        with page_of(new) as page:
+            page.activate("Restore a backup")
+            whole = backup.read_bytes()
+            for name, data, cause in (("cut", whole[:whole.index(b"\n") + 1], "cut short"),
+                                      ("empty", b"", "is not the output"),
+                                      ("edited", whole.replace(b"hush", b"rush"), "configuration in the file is")):
+                (cluster.base / name).write_bytes(data)
+                upkeep.preview(page, backup, "1 check, 0 alerts, 0 pages")
+                upkeep.preview(page, cluster.base / name, cause)
+            upkeep.preview(page, backup, "Backup of")
+            assert rows(new, "check", "list") == []
+
+            new.quctl("check", "add", "http", "meanwhile", web.url)
+            page.activate("Restore")
+            page.sees("no longer empty", ".outcome")
+            new.quctl("check", "remove", "meanwhile")
+            upkeep.confirm_restore(page)
+            assert [(row["name"], row["description"]) for row in rows(new, "check", "list")] == [("café", MARKUP)]
+            assert heartbeat in (new.dir / "cluster.yaml").read_text()
+
+            page.go("nodes")
+            page.activate("Set the URL")
+            page.tab_to("scope.querySelector('.secret select')")
+            page.press("ArrowDown")
+            finish(page, "Save")
+            page.sees("Not set.")
+
+
+def test_a_failed_backup_is_not_saved_as_a_good_one():
+    with Cluster(2) as cluster:
+        survivor, lost = cluster.up().nodes
+        lost.kill()
+        with page_of(survivor) as page:
+            page.go("nodes")
+            page.sees("Without a quorum, you cannot change the nodes")
+            assert not {"Invite a node", "Remove", "Edit"} & set(page.buttons())
+            folder = upkeep.start_backup(page, cluster.base)
+            page.sees("The backup failed. This node has no quorum", ".outcome")
+            page.activate("Save as incomplete")
+            saved = wait_for("the file", lambda: list(folder.glob("*.backup.incomplete")))
+
+            survivor.stop()
+            page.activate("Download")
+            page.sees("The backup failed", ".outcome")
+            assert "Save as incomplete" not in page.text(".outcome")
+            assert list(folder.iterdir()) == saved
+
+
+if __name__ == "__main__":
+    harness.main(globals())
