@@ -3,6 +3,7 @@
 
 import contextlib
 import re
+import shlex
 import ssl
 import subprocess
 import sys
@@ -44,6 +45,12 @@ def three_nodes():
     return readme.take("Create a cluster") + readme.take("Grow to three hosts")
 
 
+def on_terminal(command):
+    """A page shows what its reader sees, and quctl prints more into a pipe."""
+    return ["env", "TERM=xterm", "NO_COLOR=1", "PAGER=cat", "SYSTEMD_PAGER=cat", "LANG=C.UTF-8",
+            "script", "--quiet", "--return", "--command", f"stty cols 120; {shlex.join(command)}", "/dev/null"]
+
+
 class Hosts:
     def __init__(self, b):
         self.bed = b
@@ -73,15 +80,20 @@ class Hosts:
     def run(self, blocks, status=0, edit="", replace=None, on=None):
         """Runs blocks and returns their output. edit: what the user does in an editor, as a sed script.
         replace: for each placeholder a text, or a text for each host. on: this host runs all."""
+        return "".join(self.run_block(block, status, edit, replace, on) for block in blocks)
+
+    def run_block(self, block, status, edit, replace, on):
         output = ""
-        for host, script in (one for block in blocks for one in block.scripts()):
+        for host, script in block.scripts():
             host = on or host
             for name, value in (replace or {}).items():
                 script = script.replace(name, value[host] if isinstance(value, dict) else value)
             script = script.replace("quctl join TOKEN", f"quctl join {self.token}")
+            shell = ["bash", "-c", PRELUDE + script]
             done = self.nodes[host].run(
                 "env", f"PASSWORD={self.smtp.passwords['monitor']}", f"EDIT={edit}",
-                "WEBHOOK=https://example.com:8443/token", "bash", "-c", PRELUDE + script, check=False, timeout=120)
+                "WEBHOOK=https://example.com:8443/token", *(on_terminal(shell) if block.prints else shell),
+                check=False, timeout=120)
             print(f"---- on {host}\n{script}----\n{done.stdout}{done.stderr}", file=sys.stderr)
             assert done.returncode == status, f"exit status {done.returncode} on {host}:\n{script}"
             if found := re.search(r"(?m)^(?:cluster_secret:|secret) +(\S+)$", done.stdout):
@@ -89,6 +101,7 @@ class Hosts:
             if found := re.search(r"quctl join (\S+)", done.stdout):
                 self.token = found[1]
             output += done.stdout + done.stderr
+        block.assert_prints(output)
         return output
 
     def start_cluster(self):

@@ -3,7 +3,7 @@
 
 Commands are in blocks of the language "sh". A comment such as "# on alpha and bravo" names the hosts for the lines
 below it. The line before a block may be "<!-- not run: REASON -->", "<!-- long test: REASON -->" or
-"<!-- package test: REASON -->".
+"<!-- package test: REASON -->". A block after "<!-- prints -->" has lines that the previous commands print.
 """
 
 import dataclasses
@@ -13,7 +13,8 @@ import re
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 PAGES = ["README.md", *sorted(f"docs/{path.name}" for path in (ROOT / "docs").glob("*.md"))]
 PART = re.compile(r"^#+ (?P<heading>[^\n]+)"
-                  r"|^(<!-- (?P<mark>not run|long test|package test): [^\n]+ -->\n)?```(?P<language>\w*)\n(?P<text>.*?)^```$",
+                  r"|^(<!-- (?P<mark>not run|long test|package test|prints)(: [^\n]+)? -->\n)?"
+                  r"```(?P<language>\w*)\n(?P<text>.*?)^```$",
                   re.M | re.S)
 HOSTS = {"every node": ["alpha", "bravo", "charlie"], "any node": ["bravo"]}
 
@@ -23,6 +24,16 @@ class Block:
     section: str
     mark: str | None
     text: str
+    prints: str = ""
+
+    def assert_prints(self, output):
+        """The shown lines occur in their order. "…" is any text, and figures and spacing may differ."""
+        lines = (" ".join(line.split()) for line in output.splitlines())
+        for shown in self.prints.splitlines():
+            pattern = re.escape(" ".join(shown.split()))
+            pattern = re.sub(r"\d+", r"\\d+", pattern).replace("…", ".*")
+            if shown.strip("… "):
+                assert any(re.fullmatch(pattern, line) for line in lines), f'"{shown}" is not in:\n{output}'
 
     def scripts(self):
         """Yields (host, script), in the order in which a user runs them."""
@@ -33,11 +44,14 @@ class Block:
 
 
 def blocks_of(path):
-    section = None
+    section, blocks = None, []
     for part in PART.finditer((ROOT / path).read_text()):
         section = part["heading"] or section
         if part["language"] == "sh":
-            yield Block(section, part["mark"], part["text"])
+            blocks.append(Block(section, part["mark"], part["text"]))
+        elif part["mark"] == "prints":
+            blocks[-1].prints = part["text"]
+    return blocks
 
 
 class Page:
