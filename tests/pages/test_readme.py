@@ -5,7 +5,7 @@ import yaml
 
 from hosts import NAMES, Hosts, bed, booted, main, wait_for
 from page import Page
-from walk import BACKUP, HOST_CHECKS, follow_the_readme
+from walk import BACKUP, HOST_CHECKS, assert_the_final_status, follow_the_readme
 
 DAILY_JOB = "run-parts --regex '^quptime$' /etc/cron.daily"
 FULL_DISK = "mount -t tmpfs -o size=64k none /mnt; head -c 64k /dev/zero >/mnt/file"
@@ -38,9 +38,20 @@ def assert_a_failed_copy_is_mailed(hosts: Hosts, vault: bed.Node) -> None:
     hosts.alpha.sh(f"! {DAILY_JOB}")
     wait_for_mail(hosts, "DOWN", "backup", "Connection refused")
     vault.systemctl("start", "ssh")
+    assert_a_full_vault_keeps_its_copy(hosts, vault)
     assert not hosts.alpha.sh(f"{DAILY_JOB} 2>&1")  # cron would mail any output
     wait_for_mail(hosts, "RECOVERED", "backup")
     assert vault.sh("stat -c %a /root/quptime-???.backup | uniq") == "600"
+
+
+def assert_a_full_vault_keeps_its_copy(hosts: Hosts, vault: bed.Node) -> None:
+    sums = "sha256sum /root/quptime-*"
+    before = vault.sh(sums)
+    vault.sh("""cp -a /root /srv/home; mount -t tmpfs -o size=1m,mode=700 none /root; cp -a /srv/home/quptime-* /root
+                ! cat /dev/zero >/root/filler""")
+    hosts.alpha.sh(f"! {DAILY_JOB}")
+    assert vault.sh(sums) == before
+    vault.sh("umount --lazy /root")
 
 
 def lose_all_nodes(hosts: Hosts) -> None:
@@ -83,6 +94,7 @@ def test_the_set_up_can_be_left_alone() -> None:
         hosts.run(Page("docs/installation.md").take("Verify the installation"))
         pasted = follow_the_readme(hosts, vault=server)
         assert server.run("sh", "-s", input=pasted).stdout.count(": OK\n") == 3
+        assert_the_final_status(hosts)
         assert len(hosts.smtp.mails) == 1, hosts.smtp.subjects()  # the test mail
         assert_disks_are_watched(hosts)
         assert_a_failed_copy_is_mailed(hosts, server)

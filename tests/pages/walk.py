@@ -3,8 +3,8 @@
 
 import re
 
-from hosts import NAMES, Hosts, bed, harness, wait_for
-from page import Page
+from hosts import NAMES, Hosts, bed, harness, on_terminal, wait_for
+from page import ROOT, Page
 
 BACKUP = "Back up, and watch the backup"
 HOST_CHECKS = [f"{name}-host" for name in NAMES[:3]]
@@ -24,6 +24,16 @@ def admit_by_ssh(client: bed.Node, vault: bed.Node) -> None:
         "HostKey /etc/ssh/vault\nAuthorizedKeysFile /etc/ssh/admitted\nUsePAM yes\nSubsystem sftp internal-sftp\n"))
 
 
+def assert_the_final_status(hosts: Hosts) -> None:
+    """After the lines were pasted on web1."""
+    shown = re.search(r"Finally, run `(.+?)`. It begins with `(.+?)` and ends with `(.+?)`",
+                      (ROOT / "README.md").read_text())
+    assert shown
+    hosts.bed.all_see("web1", "up", [hosts.alpha])
+    lines = hosts.alpha.run(*on_terminal(shown[1].split())).stdout.strip().splitlines()
+    assert (lines[0], lines[-1]) == (shown[2], shown[3]), lines
+
+
 def follow_the_readme(hosts: Hosts, vault: bed.Node | None) -> str:
     """Returns the lines to paste on web1. Without a vault, cp stands in for scp."""
     with Page("README.md") as page:
@@ -36,7 +46,7 @@ def follow_the_readme(hosts: Hosts, vault: bed.Node | None) -> str:
         printed = hosts.run(page.take("Watch your servers"))
         if vault:
             admit_by_ssh(hosts.alpha, vault)
-        hosts.run(page.take(BACKUP), replace={} if vault else {"scp ": "cp "})
+        hosts.run(page.take(BACKUP), replace={} if vault else {"scp ": "cp ", "vault:": "", "ssh vault ": ""})
 
     for check in "website", "backup", *HOST_CHECKS:
         hosts.bed.all_see(check, "up", [hosts.alpha])
