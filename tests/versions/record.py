@@ -18,7 +18,8 @@ from harness import Cluster, SmtpReceiver, TcpTarget, Webhook, free_port, wait_f
 from messages import messages  # noqa: E402
 from offers import offers  # noqa: E402
 from pipes import transcript  # noqa: E402
-from tour import FEATURES, FINDINGS, add_failed_server_and_job, output, report_failure, run, younger_offers  # noqa: E402
+from tour import (FEATURES, FINDINGS, add_failed_server_and_job, output, report_failure, run,  # noqa: E402
+                  younger_offers)
 
 FILES = "node.yaml", "cluster.yaml", "trust.yaml", "register.mark", "keys/private.pem", "keys/cert.pem"
 
