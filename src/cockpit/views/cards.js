@@ -36,7 +36,7 @@ const keyOf = (card, check) => `${card.id} ${check.id}`;
 /** @param {string[]} texts */
 const distinct = texts => [...new Set(texts.filter(Boolean))];
 /** @param {CardCheck} check the findings of a server that reports are its cause */
-const needsCause = check => Boolean(check.down && (check.silent || !check.findings));
+const needsCause = check => Boolean(check.down && (check.silent || !check.findings?.length));
 /** @param {CardCheck} check */
 const rankOf = check => Number(needsCause(check)) + Number(Boolean(check.down));
 /** @param {Card} card the checks whose rows are read */
