@@ -19,6 +19,9 @@ MOVE_SOURCES = r"""cd "$1/etc/apt"
 sed -E 's/^deb (\[.*\] )?(\S+) (\S+) (.*)/Types: deb\nURIs: \2\nSuites: \3\nComponents: \4\n/' sources.list \
     >sources.list.d/debian.sources
 rm sources.list"""
+# What Debian's slim images leave out, also of packages that are installed later.
+SLIM = [*(f"--dpkgopt=path-exclude=/usr/share/{name}/*" for name in ("doc", "info", "locale", "man")),
+        "--dpkgopt=path-include=/usr/share/doc/*/copyright"]
 
 
 def for_this_engine(script):
@@ -32,8 +35,9 @@ def succeeds(*arguments):
 
 def make_base(suite):
     if not (WORK / f"{suite}.tar").exists():
-        run("mmdebstrap", "--variant=minbase", "--dpkgopt=force-unsafe-io", f"--customize-hook={MOVE_SOURCES}", suite,
-            WORK / "new.tar", *os.environ.get("QUPTIME_MIRROR", "").split())
+        run("mmdebstrap", "--variant=minbase", "--dpkgopt=force-unsafe-io", f"--customize-hook={MOVE_SOURCES}",
+            *(SLIM if BASES[suite].endswith("-slim") else []), suite, WORK / "new.tar",
+            *os.environ.get("QUPTIME_MIRROR", "").split())
         (WORK / "new.tar").rename(WORK / f"{suite}.tar")
 
 

@@ -171,7 +171,8 @@ def test_an_outage_outlasts_the_containers():
 
 def start_neighbour():
     shell("""docker network inspect shop_default >/dev/null 2>&1 || docker network create shop_default
-        docker run -d --init --name shop --network shop_default localhost/quptime python3 -m http.server -d /srv 8080""")
+        docker run -d --init --name shop --network shop_default localhost/quptime \
+            python3 -m http.server -d /srv 8080""")
     override = example("Reach other containers and the host")
     if ENGINE == "podman":
         override = re.sub(r" *extra_hosts.*\n", "", override)
@@ -243,7 +244,8 @@ def test_an_upgrade_opens_the_login_only_on_request():
 
 
 def connects(container, address, port):
-    return succeeds("exec", container, "python3", "-c", f"import socket; socket.create_connection({(address, port)}, 3)")
+    script = f"import socket; socket.create_connection({(address, port)}, 3)"
+    return succeeds("exec", container, "python3", "-c", script)
 
 
 def test_the_browser_service_is_confined():
@@ -298,7 +300,7 @@ def test_a_secret_and_tls_through_caddy():
 def test_the_image_and_the_services_stay_small():
     target = harness.HttpTarget(WORLD).start()
     with started("Run a node"), ServicePage(LOGIN_URL, generated_password()) as page:
-        shell(f"docker exec quptime sh -ec 'for n in $(seq 50); do quctl check add http c$n {target.url}?$n; done' 2>&1")
+        shell(f"docker exec quptime sh -ec 'for n in $(seq 50); do quctl check add http c$n {target.url}?$n; done'")
         page.log_in()
         page.sees("50 checks are up", "h1")
         usage = output(ENGINE, "stats", "--no-stream", "--format", "{{.MemUsage}}", *SERVICES)
