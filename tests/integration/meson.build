@@ -51,6 +51,7 @@ foreach t : [
         'resolving',
         'http',
         'http_alone',
+        'in_container',
         'prometheus',
         'proxy_example',
         'history',

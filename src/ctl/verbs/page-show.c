@@ -6,6 +6,7 @@
 
 #include <glib.h>
 
+#include "api/container.h"
 #include "base/list.h"
 #include "base/text.h"
 #include "ctl/call.h"
@@ -57,7 +58,9 @@ static void add_head(GPtrArray *lines, View *view) {
 }
 
 static void add_addresses(GPtrArray *lines, View *view) {
-        add_section(lines, view_url(view, "") ? "ADDRESSES" : "ADDRESSES ON quptime-http-public.socket");
+        add_section(lines, view_url(view, "") ? "ADDRESSES"
+                                              : advice_for_here("ADDRESSES ON quptime-http-public.socket",
+                                                                "ADDRESSES ON THE PUBLIC PORT"));
         add_text(lines, "page", address_of(view, ""));
         if (view->data->at_root)
                 add_text(lines, "", "reachable without its name; --only-by-name turns that off");
