@@ -11,6 +11,7 @@ import { redraw } from "../live.js";
 import { readRecentProbes, readReports } from "../past.js";
 import { historyBars, probeBars } from "../ui/charts.js";
 import { el } from "../ui/dom.js";
+import { findingList } from "../ui/findings.js";
 import { actions, badge, button, chip, emptyState, icon, toneOfCheck } from "../ui/parts.js";
 import { percentText, secondsText } from "../ui/words.js";
 import { incidentCards } from "./cards.js";
@@ -111,8 +112,15 @@ function factsOf(check, problems) {
     return [!onlyExpires && check.reason, ...further, isUnlisted && check.fact].filter(Boolean).join(". ");
 }
 
-/** @param {Check} check @param {Cluster} cluster */
-function row(check, cluster) {
+/** @param {Check} check @param {Card[]} cards they have the findings of a server that reports in time */
+function findingsOf(check, cards) {
+    const server = check.beat_source && cards.flatMap(card => card.checks).find(({ id }) => id === check.id);
+    return server && !server.silent && !check.late_since && findingList([server]);
+}
+
+/** @param {Check} check @param {Cluster} cluster @param {Card[]} cards */
+function row(check, cluster, cards) {
+    const findings = findingsOf(check, cards);
     const problems = problemsOf(cluster, check.id);
     const tone = toneOfCheck(check);
     return el("li", { class: "check", "data-key": check.id },
@@ -127,7 +135,9 @@ function row(check, cluster) {
             el("p", {},
                 el("span", { class: tone }, check.text),
                 check.held && el("span", { class: "small dim" }, ` · ${check.held}`)),
-            el("p", { class: check.fact ? "small" : "small dim" }, factsOf(check, problems))),
+            findings,
+            el("p", { class: check.fact ? "small" : "small dim" },
+                factsOf(findings ? { ...check, reason: "" } : check, problems))),
         pastOf(check),
         el("div", { class: "action" }, actionOf(check, problems)));
 }
@@ -136,14 +146,15 @@ function row(check, cluster) {
  * Grouped by tag, a check is listed once, under its first tag. The daemon sorts them so, also across pages.
  * @param {Check[]} checks
  * @param {Cluster} cluster
+ * @param {Card[]} cards
  */
-function rows(checks, cluster) {
+function rows(checks, cluster, cards) {
     if (option("sort") !== "tag")
-        return checks.map(check => row(check, cluster));
+        return checks.map(check => row(check, cluster, cards));
     const tags = new Set(checks.map(check => check.tags[0]));
     return [...tags].flatMap(tag => [
         el("li", { class: "tag-heading", "data-key": `tag ${tag ?? ""}` }, el("h2", {}, tag ?? "Without a tag")),
-        ...checks.filter(check => check.tags[0] === tag).map(check => row(check, cluster)),
+        ...checks.filter(check => check.tags[0] === tag).map(check => row(check, cluster, cards)),
     ]);
 }
 
@@ -160,8 +171,14 @@ function pager(page, total) {
         actions(page > 0 && button("Previous", () => turn(-1)), end < total && button("Next", () => turn(1))));
 }
 
-/** @param {Cluster} cluster @param {Summary} summary @param {Check[]} shown @param {Check[]} selected */
-function checkList(cluster, summary, shown, selected) {
+/**
+ * @param {Cluster} cluster
+ * @param {Summary} summary
+ * @param {Check[]} shown
+ * @param {Check[]} selected
+ * @param {Card[]} cards
+ */
+function checkList(cluster, summary, shown, selected, cards) {
     const { total } = summary.counts;
     const spans = SPANS.map(([span, title]) =>
         chip(span, title, span === option("past"), () => setOptions({ past: span })));
@@ -175,7 +192,7 @@ function checkList(cluster, summary, shown, selected) {
                 maySelect() && selectAllBox(cluster, summary, selected), groupButtons(summary)),
             el("div", { class: "actions rare", role: "group", "aria-label": "The time that the bars show" }, spans)),
         shown.length > 0
-            ? el("ul", { class: "checks" }, rows(shown, cluster))
+            ? el("ul", { class: "checks" }, rows(shown, cluster, cards))
             : emptyState("No check matches", "Change the search or the filters."),
         total > PAGE_SIZE && pager(pageInAddress(), total),
         selectionBar(selected));
@@ -210,7 +227,7 @@ export async function checksView(cluster) {
         await incidentCards(cluster, cards, total, otherProblems(cluster, shown, cards)),
         await importedCard(cluster),
         firstSteps(cluster),
-        cluster.overview.checks > 0 && checkList(cluster, summary, shown, selected),
+        cluster.overview.checks > 0 && checkList(cluster, summary, shown, selected, cards),
         problemsOfHiddenChecks(cluster, shown),
     ];
 }
