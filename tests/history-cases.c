@@ -9,6 +9,7 @@
 
 #include "base/zone.h"
 #include "history/figures.h"
+#include "time-zones.h"
 
 static unsigned length_of(JsonObject *input, const char *name) {
         return json_object_has_member(input, name)
@@ -130,6 +131,7 @@ static bool passes(const char *line) {
 int main(int argc, char **argv) {
         unsigned n = 0, n_passed = 0;
 
+        skip_program_without_tzdata();
         for (int i = 1; i < argc; i++) {
                 g_autofree char *text = NULL;
 

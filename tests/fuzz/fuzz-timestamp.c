@@ -3,6 +3,7 @@
 #include <errno.h>
 #include <inttypes.h>
 
+#include "../time-zones.h"
 #include "base/timestamp.h"
 #include "base/usec.h"
 #include "promise.h"
@@ -15,6 +16,8 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size) {
         int64_t instant = -1, again = -1;
         int r;
 
+        if (!zone)
+                skip_program_without_tzdata();
         PROMISE(zone);
         r = timestamp_parse(text, zone, NOW, &instant);
         if (r < 0) {

@@ -26,6 +26,7 @@ PACKAGES = {
     "/usr/share/bash-completion/bash_completion": "bash-completion",
     "/usr/share/dbconfig-common/data/glewlwyd/install/sqlite3": "glewlwyd",
     "/usr/share/publicsuffix/public_suffix_list.dat": "publicsuffix",
+    "/usr/share/zoneinfo/Europe": "tzdata",
     "Xvfb": "xvfb",
     "aiosmtpd": "python3-aiosmtpd",
     "ansible-playbook": "ansible-core",

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
+#include "../../time-zones.h"
 #include "alerts/reports.h"
 #include "fixture.h"
 #include "wording/message.h"
@@ -137,6 +138,7 @@ static void test_two_masters_make_one_report(void) {
 
 int main(int argc, char **argv) {
         g_test_init(&argc, &argv, NULL);
+        skip_program_without_tzdata();
         g_test_add_func("/alerts/reports/weeks-of-the-alerts-zone", test_weeks_of_the_alerts_zone);
         g_test_add_func("/alerts/reports/missed-months-share-a-report", test_missed_months_share_a_report);
         g_test_add_func("/alerts/reports/clock-that-was-ahead", test_clock_that_was_ahead);

@@ -3,6 +3,7 @@
 /* The notifier sleeps until a rule wakes it. In each case, something becomes due without a commit, and only
  * one wake-up can notice that in time. tests/sim/mutants.py removes each of them. */
 
+#include "../../time-zones.h"
 #include "master.h"
 
 #define OTHER "check-0001"
@@ -161,6 +162,7 @@ static void test_verdict_returns(void) {
 
 int main(int argc, char **argv) {
         g_test_init(&argc, &argv, NULL);
+        skip_program_without_tzdata();
 
         g_test_add_func("/wake-ups/end-of-delay", test_end_of_delay);
         g_test_add_func("/wake-ups/end-of-excuse", test_end_of_excuse);

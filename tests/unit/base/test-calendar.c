@@ -3,6 +3,7 @@
 #include <glib.h>
 #include <string.h>
 
+#include "../../time-zones.h"
 #include "base/calendar.h"
 #include "base/cron.h"
 
@@ -272,6 +273,7 @@ static void test_limits(void) {
 
 int main(int argc, char **argv) {
         g_test_init(&argc, &argv, NULL);
+        skip_program_without_tzdata();
         g_test_set_nonfatal_assertions();
         g_test_add_func("/calendar/forms-agree-with-systemd", test_forms_agree_with_systemd);
         g_test_add_func("/calendar/clock-changes-agree-with-systemd", test_clock_changes_agree_with_systemd);

@@ -5,6 +5,7 @@
 
 #include <glib.h>
 
+#include "../../time-zones.h"
 #include "base/recurrence.h"
 
 #define MINUTE USEC_PER_MINUTE
@@ -135,6 +136,7 @@ static void test_every_instant(void) {
 
 int main(int argc, char **argv) {
         g_test_init(&argc, &argv, NULL);
+        skip_program_without_tzdata();
 
         g_test_add_func("/recurrence/later-end", test_later_end);
         g_test_add_func("/recurrence/window-is-cautious", test_window_is_cautious);

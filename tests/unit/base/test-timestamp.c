@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include <errno.h>
 
+#include "../../time-zones.h"
 #include "base/timestamp.h"
 
 #define NOW 1793707200 /* Tue 2026-11-03 12:00:00 UTC, 13:00 in Berlin */
@@ -106,6 +107,7 @@ static void test_two_readings(void) {
 
 int main(int argc, char **argv) {
         g_test_init(&argc, &argv, NULL);
+        skip_program_without_tzdata();
         g_test_add_func("/base/timestamp/accepted", test_accepted);
         g_test_add_func("/base/timestamp/rejected", test_rejected);
         g_test_add_func("/base/timestamp/two-readings", test_two_readings);

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include <glib.h>
 
+#include "../../time-zones.h"
 #include "base/list.h"
 #include "cluster/edited-fields.h"
 #include "planner.h"
@@ -129,6 +130,7 @@ static void test_page_items(void) {
 
 int main(int argc, char **argv) {
         g_test_init(&argc, &argv, NULL);
+        skip_program_without_tzdata();
         g_test_add_func("/cluster/edited-fields/recipients", test_recipients);
         g_test_add_func("/cluster/edited-fields/conditions", test_conditions);
         g_test_add_func("/cluster/edited-fields/secrets", test_secrets);

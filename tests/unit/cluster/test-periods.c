@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "../../time-zones.h"
 #include "alerts/holds.h"
 #include "base/limits.h"
 #include "cluster/periods.h"
@@ -323,6 +324,7 @@ static void test_changed_checks_of_a_renamed_window(void) {
 
 int main(int argc, char **argv) {
         g_test_init(&argc, &argv, NULL);
+        skip_program_without_tzdata();
         g_test_add_func("/periods/one-off", test_one_off);
         g_test_add_func("/periods/name-means-the-active-window", test_name_means_the_active_window);
         g_test_add_func("/periods/one-off-is-moved-and-cancelled", test_one_off_is_moved_and_cancelled);

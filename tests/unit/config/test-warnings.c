@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "../../time-zones.h"
 #include "base/list.h"
 #include "config/ended-services.h"
 #include "config/near-miss.h"
@@ -437,6 +438,7 @@ static void test_own_host_of_commands(void) {
 
 int main(int argc, char **argv) {
         g_test_init(&argc, &argv, NULL);
+        skip_program_without_tzdata();
         g_test_add_func("/warnings/alerts", test_alerts);
         g_test_add_func("/warnings/ended-services", test_ended_services);
         g_test_add_func("/warnings/range-of-hours", test_range_of_hours);

@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "../../time-zones.h"
 #include "core/core.h"
 
 #include <string.h>
@@ -577,6 +578,7 @@ static void test_lies(void) {
 
 int main(int argc, char **argv) {
         g_test_init(&argc, &argv, NULL);
+        skip_program_without_tzdata();
         g_test_add_func("/core/beats/every", test_every);
         g_test_add_func("/core/beats/late-at-the-deadline", test_late_at_the_deadline);
         g_test_add_func("/core/beats/exit-status-and-output", test_exit_status_and_output);

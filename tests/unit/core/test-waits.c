@@ -4,6 +4,7 @@
 
 #include <string.h>
 
+#include "../../time-zones.h"
 #include "alerts/ladder.h"
 #include "alerts/rules.h"
 #include "cluster.h"
@@ -1069,6 +1070,7 @@ static void test_reminder_has_no_old_reason(void) {
 
 int main(int argc, char **argv) {
         g_test_init(&argc, &argv, NULL);
+        skip_program_without_tzdata();
         g_test_add_func("/waits/delay/short-outage", test_short_outage);
         g_test_add_func("/waits/delay/outages-add-up", test_outages_add_up);
         g_test_add_func("/waits/delay/confirming-round", test_a_round_confirms);

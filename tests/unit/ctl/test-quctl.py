@@ -2096,5 +2096,5 @@ class ExitStatus(Case):
 
 
 if __name__ == "__main__":
-    skip_program_without("dbus-daemon")
+    skip_program_without("dbus-daemon", "/usr/share/zoneinfo/Europe")
     unittest.main(argv=sys.argv[:1] + sys.argv[3:])

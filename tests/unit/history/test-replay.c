@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "../../sim/history-replay.h"
+#include "../../time-zones.h"
 #include "base/zone.h"
 #include "history/figures.h"
 #include "wire/codec.h"
@@ -343,6 +344,7 @@ static void test_hours_are_local(void) {
 
 int main(int argc, char **argv) {
         g_test_init(&argc, &argv, NULL);
+        skip_program_without_tzdata();
         g_test_add_func("/history/replay/incidents", test_incidents);
         g_test_add_func("/history/replay/life-of-a-check", test_life_of_a_check);
         g_test_add_func("/history/replay/blind", test_blind);

@@ -3,6 +3,7 @@
 /* From the cluster state, the history and the notes to the public data. The page shows the checks 0 and 1 as
  * A and B. Check 2 is private. Times are minutes relative to NOW. */
 
+#include "../../time-zones.h"
 #include "../cluster/planner.h"
 #include "alerts/open-notes.h"
 #include "page/builder.h"
@@ -1608,6 +1609,7 @@ static void test_published_ids(void) {
 
 int main(int argc, char **argv) {
         g_test_init(&argc, &argv, NULL);
+        skip_program_without_tzdata();
         ADD("/page/builder/states", test_states);
         ADD("/page/builder/unstable", test_unstable);
         ADD("/page/builder/unstable-days", test_unstable_days);

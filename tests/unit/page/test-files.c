@@ -4,6 +4,7 @@
 
 #include <string.h>
 
+#include "../../time-zones.h"
 #include "model/page-css.h"
 #include "page/page.h"
 #include "wire/codec.h"
@@ -445,6 +446,7 @@ static void test_blocked_css(void) {
 
 int main(int argc, char **argv) {
         g_test_init(&argc, &argv, NULL);
+        skip_program_without_tzdata();
         g_test_add_func("/page/files/states", test_states);
         g_test_add_func("/page/files/outage", test_outage);
         g_test_add_func("/page/files/partial-recovery", test_partial_recovery);

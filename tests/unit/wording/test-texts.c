@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* The variants of the default texts. docs/notification-rules.md has the usual text of each event, and a test
  * compares it. */
+#include "../../time-zones.h"
 #include "model/item-note.h"
 #include "model/reason.h"
 #include "wording/message-zone.h"
@@ -394,6 +395,7 @@ int main(int argc, char **argv) {
         int r;
 
         g_test_init(&argc, &argv, NULL);
+        skip_program_without_tzdata();
         g_test_add_func("/wording/texts/delayed-down", test_delayed_down);
         g_test_add_func("/wording/texts/job", test_job);
         g_test_add_func("/wording/texts/unknown-run", test_unknown_run);
