@@ -139,6 +139,22 @@ static bool prefer_active(Plan *plan, const Maintenance **window) {
         return true;
 }
 
+/* Ending the window of several checks by the name of one could wake someone for the others. */
+static bool refuse_unknown(Plan *plan) {
+        g_autoptr(GPtrArray) windows = value_in_order(plan->value, RECORD_WINDOW);
+        const char *target = plan->change->target;
+
+        FOREACH (const Maintenance, window, windows)
+                if (target && names_target(plan, window) && is_active(plan, window))
+                        return plan_refuse(plan, CHANGE_NOT_FOUND,
+                                        "There is no window \"%s\". The window that covers it is named "
+                                        "\"%s\".",
+                                        target, window->name);
+        return plan_refuse_with_hint(plan, CHANGE_NOT_FOUND,
+                        " Run \"quctl maintenance list\" to list the windows.", "There is no window \"%s\".",
+                        target ?: "");
+}
+
 bool plan_window_end(Plan *plan) {
         const Change *change = plan->change;
         const Maintenance *window = plan_find(plan, WINDOWS, change->target);
@@ -156,9 +172,7 @@ bool plan_window_end(Plan *plan) {
         }
         if (period && !text_is_set(period->window_id))
                 return change_period(plan, *period, more);
-        return plan_refuse_with_hint(plan, CHANGE_NOT_FOUND,
-                        " Run \"quctl maintenance list\" to list the windows.", "There is no window \"%s\".",
-                        change->target ?: "");
+        return refuse_unknown(plan);
 }
 
 /* ---- periods ---- */

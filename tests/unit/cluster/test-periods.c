@@ -58,6 +58,13 @@ static void test_one_off(void) {
         assert_refused(ask(&p, CHANGE_END, NULL), "There is no window");
 }
 
+static void test_a_later_name_leads_to_its_window(void) {
+        PLANNER(p);
+
+        assert_done(ask(&p, CHANGE_ADD, "{'checks':['name-1','name-0']}"));
+        assert_refused(planner_ask(&p, CHANGE_END, "window", "name-0", NULL), "is named \"name-1\"");
+}
+
 static void test_name_means_the_active_window(void) {
         PLANNER(p);
         g_autofree char *start = usec_to_rfc3339(MINUTE(600), /* without_fraction= */ true);
@@ -344,5 +351,6 @@ int main(int argc, char **argv) {
         g_test_add_func("/periods/changed-checks", test_changed_checks);
         g_test_add_func("/periods/changed-checks-of-a-renamed-window",
                         test_changed_checks_of_a_renamed_window);
+        g_test_add_func("/cluster/periods/later-name", test_a_later_name_leads_to_its_window);
         return g_test_run();
 }
