@@ -342,6 +342,7 @@ static char *node_absence_text(const Core *core, Instant now, const Beat *beat, 
         const CheckStatus *status;
         const Peer *peer;
         PeerLife life;
+        bool was_down;
 
         if (!beat_has_details(beat) || !text_is_set(beat->node_id))
                 return NULL;
@@ -350,7 +351,9 @@ static char *node_absence_text(const Core *core, Instant now, const Beat *beat, 
                 return g_strdup("; the node that took the last beat was removed");
         status = value_object(core->value, RECORD_STATUS, beat->node_id);
         consensus_peer_life(core->consensus, now.boottime, beat->node_id, &life);
-        if (life.live && !(status && (status->state == CHECK_DOWN || status->down_end > expected)))
+        was_down = status && (status->state == CHECK_DOWN || status->down_end > expected);
+        /* After its own start, this node has not heard the others yet. */
+        if (!was_down && (life.live || life.last_heard == 0))
                 return NULL;
         return g_strdup_printf("; node %s took the last beat, and %s", peer_name(peer),
                         life.live ? "was away since" : "is away");

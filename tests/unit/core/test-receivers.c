@@ -90,6 +90,34 @@ static void test_long_interval_has_no_effect(void) {
         cluster_end();
 }
 
+/* Without a quorum, b quotes its own vote. */
+static void test_only_a_lost_node_is_called_away(void) {
+        for (int has_restarted = 0; has_restarted <= 1; has_restarted++) {
+                begin(2, 0x3);
+                assert_mails(20 * MINUTE, "DOWN job");
+                host_stop(0);
+                if (has_restarted) {
+                        host_stop(1);
+                        host_start(1);
+                }
+                assert_mails(10 * MINUTE, "NO QUORUM b");
+                assert_last_says((has_restarted ? "job (no beat within 15m0s)" : "and is away)"));
+                cluster_end();
+        }
+}
+
+static void test_no_quorum_marks_a_cut_reason(void) {
+        g_autofree char *message = g_strnfill(100, 'x');
+
+        begin(2, 0x3);
+        submit((Beat){ .failed = true, .message = message });
+        assert_mails(MINUTE, "DOWN job");
+        host_stop(0);
+        assert_mails(6 * MINUTE, "NO QUORUM b");
+        assert_last_says("x…)");
+        cluster_end();
+}
+
 static void test_other_node(void) {
         begin(3, 0x3);
         lose_a();
@@ -276,5 +304,7 @@ int main(int argc, char **argv) {
         g_test_add_func("/receivers/no-excuse", test_no_excuse);
         g_test_add_func("/receivers/host-with-findings", test_host_with_findings);
         g_test_add_func("/receivers/planned-work", test_planned_work);
+        g_test_add_func("/receivers/called-away", test_only_a_lost_node_is_called_away);
+        g_test_add_func("/receivers/cut-reason", test_no_quorum_marks_a_cut_reason);
         return g_test_run();
 }
