@@ -67,6 +67,34 @@ test(
         env: {'QUPTIME_BUILD': meson.project_build_root(), 'QUPTIME_PATIENCE': patience},
 )
 
+# The forms for nodes and backups, with plain daemons.
+test(
+        'cockpit-nodes',
+        python,
+        args: ['-B', files('test_nodes.py')],
+        suite: ['integration', 'plain'],
+        protocol: 'tap',
+        timeout: 600,
+        depends: programs,
+        env: {'QUPTIME_BUILD': meson.project_build_root(), 'QUPTIME_PATIENCE': patience},
+)
+
+# Who may use those forms on a host. Needs root.
+test(
+        'cockpit-roles',
+        python,
+        args: ['-B', files('test_roles.py')],
+        suite: ['systemd', 'plain', 'release'],
+        protocol: 'tap',
+        timeout: 1800,
+        depends: installed,
+        env: {
+                'QUPTIME_BUILD': meson.project_build_root(),
+                'QUPTIME_PATIENCE': patience,
+                'PYTHONPATH': '@0@/systemd:@0@/pages'.format(meson.project_source_root() / 'tests'),
+        },
+)
+
 # The public status page in Chromium, with a real daemon.
 test(
         'public-page',
