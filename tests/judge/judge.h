@@ -43,6 +43,7 @@ enum {
         TO_UNSTABLE_AGAIN = MINUTES(5),  /* after a RECOVERED */
         TO_DOWN_IF_FLAKY = MINUTES(3),   /* until the first level knows that it has stopped answering */
         FOR_TIMEOUTS = MINUTES(1),       /* more for that and for the page, if the requests time out */
+        TO_CONFIRM = MINUTES(1),         /* a DOWN that is due may wait for a clear result */
         TO_STEADY = MINUTES(62),         /* until the page is green again */
         TO_STEADY_IF_MANY = MINUTES(40), /* likewise */
         FEW_CHANGES = 6,                 /* of the page, for one cause */

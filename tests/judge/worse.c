@@ -31,15 +31,21 @@ static int waited_since(const Trial *trial, const Line *line) {
         return since;
 }
 
+/* How long a message that is due in that second may still take. */
+static int time_to_leave(const Trial *trial, int due) {
+        const int usual = TO_GATHER + ROUNDING + (watched_is_in_rack(trial->what) ? FOR_MANY_CHECKS : 0);
+
+        return is(trial, IS_FLAKY, due) ? usual + TO_CONFIRM : usual;
+}
+
 static bool is_announced_at(const Trial *trial, const Line *line, int t) {
-        const int slack = TO_GATHER + ROUNDING + (watched_is_in_rack(trial->what) ? FOR_MANY_CHECKS : 0);
         ShownForecast last = {};
 
         EACH (const ShownForecast, forecast, trial->evidence->forecasts)
                 if (forecast->level == line->level && forecast->at <= t)
                         last = *forecast;
         return g_strcmp0(last.verb, verb_names[line->verb]) == 0 && line->at >= last.due - ROUNDING &&
-               line->at <= last.due + slack;
+               line->at <= last.due + time_to_leave(trial, last.due);
 }
 
 /* "quctl why" must name the message and its time during the whole wait. */
