@@ -505,7 +505,7 @@ static void look(uint64_t *n_entries) {
 
 Evidence *everyday_play(const Day *day) {
         g_autoptr(GHashTable) undelivered = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
-        g_autoptr(GRand) chance = g_rand_new_with_seed(g_str_hash(day->name));
+        g_autoptr(GRand) chance = g_rand_new_with_seed(g_str_hash(day->name) + (guint32) day->draw);
         ClusterTiming timing = CLUSTER_TIMING_DEFAULT;
         uint64_t n_entries = 0;
 

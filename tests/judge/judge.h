@@ -13,6 +13,7 @@
 #define PLAY_MAX MINUTES(600)
 #define AFTERMATH MINUTES(90) /* no play and no clause goes further beyond the last event */
 #define N_LEVELS 3
+#define N_DRAWS 10
 #define MOMENT_EVERY 100 /* history, report and page are read that often during an outage */
 
 /* The allowances that the manual states. */
@@ -178,6 +179,8 @@ typedef struct Day {
         const char *findings[PLAY_MAX]; /* of the server, the newest first; interned, or NULL */
         SeriousEvent serious;
         Quota quota;
+        int draw;           /* of the requests that fail by chance, from 0 */
+        int mean_mails_max; /* about the rack, to one level, over N_DRAWS draws; 0: one draw is played */
 } Day;
 
 /* A day's number has a digit for each choice. */
@@ -342,6 +345,7 @@ typedef struct Breach {
 
 /* laws.c */
 GArray *laws_broken(const Day *day, const Evidence *evidence); /* of Breach: one for each clause and check */
+int count_rack_mails(const Evidence *evidence);                /* of the level that gets most */
 
 /* worse.c: plays the twin of the day, for Evidence.took_alone */
 void evidence_add_twin(Evidence *evidence, const Day *day);

@@ -994,20 +994,19 @@ static char *said_twice(const Trial *trial) {
 
 /* The checks of the rack have one cause, and are judged together. Their marks begin and end far apart, so
  * frequent_warnings() limits those mails. */
-static int most_mails(const Trial *trial) {
-        const Watched last = trial->what == RACK ? RACK + RACK_SIZE - 1 : trial->what;
+static int most_mails_about(const GArray *lines, Watched what) {
+        const Watched last = what == RACK ? RACK + RACK_SIZE - 1 : what;
         int most = 0;
 
-        for (int level = 0; level < trial->day->n_levels; level++) {
+        for (int level = 0; level < N_LEVELS; level++) {
                 unsigned mail = G_MAXUINT;
                 int n = 0;
 
-                EACH (const Line, line, trial->all_lines) {
-                        if (line->level != level || line->what < trial->what || line->what > last ||
+                EACH (const Line, line, lines) {
+                        if (line->level != level || line->what < what || line->what > last ||
                                         line->verb == ACKNOWLEDGED)
                                 continue;
-                        if (line->verb == STABLE ||
-                                        (line->verb == UNSTABLE && watched_is_in_rack(trial->what)))
+                        if (line->verb == STABLE || (line->verb == UNSTABLE && watched_is_in_rack(what)))
                                 continue;
                         n += line->mail != mail;
                         mail = line->mail;
@@ -1015,6 +1014,17 @@ static int most_mails(const Trial *trial) {
                 most = MAX(most, n);
         }
         return most;
+}
+
+static int most_mails(const Trial *trial) {
+        return most_mails_about(trial->all_lines, trial->what);
+}
+
+int count_rack_mails(const Evidence *evidence) {
+        const Mail *unread;
+        g_autoptr(GArray) lines = mails_read(evidence, &unread);
+
+        return most_mails_about(lines, RACK);
 }
 
 static char *too_many_mails(const Trial *trial) {

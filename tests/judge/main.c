@@ -1,16 +1,20 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-/* quptime-judge [--every N] [--part K/N] [--tell] [PATTERN…]: plays the days whose names match, and judges
- * them. Without a pattern, it plays all but the nights, the twins and the noise. */
+/* quptime-judge [--every N] [--part K/N] [--draw N] [--tell] [PATTERN…]: plays the days whose names match,
+ * and judges them. Without a pattern, it plays all but the nights, the twins and the noise. */
 
 #include <stdio.h>
 #include <stdlib.h>
+#include <string.h>
 
 #include "mails.h"
+
+#define FIXED_DRAWS (-1)
 
 typedef struct Run {
         GArray *known; /* of KnownFailure */
         gboolean tell;
+        int draw;              /* the only one to play, or FIXED_DRAWS */
         guint64 part, n_parts; /* the first part is 1 */
         int n_played, n_failed, n_known;
 } Run;
@@ -48,13 +52,24 @@ static void tell_story(const Day *day, const Evidence *evidence) {
         (void) printf("%s\n", evidence->report);
 }
 
-static void play(Run *run, Day *day, unsigned number) {
-        g_autoptr(Evidence) evidence = NULL;
-        g_autoptr(GArray) breaches = NULL;
-        bool has_failed = false;
+/* Of all draws of one day. */
+typedef struct Result {
+        bool has_failed, has_known_failure;
+        int n_rack_mails;
+} Result;
 
-        day_write(day, number);
-        evidence = everyday_play(day);
+static void print_breach(const Day *day, const Breach *breach, bool is_known) {
+        (void) printf("%s %d %s %s: %s", day->name, breach->law, breach->clause, watched_names[breach->what],
+                        is_known ? "known: " : "");
+        if (day->draw > 0)
+                (void) printf("in draw %d, ", day->draw);
+        (void) printf("%s\n", breach->sentence);
+}
+
+static void play_draw(Run *run, const Day *day, Result *result) {
+        g_autoptr(Evidence) evidence = everyday_play(day);
+        g_autoptr(GArray) breaches = NULL;
+
         if (day_has_twin(day))
                 evidence_add_twin(evidence, day);
         breaches = laws_broken(day, evidence);
@@ -63,15 +78,44 @@ static void play(Run *run, Day *day, unsigned number) {
         EACH (const Breach, breach, breaches) {
                 const bool is_known = known_failures_note(run->known, day, breach);
 
-                has_failed |= !is_known;
+                result->has_failed |= !is_known;
+                result->has_known_failure |= is_known;
                 if (!is_known || run->tell)
-                        (void) printf("%s %d %s %s: %s%s\n", day->name, breach->law, breach->clause,
-                                        watched_names[breach->what], is_known ? "known: " : "",
-                                        breach->sentence);
+                        print_breach(day, breach, is_known);
         }
+        if (day->mean_mails_max > 0)
+                result->n_rack_mails += count_rack_mails(evidence);
+}
+
+/* Only the count of mails is averaged. Each draw must keep all clauses by itself. */
+static void play_all_draws(Run *run, Day *day, Result *result) {
+        double mean;
+
+        for (day->draw = 0; day->draw < N_DRAWS; day->draw++)
+                play_draw(run, day, result);
+        mean = (double) result->n_rack_mails / N_DRAWS;
+        if (mean <= day->mean_mails_max) {
+                (void) printf("A mean of %.1f mails, of at most %d, in %s\n", mean, day->mean_mails_max,
+                                day->name);
+                return;
+        }
+        (void) printf("%s 4 mean-of-mails %s: one level gets %.1f mails, instead of at most %d\n", day->name,
+                        watched_names[RACK], mean, day->mean_mails_max);
+        result->has_failed = true;
+}
+
+static void play(Run *run, Day *day, unsigned number) {
+        Result result = {};
+
+        day_write(day, number);
+        day->draw = MAX(run->draw, 0);
+        if (day->mean_mails_max > 0 && run->draw == FIXED_DRAWS)
+                play_all_draws(run, day, &result);
+        else
+                play_draw(run, day, &result);
         run->n_played++;
-        run->n_failed += has_failed;
-        run->n_known += !has_failed && breaches->len > 0;
+        run->n_failed += result.has_failed;
+        run->n_known += !result.has_failed && result.has_known_failure;
 }
 
 static void play_matching(Run *run, Day *day, char **patterns, int every) {
@@ -95,8 +139,10 @@ static bool known_failures_remain(Run *run, Day *day, bool with_nights) {
 
         EACH (const KnownFailure, failure, run->known) {
                 g_autofree char *line = g_strjoinv(" ", failure->words);
+                const bool is_of_night =
+                                g_str_has_prefix(line, "night/") || strstr(line, "/overloaded-host/");
 
-                if (!with_nights && g_str_has_prefix(line, "night/"))
+                if (!with_nights && is_of_night)
                         continue;
                 for (unsigned number = 0; number < day_count() && failure->worst == 0; number++) {
                         day_name(day, number);
@@ -132,7 +178,7 @@ static bool parse_part(Run *run, const char *text, GError **error) {
 }
 
 int main(int argc, char **argv) {
-        Run run = {};
+        Run run = { .draw = FIXED_DRAWS };
         gboolean spoil = FALSE, only_known = FALSE;
         int every = 1;
         g_autofree char *part = NULL;
@@ -140,6 +186,8 @@ int main(int argc, char **argv) {
                 { "every", 0, 0, G_OPTION_ARG_INT, &every,
                                 "Play only every Nth day, unless QUPTIME_LONG is set", "N" },
                 { "part", 0, 0, G_OPTION_ARG_STRING, &part, "Play only the Kth of N parts", "K/N" },
+                { "draw", 0, 0, G_OPTION_ARG_INT, &run.draw, "Play only this draw of the random failures",
+                                "N" },
                 { "tell", 0, 0, G_OPTION_ARG_NONE, &run.tell, "Show facts, mails and known failures", NULL },
                 { "known", 0, 0, G_OPTION_ARG_NONE, &only_known, "Check that each known failure remains",
                                 NULL },

@@ -65,27 +65,44 @@ typedef struct Pairing {
         const Trouble *trouble;
         Handling handling;
         bool has_three_nodes;
+        int mean_mails_max;
 } Pairing;
 
 /* A night takes long. So it is only told, and followed by two events: another site's outage, and the host's
  * death. */
 static const Trouble overloaded_host = { "overloaded-host", .lead = MINUTES(40),
         { { FROM_TO(0, 58), RACK_IS_FLAKY } }, .percent = 50, .times_out = true, .is_night = true };
-static const char *const events_at_night[] = { "refusal", "dead-rack" };
+
+/* One draw can have three times the mails of another, so only their mean shows a regression. Each limit is
+ * the mean of 40 draws, plus three standard errors of a mean of N_DRAWS. */
+static const struct {
+        const char *event;
+        bool has_three_nodes;
+        int mean_mails_max;
+} nights[] = {
+        { "refusal", .mean_mails_max = 28 },
+        { "dead-rack", .mean_mails_max = 33 },
+        { "refusal", .has_three_nodes = true, .mean_mails_max = 47 },
+        { "dead-rack", .has_three_nodes = true, .mean_mails_max = 43 },
+};
 
 #define N_BY_DAY (N_HANDLINGS * G_N_ELEMENTS(events) * G_N_ELEMENTS(troubles) * 2)
 
 static Pairing pairing_at_night(unsigned number) {
-        const char *name = events_at_night[take_digit(&number, G_N_ELEMENTS(events_at_night))];
-        Pairing pairing = { .trouble = &overloaded_host, .handling = TOLD, .has_three_nodes = number > 0 };
+        Pairing pairing = {
+                .trouble = &overloaded_host,
+                .handling = TOLD,
+                .has_three_nodes = nights[number].has_three_nodes,
+                .mean_mails_max = nights[number].mean_mails_max,
+        };
 
-        while (!g_str_equal(events[pairing.event].name, name))
+        while (!g_str_equal(events[pairing.event].name, nights[number].event))
                 pairing.event++;
         return pairing;
 }
 
 static Pairing pairing_of(unsigned number) {
-        Pairing pairing;
+        Pairing pairing = {};
 
         if (number >= N_BY_DAY)
                 return pairing_at_night(number - N_BY_DAY);
@@ -98,7 +115,7 @@ static Pairing pairing_of(unsigned number) {
 }
 
 unsigned twin_count(void) {
-        return N_BY_DAY + G_N_ELEMENTS(events_at_night) * 2;
+        return N_BY_DAY + G_N_ELEMENTS(nights);
 }
 
 void twin_name(Day *day, unsigned number) {
@@ -110,6 +127,7 @@ void twin_name(Day *day, unsigned number) {
         day->percent = pairing.trouble->percent;
         day->times_out = pairing.trouble->times_out;
         day->is_night = pairing.trouble->is_night;
+        day->mean_mails_max = pairing.mean_mails_max;
         (void) g_snprintf(day->name, sizeof day->name, "twin/%s/%s/%s/%s",
                         pairing.has_three_nodes ? "three" : "one", pairing.trouble->name,
                         handling_names[pairing.handling], events[pairing.event].name);
