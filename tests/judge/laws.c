@@ -888,11 +888,17 @@ static int seconds_early(const Trial *trial, const Line *line) {
         return day_delay(trial->day, trial->what, line->level) - trouble_before(trial, line);
 }
 
+/* 0 if the first level is early, so that no known failure excuses that. */
 static int most_seconds_early(const Trial *trial) {
         int most = 0;
 
-        EACH (const Line, line, trial->all_lines)
-                most = MAX(most, seconds_early(trial, line));
+        EACH (const Line, line, trial->all_lines) {
+                const int early = seconds_early(trial, line);
+
+                if (early > 0 && line->level == 0)
+                        return 0;
+                most = MAX(most, early);
+        }
         return most;
 }
 
