@@ -132,11 +132,14 @@ char *period_differs(const Trial *trial) {
 
 /* ---- 3. No silence ---- */
 
+/* The failed rounds that lead to the next outage are no time up, although the status still says so. A
+ * RECOVERED that becomes due during that minute would be false. */
 static int longest_time_up(const Trial *trial, int from, int to) {
         int longest = 0, down_at = from;
 
         for (int t = from; t <= to; t++) {
-                down_at = trial->outputs->status_down[t] ? t : down_at;
+                if (trial->outputs->status_down[t] || is(trial, SEEMS_DOWN, t))
+                        down_at = t;
                 longest = MAX(longest, t - down_at);
         }
         return longest;
