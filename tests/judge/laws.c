@@ -104,6 +104,14 @@ static bool probes_were_calm(const Trial *trial, int until) {
         return false;
 }
 
+/* A host that was dead until its repair has not failed just some requests in that time. */
+static bool has_stopped_being_flaky(const Trial *trial, int since, int until) {
+        for (int t = since; t < until; t++)
+                if (is(trial, IS_FLAKY, t) && !is(trial, IS_DOWN, t))
+                        return false;
+        return !is(trial, IS_FLAKY, until);
+}
+
 static bool has_cause(const Trial *trial, const Line *line) {
         const int since = news_since(trial, line), renewed_at = day_first(trial->day, CERTIFICATE_RENEWS);
 
@@ -131,8 +139,8 @@ static bool has_cause(const Trial *trial, const Line *line) {
         case QUORUM:
                 return follows_bad_news(trial, line);
         case STABLE:
-                return follows_bad_news(trial, line) &&
-                       (count(trial, IS_FLAKY, since, line->at) == 0 || probes_were_calm(trial, line->at));
+                return follows_bad_news(trial, line) && (has_stopped_being_flaky(trial, since, line->at) ||
+                                                                        probes_were_calm(trial, line->at));
         case UNWATCHED:
                 return count(trial, IS_DISABLED, 0, line->at) > 0;
         case ACKNOWLEDGED:
