@@ -41,10 +41,35 @@ typedef struct FindingWait {
         usec_t since;
         usec_t delay_end, hour_end;
         bool is_acknowledged;
+        bool follows_later_levels; /* it ends early if one of them learns of the finding */
 } FindingWait;
 
 static usec_t release_of(const FindingWait *wait) {
         return wait->is_acknowledged ? USEC_INFINITY : MAX(wait->delay_end, wait->hour_end);
+}
+
+/* When a level after this first one learns of the finding that began at `since`, or has learned of it. Any
+ * message will do, because each names all findings. USEC_INFINITY: none is planned. The forecasts of later
+ * levels do not come back here. */
+static usec_t reaches_later_level(Holds *holds, const Incident *incident, const Check *check,
+                const Alert *first, usec_t since) {
+        const GPtrArray *alerts = holds_alerts_of(holds, check);
+        usec_t earliest = USEC_INFINITY;
+
+        FOREACH (const Alert, alert, alerts) {
+                const IncidentAlert *sent = incident_find_alert(incident, alert->id);
+                usec_t at;
+
+                if (!holds_is_earlier_level(holds, check, first, alert))
+                        continue;
+                if (sent && sent->told_findings >= since && holds_has_happened(holds, sent->told_findings))
+                        at = sent->last_at;
+                else
+                        at = rules_forecast(holds, incident, check, alert, sent).at;
+                if (at > 0)
+                        earliest = MIN(earliest, at);
+        }
+        return earliest;
 }
 
 static FindingWait find_wait(Holds *holds, const Incident *incident, const Check *check, const Alert *alert,
@@ -68,6 +93,7 @@ static FindingWait find_wait(Holds *holds, const Incident *incident, const Check
                 /* No message says that a finding has gone, so the first level always learns of its
                  * return. */
                 .is_acknowledged = !is_first && worse_is_covered(incident, key),
+                .follows_later_levels = is_first && told_at > 0 && !worse_is_covered(incident, key),
         };
 }
 
@@ -76,6 +102,7 @@ RuleOutcome further_decide(Holds *holds, const Incident *incident, const Check *
         const Beat *beat = beat_with_findings(holds->value, check);
         g_autoptr(GPtrArray) untold = NULL;
         FindingWait next = { .is_acknowledged = true };
+        usec_t oldest_repeat = USEC_INFINITY;
         bool has_returned;
 
         if (!beat)
@@ -88,10 +115,18 @@ RuleOutcome further_decide(Holds *holds, const Incident *incident, const Check *
         FOREACH (const ListedFinding, finding, untold) {
                 FindingWait wait = find_wait(holds, incident, check, alert, sent, finding);
 
+                if (wait.follows_later_levels)
+                        oldest_repeat = MIN(oldest_repeat, wait.since);
                 if (has_returned)
                         wait = (FindingWait){ .since = wait.since, .delay_end = wait.delay_end };
                 if (release_of(&wait) <= release_of(&next))
                         next = wait;
+        }
+        if (oldest_repeat != USEC_INFINITY) {
+                const usec_t latest = reaches_later_level(holds, incident, check, alert, oldest_repeat);
+
+                next.delay_end = MIN(next.delay_end, latest);
+                next.hour_end = MIN(next.hour_end, latest);
         }
         details->wait.is_acknowledged = next.is_acknowledged;
         details->wait.due = MAX(next.hour_end, next.delay_end);
@@ -127,11 +162,20 @@ static void tell_silence(Holds *holds, const Check *check, const Silence *silenc
         explain(holds, item, silence_reason(holds, check));
 }
 
-static void note_told(const Incident *incident, const GPtrArray *findings, usec_t at, IncidentAlert *sent) {
+/* The first message about a finding begins no hour, so it is dated an hour back. The findings of one message
+ * make no repeats of each other, even if they are one family. */
+static void note_told(const Incident *incident, const GPtrArray *findings, usec_t now, IncidentAlert *sent) {
+        g_autofree char *told_before = g_strdup(sent->told_times);
+
         if (!incident || !incident->worse)
                 return;
-        FOREACH (const ListedFinding, finding, findings)
-                finding_times_set(&sent->told_times, FINDING_TIMES_MAX_BYTES, key_of(incident, finding), at);
+        FOREACH (const ListedFinding, finding, findings) {
+                const FindingKey key = key_of(incident, finding);
+                const bool is_repeat = finding_time(told_before, key) > 0;
+
+                finding_times_set(&sent->told_times, FINDING_TIMES_MAX_BYTES, key,
+                                is_repeat ? now : usec_sub(now, WORSE_REPEAT_USEC));
+        }
 }
 
 static void tell_findings(Holds *holds, const Incident *incident, const Check *check, const Beat *beat,
@@ -141,10 +185,8 @@ static void tell_findings(Holds *holds, const Incident *incident, const Check *c
         if (item->event == NOTICE_REMINDER && untold->len > 0) {
                 item_note_add(item, NOTED_FURTHER_FAILURE);
                 sent->further_at = holds->now;
-                note_told(incident, untold, holds->now, sent);
         }
-        if (item->event == NOTICE_DOWN) /* it begins no hour, so the first return need not wait */
-                note_told(incident, untold, usec_sub(holds->now, WORSE_REPEAT_USEC), sent);
+        note_told(incident, untold, holds->now, sent);
         if (is_return_untold(incident, beat, sent)) {
                 if (item->event == NOTICE_REMINDER)
                         item_note_add(item, NOTED_REPORTS_AGAIN);

@@ -3,14 +3,21 @@
 
 /* A further failure of a host whose check is down already. Without this rule, one forgotten unit would hide
  * all later failures. For a new finding (model/findings.h), each alert that has the DOWN gets STILL DOWN
- * after its delay, but at most once an hour for the same finding. Without a delay:
+ * after its delay, and again when that finding returns. From then on, the limit is once an hour. Without a
+ * delay:
  *
  *   10:00   a.service fails        DOWN
  *   10:05   b.service fails        STILL DOWN
  *   10:20   /var is full           STILL DOWN
  *   10:30   b.service is mended    nothing, and never for a finding that goes away
- *   10:40   b.service fails again
- *   11:05                          STILL DOWN, unless it was mended again
+ *   10:40   b.service fails again  STILL DOWN
+ *   10:50   and a third time
+ *   11:40                          STILL DOWN, unless it was mended again
+ *
+ * Each alert has its own hour, so a later level could be woken for a failure that the first level takes for
+ * mended. Holding that level back would hide an outage. Instead, the first level waits only until then: if
+ * an alert with a delay of 15 minutes is due at 11:05, both get their message at 11:05. An acknowledged
+ * finding wakes no later level, and so waits for its hour.
  *
  * The changing output of an ordinary job is no further failure. The host's silence is one, but has no such
  * limit: alerts/silence.h. If the host returns with findings, no RECOVERED says that it runs again. So each

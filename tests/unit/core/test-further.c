@@ -63,11 +63,18 @@ static void begin(unsigned n_nodes) {
         assert_run(UNIT, 2 * MINUTE, "DOWN host");
 }
 
+/* A further finding and its first return are both told at once. The hour begins with the second message. */
+static void fail_twice(const char *findings) {
+        assert_run(findings, MINUTE, "STILL DOWN host");
+        assert_run(UNIT, MINUTE, "");
+        assert_run(findings, MINUTE, "STILL DOWN host");
+}
+
 static void test_once_an_hour(void) {
         begin(1);
         g_assert_null(strstr(((const Message *) cluster.mails->pdata[cluster.mails->len - 1])->body, "job"));
         assert_run(UNIT, 2 * HOUR, "");
-        assert_run(SECOND_UNIT "; " UNIT, MINUTE, "STILL DOWN host");
+        fail_twice(SECOND_UNIT "; " UNIT);
         assert_last_says(SECOND_UNIT "; " UNIT);
         assert_last_says(FURTHER);
         assert_run(UNIT, 20 * MINUTE, "");
@@ -82,7 +89,7 @@ static void test_once_an_hour(void) {
 
 static void test_findings_that_go_away(void) {
         begin(1);
-        assert_run(SECOND_UNIT "; " UNIT, MINUTE, "STILL DOWN host");
+        fail_twice(SECOND_UNIT "; " UNIT);
         assert_run(UNIT, 10 * MINUTE, "");
         assert_run(SECOND_UNIT "; " UNIT, 10 * MINUTE, "");
         assert_run(UNIT, 2 * HOUR, ""); /* the repeat did not last until the hour was over */
@@ -134,7 +141,7 @@ static void test_absent_cluster_is_no_silence(void) {
 
 static void test_failover(void) {
         begin(3);
-        assert_run(DISK "; " UNIT, MINUTE, "STILL DOWN host");
+        fail_twice(DISK "; " UNIT);
         assert_run(UNIT, 30 * SEC, "");
         assert_run(DISK "; " UNIT, 30 * SEC, "");
         for (unsigned i = 0; i < 3; i++) {

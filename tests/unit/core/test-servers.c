@@ -386,7 +386,8 @@ static void test_covered_findings_return(void) {
         assert_run(UNIT, 2, "1 STILL DOWN host");
         acknowledge_findings(UNIT);
         assert_run(DISK, 27, "1 STILL DOWN host");
-        assert_run(UNIT, 40, "31 STILL DOWN host");
+        assert_run(UNIT, 10, "1 STILL DOWN host");
+        assert_run(DISK, 40, "24 STILL DOWN host");
         g_assert_false(is_due_on_desktops());
         end();
 }
@@ -406,8 +407,8 @@ static void test_numbered_findings(void) {
         acknowledge_findings("/data1 is full");
         assert_run("/data2 is full", 20, ALL_FURTHER);
         assert_run("/data3 is full", 20, ALL_FURTHER);
-        assert_run("/data4 is full", 20, "");
-        assert_run("/data5 is full", 60, "21 STILL DOWN host");
+        assert_run("/data4 is full", 20, "1 STILL DOWN host");
+        assert_run("/data5 is full", 60, "41 STILL DOWN host");
         end();
 }
 
@@ -427,10 +428,71 @@ static void assert_flap(const char *expected) {
 static void test_flapping_finding_escalates(void) {
         begin_acknowledged(1);
         assert_flap("1 STILL DOWN host");
-        assert_flap("1 STILL DOWN host");
+        assert_flap("1 STILL DOWN host; 1 STILL DOWN host");
         assert_flap("");
-        assert_flap("3 DOWN host");
+        assert_flap("3 STILL DOWN host; 3 DOWN host");
         assert_flap("");
+        end();
+}
+
+/* Both deaths count for the second level, which is due 30 seconds after the second one. */
+static void test_later_level_shortens_the_delay(void) {
+        begin_acknowledged(1);
+        assert_run(DATABASE "; " DISK, 5, "1 STILL DOWN host");
+        assert_run(DISK, 2, "");
+        assert_run(DATABASE "; " DISK, 5, "0 STILL DOWN host; 0 STILL DOWN host");
+        end();
+}
+
+/* The first level repairs the database twice, before the others are due. Its hour ends 45 minutes later. */
+static void begin_with_two_deaths(unsigned n_nodes) {
+        begin_acknowledged(n_nodes);
+        for (unsigned i = 0; i < 2; i++) {
+                assert_run(DATABASE "; " DISK, 4, "1 STILL DOWN host");
+                assert_run(DISK, 12, "");
+        }
+}
+
+static void test_third_death(void) {
+        begin_with_two_deaths(3);
+        assert_run(DATABASE "; " DISK, 2, "");
+        for (unsigned i = 0; i < 3; i++) {
+                restart(i, 10 * SEC);
+                assert_mails(10 * SEC, "");
+        }
+        assert_run(DATABASE "; " DISK, 60, "2 STILL DOWN host; 2 STILL DOWN host; 12 DOWN host");
+        end();
+}
+
+/* The later level gets its message while the first one is disabled. */
+static void test_first_level_catches_up(void) {
+        unsigned n_mails;
+
+        begin_with_two_deaths(1);
+        assert_done(cluster_change(CHANGE_EDIT, "alert", "ops", "{'disabled':true}"));
+        assert_run(DATABASE "; " DISK, 7, "5 STILL DOWN host");
+        n_mails = cluster.mails->len;
+        assert_done(cluster_change(CHANGE_EDIT, "alert", "ops", "{'disabled':false}"));
+        cluster_play(15 * SEC);
+        g_assert_cmpuint(cluster.mails->len, ==, n_mails + 1);
+        assert_last_says(DATABASE);
+        end();
+}
+
+static void test_acknowledged_death_waits_for_the_hour(void) {
+        begin_with_two_deaths(1);
+        assert_run(DATABASE "; " DISK, 1, "");
+        acknowledge_findings(DATABASE "; " DISK);
+        assert_run(DATABASE "; " DISK, 60, "43 STILL DOWN host");
+        end();
+}
+
+static void test_later_level_off_duty_ends_no_hour(void) {
+        const char *hours = "{'hours':'*-06-01 03:00 UTC','hours_for':'1h'}";
+
+        begin_with_two_deaths(1);
+        assert_done(cluster_change(CHANGE_EDIT, "alert", "sms", hours));
+        assert_run(DATABASE "; " DISK, 60, "15 STILL DOWN host; 15 DOWN host");
         end();
 }
 
@@ -612,6 +674,13 @@ int main(int argc, char **argv) {
         g_test_add_func("/servers/numbered-findings", test_numbered_findings);
         g_test_add_func("/servers/short-findings-add-up", test_short_findings_add_up);
         g_test_add_func("/servers/flapping-finding-escalates", test_flapping_finding_escalates);
+        g_test_add_func("/servers/later-level-shortens-the-delay", test_later_level_shortens_the_delay);
+        g_test_add_func("/servers/third-death", test_third_death);
+        g_test_add_func("/servers/first-level-catches-up", test_first_level_catches_up);
+        g_test_add_func("/servers/acknowledged-death-waits-for-the-hour",
+                        test_acknowledged_death_waits_for_the_hour);
+        g_test_add_func("/servers/later-level-off-duty-ends-no-hour",
+                        test_later_level_off_duty_ends_no_hour);
         g_test_add_func("/servers/only-near-returns-add-up", test_only_near_returns_add_up);
         g_test_add_func("/servers/told-time-counts-once", test_told_time_counts_once);
         g_test_add_func("/servers/planned-time-does-not-add-up", test_planned_time_does_not_add_up);
