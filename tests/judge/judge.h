@@ -21,6 +21,7 @@ enum {
         PRECISION = 40,            /* an interval and a timeout */
         TO_NOTIFY = 50,            /* beyond the delay */
         TO_GATHER = 30,            /* a message may wait for others that are about to be due */
+        BETWEEN_MAILS = 10,        /* to one alert */
         FOR_MANY_CHECKS = 15,      /* more, if they belong to one host */
         TO_SHOW = MINUTES(2),      /* until the page is no longer green */
         UNRECORDED = MINUTES(1),   /* what a bound may lack before a power cut or a step of the clock */

@@ -1146,6 +1146,7 @@ static const struct {
         { 4, "silence-before-delay", silence_before_delay },
         { 4, "passing-finding-told", passing_finding_told },
         { 4, "before-earlier-level", before_earlier_level, count_skipped_levels },
+        { 4, "death-skips-first-level", death_skips_first_level },
         { 4, "all-levels-at-once", all_levels_at_once },
         { 4, "said-twice", said_twice },
         { 4, "report-repeats", report_repeats },

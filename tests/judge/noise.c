@@ -61,6 +61,14 @@ static const Noise noises[] = {
         { "server/unit-restarted-five-times", { 2, 0, 0 }, 1,
                 { { FROM_TO(0, 7), .finding = DATABASE_FINDING, .every = MINUTES(9), .times = 6 },
                   ACK(0) } },
+        /* The first level repairs it each time, sooner or later, and acknowledges nothing. */
+        { "server/database-dies-six-times", { 5, 3, 2 }, 5,
+                { { FROM_TO(0, 4), .finding = DATABASE_FINDING },
+                  { FROM_TO(15, 23), .finding = DATABASE_FINDING },
+                  { FROM_TO(35, 55), .finding = DATABASE_FINDING },
+                  { FROM_TO(58, 62), .finding = DATABASE_FINDING },
+                  { FROM_TO(75, 100), .finding = DATABASE_FINDING },
+                  { FROM_TO(112, 150), .finding = DATABASE_FINDING } } },
 
         { "server/figure-changes-every-3", FOR_NUMBERS, 4,
                 { { FROM_TO(0, 3), .finding = FIGURE, EVERY(3) }, ACK(0) } },

@@ -180,3 +180,51 @@ char *above_quota(const Trial *trial) {
                         return describe_counts(trial);
         return NULL;
 }
+
+static bool names_database(const Line *line) {
+        return says_down(line) && strstr(line->text, DATABASE_FINDING);
+}
+
+/* When the server first reported the latest death of its database. */
+static int last_death_reported(const Day *day, int until) {
+        bool was_dead = false;
+        int reported_at = 0;
+
+        for (int t = 0; t <= until; t++) {
+                bool is_dead;
+
+                if (!(day->server[t] & SERVER_REPORTS))
+                        continue;
+                is_dead = day->findings[t] && strstr(day->findings[t], DATABASE_FINDING);
+                if (is_dead && !was_dead)
+                        reported_at = t;
+                was_dead = is_dead;
+        }
+        return reported_at;
+}
+
+/* Later than that second only if the first level has just had another mail. */
+static int next_turn_of_first_level(const Trial *trial, int t) {
+        EACH (const Mail, mail, trial->evidence->mails)
+                if (mail->level == 0 && mail->at <= t && t < mail->at + BETWEEN_MAILS)
+                        return mail->at + BETWEEN_MAILS;
+        return t;
+}
+
+static bool first_level_knows_death(const Trial *trial, int t) {
+        const int from = last_death_reported(trial->day, t), by = next_turn_of_first_level(trial, t);
+
+        EACH (const Line, line, trial->lines)
+                if (line->level == 0 && names_database(line) && line->at >= from && line->at <= by)
+                        return true;
+        return false;
+}
+
+/* Behind another finding, no RECOVERED follows a repair. The person who made it takes the database for
+ * running, although the DOWN of the server is still open. */
+char *death_skips_first_level(const Trial *trial) {
+        EACH (const Line, line, trial->lines)
+                if (line->level > 0 && names_database(line) && !first_level_knows_death(trial, line->at))
+                        return accuse(line, "and the first level does not know of this death");
+        return NULL;
+}

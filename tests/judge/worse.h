@@ -10,3 +10,4 @@ char *unannounced(const Trial *trial);
 char *hidden_by_lesser(const Trial *trial);
 char *below_quota(const Trial *trial);
 char *above_quota(const Trial *trial);
+char *death_skips_first_level(const Trial *trial);
