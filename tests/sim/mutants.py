@@ -875,6 +875,12 @@ MUTANTS = {
         "cluster/plan-acknowledge.c", "!incident_knows_cover(incident)", "false"),
     "a new finding waits for the hour": (
         "alerts/further.c", "finding_time(sent->told_times, key)", "sent->further_at"),
+    "the first message about a finding begins the hour": (
+        "alerts/further.c", "finding_time(told_before, key) > 0", "true"),
+    "a later level's message ends only the hour, not the delay": (
+        "alerts/further.c", "next.delay_end = MIN(next.delay_end, latest);", ""),
+    "the first level waits again once a later level is told": (
+        "alerts/further.c", "sent && sent->told_findings >= since", "false"),
     "each numbered finding is new": (
         "model/finding-memory.c", "n_earlier >= DISTINCT_PER_FAMILY", "n_earlier >= 100"),
     "a finding wakes all levels after a window": (
@@ -1030,6 +1036,11 @@ FOR_THE_JUDGE = {
         "alerts/further.c", "worse_is_covered(incident, key)", "finding->since + 12 * USEC_PER_HOUR < incident->ack_until",
         "alerts/worse.c", "if (!worse_is_covered(incident, finding_key(incident->worse->marks, finding->text)))",
         "if (finding->since + 12 * USEC_PER_HOUR > incident->ack_until)"),
+    "a repeat skips the first level": (
+        "alerts/further.c", "if (wait.follows_later_levels)", "if (false)"),
+    "erratic rounds are a fifth shorter": (
+        "verdict/rounds.c", "ERRATIC_DELAYS_MAX * verdict", "ERRATIC_DELAYS_MAX * 4 / 5 * verdict",
+        "verdict/rounds.c", ": ERRATIC_ROUNDS_DOWN;", ": ERRATIC_ROUNDS_DOWN * 4 / 5;"),
     "each new figure wakes all levels": (
         "model/finding-memory.c", "n_earlier >= DISTINCT_PER_FAMILY", "false"),
     "two minutes up end an acknowledgement": (
