@@ -74,7 +74,9 @@ def run_the_other_sections(page):
         run("Targets that only some nodes reach")
         cluster.all_see("printer", "up")
         assert [(check["name"], check["total"]) for check in node.status()["checks"]] == [("printer", 1)]
+        node.quctl("check", "add", "beat", "charlie-host", "--every=10m")
         assert "office (node)" in run("A dead node")
+        node.quctl("check", "remove", "charlie-host")
         assert [check["name"] for check in node.status()["checks"]] == ["office", "printer"]
 
         run("The heartbeat URL", 1)

@@ -597,6 +597,34 @@ static void test_desktops_behind_an_acknowledgement(void) {
         end();
 }
 
+/* ---- a node's own host ---- */
+
+static void acknowledge_dead_node(void) {
+        begin(3);
+        assert_run(HEALTHY, 1, "");
+        host_stop(2);
+        assert_run(SILENT, 3, "1 DOWN c");
+        acknowledge();
+}
+
+/* The recipe of docs/nodes.md. */
+static void test_dead_node_with_a_window(void) {
+        acknowledge_dead_node();
+        assert_done(cluster_change(CHANGE_ADD, "window", NULL, "{'checks':['host'],'duration':'2h'}"));
+        assert_run(SILENT, 87, "");
+        host_start(2);
+        assert_run(HEALTHY, 50, "2 RECOVERED c");
+        end();
+}
+
+/* Only the daemon may have died at first, and the machine before its next report. The nodes cannot tell that
+ * from one power cut, so the node's acknowledgement must not cover the silence. */
+static void test_silence_after_a_dead_node(void) {
+        acknowledge_dead_node();
+        assert_run(SILENT, 35, "16 DOWN host; 20 DOWN host; 30 DOWN host");
+        end();
+}
+
 /* ---- dependents ---- */
 
 static void begin_with_site(void) {
@@ -691,6 +719,8 @@ int main(int argc, char **argv) {
         g_test_add_func("/servers/no-repeat-after-a-recovery", test_no_repeat_after_a_recovery);
         g_test_add_func("/servers/desktops-behind-an-acknowledgement",
                         test_desktops_behind_an_acknowledgement);
+        g_test_add_func("/servers/dead-node-with-a-window", test_dead_node_with_a_window);
+        g_test_add_func("/servers/silence-after-a-dead-node", test_silence_after_a_dead_node);
         g_test_add_func("/servers/findings-hold-no-dependent", test_findings_hold_no_dependent);
         g_test_add_func("/servers/findings-excuse-no-brief-failure", test_findings_excuse_no_brief_failure);
         g_test_add_func("/servers/silence-holds-dependents", test_silence_holds_dependents);
