@@ -2,9 +2,14 @@
 """The import, as a user operates it on a host or in a container."""
 
 import pathlib
+import re
+from typing import Any
 
 from cockpit import CockpitPage
+from harness import wait_for
 from importing import copy_of_running_kuma, folder
+
+CARD = "[data-key^=Imported]"
 
 
 def choose_file(page: CockpitPage, name: str, path: pathlib.Path) -> None:
@@ -32,3 +37,29 @@ def import_monitors(page: CockpitPage, url: str, n: int = 50) -> None:
     page.click("Import")
     page.click(f"Enable {n} probes")
     page.until("return !scope.open")
+
+
+def check_rights(page: CockpitPage, node: Any, url: str) -> None:
+    """On a booted host, where the operator is logged in. The reader is logged in afterwards."""
+    page.click("Import")
+    page.fill(source="urls", urls=f"Name,URL,Type,Interval\npasted,{url},,\npasted-job,,heartbeat,1d")
+    page.click("Preview")
+    page.click("Import")
+    page.sees("/beat/", "dialog")
+    token = page.text("dialog pre").rpartition("/")[2]
+    assert f"/{token}" in node.quctl("check", "urls", "pasted-job").stdout
+    page.click("Enable 1 probe")
+    page.sees("Enabled 1 probe", "dialog")
+    page.click("Close")
+    page.sees("New URL", CARD)
+    assert "ApplyDocument" in node.log(20, f"QUPTIME_CALLER_UID={node.sh('id -u ann')}")
+    wait_for("the removal of the upload", lambda: "quptime-upload-" not in node.sh("ls /var/tmp /tmp"))
+
+    page.log_in("reader1")
+    page.sees("pasted-job", CARD)
+    assert page.buttons() == []
+    adopt, enable = {"adopt": {"t": "b", "v": True}}, {"disabled": {"t": "b", "v": False}}
+    for call in [("CheckDocument", "checks: []", adopt), ("ApplyDocument", "checks: []", adopt),
+                 ("EditCheck", "pasted-job", enable)]:
+        assert re.search("AccessDenied|AuthorizationRequired", page.call(*call)), call
+    node.quctl("check", "remove", "pasted", "pasted-job")

@@ -1,0 +1,149 @@
+# SPDX-License-Identifier: LGPL-2.1-or-later
+"""The import and its upload in Chromium, with a plain daemon. test_page.py has the rights on a host."""
+
+import contextlib
+import json
+import os
+import pathlib
+import shutil
+import subprocess
+import sys
+import types
+from collections.abc import Iterator
+from typing import Any
+
+from service import TOP, Service, ServicePage
+import harness
+from importer import CARD, choose_file, import_monitors, preview_kuma
+from importing import copy_of_running_kuma, folder
+
+MARKUP = "<img src=x><u>&amp;"
+URL = "http://127.0.0.1:1"
+world = types.SimpleNamespace()
+
+
+@contextlib.contextmanager
+def served() -> Iterator[None]:
+    with harness.Cluster(1) as cluster, Service(cluster.up().nodes[0]) as service, \
+            ServicePage(service.url, service.password) as page:
+        world.node, world.spool, world.page = cluster.nodes[0], service.spool, page
+        world.node.quctl("check", "add", "beat", "api", "--every", "1d")
+        page.log_in()
+        yield
+
+
+@contextlib.contextmanager
+def visit() -> Iterator[tuple[ServicePage, pathlib.Path]]:
+    world.page.go("checks")
+    with folder({}) as place:
+        yield world.page, place
+    harness.wait_for("the removal of the upload", lambda: not list(world.spool.glob("quptime-upload-*")))
+    assert not world.page.exceptions, world.page.exceptions
+
+
+def checks() -> dict[str, Any]:
+    return {check["name"]: check for check in json.loads(world.node.quctl("--json=short", "check", "list").stdout)}
+
+
+def shows_markup_as_text(page: ServicePage, selector: str) -> None:
+    page.sees(MARKUP, selector)
+    assert not page.run("return !!scope.querySelector('u, img[src=x]')")
+
+
+def test_kuma_by_keyboard() -> None:
+    with visit() as (page, place):
+        path = copy_of_running_kuma(place, f"INSERT INTO monitor (name, type) VALUES ('{MARKUP}', 'push');")
+        page.activate("Import")
+        for name, file in ("uptime-kuma", path), ("wal", place / "kuma.db-wal"):
+            page.tab_to("input(name)", name=name)
+            choose_file(page, name, file)
+        page.activate("Preview")
+        page.sees('"api": SKIPPED', "dialog details")
+        page.sees('"web" will notify the new alert "mail"', "dialog")
+        page.activate("New checks")
+        shows_markup_as_text(page, "dialog")
+        assert "hunter" not in page.run("return scope.textContent") and "web" not in checks()
+
+        page.activate("Import")
+        page.sees("/beat/", "dialog")
+        page.sees(json.loads(world.node.quctl("--json=short", "check", "urls", "backup").stdout)["token"], "dialog")
+        shows_markup_as_text(page, "dialog")
+        page.activate("Close")
+        shows_markup_as_text(page, CARD)
+        assert checks()["web"]["disabled"]
+        page.activate("Enable", "3 probes")
+        page.sees("Enabled 3 checks")
+        page.activate("Enable", "backup")
+        page.sees("Enabled backup")
+        assert {name for name, check in checks().items() if check["disabled"]} == {"db", MARKUP}
+        assert checks()["web"]["tags"] == ["env:prod", "My-shop"]
+
+        page.until("return document.querySelectorAll(`${card} .item`).length == 1", card=CARD)
+        page.activate("Keep disabled")
+        page.activate("Keep disabled")
+        page.until("return !scope.open && !document.querySelector(card)", card=CARD)
+        assert checks()[MARKUP]["disabled"]
+        preview_kuma(page, path)
+        page.sees("nothing to add", "dialog")
+
+
+def test_a_wrong_file_and_the_environment() -> None:
+    with visit() as (page, place):
+        path = place / "-my $(file).yaml"
+        path.write_text(f"endpoints:\n  - name: home\n    url: {URL}/${{HOME}}\n")
+        page.click("Import")
+        page.click("Preview")
+        page.sees("Choose a file", "dialog")
+        for source, text in ("csv", f"{path.name} is YAML"), ("gatus", "the environment variable HOME is not set"):
+            page.fill(source=source)
+            choose_file(page, source, path)
+            page.click("Preview")
+            page.sees(text, "dialog")
+
+
+def test_an_upload_is_refused_or_cancelled() -> None:
+    with visit() as (page, place):
+        free = shutil.disk_usage(world.spool).free
+        page.click("Import")
+        for size, text in (2 * free, "can spare only"), (min(free // 4, 1 << 30), "Uploading"):
+            path = place / str(size)
+            path.touch()
+            os.truncate(path, size)
+            choose_file(page, "uptime-kuma", path)
+            page.click("Preview")
+            page.sees(text, "dialog")
+        page.until("return scope.querySelector('progress').value > 0")
+        assert [each.stat().st_mode & 0o777 for each in world.spool.glob("quptime-upload-*")] == [0o700]
+        page.click("Cancel")
+
+
+def test_the_next_upload_removes_only_a_killed_one() -> None:
+    with folder({}) as place, contextlib.ExitStack() as stack:
+        def start() -> tuple[subprocess.Popen[str], pathlib.Path]:
+            process = stack.enter_context(subprocess.Popen(
+                [sys.executable, "-I", TOP / "src/cockpit/forms/upload.py", '[["a", 0]]'], env={"TMPDIR": str(place)},
+                stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True))
+            assert process.stdout
+            directory = pathlib.Path(process.stdout.readline().strip())
+            assert process.stdout.readline() == "done\n"
+            return process, directory
+
+        (_, running), (killed, _) = start(), start()
+        killed.kill()
+        killed.wait()
+        _, newest = start()
+        assert set(place.iterdir()) == {running, newest}
+
+
+def test_all_probes_are_enabled_at_once() -> None:
+    with visit() as (page, _):
+        import_monitors(page, URL, 12)
+        assert sum(name.startswith("site-") and not check["disabled"] for name, check in checks().items()) == 12
+
+
+if __name__ == "__main__":
+    if why := harness.lacking("chromium-headless-shell", "cockpit-bridge"):
+        harness.main(globals(), skip=why)
+    with contextlib.closing(contextlib.ExitStack()) as fixtures:  # which would take the exit for a failure
+        fixtures.enter_context(served())
+        harness.main(globals())
