@@ -32,12 +32,15 @@ function lineReader(process) {
             process.stream(bytes => { controller.enqueue(bytes); });
             process.then(() => fail("The upload was interrupted."), error => fail(error.message));
         },
-    }).pipeThrough(new TextDecoderStream()).getReader();
+    }).getReader();
+    const decoder = new TextDecoder();
     let unread = "";
 
     return async () => {
-        while (!unread.includes("\n"))
-            unread += (await reader.read()).value;
+        while (!unread.includes("\n")) {
+            const { value } = await reader.read();
+            unread += decoder.decode(value, { stream: true });
+        }
         const [line] = unread.split("\n");
         unread = unread.slice(line.length + 1);
         return line;
