@@ -67,6 +67,18 @@ test(
         env: {'QUPTIME_BUILD': meson.project_build_root(), 'QUPTIME_PATIENCE': patience},
 )
 
+# The import and its upload, likewise.
+test(
+        'cockpit-import',
+        python,
+        args: ['-B', files('test_import.py')],
+        suite: ['integration', 'plain'],
+        protocol: 'tap',
+        timeout: 600,
+        depends: programs,
+        env: {'QUPTIME_BUILD': meson.project_build_root(), 'QUPTIME_PATIENCE': patience},
+)
+
 # The forms for nodes and backups, with plain daemons.
 test(
         'cockpit-nodes',
