@@ -182,12 +182,12 @@ static void test_levels_and_acknowledgement(void) {
         cluster_end();
 }
 
-/* The marks have room for 50 findings, and the oldest of them is still present. */
+/* The marks have room for 50 findings, and the two oldest are still present. */
 static void test_acknowledgement_with_full_marks(void) {
         begin(1);
         for (int i = 0; i < 55; i++) {
-                g_autofree char *findings =
-                                g_strdup_printf(UNIT "; %c%c.service: timeout", 'k' + i / 10, 'k' + i % 10);
+                g_autofree char *findings = g_strdup_printf(
+                                UNIT "; " SECOND_UNIT "; %c%c.service: timeout", 'k' + i / 10, 'k' + i % 10);
                 g_autofree char *ack = g_strdup_printf(
                                 "{'all':true,'until':%" G_GUINT64_FORMAT "}", cluster_now().realtime + HOUR);
 
