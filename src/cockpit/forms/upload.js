@@ -25,26 +25,21 @@ export function fileField(name, label, help = "") {
  * @returns {() => Promise<string>} reads the next line, and fails if the process has ended
  */
 function lineReader(process) {
+    const decoder = new TextDecoder();
+    let rest = "";
     const reader = new ReadableStream({
         start(controller) {
             /** @param {string} text */
             const fail = text => controller.error(new Error(text));
-            process.stream(bytes => { controller.enqueue(bytes); });
+            process.stream(bytes => {
+                const lines = (rest + decoder.decode(bytes, { stream: true })).split("\n");
+                rest = lines.pop() ?? "";
+                lines.forEach(line => controller.enqueue(line));
+            });
             process.then(() => fail("The upload was interrupted."), error => fail(error.message));
         },
     }).getReader();
-    const decoder = new TextDecoder();
-    let unread = "";
-
-    return async () => {
-        while (!unread.includes("\n")) {
-            const { value } = await reader.read();
-            unread += decoder.decode(value, { stream: true });
-        }
-        const [line] = unread.split("\n");
-        unread = unread.slice(line.length + 1);
-        return line;
-    };
+    return async () => (await reader.read()).value;
 }
 
 /** @param {[string, Blob][]} files */
