@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
-"""The import and its upload in Chromium, with a plain daemon. test_page.py has the rights on a host."""
+"""The import and its upload in Chromium, with a plain daemon. test_roles.py has the rights on a host."""
 
 import contextlib
 import json

@@ -1,6 +1,6 @@
 #!/usr/bin/python3
 # SPDX-License-Identifier: LGPL-2.1-or-later
-"""Who may change nodes, back up and restore: in real Cockpit on a booted host, with polkit."""
+"""Who may change nodes, back up, restore and import: in real Cockpit on a booted host, with polkit."""
 
 import contextlib
 import re
@@ -8,6 +8,7 @@ import tempfile
 
 import bed
 import harness
+import importer
 import upkeep
 from cockpit import CockpitPage, start_cockpit
 
@@ -75,6 +76,8 @@ def test_each_role_sees_only_what_it_may_do():
         upkeep.confirm_restore(page)
         page.sees("1 check is up", "#header")  # by its restored beat
         harness.wait_for("no file is left", lambda: "quptime-upload" not in host.sh("ls /var/tmp"))
+        page.go("checks")
+        importer.check_rights(page, host, "http://127.0.0.1:1/")
 
 
 if __name__ == "__main__":
