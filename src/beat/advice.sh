@@ -2,6 +2,14 @@
 # shellcheck shell=sh disable=SC2034,SC2154 # variables are checked in the joined script
 # ---- host: the advice of --test ----
 
+# For a command that the user will paste.
+print_shell_word() { # TEXT
+        case $1 in
+        *[!A-Za-z0-9/._-]*) printf "'%s'" "$(printf '%s\n' "$1" | sed "s/'/'\\\\''/g")" ;;
+        *) printf %s "$1" ;;
+        esac
+}
+
 matches_any() ( # LINE PATTERN, with the names as the input
         while IFS= read -r name; do
                 ! matches "$name" "$1" "$2" || exit 0
@@ -45,6 +53,16 @@ advise_on_skipping() { # FINDING
         printf 'To skip a finding, add this line to %s: %s\n' "$beat_ignore_file" "${mount:-$subject}"
 }
 
+advise_on_automounts() {
+        list_absent_mounts | while read -r kind escaped; do
+                mount=$(printf %b "$escaped")
+                if [ "$kind" = automount ] && contains "$beat_newline$findings" "$beat_newline$mount "; then
+                        printf 'An automount stays a finding until it is mounted and sound. To mount it, run: ls %s\n' \
+                                "$(print_shell_word "$mount/")"
+                fi
+        done
+}
+
 print_advice() {
         load_mount_table
         test_ignore_file
@@ -52,6 +70,7 @@ print_advice() {
                 printf '%s\n' "$findings" | while IFS= read -r finding; do
                         advise_on_skipping "$finding"
                 done | sort -u
+                advise_on_automounts
                 ! has_systemd || echo 'To clear an old failure of a unit, run "systemctl reset-failed".'
         fi
         advise_on_programs
@@ -60,6 +79,6 @@ print_advice() {
         fi
         if ! timeout 20 systemctl cat quptime-beat.timer >/dev/null 2>&1; then
                 echo 'This host has no quptime-beat.timer. It needs this line in "crontab -e" instead, with your options:'
-                echo "* * * * * $(readlink -f "$0") host >/dev/null 2>&1"
+                printf '* * * * * %s host >/dev/null 2>&1\n' "$(print_shell_word "$(readlink -f "$0")")"
         fi
 } >&2

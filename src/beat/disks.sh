@@ -28,6 +28,7 @@ list_mounts() {
 
                         is_local = is_disk || type[d] ~ /^(tmpfs|zfs|udf)$/ || $5 == "/"
                         is_wanted[FNR] = is_local && $6 ~ /^rw/ && d in state
+                        if (type[d] == "fuse.mergerfs") { is_wanted[FNR] = 1; state[d] = "pool" }
                         device[FNR] = d; root[FNR] = $4; path[FNR] = $5
                         top[$5] = FNR # a later mount hides an earlier one
                 }
@@ -108,6 +109,19 @@ measure() { # MOUNT_POINT...
         return 1
 }
 
+# For a disk that this look cannot examine, and that is therefore not known to have recovered.
+keep_damage() { # MOUNT_POINT
+        for damage in " has become read-only" " gives errors" " has recorded errors and needs fsck"; do
+                was_found "$1" "$damage" || continue
+        done
+}
+
+report_trouble() { # MOUNT_POINT
+        [ -n "$trouble" ] || return 0
+        print_finding "$1" "$trouble"
+        [ "$trouble" = " gives errors" ] || keep_damage "$1"
+}
+
 # Measures all at once. Only if that fails, it finds out which of them is to blame.
 check_file_systems() { # MOUNT_POINT...
         if measure "$@"; then
@@ -120,9 +134,25 @@ check_file_systems() { # MOUNT_POINT...
                 for mount; do
                         check_file_systems "$mount"
                 done
-        elif [ -n "$trouble" ]; then
-                print_finding "$1" "$trouble"
+        else
+                report_trouble "$1"
         fi
+}
+
+# A pool of mergerfs only has to answer. If it is full, its disks are findings.
+check_pool() { # MOUNT_POINT
+        if is_ignored "$1" || measure "$1"; then return 0; fi
+        ! contains "$figures" ' not connected' || trouble=" gives errors" # its process has died
+        report_trouble "$1"
+}
+
+# All run at once, so the waits for hanging pools do not add up.
+check_pools() {
+        contains "$mounts" ' pool /' || return 0
+        printf '%s\n' "$mounts" | while read -r _ _ state mount; do
+                [ "$state" = pool ] || continue
+                check_pool "$(printf %b "$mount")" | write_whole_lines &
+        done | cat
 }
 
 find_in_disks() {
@@ -136,6 +166,7 @@ find_in_disks() {
                         esac
                         ! is_ignored "$mount" || continue
                         case $state in
+                        pool) continue ;;
                         read-only) print_finding "$mount" " has become read-only" && continue ;;
                         shut-down) print_finding "$mount" " gives errors" ;;
                         *) ! has_recorded_errors "$device" || print_finding "$mount" " has recorded errors and needs fsck" ;;
@@ -143,5 +174,5 @@ find_in_disks() {
                         set -- "$@" "$mount"
                 done
                 [ $# = 0 ] || check_file_systems "$@"
-        } && find_missing_disks
+        } && check_pools && find_missing_disks
 }

@@ -115,9 +115,10 @@ advise_on_programs() {
         esac
         if [ ! -e "$beat_finder_dir/containers" ] && { command -v dockerd || command -v podman; } >/dev/null; then
                 echo "Containers are not watched. To enable their finder, run:"
-                [ -e "$shipped" ] || echo "install -D src/beat/finders/containers $shipped   # in the source of quptime"
+                finder=$(print_shell_word "$shipped") folder=$(print_shell_word "$beat_finder_dir")
+                [ -e "$shipped" ] || printf '%s\n' "install -D src/beat/finders/containers $finder   # in the source of quptime"
                 command -v dockerd >/dev/null || echo "systemctl enable --now podman.socket"
-                echo "mkdir -p $beat_finder_dir && ln -sf $shipped $beat_finder_dir"
+                printf '%s\n' "mkdir -p $folder && ln -sf $finder $folder"
         fi
         if [ -e "$beat_finder_dir/containers" ] || command -v dockerd >/dev/null; then
                 echo "Services of Docker Swarm are not watched, because each try is a new container. Probe their ports instead."

@@ -22,6 +22,7 @@ test_node() { # LABEL URL SUFFIX [CURL_OPTION...]
         printf '%s\n' "$label$node: $outcome"
         [ "$outcome" = OK ] || return
         filter_addresses "$node" && working_nodes=$working_nodes$addresses
+        beat_working="$beat_working $1"
         plan_route
         if [ -n "$left_out" ]; then
                 warn "That address is private, so these nodes are not learned:$left_out." \
@@ -47,11 +48,22 @@ find_untested_url() {
         return 1
 }
 
+# The node that answers last gets this host's later beats, and a DOWN for a missed beat names that node if it is dead.
+# So the test ends with the node that a regular report would have reached.
+return_to_usual_node() { # SUFFIX [CURL_OPTION...]
+        for beat_next in $beat_usual_route; do
+                has_word "$beat_working" "$beat_next" || continue
+                [ "$beat_next" = "${beat_working##* }" ] || ask_node "$beat_next" "$@"
+                return
+        done
+}
+
 # Prints the answer of each node. Fails if a node of the file does not take the beat, unless that node was removed.
 send_to_each() ( # SUFFIX [CURL_OPTION...]
         set -f
         describe_encryption
         plan_route
+        beat_usual_route=$beat_route beat_working=''
         beat_tested='' failed_schemes='' working_nodes='' listed_nodes='' n_learned=0
         for beat_next in $beat_urls; do
                 beat_tested="$beat_tested $beat_next"
@@ -61,6 +73,7 @@ send_to_each() ( # SUFFIX [CURL_OPTION...]
                 beat_tested="$beat_tested $beat_next" n_learned=$((n_learned + 1))
                 test_node 'learned node ' "$beat_next" "$@"
         done
+        return_to_usual_node "$@"
 
         [ -n "$failed_schemes" ] || exit 0
         if all_listed_nodes_work && ! has_word "$failed_schemes" https; then

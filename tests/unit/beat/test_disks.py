@@ -64,6 +64,45 @@ def no_automount_is_entered(server):
     assert [line for line in commands if "lazy" in line or "/link" in line] == ["-s KILL 11 readlink /mnt/link"]
 
 
+def imitate_mounts(server, *lines):
+    (server.dir / "mounts").write_text("".join(f"9{n} 1 0:99{n} / {line}\n" for n, line in enumerate(lines)))
+    server.replace("cat", '#!/bin/sh\n[ "$1" != /proc/self/mountinfo ] || set -- ~/mounts\nexec /bin/cat "$@"')
+
+
+def a_broken_automount_does_not_recover_by_vanishing(server):
+    def see(state, *options, answer="9 9 9 0 0", fstab="LABEL=a /mnt/my\\040usb ubifs noauto,x-systemd.automount"):
+        disk = [rf"/mnt/my\040usb rw - ubifs ubi0 {state}"] if state else []
+        imitate_mounts(server, r"/mnt/my\040usb rw - autofs systemd-1 rw,direct", *disk)
+        server.replace("stat", f"#!/bin/sh\necho {answer}\n")
+        return look(server, *options, fstab=fstab, mounts="ln -s . link")
+
+    idle, read_only, errors = None, "/mnt/my usb has become read-only", "/mnt/my usb gives errors"
+    assert see("ro") == see(idle, "--test") == [read_only] and "run: ls '/mnt/my usb/'\n" in server.said
+    assert see(idle, fstab=r"LABEL=a /mnt/link/my\040usb ubifs x-systemd.automount") == []
+    assert see("rw", answer="100 5 5 0 0") == ["/mnt/my usb is over 90 % full"] and see(idle) == [""]
+    assert see("rw,shutdown") == [errors] and see("rw", answer="what") == [f"/mnt/my usb cannot be measured; {errors}"]
+    assert see(idle) == [errors] and see(idle, fstab="") == [""]
+    (server.dir / "mine").write_text("/mnt/my usb")
+    assert see("ro") == [read_only] and see(idle, "--ignore-file", server.dir / "mine") == [""]
+
+
+def a_pool_only_has_to_answer(server):
+    """The two hanging pools wait for each other, so they must be measured at the same time."""
+    imitate_mounts(server, *(f"/mnt/{name} rw - fuse.mergerfs a:b rw"
+                             for name in ("dead", "full", "hung1", "hung2", "ignored")))
+    os.mkfifo(server.dir / "meeting")
+    server.replace("timeout", """#!/bin/sh
+        case $* in
+        *stat*/full) echo 100 0 0 100 0 ;;
+        *stat*/hung1) echo hangs >~/meeting; echo hangs ;;
+        *stat*/hung2) cat ~/meeting ;;
+        *stat*/mnt/*) echo 'stat: Transport endpoint is not connected' ;;
+        '10 cat') grep -v hangs ;;
+        *) exec /usr/bin/timeout "$@" ;;
+        esac""")
+    assert look(server) == ["/mnt/dead gives errors; /mnt/hung1 does not answer; /mnt/hung2 does not answer"]
+
+
 def a_full_disk_is_a_further_finding(server):
     def leave(free, size=1000, inodes="0 0"):
         server.replace("stat", f"#!/bin/sh\necho {size} {free} {free} {inodes}\n")
@@ -95,7 +134,8 @@ def a_healthy_look_starts_few_processes(server):
 
 
 CASES = (missing_disks, a_boot_delays_only_new_findings, no_automount_is_entered, a_full_disk_is_a_further_finding,
-         one_bad_disk_hides_no_other, a_healthy_look_starts_few_processes)
+         one_bad_disk_hides_no_other, a_healthy_look_starts_few_processes,
+         a_broken_automount_does_not_recover_by_vanishing, a_pool_only_has_to_answer)
 
 if __name__ == "__main__":
     harness.main({f"test_{case.__name__}_{shell}": functools.partial(with_server, case, shell)

@@ -203,7 +203,7 @@ def a_reboot_is_no_recovery(server):
 
 def the_advice_replaces_a_broken_link(server):
     """The path in the manual is that of the package, and the archive has another."""
-    link = server.dir / "finders" / "containers"
+    link = server.dir / "admin's $own finders" / "containers"
     link.parent.mkdir()
     link.symlink_to(server.dir / "missing")
     (server.bin / "dockerd").touch(0o755)

@@ -16,7 +16,7 @@ read -r _ _ url
 printf '%s\n' "$url $*" >>"$HOME/calls"
 [ -z "$EMPTIED" ] || : >"$EMPTIED"
 case $url in
-*"://$LIVE/"*) printf 'HTTP/1.1 200 OK\r\n%s\r\n\r\n\nIP address %s\nHTTP status 200\n' "$HEADER" "$IP" ;;
+*://$LIVE/*) printf 'HTTP/1.1 200 OK\r\n%s\r\n\r\n\nIP address %s\nHTTP status 200\n' "$HEADER" "$IP" ;;
 *) printf 'curl: (7) refused\n\nIP address \nHTTP status 000\n' ;;
 esac
 """
@@ -160,6 +160,20 @@ def test_a_removed_node_does_not_fail_the_test():
             answer(server, "b:1", listed)
             server.look("--test", status=status)
             assert "quctl check urls" in server.said
+
+
+def test_the_test_moves_no_reports():
+    for in_file, usual in ("abc", None), ("a", None), ("abc", "b"):
+        with Server("dash") as server:
+            prepare(server, f"{PATH}\n".join(f"http://{host}:1" for host in in_file), PIN)
+            if usual:
+                answer(server, f"{usual}:1", "a:1 b:1 c:1")
+            server.env |= {"LIVE": "?:1", "IP": "192.0.2.1", "HEADER": "Beat-Nodes: a:1 b:1 c:1"}
+            server.look("--test")
+            last_call = (server.dir / "calls").read_text().splitlines()[-1]
+            origin = f"https://{usual or 'a'}:1"
+            shutil.rmtree(server.dir / "state")  # so that a report is due
+            assert server.said.count(": OK\n") == 3 and origin in last_call and tried(server)[0] == origin
 
 
 def test_a_url_file_without_line_feeds():
