@@ -60,6 +60,14 @@ configure_file(
         install_dir: systemunitdir,
 )
 install_data('quptime-beat.timer', install_dir: systemunitdir)
+foreach result : ['success', 'failure']
+        configure_file(
+                input: 'quptime-beat-result@.service.in',
+                output: 'quptime-beat-' + result + '@.service',
+                configuration: unit_words + { 'result': result },
+                install_dir: systemunitdir,
+        )
+endforeach
 install_data('beat-preset', rename: '80-quptime-beat.preset', install_dir: systemunitdir + '-preset')
 install_data('quptime-master.target', 'quptime-up@.target', 'quptime-down@.target', install_dir: systemunitdir)
 if libsoup_server.found()

@@ -12,15 +12,19 @@
 usage() {
         echo 'quptime-beat run --url-file FILE [--no-output] -- PROGRAM [ARGUMENT...]
 quptime-beat run --url-file FILE [--no-output] --shell LINE
+quptime-beat on-success|on-failure --url-file FILE [--no-output]
 quptime-beat host [OPTION...]
 
 "run" runs a job, and reports its start, its exit status and the end of its messages.
+"on-success" and "on-failure" report the end of a system service. To use /etc/NAME.url, add this to its [Unit]:
+  OnSuccess=quptime-beat-success@NAME.service
+  OnFailure=quptime-beat-failure@NAME.service
 "host" reports failed units, and full or broken file systems. Run it every minute.
 It reports containers only if you enable their finder. "host --test" prints the command.
 
   --url-file FILE     Read the URLs of the nodes from FILE (default for host: /etc/quptime-beat/host.url)
   --shell LINE        run: Run a quoted line with cd, && or |, as "bash -o pipefail -c" does
-  --no-output         run: Do not report the output
+  --no-output         Do not report the output of a job
   --test              host: Report now, to every node, and print the results
   --limit PERCENT     host: Report file systems that are fuller than this (default: 90)
   --ignore-file FILE  host: Skip the units, disks and containers in FILE (default: /etc/quptime-beat/ignore)
@@ -82,12 +86,13 @@ make_own_dir() {
         { [ -d "$1" ] || (umask 077 && mkdir -p "$1"); } && is_own_dir "$1"
 }
 
-# Sets process_id, process_state, process_group and process_start.
+# Sets process_id, process_name, process_state, process_parent, process_group, process_session and process_start.
 read_process() { # PID | self
         read -r process_id beat_rest <"/proc/$1/stat" || return
         # shellcheck disable=SC2086
         set -- ${beat_rest##*) }
-        process_state=$1 process_group=$3 process_start=${20}
+        process_name=${beat_rest%) *} && process_name=${process_name#?}
+        process_state=$1 process_parent=$2 process_group=$3 process_session=$4 process_start=${20}
 } 2>/dev/null
 
 # For "sh -c": runs its arguments without the caller's directory and descriptors, each of which may be a lock.

@@ -21,19 +21,19 @@ set_option() { # NAME VALUE
 beat_verb=${1:-} beat_url_file='' beat_line='' beat_no_output='' beat_test='' beat_limit=''
 beat_ignore_file='' beat_state_dir=/run/quptime-beat beat_finder_dir=''
 case $beat_verb in
-run) shift ;;
+run | on-success | on-failure) shift ;;
 host) shift && beat_url_file=/etc/quptime-beat/host.url ;;
 retry) take_over "${2:-}" ;; # only for the script itself
 -h | --help) usage && exit ;;
 --version) echo "quptime-beat @VERSION@" && exit ;;
-*) refuse 'The first argument must be "run" or "host".' ;;
+*) refuse 'The first argument must be "run", "host", "on-success" or "on-failure".' ;;
 esac
 
 while [ $# -gt 0 ]; do
         case $beat_verb:$1 in
         *:--) shift && break ;;
         *:-h | *:--help) usage && exit ;;
-        run:--no-output) beat_no_output=yes ;;
+        run:--no-output | on-*:--no-output) beat_no_output=yes ;;
         host:--test) beat_test=yes ;;
         run:--test) refuse '"run" has no option --test. To test the setup, run the real job once, and then "quctl why NAME" on a node.' ;;
         "$beat_verb":--*=*) set_option "${1%%=*}" "${1#*=}" ;;
@@ -50,7 +50,10 @@ if [ "$beat_verb" = host ]; then
         [ $# = 0 ] || refuse '"host" takes only options.'
         host
 elif [ -z "$beat_url_file" ]; then
-        refuse '"run" needs --url-file.'
+        refuse "\"$beat_verb\" needs --url-file."
+elif [ "$beat_verb" != run ]; then
+        [ $# = 0 ] || refuse "\"$beat_verb\" takes only options."
+        report_service
 elif [ -n "$beat_line" ]; then
         [ $# = 0 ] || refuse '--shell takes one argument. Put the whole line in single quotes.'
         run_line

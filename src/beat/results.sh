@@ -3,10 +3,13 @@
 # ---- run: the results that wait for a node ----
 #
 # Each result joins the queue of its check, and each sender begins with the oldest. So an old success never follows a
-# new failure, and the next run delivers what the retries could not.
+# new failure.
 #
 # A result is a file QUEUE-NUMBER-STATUS-RUN with the end of the messages. While a process sends it, the name ends in
 # .PID.START_TIME. Only one process can win that rename, and the claim of a dead process is void.
+#
+# The file dropped-QUEUE says that a result was dropped. The nodes may have got the start of that run, and would report
+# it after --max-runtime. So the next result names no run, which ends any run.
 
 beat_retry_seconds=300
 
@@ -28,12 +31,13 @@ parse_result() { # FILE
         result_claim=${fields#"$result_run"}
 }
 
-# Sets n_waiting and last_number, and the files oldest_result, own_result and some_success, which may be empty.
+# Sets n_waiting and last_number, and the files oldest_result, own_result, some_success and drop_mark, if they exist.
 scan_queue() {
         set +f
-        n_waiting=0 last_number=1000000000 oldest_result='' own_result='' some_success=''
+        n_waiting=0 last_number=1000000000 oldest_result='' own_result='' some_success='' drop_mark=''
         for dir in $queue_dirs; do
                 { is_own_dir "$dir" && [ -w "$dir" ]; } || continue
+                [ ! -e "$dir/dropped-$queue" ] || drop_mark=$dir/dropped-$queue
                 for file in "$dir/$queue"-*; do
                         [ "$file" != "$dir/$queue-*" ] || continue
                         parse_result "$file"
@@ -53,10 +57,15 @@ is_own_result_waiting() {
         [ -n "$own_result" ]
 }
 
+drop_result() { # FILE
+        touch "${1%/*}/dropped-$queue"
+        rm -f "$1"
+}
+
 # In a full queue, a failure makes room only if all the others are failures too.
 enqueue_result() { # OUTPUT_FILE
         scan_queue
-        [ "$n_waiting" -lt 30 ] || rm -f "${some_success:-$oldest_result}"
+        [ "$n_waiting" -lt 30 ] || drop_result "${some_success:-$oldest_result}"
         for dir in $queue_dirs; do
                 make_own_dir "$dir" || continue
                 cat "$1" >"$dir/new-$run_id" &&
@@ -72,24 +81,31 @@ is_claim_valid() { # .PID.START_TIME
         [ -n "$1" ] && read_process "${claimant%.*}" && [ "$process_start" = "${1##*.}" ] && ! contains TZ "$process_state"
 }
 
+# A web application firewall takes many error messages for attacks.
 send_result() { # STATUS RUN OUTPUT_FILE
-        if [ -s "$3" ]; then send "$1?rid=$2" --data-binary "@$3"; else send "$1?rid=$2"; fi
+        if [ -s "$3" ]; then
+                send "$1?rid=$2" --data-binary "@$3" && return
+                [ -n "$is_filtered" ] || return 1
+        fi
+        send "$1?rid=$2"
 } >/dev/null
+
+send_claimed_result() {
+        if [ -z "$drop_mark" ]; then
+                send_result "$result_status" "$result_run" "$claimed"
+        else
+                send_result "$result_status" '' "$claimed" && rm -f "$drop_mark"
+        fi
+}
 
 has_outlived_retries() { # FILE
         ended=$(date -r "$1" +%s) && [ $(($(date +%s) - ended)) -gt $beat_retry_seconds ]
 }
 
-# A node dates a result by its arrival. So yesterday's success would send RECOVERED just before today's failure, and
-# yesterday's failure would pass for today's. The note comes last, because a node keeps the end of the messages.
-send_claimed_result() {
-        if [ "$n_waiting" -gt 1 ] && has_outlived_retries "$claimed"; then
-                answers='' note='Reported late. This run ended on'
-                [ "$result_status" != 0 ] || return 0
-                ended=$(date -r "$claimed" '+%Y-%m-%d at %H:%M %Z')
-                grep -qF "$note" "$claimed" || printf '(%s %s.)\n' "$note" "$ended" >>"$claimed"
-        fi
-        send_result "$result_status" "$result_run" "$claimed"
+# A node dates a result by its arrival, so yesterday's failure would pass for today's. The newest result is always kept,
+# because the clock may have jumped, or the host may have slept.
+is_outdated() { # FILE
+        [ "$n_waiting" -gt 1 ] && has_outlived_retries "$1"
 }
 
 # Fails if no node takes it. If another process is sending it, this only waits a moment. Call scan_queue first.
@@ -100,6 +116,8 @@ send_oldest_result() {
         claimed=$unclaimed.$process_id.$process_start
         if is_claim_valid "$result_claim" || ! mv "$oldest_result" "$claimed"; then
                 sleep 1
+        elif is_outdated "$claimed"; then
+                drop_result "$claimed"
         elif send_claimed_result || [ -n "$is_rejected" ]; then
                 rejection=${rejection:-$answers}
                 rm -f "$claimed"

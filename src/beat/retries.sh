@@ -8,16 +8,24 @@ refresh_urls() {
         can_send 2>/dev/null || parse_urls "$beat_old_text"
 }
 
+# A try begins every 8 seconds, so that three fit into the 30 for which any caller may wait, also on a slow host.
+set_pause() {
+        read_clock
+        pause=$((retries_start + 8 * (n_tries + 1) - beat_clock))
+        if [ $pause -gt 8 ]; then pause=8; elif [ $pause -lt 1 ]; then pause=1; fi
+}
+
 # Outlasts the reboot of a node. The tries are counted too, because the clock may be set back.
 retry() {
         read_clock
-        beat_deadline='' retries_end=$((beat_clock + beat_retry_seconds)) n_tries=0
-        while [ $n_tries -lt 30 ] && is_before $retries_end; do
+        beat_deadline='' retries_start=$beat_clock retries_end=$((beat_clock + beat_retry_seconds)) n_tries=0 pause=8
+        while [ $n_tries -lt 38 ] && is_before $retries_end; do
                 n_tries=$((n_tries + 1))
-                sleep 10
+                sleep $pause
                 is_own_result_waiting || return 0
                 refresh_urls
                 ! send_queue $retries_end || return 0
+                set_pause
         done
 }
 
@@ -42,10 +50,17 @@ read_handover() {
         parse_urls "$(cat)"
 }
 
+# After "retry &", the retries would ignore SIGINT, and a unit with KillSignal=SIGINT could not end. See start_job.
+start_retries() (
+        beat_outer=$(exec sh -c 'echo $PPID')
+        (kill -s KILL "$beat_outer" && retry)
+        exit
+)
+
 # The exit status tells the caller whether the retries have begun.
 take_over() { # HANDOVER
         { is_own_dir "${1%/*}" && read_handover <"$1" && cd /; } || exit 1
-        retry &
+        start_retries 2>/dev/null
         exit 0
 }
 
@@ -82,54 +97,44 @@ retry_apart() { # retry_in_unit | retry_in_background
         return "$1"
 } </dev/null >/dev/null 2>&1
 
-# ---- who retries ----
+# ---- who waits for the retries ----
 
-# Sets unit, manager and unit_properties. Variables such as SYSTEMD_EXEC_PID are also set for ExecStartPre=.
-find_own_unit() {
-        cgroup=$(sed -nE 's/^[0-9]+:(name=systemd)?:(.*\.(service|scope))(\/.*)?$/\2/p' /proc/self/cgroup)
-        unit=${cgroup##*/} manager=--system unit_properties=
-        ! contains "$cgroup" "/user@$beat_uid.service/" || manager=--user
-        [ -n "$unit" ] || return 0
-        unit_properties=$(ask_systemd systemctl show -p MainPID,KillMode,ActiveState "$unit" | tr '\n' ' ')
-} </dev/null 2>/dev/null
-
-# Prints the name of each setting of the unit that starts a process, once.
-list_kinds_of_commands() (
-        set +f && set --
-        for dir in /etc/systemd/system /run/systemd/* /usr/local/lib/systemd/system /usr/lib/systemd/system; do
-                for name in "$unit" "${unit%%@*}@.service"; do
-                        set -- "$@" "$dir/$name" "$dir/$name.d"/*.conf
-                done
-        done
-        grep -shoE '^[[:space:]]*(Exec(Condition|Start|Reload|Stop)[A-Za-z]*|Type *= *forking)' "$@" | sort -u
-)
-
-# With DynamicUser=, or without AF_UNIX, systemctl gets no answer. But if the unit has only ExecStart=, a process that
-# systemd itself has started is the main one.
-is_main_process() {
-        if [ $$ = 1 ]; then
-                return 0
-        elif [ -n "$unit_properties" ]; then
-                has_word "$unit_properties" "MainPID=$$"
+# Sets stay_seconds. A caller that may have a next step is released by its deadline.
+# After a stay in vain it is released at once, so that the stays of a script with many jobs do not add up.
+plan_stay() {
+        if [ -n "$beat_signal$beat_rejecting" ]; then
+                stay_seconds=0
+        elif is_main_command; then
+                stay_seconds=$((beat_retry_seconds + 10))
+        elif [ -e "$vain_mark" ] && ! has_outlived_retries "$vain_mark"; then
+                stay_seconds=0
         else
-                [ "${SYSTEMD_EXEC_PID:-}" = $$ ] && [ "$(list_kinds_of_commands)" = ExecStart ]
+                stay_seconds=$((beat_deadline - beat_clock))
         fi
+        stay_seconds=$(fit_into_time_limit "$stay_seconds")
 }
 
-# cron and a desktop's terminal are services too, but they outlast the job.
-is_command_of_service() {
-        [ -n "${INVOCATION_ID:-}" ] && [ "${unit##*.}" != scope ] && [ ! -t 0 ]
-}
+# The pauses are counted too, because the clock may be set back.
+await_retries() { # SECONDS
+        stay_end=$((beat_clock + $1)) n_pauses=0
+        while is_own_result_waiting; do
+                { [ -z "$beat_signal" ] && [ $n_pauses -lt "$1" ] && is_before $stay_end; } || return 1
+                n_pauses=$((n_pauses + 1))
+                sleep 1
+        done
+} 2>/dev/null
 
-# The end of a service or container kills its background processes, and a unit that is being stopped waits for them.
-may_stay_in_background() {
-        ! is_main_process || return 1
-        ! has_word "$unit_properties" KillMode=process || return 0
-        ! is_command_of_service && ! has_word "$unit_properties" ActiveState=deactivating
-}
-
-start_retries() {
-        { may_start_unit && retry_apart retry_in_unit; } || { may_stay_in_background && retry_apart retry_in_background; }
+# Keeps the service or container alive for the retries.
+stay() {
+        vain_mark=${own_result%/*}/stayed-$unit
+        read_clock
+        plan_stay
+        if [ "${stay_seconds:-0}" -gt 0 ]; then
+                warn "$trouble Waiting up to $stay_seconds seconds for a node. $answers"
+                await_retries "$stay_seconds" && return
+                [ -n "$beat_signal" ] || touch "$vain_mark" 2>/dev/null
+        fi
+        warn "$trouble It is lost if this service or container ends now. $answers"
 }
 
 # On a busy host, systemd needs the time that the nodes have left over.
@@ -138,16 +143,14 @@ arrange_retries() {
         is_before "$beat_deadline" || beat_deadline=$beat_clock
         beat_deadline=$((beat_deadline + 7))
         find_own_unit
-        if start_retries; then
+        if may_start_unit && retry_apart retry_in_unit; then
                 warn "$trouble Retrying for 5 minutes. $answers"
-        elif is_main_process && [ -z "$beat_signal$beat_rejecting" ]; then
-                # shellcheck disable=SC2086
-                trap 'exit "$status"' $beat_signals
-                warn "$trouble Retrying for 5 minutes, and exiting only then. $answers"
-                retry &
-                wait $!
-        else
+        elif would_disturb_unit || ! retry_apart retry_in_background; then
                 warn "$trouble Cannot retry without holding up the caller. $answers"
+        elif is_main_command || may_end_with_caller; then
+                stay
+        else
+                warn "$trouble Retrying for 5 minutes. $answers"
         fi
 }
 

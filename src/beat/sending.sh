@@ -111,16 +111,18 @@ ask_node() { # URL SUFFIX [CURL_OPTION...]
                         beat_rejecting="$beat_rejecting $node"
                 fi
                 ;;
+        'HTTP status 4'??) is_filtered=yes ;;
         esac
         add_advice
         return 1
 }
 
-# Tries the nodes in turn. If none takes the beat, it sets and prints answers. Sets is_rejected if all have rejected it.
+# Tries the nodes in turn. If none takes the beat, it sets and prints answers. Sets is_rejected if all have rejected it,
+# and is_filtered if a proxy may have refused its text.
 send() { # SUFFIX [CURL_OPTION...]
         set -f
         plan_route
-        answers='' is_rejected=yes
+        answers='' is_rejected=yes is_filtered=''
         for beat_next in $beat_route; do
                 if ask_node "$beat_next" "$@"; then
                         answers='' is_rejected=''

@@ -53,6 +53,7 @@ def test_every_file_has_its_place():
             r".*/share/quptime-beat/finders/containers",
             r".*/bin/quptime-beat", r".*/man1/quptime-beat\.1", r".*/system-preset/80-quptime-beat\.preset",
             r".*lib/systemd/system/quptime-beat\.service", r".*lib/systemd/system/quptime-beat\.timer",
+            r".*/system/quptime-beat-success@\.service", r".*/system/quptime-beat-failure@\.service",
             r".*/bin/quptimed", r".*/bin/quctl", r".*/man1/quctl\.1", r".*/man8/quptimed\.8", r".*/man8/quptime\.service\.8",
             r".*/man7/quptime-journal\.7", r".*/man5/org\.quptime1\.5",
             r".*/man5/quptime-cluster\.yaml\.5", r".*/man5/quptime-node\.yaml\.5",

@@ -1,7 +1,8 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 """A job leaves the same files, bytes, locks, mounts and result with and without quptime-beat, and so does its next run.
 
-twins.py plays the cases on a booted host. QUPTIME_BEAT names another script."""
+twins.py, gaps.py and timers.py play the cases on a booted host. QUPTIME_BEAT names another script, and TESTBED_BASE
+another system."""
 
 import itertools
 import pathlib
@@ -9,18 +10,23 @@ import pathlib
 import bed
 from test_cron_lines import SCRIPT
 
+TEMPLATE = bed.ROOT / "units" / "quptime-beat-result@.service.in"
 STARTS = "shell", "cron", "ExecStart", "ExecStartPre"
 ENDS = "success", "failure", "timeout", "stop", "Ctrl-C"
 NODES = "work", "refuse", "hang", "reject"
 
 
-def play(*cases):
+def play(*cases, player="twins.py"):
     bed.harness.need("cron")
     with bed.Bed(1, TESTBED_LAYER="") as booted:
         host, = booted.nodes
         host.sh("mkdir -p /srv/twins; cat >/srv/twins/wrapper", input=SCRIPT.read_text())
-        faults = host.run("/usr/bin/python3", "-", bed.PATIENCE, *cases, timeout=1500,
-                          input=pathlib.Path(__file__).with_name("twins.py").read_text()).stdout
+        for name in {"twins.py", player}:
+            host.sh(f"cat >/srv/twins/{name}", input=pathlib.Path(__file__).with_name(name).read_text())
+        for result in "success", "failure":
+            host.sh(f"sed 's,@bindir@/quptime-beat,/srv/twins/wrapper,; s,@result@,{result},' "
+                    f">/etc/systemd/system/quptime-beat-{result}@.service", input=TEMPLATE.read_text())
+        faults = host.run("/usr/bin/python3", f"/srv/twins/{player}", bed.PATIENCE, *cases, timeout=1500).stdout
     assert not faults, "\n" + faults
 
 
@@ -33,6 +39,15 @@ def test_a_sample():
 
 def test_all_twins():
     play(*map(",".join, itertools.product(STARTS, ENDS, NODES)))
+
+
+def test_gaps():
+    bed.harness.need("sudo", "catatonit")
+    play(player="gaps.py")
+
+
+def test_timers():
+    play(player="timers.py")
 
 
 if __name__ == "__main__":

@@ -5,6 +5,7 @@ A case is START,END,NODES, or the name of a function below "who retries"."""
 
 import concurrent.futures
 import contextlib
+import functools
 import http.server
 import os
 import pathlib
@@ -62,16 +63,17 @@ def wait_for(what, condition):
 
 
 class Node(http.server.ThreadingHTTPServer):
-    """mode: work, refuse, hang or reject. results: the exit statuses that it has taken or rejected."""
+    """mode: work, refuse, hang or reject. results: the statuses that it has taken or rejected. text: of the last."""
 
     class Handler(http.server.BaseHTTPRequestHandler):
         def do_GET(self):
-            self.rfile.read(int(self.headers.get("Content-Length", 0)))
+            text = self.rfile.read(int(self.headers.get("Content-Length", 0)))
             if self.server.mode == "hang":
                 self.rfile.read()
                 return
             if (suffix := self.path.partition("?")[0].rpartition("/")[2]) != "start":
-                self.server.results.append(int(suffix))
+                self.server.text = text.decode()
+                self.server.results.append(int(suffix) if suffix.isdigit() else suffix)
             self.send_response(404 if self.server.mode == "reject" else 200)
             self.end_headers()
 
@@ -130,6 +132,10 @@ class Site:
             command = "echo the application runs"
         subprocess.run(["systemd-run", "--quiet", "--no-block", "--collect", "--unit", self.unit,
                         *(f"--property={one}" for one in properties), *command.split()], check=True)
+
+    def write_unit(self, *lines, suffix=".service"):
+        """systemd reads the file when the unit is first used."""
+        pathlib.Path("/etc/systemd/system", self.unit + suffix).write_text("\n".join(lines) + "\n")
 
     def start_by_cron(self, line, user="root"):
         """At its first start, cron runs the lines with @reboot. Its restart leaves the jobs alone."""
@@ -235,7 +241,7 @@ def a_sandbox_with_a_credential():
 def the_main_process_of_a_user_waits():
     site = Site("refuse")
     site.start_service(site.wrapper + "false", "User=nobody", "PrivateTmp=yes")
-    wait_for("it says so", lambda: "exiting only then" in site.read("log"))
+    wait_for("it says so", lambda: "Waiting up to 310" in site.read("log"))
     site.expect_results(1)
     assert site.await_end() == "exit-code exited 1"
 
@@ -243,7 +249,7 @@ def the_main_process_of_a_user_waits():
 def a_sandbox_without_shared_memory():
     site = Site("refuse")
     site.start_service(site.wrapper + "false", "ProtectSystem=strict", "PrivateTmp=yes", "InaccessiblePaths=/dev/shm")
-    assert "exiting only then" in wait_for("it warns", lambda: site.read("log")), site.read("log")
+    assert "Waiting up to 310" in wait_for("it warns", lambda: site.read("log")), site.read("log")
     site.expect_results(1)
 
 
@@ -251,18 +257,18 @@ def a_sandbox_without_the_bus():
     site = Site("refuse")
     sandbox = "DynamicUser=yes", "RestrictAddressFamilies=AF_INET"
     site.start_service(site.wrapper + "true", *sandbox, is_pre=True)
-    assert site.await_end() == "success exited 0" and "Cannot retry" in site.read("log"), site.read("log")
+    assert site.await_end() == "success exited 0" and "It is lost" in site.read("log"), site.read("log")
 
     site = Site("refuse")
     sh(f"systemd-run --collect -p {' -p '.join(sandbox)} -p StandardError=append:{site.dir}/log {site.wrapper} false")
-    assert "exiting only then" in wait_for("it warns", lambda: site.read("log")), site.read("log")
+    assert "Waiting up to 310" in wait_for("it warns", lambda: site.read("log")), site.read("log")
     site.expect_results(1)
 
 
 def another_process_of_a_user_gives_up():
     site = Site("refuse")
     site.start_service(site.wrapper + "true", "User=nobody", is_pre=True)
-    assert site.await_end() == "success exited 0" and "Cannot retry" in site.read("log"), site.read("log")
+    assert site.await_end() == "success exited 0" and "It is lost" in site.read("log"), site.read("log")
 
 
 def the_stopped_session_of_a_user():
@@ -293,20 +299,22 @@ def a_service_of_a_users_manager():
         sh("systemctl stop user@4417; userdel twin")
 
 
-def play(case):
-    try:
-        if "," in case:
-            compare(*case.split(","))
-        else:
-            globals()[case]()
-    except AssertionError as error:
-        print(f"{case}: {error}", flush=True)
+def play(cases, n_at_once):
+    """cases: name -> function"""
+    def play_one(name):
+        try:
+            cases[name]()
+        except AssertionError as error:
+            print(f"{name}: {error}", flush=True)
 
-
-if __name__ == "__main__":
     for ignored_in_the_background in signal.SIGHUP, signal.SIGINT, signal.SIGQUIT:
         signal.signal(ignored_in_the_background, signal.SIG_DFL)
     (TOP / "job").write_text(JOB)
     sh(f"chmod +x {TOP}/job {TOP}/wrapper; rm -f /etc/cron.d/* /var/spool/cron/crontabs/*")
-    with concurrent.futures.ThreadPoolExecutor(10) as players:
-        list(players.map(play, sys.argv[2:]))
+    with concurrent.futures.ThreadPoolExecutor(n_at_once) as players:
+        list(players.map(play_one, cases))
+
+
+if __name__ == "__main__":
+    play({case: functools.partial(compare, *case.split(",")) if "," in case else globals()[case]
+          for case in sys.argv[2:]}, n_at_once=10)

@@ -4,6 +4,8 @@
 import fcntl
 import functools
 import os
+import re
+import shutil
 import signal
 import subprocess
 
@@ -50,7 +52,6 @@ def results_keep_their_order(server):
 
 
 def an_old_result_does_not_pass_for_new(server):
-    server.env["TZ"] = "UTC"
     hold_retries(server)
     for status in 0, 3, 0:
         server.run(f"echo run {status} >&2; exit {status}")
@@ -58,8 +59,35 @@ def an_old_result_does_not_pass_for_new(server):
             os.utime(file, (0, 1700000000))
     server.node.beats.clear()
     server.node.status = 200
-    assert server.run("exit 4") == (4, b"", b"") and results(server) == ["3", "4"] and not server.waiting()
-    assert server.node.beats[-2][1] == b"run 3\n(Reported late. This run ended on 2023-11-14 at 22:13 UTC.)\n"
+    assert server.run("exit 4") == (4, b"", b"") and results(server) == ["4"] and not server.waiting()
+    assert server.node.beats[-1][0] == "4?rid=", "it also ends the run whose result was dropped"
+    server.run("true")
+    assert server.node.beats[-1][0].removeprefix("0?rid=").isalnum()
+
+
+def test_the_newest_result_is_kept_however_old():
+    with Server("dash") as server:
+        release = hold_retries(server)
+        for status in 0, 3:
+            server.run(f"exit {status}")
+            os.utime(server.waiting()[-1], (0, 1700000000))
+        server.node.beats.clear()
+        release()
+        wait_for("the retries have ended", lambda: not server.processes())
+        assert server.node.beats == [("3?rid=", b"")]
+
+
+def a_refused_output_loses_no_status(server):
+    hold_retries(server)
+    server.node.status = 200
+    for refusal, is_repeated in (403, True), (413, True), (404, False), (429, False), (502, False):
+        server.node.status_for_text = refusal
+        server.run("echo text >&2; exit 3")
+        assert server.node.suffixes()[-1] == "3" and bool(server.waiting()) != is_repeated, refusal
+        assert server.node.beats[-1][1] == (b"" if is_repeated else b"text\n"), refusal
+    server.node.status_for_text = 403
+    server.fail_units("a.service")
+    assert server.look(status=1) == ["a.service: exit status 2"]
 
 
 def retries_hold_no_lock_or_directory(server):
@@ -137,6 +165,60 @@ def test_systemd_gets_the_time_that_the_nodes_leave():
         assert (server.dir / "limit").read_text() == "10\n"
 
 
+def a_stay_fits_its_caller(server):
+    """The script runs in an imitated service, whose main process is the one started here. Its pauses take no time."""
+    def stay(*properties, launcher=()):
+        (server.dir / "properties").write_text("\n".join(properties))
+        server.script[:-2] = ["/bin/sh", "-c", 'echo MainPID=$$ >main; exec "$@"', "sh", *launcher]
+        status, _, said = server.run("exit 3")
+        assert status == 3 and (b"Waiting" not in said or b"Retrying" not in said), said
+        return re.search(r"Waiting up to \d+|It is lost|Cannot retry|Retrying", said.decode())[0]
+
+    hold_retries(server)
+    stop_the_clock(server)
+    server.replace("beat", server.script[1].read_text().replace("/proc/self/cgroup", "cgroup")
+                   .replace("/etc/systemd/system", str(server.dir)))
+    unit = server.dir.name + ".service"
+    server.callback(lambda: [mark.unlink() for mark in server.waiting("stayed-" + unit)])
+    (server.dir / "cgroup").write_text(f"0::/system.slice/{unit}\n")
+    (server.dir / unit).write_text("ExecStart=job\n")
+    server.replace("systemctl", "#!/bin/sh\ncat ~/main ~/properties\n")
+    server.replace("sleep", """#!/bin/sh
+        case $1 in
+        1) echo $(($(cat clock) + 200)) >later; mv later clock ;;
+        8) exec /bin/sleep 999 ;;
+        *) exec /bin/sleep $1 ;;
+        esac""")
+    script, flock = ("sh", "-c", '"$@"; exit', "sh"), (shutil.which("flock"), "-s", "lock")
+    assert stay(launcher=script) == "Waiting up to 27" and stay(launcher=script) == "It is lost"
+    assert stay() == stay(launcher=flock * 2) == "Waiting up to 310"
+    os.utime(*server.waiting("stayed-" + unit), (0, 1700000000))
+    (server.dir / unit).write_text("ExecStart=job\nExecStartPost=more\n")
+    assert stay(launcher=flock) == "Waiting up to 27" and stay("KillMode=process", launcher=script) == "Retrying"
+    assert stay("ActiveState=deactivating") == stay("ActiveState=activating", "Type=forking") == "Cannot retry"
+
+
+def the_end_of_a_service(server):
+    """timers.py of tests/systemd shows that systemd sets these variables."""
+    def report(verb, values, *options):
+        names = "MONITOR_SERVICE_RESULT", "MONITOR_EXIT_CODE", "MONITOR_EXIT_STATUS"
+        known = {"MONITOR_UNIT": "a.service", "MONITOR_INVOCATION_ID": "1", **dict(zip(names, values.split()))}
+        server.node.beats.clear()
+        done = subprocess.run([*server.script, verb, "--url-file", server.urls, *options], capture_output=True,
+                              env=server.env | (known if values else {}), timeout=TIMEOUT)
+        assert (b"quptime-beat run" in done.stderr) == (not values), done
+        return [f"{suffix.partition('?')[0]} {body.decode()}".strip() for suffix, body in server.node.beats]
+
+    server.replace("journalctl", "#!/bin/sh\ncase $* in *cat*=a.service) echo log ;; esac\n")
+    assert report("on-success", "success exited 24") == ["0 log"]
+    assert report("on-success", "exec-condition") == report("on-success", "") == []
+    assert report("on-success", "success killed TERM") == ["fail log\na.service was killed by signal TERM"]
+    assert report("on-failure", "exit-code exited 3", "--no-output") == ["3"]
+    assert report("on-failure", "exit-code exited 0") == ["fail log\na.service has failed (exit-code)"]
+    assert report("on-failure", "success exited 0") == ["fail a.service has failed"]
+    assert report("on-failure", "") == ["fail The service has failed"]
+
+
 def test_hanging_nodes_share_the_time():
     """Each call of curl uses up its time on a simulated clock."""
     for n_nodes in 1, 3, 9:
@@ -157,7 +239,8 @@ def test_the_copied_script_knows_its_version():
 
 
 CASES = (each_signal_arrives_once, results_keep_their_order, an_old_result_does_not_pass_for_new,
-         retries_hold_no_lock_or_directory)
+         retries_hold_no_lock_or_directory, a_refused_output_loses_no_status, a_stay_fits_its_caller,
+         the_end_of_a_service)
 
 if __name__ == "__main__":
     signal.signal(signal.SIGINT, signal.SIG_DFL)

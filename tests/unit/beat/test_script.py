@@ -44,7 +44,7 @@ class Node(http.server.ThreadingHTTPServer):
             body = self.rfile.read(int(self.headers.get("Content-Length", 0)))
             self.server.n_asked += 1
             self.server.answers.wait()
-            status = self.server.status
+            status = self.server.status_for_text if body and self.server.status_for_text else self.server.status
             self.server.beats.append((self.path.removeprefix(PATH + "/"), body))
             self.send_response(status)
             self.end_headers()
@@ -57,6 +57,7 @@ class Node(http.server.ThreadingHTTPServer):
     def __init__(self):
         super().__init__(("127.0.0.1", 0), self.Handler)
         self.beats, self.n_asked, self.status, self.answers = [], 0, 200, threading.Event()
+        self.status_for_text = None
         self.answers.set()
         self.url = f"http://127.0.0.1:{self.server_port}{PATH}"
         threading.Thread(target=self.serve_forever, args=[0.01], daemon=True).start()
@@ -91,6 +92,7 @@ class Server(contextlib.ExitStack):
         (self.bin / "curl").symlink_to(shutil.which("curl"))
         self.replace("journalctl", '#!/bin/sh\ncase $* in *MESSAGE_ID*) cat "$HOME/journal" || true ;; esac\n')
         self.replace("systemd-run", "#!/bin/sh\nexit 1\n")
+        self.replace("systemctl", "#!/bin/sh\necho KillMode=process\n")  # the tests may run in a service
         self.script = [self.bin / "sh", SCRIPT]
         self.callback(self.end_retries)
 
@@ -108,17 +110,17 @@ class Server(contextlib.ExitStack):
             with contextlib.suppress(ProcessLookupError):
                 os.kill(pid, number)
 
-    def waiting(self):
+    def waiting(self, pattern="{}-*"):
         """The files of the results that no node has taken."""
         queue = hashlib.md5(f"{self.urls} {PATH[1:]}".encode()).hexdigest()[:16]
         folders = "/run/quptime-beat/results", *(f"{top}/quptime-beat-{os.getuid()}" for top in ("/tmp", "/dev/shm"))
         return sorted(file for folder in folders if os.access(folder, os.W_OK)
-                      for file in pathlib.Path(folder).glob(queue + "-*"))
+                      for file in pathlib.Path(folder).glob(pattern.format(queue)))
 
     def end_retries(self):
         # A process may fork between the list and the signal.
         wait_for("all processes have ended", lambda: self.signal_all(signal.SIGKILL) or not self.processes())
-        for file in self.waiting():
+        for file in self.waiting("*{}*"):
             file.unlink(missing_ok=True)
 
     def replace(self, program, text):
@@ -211,7 +213,7 @@ def a_job_does_not_wait_for_a_silent_node(server):
 def hold_retries(server):
     """The nodes refuse, and the script's pause lasts until the returned function is called."""
     server.replace("sleep", """#!/bin/sh
-        [ $1 = 10 ] || exec /bin/sleep $1
+        [ $1 = 8 ] || exec /bin/sleep $1
         until [ -e "$HOME/retry" ]; do /bin/sleep 0.05; done""")
     server.node.status = 503
 
