@@ -83,9 +83,10 @@ char *beat_commands_for_server(char *const *urls, const char *pin) {
 }
 
 /* Replacing the other characters could give two jobs the same file. */
-char *beat_path_for_job(const char *name, const char *id) {
+char *beat_name_for_job(const char *name, const char *id) {
         const size_t n_plain = strspn(name, G_CSET_a_2_z G_CSET_A_2_Z G_CSET_DIGITS "._-");
         const bool is_plain = !name[n_plain] && n_plain <= FILE_NAME_MAX_BYTES;
 
-        return g_strconcat("/etc/", is_plain ? name : id, ".url", NULL);
+        /* The name of a unit cannot contain these two characters of a URL. */
+        return is_plain ? g_strdup(name) : g_strdelimit(g_strdup(id), "%~", '_');
 }

@@ -10,9 +10,9 @@ char *beat_command_for_scripts(const char *url);
 char *beat_command_for_people(char *const *urls);
 /* The URL file of quptime-beat(1). pin: of the key for beats, or NULL. */
 char *beat_url_file(char *const *urls, const char *pin);
-/* Where to save the URL file of a job: "/etc/backup.url". If the name would need quotes in a shell, a
- * crontab or a unit, the path has the ID instead. id: escaped as in a URL. */
-char *beat_path_for_job(const char *name, const char *id);
+/* The NAME in a job's "/etc/NAME.url" and "quptime-beat-success@NAME.service". If the check's name would
+ * need quotes in a shell, a crontab or a unit, it is the ID instead. id: escaped as in a URL. */
+char *beat_name_for_job(const char *name, const char *id);
 /* Lines for a shell, which save the URL file. path: needs no quotes. */
 char *beat_commands_to_save(const char *path, char *const *urls, const char *pin);
 /* Lines for a root shell, which make quptime-beat(1) watch the host. */

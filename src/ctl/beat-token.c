@@ -342,7 +342,8 @@ static void print_for_server(Context *context, char *const *urls, Obstacle obsta
 
 static void print_for_job(
                 Context *context, const char *name, const char *id, char *const *urls, Obstacle obstacle) {
-        g_autofree char *pin = obtain_pin(context, urls), *path = beat_path_for_job(name, id);
+        g_autofree char *pin = obtain_pin(context, urls), *job = beat_name_for_job(name, id);
+        g_autofree char *path = g_strconcat("/etc/", job, ".url", NULL);
         g_autofree char *save = beat_commands_to_save(path, urls, pin),
                         *curl = beat_command_for_people(urls);
         g_autofree char *shown = text_escape(name), *word = text_shell_word(shown);
@@ -351,13 +352,19 @@ static void print_for_job(
         if (!is_new_check(context))
                 (void) puts("If that host already has a URL file for this check, use its path instead.");
         (void) printf("\n%s\n"
-                      "Then start the job like this, in its cron line or service:\n\n"
+                      "Then start the job like this, for example in its cron line:\n\n"
                       "  quptime-beat run --url-file %s -- PROGRAM\n\n"
                       "If the line has cd, && or |, write --shell 'LINE' instead of -- PROGRAM.\n"
-                      "If the job does not run as root, run \"chown USER %s\".\n"
+                      "If the job does not run as root, run \"chown USER %s\".\n\n",
+                        save, path, path);
+        (void) printf("For a systemd timer, run \"systemctl edit JOB.service\" instead, and enter\n"
+                      "these lines. They need systemd 251, and no chown.\n\n"
+                      "  [Unit]\n"
+                      "  OnSuccess=quptime-beat-success@%s.service\n"
+                      "  OnFailure=quptime-beat-failure@%s.service\n\n"
                       "To test the setup, run the job once, and then \"quctl why %s\" here.\n"
                       "\"quctl check urls\" prints the URLs again.\n",
-                        save, path, path, word);
+                        job, job, word);
         print_advice(context, urls, obstacle, stdout);
         (void) printf("\nIf you cannot install quptime-beat, append \";\" and this command to the "
                       "job.\n%s\n  %s\n",

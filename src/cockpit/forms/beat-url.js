@@ -56,8 +56,9 @@ export async function describeServing(urls, onServed) {
 
 /** @param {Row} check @param {string} urlFile @param {string} curlCommand */
 function jobLines(check, urlFile, curlCommand) {
-    const isPlain = /^[\w.-]{1,64}$/.test(check.name); // as in beat_path_for_job()
-    const path = `/etc/${isPlain ? check.name : check.id.replace(/[^\w-]/g, "_")}.url`;
+    const isPlain = /^[\w.-]{1,64}$/.test(check.name); // as in beat_name_for_job()
+    const job = isPlain ? check.name : check.id.replace(/[^\w-]/g, "_");
+    const path = `/etc/${job}.url`;
     const { times, zone } = cronTimesOf(check);
     const start = times ? `${times} ` : "";
     const wrapper = `${start}quptime-beat run --url-file ${path}`;
@@ -65,10 +66,12 @@ function jobLines(check, urlFile, curlCommand) {
     return [
         ...copyable("On the job's host, install the package quptime-beat, and paste this as root",
             `(umask 077 && cat >${path}) <<'END'\n${urlFile}END\n`),
-        el("p", { class: "small dim" }, `If the job does not run as root, run "chown USER ${path}". ` +
+        el("p", { class: "small dim" }, `If a cron job does not run as root, run "chown USER ${path}". ` +
             "If the job already has a URL file, use its path instead."),
         ...copyable(title, `${wrapper} -- PROGRAM`),
         ...copyable("For a line with cd, && or |", `${wrapper} --shell 'LINE'`),
+        ...copyable("For a systemd timer, in \"systemctl edit JOB.service\" (needs systemd 251)",
+            `[Unit]\nOnSuccess=quptime-beat-success@${job}.service\nOnFailure=quptime-beat-failure@${job}.service\n`),
         ...copyable("With curl alone, which does not use a pin", `${start}your-job; ${curlCommand}`),
     ];
 }
