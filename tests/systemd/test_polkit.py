@@ -237,7 +237,7 @@ def test_beats_need_the_action_or_the_token():
     assert "ago: by polkit" in bob.quctl("why", "backup").stdout
 
     page = (pathlib.Path(__file__).resolve().parents[2] / "docs" / "jobs.md").read_text()
-    unit = page.partition("```ini")[2].partition("```")[0].replace("db-backup", "backup")
+    unit = page.rpartition("```ini")[2].partition("```")[0].replace("db-backup", "backup")
     node.sh("cat >/run/systemd/system/backup.service; systemctl start backup",
             input=unit.replace("/usr/local/bin/backup", "true"))
     assert "ago, took " in bob.quctl("why", "backup").stdout, node.sh("journalctl -u backup")
