@@ -14,29 +14,23 @@ foreach t : ['notifications', 'bus', 'cluster', 'nodes', 'host', 'loadcredential
         )
 endforeach
 
-test(
-        'systemd-beats',
-        python,
-        args: ['-B', files('test_beats.py')],
-        suite: ['systemd', 'release'],
-        protocol: 'tap',
-        timeout: 3000,
-        depends: installed,
-        env: {'QUPTIME_BUILD': meson.project_build_root(), 'QUPTIME_PATIENCE': patience},
-)
+foreach t : ['beats', 'containers', 'jobs']
+        test(
+                'systemd-' + t,
+                python,
+                args: ['-B', files('test_' + t + '.py')],
+                suite: ['systemd', 'release'],
+                protocol: 'tap',
+                timeout: 3000,
+                depends: installed,
+                env: {'QUPTIME_BUILD': meson.project_build_root(), 'QUPTIME_PATIENCE': patience},
+        )
+endforeach
 
-test(
-        'systemd-containers',
-        python,
-        args: ['-B', files('test_containers.py')],
-        suite: ['systemd', 'release'],
-        protocol: 'tap',
-        timeout: 3000,
-        depends: installed,
-        env: {'QUPTIME_BUILD': meson.project_build_root(), 'QUPTIME_PATIENCE': patience},
-)
-
-foreach name, t : {'twins' : ['test_a_sample', 'plain'], 'all-twins' : ['test_all_twins', 'release']}
+foreach name, t : {
+        'twins': [['test_a_sample', 'test_timers'], 'plain'],
+        'all-twins': [['test_all_twins', 'test_gaps'], 'release'],
+}
         test(
                 'systemd-' + name,
                 python,
