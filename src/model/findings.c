@@ -178,6 +178,19 @@ static const char *how_to_investigate(const char *text, bool is_unit, bool is_mo
         return "to look for errors of a disk, run on the server: journalctl -eb -p warning";
 }
 
+/* NULL: the finding ends with the repair. keep_damage() in src/beat/disks.sh has the same three kinds. */
+static const char *how_to_clear_disk(const char *text) {
+        const bool is_damaged = g_str_has_suffix(text, " has become read-only") ||
+                                g_str_has_suffix(text, " gives errors") ||
+                                g_str_has_suffix(text, " needs fsck");
+
+        if (is_damaged)
+                return "after the repair, mount the disk again, even if it is an automount";
+        if (g_str_has_suffix(text, " is not mounted"))
+                return "if a disk is no longer used, remove its line from the server's /etc/fstab";
+        return NULL;
+}
+
 static const char *how_to_skip(const char *text, bool is_unit_or_mount) {
         if (is_unit_or_mount)
                 return "to stop watching a unit or disk, list it in the server's " FINDINGS_IGNORE_FILE;
@@ -218,6 +231,8 @@ static char **list_remedies(const GPtrArray *list, bool with_skips) {
                         continue;
                 can_reset |= is_unit && g_str_has_suffix(subject, ":");
                 add_once(remedies, how_to_investigate(text, is_unit, is_mount));
+                if (is_mount)
+                        add_once(remedies, how_to_clear_disk(text));
                 if (with_skips)
                         add_once(skips, how_to_skip(text, is_unit || is_mount));
         }
