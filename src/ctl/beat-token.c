@@ -6,6 +6,7 @@
 #include <string.h>
 #include <sys/random.h>
 
+#include "api/container.h"
 #include "base/names.h"
 #include "base/text.h"
 #include "client/units.h"
@@ -133,10 +134,6 @@ typedef enum Obstacle {
 #define ADVICE_FOR_PROXY                                                                                    \
         "\nThis address works only on the node itself. Other hosts need that of your reverse proxy.\n"      \
         "To have it printed, run \"quctl cluster edit --beat-url https://HOST/beat/\".\n"
-
-static bool is_in_container(void) {
-        return text_is_set(g_getenv(ENV_UNPRIVILEGED_SOCKET));
-}
 
 static const char *when_served(const Context *context) {
         if (is_in_container())

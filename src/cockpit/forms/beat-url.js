@@ -2,9 +2,9 @@
 // The URL of a beat check. quctl generates or reads the token, and knows the addresses and the pin.
 
 import { needsRoot } from "../access.js";
-import { list, run } from "../host.js";
+import { list, QUCTL, run } from "../host.js";
 import { currentCluster } from "../live.js";
-import { EXPOSURE, offerServing, readServing, serve } from "../serving.js";
+import { EXPOSURE, offerServing, reachNote, readServing, serve } from "../serving.js";
 import { el, update } from "../ui/dom.js";
 import { button, callout } from "../ui/parts.js";
 import { cronTimesOf } from "./cron-times.js";
@@ -47,8 +47,7 @@ export async function describeServing(urls, onServed) {
     const notes = [
         !isChosen && serving.state === "local" &&
             callout("notice", "This URL works only on this host. Other hosts need the address of your web server."),
-        isServedHere && el("p", { class: "small dim" },
-            `A job on another host must be able to reach ${new URL(serving.origin).hostname}.`),
+        isServedHere && reachNote(serving),
         urls.length > 1 && el("p", { class: "small dim" }, "Each of the other nodes must be set up to take beats too."),
     ];
     return [offer, notes, text => isServedHere ? text.replaceAll(`${origin}/`, `${serving.origin}/`) : text];
@@ -85,7 +84,7 @@ function jobLines(check, urlFile, curlCommand) {
 async function showPrinted(id, verb, { asRoot, isNewServer }) {
     const check = rowWithId(await list("FindChecks", id), id);
     const isServer = isNewServer || check.beat_source === "server";
-    const argv = ["quctl", "--system", "--json=short", "check", ...verb, "--", id];
+    const argv = [...QUCTL, "--json=short", "check", ...verb, "--", id];
     /** @type {Printed} */
     const printed = JSON.parse(await run(argv, { asRoot }));
     const inClear = !printed.pin && printed.urls[0].startsWith("http:") &&
