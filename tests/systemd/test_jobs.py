@@ -12,6 +12,8 @@ from bed import WORLD, harness, wait_for
 BORGMATIC = """location:
     source_directories: [/etc/apt]
     repositories: [/srv/repository]
+retention:
+    keep_daily: 7
 """
 LONGER_THAN_A_DOWN_TAKES = 30  # seconds
 
@@ -67,6 +69,7 @@ def test_the_timer_of_borgmatic():
         host.sh("install -Dm 600 /dev/stdin /etc/borgmatic/config.yaml && borg init -e none /srv/repository",
                 input=BORGMATIC)
         host.drop_in("borgmatic.service", re.search(r"\[Unit\]\n[^`]+", (bed.ROOT / "docs/jobs.md").read_text())[0])
+        host.drop_in("borgmatic.service", "[Service]\nNice=0\n", name="busy")  # other tests would starve it
         host.drop_in("borgmatic.timer", "[Timer]\nOnCalendar=\nOnActiveSec=1\nAccuracySec=1\nRandomizedDelaySec=0\n"
                                         "Persistent=no\n")
         fire_timer(host)
