@@ -53,6 +53,15 @@ def is_sanitized():
     return QUPTIMED.exists() and b"__asan_init" in QUPTIMED.read_bytes()
 
 
+def beat_script():
+    """The path of quptime-beat. A test of a stale script would say nothing about its sources."""
+    top = pathlib.Path(__file__).resolve().parents[2]
+    done = subprocess.run([top / "tools" / "join-beat", "--check"], capture_output=True, text=True)
+    if done.returncode != 0:
+        raise Failure(done.stderr.strip())
+    return top / "src" / "beat" / "quptime-beat"
+
+
 def wait_for(what, condition, seconds=20.0, every=0.05):
     """The condition's first true value; Failure after `seconds`, with what it said last."""
     begin = time.monotonic()

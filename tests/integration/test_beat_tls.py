@@ -16,7 +16,7 @@ from harness import Cluster, wait_for
 from test_http import HTTP, get
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
-SCRIPT = ROOT / "src" / "beat" / "quptime-beat"
+SCRIPT = harness.beat_script()
 RELEASED_SCRIPT = ROOT / "tests" / "versions" / "format6" / "quptime-beat"
 SECONDS = 20 * harness.PATIENCE
 

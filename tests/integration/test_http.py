@@ -163,7 +163,7 @@ def test_jobs_and_servers_try_each_node():
         assert run("(exit 3); " + job["terminal_command"]).returncode == 0
         wait_for("the failure", lambda: shown("job")["detail"] == "the job failed: exit status 3")
 
-        script, place = harness.BUILD / "src" / "beat" / "quptime-beat", node.dir.with_name("server")
+        script, place = harness.beat_script(), node.dir.with_name("server")
         done = run(f"echo '{job['terminal_command']}' >{place}.url; {script} run --url-file {place}.url -- ls /missing")
         assert done.returncode == 2
         wait_for("the output", lambda: "exit status 2: ls: " in shown("job")["detail"])

@@ -25,6 +25,7 @@ test(
         suite: quick_lint,
         timeout: 300,
 )
+test('lint-joined-script', files('joined_script.sh')[0], args: lint_root, suite: quick_lint, timeout: 300)
 test('lint-old-files', python, args: [files('new_files.py'), lint_root, 'list'], suite: quick_lint, timeout: 300)
 foreach linter : ['clang-tidy', 'flake8', 'mypy', 'shellcheck', 'eslint', 'tsc']
         args = linter == 'clang-tidy' ? [meson.project_build_root()] : []

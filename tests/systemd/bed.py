@@ -44,6 +44,8 @@ def available():
 
 def install(layer, plain=False):
     """`meson install` below `layer`, and, unless plain, what a sanitized program needs in its environment besides."""
+    if (BUILD / "src" / "beat" / "quptime-beat").read_bytes() != harness.beat_script().read_bytes():
+        raise Failure(f"{BUILD} has an older quptime-beat. Build it again.")
     done = subprocess.run(["meson", "install", "-C", str(BUILD), "--no-rebuild", "--quiet", "--destdir", str(layer)],
                           capture_output=True, text=True)
     if done.returncode != 0:

@@ -13,7 +13,7 @@ import threading
 
 import bed
 
-SCRIPT = pathlib.Path(os.environ.get("QUPTIME_BEAT", bed.ROOT / "src" / "beat" / "quptime-beat"))
+SCRIPT = pathlib.Path(os.environ.get("QUPTIME_BEAT") or bed.harness.beat_script())
 ROW = "row4417"
 TOP = "/srv/lines"
 # The line, and whether its job succeeds on a good and on a full disk.

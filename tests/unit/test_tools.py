@@ -51,6 +51,26 @@ def test_names_of_tests_files_and_folders():
     assert selected("config") == {"config"} and "config-merge" in selected("config/")
 
 
+def test_a_source_selects_the_tests_that_exercise_it():
+    assert {"beat-disks", "beat-script"} <= selected("src/beat/fstab.sh")
+    assert "beat-finders" in selected("src/beat/finders/containers")
+    for name in "src/alerts/worse.c", "src/alerts/notifier.c", "src/alerts":
+        assert {"core-further", "core-findings", "core-servers"} <= selected(name), name
+    for names in named.ALSO_TESTED_BY.values():
+        assert all(selected(name) for name in names)
+
+
+def test_a_stale_script_is_refused():
+    with tempfile.TemporaryDirectory() as place:
+        subprocess.run(["cp", "-r", "--parents", "meson.build", "tools/join-beat", "src/beat", "tests/unit/beat",
+                        "tests/integration", place], cwd=TOP, check=True)
+        with open(f"{place}/src/beat/disks.sh", "a") as source:
+            print("fi", file=source)
+        for command in [TOP / "tests/lint/joined_script.sh", place], [sys.executable, "tests/unit/beat/test_disks.py"]:
+            done = subprocess.run(command, cwd=place, capture_output=True, text=True)
+            assert done.returncode == 1 and "Run tools/join-beat" in done.stderr, done
+
+
 def test_a_name_that_matches_nothing_is_an_error():
     for name in ("", "store-fil", "src/store/fil.c", "docs", "test_nginx_as", "/store/fil", "lint-words:one",
                  "store-file:/store/file/replac", "ctl-quctl:test_nothing"):

@@ -22,7 +22,7 @@ import harness  # noqa: E402
 from harness import wait_for  # noqa: E402
 from needs import need  # noqa: E402
 
-SCRIPT = ROOT / "src" / "beat" / "quptime-beat"
+SCRIPT = harness.beat_script()
 TOKEN = os.urandom(16).hex()
 PATH = f"/beat/check/{TOKEN}"
 TIMEOUT = 60 * harness.PATIENCE
@@ -524,11 +524,6 @@ def test_a_full_tmp_with_an_old_bash():
         fill = "mount -t tmpfs -o size=4k none /mnt; cd /mnt; head -c 4k /dev/zero >f"
         assert server.look(mounts=fill) == ["/mnt is full; /mnt is over 90 % full"]
     return None
-
-
-def test_the_script_is_joined_from_its_sources():
-    joined = subprocess.check_output([ROOT / "tools" / "join-beat", "--print"])
-    assert joined == SCRIPT.read_bytes(), "run tools/join-beat"
 
 
 def with_server(case, shell):
