@@ -97,7 +97,7 @@ def test_a_name_that_is_taken_after_the_preview_is_refused() -> None:
         plan = json.loads(importer(node, "csv", place / "list", "--json-plan", place / "existing"))
         node.quctl("check", "add", "http", "shop", URL)
         before = entries(node, "checks")
-        done = node.quctl("config", "apply", "--adopt", "-", input=plan["document"], check=False)
+        done = node.quctl("config", "apply", "--adopt", "-", input=plan["configuration"], check=False)
         assert '"shop" is already in use' in done.stderr and entries(node, "checks") == before, done.stderr
 
 

@@ -11,7 +11,7 @@ import { showImported } from "./imported.js";
 import { fileField, upload } from "./upload.js";
 
 /**
- * The output of "quptime-import --json-plan". Its documents have secrets, and are never shown.
+ * The output of "quptime-import --json-plan". Its configurations have secrets, and are never shown.
  * @typedef {object} Plan
  * @property {string[]} skipped
  * @property {string[]} warnings
@@ -19,8 +19,8 @@ import { fileField, upload } from "./upload.js";
  * @property {string} summary
  * @property {string[]} notified
  * @property {(Named & {type: string, role: string})[]} checks
- * @property {string} document
- * @property {string} enabled_document
+ * @property {string} configuration
+ * @property {string} enabled_configuration
  */
 
 const EXISTING = ".existing.yaml";
@@ -113,7 +113,7 @@ function preview(plan, warnings) {
         ],
         verb: "Import",
         async submit() {
-            await ask("configure", "ApplyDocument", plan.document, ADOPT).finally(announceEdit);
+            await ask("configure", "ApplyDocument", plan.configuration, ADOPT).finally(announceEdit);
             showImported(plan.checks);
         },
     });
@@ -131,7 +131,7 @@ export function importChecks() {
             const plan = await readPlan(values, form);
             if (!plan)
                 return;
-            const [, warnings] = await ask("configure", "CheckDocument", plan.enabled_document, ADOPT);
+            const [, warnings] = await ask("configure", "CheckDocument", plan.enabled_configuration, ADOPT);
             if (form.dialog.open)
                 preview(plan, warnings);
         },

@@ -48,13 +48,13 @@ def add(plan: Plan, is_dry_run: bool) -> None:
         raise Unreadable(plan.summary)
     print("", plan.summary, *plan.notified, sep="\n", flush=True)
 
-    warnings = quctl("config", "diff", "--adopt", "-", text=plan.enabled_document).stderr
+    warnings = quctl("config", "diff", "--adopt", "-", text=plan.enabled_configuration).stderr
     print(warnings.replace("(standard input): ", ""), end="")
     if is_dry_run:
         print("Nothing was changed. To import, repeat the command without --dry-run.")
         return
 
-    quctl("config", "apply", "--adopt", "-", text=plan.document)
+    quctl("config", "apply", "--adopt", "-", text=plan.configuration)
     print(f"\nImported {counted(len(plan.checks), 'check')}.")
     if n_probes := sum(check["role"] == "probe" for check in plan.checks):
         print(f'To start {counted(n_probes, "probe")}, run "quctl check enable --tags {plan.tag}".')

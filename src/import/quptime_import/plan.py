@@ -25,8 +25,8 @@ class Plan:
     notified: list[str]
     checks: list[dict[str, str]]
     tag: str
-    document: str
-    enabled_document: str
+    configuration: str
+    enabled_configuration: str
 
 
 def counted(n: int, noun: str) -> str:
@@ -96,4 +96,5 @@ def plan_of(result: Result, existing: Existing) -> Plan:
                 warnings=[line for rank, line in lines if rank in (Rank.EXPOSED, Rank.LOST)],
                 notes=[line for rank, line in lines if rank > Rank.LOST],
                 summary=summary_of(result), notified=notified_lines(result, existing),
-                checks=checks, tag=tag, document=result.text(), enabled_document=enabled_text(result, tag))
+                checks=checks, tag=tag, configuration=result.text(),
+                enabled_configuration=enabled_text(result, tag))
