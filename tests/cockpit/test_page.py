@@ -268,6 +268,7 @@ def test_the_url_of_a_beat_is_shown_only_on_request():
     page.click("Add")
     page.sees("0 2 * * * quptime-beat run --url-file /etc/backup.url -- PROGRAM")
     page.sees("0 2 * * * quptime-beat run --url-file /etc/backup.url --shell 'LINE'")
+    page.sees("OnFailure=quptime-beat-failure@backup.service")
     page.sees("0 2 * * * your-job; (s=$?; ")
     pin, url = world.hosts.nodes[1].sh(page.text("pre") + "\ncat /etc/backup.url").splitlines()
     page.submit("Done")

@@ -74,7 +74,7 @@ def test_the_timer_of_borgmatic():
                                         "Persistent=no\n")
         fire_timer(host)
         await_mail(smtp, "UP db-backup")
-        print(re.sub("(?m)^", "# ", node.sh("quctl why db-backup")))
+        assert re.search(r"(?s)last beat .* ago: .*Successfully.*state +up since", node.sh("quctl why db-backup"))
 
         host.sh("mv /srv/repository /srv/away")
         fire_timer(host)
