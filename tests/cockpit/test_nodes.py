@@ -111,7 +111,9 @@ def test_a_backup_moves_to_an_empty_node():
                 (cluster.base / name).write_bytes(data)
                 upkeep.preview(page, backup, "1 check, 0 alerts, 0 pages")
                 upkeep.preview(page, cluster.base / name, cause)
-            upkeep.preview(page, backup, "Backup of")
+            from_windows = cluster.base / "copy (1).txt"
+            from_windows.write_bytes(b"\xef\xbb\xbf" + whole.replace(b"\n", b"\r\n"))
+            upkeep.preview(page, from_windows, "Backup of")
             assert rows(new, "check", "list") == []
 
             new.quctl("check", "add", "http", "meanwhile", web.url)

@@ -40,7 +40,7 @@ def join_and_back_up(page, host, other, folder):
     page.log_in("admin1")
     page.turn_on_administrative_access()
     page.activate("Start and enable")
-    upkeep.join(page, other.quctl("node", "invite").stdout, "alpha")
+    assert "Serve from this host" in upkeep.join(page, other.quctl("node", "invite").stdout, "alpha")
     page.sees(f"{host.address}:9901", "[data-key=Nodes]")
     upkeep.invite(page)
     page.sees("Withdraw")

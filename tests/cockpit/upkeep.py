@@ -35,9 +35,15 @@ def invite(page, address=None):
 
 
 def join(page, token, name, **values):
+    """Returns what the page said afterwards."""
     page.activate("Join a cluster")
-    finish(page, "Join", token=token, name=name, **values)
+    send(page, "Join", token=token, name=name, **values)
+    page.sees(f"now node {name},", "dialog")
+    said = page.text("dialog")
+    finish(page, "Done")
+    page.go("nodes")
     page.sees(name, "[data-key=Nodes]")
+    return said
 
 
 def remove(page, name):

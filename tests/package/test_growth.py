@@ -59,7 +59,7 @@ class Host:
 
 def join(host, token):
     with host.logged_in() as page:
-        upkeep.join(page, token, host.name, advertise=host.address)
+        assert "takes no beats" not in upkeep.join(page, token, host.name, advertise=host.address)
         page.sees("50 checks are up", "#header")
 
 

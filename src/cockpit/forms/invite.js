@@ -29,6 +29,8 @@ async function showNewToken(address, peers) {
         title: "Invite a node",
         intro: el("div", { class: "stack" },
             peers.length === 1 && callout("notice", TWO_ARE_WEAKER),
+            peers.length === 1 && el("p", {}, "Each node probes every check. If only this host reaches a target, " +
+                "such as a container, first set \"Probe from\" in that check."),
             isOnlyLocal(address) && callout("notice", `Other hosts cannot reach this node at ${address}.`),
             offline.length > 0 && callout("notice",
                 `If the new host replaces ${namesText(offline)}, remove the offline node first.`),

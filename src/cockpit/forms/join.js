@@ -4,10 +4,9 @@
 import { change } from "../access.js";
 import { currentCluster } from "../live.js";
 import { el } from "../ui/dom.js";
-import { showMessage } from "../ui/messages.js";
 import { openForm } from "./form.js";
 import { isOnlyLocal } from "./invite.js";
-import { ADDRESS_FIELD, OUTBOUND_FIELD, TWO_ARE_WEAKER, demand } from "./node.js";
+import { ADDRESS_FIELD, OUTBOUND_FIELD, TWO_ARE_WEAKER, demand, offerToServe } from "./node.js";
 
 /** @type {Field[]} */
 const FIELDS = [
@@ -53,8 +52,9 @@ export function joinCluster() {
             };
             form.showOutcome(el("p", {}, "Joining may take a minute. It continues if you close this form."), []);
             const [, name, advertise] = await change("manage-trust", "Join", options).catch(throwWithButtons);
-            showMessage(`Joined the cluster as node ${name}${advertise && ` at ${advertise}`}.`);
+            const result = el("p", {}, `This host is now node ${name}${advertise && `, at ${advertise}`}.`);
             cockpit.location.go(["nodes"]);
+            openForm({ title: "Joined the cluster", intro: [result, await offerToServe()], verb: "Done" });
         },
     });
 }

@@ -2,6 +2,7 @@
 // Changes of the nodes that a cluster has. invite.js and join.js add one.
 
 import { change, may } from "../access.js";
+import { offerServing, readServing } from "../serving.js";
 import { el } from "../ui/dom.js";
 import { showMessage, showWarning } from "../ui/messages.js";
 import { button, callout } from "../ui/parts.js";
@@ -44,6 +45,12 @@ export function typedAddress(values, peer) {
     const typed = demand(values, "advertise");
     const [port = ""] = peer.advertise?.match(/:\d+$/) ?? [];
     return /^([^:]+|\[.*\])$/.test(typed) ? typed + port : typed;
+}
+
+/** Neither a join nor a restore turns that on. They have succeeded by now, so this never fails. */
+export async function offerToServe() {
+    const serving = await readServing().catch(() => null);
+    return serving && offerServing(serving, "This host serves no status pages, and takes no beats.");
 }
 
 /** @param {Row} peer of ListPeers() */

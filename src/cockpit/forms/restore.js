@@ -3,12 +3,11 @@
 
 import { needsRoot } from "../access.js";
 import { QUCTL, announceEdit, call, spawn } from "../host.js";
-import { offerServing, readServing } from "../serving.js";
 import { el } from "../ui/dom.js";
 import { callout } from "../ui/parts.js";
 import { countText, sentenceOf, timeText } from "../ui/words.js";
 import { openForm } from "./form.js";
-import { demand } from "./node.js";
+import { demand, offerToServe } from "./node.js";
 import { fileField, upload } from "./upload.js";
 
 const FILE_NAME = "the file"; // as the messages of quctl call it
@@ -49,13 +48,12 @@ async function describe(file, { output, warnings }) {
 
 /** @param {string[]} warnings */
 async function showRestored(warnings) {
-    const serving = await readServing().catch(() => null);
     openForm({
         title: "The backup is restored",
         intro: el("div", { class: "stack" },
             el("p", {}, "The checks and alerts run again. If no node has an address of the old nodes, " +
                 "give each server and job its new URL."),
-            serving && offerServing(serving, "This host serves no status pages, and takes no beats."),
+            await offerToServe(),
             warnings.map(text => callout("notice", text))),
         verb: "Done",
     });
@@ -111,7 +109,7 @@ export function restoreBackup() {
     const form = openForm({
         title: "Restore a backup",
         intro: callout("notice", [el("b", {}, "Stop the old nodes first."), " The restored alerts notify their real " +
-            "recipients at once, and this node calls the same heartbeat URL."]),
+            "recipients at once, also about jobs that report elsewhere. This node calls the same heartbeat URL."]),
         fields: [
             fileField("backup", "Backup", "It contains your secrets. The preview changes nothing."),
             { name: "no_history", label: "No history", input: "bool", help: "Restore only the configuration" },
