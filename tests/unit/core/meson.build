@@ -24,6 +24,7 @@ unit_tests += [
         ['core-nodes', files('test-nodes.c'), cluster_dep],
         ['core-one-cause', files('test-one-cause.c'), cluster_dep],
         ['core-outage', files('test-outage.c'), cluster_dep],
+        ['core-overload', files('test-overload.c'), cluster_dep],
         ['core-pace', files('test-pace.c'), cluster_dep],
         ['core-present', files('test-present.c', 'archives.c', '../../sim/history-file.c', '../../sim/history-replay.c'), cluster_dep],
         ['core-probers', files('test-probers.c'), cluster_dep],
