@@ -56,6 +56,10 @@ static bool reads_like(const Trial *unstable, const Trial *other, const Trial *e
         return !has_own_branch(other, unstable, /* second= */ NULL);
 }
 
+static bool names_unstable(const char *text) {
+        return strstr(text, "UNSTABLE") || strstr(text, "unstable");
+}
+
 const char *unstable_event_for(
                 const Template *template, const TemplateContext *variables, size_t steps_max) {
         const size_t steps = steps_max / N_TRIALS;
@@ -72,7 +76,7 @@ const char *unstable_event_for(
          * if it names the event, it needs no stand-in. */
         if (!reads_like(&unstable, &down, &expiring))
                 return "expiring";
-        if (text_mentions_certificate(expiring.text->str) || strcasestr(unstable.text->str, "unstable"))
+        if (text_mentions_certificate(expiring.text->str) || names_unstable(unstable.text->str))
                 return "unstable";
         return "expiring";
 }

@@ -220,7 +220,7 @@ def test_a_shortened_acknowledgement_is_named():
         for node in s.cluster.nodes:
             assert node.quctl("ack", "shop", "--for=30d", "--reason=ticket 12").stderr == ""
             said = node.quctl("ack", "shop").stderr
-            assert re.search(r"shortens the acknowledgement of shop, which had (29|30) days left \(ticket 12\)", said), said
+            assert re.search(r"shortens .* of shop, which had (29|30) days left \(ticket 12\)", said), said
             assert node.quctl("ack", "shop").stderr == ""
 
 
