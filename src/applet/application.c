@@ -19,8 +19,9 @@
 #include "base/names.h"
 #include "display/incident.h"
 
-#define ID_FAILED "failed" /* the notification of a request */
-#define ID_REST "rest"     /* what an acknowledgement has left out */
+#define ID_FAILED "failed"   /* the notification of a request */
+#define ID_REST "rest"       /* what an acknowledgement has left out */
+#define ID_WARNING "warning" /* what else it has changed */
 
 typedef struct Applet {
         GApplication *application;
@@ -202,6 +203,19 @@ static void on_request_done(
                 window_show_toast(applet->window, title);
 }
 
+/* An older daemon has no such warnings, and answers with an error. */
+static void on_last_warnings(void *userdata, const ClientError *error, const Answer *answer) {
+        const GPtrArray *warnings = answer ? answer->warnings : NULL;
+
+        FOREACH (const DocumentWarning, warning, warnings) {
+                g_autofree char *body = shown_notification(warning->fact);
+
+                *body = g_ascii_toupper(*body);
+                on_notify(userdata, &(Notification){ ID_WARNING, "Acknowledged, with a warning", body,
+                                                    URGENCY_NORMAL });
+        }
+}
+
 static void on_acknowledged(
                 void *userdata, const char *const *check_ids, const char *title, const char *reason) {
         Applet *applet = userdata;
@@ -209,6 +223,8 @@ static void on_acknowledged(
         g_autofree char *body = shown_notification(left_out);
 
         on_request_done(applet, check_ids, title, reason);
+        if (!reason && feed_client(applet->feed))
+                client_ask(feed_client(applet->feed), "ListLastWarnings", "{}", on_last_warnings, applet);
         if (reason || !left_out)
                 return;
         on_notify(applet, &(Notification){ ID_REST, "The escalation continues", body, URGENCY_NORMAL });

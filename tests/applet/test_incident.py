@@ -14,6 +14,7 @@ import desktop
 from desktop import Desktop, harness, wait_until
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "tui"))
+from test_worse import DATABASE, TRIFLE, report  # noqa: E402
 from tmux import Terminal  # noqa: E402
 
 IS_LONG = os.environ.get("QUPTIME_LONG") == "1"
@@ -133,6 +134,21 @@ def test_why_names_no_incident_after_a_recovery():
         node.quctl("beat", "dump")
         cluster.all_see("dump", "up")
         assert "failed with" not in node.quctl("why", "dump").stdout
+
+
+def test_a_banner_shortens_an_acknowledgement_and_says_so():
+    with harness.Cluster(1, timing=TIMING) as cluster, Desktop() as d:
+        node = cluster.up().nodes[0]
+        node.quctl("check", "add", "beat", "web1", "--every", "1h")
+        report(node, TRIFLE)
+        cluster.all_see("web1", "down")
+        node.quctl("ack", "web1", "--for", "30d")
+        report(node, DATABASE, TRIFLE)
+        d.start(f"--address={node.socket}")
+        wait_until("the banner", lambda: d.notifications().get("web1 has a problem"))
+        d.press_button("web1 has a problem")
+        body = wait_until("the warning", lambda: d.notifications().get("Acknowledged, with a warning"))[0]
+        assert body.startswith("This shortens the acknowledgement of web1"), body
 
 
 def test_one_step_acknowledges_an_incident():
