@@ -311,7 +311,7 @@ static GPtrArray *list_down(Notifications *notifications) {
 static char *down_title(const GPtrArray *rows, bool is_all) {
         const OutageTally tally = rows_tally(rows);
 
-        if (tally.kind == OUTAGE_DOWN)
+        if (outage_tally_is_plain(tally))
                 return checks_are(tally.n, is_all ? "down" : "also down");
         return outage_title(tally, ((const Row *) rows->pdata[0])->name);
 }

@@ -542,13 +542,12 @@ static void word_outage(Card *card, const KnowledgeNow *now) {
                         continue;
                 name = check->name;
                 outage_tally_add(&tally, known_kind(now, check->id));
-                if (tally.kind == OUTAGE_DOWN) /* no further check can change that */
-                        break;
         }
-        card->is_current = tally.kind != OUTAGE_LAST_SEEN;
-        if (card->is_current && card->unlisted.n > 0)
-                outage_tally_add(&tally, card->unlisted.kind);
-        card->title = outage_title((OutageTally){ (unsigned) card->n_down, tally.kind }, name);
+        card->is_current = outage_tally_is_current(tally);
+        for (OutageKind kind = 0; kind < _OUTAGE_KIND_MAX; kind++)
+                tally.of_kind[card->is_current ? kind : OUTAGE_LAST_SEEN] += card->unlisted.of_kind[kind];
+        tally.n += card->unlisted.n;
+        card->title = outage_title(tally, name);
 }
 
 static bool are_all_up(const Card *card, const KnowledgeNow *now) {

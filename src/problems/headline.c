@@ -154,12 +154,11 @@ static bool is_for_attention(ProblemKind kind) {
         return !statements[kind].is_in_text;
 }
 
-/* "3 of 15 checks are down" stays, unless there is a more exact word for all three. */
+/* "3 of 15 checks are down" stays, unless there is a more exact word for one of the three. */
 static char *title_of(const Overview *overview, bool is_blind, OutageTally outages) {
         const Problem *worst = find_worst(overview, PROBLEM_CHECK_DOWN);
-        const bool has_exact_word = outages.kind != OUTAGE_DOWN && outages.kind != OUTAGE_LAST_SEEN;
 
-        if (is_blind || !worst || !has_exact_word)
+        if (is_blind || !worst || outage_tally_is_plain(outages))
                 return g_strdup(overview->headline);
         return outage_title(outages, worst->subject);
 }
@@ -171,7 +170,7 @@ void headline_write(Overview *overview, const char *blindness, OutageTally outag
 
         if (blindness)
                 say(&speech, CHECK_UNKNOWN, g_strconcat("Status unknown: ", blindness, NULL));
-        say_outages(&speech, blindness, /* sees_outage= */ outages.kind != OUTAGE_LAST_SEEN);
+        say_outages(&speech, blindness, outage_tally_is_current(outages));
         say_kind(&speech, CHECK_DOWN, PROBLEM_NODE_OFFLINE);
         say_kind(&speech, CHECK_DOWN, PROBLEM_NODE_UNCOUNTED);
         say_kind(&speech, CHECK_DOWN, PROBLEM_ALERT_FAILING);

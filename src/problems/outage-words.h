@@ -11,7 +11,8 @@ typedef enum OutageKind {
         OUTAGE_LAST_SEEN,
         OUTAGE_FINDINGS,
         OUTAGE_SILENT,
-        OUTAGE_SLOW
+        OUTAGE_SLOW,
+        _OUTAGE_KIND_MAX
 } OutageKind;
 
 OutageKind outage_kind(const CheckInfo *check);              /* its state must be down */
@@ -24,12 +25,16 @@ const char *outage_released_predicate(OutageKind kind);
 /* Several checks that are down. All zero at first. */
 typedef struct OutageTally {
         unsigned n;
-        OutageKind kind; /* OUTAGE_DOWN if they differ */
+        unsigned of_kind[_OUTAGE_KIND_MAX];
 } OutageTally;
 
 void outage_tally_add(OutageTally *tally, OutageKind kind);
+bool outage_tally_is_current(OutageTally tally); /* not all were only last seen down */
+bool outage_tally_is_plain(OutageTally tally);   /* "down" is the word for them all */
 
 /* The name is used only for a single check. The caller frees the titles. */
-char *outage_title(OutageTally tally, const char *name); /* "shop is too slow", "13 servers have problems" */
+
+/* "shop is too slow", or "1 check is down, 13 servers have problems" */
+char *outage_title(OutageTally tally, const char *name);
 /* "shop is up again". Without are_up, as after a check was disabled: "3 checks were down". */
 char *ended_outage_title(unsigned n, const char *name, bool are_up);

@@ -21,6 +21,7 @@ from tmux import Terminal
 SITES = ("cart", "login", "search")
 NAMES = (*SITES, "web1", "api", "slow", "flaky")
 SERVERS = [f"srv{n}" for n in range(1, 14)]
+MIXED = "1 check is down, 1 server has a problem"
 TRIFLE, DATABASE = "logrotate.service: failed", "postgresql.service: failed"
 APART_SECONDS = 130  # more than the two minutes of a card, which no setting shortens
 # What a row says of a check, and what a sentence does.
@@ -186,8 +187,8 @@ def play_a_database_behind_a_trifle(clients):
     """The trifle of db1 is minutes old."""
     clients.report(f"{DATABASE}; {TRIFLE}", "db1")
     clients.node.sh("quctl check add beat dump --every 1d && quctl beat dump --fail")
-    clients.all_show_before_acknowledging("dump", "2 checks are down", f"db1: {DATABASE}")
-    clients.desktop.press_button("2 checks are down")
+    clients.all_show_before_acknowledging("dump", MIXED, f"db1: {DATABASE}")
+    clients.desktop.press_button(MIXED)
     clients.page.until("return !document.querySelector('.incident .primary')")
     clients.node.sh("quctl check remove dump && quctl check remove db1")
 

@@ -15,6 +15,7 @@ import harness
 from harness import Cluster, wait_for
 from tmux import Terminal
 
+MIXED = "1 check is down, 1 server has a problem"
 TRIFLE, DATABASE = "logrotate.service: exit status 1", "postgresql.service: killed by signal 9"
 DISK, MARKUP = "/media/My Disk is over 90 % full", "<b>x</b> is broken"
 PHONE, DESKTOP = (360, 640), (1280, 800)
@@ -67,6 +68,7 @@ def look(page: ServicePage, name: str) -> None:
             .every(each => each.scrollWidth <= each.clientWidth)""")
         for theme in ("dark", "light") if "SCREENSHOTS" in os.environ else ():
             page.set_theme(theme)
+            page.until("return document.documentElement.matches('.dark') == (theme == 'dark')", theme=theme)
             page.screenshot(f"{os.environ['SCREENSHOTS']}/{name}-{size[0]}-{theme}.png")
 
 
@@ -80,7 +82,8 @@ def first_screen_has(page: ServicePage, title: str, n_lines: int) -> None:
 
 def acknowledge_the_database(night: Night, page: ServicePage) -> None:
     night.report("db1", DATABASE, DISK, MARKUP, TRIFLE)
-    first_screen_has(page, "2 checks are down", 2)
+    first_screen_has(page, MIXED, 2)
+    page.sees(f"{DATABASE} not acknowledged", ".checks")
     look(page, "worse")
     page.activate("Acknowledge")
     for text in f"db1: {DATABASE} not acknowledged", f"db1: {TRIFLE} acknowledged", MARKUP:
@@ -91,8 +94,8 @@ def acknowledge_the_database(night: Night, page: ServicePage) -> None:
     page.sees("web2 is not acknowledged", "#messages")
     first_screen_has(page, "web2 has a problem", 2)  # although its card is older
     page.activate("Dismiss")
-    page.activate("2 checks are down")
-    page.sees("Unacknowledge", "[aria-label='2 checks are down']")
+    page.activate(MIXED)
+    page.sees("Unacknowledge", f"[aria-label='{MIXED}']")
     assert page.run("return document.activeElement.ariaExpanded") == "true"
     look(page, "opened")
 
@@ -108,6 +111,8 @@ def test_a_new_outage_among_three_acknowledged_trifles() -> None:
         page.sees("3 servers have problems", "h1")
         night.break_the_shop()
         first_screen_has(page, "shop is down", 3)
+        page.sees("status 503", ".incident")
+        page.sees("1 check is down, 3 servers have problems", "h1")
         look(page, "trifles")
         acknowledge_the_database(night, page)
 
@@ -117,6 +122,10 @@ def test_a_new_outage_among_three_acknowledged_trifles() -> None:
         lines = page.run("return [...document.querySelectorAll('.report pre')].map(line => line.textContent)")
         assert lines == ["postgresql.service", "/media/My Disk", "logrotate.service"], lines
         look(page, "findings")
+        page.go("history")
+        page.sees(TRIFLE, "main")
+        assert "the server reports" not in page.text("main")
+        look(page, "history")
         assert page.exceptions == []
 
 

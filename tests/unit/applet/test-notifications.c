@@ -256,7 +256,9 @@ static void test_incident_of_servers(void) {
                                         reason_copy(&(Reason){
                                                         .kind = REASON_SERVER_FINDINGS, .votes = 1 }));
                 }
-                AFTER(&w, USEC_PER_MINUTE, n_servers == 2 ? "2 servers have problems" : "2 checks are down");
+                AFTER(&w, USEC_PER_MINUTE,
+                                n_servers == 2 ? "2 servers have problems"
+                                               : "1 check is down, 1 server has a problem");
         }
 }
 
@@ -268,7 +270,7 @@ static void test_slow_sites_stop_answering(void) {
                 (void) reasons_add(&check(&w, i)->reasons, &(Reason){ .kind = REASON_TOO_SLOW, .votes = 1 });
         AFTER(&w, USEC_PER_MINUTE, "2 checks are too slow");
         ((Reason *) check(&w, 0)->reasons->pdata[0])->kind = REASON_TIMEOUT;
-        AFTER(&w, USEC_PER_MINUTE, "2 checks are down");
+        AFTER(&w, USEC_PER_MINUTE, "1 check is down, 1 check is too slow");
 }
 
 static void test_incident_returns_and_gets_worse(void) {

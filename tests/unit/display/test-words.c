@@ -30,7 +30,7 @@ static void test_titles(void) {
                                 "2 of 2 checks are down" },
                 { 99, REASON_SERVER_FINDINGS, REASON_SERVER_FINDINGS, "99 servers have problems",
                                 "99 of 99 checks are down" },
-                { 3, REASON_TIMEOUT, REASON_SERVER_FINDINGS, "3 of 3 checks are down",
+                { 3, REASON_TIMEOUT, REASON_SERVER_FINDINGS, "1 check is down, 2 servers have problems",
                                 "3 of 3 checks are down" },
         };
         const NodeInfo node = { .initialized = true, .quorum = true };
