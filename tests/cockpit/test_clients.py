@@ -234,7 +234,9 @@ def play_three_sites(clients, shop):
         .querySelector(".action button").click(); return true""")
     clients.page.submit("Unacknowledge")
     assert "acknowledged by root" not in clients.in_the_bus()["cart"][1]
-    clients.agree({})  # after RECOVERED, a relapse escalates again
+    # After RECOVERED, a relapse escalates again. That of cart waits ten minutes, because cart has failed twice.
+    clients.agree({"cart": (None, ["RECOVERED"])})
+    clients.node.sh(f"quctl check remove cart && quctl check add http cart {shop.url}")
 
 
 def test_all_clients_tell_one_story():

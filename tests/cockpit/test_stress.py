@@ -76,7 +76,8 @@ def first_screen_has(page: ServicePage, title: str, n_lines: int) -> None:
     page.until("""
         window.scrollTo(0, 0);
         const [first, ...others] = document.querySelectorAll(".incident");
-        return first.ariaLabel == title && first.querySelector(".primary").getBoundingClientRect().bottom < innerHeight &&
+        return first.ariaLabel == title &&
+            first.querySelector(".primary").getBoundingClientRect().bottom < innerHeight &&
             others.filter(card => card.offsetHeight < 45).length == n_lines;""", title=title, n_lines=n_lines)
 
 
@@ -162,7 +163,8 @@ def test_the_script_takes_the_lines_as_they_are_shown() -> None:
         lines = wait_for("the lines", lambda: [line for line in night.node.quctl("why", "db1").stdout.splitlines()
                                                if "# hides" in line])
         (cluster.base / "ignore").write_text("\n".join(lines))
-        script = '. "$0"; ignored=$(read_ignore_file); for name; do ! is_ignored "$name" || printf "%s\\n" "$name"; done'
+        script = """. "$0"; ignored=$(read_ignore_file)
+            for name; do ! is_ignored "$name" || printf "%s\\n" "$name"; done"""
         env = os.environ | {"beat_ignore_file": str(cluster.base / "ignore"), "beat_newline": "\n"}
         ignored = subprocess.check_output(["sh", "-c", script, TOP / "src/beat/findings.sh", *subjects, *others],
                                           env=env, text=True)
