@@ -176,7 +176,7 @@ char **causes_from_phrases(const char *first, char *const *later) {
         for (; later && *later; later++)
                 add_causes(causes, *later);
         g_ptr_array_add(causes, NULL);
-        return (char **) g_ptr_array_free(causes, /* free_segment= */ FALSE);
+        return (char **) g_ptr_array_free(causes, /* free_seg= */ FALSE);
 }
 
 /* ---- answers of senders ---- */
