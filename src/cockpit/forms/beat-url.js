@@ -65,7 +65,7 @@ function jobLines(check, urlFile, curlCommand) {
     return [
         ...copyable("On the job's host, install the package quptime-beat, and paste this as root",
             `(umask 077 && cat >${path}) <<'END'\n${urlFile}END\n`),
-        el("p", { class: "small dim" }, `If a cron job does not run as root, run "chown USER ${path}". ` +
+        el("p", { class: "small dim" }, `If another user calls quptime-beat, run "chown USER ${path}". ` +
             "If the job already has a URL file, use its path instead."),
         ...copyable(title, `${wrapper} -- PROGRAM`),
         ...copyable("For a line with cd, && or |", `${wrapper} --shell 'LINE'`),
