@@ -11,25 +11,49 @@ warn_of_unknown_service() {
                 'Otherwise, put "quptime-beat run" before the program in its ExecStart=. See quptime-jobs(7).'
 }
 
-# OnSuccess= also fires if ExecCondition= has skipped the run, or if SIGTERM has ended a service with Type=simple.
-judge_success() {
-        case $service_result:${MONITOR_EXIT_CODE:-} in
-        :*) exit 1 ;;
-        success:killed) cause="was killed by signal $MONITOR_EXIT_STATUS" ;;
-        success:*) status=0 ;;
-        *) exit 0 ;;
-        esac
-}
+# The IDs of systemd's messages about a unit.
+beat_run_succeeded=7ad2d189f7e94e70a38c781354912448
+beat_run_failed=d9b373ed55a64feb8242e02dbe79a49c
+beat_run_skipped=0e4284a0caca4bfc81c0bb6786972673
+beat_start_failed=be02cf6855d2428ba40df7e9d022f03d
+beat_stopping=de5b426a63be47a7b6ac3eaac82e2f6f
 
 # Without --boot, because the sandbox hides the boot ID of a container.
 ask_journal() { # FORMAT ARGUMENT...
         timeout 10 journalctl --quiet --all --output "$@"
 } 2>/dev/null
 
-# The two messages are those of a failed start and of a failed run.
+# A run that was stopped may have been killed, which the journal calls a success too.
+# With LogLevelMax=notice, the journal has only the failures.
+has_last_run_succeeded() {
+        events=$(ask_journal export --lines=2 _PID=1 "UNIT=$MONITOR_UNIT" "MESSAGE_ID=$beat_run_succeeded" \
+                "MESSAGE_ID=$beat_run_failed" "MESSAGE_ID=$beat_run_skipped" "MESSAGE_ID=$beat_stopping" | grep ^MESSAGE_ID=)
+        if [ -z "$events" ]; then
+                [ "$service_result" = success ]
+        else
+                [ "${events##*=}" = "$beat_run_succeeded" ] && ! contains "$events" "$beat_stopping"
+        fi
+}
+
+# OnSuccess= also fires if ExecCondition= has skipped the run, or if SIGTERM has ended a service with Type=simple.
+# systemd 252 even fires it at the restart after a failure. If the next run has begun by now, the result is "success"
+# without an exit code. Only the journal then knows how the last run ended.
+judge_success() {
+        case $service_result:${MONITOR_EXIT_CODE:-} in
+        :*) exit 1 ;;
+        exec-condition:*) exit 0 ;;
+        success:exited) status=0 ;;
+        success:killed | success:dumped) cause="was killed by signal $MONITOR_EXIT_STATUS" ;;
+        *)
+                has_last_run_succeeded || exit 0
+                status=0 invocation=''
+                ;;
+        esac
+}
+
 has_failed_on_dependency() {
-        ask_journal export --lines=1 _PID=1 "UNIT=${MONITOR_UNIT:-}" MESSAGE_ID=be02cf6855d2428ba40df7e9d022f03d \
-                MESSAGE_ID=d9b373ed55a64feb8242e02dbe79a49c | grep -qx JOB_RESULT=dependency
+        ask_journal export --lines=1 _PID=1 "UNIT=${MONITOR_UNIT:-}" "MESSAGE_ID=$beat_start_failed" \
+                "MESSAGE_ID=$beat_run_failed" | grep -qx JOB_RESULT=dependency
 }
 
 judge_failure() {

@@ -9,8 +9,9 @@ JOB = 'seq ${2:-0}; /bin/echo "run $INVOCATION_ID"; exit $1'
 class Service(Site):
     """In the lines, "{job} STATUS [N]" counts to N, names its run, and exits with that status."""
 
-    def __init__(self, *lines, mode="work", for_templates=""):
+    def __init__(self, *lines, mode="work", for_templates="", prefix=""):
         super().__init__(mode)
+        self.unit = prefix + self.unit
         self.write("job", JOB)
         self.reporters = f"'quptime-beat-*@{self.unit}.service'"
         sh(f"install -m 600 {self.dir}/urls /etc/{self.unit}.url")
@@ -27,11 +28,14 @@ class Service(Site):
         """Returns the text of the last result."""
         self.results.clear()
         sh(f"systemctl {verb} {self.unit}")
-        wait_for("the report has ended", lambda: not sh(f"systemctl list-jobs --no-legend {self.reporters}"))
+        self.await_reports()
         assert tuple(self.results) == results, f"{self.results} instead of {results}: {self.log()}"
         sent = self.nodes[0].text if results else ""
         assert text in sent, f"{text!r} is not in {sent!r}"
         return sent
+
+    def await_reports(self):
+        wait_for("the reports have ended", lambda: not sh(f"systemctl list-jobs --no-legend {self.reporters}"))
 
     def log(self):
         return sh(f"journalctl --sync; journalctl -o cat -u {self.unit} -u {self.reporters}")
@@ -89,6 +93,27 @@ def a_failed_dependency_does_not_repeat_the_previous_run():
         service.expect(status, text="run ")
 
 
+def a_restart_is_no_success():
+    """systemd 252 fires OnSuccess= then. Of the next try and the report, the one with the smaller name starts first."""
+    for prefix in "a-", "z-":
+        service = Service("Type=simple", "Restart=on-failure", "ExecStart=sh {dir}/tries", prefix=prefix)
+        service.write("tries", f"cd {service.dir}; mkdir once && exit 1; echo >>ready\n"
+                               "until [ -e done ]; do sleep 0.3; done")
+        for n_runs, verb in (1, "start"), (2, "restart"):
+            sh(f"systemctl {verb} {service.unit}")
+            wait_for("the next try", lambda: len(service.read("ready")) == n_runs)
+            service.await_reports()
+            assert 0 not in service.results, service.log()
+        service.write("done", "")
+        wait_for("the success", lambda: 0 in service.results)
+
+
+def the_next_run_starts_at_once():
+    service = Service("Type=simple", "Restart=always", "ExecStart=sh -c 'mkdir {dir}/once || sleep 999'", prefix="a-")
+    sh(f"systemctl start {service.unit}")
+    service.expect_results(0)
+
+
 def results_wait_for_a_node():
     service = Service("ExecStart=mkdir {dir}/once", mode="refuse")
     service.expect()
@@ -104,8 +129,8 @@ def as_before_systemd_251():
 
 
 CASES = (results_wait_for_a_node, each_run_sends_its_own_lines, without_output, a_skipped_run_sends_nothing,
-         the_sandbox_and_environment_of_the_job_do_not_apply, other_failures, a_stopped_job,
-         a_failed_dependency_does_not_repeat_the_previous_run, as_before_systemd_251)
+         the_sandbox_and_environment_of_the_job_do_not_apply, other_failures, a_stopped_job, a_restart_is_no_success,
+         a_failed_dependency_does_not_repeat_the_previous_run, as_before_systemd_251, the_next_run_starts_at_once)
 
 if __name__ == "__main__":
     play({case.__name__: case for case in CASES}, n_at_once=4)
