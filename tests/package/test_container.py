@@ -199,7 +199,7 @@ def test_the_first_hour_in_a_browser():
         page.sees("1 check is up", "h1")
         assert_reaches_neighbour_and_host(on_host.port)
         findings = json.loads(quctl("quptime", "--json=short", "doctor"))
-        print(f"# {[row for row in findings if row['verdict'] != 'ok']}")
+        assert all(row["verdict"] == "ok" for row in findings if row["name"] != "clock"), findings  # it is the host's
 
         run(ENGINE, "pause", "shop")
         journey.acknowledge_from_the_mail(page, smtp, "admin")
@@ -249,6 +249,9 @@ def connects(container, address, port):
 
 
 def test_the_browser_service_is_confined():
+    if ENGINE == "podman":
+        for name in "container_default", "container_browser":
+            shell(f"podman network rm --force {name}; podman network create -o isolate=true {name}")
     with started("Run a node"), ServicePage(LOGIN_URL, generated_password()) as page:
         guards.assert_refuses_wrong_logins(LOGIN_URL, page.password)
         page.log_in()
@@ -264,7 +267,7 @@ def test_the_browser_service_is_confined():
             assert client.connect_ex((WORLD, 9904)) != 0
         address = output(ENGINE, "exec", "quptime-cockpit", "hostname", "-i")
         assert connects("quptime-cockpit", address, 9904)
-        assert connects("quptime-web", address, 9904) == (ENGINE == "podman")  # as the threat model says
+        assert not connects("quptime-web", address, 9904)
 
         run(ENGINE, "exec", "quptime-cockpit", "mkdir", "/var/tmp/quptime-upload-1")
         shell(commands("Change the password"))
