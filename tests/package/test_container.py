@@ -115,7 +115,7 @@ def in_web(*command, user="9902"):
 
 def test_a_node_with_its_web_server():
     with started("Run a node"):
-        said = shell(commands("Use the shell").replace("https://example.com", f"http://{WORLD}:9902/status/"))
+        said = shell(commands("Use the shell").replace("https://example.com", harness.HttpTarget(WORLD).start().url))
         assert "systemctl" not in said, said
         beat = re.search(r"http://127.0.0.1:9902/beat/[\w/-]+", said)[0]
         wait_for("the page", lambda: "website" in get(f"http://{WORLD}:9902/status/")[1], 60)
@@ -225,7 +225,7 @@ def test_an_upgrade_opens_the_login_only_on_request():
         build_last_release(old)
         shell(f"cd {old}; QUPTIME_IMAGE=localhost/before docker compose -f packaging/container/compose.yaml up -d")
         wait_for_quorum()
-        quctl("quptime", "check", "add", "http://shop:8080", "--name", "shop")
+        quctl("quptime", "check", "add", "http://shop:8080", "--name", "shop", "--yes")
         fingerprint = quctl("quptime", "fingerprint")
 
         shell("cd ../..; for verb in down 'up -d'; do docker compose -f packaging/container/compose.yaml $verb; done")
