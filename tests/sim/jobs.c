@@ -167,13 +167,16 @@ static void play(Sim *sim) {
 
 /* ---- a server ---- */
 
-/* Each silence is news once to an alert that has the DOWN of a finding, and so is its end. */
-bool jobs_silence_is_news(const Sim *sim, const NoticeItem *item, usec_t told_at) {
+/* Each silence is news once to an alert that has the DOWN of a finding, and so are its end and a further
+ * finding. */
+bool jobs_has_news(const Sim *sim, const NoticeItem *item, usec_t told_at) {
         const Scene *scene = sim->scene;
 
         if (!scene || !text_is_set(scene->findings) || !g_str_equal(notice_item_check_id(item), SCENE_CHECK))
                 return false;
         if (scene->returned_at > 0 && told_at < WALL_USEC + scene->returned_at)
+                return true;
+        if (scene->worsened_at > 0 && told_at < WALL_USEC + scene->worsened_at)
                 return true;
         return sim->now - scene->beat_at >= (EVERY_USEC + GRACE_USEC) * 95 / 100 &&
                told_at < WALL_USEC + scene->beat_at + EVERY_USEC + GRACE_USEC;
@@ -194,6 +197,24 @@ static void fall_silent(Sim *sim) {
                 sim_fail(sim, "the last word about a dead server is: %s", sim->scene->detail);
 }
 
+/* Only the third failure waits for an hour, also under another master. */
+static void fail_three_times(Sim *sim) {
+        unsigned n_told;
+
+        run_server(sim, "/var is full");
+        n_told = sim->scene->n_events[NOTICE_REMINDER];
+        for (unsigned i = 1; i <= 3; i++) {
+                if (i < 3) {
+                        sim->scene->worsened_at = sim->now;
+                        n_told++;
+                }
+                run_server(sim, "db.service: timeout; /var is full");
+                scene_expect(sim, NOTICE_REMINDER, n_told, "a further finding comes and goes");
+                restart_master(sim);
+                run_server(sim, "/var is full");
+        }
+}
+
 static void play_server(Sim *sim) {
         scene_begin(sim, "\"type\":\"beat\"," TIMES);
         sim->scene->beat_at = sim->now - USEC_PER_SEC;
@@ -206,6 +227,7 @@ static void play_server(Sim *sim) {
                 scene_expect(sim, NOTICE_REMINDER, 2 * i - 1, "a server dies behind a finding");
                 sim->scene->returned_at = sim->now;
         }
+        fail_three_times(sim);
         run_server(sim, "");
         scene_expect(sim, NOTICE_RECOVERED, 1, "a server is healthy again");
         fall_silent(sim);
@@ -215,7 +237,9 @@ static void play_server(Sim *sim) {
 
 const Script job_scripts[] = {
         { "job", "A job is punctual through failovers, then misses beats", 40, 0, play },
-        { "server", "A server dies with and without a finding, while the master restarts", 15, 0,
-                        play_server },
+        { "server",
+                        "A server's finding returns, and it dies with and without one, while the master "
+                        "restarts",
+                        15, 0, play_server },
         {},
 };

@@ -360,7 +360,7 @@ const char *oracle_objection(Sim *sim, const Moment *at, const Alert *alert, con
                 return against_down(sim, at, outage, pair, check, alert);
         if (!pair->knows)
                 return "the alert does not know of the outage";
-        if (item->event == NOTICE_REMINDER && jobs_silence_is_news(sim, item, pair->reminded_at))
+        if (item->event == NOTICE_REMINDER && jobs_has_news(sim, item, pair->reminded_at))
                 return NULL;
         if (item->event == NOTICE_REMINDER)
                 return needs_reminder(at, outage, pair, check, alert) ? NULL : "none is due";
