@@ -292,7 +292,7 @@ def test_a_secret_and_tls_through_caddy():
         pathlib.Path("Caddyfile").write_text("{\nadmin off\nskip_install_trust\n}\n" + site)
         caddy = stack.enter_context(subprocess.Popen(["caddy", "run"], env=os.environ | {"HOME": os.getcwd()}))
         stack.callback(caddy.kill)
-        wait_for("Caddy", lambda: shell("curl -fsk --noproxy '*' https://admin.localhost/ping"), every=0.5)
+        wait_for("Caddy", lambda: shell("curl -fsk --noproxy '*' https://admin.localhost/ping || :"), every=0.5)
         page = stack.enter_context(ServicePage("https://admin.localhost", password))
         page.send("Security.setIgnoreCertificateErrors", ignore=True)
         page.log_in()
