@@ -14,7 +14,7 @@ sys.path += [str(TOP / "tests" / name) for name in ("integration", "pages")]
 
 import harness  # noqa: E402
 from browser import Browser  # noqa: E402
-from cockpit import PATIENCE_SECONDS, PRELUDE, CockpitPage  # noqa: E402
+from cockpit import PRELUDE, CockpitPage  # noqa: E402
 from test_http import get  # noqa: E402
 
 PROGRAM = TOP / "packaging/container/quptime-cockpit"
@@ -72,8 +72,7 @@ class ServicePage(CockpitPage, contextlib.AbstractContextManager):
         self.close()
 
     def wait_for_login_form(self):
-        harness.wait_for("the login form", lambda: self.evaluate("document.activeElement.id == 'login-user-input'"),
-                         PATIENCE_SECONDS)
+        self.until("return document.activeElement.id == 'login-user-input'")
 
     def type_login(self, user="admin"):
         self.wait_for_login_form()

@@ -43,7 +43,7 @@ def test_the_demo_is_managed_in_a_browser():
         assert f" 127.0.0.1:{port} " in listener, listener
 
         page = stack.enter_context(ServicePage(url, password))
-        page.log_in(link=f"{url}/#/checks/backup")
+        page.log_in(link=f"{url}/#/checks/web1")
         page.click("Show URLs")
         page.sees("http://127.0.0.1:", "dialog")
         page.go("pages")

@@ -47,6 +47,8 @@ def isolate():
     run("sh", "-ec", f"""mount --make-rprivate /; mount -t tmpfs tmpfs /run
         [ -e /etc/resolv.conf ] || install -D /dev/null "$(readlink -m /etc/resolv.conf)" # a link into /run
         mount --bind "$0" /etc/resolv.conf
+        # Chromium drops its requests when a new link gets its IPv6 address, which would be seconds later.
+        sysctl -qe net.ipv6.conf.default.addr_gen_mode=1
         ip link set lo up; ip addr add {WORLD} dev lo""", WORK / "resolv.conf")
 
 
