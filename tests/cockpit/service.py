@@ -76,6 +76,7 @@ class ServicePage(CockpitPage, contextlib.AbstractContextManager):
 
     def type_login(self, user="admin"):
         self.wait_for_login_form()
+        assert "server user account" not in self.text()  # Cockpit's own advice
         self.type(user)
         self.press("Tab")
         self.type(self.password)

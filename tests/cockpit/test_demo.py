@@ -45,7 +45,7 @@ def test_the_demo_is_managed_in_a_browser():
         page = stack.enter_context(ServicePage(url, password))
         page.log_in(link=f"{url}/#/checks/web1")
         page.click("Show URLs")
-        page.sees("http://127.0.0.1:", "dialog")
+        page.sees("The address 127.0.0.1 works only on", "dialog .callout")
         page.go("pages")
         page.sees("This host serves the pages at http://127.0.0.1:")
 
