@@ -6,8 +6,6 @@
 #include "base/names.h"
 #include "base/text.h"
 
-#define ENV_CONTAINER "QUPTIME_CONTAINER"
-
 bool is_in_container(void) {
         /* A user's own image may lack the first variable. Only a web server in another container needs the
          * second. */
