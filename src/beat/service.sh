@@ -16,23 +16,26 @@ beat_run_succeeded=7ad2d189f7e94e70a38c781354912448
 beat_run_failed=d9b373ed55a64feb8242e02dbe79a49c
 beat_run_skipped=0e4284a0caca4bfc81c0bb6786972673
 beat_start_failed=be02cf6855d2428ba40df7e9d022f03d
-beat_stopping=de5b426a63be47a7b6ac3eaac82e2f6f
+beat_restarting=5eb03494b6584870a536b337290809b3
+beat_stopped=9d1aaa27d60140bd96365438aad20286
 
 # Without --boot, because the sandbox hides the boot ID of a container.
 ask_journal() { # FORMAT ARGUMENT...
         timeout 10 journalctl --quiet --all --output "$@"
 } 2>/dev/null
 
-# A run that was stopped may have been killed, which the journal calls a success too.
-# With LogLevelMax=notice, the journal has only the failures.
+# The journal also calls it a success if a stop has killed the job, or has come before it began.
+# But systemd 252 logs a stop at each automatic restart too. With LogLevelMax=notice, the journal has only the failures.
 has_last_run_succeeded() {
-        events=$(ask_journal export --lines=2 _PID=1 "UNIT=$MONITOR_UNIT" "MESSAGE_ID=$beat_run_succeeded" \
-                "MESSAGE_ID=$beat_run_failed" "MESSAGE_ID=$beat_run_skipped" "MESSAGE_ID=$beat_stopping" | grep ^MESSAGE_ID=)
-        if [ -z "$events" ]; then
-                [ "$service_result" = success ]
-        else
-                [ "${events##*=}" = "$beat_run_succeeded" ] && ! contains "$events" "$beat_stopping"
-        fi
+        events=$(ask_journal export --lines=3 _PID=1 "UNIT=$MONITOR_UNIT" "MESSAGE_ID=$beat_run_succeeded" \
+                "MESSAGE_ID=$beat_run_failed" "MESSAGE_ID=$beat_run_skipped" "MESSAGE_ID=$beat_restarting" \
+                "MESSAGE_ID=$beat_stopped" | sed -n 's/^MESSAGE_ID=//p' | tr '\n' ' ')
+        case ${events% } in
+        '') [ "$service_result" = success ] ;;
+        *"$beat_run_succeeded" | *"$beat_run_succeeded $beat_restarting") return 0 ;;
+        "$beat_run_succeeded $beat_restarting $beat_stopped") return 0 ;;
+        *) return 1 ;;
+        esac
 }
 
 # OnSuccess= also fires if ExecCondition= has skipped the run, or if SIGTERM has ended a service with Type=simple.

@@ -80,6 +80,13 @@ def a_stopped_job():
         service.expect(result, text=text, verb="stop")
 
 
+def a_stop_before_the_job_is_no_success():
+    service = Service("ExecStartPre=-sh -c 'echo >{dir}/ready; exec sleep 999'", "ExecStart=true")
+    sh(f"systemctl start --no-block {service.unit}")
+    wait_for("it prepares", lambda: service.read("ready"))
+    service.expect(verb="stop")
+
+
 def a_failed_dependency_does_not_repeat_the_previous_run():
     for status in 0, 3:
         needed = Site()
@@ -130,7 +137,8 @@ def as_before_systemd_251():
 
 CASES = (results_wait_for_a_node, each_run_sends_its_own_lines, without_output, a_skipped_run_sends_nothing,
          the_sandbox_and_environment_of_the_job_do_not_apply, other_failures, a_stopped_job, a_restart_is_no_success,
-         a_failed_dependency_does_not_repeat_the_previous_run, as_before_systemd_251, the_next_run_starts_at_once)
+         a_failed_dependency_does_not_repeat_the_previous_run, as_before_systemd_251, the_next_run_starts_at_once,
+         a_stop_before_the_job_is_no_success)
 
 if __name__ == "__main__":
     play({case.__name__: case for case in CASES}, n_at_once=4)
