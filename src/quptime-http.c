@@ -12,6 +12,7 @@
 #include <sys/resource.h>
 #include <systemd/sd-daemon.h>
 
+#include "api/container.h"
 #include "http/listener.h"
 #include "http/server.h"
 
@@ -33,8 +34,11 @@ static void usage(FILE *to) {
                      "  --private ADDRESS  Serve the private view, such as on 127.0.0.1:9903\n"
                      "  --metrics ADDRESS  Serve the metrics, such as on 127.0.0.1:9900\n"
                      "  --version          Show the version\n"
-                     "  -h, --help         Show this help\n\n"
-                     "With systemd, enable a socket instead.\n"
+                     "  -h, --help         Show this help\n",
+                        to);
+        if (is_in_container())
+                return;
+        (void) fputs("\nWith systemd, enable a socket instead.\n"
                      "For metrics:                systemctl enable --now quptime-http.socket\n"
                      "For status pages and beats: systemctl enable --now quptime-http-public.socket\n"
                      "For the private view:       systemctl enable --now quptime-http-private.socket\n",

@@ -21,6 +21,7 @@
 #include <unistd.h>
 #include <wchar.h>
 
+#include "api/container.h"
 #include "display/text.h"
 #include "tui/keyboard.h"
 
@@ -350,9 +351,8 @@ static int check_terminal(char **reterr_text) {
                                 "Cannot start the dashboard: $TERM is not set. Set it, for example with "
                                 "\"export TERM=xterm\".");
         if (setupterm(NULL, STDOUT_FILENO, &error) == ERR) {
-                *reterr_text = g_strdup_printf("Unknown terminal type \"%s\". Correct $TERM, or install the "
-                                               "package ncurses-term.",
-                                name);
+                *reterr_text = g_strdup_printf("Unknown terminal type \"%s\". Correct $TERM, or %s.", name,
+                                advice_for_here("install the package ncurses-term", "set it to \"xterm\""));
                 return -EINVAL;
         }
         place = tigetstr("cup");

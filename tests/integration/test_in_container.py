@@ -12,6 +12,7 @@ import yaml
 
 import harness
 from harness import Cluster, Node, wait_for
+from test_http import HTTP
 
 FOLDER = pathlib.Path(__file__).resolve().parents[2] / "packaging/container"
 DAEMONS_USER, OTHER_USER = 9901, 9902
@@ -25,7 +26,9 @@ class ContainedNode(Node):
 def test_no_command_gives_advice_for_a_host() -> None:
     with Cluster(0) as cluster:
         old, new = cluster.nodes = [ContainedNode(cluster.base, name) for name in ("old", "new")]
-        results = [old.quctl("status", check=False)]  # without a daemon
+        results = [old.quctl("status", check=False),  # without a daemon
+                   old.quctl("serve"),
+                   subprocess.run([HTTP, "--help"], env=old.env(), capture_output=True, text=True, check=True)]
         for node in old, new:
             node.start().init()
         results += [old.quctl("check", "add", "beat", "job", "--every", "1h", "--new-token"),

@@ -4,6 +4,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "api/container.h"
 #include "base/limits.h"
 #include "base/names.h"
 #include "base/secret.h"
@@ -305,8 +306,9 @@ static ExitStatus run_serve(Context *context, const Arguments *arguments) {
                                            "Remove its unit, and run \"systemctl enable --now quptime\".");
 
         (void) printf("The daemon is a separate program, quptimed. To start it, run one of:\n"
-                      "  systemctl start quptime   (as a service)\n"
-                      "  quptimed                  (in the foreground)\n");
+                      "  %-25s (as a service)\n"
+                      "  quptimed                  (in the foreground)\n",
+                        DAEMON_COMMAND("start"));
         return STATUS_DONE;
 }
 
