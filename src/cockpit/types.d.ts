@@ -268,6 +268,8 @@ interface Surroundings {
     address: string;
     /** The kinds of checks and alerts that cannot run here. */
     missingKinds: string[];
+    /** Why a probe may have failed here, although its target works. */
+    explainFailure?(target: string, votes: Row[]): string | undefined;
     readServing(node: Row): Promise<Serving>;
     serve?(): Promise<unknown>;
     start?(): Promise<unknown>;

@@ -20,6 +20,14 @@ def add_a_check(page, url):
     page.sees("Added shop", "#messages")
 
 
+def try_a_check(page, url, expected):
+    page.click("Add a check")
+    page.fill(target=url)
+    page.click("Try")
+    page.sees(expected, "dialog")
+    page.click("Cancel")
+
+
 def add_a_tested_alert(page, smtp):
     page.click("Alerts")
     page.click("Add alert")

@@ -3,6 +3,7 @@
 
 import { change } from "../access.js";
 import { list } from "../host.js";
+import { surroundings } from "../surroundings.js";
 import { el } from "../ui/dom.js";
 import { showError } from "../ui/messages.js";
 import { callout, icon, item, toneOf } from "../ui/parts.js";
@@ -41,7 +42,9 @@ function voteRow(vote) {
  */
 async function tryCheck(form, id, values) {
     const [trial, warnings] = await change("configure", "TryCheck", id, values);
-    form.showOutcome([callout(toneOf(trial.state), trial.text), trial.votes.map(voteRow)], warnings);
+    const hint = surroundings.explainFailure?.(form.values().target ?? "", trial.votes);
+    const verdict = callout(toneOf(trial.state), trial.text);
+    form.showOutcome([verdict, trial.votes.map(voteRow), hint && callout("notice", hint)], warnings);
     return trial;
 }
 

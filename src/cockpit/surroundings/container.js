@@ -2,10 +2,12 @@
 // In a container and in the demo, Cockpit serves only this page. The one login has the daemon's private socket, and so
 // all rights. There is no systemd, and no shell of Cockpit that logs out or reconnects.
 
-import { publicNameOf } from "./host-name.js";
+import { isLoopback, publicNameOf } from "./host-name.js";
 
 const PING_TIMEOUT_MS = 90000;
 const RETRY_MS = 3000;
+const UNRESOLVED = ["no-such-host", "lookup-failed", "resolver-fails", "resolver-silent"];
+const NETWORK_GUIDE = 'See "Reach other containers and the host" in docs/containers.md.';
 
 /** Cockpit's connection never comes back, so the page loads again once the service answers. */
 function reloadWhenServed() {
@@ -49,6 +51,19 @@ function daemonFinder(connect) {
     return find;
 }
 
+/** @param {string} target a URL, HOST:PORT or HOST @param {Row[]} votes */
+function explainFailure(target, votes) {
+    const host = target.toLowerCase().replace(/^\w+:\/\/([^/]*@)?/, "").replace(/(:\d+)?([/?#].*)?$/, "");
+    const kinds = votes.map(vote => vote.reason?.kind);
+    const isNameOfDocker = !host.includes(".") || host === "host.docker.internal";
+
+    if (isLoopback(host) && kinds.includes("connection-refused"))
+        return `In a container, ${host} is the container itself. ${NETWORK_GUIDE}`;
+    if (isNameOfDocker && kinds.some(kind => UNRESOLVED.includes(kind)))
+        return `In a container, this name may need an entry in compose.override.yaml. ${NETWORK_GUIDE}`;
+    return undefined;
+}
+
 /** @param {ServiceSettings} settings @returns {Surroundings} */
 export function inContainer({ socket, public_port: publicPort }) {
     const connect = () => cockpit.dbus(null, { bus: "none", address: `unix:path=${socket}` });
@@ -80,6 +95,7 @@ export function inContainer({ socket, public_port: publicPort }) {
 
         address: location.origin,
         missingKinds: ["unit", "exec", "command"],
+        explainFailure,
         readServing: async node => ({
             state: node.TakesBeats ? "on" : "missing",
             origin: `http://${publicNameOf(node) ?? "127.0.0.1"}:${publicPort}`,
