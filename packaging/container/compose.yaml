@@ -22,6 +22,7 @@ services:
       QUPTIME_NAME: ${QUPTIME_NAME:-alpha}
       QUPTIME_ADVERTISE: ${QUPTIME_ADVERTISE:-127.0.0.1:9901}
       QUPTIME_UNPRIVILEGED_SOCKET: /run/quptime-web/socket
+    # host.docker.internal is left to compose.override.yaml, because Podman 4.3 refuses "host-gateway".
     sysctls:
       - net.ipv4.ping_group_range=9901 9901 # for ICMP checks
     ports: ['9901:9901']
@@ -40,7 +41,7 @@ services:
     ports: ['9902:9902', '127.0.0.1:9903:9903', '127.0.0.1:9900:9900']
     volumes: ['socket:/run/quptime-web:ro']
 
-  # Runs only with QUPTIME_BROWSER=1. Its login has all rights and secrets of the cluster.
+  # QUPTIME_BROWSER is 1 (on) or 0 (off). Its login has all rights and secrets of the cluster.
   cockpit:
     <<: *confined
     container_name: quptime-cockpit

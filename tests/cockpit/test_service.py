@@ -26,6 +26,7 @@ def test_from_the_login_to_an_acknowledged_outage():
         page = cluster.cleanup.enter_context(ServicePage(service.url, service.password))
         page.log_in()
         assert page.evaluate("document.title") == "quptime"
+        journey.try_a_check(page, f"http://localhost:{port}/", "localhost is the container itself")
         journey.add_a_check(page, shop.url)
         journey.add_a_tested_alert(page, smtp)
         journey.publish_a_page(page)
@@ -78,6 +79,7 @@ def test_a_secret_behind_a_proxy():
     with Cluster(1) as cluster:
         secret = cluster.base / "secret"
         secret.write_bytes(f"\ufeff{password}\r\n".encode())  # as an editor of Windows saves it
+        Service(cluster.nodes[0]).start().stop()  # generates a password
         with Service(cluster.nodes[0], f"--password-file={secret}", "--for-tls-proxy") as service:
             cookie, *attributes = guards.log_in(service.url, password).split("; ")
             assert "Secure" in attributes, attributes

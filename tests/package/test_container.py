@@ -113,6 +113,17 @@ def in_web(*command, user="9902"):
     return subprocess.run([ENGINE, "exec", "--user", user, "quptime-web", *command], capture_output=True, text=True)
 
 
+def test_the_readme_prints_a_password_that_works():
+    script = Page("README.md", "package test").take("Install")[1].text
+    try:
+        with uplink():
+            password = shell("cd ../..\n" + script).splitlines()[-1]
+        wait_for_login()
+        assert guards.reads_the_page(LOGIN_URL, guards.log_in(LOGIN_URL, password).partition(";")[0])
+    finally:
+        clean_up()
+
+
 def test_a_node_with_its_web_server():
     with started("Run a node"):
         said = shell(commands("Use the shell").replace("https://example.com", harness.HttpTarget(WORLD).start().url))
@@ -192,6 +203,7 @@ def test_the_first_hour_in_a_browser():
         replace_containers()
         wait_for_login()
         page.log_in()
+        journey.try_a_check(page, "http://wiki:8080", "compose.override.yaml")
         journey.add_a_check(page, "http://shop:8080")
         journey.add_a_tested_alert(page, smtp)
         journey.publish_a_page(page)
