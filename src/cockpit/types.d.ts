@@ -29,7 +29,7 @@ interface Check extends CheckName {
     predicate: string;
     slow: boolean;
     text: string;
-    reason: string;
+    screen_reason: string;
     held: string;
     response: string;
     severity: string;
@@ -131,7 +131,7 @@ interface Report {
 }
 
 interface Why {
-    cause: string;
+    screen_cause: string;
     escalation: string[];
     findings: (Finding & { ignore_line: string, ignore_remark: string })[];
     findings_advice: string[];

@@ -145,7 +145,7 @@ void show_checks(const Context *context, const GPtrArray *checks, bool with_tags
         for (unsigned i = 0; i < checks->len; i++) {
                 const CheckInfo *check = g_ptr_array_index(checks, i);
                 g_autofree char *state = NULL, *alerts = NULL, *votes = NULL;
-                g_autofree char *detail = check_detail_text(check, now_realtime);
+                g_autofree char *detail = check_detail_text(check, now_realtime, /* for_people= */ false);
                 g_autofree char *tags = check->check.tags ? g_strjoinv(",", check->check.tags) : NULL;
 
                 state = check_state_text(check, now_realtime);

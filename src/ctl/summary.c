@@ -7,7 +7,6 @@
 #include "display/cells.h"
 #include "display/history-text.h"
 #include "display/words.h"
-#include "model/from-phrase.h"
 #include "model/remedy.h"
 #include "problems/headline.h"
 #include "problems/of-nodes.h"
@@ -28,9 +27,7 @@ static void add_remark(Table *table, const char *remark) {
 /* A row stands for the problem of its check, so it names the option of the remedy. */
 static char *advised_reason(const CheckInfo *check, const SummaryStyle *style, usec_t now) {
         _cleanup_(remedy_freep) Remedy *edit = check_setting_remedy(check);
-        g_autofree char *released = check_released_reason(check, now);
-        g_autofree char *reason =
-                        style->for_scripts ? g_strdup(released) : screen_text_from_phrase(released);
+        g_autofree char *reason = check_bare_reason(check, now, !style->for_scripts);
         g_autofree char *option = edit ? remedy_to_option(edit) : NULL;
 
         return option && *reason ? g_strconcat(reason, "; check ", option, NULL) : TAKE_PTR(reason);

@@ -103,7 +103,8 @@ static void append_response_times(GString *json, Client *client, const char *id,
 /* The sentences for which a front end would otherwise repeat the rules. */
 static void append_sentences(GString *json, const Explanation *explanation, usec_t now) {
         g_autoptr(GStrvBuilder) builder = g_strv_builder_new();
-        g_autofree char *cause = why_cause(explanation, now);
+        g_autofree char *cause = why_cause(explanation, now, /* for_people= */ false);
+        g_autofree char *screen_cause = why_cause(explanation, now, /* for_people= */ true);
         g_auto(GStrv) notifications = NULL;
 
         FOREACH (const LadderStep, step, explanation->ladder) {
@@ -118,6 +119,7 @@ static void append_sentences(GString *json, const Explanation *explanation, usec
         }
         notifications = g_strv_builder_end(builder);
         append_field(json, "cause", cause);
+        append_field(json, "screen_cause", screen_cause);
         append_list(json, "escalation", notifications);
 }
 

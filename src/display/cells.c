@@ -4,6 +4,7 @@
 #include "base/text.h"
 #include "client/hold-text.h"
 #include "display/text.h"
+#include "model/from-phrase.h"
 
 char *check_alerts_text(const GPtrArray *alerts) {
         GString *s = g_string_new(NULL);
@@ -44,7 +45,7 @@ char *unstable_reason(Instability instability, const char *detail, usec_t until,
         return instability_reason(instability, detail, last_failure);
 }
 
-static char *latest_result_text(const CheckInfo *check, usec_t now_realtime) {
+static char *latest_result_text(const CheckInfo *check, usec_t now_realtime, bool for_people) {
         g_autofree char *text = NULL;
 
         if (check_is_unstable(check)) {
@@ -55,7 +56,7 @@ static char *latest_result_text(const CheckInfo *check, usec_t now_realtime) {
         if (check_dissent(check))
                 return g_strdup(check->dissent);
         if (text_is_set(check->detail))
-                return g_strdup(check->detail);
+                return for_people ? screen_text_from_phrase(check->detail) : g_strdup(check->detail);
         if (check->certificate_expires > 0) {
                 text = text_days_left(check->certificate_expires, now_realtime);
                 return g_strdup_printf("%s: %s",
@@ -63,14 +64,14 @@ static char *latest_result_text(const CheckInfo *check, usec_t now_realtime) {
         }
         if (check->last_beat > 0) {
                 text = text_beat(usec_sub(now_realtime, check->last_beat), check->beat_duration,
-                                check->beat_message);
+                                check->beat_message, for_people);
                 return g_strdup_printf("%slast beat %s", check->running_since > 0 ? "running; " : "", text);
         }
         return g_strdup("");
 }
 
-char *check_detail_text(const CheckInfo *check, usec_t now_realtime) {
-        g_autofree char *text = latest_result_text(check, now_realtime);
+char *check_detail_text(const CheckInfo *check, usec_t now_realtime, bool for_people) {
+        g_autofree char *text = latest_result_text(check, now_realtime, for_people);
 
         return check->late_since > 0 ? g_strconcat("the next report is late; ", text, NULL) : TAKE_PTR(text);
 }

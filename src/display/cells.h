@@ -16,7 +16,7 @@ char *check_alerts_text(const GPtrArray *alerts); /* of NotifiedAlert: "oncall*,
 char *check_state_text(const CheckInfo *check, usec_t now_realtime);
 char *check_votes_text(const CheckInfo *check);
 /* What fails, or else what is worth knowing about a healthy check. */
-char *check_detail_text(const CheckInfo *check, usec_t now_realtime);
+char *check_detail_text(const CheckInfo *check, usec_t now_realtime, bool for_people);
 /* instability_reason() in the client's time zone. until: CheckInfo.unstable_until. */
 char *unstable_reason(Instability instability, const char *detail, usec_t until, usec_t now_realtime);
 

@@ -182,9 +182,11 @@ char *text_days_left(usec_t end_realtime, usec_t now_realtime) {
         return left > 0 ? g_strdup_printf("%s left", age) : g_strdup("expired");
 }
 
-char *text_beat(usec_t age, usec_t duration, const char *message) {
+char *text_beat(usec_t age, usec_t duration, const char *message, bool for_people) {
         usec_t unit = duration < USEC_PER_SEC ? USEC_PER_MSEC : USEC_PER_SEC;
-        g_autofree char *ago = text_age(age), *took = duration_text(duration / unit * unit);
+        const usec_t rounded = duration / unit * unit;
+        g_autofree char *ago = text_age(age);
+        g_autofree char *took = for_people ? duration_text(rounded) : usec_to_duration(rounded);
 
         return g_strdup_printf("%s ago%s%s%s%s", ago, duration > 0 ? ", took " : "",
                         duration > 0 ? took : "", text_is_set(message) ? ": " : "", message ?: "");

@@ -33,7 +33,7 @@ char *text_time(usec_t realtime_usec);
 /* "89 days left", "5h left", "expired"; caller frees */
 char *text_days_left(usec_t end_realtime, usec_t now_realtime);
 /* "3h ago, took 12m5s: MESSAGE"; caller frees */
-char *text_beat(usec_t age, usec_t duration, const char *message);
+char *text_beat(usec_t age, usec_t duration, const char *message, bool for_people);
 
 /* Both results are cached, so they remain valid behind a pager. Width 0: unknown, or no terminal. */
 bool output_is_terminal(void);

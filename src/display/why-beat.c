@@ -70,15 +70,19 @@ bool why_finding_is_acknowledged(const Explanation *e, const ListedFinding *find
         return finding->is_acknowledged;
 }
 
+/* A script would take the indented line that ignores a finding for another finding. */
+static bool is_for_screen(const WhyStyle *style) {
+        return (style->for_people || style->as_cells) && !style->is_json;
+}
+
 static void add_finding(GPtrArray *lines, const Explanation *e, const ListedFinding *finding,
                 const WhyStyle *style) {
-        const bool is_for_screen = style->for_people || style->as_cells;
         g_autofree char *since = past_time_text(finding->since, style->now_realtime);
         Line *line = add_quoted(lines, finding->text, style);
 
         if (finding->since > 0)
                 line_printf(line, COLOR_DIM, " (since %s)", since);
-        if (!is_for_screen || finding_stands_for_rest(finding) || !why_has_current_findings(e))
+        if (!is_for_screen(style) || finding_stands_for_rest(finding) || !why_has_current_findings(e))
                 return;
         if (why_finding_is_acknowledged(e, finding))
                 line_add(line, COLOR_DIM, ", acknowledged");
@@ -86,8 +90,10 @@ static void add_finding(GPtrArray *lines, const Explanation *e, const ListedFind
                 line_add(line, COLOR_BAD, ", not acknowledged");
 }
 
-char **why_findings_advice(const Explanation *e) {
-        g_auto(GStrv) remedies = findings_investigations(why_has_current_findings(e) ? e->findings : NULL);
+static char **list_advice(const Explanation *e, bool has_ignore_lines) {
+        const GPtrArray *current = why_has_current_findings(e) ? e->findings : NULL;
+        g_auto(GStrv) remedies =
+                        has_ignore_lines ? findings_investigations(current) : findings_remedies(current);
         g_autoptr(GStrvBuilder) advice = g_strv_builder_new();
 
         if (findings_are_cut(e->findings))
@@ -95,6 +101,10 @@ char **why_findings_advice(const Explanation *e) {
                                 advice, "to see all findings, run on the server: quptime-beat host --test");
         g_strv_builder_addv(advice, (const char **) remedies);
         return g_strv_builder_end(advice);
+}
+
+char **why_findings_advice(const Explanation *e) {
+        return list_advice(e, /* has_ignore_lines= */ true);
 }
 
 static void add_advice(GPtrArray *lines, const char *advice) {
@@ -124,7 +134,7 @@ static void add_ignore_lines(GPtrArray *lines, const GPtrArray *findings, const 
 }
 
 static void add_findings(GPtrArray *lines, const Explanation *e, const WhyStyle *style) {
-        g_auto(GStrv) advice = why_findings_advice(e);
+        g_auto(GStrv) advice = list_advice(e, is_for_screen(style));
 
         FOREACH (const ListedFinding, finding, e->findings)
                 add_finding(lines, e, finding, style);
@@ -132,7 +142,7 @@ static void add_findings(GPtrArray *lines, const Explanation *e, const WhyStyle 
                 (void) lines_add(lines);
         for (char **text = advice; *text; text++)
                 add_advice(lines, *text);
-        if (why_has_current_findings(e))
+        if (why_has_current_findings(e) && is_for_screen(style))
                 add_ignore_lines(lines, e->findings, style);
 }
 

@@ -31,7 +31,7 @@ static const char *objection_of(const Explanation *e, const ExplainedVote *vote,
 
 /* "timeout (alpha, bravo); no route (charlie)", or "". After the error of a job or server, the names of
  * the nodes would read as the place of that error. */
-static char *reasons_text(const Explanation *e, const char *result) {
+static char *reasons_text(const Explanation *e, const char *result, bool for_people) {
         g_autoptr(GHashTable) said = g_hash_table_new(g_str_hash, g_str_equal);
         GString *text = g_string_new(NULL);
 
@@ -41,7 +41,7 @@ static char *reasons_text(const Explanation *e, const char *result) {
 
                 if (!reason || !g_hash_table_add(said, (char *) reason))
                         continue;
-                g_string_append_printf(text, "%s%s", text->len > 0 ? "; " : "", shown);
+                g_string_append_printf(text, "%s%s", text->len > 0 ? "; " : "", for_people ? shown : reason);
                 if (why_is_about_beats(e))
                         continue;
                 FOREACH (const ExplainedVote, other, e->votes)
@@ -71,7 +71,8 @@ static char *missing_nodes_text(const Explanation *e) {
 }
 
 static char *doubt_text(const Explanation *e, const char *failures) {
-        g_autofree char *abstentions = reasons_text(e, "abstained"), *age = text_age(e->stale_for);
+        g_autofree char *abstentions = reasons_text(e, "abstained", /* for_people= */ false);
+        g_autofree char *age = text_age(e->stale_for);
         g_autofree char *missing = missing_nodes_text(e);
         const char *reason = missing ?: *abstentions ? abstentions : failures;
 
@@ -121,9 +122,10 @@ static char *findings_text(const Explanation *e) {
                         is_cut ? "at least " : "", e->findings->len, first->text);
 }
 
-static char *down_text(const Explanation *e, const char *age, const char *failures) {
+static char *down_text(const Explanation *e, const char *age, const char *failures, bool for_people) {
         const Reason *failed_run = why_find_reason(e, REASON_JOB_FAILED);
-        g_autofree char *decided = screen_text_from_phrase(e->decided_detail);
+        g_autofree char *decided = for_people ? screen_text_from_phrase(e->decided_detail)
+                                              : g_strdup(e->decided_detail ?: "");
         const char *reason = *failures ? failures : decided;
         g_autofree char *text = NULL;
 
@@ -139,9 +141,9 @@ static char *down_text(const Explanation *e, const char *age, const char *failur
         return g_strdup_printf("%s has been down for %s: %s", e->name, age, text ?: reason);
 }
 
-char *why_cause(const Explanation *e, usec_t now_realtime) {
+char *why_cause(const Explanation *e, usec_t now_realtime, bool for_people) {
         g_autofree char *age = text_age(usec_sub(now_realtime, e->since)),
-                        *failures = reasons_text(e, "failed");
+                        *failures = reasons_text(e, "failed", for_people);
 
         if (e->disabled)
                 return g_strdup_printf("%s is disabled.", e->name);
@@ -151,7 +153,7 @@ char *why_cause(const Explanation *e, usec_t now_realtime) {
 
         switch (current_state(e)) {
         case CHECK_DOWN:
-                return down_text(e, age, failures);
+                return down_text(e, age, failures, for_people);
         case CHECK_UP:
                 return up_text(e, age, failures, now_realtime);
         default:
@@ -160,7 +162,7 @@ char *why_cause(const Explanation *e, usec_t now_realtime) {
 }
 
 void why_prepend_cause(GPtrArray *lines, const Explanation *explanation, usec_t now_realtime) {
-        g_autofree char *cause = why_cause(explanation, now_realtime);
+        g_autofree char *cause = why_cause(explanation, now_realtime, /* for_people= */ true);
         const CheckState state = current_state(explanation);
         const bool is_marked = state == CHECK_UP &&
                                (text_is_set(explanation->instability) || explanation->late_since > 0);

@@ -203,7 +203,7 @@ static void add_last_beat(Page *page) {
         const bool for_people = page->style->for_people;
         g_autofree char *time = text_time(e->last_beat);
         g_autofree char *last = text_beat(usec_sub(page->style->now_realtime, e->last_beat),
-                        e->beat_duration, for_people ? NULL : e->beat_message);
+                        e->beat_duration, for_people ? NULL : e->beat_message, for_people);
         Line *line = add_label(page, for_people && why_is_about_server(e) ? "reported" : "last beat");
 
         if (e->last_beat == 0)

@@ -38,7 +38,7 @@ unsigned why_count_probes(const Explanation *explanation); /* the most that a vo
  * such mark. The caller frees the text. */
 char *why_unstable(const Explanation *explanation, usec_t now_realtime);
 /* "website has been down for 1m: connection refused (alpha, bravo)". The caller frees it. */
-char *why_cause(const Explanation *explanation, usec_t now_realtime);
+char *why_cause(const Explanation *explanation, usec_t now_realtime, bool for_people);
 void why_prepend_cause(GPtrArray *lines, const Explanation *explanation, usec_t now_realtime);
 
 /* servers and jobs */

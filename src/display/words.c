@@ -5,7 +5,6 @@
 #include "base/text.h"
 #include "client/hold-text.h"
 #include "display/cells.h"
-#include "model/from-phrase.h"
 #include "problems/advice.h"
 #include "problems/outage-words.h"
 #include "problems/reasons.h"
@@ -82,7 +81,7 @@ static char *abstentions_text(const CheckInfo *check, uint64_t n) {
                         "%" G_GUINT64_FORMAT " node%s cannot probe: %s", n, n == 1 ? "" : "s", reasons);
 }
 
-char *check_released_reason(const CheckInfo *check, usec_t now_realtime) {
+char *check_bare_reason(const CheckInfo *check, usec_t now_realtime, bool for_people) {
         const uint64_t n_abstentions = check_dissent(check) ? 0 : check_leading_abstentions(check);
 
         if (check_is_unstable(check)) /* the state has the word already */
@@ -91,7 +90,7 @@ char *check_released_reason(const CheckInfo *check, usec_t now_realtime) {
         if (check->check.disabled)
                 return g_strdup("");
         return n_abstentions > 0 ? abstentions_text(check, n_abstentions)
-                                 : check_detail_text(check, now_realtime);
+                                 : check_detail_text(check, now_realtime, for_people);
 }
 
 /* No signal announces the number of votes, so that of a live copy may be older than the detail. */
@@ -110,8 +109,7 @@ static bool has_outvoted_failure(const CheckInfo *check) {
 }
 
 char *check_reason(const CheckInfo *check, usec_t now_realtime) {
-        g_autofree char *released = check_released_reason(check, now_realtime);
-        g_autofree char *reason = screen_text_from_phrase(released);
+        g_autofree char *reason = check_bare_reason(check, now_realtime, /* for_people= */ true);
 
         return has_outvoted_failure(check) ? check_outvoted_reason(check, reason) : TAKE_PTR(reason);
 }

@@ -21,8 +21,9 @@ char *unstable_phrase(usec_t since, usec_t until, usec_t now_realtime);
 char *unstable_length(usec_t since, usec_t until, usec_t now_realtime); /* only the "6m" */
 /* What fails, or else what is worth knowing. May be empty. */
 char *check_reason(const CheckInfo *check, usec_t now_realtime);
-char *check_released_reason(const CheckInfo *check, usec_t now_realtime); /* as scripts know it */
-char *check_outvoted_reason(const CheckInfo *check, const char *reason);  /* "2 of 3 nodes ok; timeout" */
+/* The same without check_outvoted_reason(). People read "5m", and scripts "5m0s". */
+char *check_bare_reason(const CheckInfo *check, usec_t now_realtime, bool for_people);
+char *check_outvoted_reason(const CheckInfo *check, const char *reason); /* "2 of 3 nodes ok; timeout" */
 /* "acknowledged by ann until 07:10, behind gateway", or "" */
 char *check_holds_phrase(const CheckInfo *check, usec_t now_realtime);
 

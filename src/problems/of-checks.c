@@ -3,7 +3,6 @@
 
 #include "base/text.h"
 #include "model/document.h"
-#include "model/from-phrase.h"
 #include "model/remedy.h"
 #include "problems/groups.h"
 #include "problems/outage-words.h"
@@ -103,7 +102,7 @@ static void add_outage(const Subject *subject) {
         const CheckInfo *check = subject->check;
         char *claim = g_strconcat(subject->name, " ", outage_released_predicate(outage_kind(check)), NULL);
         Problem *problem = add(subject, PROBLEM_CHECK_DOWN, SEVERITY_CRITICAL, claim);
-        g_autofree char *summary = check_votes_summary(check), *reason = screen_text_from_phrase(summary);
+        g_autofree char *reason = check_votes_summary(check);
 
         problem_add_reason(problem, reason);
         problem_follow_outage(problem, check, subject->causes);

@@ -8,6 +8,7 @@ import json
 import os
 import struct
 import subprocess
+import time
 
 from service import TOP, Service, ServicePage
 
@@ -151,7 +152,22 @@ def test_terminals_show_what_they_acknowledge() -> None:
             row["causes"] for row in json.loads(night.node.quctl("--json=short", "history", "db1").stdout)], 90)
         night.break_the_shop()
         done = night.node.quctl("ack", "--incident", "web1")
-        assert f"db1: {DATABASE}" in done.stdout and "shop failed too" in done.stderr, done
+        assert f"db1: {DATABASE}" in done.stderr and "shop failed too" in done.stderr, done
+        assert len(done.stdout.splitlines()) == 1, done
+
+
+def test_only_screens_get_short_durations() -> None:
+    with Cluster(1, timing="confirm-delay=200ms") as cluster:
+        night = Night(cluster)
+        night.node.quctl("check", "add", "beat", "job", "--every", "1d")
+        subprocess.run(["busctl", f"--address=unix:path={night.node.socket}", "call", "org.quptime1", "/org/quptime1",
+                        *"org.quptime1.Manager Beat sa{sv} job 2 duration s 5m at s".split(),
+                        time.strftime("%FT%TZ", time.gmtime())], check=True)
+        cluster.all_see("job", "up")
+        for words in "status", "status --summary", "why job", "check show job":
+            assert "took 5m0s" in night.node.quctl(*words.split()).stdout, words
+        row, = json.loads(night.node.quctl("--json=short", "status", "--summary").stdout)["checks"]
+        assert row["reason"].endswith("took 5m0s") and row["screen_reason"].endswith("took 5m"), row
 
 
 def test_the_script_takes_the_lines_as_they_are_shown() -> None:
@@ -160,8 +176,9 @@ def test_the_script_takes_the_lines_as_they_are_shown() -> None:
     with Cluster(1, timing="confirm-delay=200ms") as cluster:
         night = Night(cluster)
         night.add_server("db1", TRIFLE, DISK, "/ is full", "mnt-a\\x2db.mount: failed", "container shop is unhealthy")
-        lines = wait_for("the lines", lambda: [line for line in night.node.quctl("why", "db1").stdout.splitlines()
-                                               if "# hides" in line])
+        wait_for("the advice for a pipe", lambda: "To stop watching" in night.node.quctl("why", "db1").stdout)
+        with Terminal(night.node, 100, 70, [harness.QUCTL, "--no-pager", "why", "db1"]) as terminal:
+            lines = [line for line in terminal.wait("ended with 0").splitlines() if "# hides" in line]
         (cluster.base / "ignore").write_text("\n".join(lines))
         script = """. "$0"; ignored=$(read_ignore_file)
             for name; do ! is_ignored "$name" || printf "%s\\n" "$name"; done"""

@@ -207,7 +207,8 @@ async function openCard({ hasQuorum, summary: { time: now } }, card, allRows) {
     const rowsOf = checks => checks.flatMap(({ id }) => allRows.find(row => row.id === id) ?? []);
     const outages = card.down > 0 ? []
         : await cached(`card ${card.id} ${card.until}`, () => readOutages(card, sample).catch(() => []));
-    const failures = card.down > 0 ? rowsOf(sample.filter(needsCause)).filter(row => row.state === "down")
+    const down = rowsOf(sample.filter(needsCause)).filter(row => row.state === "down");
+    const failures = card.down > 0 ? down.map(row => ({ name: row.name, reason: row.screen_reason }))
         : outages.map(outage => ({ name: outage.check, reason: outage.causes?.join("; ") ?? outage.cause }));
     return [
         el("div", { class: "stack" },

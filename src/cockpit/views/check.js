@@ -116,7 +116,7 @@ function overview(page, why, card) {
                 el("p", { class: "dim" }, withLinks(check.target) || check.beat_source || check.type,
                     check.tags.map(tag => badge(tag)))),
             settingsButtons(check)),
-        callout(tone, why.cause),
+        callout(tone, why.screen_cause),
         problems.filter(problem => !TOLD_BY_THE_STATE.includes(problem.kind)).map(problemRow),
         facts(page, why, card),
         actions(

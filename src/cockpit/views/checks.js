@@ -105,11 +105,11 @@ function actionOf(check, problems) {
  */
 function factsOf(check, problems) {
     const further = problems.filter(({ kind }) => !TOLD_BY_THE_STATE.includes(kind)).map(({ fact }) => fact);
-    const isUnlisted = problems.length === 0 && !check.reason && ["up", "waiting"].includes(check.group);
+    const isUnlisted = problems.length === 0 && !check.screen_reason && ["up", "waiting"].includes(check.group);
     // The reason of a healthy check is the time that its certificate has left.
     const onlyExpires = check.group === "up" && further.length === problems.length &&
         problems.some(({ kind }) => kind === "check-expiring");
-    return [!onlyExpires && check.reason, ...further, isUnlisted && check.fact].filter(Boolean).join(". ");
+    return [!onlyExpires && check.screen_reason, ...further, isUnlisted && check.fact].filter(Boolean).join(". ");
 }
 
 /** @param {Check} check @param {Card[]} cards they have the findings of a server that reports in time */
@@ -137,7 +137,7 @@ function row(check, cluster, cards) {
                 check.held && el("span", { class: "small dim" }, ` · ${check.held}`)),
             findings,
             el("p", { class: check.fact ? "small" : "small dim" },
-                factsOf(findings ? { ...check, reason: "" } : check, problems))),
+                factsOf(findings ? { ...check, screen_reason: "" } : check, problems))),
         pastOf(check),
         el("div", { class: "action" }, actionOf(check, problems)));
 }

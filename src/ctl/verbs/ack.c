@@ -19,7 +19,10 @@ static void print_findings(const Context *context, const GPtrArray *cards, char 
                                 g_ptr_array_add(checks, check);
         lines = card_findings_lines(checks, CARDS_FINDINGS_MAX);
         for (char **line = lines; *line; line++)
-                inform(context, "  %s", *line);
+                if (is_for_people(context))
+                        inform(context, "  %s", *line);
+                else if (wants_text(context)) /* scripts read one line, but a person may be behind ssh */
+                        warn("This covers %s", *line);
 }
 
 static void warn_of_others(const GPtrArray *cards, char *const *acknowledged) {

@@ -100,7 +100,8 @@ static void add_section(GPtrArray *lines, const char *title) {
 
 static void add_state(GPtrArray *lines, const CheckInfo *check, usec_t now, bool for_people) {
         g_autofree char *state = for_people ? check_phrase(check, now) : check_state_text(check, now);
-        g_autofree char *detail = for_people ? check_reason(check, now) : check_detail_text(check, now);
+        g_autofree char *detail = for_people ? check_reason(check, now)
+                                             : check_detail_text(check, now, /* for_people= */ false);
         g_autofree char *holds = check_holds_phrase(check, now);
         g_autofree char *votes = check_votes_text(check), *alerts = check_alerts_text(check->alerts),
                         *since = text_time(check->since), *age = text_age(usec_sub(now, check->since));

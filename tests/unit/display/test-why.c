@@ -104,11 +104,11 @@ static void test_time_unstable_stops_with_the_failures(void) {
                 .quorum = true,
                 .instability = (char *) "failing",
                 .unstable_since = ten + USEC_PER_SEC / 2 };
-        g_autofree char *failing = why_cause(&e, now), *settling = NULL;
+        g_autofree char *failing = why_cause(&e, now, /* for_people= */ true), *settling = NULL;
 
         e.instability = (char *) "settling";
         e.unstable_until = ten + 6 * USEC_PER_MINUTE;
-        settling = why_cause(&e, now);
+        settling = why_cause(&e, now, /* for_people= */ true);
         g_assert_cmpstr(failing, ==, "web is up, but has been unstable for 30m: some probes have failed");
         g_assert_cmpstr(settling, ==,
                         "web is up, but was unstable for 6m: no brief failure since 10:06; waiting for "
@@ -121,7 +121,7 @@ static void test_missing_nodes_are_named(void) {
                 .stale = true,
                 .stale_for = USEC_PER_HOUR,
                 .missing_nodes = (char *[]){ (char *) "bravo", NULL } };
-        g_autofree char *cause = why_cause(&e, USEC_PER_DAY);
+        g_autofree char *cause = why_cause(&e, USEC_PER_DAY, /* for_people= */ true);
 
         g_assert_cmpstr(cause, ==,
                         "disk has had no current state for 1h: no node probes it, because the cluster has "
@@ -179,9 +179,8 @@ static void test_server(void) {
                          "  /a is full (since 12:00)\n"
                          "  /b is full (since 12:00)\n\n"
                          "To see what fills a disk, run on the server: du -xhd2 PATH | sort -h\n"
-                         "To ignore a finding, add its line to the server's /etc/quptime-beat/ignore:\n"
-                         "  /a  # hides the whole disk, even if it is full or fails\n"
-                         "  /b  # hides the whole disk, even if it is full or fails\n");
+                         "To stop watching a unit or disk, list it in the server's "
+                         "/etc/quptime-beat/ignore\n");
         assert_titles(e, (WhyStyle){ .for_people = true }, "FINDINGS\nNOTIFICATIONS\n");
         assert_titles(e, (WhyStyle){}, "FINDINGS\nRULE\nVOTES\nROUNDS\nNOTIFICATIONS\n");
 }
@@ -204,7 +203,7 @@ static void test_late_server(void) {
 
         e->late_since = NOON + 55 * USEC_PER_MINUTE;
         e->findings = findings_parse("/a is full");
-        cause = why_cause(e, NOON + USEC_PER_HOUR);
+        cause = why_cause(e, NOON + USEC_PER_HOUR, /* for_people= */ true);
         g_assert_cmpstr(cause, ==,
                         "web1 is late: its report was due 5m ago. Its last report (12:00) said: /a is full");
 }

@@ -3,6 +3,7 @@
 /* The words of screens, beside those that scripts know. */
 
 #include "display/history-text.h"
+#include "display/why.h"
 #include "display/words.h"
 #include "model/findings.h"
 #include "model/from-phrase.h"
@@ -81,9 +82,16 @@ static void test_late_server_needs_attention(void) {
 
 static void test_durations(void) {
         const CheckInfo check = { .state = CHECK_DOWN, .detail = "no beat within 20m0s" };
+        const Explanation why = {
+                .name = "a", .state = "down", .since = NOW - USEC_PER_MINUTE, .decided_detail = check.detail
+        };
 
+        assert_text(why_cause(&why, NOW, /* for_people= */ true),
+                        "a has been down for 1m: no beat within 20m");
+        assert_text(why_cause(&why, NOW, /* for_people= */ false),
+                        "a has been down for 1m: no beat within 20m0s");
         assert_text(check_reason(&check, NOW), "no beat within 20m");
-        assert_text(check_released_reason(&check, NOW), "no beat within 20m0s");
+        assert_text(check_bare_reason(&check, NOW, /* for_people= */ false), "no beat within 20m0s");
         assert_text(screen_text_from_phrase("no beat within 25h0m0s after the start"),
                         "no beat within 25h after the start");
         assert_text(screen_text_from_phrase("no beat within 1h10m0s"), "no beat within 1h10m");
