@@ -20,7 +20,10 @@ def test_troubleshooting():
         assert "/etc/quptime" in hosts.run(page.take("The service does not start"))
         hosts.wait_until_healthy()
 
-        for section, expected in (("Troubleshooting", "alert ops"),
+        hosts.bed.all_see("website", "up")
+        wait_for("all votes", lambda: "3 ok, 0 failing, 0 abstained" in hosts.bravo.quctl("why", "website").stdout, 60)
+        assert "alert ops" in hosts.bravo.quctl("doctor").stdout  # a terminal hides the tests that pass
+        for section, expected in (("Troubleshooting", "tests passed"),
                                   ("A node is not live, or there is no quorum", "192.0.2.3:9901"),
                                   ("The master changes often", "quptime"),
                                   ("A check has the wrong state", "https://example.com"),
