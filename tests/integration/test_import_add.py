@@ -76,9 +76,11 @@ def test_windows_alerts_and_resolvers_reach_only_new_checks() -> None:
     with Cluster(1) as cluster, folder(files) as place:
         node = cluster.up().nodes[0]
         node.quctl("check", "add", "http", "old", URL)
-        node.quctl("alert", "add", "webhook", "ops", "--url", URL)
+        node.quctl("alert", "add", "webhook", "ops", "--url", URL, "--tags", "import:1")
+        node.quctl("page", "add", "public", "--tags", "import:2")
         output = importer(node, "gatus", place / "gatus", "--add")
         assert '"new" will notify no alert' in output and "has the same target" in output, output
+        assert entries(node, "checks")["new"]["tags"] == ["import:3"]
         importer(node, "gatus", place / "later", "--add")
         windows = {name: (window["checks"], window.get("all")) for name, window in entries(node, "maintenance").items()}
         assert windows == {"maintenance": (["new"], None), "maintenance (2)": (["later"], None)}, windows
@@ -113,6 +115,7 @@ def test_cut_and_wrong_files_name_the_cause() -> None:
                 ("uptime-kuma", database, database, "not the -wal file"),
                 ("uptime-kuma", log, database, "only the -wal file"),
                 ("uptime-kuma", GATUS.encode(), b"", "neither a database nor"),
+                ("uptime-kuma", b"data/kuma.db".ljust(512, b"\0") + database, b"", "neither a database nor"),
                 ("gatus", database, b"", "is a database"),
                 ("csv", b"", b"", "is empty"),
                 ("csv", GATUS.encode(), b"", "is YAML"),

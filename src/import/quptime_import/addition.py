@@ -35,8 +35,10 @@ class Existing:
         return {entry[key] for entry in self.entries(*kinds) for key in ("name", "id", "node_id") if key in entry}
 
     def unused_tag(self) -> str:
-        """Enabling this import by its tag must not enable a check of an earlier one."""
-        used = {tag for check in self.entries("checks") for tag in check.get("tags") or []}
+        """The tag must bring along no check of an earlier import, and nothing that was set up for one."""
+        groups = [group for page in self.entries("pages") for group in page.get("groups") or []]
+        tagged = self.entries("checks", "alerts", "maintenance", "pages") + groups
+        used = {tag for entry in tagged for tag in entry.get("tags") or []}
         return next(tag for tag in map(PROBES_TAG.format, itertools.count(1)) if tag not in used)
 
 

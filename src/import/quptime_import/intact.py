@@ -25,6 +25,11 @@ def head_of(path: pathlib.Path) -> bytes:
         return file.read(HEAD_BYTES)
 
 
+def is_dump(head: bytes) -> bool:
+    """kuma_data.py has advice for a dump. An archive of a database has the same words, but is no text."""
+    return b"CREATE TABLE" in head and b"\0" not in head
+
+
 def check_log(log: pathlib.Path, page_bytes: int) -> None:
     """SQLite ignores what it cannot read of a log, and so loses the newest monitors."""
     head = head_of(log)
@@ -78,7 +83,7 @@ def check(notices: Notices, kind: str, path: pathlib.Path) -> None:
         check_database(notices, path, head)
     elif not is_kuma:
         note_open_end(notices, path)
-    elif not re.match(rb"\W*\{", head) and b"CREATE TABLE" not in head:  # kuma_data.py has advice for a dump
+    elif not re.match(rb"\W*\{", head) and not is_dump(head):
         raise Unreadable(f"{path} is neither a database nor a JSON backup of Uptime Kuma.")
     for name, regex in NO_LISTS.items():
         if kind == "csv" and re.search(regex, head):
