@@ -86,7 +86,7 @@ def test_a_backup_moves_to_an_empty_node():
         web = harness.HttpTarget().start()
         cluster.cleanup.callback(web.stop)
         heartbeat = f"{web.url}?token=hush-hush"
-        old.quctl("check", "add", "http", "café", web.url, "--description", MARKUP)
+        old.quctl("check", "add", "http", "café", web.url, "--description", MARKUP, "--nodes", old.name)
         with page_of(old) as page:
             page.sees("café")
             assert not {"Restore a backup", "Join a cluster"} & set(page.buttons())
@@ -120,7 +120,10 @@ def test_a_backup_moves_to_an_empty_node():
             page.activate("Restore")
             page.sees("no longer empty", ".outcome")
             new.quctl("check", "remove", "meanwhile")
-            upkeep.confirm_restore(page)
+            page.activate("Restore")
+            page.sees("The backup is restored", "dialog")
+            page.sees("café is not probed", "dialog")
+            finish(page, "Done")
             assert [(row["name"], row["description"]) for row in rows(new, "check", "list")] == [("café", MARKUP)]
             assert heartbeat in (new.dir / "cluster.yaml").read_text()
 

@@ -51,8 +51,7 @@ async function showRestored(warnings) {
     openForm({
         title: "The backup is restored",
         intro: el("div", { class: "stack" },
-            el("p", {}, "The checks and alerts run again. If no node has an address of the old nodes, " +
-                "give each server and job its new URL."),
+            el("p", {}, "If no node has an address of the old nodes, give each server and job its new URL."),
             await offerToServe(),
             warnings.map(text => callout("notice", text))),
         verb: "Done",
@@ -86,7 +85,7 @@ export function restoreBackup() {
             const description = await describe(file, plan);
             if (nInputs !== nInputsBefore)
                 throw new Error("The form has changed meanwhile. Preview it again.");
-            previewed = { restore: () => restore(uploaded.directory, options, plan), discard: uploaded.discard };
+            previewed = { restore: () => restore(uploaded.directory, options), discard: uploaded.discard };
             form.showOutcome(description, []);
             form.mainButton.replaceChildren("Restore");
             form.cancelButton.focus(); // or a second Enter would restore
@@ -96,14 +95,14 @@ export function restoreBackup() {
         }
     }
 
-    /** @param {string} directory @param {string[]} options @param {Outcome} plan */
-    async function restore(directory, options, plan) {
+    /** @param {string} directory @param {string[]} options */
+    async function restore(directory, options) {
         if (!hasBegun)
             await demandEmpty().then(() => { hasBegun = true; });
         form.showOutcome(el("p", {}, "Restoring. This cannot be cancelled. Keep this page open."), []);
         const { warnings } = await runRestore(directory, ["--yes", ...options]).finally(announceEdit);
         form.dialog.close();
-        await showRestored(warnings.filter(text => !plan.warnings.includes(text)));
+        await showRestored(warnings);
     }
 
     const form = openForm({
