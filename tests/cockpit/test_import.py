@@ -141,6 +141,36 @@ def test_all_probes_are_enabled_at_once() -> None:
         assert sum(name.startswith("site-") and not check["disabled"] for name, check in checks().items()) == 12
 
 
+def paste(page: ServicePage, rows: str) -> None:
+    page.activate("Import")
+    page.fill(source="urls", urls=f"Name,URL,Type,Interval,Tags\n{rows}")
+    page.activate("Preview")
+    page.sees("The import adds", "dialog")
+    page.activate("Import")
+    page.sees("monitor nothing", "dialog")
+
+
+def test_enabling_keeps_the_urls_the_alerts_and_earlier_imports() -> None:
+    with visit() as (page, _):
+        world.node.quctl("page", "add", "public", "--tags", "shown")
+        paste(page, f"shop,{URL},,,shown\nnightly,,heartbeat,1d,")
+        world.node.quctl("alert", "add", "webhook", "by-tag", "--url", URL, "--tags", checks()["shop"]["tags"][-1])
+        page.sees("Visitors of page public will read", "dialog")
+        page.activate("Enable 1 probe")
+        page.sees("Enabled 1 probe", "dialog")
+        page.sees("/beat/", "dialog")
+        page.activate("Close")
+        assert [alert["name"] for alert in checks()["shop"]["alerts"]] == ["by-tag"]
+
+        world.node.quctl("check", "disable", "shop")
+        paste(page, f"blog,{URL}/blog,,,\nwiki,{URL}/wiki,,,")
+        page.activate("Close")
+        page.sees("blog", CARD)
+        page.activate("Enable", "2 probes")
+        page.sees("Enabled 2 checks")
+        assert checks()["shop"]["disabled"]
+
+
 if __name__ == "__main__":
     if why := harness.lacking("chromium-headless-shell", "cockpit-bridge"):
         harness.main(globals(), skip=why)

@@ -114,7 +114,7 @@ function preview(plan, warnings) {
         verb: "Import",
         async submit() {
             await ask("configure", "ApplyDocument", plan.configuration, ADOPT).finally(announceEdit);
-            showImported(plan.checks);
+            await showImported(plan.checks);
         },
     });
     form.dialog.querySelector("summary")?.focus(); // a second Enter must not skip the preview

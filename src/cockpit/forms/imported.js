@@ -4,39 +4,53 @@
 import { ask, isAdministrator } from "../access.js";
 import { QUCTL, announceEdit, list, run } from "../host.js";
 import { el, update } from "../ui/dom.js";
-import { showMessage } from "../ui/messages.js";
+import { showError, showMessage } from "../ui/messages.js";
 import { callout } from "../ui/parts.js";
 import { countText, namesText } from "../ui/words.js";
 import { copyable, describeServing } from "./beat-url.js";
 import { openForm } from "./form.js";
+import { headlinesBlock, readHeadlinesOfChecks } from "./headlines.js";
 import { rowWithId } from "./object.js";
 import { confirmSwitch } from "./switch.js";
 
 /** @param {string} tag */
 export const isImportTag = tag => /^import:(\d+|job)$/.test(tag);
 
+/** @returns {Promise<string[]>} the tags by which alerts, windows and pages select their checks */
+async function readSelectedTags() {
+    const lists = await Promise.all(["ListAlerts", "ListWindows", "ListPages"].map(method => list(method)));
+    return lists.flat().flatMap(row => [row, ...row.groups ?? []]).flatMap(row => row.tags ?? []);
+}
+
 /**
  * Removes the tag, so that a check that is disabled later does not seem to wait again.
- * @param {Named[]} checks
+ * @param {Named} check
  * @param {Row} fields what else to change
+ * @param {string[]} keptTags
  */
-async function settle(checks, fields) {
+async function settle({ id }, fields = {}, keptTags = []) {
+    /** @type {string[]} */
+    const present = rowWithId(await list("FindChecks", id), id).tags;
+    const tags = present.filter(tag => !isImportTag(tag) || keptTags.includes(tag));
+    await ask("configure", "EditCheck", id, { ...fields, tags });
+}
+
+/** @param {Named[]} checks @param {(nDone: number) => void} [onProgress] */
+async function enable(checks, onProgress) {
+    const selectedTags = await readSelectedTags();
     try {
-        for (const { id } of checks) {
-            /** @type {string[]} */
-            const tags = rowWithId(await list("FindChecks", id), id).tags;
-            await ask("configure", "EditCheck", id, { ...fields, tags: tags.filter(tag => !isImportTag(tag)) });
+        for (const [index, check] of checks.entries()) {
+            onProgress?.(index);
+            await settle(check, { disabled: false }, selectedTags);
         }
     } finally {
         announceEdit();
     }
+    showMessage(`Enabled ${checks.length === 1 ? checks[0].name : countText(checks.length, "check")}.`);
 }
 
 /** @param {Named[]} checks */
-export const enableImported = checks => confirmSwitch(checks, "Enable", async () => {
-    await settle(checks, { disabled: false });
-    showMessage(`Enabled ${checks.length === 1 ? checks[0].name : countText(checks.length, "check")}.`);
-});
+export const enableImported = checks => confirmSwitch(checks, "Enable", () => enable(checks));
 
 /** @param {Named[]} checks */
 export function keepDisabled(checks) {
@@ -44,7 +58,11 @@ export function keepDisabled(checks) {
         title: `Keep ${countText(checks.length, "check")} disabled?`,
         intro: el("p", {}, `quptime does not monitor ${namesText(checks)}. You can enable a check later, in the list.`),
         verb: "Keep disabled",
-        submit: () => settle(checks, {}),
+        async submit() {
+            for (const check of checks)
+                await settle(check);
+            announceEdit();
+        },
     });
 }
 
@@ -77,18 +95,21 @@ async function listUrls(place, jobs) {
 }
 
 /** @param {(Named & {role: string})[]} checks of the plan that was applied */
-export function showImported(checks) {
+export async function showImported(checks) {
     const [probes, jobs, paused] = ["probe", "job", "paused"].map(role => checks.filter(check => check.role === role));
+    // A question of its own would replace this form, with the URLs.
+    const headlines = await readHeadlinesOfChecks("pause", "EnableCheck", probes).catch(showError) ?? [];
     const urls = el("div", { class: "stack" }, "Loading…");
     const form = openForm({
         title: `Imported ${countText(checks.length, "check")}`,
         intro: [
-            el("p", {}, "The checks monitor nothing until you enable them. " +
+            el("p", {}, "The checks monitor nothing until you enable them. Their alerts may then get UP or DOWN. " +
                 "Keep the old monitor until a test of each alert has arrived."),
             paused.length > 0 && el("p", {}, `Paused in the old monitor, and left disabled: ${namesText(paused)}.`),
             jobs.length > 0 && el("p", {}, "Give each job its new URL, and then enable the job on the tab Checks. " +
                 "To report a failure, a job appends /fail."),
             jobs.length > 0 && urls,
+            headlinesBlock(headlines),
         ],
         verb: probes.length > 0 ? `Enable ${countText(probes.length, "probe")}` : "Done",
         submit: probes.length > 0 ? enableProbes : undefined,
@@ -96,7 +117,10 @@ export function showImported(checks) {
 
     /** The form stays open if it has URLs to copy. */
     async function enableProbes() {
-        await enableImported(probes);
+        await enable(probes, nDone => update(form.outcome, [
+            el("p", {}, "Enabling the probes. Keep this page open."),
+            el("progress", { value: nDone, max: probes.length, "aria-label": "Enabled probes" }),
+        ]));
         update(form.outcome, callout("good", `Enabled ${countText(probes.length, "probe")}.`));
         form.mainButton.remove();
         form.cancelButton.focus();
