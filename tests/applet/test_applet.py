@@ -97,9 +97,8 @@ def test_lists_the_findings_of_a_server(d):
         item = wait_until("the menu lists it", lambda: [label for label in d.menu() if "web1: " in label])[0]
         wait_until("its details", lambda: d.lines("details") or d.choose(item))
         last, *lines = (line[0] for line in wait_until("its report", lambda: d.lines("report")))
-        why = node.quctl("why", "web1").stdout
+        why = node.on_terminal("why web1")
         assert all(line.endswith(", not acknowledged") for line in lines[:len(findings)]), lines
-        lines = [line.removesuffix(", not acknowledged") for line in lines]  # which a pipe does not get
         assert last == "Last report" and len(lines) > len(findings) and all(line in why for line in lines), lines
         assert not d.lines("vote") and "unit0" not in d.line("details")
 

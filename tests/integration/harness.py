@@ -270,6 +270,12 @@ class Node:
                           f"{done.stdout}{done.stderr}")
         return done
 
+    def on_terminal(self, words):
+        """What quctl shows to a person. A pipe keeps the words of earlier releases."""
+        return subprocess.run(["script", "-qec", f"{QUCTL} --no-pager {words}", "/dev/null"], stdin=subprocess.DEVNULL,
+                              env={**os.environ, "QUPTIME_SOCKET": str(self.socket), "COLUMNS": "200", "NO_COLOR": "1"},
+                              capture_output=True, text=True, check=True).stdout
+
     def init(self, secret=None, *more):
         args = ["init", "--name", self.name, "--advertise", self.advertise, "--bind", self.address,
                 "--port", self.port, *more]

@@ -152,12 +152,6 @@ def check_previews(node):
     assert node.quctl("note", "add", "It is open.", "--all", "--status=resolved", "--impact=none").stderr == ""
 
 
-def on_terminal(node, words):
-    return subprocess.run(["script", "-qec", f"{harness.QUCTL} {words}", "/dev/null"], stdin=subprocess.DEVNULL,
-                          env={**os.environ, "QUPTIME_SOCKET": str(node.socket), "COLUMNS": "200"},
-                          capture_output=True, text=True, check=True).stdout
-
-
 def test_one_outage_stays_one_incident():
     def coming(method, *change):
         done = subprocess.run(["busctl", "--json=short", f"--address=unix:path={node.socket}", "call", "org.quptime1",
@@ -187,17 +181,17 @@ def test_one_outage_stays_one_incident():
         assert coming("RemoveCheck", "targets", "as", 2, "cart", "login") == ["No services are listed"]
         assert 'no check "nope"' in coming("RemoveCheck", "targets", "as", 2, "cart", "nope")
         assert "has no preview" in coming("RemoveNode", "targets", "as", 1, "cart")
-        said = on_terminal(node, "check disable cart")
+        said = node.on_terminal("check disable cart")
         assert 'The headline of page public is now "login is down".' in said and "quctl ack" in said, said
-        assert "headline" not in on_terminal(node, "check remove hidden")
-        assert 'is now "All services are paused"' in on_terminal(node, "check disable login")
+        assert "headline" not in node.on_terminal("check remove hidden")
+        assert 'is now "All services are paused"' in node.on_terminal("check disable login")
 
         node.quctl("check", "edit", "cart", "--invert")
         node.quctl("check", "enable", "cart")
         shows(node, www, "All monitored services are operational")
         assert coming("AddWindow", "fields", "a{sv}", 1, "all", "b", "true") == ["cart is in maintenance"]
-        assert 'will say "cart is in maintenance"' in on_terminal(node, "maintenance start cart --at +2h")
-        assert 'is now "cart is in maintenance"' in on_terminal(node, "maintenance start --all")
+        assert 'will say "cart is in maintenance"' in node.on_terminal("maintenance start cart --at +2h")
+        assert 'is now "cart is in maintenance"' in node.on_terminal("maintenance start --all")
         assert "0 of 2" not in shows(node, www, "cart is in maintenance")["index.html"]
 
 
@@ -214,9 +208,9 @@ def test_a_thread_on_two_pages():
         shows(node, www, "api is operational")
         noted = int(time.time())
         wait_for("a later second than the recovery", lambda: int(time.time()) > noted)
-        said = on_terminal(node, "note add Why. api --status=identified")
+        said = node.on_terminal("note add Why. api --status=identified")
         assert 'page public is now "api is operational"' in said and "page other" not in said, said
-        said = on_terminal(node, "note add Over. api --status=resolved")
+        said = node.on_terminal("note add Over. api --status=resolved")
         assert said.count("headline of page public") == said.count("headline of page other") == 1, said
 
 
@@ -231,7 +225,7 @@ def test_a_window_on_everything_holds_the_nodes_without_counting_them():
             return [(row["state"], [hold["kind"] for hold in row["holds"]]) for row in listed]
 
         wait_for("four checks in maintenance", lambda: rows() == [("up", ["maintenance"])] * 4)
-        said = on_terminal(node, "status")
+        said = node.on_terminal("status")
         assert "1 check is up" in said, said
 
 
