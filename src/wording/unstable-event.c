@@ -73,10 +73,12 @@ const char *unstable_event_for(
                         !reads_like(&unstable, &recovered, &expiring))
                 return "unstable";
         /* A branch that DOWN takes too calls nothing fine, so it is better than one about a certificate. And
-         * if it names the event, it needs no stand-in. */
+         * if it alone names the event, it needs no stand-in. */
         if (!reads_like(&unstable, &down, &expiring))
                 return "expiring";
-        if (text_mentions_certificate(expiring.text->str) || names_unstable(unstable.text->str))
+        if (text_mentions_certificate(expiring.text->str))
+                return "unstable";
+        if (names_unstable(unstable.text->str) && !names_unstable(expiring.text->str))
                 return "unstable";
         return "expiring";
 }

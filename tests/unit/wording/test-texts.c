@@ -338,6 +338,8 @@ static void test_unstable_is_not_called_fine(void) {
                 { "{{if eq .Event \"expiring\"}}Renew soon{{else}}{{.Verb}}!{{end}}", "UNSTABLE!" },
                 { "{{if ne .Event \"expiring\"}}is {{.VerbLower}}{{else}}Renew{{end}}", "is unstable" },
                 { "{{if eq .Event \"expiring\"}}Renew soon{{else}}[{{.Event}}]{{end}}", "[unstable]" },
+                /* The branch for warnings names it too. */
+                { "{{if eq .Event \"expiring\"}}P3{{else}}P1{{end}} {{.Verb}}", "P3 UNSTABLE" },
                 /* RECOVERED has its own branch. */
                 { "{{if eq .Event \"recovered\"}}fine" OR_EXPIRING "renew{{else}}bad{{end}}", "bad" },
                 { "{{if eq .Verb \"RECOVERED\"}}fine" OR_EXPIRING "renew{{else}}bad{{end}}", "bad" },
