@@ -140,7 +140,8 @@
       unedited and not in maintenance. All keys of the query are optional:
       - tags (as): ignore the checks without one of these tags, also in the summary and the counts
       - states (as): "up", "down", "unknown" or "disabled". A stale "up" is unknown.
-      - group (s): "down", "stale", "unstable", "up", "waiting", "disabled", "attention" or "maintenance"
+      - group (s): "down", "stale", "unstable", "up", "waiting", "disabled", "attention", "attention-or-late"
+        or "maintenance"
       - search (s): terms that must all occur in the name, type, target, tags, detail or problems, ignoring case.
         The term "tag:NAME" requires that tag.
       - sort (s): "urgency" (default), "severity" of the worst problem, "name", "response" for the slowest first,
@@ -150,7 +151,8 @@
 
       The summary is that of GetSummary(), and the rows are those of ListChecks(). The counts are:
       - total (t): the matching checks on all pages
-      - attention, maintenance (t): all checks that are late or have a warning or worse, and all in a maintenance window
+      - attention, maintenance (t): all checks with a warning or worse, and all in a maintenance window
+      - attention_or_late (t): also counts late servers
       - tags (as): the tags of all checks
     -->
     <method name="QueryChecks">

@@ -8,7 +8,8 @@ export const PAGE_SIZE = 50;
 export const SEARCH_MAX = 200;
 export const ORDERS =
     [["", "Problems first"], ["name", "By name"], ["response", "Slowest first"], ["tag", "Grouped by tag"]];
-const GROUPS = ["attention", "down", "stale", "unstable", "up", "waiting", "disabled", "maintenance"];
+const GROUPS =
+    ["attention", "attention-or-late", "down", "stale", "unstable", "up", "waiting", "disabled", "maintenance"];
 
 /** From 0. */
 export const pageInAddress = () => /^[1-9]\d{0,5}$/.test(option("page")) ? Number(option("page")) - 1 : 0;

@@ -108,7 +108,7 @@ interface Summary {
     time: string;
     groups: { name: string, title: string, count: number }[];
     nodes: { node_id: string, name: string, self: boolean, problem: string, state: string, text: string }[];
-    counts: { total: number, attention: number, maintenance: number, tags: string[] };
+    counts: { total: number, attention_or_late: number, maintenance: number, tags: string[] };
     checks: Check[];
 }
 

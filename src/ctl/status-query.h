@@ -13,7 +13,7 @@
         { .name = "search", .value = "TEXT", .max = QUERY_SEARCH_MAX_BYTES, \
           .help = "Show only checks that contain this text" }, \
         { .name = "group", .value = "GROUP", \
-          .choices = "attention down stale unstable up waiting disabled maintenance", \
+          .choices = "attention attention-or-late down stale unstable up waiting disabled maintenance", \
           .help = "Show only one group, such as attention, down or maintenance" }, \
         { .name = "sort", .value = "ORDER", .names = &check_order_table, .standard = "urgency", \
           .help = "Sort by urgency, severity, name, response or tag" }, \

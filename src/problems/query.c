@@ -9,6 +9,7 @@
 #include "problems/of-checks.h"
 
 #define GROUP_NAME_ATTENTION "attention"
+#define GROUP_NAME_ATTENTION_OR_LATE "attention-or-late"
 #define GROUP_NAME_MAINTENANCE "maintenance"
 #define TAG_PREFIX "tag:"
 
@@ -29,6 +30,7 @@ const ObjectType check_query_type = OBJECT_TYPE(CheckQuery, "query", check_query
 static const Field query_counts_fields[] = {
         FIELD(QueryCounts, total, FIELD_UINT),
         FIELD(QueryCounts, attention, FIELD_UINT),
+        FIELD(QueryCounts, attention_or_late, FIELD_UINT),
         FIELD(QueryCounts, maintenance, FIELD_UINT),
         FIELD(QueryCounts, tags, FIELD_STRV, .max = (size_t) (CHECKS_MAX + PEERS_MAX) * REFERENCES_MAX),
 };
@@ -62,6 +64,7 @@ bool check_query_knows_group(const CheckQuery *query) {
                 if (g_strcmp0(query->group, check_group_name(group)) == 0)
                         return true;
         return !text_is_set(query->group) || g_str_equal(query->group, GROUP_NAME_ATTENTION) ||
+               g_str_equal(query->group, GROUP_NAME_ATTENTION_OR_LATE) ||
                g_str_equal(query->group, GROUP_NAME_MAINTENANCE);
 }
 
@@ -69,11 +72,20 @@ bool check_query_covers(const CheckQuery *query, const Check *check) {
         return !query->tags || !*query->tags || strv_overlap(query->tags, check->tags);
 }
 
+/* A late server is no problem yet, and notifies no one. But it must not hide among the healthy. */
+static Severity with_lateness(const CheckInfo *check, Severity severity) {
+        if (check_is_late(check) && !check_find_hold(check, HOLD_MAINTENANCE))
+                return MAX(severity, SEVERITY_WARNING);
+        return severity;
+}
+
 static bool is_in_group(const char *group, const CheckInfo *check, Severity severity) {
         if (!text_is_set(group))
                 return true;
         if (g_str_equal(group, GROUP_NAME_ATTENTION))
                 return severity >= SEVERITY_WARNING;
+        if (g_str_equal(group, GROUP_NAME_ATTENTION_OR_LATE))
+                return with_lateness(check, severity) >= SEVERITY_WARNING;
         if (g_str_equal(group, GROUP_NAME_MAINTENANCE))
                 return check_find_hold(check, HOLD_MAINTENANCE);
         return g_str_equal(group, check_group_name(check_group(check)));
@@ -208,6 +220,7 @@ QueryRun *query_run_free(QueryRun *run) {
 
 static void count(QueryRun *run, const CheckInfo *check, Severity severity) {
         run->counts.attention += is_in_group(GROUP_NAME_ATTENTION, check, severity);
+        run->counts.attention_or_late += is_in_group(GROUP_NAME_ATTENTION_OR_LATE, check, severity);
         run->counts.maintenance += is_in_group(GROUP_NAME_MAINTENANCE, check, severity);
         for (char **tag = check->check.tags; tag && *tag; tag++)
                 if (!g_hash_table_contains(run->tags, *tag))
@@ -220,7 +233,7 @@ static void keep(QueryRun *run, const CheckInfo *check, Severity severity, const
                 .name = fold(check->check.name ?: ""),
                 .tag = check->check.tags ? g_strdup(*check->check.tags) : NULL,
                 .urgency = check_urgency(check),
-                .severity = severity,
+                .severity = with_lateness(check, severity),
                 .is_disabled = check->check.disabled,
                 .response_time = check->response_time,
         };
@@ -243,9 +256,6 @@ void query_run_add(QueryRun *run, const ClusterReading *reading, const CheckInfo
         problems_of_check(check, reading, /* causes= */ NULL, problems);
         FOREACH (const Problem, problem, problems)
                 severity = MAX(severity, problem->severity);
-        /* A late server is no problem yet, and notifies no one. But it must not hide among the healthy. */
-        if (check_is_late(check) && !check_find_hold(check, HOLD_MAINTENANCE))
-                severity = MAX(severity, SEVERITY_WARNING);
         count(run, check, severity);
         if (check_has_state(check, run->query->states) && is_in_group(run->query->group, check, severity) &&
                         is_found(run, check, problems))

@@ -36,10 +36,11 @@ bool check_query_covers(const CheckQuery *query, const Check *check); /* by Chec
 
 /* Only the total depends on the states, the group and the search. */
 typedef struct QueryCounts {
-        uint64_t total;       /* of the matching checks on all pages */
-        uint64_t attention;   /* checks with a warning or worse, and late servers */
-        uint64_t maintenance; /* checks in a window */
-        char **tags;          /* all that the checks have, sorted */
+        uint64_t total;             /* of the matching checks on all pages */
+        uint64_t attention;         /* checks with a warning or worse */
+        uint64_t attention_or_late; /* the same, and late servers */
+        uint64_t maintenance;       /* checks in a window */
+        char **tags;                /* all that the checks have, sorted */
 } QueryCounts;
 DECLARE_OBJECT(QueryCounts, query_counts);
 

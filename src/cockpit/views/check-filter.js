@@ -47,7 +47,7 @@ export function toolbar(summary) {
 export function groupButtons({ groups, counts }) {
     return [
         { name: "", title: "All", count: groups.reduce((sum, { count }) => sum + count, 0) },
-        { name: "attention", title: "Needs attention", count: counts.attention },
+        { name: "attention-or-late", title: "Needs attention", count: counts.attention_or_late },
         ...groups,
         { name: "maintenance", title: "In maintenance", count: counts.maintenance },
     ].map(({ name, title, count }) => {

@@ -77,7 +77,8 @@ static void test_late_server_needs_attention(void) {
         page = check_query_run(&(CheckQuery){ .sort = ORDER_SEVERITY },
                         &(ClusterReading){ NOW, .checks = checks }, &counts);
         g_assert_true(page->pdata[0] == &late);
-        g_assert_cmpuint(counts->attention, ==, 1);
+        g_assert_cmpuint(counts->attention_or_late, ==, 1);
+        g_assert_cmpuint(counts->attention, ==, 0); /* scripts alarm on it */
 }
 
 static void test_durations(void) {
