@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* The generated manuals, given as arguments: quptime-cluster.yaml(5), then quptime-node.yaml(5). */
 
+#include "../../time-zones.h"
 #include "base/limits.h"
 #include "base/uuid.h"
 #include "config/merge.h"
@@ -100,6 +101,7 @@ static void test_fields(void) {
 }
 
 int main(int argc, char **argv) {
+        skip_program_without_tzdata();
         g_test_init(&argc, &argv, NULL);
         g_assert_cmpint(argc, ==, 3);
         cluster_page = read_page(argv[1]);
