@@ -101,8 +101,8 @@ static void test_fields(void) {
 }
 
 int main(int argc, char **argv) {
-        skip_program_without_tzdata();
         g_test_init(&argc, &argv, NULL);
+        skip_program_without_tzdata();
         g_assert_cmpint(argc, ==, 3);
         cluster_page = read_page(argv[1]);
         node_page = read_page(argv[2]);
