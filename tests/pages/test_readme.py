@@ -47,7 +47,7 @@ def assert_a_failed_copy_is_mailed(hosts: Hosts, vault: bed.Node) -> None:
 def assert_a_full_vault_keeps_its_copy(hosts: Hosts, vault: bed.Node) -> None:
     sums = "sha256sum /root/quptime-*"
     before = vault.sh(sums)
-    vault.sh("""cp -a /root /srv/home; mount -t tmpfs -o size=1m,mode=700 none /root; cp -a /srv/home/quptime-* /root
+    vault.sh("""cp -a /root/quptime-* /srv; mount -t tmpfs -o size=1m,mode=700 none /root; mv /srv/quptime-* /root
                 ! cat /dev/zero >/root/filler""")
     hosts.alpha.sh(f"! {DAILY_JOB}")
     assert vault.sh(sums) == before
