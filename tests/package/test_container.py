@@ -225,7 +225,8 @@ def test_the_first_hour_in_a_browser():
 
 def build_last_release(folder):
     with uplink():
-        run(ENGINE, "build", "-t", "localhost/before", "-f", "packaging/container/Containerfile", ".", cwd=folder)
+        run(ENGINE, "build", "--build-arg", "RESULT=runtime", "-t", "localhost/before",
+            "-f", "packaging/container/Containerfile", ".", cwd=folder)
 
 
 def test_an_upgrade_opens_the_login_only_on_request():
