@@ -7,10 +7,10 @@
  *
  * Unlike on a page, an earlier, lesser trouble does not keep a check apart from those that fail with it:
  *
- * - Time in which a check was up again does not count towards the two minutes, for up to ten minutes. This
- * only joins whole groups, so a relapse never splits a card. - A server moves to the newest card that began
- * with one of its findings, and returns when that finding is mended. It begins no card, so its second
- * finding never splits one.
+ * - Time in which a check was up again does not count towards the two minutes, for up to ten minutes.
+ *   This only joins whole groups, so a relapse never splits a card.
+ * - A server moves to the newest card that began with one of its findings, and returns when that finding
+ *   is mended. It begins no card, so its second finding never splits one.
  *
  * Cards are a view: they store nothing, and decide no notification. They are made from the cluster state
  * alone, so a slow or damaged history file cannot delay an acknowledgement. */
