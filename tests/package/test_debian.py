@@ -160,6 +160,8 @@ def rolling_upgrade(suite):
 
 def test_built_on_12_runs_on_13():
     """A real outage of nginx, told through Postfix."""
+    if why := postfix.unavailable():
+        return why
     with booted("trixie", 3, build("bookworm", NEW)) as bed, harness.in_namespace(bed.world), \
             postfix.Postfix(WORLD, "header_checks = regexp:{ {/^Subject:/ INFO} }\n") as mail, Servers() as web:
         def start_nginx():
