@@ -3,7 +3,12 @@
 unit_tests = []
 # For tests whose own code is not optimized, see below.
 cluster_dep = declare_dependency(
-        link_with: static_library('cluster', 'core/cluster.c', dependencies: pure_dep, override_options: ['optimization=0']),
+        link_with: static_library(
+                'cluster',
+                files('core/cluster.c', 'core/archives.c', '../sim/history-file.c', '../sim/history-replay.c'),
+                dependencies: pure_dep,
+                override_options: ['optimization=0'],
+        ),
         dependencies: pure_dep,
 )
 foreach room : pure_rooms + api_rooms + shell_rooms + ['client', 'display', 'ctl', 'tui', 'http', 'applet']
