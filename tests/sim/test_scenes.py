@@ -13,11 +13,17 @@ def simulate(*arguments):
     return subprocess.run([BUILD / "tests/sim/quptime-sim", *arguments], capture_output=True, text=True)
 
 
+def play(scene):
+    """The search for a seed plays it twice, and the first seed suits most scenes."""
+    done = simulate("--seed", "1", "--scene", scene)
+    return simulate("--scene", scene) if done.stdout.endswith("scene: none\n") else done
+
+
 def test_each_scene_is_played():
     names = [line.split()[0] for line in simulate("--scenes").stdout.splitlines()]
     assert len(names) == len(set(names)) > 0
     for name in names:
-        done = simulate("--scene", name)
+        done = play(name)
         assert done.returncode == 0 and done.stdout.endswith(f"scene: {name}\n"), (name, done.stdout[-2000:])
 
 
