@@ -25,6 +25,7 @@ test(
         suite: 'chaos',
         protocol: 'tap',
         is_parallel: false,
+        priority: 1, # later, it would wait for the tests before it, beside idle processors
         timeout: 1200,
         depends: [quptimed, quctl, chaos_shim, chaos_client],
         env: {'QUPTIME_BUILD': meson.project_build_root(), 'QUPTIME_PATIENCE': patience},
