@@ -16,7 +16,6 @@ foreach t : [
         ['judge', ['both', 'basic'], ['--every', sanitized ? '769' : '101']],
         ['judge-alone', ['plain'], ['three+ladder/*/alone']],
         ['judge-poor-lines', ['plain'], ['three/poor-lines/early/acked-gateway', 'three/reboot/early/choked-lines']],
-        ['judge-spoiled', ['plain'], ['--spoil']],
         ['judge-one-node', ['plain'], ['one*']],
         ['judge-stories', ['plain'], ['story/one/*', 'story/three/*/1']],
         ['judge-twins', ['plain'], ['twin/one/*trifle*/*database', 'twin/one/trifle/acked/*', 'twin/one/*outage*/refusal']],
@@ -35,4 +34,5 @@ foreach part : ['1', '2', '3', '4']
                 timeout: 3600,
         )
 endforeach
+test('judge-spoiled', quptime_judge, suite: ['sim', 'release', 'days'], args: '--spoil', timeout: 900)
 test('judge-known', quptime_judge, suite: ['sim', 'release', 'days'], args: '--known', timeout: 900)

@@ -4,7 +4,7 @@ test(
         'model',
         python,
         args: ['-B', files('run.py'), '--tap'],
-        suite: ['model', 'plain'],
+        suite: ['model', 'plain', 'release'],
         protocol: 'tap',
         timeout: 1800,
 )
