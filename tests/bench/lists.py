@@ -40,7 +40,7 @@ def peak_mib(node: harness.Node, words: list[str]) -> float:
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--checks", type=int, default=10000)
-    parser.add_argument("--rounds", type=int, default=5)
+    parser.add_argument("--rounds", type=int, default=15)
     options = parser.parse_args()
 
     with Fleet(["tcp"]) as fleet, bench.clusters(lambda: fleet.cluster(1)) as clusters:

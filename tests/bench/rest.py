@@ -153,6 +153,7 @@ def measure(sides: list[Side], options: argparse.Namespace) -> None:
 
     def record(name, unit, *rounds):
         if options.amounts:
+            print(f"{name} in each round, {unit}:", *map(round, rounds[0]))
             figures.amount(name, statistics.median(rounds[0]), unit)
         else:
             figures.ratio(name, unit, *rounds)
