@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 """record.py SOURCE NAME: records the release that is built in SOURCE/build, as tests/versions/NAME/.
 
-Run it with tests/alone. The release must be 1.5.0 or later. docs/development/compatibility.md lists the files."""
+Run it with tests/alone. The release must be 1.6.0 or later. docs/development/compatibility.md lists the files."""
 
 import contextlib
 import json

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 """The two promises to the users of every release: its files open whole, and what it offered still works.
 
-record.py made the folders format0/ to format8/ with the programs of the releases."""
+record.py made the folders format0/ to format9/ with the programs of the releases."""
 
 import contextlib
 import hashlib
@@ -22,8 +22,8 @@ from offers import MANAGER, busctl, offers  # noqa: E402
 from pipes import differences, transcript  # noqa: E402
 from tour import output, younger_offers  # noqa: E402
 
-FORMAT0, FORMAT1, FORMAT2, FORMAT3, FORMAT4, FORMAT5, FORMAT6, FORMAT7, FORMAT8 = (
-    HERE / f"format{n}" for n in range(9))
+FORMATS = [HERE / f"format{n}" for n in range(10)]
+FORMAT0, FORMAT1, FORMAT2, FORMAT3, FORMAT4, FORMAT5, FORMAT6, FORMAT7, FORMAT8, FORMAT9 = FORMATS
 
 
 def lines(path):
@@ -47,7 +47,7 @@ def test_what_the_releases_offered():
         node = cluster.up().nodes[0]
         today = offers(node, BUILD / "src", ROOT, SmtpReceiver().start().port) | younger_offers(BUILD / "src")
         promised = lines(FORMAT0 / "offers.txt") - superseded
-        for release in FORMAT1, FORMAT2, FORMAT3, FORMAT4, FORMAT5, FORMAT6, FORMAT7, FORMAT8:
+        for release in FORMATS[1:]:
             promised |= lines(release / "offers.txt")
         assert not is_accepted(node, "option quctl alert edit --nothing")
         broken = sorted(line for line in promised - today if not is_accepted(node, line))
@@ -224,6 +224,11 @@ def test_the_files_of_format_8():
                 more_pending={"office": 0})
 
 
+def test_the_files_of_format_9():
+    opens_whole(FORMAT9, paused="unknown", status=202, more_states={"shop": "down", "typo": "disabled"},
+                more_pending={"office": 0})
+
+
 def server_and_job_open(release):
     with Cluster(1) as cluster:
         node = cluster.nodes[0]
@@ -245,6 +250,10 @@ def test_the_server_and_the_job_of_format_7():
 
 def test_the_server_and_the_job_of_format_8():
     server_and_job_open(FORMAT8)
+
+
+def test_the_server_and_the_job_of_format_9():
+    server_and_job_open(FORMAT9)
 
 
 def answers_as_recorded(release, node):
@@ -301,6 +310,10 @@ def test_the_history_and_the_export_of_format_8():
     history_and_export_open(FORMAT8)
 
 
+def test_the_history_and_the_export_of_format_9():
+    history_and_export_open(FORMAT9)
+
+
 def backup_restores(release):
     def configuration(folder):
         """With its secrets, but without the lines that belong to one cluster."""
@@ -339,6 +352,10 @@ def test_the_backup_of_format_8():
     backup_restores(FORMAT8)
 
 
+def test_the_backup_of_format_9():
+    backup_restores(FORMAT9)
+
+
 def decodes_without_loss(objects):
     """Each object is the name of a method or record, "params" or "result", and JSON."""
     again = subprocess.run([BUILD / "tests" / "versions" / "formats", "-"], check=True, text=True,
@@ -348,17 +365,17 @@ def decodes_without_loss(objects):
         assert json.loads(new) == json.loads(old), f"{name}: {old} became {new}"
 
 
-def test_the_records_of_formats_3_to_8():
+def test_the_records_of_formats_3_to_9():
     """A daemon would not show those that have expired, such as the acknowledgement."""
-    for release in FORMAT3, FORMAT4, FORMAT5, FORMAT6, FORMAT7, FORMAT8:
+    for release in FORMATS[3:]:
         with contextlib.closing(sqlite3.connect(":memory:")) as db:
             db.executescript((release / "register.sql").read_text())
             decodes_without_loss(db.execute("SELECT kind, 'params', CAST(body AS TEXT) FROM accepted").fetchall())
 
 
-def test_the_messages_of_formats_3_to_8():
+def test_the_messages_of_formats_3_to_9():
     objects = []
-    releases = FORMAT3, FORMAT4, FORMAT5, FORMAT6, FORMAT7, FORMAT8
+    releases = FORMATS[3:]
     for line in sorted({line for release in releases for line in lines(release / "messages.txt")}):
         method, text = line.split(" ", 1)
         message = json.loads(text)
@@ -368,9 +385,9 @@ def test_the_messages_of_formats_3_to_8():
     decodes_without_loss(objects)
 
 
-def test_the_pipes_of_formats_3_to_8():
+def test_the_pipes_of_formats_3_to_9():
     today = transcript(BUILD / "src")
-    for release in FORMAT3, FORMAT4, FORMAT5, FORMAT6, FORMAT7, FORMAT8:
+    for release in FORMATS[3:]:
         broken = list(differences((release / "pipes.txt").read_text(), today))
         assert not broken, "see docs/development/compatibility.md:\n" + "\n".join(broken)
     assert "\x1b" not in today

@@ -72,12 +72,14 @@ READING_BEATS = (
 CHANGING_BEATS = ("ack server", "cluster rotate-beat-key")
 # Since 1.5.0.
 CHANGING_INCIDENTS = ("ack --incident dump",)
+# Since 1.6.0.
+READING_SUMMARIES = ("status --summary --sort tag", "why server --summary", "why db --summary")
 CALLS = (
     "ListPeers", "ListChecks tt 0 0", "FindChecks s shop", "ListProbes tt 0 0", "GetCounters", "ListAlerts",
     "ListAlertTypes", "ExplainCheck s shop", "ExplainCheck s job", "ListWindows", "ListPages", "GetPage s store",
     "ListNotes", "ListInvitations", "GetReport a{sv}st 2 days b true structured b true '' 0",
     "ListIncidents a{sv}st 0 '' 0", "GetResponseTimes sa{sv} cache 0", "ExportHistory s ''", "TestAlert s mail",
-    "ListIncidentCards a{sv} 0", "ListPublicChecks",
+    "ListIncidentCards a{sv} 0", "ListPublicChecks", "ListLastWarnings",
 )
 FINDINGS = "logrotate.service: exit status 2; /var is over 90 % full"
 
@@ -143,6 +145,7 @@ def tour(programs, *options):
         add_failed_server_and_job(node)
         wait_for("the history", lambda: output(node, "report", "server")[0]["down"])
         play(READING_BEATS + CHANGING_BEATS + CHANGING_INCIDENTS, check=True)
+        play(READING_SUMMARIES, check=False)
     return results, replies
 
 
