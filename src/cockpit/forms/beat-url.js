@@ -4,12 +4,12 @@
 import { needsRoot } from "../access.js";
 import { list, QUCTL, run } from "../host.js";
 import { currentCluster } from "../live.js";
-import { EXPOSURE, offerServing, reachNote, readServing, serve } from "../serving.js";
 import { el, update } from "../ui/dom.js";
 import { button, callout } from "../ui/parts.js";
 import { cronTimesOf } from "./cron-times.js";
 import { openForm } from "./form.js";
 import { rowWithId } from "./object.js";
+import { EXPOSURE, offerServing, reachNote, readServing, serve } from "./serving.js";
 
 /** As in quptime-beat(1). */
 export const SERVER_TIMES = { every: "10m0s", grace: "10m0s" };

@@ -2,12 +2,12 @@
 // Changes of the nodes that a cluster has. invite.js and join.js add one.
 
 import { change, may } from "../access.js";
-import { offerServing, readServing } from "../serving.js";
 import { el } from "../ui/dom.js";
 import { showMessage, showWarning } from "../ui/messages.js";
 import { button, callout } from "../ui/parts.js";
 import { namesText } from "../ui/words.js";
 import { openForm } from "./form.js";
+import { offerServing, readServing } from "./serving.js";
 
 export const TWO_ARE_WEAKER = "Two nodes are weaker than one, until the third is there. If either of the two fails, " +
     "no outage is reported, and you can change nothing, not even remove that node.";

@@ -163,8 +163,8 @@ function facts(card, outages, now) {
     return el("dl", {},
         entry("Changed", distinct([...card.changed, ...outages.map(outage => outage.changed)])),
         entry("Runbook", card.runbooks.map(withLinks)),
-        entry("Told", card.down > 0 ? [card.notified.join(", ") || "nobody yet"] : []),
-        entry("Not told", card.undelivered.map(name => el("span", { class: "bad" }, `${name}: not delivered`))),
+        entry("Notified", card.down > 0 ? [card.notified.join(", ") || "no alert yet"] : []),
+        entry("Not notified", card.undelivered.map(name => el("span", { class: "bad" }, `${name}: not delivered`))),
         entry("Alerts", distinct([distinct(outages.flatMap(outage => outage.notified)).join(", ")])),
         entry("Next", card.next_alert ? [nextMessage(card, now)] : []),
         entry("Last note", card.note ? [card.note] : []));

@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
 // Whether this host serves status pages and takes beats. One socket does both.
 
-import { isAdministrator } from "./access.js";
-import { openForm } from "./forms/form.js";
-import { announceEdit, readProperties } from "./host.js";
-import { surroundings } from "./surroundings.js";
-import { isLoopback } from "./surroundings/host-name.js";
-import { el } from "./ui/dom.js";
-import { showMessage } from "./ui/messages.js";
-import { button, callout } from "./ui/parts.js";
+import { isAdministrator } from "../access.js";
+import { announceEdit, readProperties } from "../host.js";
+import { surroundings } from "../surroundings.js";
+import { isLoopback } from "../surroundings/host-name.js";
+import { el } from "../ui/dom.js";
+import { showMessage } from "../ui/messages.js";
+import { button, callout } from "../ui/parts.js";
+import { openForm } from "./form.js";
 
 export const readServing = async () => surroundings.readServing(await readProperties());
 
