@@ -1181,7 +1181,7 @@
     <!--
       ListLastWarnings: Like ListWarnings(), for the calling user's last Acknowledge(), Unacknowledge() or AddNote() on
       this node. These return no version. A warning names an acknowledgement that was shortened, or one that a resolving
-      note has not ended.
+      note has not ended. Another says that the acknowledgement of a node does not cover its server check.
     -->
     <method name="ListLastWarnings">
       <arg type="aa{sv}" name="warnings" direction="out"/>

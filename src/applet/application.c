@@ -206,14 +206,17 @@ static void on_request_done(
 /* An older daemon has no such warnings, and answers with an error. */
 static void on_last_warnings(void *userdata, const ClientError *error, const Answer *answer) {
         const GPtrArray *warnings = answer ? answer->warnings : NULL;
+        g_autoptr(GString) body = g_string_new(NULL);
 
         FOREACH (const DocumentWarning, warning, warnings) {
-                g_autofree char *body = shown_notification(warning->fact);
+                g_autofree char *fact = shown_notification(warning->fact);
 
-                *body = g_ascii_toupper(*body);
-                on_notify(userdata, &(Notification){ ID_WARNING, "Acknowledged, with a warning", body,
-                                                    URGENCY_NORMAL });
+                *fact = g_ascii_toupper(*fact);
+                g_string_append_printf(body, "%s%s.", body->len > 0 ? " " : "", fact);
         }
+        if (body->len > 0)
+                on_notify(userdata, &(Notification){ ID_WARNING, "Acknowledged, with a warning", body->str,
+                                                    URGENCY_NORMAL });
 }
 
 static void on_acknowledged(

@@ -3,12 +3,14 @@
 
 #include "alerts/change-warnings.h"
 #include "base/list.h"
+#include "base/short-list.h"
 #include "cluster/edited-fields.h"
 #include "cluster/side-effects.h"
 #include "config/newer.h"
 #include "model/remedy.h"
 
 #define CHANGES_KEPT 64
+#define NODES_NAMED_MAX 3
 
 typedef struct Entry {
         char *id;
@@ -132,6 +134,34 @@ static void warn_of_older_server(Entry *entry, const Value *value, const char *n
         }
 }
 
+static bool is_newly_acknowledged(const Value *before, const Value *after, const char *check_id) {
+        const Incident *old = value_incident(before, check_id), *incident = value_incident(after, check_id);
+
+        return incident && incident->ack_until > 0 && (!old || old->ack_until != incident->ack_until);
+}
+
+/* Nothing links a node to the check that watches its machine as a server, so this cannot name that check. */
+static void warn_of_server_checks(Entry *entry, const Value *value) {
+        g_autoptr(GPtrArray) peers = value_in_order(value, RECORD_PEER), names = g_ptr_array_new();
+        g_autoptr(GString) fact = NULL;
+        g_autofree char *text = NULL;
+
+        FOREACH (const Peer, peer, peers)
+                if (is_newly_acknowledged(entry->before, value, peer->node_id))
+                        g_ptr_array_add(names, (char *) peer_name(peer));
+        if (names->len == 0)
+                return;
+
+        fact = g_string_new(names->len == 1 ? "acknowledging node " : "acknowledging the nodes ");
+        short_list_append_prose(fact, names, NODES_NAMED_MAX);
+        g_string_append(fact,
+                        " covers no server check. If a dead node has a server check, that check escalates "
+                        "by itself. Start maintenance for it, and end the maintenance after the repair");
+        text = g_strconcat(
+                        fact->str, ". To start it, run \"quctl maintenance start CHECK --for 12h\"", NULL);
+        g_ptr_array_add(entry->warnings, diagnostic_new_worded(/* field= */ NULL, text, fact->str));
+}
+
 void recent_changes_answered(RecentChanges *recent, const ChangeAnswer *answer, Value *value,
                 const Core *core, usec_t now) {
         const char *older_sender = core ? core_older_sender(core) : NULL;
@@ -142,6 +172,8 @@ void recent_changes_answered(RecentChanges *recent, const ChangeAnswer *answer, 
                         continue;
                 if (answer->outcome == CHANGE_DONE)
                         take_answer(entry, answer);
+                if (answer->outcome == CHANGE_DONE && entry->is_unversioned)
+                        warn_of_server_checks(entry, value);
                 if (answer->outcome == CHANGE_DONE && !entry->is_unversioned) {
                         if (entry->edited_kind)
                                 entry->edited = edited_fields_find(

@@ -12,6 +12,7 @@ typedef struct Request {
         char *done_text;
         char *json; /* the arguments with the version */
         bool is_from_form;
+        bool is_acknowledgement; /* the footer would cut off what its warning advises */
 } Request;
 
 static void request_free(Request *request) {
@@ -39,7 +40,8 @@ static void report_warning(const Request *request, const DocumentWarning *warnin
 static void report_warnings(const Request *request, const GPtrArray *warnings) {
         g_autoptr(GString) text = g_string_new(request->done_text);
 
-        g_string_append_printf(text, " There are %u warnings.", warnings->len);
+        if (warnings->len > 1)
+                g_string_append_printf(text, " There are %u warnings.", warnings->len);
         FOREACH (const DocumentWarning, warning, warnings)
                 g_string_append_printf(text, "\n\nWarning: %s.", warning->text ?: "");
         request->context->report(request->context->userdata, /* is_good= */ true, text->str);
@@ -64,10 +66,11 @@ static void on_edited_fields(void *userdata, const ClientError *error, const Ans
 /* The change is made, so a failure is no error. An older daemon lacks the method. */
 static void on_warnings(void *userdata, const ClientError *error, const Answer *answer) {
         Request *request = userdata;
+        const size_t n = answer ? list_length(answer->warnings) : 0;
 
-        if (answer && list_length(answer->warnings) > 1)
+        if (n > 1 || (n == 1 && request->is_acknowledgement))
                 report_warnings(request, answer->warnings);
-        else if (answer && list_length(answer->warnings) == 1)
+        else if (n == 1)
                 report_warning(request, answer->warnings->pdata[0]);
         else if (answer && request->is_from_form) {
                 client_ask(request->context->client, "ListEditedFields", request->json, on_edited_fields,
@@ -96,5 +99,6 @@ void change_report_last_warnings(ActionContext *context, const char *done_text) 
 
         request->context = context;
         request->done_text = g_strdup(done_text);
+        request->is_acknowledgement = true;
         client_ask(context->client, "ListLastWarnings", "{}", on_warnings, request);
 }

@@ -151,6 +151,40 @@ def test_a_banner_shortens_an_acknowledgement_and_says_so():
         assert body.startswith("This shortens the acknowledgement of web1"), body
 
 
+def test_each_client_says_that_a_dead_nodes_server_check_escalates():
+    with harness.Cluster(3, timing=f"{TIMING},node-silent=2s") as cluster, Desktop() as d:
+        master, node, dead = cluster.up().nodes
+        name = next(peer["name"] for peer in json.loads(node.quctl("--json=short", "node", "list").stdout)
+                    if peer["node_id"] == dead.node_id)
+        node.quctl("check", "add", "beat", "dump", "--every", "1d")
+        node.quctl("beat", "dump", "--fail")
+        dead.kill()
+        for check in name, "dump":
+            harness.wait_for(f"{check} is down", lambda: node.quctl(
+                "ack", check, "--for", "1h", check=False).returncode == 0, 40)
+        assert "server check" not in node.quctl("ack", "dump").stderr
+
+        for asked, words in (master, [name]), (node, ["--incident", name]), (node, ["--all"]):
+            assert "server check" not in asked.quctl("unack", name).stderr
+            warning = asked.quctl("ack", *words).stderr
+            assert f"node {name} covers no server check" in warning and "maintenance start CHECK" in warning, warning
+
+        node.quctl("unack", name)
+        with Terminal(node, 80) as terminal:
+            terminal.wait(name)
+            terminal.keys("/").type(name).keys("Enter", "A").wait(f"Acknowledge {name}")
+            terminal.keys("C-s").wait("escalates", "repair")
+
+        # The applet has one notification for all warnings.
+        node.quctl("ack", name, "--for", "30d")
+        d.start(f"--address={node.socket}")
+        wait_until("the row", lambda: any(name in row[0] for row in d.rows()))
+        d.call("/org/quptime/Applet1", "org.freedesktop.Application.ActivateAction", "acknowledge",
+               f"[<['{dead.node_id}']>]", "{}")
+        body = wait_until("the warning", lambda: d.notifications().get("Acknowledged, with a warning"))[0]
+        assert "shortens" in body and "escalates by itself" in body and body.endswith("after the repair."), body
+
+
 def test_one_step_acknowledges_an_incident():
     def play(client):
         with harness.Cluster(1, timing=TIMING) as cluster:
