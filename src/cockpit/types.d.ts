@@ -222,7 +222,7 @@ type Maker = (field: Field, value: any, attributes: Row) => Widget;
 interface BusClient {
     call(path: string, iface: string, method: string, args: unknown[], options?: object): Promise<any[]>;
     subscribe(match: object, handler: () => void): void;
-    addEventListener(event: "close", handler: () => void): void;
+    addEventListener(event: "close", handler: (event: Event, options: { problem: string }) => void): void;
     close(): void;
 }
 
@@ -255,6 +255,8 @@ interface Surroundings {
     watchDaemon(onChange: () => void): void;
     /** A name that changes with each start of the daemon, or "" if it is not running. */
     findDaemon(): Promise<string>;
+    /** findDaemon() will fail until the user loads the page again. */
+    hasGivenUp?(): boolean;
     connect(name: string, options?: object): BusClient;
     quctl: string[];
 
@@ -301,5 +303,6 @@ declare const cockpit: {
     addEventListener(event: "locationchanged" | "visibilitychange", handler: () => void): void;
     dbus(name: string | null, options: object): BusClient;
     spawn(argv: string[], options: object): Process;
+    transport: { csrf_token?: string };
     user(): Promise<{ name: string }>;
 };

@@ -9,15 +9,24 @@ const RETRY_MS = 3000;
 const UNRESOLVED = ["no-such-host", "lookup-failed", "resolver-fails", "resolver-silent"];
 const NETWORK_GUIDE = 'See "Reach other containers and the host" in docs/containers.md.';
 
+const LOST = "The browser has no connection to the host.";
+const BLOCKED = "The host answers, but the page cannot open its WebSocket. A proxy must pass WebSockets and the header " +
+    'Host, and one with TLS needs the option --for-tls-proxy. See "Behind a proxy" in docs/containers.md.';
+
+const isServed = () => fetch("/ping", { cache: "no-store" }).then(response => response.ok, () => false);
+
 /** Cockpit's connection never comes back, so the page loads again once the service answers. */
 function reloadWhenServed() {
-    setTimeout(async () => {
-        const response = await fetch("/ping", { cache: "no-store" }).catch(() => null);
-        if (response?.ok)
-            location.reload();
-        else
-            reloadWhenServed();
-    }, RETRY_MS);
+    setTimeout(async () => await isServed() ? location.reload() : reloadWhenServed(), RETRY_MS);
+}
+
+/**
+ * If the service answers although its socket has never opened, a proxy is in the way. Loading again would not help.
+ * @param {string} problem with which Cockpit's connection has ended
+ */
+async function isBlockedByProxy(problem) {
+    const hasOpened = Boolean(cockpit.transport.csrf_token);
+    return !hasOpened && problem !== "no-session" && await isServed();
 }
 
 /**
@@ -69,23 +78,27 @@ export function inContainer({ socket, public_port: publicPort }) {
     const connect = () => cockpit.dbus(null, { bus: "none", address: `unix:path=${socket}` });
     const find = daemonFinder(connect);
     let isCutOff = false;
+    let isBlocked = false;
 
     document.querySelector("base")?.remove(); // Cockpit adds it, and the links between the views would follow it
     document.title = "quptime";
     return {
         watchDaemon(onChange) {
-            cockpit.dbus(null, { bus: "internal" }).addEventListener("close", () => {
+            cockpit.dbus(null, { bus: "internal" }).addEventListener("close", async (_, { problem }) => {
                 isCutOff = true;
+                isBlocked = await isBlockedByProxy(problem);
                 onChange();
-                reloadWhenServed();
+                if (!isBlocked)
+                    reloadWhenServed();
             });
         },
         async findDaemon() {
             const name = isCutOff ? "" : await find();
             if (isCutOff)
-                throw new Error("The browser has no connection to the host.");
+                throw new Error(isBlocked ? BLOCKED : LOST);
             return name;
         },
+        hasGivenUp: () => isBlocked,
         connect,
         quctl: ["quctl"],
 

@@ -74,7 +74,8 @@ export function unavailableView({ phase, problem }) {
             forAdministrators(button("Set up this host", initialize, "primary"), button("Join a cluster", joinCluster)),
             el("p", { class: "small dim" }, "To import monitors or restore a backup, set up this host first."));
     default:
-        return wholePage("Status unknown", problem, el("p", { class: "small dim" }, "This page keeps trying."));
+        return wholePage("Status unknown", problem, el("p", { class: "small dim" },
+            surroundings.hasGivenUp?.() ? "Correct the proxy, and load this page again." : "This page keeps trying."));
     }
 }
 
