@@ -2,12 +2,15 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 """packaging/container/quptime-cockpit with this host's Cockpit and a plain daemon. It needs no container engine."""
 
+import contextlib
 import os
 import pathlib
 import pwd
+import runpy
 import subprocess
+from concurrent.futures import ThreadPoolExecutor
 
-from service import Service, ServicePage
+from service import PROGRAM, Service, ServicePage
 
 import guards
 import harness
@@ -109,13 +112,76 @@ def test_a_start_keeps_the_password_and_removes_uploads():
         with Service(cluster.nodes[0]) as service, Service(cluster.nodes[1]) as other:
             password = service.password
             assert password != other.password and (service.state / "password").stat().st_mode & 0o077 == 0
-        upload, foreign = service.spool / "quptime-upload/kuma.db", service.spool / "cockpit/file"
-        for path in upload, foreign:
-            path.parent.mkdir()
+        upload = service.spool / "quptime-upload-1/kuma.db"
+        foreign = [service.spool / name for name in ("cockpit/file", "quptime-20270103T165436Z.backup",
+                                                     "quptime-upload-1.backup", "quptime-backups/monday")]
+        for path in upload, *foreign:
+            path.parent.mkdir(exist_ok=True)
             path.touch()
         with service:
             assert service.password == password
-            assert foreign.exists() and len(list(service.spool.glob("quptime-*"))) == 1 and not upload.exists()
+            assert all(path.exists() for path in foreign) and not upload.exists()
+            assert len(list(service.spool.glob("quptime-cockpit-*"))) == 1
+
+
+def test_a_flood_of_logins_leaves_a_few_lines():
+    def attempt(_):
+        with contextlib.suppress(OSError):  # Cockpit may drop the connection
+            guards.request(service.url, guards.LOGIN, Authorization=guards.basic("admin:wrong"))
+
+    with Cluster(1) as cluster, Service(cluster.nodes[0]) as service:
+        with ThreadPoolExecutor(2 * guards.PENDING_MAX) as pool:
+            list(pool.map(attempt, range(300)))
+        assert not guards.opens_a_session(service.url, "other=1", "http://foreign.example")
+        harness.wait_for("the next message", lambda: "foreign.example" in service.log.read_text())
+        log = service.log.read_text()
+        assert log.count("Refused a login.") == 1 and len(log.splitlines()) < 10, log
+
+
+def test_the_log_has_a_limit_for_each_hour():
+    program = runpy.run_path(PROGRAM)
+    now = 0
+
+    def lines():
+        nonlocal now
+        yield from (b"a" * n + b"\n" for n in range(1000, 1100))
+        now = 3600
+        yield from (b"dropped: %d\n" % n for n in range(100))
+
+    *first_hour, note, last = program["thin_out"](lines(), lambda: now)
+    assert first_hour == [b"a" * 400 + b"\n"] * 30 and b"Omitted 70 " in note and last == b"dropped: 0\n"
+
+
+NGINX = """daemon off; pid nginx.pid; error_log stderr; events {{}}
+http {{ access_log off; client_body_temp_path .; proxy_temp_path .; fastcgi_temp_path .; uwsgi_temp_path .;
+        scgi_temp_path .; proxy_buffering off; proxy_http_version 1.1; {servers} }}"""
+PASS_HOST = "proxy_set_header Host $http_host;"
+PASS_SOCKETS = "proxy_set_header Upgrade $http_upgrade; proxy_set_header Connection upgrade;"
+
+
+def test_the_page_names_the_mistakes_of_a_proxy():
+    harness.need("nginx")
+    with Cluster(1) as cluster, Service(cluster.up().nodes[0]) as service:
+        ports = {lines: harness.free_port() for lines in (PASS_HOST, PASS_SOCKETS, PASS_HOST + PASS_SOCKETS)}
+        (cluster.base / "nginx.conf").write_text(NGINX.format(servers="".join(
+            f"server {{ listen 127.0.0.1:{port}; location / {{ proxy_pass {service.url}; {lines} }} }}"
+            for lines, port in ports.items())))
+        nginx = subprocess.Popen(["nginx", "-p", cluster.base, "-c", "nginx.conf", "-g", "master_process off;"],
+                                 preexec_fn=harness.die_with_parent)
+        cluster.cleanup.callback(nginx.terminate)
+        *wrong, right = (f"http://127.0.0.1:{port}" for port in ports.values())
+        harness.wait_for("nginx", lambda: guards.request(right, "/ping")[0] == 200)
+        for url in wrong:
+            with ServicePage(url, service.password) as page:
+                page.log_in()
+                page.sees("A proxy must pass WebSockets")
+                page.run("window.hasStayed = true")
+                page.send("Emulation.setVirtualTimePolicy", policy="advance", budget=60000)
+                page.until("return performance.now() > 30000")
+                assert page.evaluate("window.hasStayed") and "keeps trying" not in page.text()
+        with ServicePage(right, service.password) as page:
+            page.log_in()
+            page.sees("First steps")
 
 
 if __name__ == "__main__":
