@@ -34,6 +34,7 @@
 #include "membership/recovery.h"
 #include "node/identity-files.h"
 #include "probes/converters.h"
+#include "store/environment.h"
 #include "store/file.h"
 #include "store/schema.h"
 
@@ -536,6 +537,7 @@ int main(int argc, char **argv) {
         keep_secrets();
         limit_heap();
         raise_descriptor_limit();
+        environment_fill_in_defaults();
         place_temporary_files();
         converters_use_bundled();
         if (arguments.reset || arguments.recover) /* a daemon reports an invalid value */

@@ -3,6 +3,7 @@
 
 #include <errno.h>
 #include <stdlib.h>
+#include <string.h>
 
 #include "base/file-text.h"
 #include "base/limits.h"
@@ -12,6 +13,20 @@
 #include "store/error.h"
 #include "store/file.h"
 #include "wire/codec.h"
+
+void environment_fill_in_defaults(void) {
+        static const char *const names[] = { ENV_NAME, ENV_ADVERTISE };
+
+        for (size_t i = 0; i < G_N_ELEMENTS(names); i++) {
+                g_autofree char *opening = g_strconcat("${", names[i], ":-", NULL), *fallback = NULL;
+                const char *value = environment_get(names[i]);
+
+                if (!value || !g_str_has_prefix(value, opening) || !g_str_has_suffix(value, "}"))
+                        continue;
+                fallback = g_strndup(value + strlen(opening), strlen(value) - strlen(opening) - 1);
+                (void) setenv(names[i], fallback, /* overwrite= */ true);
+        }
+}
 
 const char *environment_get(const char *name) {
         const char *value = getenv(name);

@@ -6,6 +6,10 @@
 
 #include "model/document.h"
 
+/* podman-compose 1.3 passes "${QUPTIME_NAME:-alpha}" of compose.yaml on as it is, unless the user has set
+ * that variable. This replaces such a value by its default. Call it before any thread starts. */
+void environment_fill_in_defaults(void);
+
 const char *environment_get(const char *name); /* NULL if unset */
 
 /* Overrides the settings. The identity and the secrets of a node stay as they are. */

@@ -22,6 +22,14 @@ def test_the_first_start_initializes_the_node():
         assert Cluster.secret not in first.text() + second.text()
 
 
+def test_variables_that_podman_compose_has_not_filled_in():
+    with Cluster(1) as cluster:
+        node = cluster.nodes[0]
+        node.start(**settings(node, NAME="${QUPTIME_NAME:-omega}", ADVERTISE=f"${{QUPTIME_ADVERTISE:-{node.advertise}}}"))
+        peer, = node.status()["peers"]
+        assert (peer["name"], peer["advertise"]) == ("omega", node.advertise), peer
+
+
 def test_later_starts_change_settings_but_not_the_identity():
     with Cluster(1) as cluster:
         node = cluster.nodes[0]
