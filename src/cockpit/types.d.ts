@@ -298,11 +298,10 @@ declare const cockpit: {
         go(path: string[]): void;
         replace(path: string[], options?: Row): void;
     };
-    transport: { control(command: string, options: object): void };
+    transport: { csrf_token?: string; control(command: string, options: object): void };
     jump(address: string): void;
     addEventListener(event: "locationchanged" | "visibilitychange", handler: () => void): void;
     dbus(name: string | null, options: object): BusClient;
     spawn(argv: string[], options: object): Process;
-    transport: { csrf_token?: string };
     user(): Promise<{ name: string }>;
 };
