@@ -73,7 +73,7 @@ CHANGING_BEATS = ("ack server", "cluster rotate-beat-key")
 # Since 1.5.0.
 CHANGING_INCIDENTS = ("ack --incident dump",)
 # Since 1.6.0.
-READING_SUMMARIES = ("status --summary --sort tag", "why server --summary", "why db --summary")
+READING_SUMMARIES = ("status --summary --search hosts --sort tag", "why server --summary")
 CALLS = (
     "ListPeers", "ListChecks tt 0 0", "FindChecks s shop", "ListProbes tt 0 0", "GetCounters", "ListAlerts",
     "ListAlertTypes", "ExplainCheck s shop", "ExplainCheck s job", "ListWindows", "ListPages", "GetPage s store",

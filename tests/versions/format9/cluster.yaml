@@ -1,38 +1,38 @@
 # The cluster configuration. Edit it on any node, or use quctl. The cluster sets version,
 # updated_at and updated_by. Do not remove the last line.
 version: 28
-updated_at: 2027-01-04T03:32:10.149122Z
-updated_by: 1d5b64f0-1396-4de9-ab42-c056819ee87a
+updated_at: 2027-01-04T03:39:04.424256Z
+updated_by: 329c8139-ff11-4d10-8a06-15d607c43820
 private_url: https://example.org/private/
 beat_url: https://example.org/beat/
-beat_key: 2S/r66owbqBQEsmVARCSBSV491p0Yz76D+/gs508hme/11YmllfGfN46bXxYYb7I5FuHXYqzSHNVVSOsQmPfZjCQCTA0J4m7TtQax7E3dsCS3KIkUXzZS16quIjUMrMWHcwW
+beat_key: z4mxlFKi56pS/7obJspHFoGAhqyoGWCM3FDlSinm5N36HloZJ4IBwq0iPzj/+P4hnMUT8UpR2eYxhThTKhhsdo0tzgIxj+oxT4kSO0zcHXfXJycIQoAdjwZYHjgOJ/29bQgd
 peers:
-  - node_id: 1d5b64f0-1396-4de9-ab42-c056819ee87a
+  - node_id: 329c8139-ff11-4d10-8a06-15d607c43820
     name: node1
-    advertise: '127.0.0.1:23604'
-    fingerprint: sha256:4cf207050bf6d9085b31d7960ecb07869ad4f7c68274f3a21b42abb8bcbdab6f
+    advertise: '127.0.0.1:32257'
+    fingerprint: sha256:005bbbf2e305a3839ea4c5a8ffcb316a47016d9a384db0ef0b48e0c3103f33fd
     cert_pem: |
       -----BEGIN CERTIFICATE-----
-      MIIBfzCCATGgAwIBAgIQUtScL8kmWO18ZnF2UxkRsDAFBgMrZXAwQTEQMA4GA1UE
-      ChMHcXVwdGltZTEtMCsGA1UEAxMkMWQ1YjY0ZjAtMTM5Ni00ZGU5LWFiNDItYzA1
-      NjgxOWVlODdhMB4XDTI3MDEwNDAyMzExMVoXDTM3MDEwMTAzMzExMVowQTEQMA4G
-      A1UEChMHcXVwdGltZTEtMCsGA1UEAxMkMWQ1YjY0ZjAtMTM5Ni00ZGU5LWFiNDIt
-      YzA1NjgxOWVlODdhMCowBQYDK2VwAyEAiRvgpVgfA5THLW+vbdEuLfVDjKZS7Thl
-      jPBAcGdnPGyjPzA9MAwGA1UdEwEB/wQCMAAwDgYDVR0PAQH/BAQDAgeAMB0GA1Ud
-      JQQWMBQGCCsGAQUFBwMBBggrBgEFBQcDAjAFBgMrZXADQQAz04BYduZkfDCtMIAE
-      m7wkjKmizcnG9vrYcGcE2gZnjwqUkZ6qrRNXyW+FdoQSPXYeQ5KiPjSQVL9s9zYj
-      6fcK
+      MIIBfzCCATGgAwIBAgIQQ1GDrUd/QCIojp1Uf7gmNDAFBgMrZXAwQTEQMA4GA1UE
+      ChMHcXVwdGltZTEtMCsGA1UEAxMkMzI5YzgxMzktZmYxMS00ZDEwLThhMDYtMTVk
+      NjA3YzQzODIwMB4XDTI3MDEwNDAyMzgwMVoXDTM3MDEwMTAzMzgwMVowQTEQMA4G
+      A1UEChMHcXVwdGltZTEtMCsGA1UEAxMkMzI5YzgxMzktZmYxMS00ZDEwLThhMDYt
+      MTVkNjA3YzQzODIwMCowBQYDK2VwAyEAf8nd2srLVWSVcVUg6LAX2wYK09xVfHxW
+      Qh3JBgRf7NmjPzA9MAwGA1UdEwEB/wQCMAAwDgYDVR0PAQH/BAQDAgeAMB0GA1Ud
+      JQQWMBQGCCsGAQUFBwMBBggrBgEFBQcDAjAFBgMrZXADQQBTdcMIE67A0qgRHXZo
+      rWfWfTTEVp2TSEhK2lM/V8Yz7oGKlDhtP3PJIVVrVanS6Ko5jWyCy/A/lTVbrkVA
+      td8L
       -----END CERTIFICATE-----
 checks:
-  - id: 10f37166-f769-8665-a35a-91562262eb63
+  - id: 627b60a5-28b4-8350-a123-2bf52af9a877
     name: told
     type: tcp
-    target: '127.0.0.1:26189'
+    target: '127.0.0.1:27080'
     interval: 1s
     alert_ids:
       - mail
       - chat
-  - id: 03fec00a-e458-851a-ade0-8bb954dc24a3
+  - id: 67d4fe9f-44a2-84c0-a25b-aedc14eb9ee4
     name: paused
     type: tcp
     target: '127.0.0.1:1'
@@ -40,14 +40,14 @@ checks:
     alert_ids:
       - mail
     disabled: true
-  - id: f7676c90-ce9a-8858-a054-96bd0493ebb3
+  - id: c52e8fca-41ee-85da-aeee-b073e818ba38
     name: steady
     type: tcp
-    target: '127.0.0.1:38543'
+    target: '127.0.0.1:44335'
     interval: 1s
     alert_ids:
       - mail
-  - id: a7bd781a-d840-8532-a802-9a44d3c6d115
+  - id: 59c7e058-da0b-8a93-ab13-f36014492cc7
     name: untold
     type: http
     target: http://user:secret@127.0.0.1:1/
@@ -56,14 +56,14 @@ checks:
     body_match: ok
     alert_ids:
       - late
-  - id: b890ef48-c6b1-8f8a-a373-638ca55a35c2
+  - id: 99f200e7-f975-8ee6-a1e1-5dfadff4c74b
     name: flapped
     type: tcp
-    target: '127.0.0.1:17235'
+    target: '127.0.0.1:28958'
     interval: 1s
     alert_ids:
       - late
-  - id: 862c07e2-51bc-8343-a052-09c50b2f28dc
+  - id: 2d9165ed-850c-8764-ad9e-e82252a40d16
     name: shop
     type: http
     target: http://127.0.0.1:1/
@@ -73,43 +73,43 @@ checks:
     after: 1s
     description: Runbook
     quote_body: true
-  - id: 19c8af90-30c6-8ea4-af55-c813a12260f0
+  - id: 5161377a-dd60-88f7-a9e7-003846e927c8
     name: job
     type: beat
     every: 24h0m0s
     grace: 1h0m0s
-    token: bb51395920f8c6fc000b0a337c8d906a
-  - id: 639dff67-32a2-83b1-ab4e-8a0258818e26
+    token: 2e21861a776d29d1e7be19c81335c7e1
+  - id: 1e2a5bd6-88f2-8260-aab5-091308edaf37
     name: typo
     type: tcp
     target: '127.0.0.1:1'
     interval: 1s
     disabled: true
-  - id: 09a79dd6-de01-84b8-a1c0-9f000adaa99a
+  - id: 44b3e3f5-8463-817a-ade9-01484a3b065d
     name: server
     type: beat
     tags:
       - hosts
     every: 10m0s
     grace: 10m0s
-    token: 0805fc13fe0d8df35923cf6ff242a795
-  - id: d1dde32b-0318-856b-a288-6dda150b3f7f
+    token: cd3511e3c36aff994b32611f4d2f604c
+  - id: 3da305f0-691c-84a6-ab0c-ac23a6bbe22d
     name: dump
     type: beat
     tags:
       - hosts
     every: 24h0m0s
-    token: ea8307fdde9168a036ef3fef666cd543
+    token: e8edfcb2f9a60bb4f21270de0e8686f9
 alerts:
-  - id: c4c003b8-afca-8222-a4ec-6cccdd2670b3
+  - id: ec09199e-b82a-8a7e-a3e4-3a0962b99c42
     name: mail
     type: smtp
     smtp_host: 127.0.0.1
-    smtp_port: 18726
+    smtp_port: 22261
     smtp_from: q@example.org
     smtp_to:
       - ops@example.org
-  - id: ac158939-d667-8b1c-abd7-a43227648e23
+  - id: 96c8f1a6-9fe7-8302-a543-bc06434d2c10
     name: late
     type: smtp
     smtp_host: 127.0.0.1
@@ -119,7 +119,7 @@ alerts:
       - ops@example.org
     subject_template: 'late {{.Verb}} {{.Check.Name}}'
     body_template: '{{.Check.Target}}'
-  - id: 2742a20d-4acd-8f69-af0d-34fbd3c9c6ec
+  - id: 50d6fd33-2769-8569-a30d-f8256ceaff49
     name: login
     type: smtp
     smtp_host: 127.0.0.1
@@ -129,16 +129,16 @@ alerts:
     smtp_from: q@example.org
     smtp_to:
       - ops@example.org
-  - id: 42f66a8c-ecbe-8a4b-a910-4e65d1140bbf
+  - id: 0dc9eb6e-ebd7-8629-a27d-2b8eeaf522e0
     name: chat
     type: discord
-    url: http://127.0.0.1:35343/api/webhooks/1/token-of-the-webhook
+    url: http://127.0.0.1:35083/api/webhooks/1/token-of-the-webhook
     body_template: 'chat {{.Verb}} {{.Check.Name}}'
-  - id: 6f5769e3-1251-8781-a39c-8511be49d603
+  - id: 7400f522-a016-8cad-af10-87da166bfabb
     name: vault
     type: discord
     url: {credential: hook}
-  - id: 7ba24bcd-4833-8fd9-a00d-ff915bce4fdb
+  - id: 2806da0a-418e-8d33-a47f-ecd6635ae7f1
     name: office
     type: discord
     url: http://127.0.0.1:1/office
@@ -148,7 +148,7 @@ alerts:
     hours: Mon..Fri 08:00 UTC
     hours_for: 10h0m0s
 maintenance:
-  - id: 3a6a5a64-6ea4-8746-a053-8fccf734515c
+  - id: ae6d2a3c-8c8e-8b51-a857-b29f757c7ca3
     name: patches
     checks:
       - typo
@@ -157,7 +157,7 @@ maintenance:
     reason: kernel
     announce: Patches
 pages:
-  - id: d8a403ff-f29c-87c3-ab9d-46366aa86f3a
+  - id: 30254588-906e-889c-a19a-edc882e81fc1
     name: store
     title: Store
     description: Ours
@@ -174,7 +174,7 @@ pages:
     degraded_by:
       - check: shop
         by: typo
-  - id: a1815a24-c01b-8b37-a4e9-489bc87f48f8
+  - id: 34477ae3-7699-8e34-a6af-938a4c1bf529
     name: public
     checks:
       - told
