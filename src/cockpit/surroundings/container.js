@@ -10,8 +10,8 @@ const UNRESOLVED = ["no-such-host", "lookup-failed", "resolver-fails", "resolver
 const NETWORK_GUIDE = 'See "Reach other containers and the host" in docs/containers.md.';
 
 const LOST = "The browser has no connection to the host.";
-const BLOCKED = "The host answers, but the page cannot open its WebSocket. A proxy must pass WebSockets and the header " +
-    'Host, and one with TLS needs the option --for-tls-proxy. See "Behind a proxy" in docs/containers.md.';
+const BLOCKED = "The host answers, but the page cannot open its WebSocket. A proxy must pass WebSockets and the " +
+    'header Host, and one with TLS needs the option --for-tls-proxy. See "Behind a proxy" in docs/containers.md.';
 
 const isServed = () => fetch("/ping", { cache: "no-store" }).then(response => response.ok, () => false);
 
