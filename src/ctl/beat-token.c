@@ -359,6 +359,9 @@ static void print_for_job(
                       "  [Unit]\n"
                       "  OnSuccess=quptime-beat-success@%s.service\n"
                       "  OnFailure=quptime-beat-failure@%s.service\n\n"
+                      "A timer may start hours late on purpose. Add its RandomizedDelaySec= and\n"
+                      "AccuracySec= to the check's grace time, or a healthy job gets DOWN.\n"
+                      "\"systemctl cat JOB.timer\" shows them.\n\n"
                       "To test the setup, run the job once, and then \"quctl why %s\" here.\n"
                       "\"quctl check urls\" prints the URLs again.\n",
                         job, job, word);

@@ -74,7 +74,8 @@ def monitor_jobs(hosts):
     with Page("docs/servers.md") as page:
         watch_a_server(hosts, page)
     with Page("docs/jobs.md") as page:
-        hosts.run(page.take("Monitor a cron job or a backup") + page.take("On a node") + page.take("Watch a timer"))
+        for section in "Monitor a cron job or a backup", "A systemd timer", "On a node", "Watch a timer":
+            hosts.run(page.take(section))
     hosts.bravo.run("runuser", "-u", "backup", "--", "quctl", "beat", "db-backup",
                     "--token-file", "/etc/db-backup.token")
     line = re.search(r"(?m)^0 2 \* \* \* root (if .+)", (ROOT / page.path).read_text())[1]

@@ -72,6 +72,8 @@ function jobLines(check, urlFile, curlCommand) {
         ...copyable("For a line with cd, && or |", `${wrapper} --shell 'LINE'`),
         ...copyable("For a systemd timer, in \"systemctl edit JOB.service\" (needs systemd 251)",
             `[Unit]\nOnSuccess=quptime-beat-success@${job}.service\nOnFailure=quptime-beat-failure@${job}.service\n`),
+        el("p", {}, "A timer may start hours late on purpose. Add its RandomizedDelaySec= and AccuracySec= to the " +
+            "check's grace time, or a healthy job gets DOWN. \"systemctl cat JOB.timer\" shows them."),
         ...copyable("With curl alone, which does not use a pin", `${start}your-job; ${curlCommand}`),
     ];
 }
