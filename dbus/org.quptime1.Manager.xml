@@ -274,6 +274,7 @@
       - secret, credential (b): whether it is write-only, and whether it can name a credential
       - changes_probe (b): whether an edit is worth a TryCheck()
       - changes_destination (b): whether the field belongs to the destination of an alert; see TryAlert()
+      - server_default (s): the value to set in a new beat check that watches a server, or empty
     -->
     <method name="ListFields">
       <arg type="s" name="object" direction="in"/>

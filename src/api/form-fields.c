@@ -28,6 +28,7 @@ static const Field form_field_fields[] = {
         FIELD(FormField, credential, FIELD_BOOL),
         FIELD(FormField, changes_probe, FIELD_BOOL),
         FIELD(FormField, changes_destination, FIELD_BOOL),
+        FIELD(FormField, server_default, FIELD_STRING),
 };
 const ObjectType form_field_type = OBJECT_TYPE(FormField, "field", form_field_fields);
 
@@ -161,7 +162,10 @@ static void fit_to_kind_of_check(FormField *row, CheckKind kind) {
                 replace_text(&row->help, "The one node that runs the unit");
                 replace_text(&row->section, NULL);
                 row->required = true;
-        }
+        } else if (kind == CHECK_BEAT && g_str_equal(row->name, "every"))
+                replace_text(&row->server_default, SERVER_EVERY);
+        else if (kind == CHECK_BEAT && g_str_equal(row->name, "grace"))
+                replace_text(&row->server_default, SERVER_GRACE);
 }
 
 static bool has_words(const ObjectType *type, const Field *field, const FormWords *words) {

@@ -6,6 +6,10 @@
 
 #include "model/preset.h"
 
+/* The times of a beat check that watches a server. */
+#define SERVER_EVERY "10m" /* as quptime-beat sends */
+#define SERVER_GRACE "10m" /* for a reboot just before a beat is due */
+
 typedef enum FormInput {
         FORM_LINE,
         FORM_DURATION,
@@ -30,6 +34,7 @@ typedef struct FormField {
         char *input;
         char *help;
         char *standard;
+        char *server_default; /* the value for a new check that watches a server; may be NULL */
         char *example;
         char **choices;
         char **titles;   /* of the choices; may be NULL */

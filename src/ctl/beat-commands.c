@@ -64,21 +64,25 @@ char *beat_url_file(char *const *urls, const char *pin) {
 }
 
 /* A here-document keeps the token out of the process list. */
-char *beat_commands_to_save(const char *path, char *const *urls, const char *pin) {
+char *beat_command_to_save(const char *path, char *const *urls, const char *pin) {
+        g_autofree char *file = beat_url_file(urls, pin);
+
+        return g_strconcat("(umask 077 && cat >", path, ") <<'END'\n", file, "END\n", NULL);
+}
+
+const char *beat_script_test(const char *pin) {
         static const char warn_of_older_script[] =
                         "grep -qs pinnedpubkey \"$(command -v quptime-beat)\" ||\n"
                         "    echo 'Warning: Install the current quptime-beat. An older one does not "
                         "encrypt.' >&2\n";
-        g_autofree char *file = beat_url_file(urls, pin);
 
-        return g_strconcat("(umask 077 && cat >", path, ") <<'END'\n", file, "END\n",
-                        pin ? warn_of_older_script : "", NULL);
+        return pin ? warn_of_older_script : "";
 }
 
 char *beat_commands_for_server(char *const *urls, const char *pin) {
-        g_autofree char *save = beat_commands_to_save(SERVER_DIR "/host.url", urls, pin);
+        g_autofree char *save = beat_command_to_save(SERVER_DIR "/host.url", urls, pin);
 
-        return g_strconcat("mkdir -p " SERVER_DIR " && ", save,
+        return g_strconcat("mkdir -p " SERVER_DIR " && ", save, beat_script_test(pin),
                         "quptime-beat host --test; systemctl enable --now quptime-beat.timer\n", NULL);
 }
 
@@ -87,6 +91,10 @@ char *beat_name_for_job(const char *name, const char *id) {
         const size_t n_plain = strspn(name, G_CSET_a_2_z G_CSET_A_2_Z G_CSET_DIGITS "._-");
         const bool is_plain = !name[n_plain] && n_plain <= FILE_NAME_MAX_BYTES;
 
+        if (is_plain)
+                return g_strdup(name);
         /* The name of a unit cannot contain these two characters of a URL. */
-        return is_plain ? g_strdup(name) : g_strdelimit(g_strdup(id), "%~", '_');
+        return g_strdelimit(
+                        g_uri_escape_string(id, /* reserved_chars_allowed= */ NULL, /* allow_utf8= */ FALSE),
+                        "%~", '_');
 }

@@ -11,9 +11,12 @@ char *beat_command_for_people(char *const *urls);
 /* The URL file of quptime-beat(1). pin: of the key for beats, or NULL. */
 char *beat_url_file(char *const *urls, const char *pin);
 /* The NAME in a job's "/etc/NAME.url" and "quptime-beat-success@NAME.service". If the check's name would
- * need quotes in a shell, a crontab or a unit, it is the ID instead. id: escaped as in a URL. */
+ * need quotes in a shell, a crontab or a unit, it is the ID instead. */
 char *beat_name_for_job(const char *name, const char *id);
 /* Lines for a shell, which save the URL file. path: needs no quotes. */
-char *beat_commands_to_save(const char *path, char *const *urls, const char *pin);
+char *beat_command_to_save(const char *path, char *const *urls, const char *pin);
+/* Lines for a shell, which warn if the installed script would ignore the pin. Static; empty without a
+ * pin. */
+const char *beat_script_test(const char *pin);
 /* Lines for a root shell, which make quptime-beat(1) watch the host. */
 char *beat_commands_for_server(char *const *urls, const char *pin);

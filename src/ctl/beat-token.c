@@ -7,11 +7,13 @@
 #include <sys/random.h>
 
 #include "api/container.h"
+#include "api/form-fields.h"
 #include "base/names.h"
 #include "base/text.h"
 #include "client/units.h"
 #include "cluster/beat-url.h"
 #include "ctl/beat-commands.h"
+#include "ctl/beat-job.h"
 #include "ctl/confirm.h"
 #include "ctl/fields.h"
 #include "ctl/id-prefix.h"
@@ -20,13 +22,13 @@
 #include "ctl/public-url.h"
 #include "ctl/verbs.h"
 #include "display/text.h"
+#include "display/wrap.h"
 
 #define FLAG_NEW_TOKEN "new-token"
 #define FLAG_FOR_SERVER "for-server"
-#define SERVER_EVERY "10m" /* as quptime-beat sends */
-#define SERVER_GRACE "10m" /* for a reboot just before a beat is due */
 #define TOKEN_BYTES (BEAT_GENERATED_TOKEN_CHARS / 2)
-#define PUBLIC_PORT 9902 /* of quptime-http-public.socket */
+#define ADVICE_COLUMNS 78 /* like the lines around it */
+#define PUBLIC_PORT 9902  /* of quptime-http-public.socket */
 
 typedef struct NewToken {
         char *id; /* NULL after an edit */
@@ -40,6 +42,7 @@ typedef struct NewToken {
         char *server_commands;
         char *pin;
         char *url_file;
+        JobLines *job;
 } NewToken;
 
 static const Field new_token_fields[] = {
@@ -54,8 +57,9 @@ static const Field new_token_fields[] = {
         FIELD(NewToken, server_commands, FIELD_STRING),
         FIELD(NewToken, pin, FIELD_STRING),
         FIELD(NewToken, url_file, FIELD_STRING),
+        FIELD(NewToken, job, FIELD_OBJECT, .object = &job_lines_type),
 };
-static const ObjectType new_token_type = OBJECT_TYPE(NewToken, "token", new_token_fields);
+const ObjectType new_token_type = OBJECT_TYPE(NewToken, "token", new_token_fields);
 
 const Flag beat_token_flags[] = {
         { .name = FLAG_NEW_TOKEN,
@@ -262,23 +266,36 @@ static char *obtain_pin(Context *context, char *const *urls) {
         return NULL;
 }
 
-/* With the ID, the URL survives a rename. */
-static char *segment_of_check(Context *context, const char *id_or_name) {
+/* If the check cannot be read, the result has only the given name and ID, so that the token is not lost. */
+static Check *read_check(Context *context, const char *id_or_name, const char *name) {
+        g_autofree char *json = client_arguments("text", id_or_name, NULL);
         _cleanup_(client_error_done) ClientError ignored = {};
-        g_autoptr(GPtrArray) checks = NULL;
-        const Check *check = NULL;
+        _cleanup_(answer_freep) Answer *answer = NULL;
+        const Check *found = NULL;
 
-        if (!g_uuid_string_is_valid(id_or_name) &&
-                        client_read(context->client, "ListChecks", &checks, &ignored) >= 0)
-                check = row_find(checks, &check_info_type, id_or_name);
-        return g_uri_escape_string(check ? check->id : id_or_name, /* reserved_chars_allowed= */ NULL,
-                        /* allow_utf8= */ FALSE);
+        if (client_call(context->client, "FindChecks", json, &answer, &ignored) >= 0 && answer->checks)
+                found = row_find(answer->checks, &check_info_type, id_or_name);
+        return check_copy(found ?: &(Check){ .id = (char *) id_or_name, .name = (char *) name });
+}
+
+/* With the ID, the URL survives a rename. */
+static char **urls_of_check(
+                Context *context, const Check *check, const char *token, Obstacle *ret_obstacle) {
+        g_autoptr(GString) tail = g_string_new(NULL);
+
+        g_string_append_uri_escaped(
+                        tail, check->id, /* reserved_chars_allowed= */ NULL, /* allow_utf8= */ FALSE);
+        g_string_append_c(tail, '/');
+        g_string_append_uri_escaped(
+                        tail, token, /* reserved_chars_allowed= */ NULL, /* allow_utf8= */ FALSE);
+        return find_urls(context, tail->str, ret_obstacle);
 }
 
 /* answer: to the change; empty if there was none. */
-static void print_json(Context *context, const Answer *answer, char *token, char **urls, Obstacle obstacle) {
+static void print_json(Context *context, const Answer *answer, const Check *check, char *token, char **urls,
+                Obstacle obstacle) {
         static const char *const members[] = { "id", "version", "token", "url", "command", "advice",
-                "terminal_command", "urls", "server_commands", "pin", "url_file", NULL };
+                "terminal_command", "urls", "server_commands", "pin", "url_file", "job", NULL };
         const size_t n_omitted = text_is_set(answer->id) ? 0 : answer->version > 0 ? 1 : 2;
         g_autofree char *pin = obtain_pin(context, urls), *url_file = beat_url_file(urls, pin);
         g_autofree char *advice_line =
@@ -286,6 +303,7 @@ static void print_json(Context *context, const Answer *answer, char *token, char
         g_autofree char *command = beat_command_for_scripts(urls[0]);
         g_autofree char *terminal_command = beat_command_for_people(urls);
         g_autofree char *server_commands = beat_commands_for_server(urls, pin);
+        _cleanup_(job_lines_freep) JobLines *job = job_lines_of(check, urls, pin);
         const NewToken shown = {
                 .id = answer->id,
                 .version = answer->version,
@@ -298,6 +316,7 @@ static void print_json(Context *context, const Answer *answer, char *token, char
                 .server_commands = server_commands,
                 .pin = pin,
                 .url_file = url_file,
+                .job = job,
         };
 
         json_print_object(&new_token_type, &shown, members + n_omitted, context->json);
@@ -337,34 +356,35 @@ static void print_for_server(Context *context, char *const *urls, Obstacle obsta
         print_advice(context, urls, obstacle, stderr);
 }
 
-static void print_for_job(
-                Context *context, const char *name, const char *id, char *const *urls, Obstacle obstacle) {
-        g_autofree char *pin = obtain_pin(context, urls), *job = beat_name_for_job(name, id);
-        g_autofree char *path = g_strconcat("/etc/", job, ".url", NULL);
-        g_autofree char *save = beat_commands_to_save(path, urls, pin),
-                        *curl = beat_command_for_people(urls);
-        g_autofree char *shown = text_escape(name), *word = text_shell_word(shown);
+static void print_indented(const char *text) {
+        g_auto(GStrv) lines = g_strsplit(text, "\n", -1);
+
+        for (char **line = lines; *line && **line; line++)
+                (void) printf("  %s\n", *line);
+}
+
+static void print_for_job(Context *context, const Check *check, char *const *urls, Obstacle obstacle) {
+        g_autofree char *pin = obtain_pin(context, urls), *curl = beat_command_for_people(urls);
+        _cleanup_(job_lines_freep) JobLines *job = job_lines_of(check, urls, pin);
+        g_autofree char *timer_advice = wrap_message(job->timer_advice, ADVICE_COLUMNS);
+        g_autofree char *shown = text_escape(check->name), *word = text_shell_word(shown);
 
         (void) puts("\nOn the job's host, install the package quptime-beat, and paste this as root.");
         if (!is_new_check(context))
                 (void) puts("If that host already has a URL file for this check, use its path instead.");
-        (void) printf("\n%s\n"
+        (void) printf("\n%s%s\n"
                       "Then start the job like this, for example in its cron line:\n\n"
-                      "  quptime-beat run --url-file %s -- PROGRAM\n\n"
+                      "  %s\n\n"
                       "If the line has cd, && or |, write --shell 'LINE' instead of -- PROGRAM.\n"
                       "If the job does not run as root, run \"chown USER %s\".\n\n",
-                        save, path, path);
-        (void) printf("For a systemd timer, run \"systemctl edit JOB.service\" instead, and enter\n"
-                      "these lines. They need systemd 251, and no chown.\n\n"
-                      "  [Unit]\n"
-                      "  OnSuccess=quptime-beat-success@%s.service\n"
-                      "  OnFailure=quptime-beat-failure@%s.service\n\n"
-                      "A timer may start hours late on purpose. Add its RandomizedDelaySec= and\n"
-                      "AccuracySec= to the check's grace time, or a healthy job gets DOWN.\n"
-                      "\"systemctl cat JOB.timer\" shows them.\n\n"
+                        job->save_command, job->script_test, job->run_command, job->path);
+        (void) puts("For a systemd timer, run \"systemctl edit JOB.service\" instead, and enter\n"
+                    "these lines. They need systemd 251, and no chown.\n");
+        print_indented(job->drop_in);
+        (void) printf("\n%s\n\n"
                       "To test the setup, run the job once, and then \"quctl why %s\" here.\n"
                       "\"quctl check urls\" prints the URLs again.\n",
-                        job, job, word);
+                        timer_advice, word);
         print_advice(context, urls, obstacle, stdout);
         (void) printf("\nIf you cannot install quptime-beat, append \";\" and this command to the "
                       "job.\n%s\n  %s\n",
@@ -385,7 +405,7 @@ void beat_token_print(
         const bool is_for_server = arguments_bool(arguments, FLAG_FOR_SERVER);
         const char *name = is_new_check(context) ? arguments_word(arguments, 0)
                                                  : confirm_subject(context, id_or_name);
-        g_autofree char *segment = NULL, *tail = NULL;
+        _cleanup_(check_freep) Check *check = NULL;
         g_auto(GStrv) urls = NULL;
         Obstacle obstacle;
 
@@ -393,33 +413,26 @@ void beat_token_print(
                 (void) puts(context->new_token);
                 return;
         }
-        segment = segment_of_check(context, id_or_name);
-        tail = g_strconcat(segment, "/", context->new_token, NULL);
-        urls = find_urls(context, tail, &obstacle);
+        check = read_check(context, id_or_name, name);
+        urls = urls_of_check(context, check, context->new_token, &obstacle);
         if (context->json != JSON_OFF)
-                print_json(context, answer, context->new_token, urls, obstacle);
+                print_json(context, answer, check, context->new_token, urls, obstacle);
         else if (is_for_server)
                 print_for_server(context, urls, obstacle);
         else if (is_for_people(context))
-                print_for_job(context, name, segment, urls, obstacle);
+                print_for_job(context, check, urls, obstacle);
         else
                 print_for_scripts(context, urls[0], obstacle);
 }
 
 void beat_token_print_again(Context *context, const Check *check, bool is_for_server) {
-        g_autoptr(GString) tail = g_string_new(NULL);
         g_autofree char *pin = NULL, *lines = NULL;
         g_auto(GStrv) urls = NULL;
         Obstacle obstacle;
 
-        g_string_append_uri_escaped(
-                        tail, check->id, /* reserved_chars_allowed= */ NULL, /* allow_utf8= */ FALSE);
-        g_string_append_c(tail, '/');
-        g_string_append_uri_escaped(
-                        tail, check->token, /* reserved_chars_allowed= */ NULL, /* allow_utf8= */ FALSE);
-        urls = find_urls(context, tail->str, &obstacle);
+        urls = urls_of_check(context, check, check->token, &obstacle);
         if (context->json != JSON_OFF)
-                return print_json(context, &(Answer){}, check->token, urls, obstacle);
+                return print_json(context, &(Answer){}, check, check->token, urls, obstacle);
 
         pin = obtain_pin(context, urls);
         lines = is_for_server ? beat_commands_for_server(urls, pin) : beat_url_file(urls, pin);

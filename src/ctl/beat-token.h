@@ -7,6 +7,7 @@
 #include "ctl/options.h"
 
 extern const Flag beat_token_flags[2];
+extern const ObjectType new_token_type; /* what --json prints */
 
 /* True if one of these options was given. */
 bool beat_token_is_wanted(const Flag *flags, const Arguments *arguments);

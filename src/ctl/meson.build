@@ -5,6 +5,7 @@ room_sources = files(
         'backup-file.c',
         'backup-host.c',
         'beat-commands.c',
+        'beat-job.c',
         'beat-token.c',
         'call.c',
         'change.c',

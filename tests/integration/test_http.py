@@ -280,7 +280,7 @@ def test_beats():
         edited = json.loads(node.quctl("--json=short", "check", "edit", name, "--new-token").stdout)
         new = edited["token"]
         assert list(edited) == ["version", "token", "url", "command", "advice", "terminal_command", "urls",
-                                "server_commands", "pin", "url_file"]
+                                "server_commands", "pin", "url_file", "job"]
         assert edited["url"] == f"http://127.0.0.1:9902/beat/{check_id}/{new}"
         assert edited["command"] == command.replace(token, new) and "quptime-http" in edited["advice"]
         assert get(url)[0] in (404, 429) and get(url.replace(token, new) + "/") == (200, "OK")

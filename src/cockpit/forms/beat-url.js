@@ -6,7 +6,6 @@ import { list, QUCTL, run } from "../host.js";
 import { currentCluster } from "../live.js";
 import { el, update } from "../ui/dom.js";
 import { button, callout } from "../ui/parts.js";
-import { cronTimesOf } from "./cron-times.js";
 import { openForm } from "./form.js";
 import { rowWithId } from "./object.js";
 import { EXPOSURE, offerServing, reachNote, readServing, serve } from "./serving.js";
@@ -27,7 +26,9 @@ export function copyable(title, text) {
 
 /**
  * What quctl prints.
- * @typedef {{urls: string[], pin: string, url_file: string, terminal_command: string, server_commands: string}} Printed
+ * @typedef {{urls: string[], pin: string, job: Job, terminal_command: string, server_commands: string}} Printed
+ * @typedef {Record<"path" | "save_command" | "run_command" | "shell_command" | "drop_in" | "timer_advice" |
+ *     "cron_times" | "cron_zone", string>} Job
  */
 
 /**
@@ -54,27 +55,21 @@ export async function describeServing(urls, onServed) {
     return [offer, notes, text => isServedHere ? text.replaceAll(`${origin}/`, `${serving.origin}/`) : text];
 }
 
-/** @param {Row} check @param {string} urlFile @param {string} curlCommand */
-function jobLines(check, urlFile, curlCommand) {
-    const isPlain = /^[\w.-]{1,64}$/.test(check.name); // as in beat_name_for_job()
-    const job = isPlain ? check.name : check.id.replace(/[^\w-]/g, "_");
-    const path = `/etc/${job}.url`;
-    const { times, zone } = cronTimesOf(check);
+/** @param {Printed} printed @param {(text: string) => string} named */
+function jobLines({ job, terminal_command: curlCommand }, named) {
+    const { cron_times: times, cron_zone: zone } = job;
     const start = times ? `${times} ` : "";
-    const wrapper = `${start}quptime-beat run --url-file ${path}`;
     const title = times ? `For crontab -e${zone && `, on a host with the time zone ${zone}`}` : "For one program";
     return [
         ...copyable("On the job's host, install the package quptime-beat, and paste this as root",
-            `(umask 077 && cat >${path}) <<'END'\n${urlFile}END\n`),
-        el("p", { class: "small dim" }, `If another user calls quptime-beat, run "chown USER ${path}". ` +
+            named(job.save_command)),
+        el("p", { class: "small dim" }, `If another user calls quptime-beat, run "chown USER ${job.path}". ` +
             "If the job already has a URL file, use its path instead."),
-        ...copyable(title, `${wrapper} -- PROGRAM`),
-        ...copyable("For a line with cd, && or |", `${wrapper} --shell 'LINE'`),
-        ...copyable("For a systemd timer, in \"systemctl edit JOB.service\" (needs systemd 251)",
-            `[Unit]\nOnSuccess=quptime-beat-success@${job}.service\nOnFailure=quptime-beat-failure@${job}.service\n`),
-        el("p", {}, "A timer may start hours late on purpose. Add its RandomizedDelaySec= and AccuracySec= to the " +
-            "check's grace time, or a healthy job gets DOWN. \"systemctl cat JOB.timer\" shows them."),
-        ...copyable("With curl alone, which does not use a pin", `${start}your-job; ${curlCommand}`),
+        ...copyable(title, start + job.run_command),
+        ...copyable("For a line with cd, && or |", start + job.shell_command),
+        ...copyable("For a systemd timer, in \"systemctl edit JOB.service\" (needs systemd 251)", job.drop_in),
+        el("p", {}, job.timer_advice),
+        ...copyable("With curl alone, which does not use a pin", `${start}your-job; ${named(curlCommand)}`),
     ];
 }
 
@@ -99,7 +94,7 @@ async function showPrinted(id, verb, { asRoot, isNewServer }) {
         const forServer = copyable("On the server, install the package quptime-beat, and paste this as root",
             named(printed.server_commands));
         const forJob = [
-            jobLines(check, named(printed.url_file), named(printed.terminal_command)),
+            jobLines(printed, named),
             !check.beat_source && // only the first beat shows what the check is for
                 el("details", {}, el("summary", {}, "For the disks and services of a server"), forServer),
         ];

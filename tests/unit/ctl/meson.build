@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 unit_tests += [
+        ['ctl-beat-job', files('test-beat-job.c'), ctl_dep],
         ['ctl-options', files('test-options.c'), ctl_dep],
         ['ctl-shell', files('test-shell.c'), ctl_dep],
 ]
