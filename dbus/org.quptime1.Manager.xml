@@ -330,6 +330,10 @@
       - next, next_at (s): the next message, such as "DOWN", "STILL DOWN" or "RECOVERED", and its time if that is known
       - held (s): "maintenance", "behind", "acknowledged" or "not observed" if that holds the message back
 
+      For the present outage, or else for the mark "unstable":
+      - notified (as): the names of the alerts whose DOWN or UNSTABLE has reached a recipient
+      - undelivered (aa{sv}): the rows of deliveries for each such message that has reached no recipient
+
       Each of at most 256 rows of withheld (aa{sv}) is a message that is due, but that the master does not send yet.
       There are none if the master does not answer.
       - alert, event (s): the name of the alert, and the event as in AlertDelivered

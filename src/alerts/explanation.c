@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "alerts/alerts.h"
+#include "alerts/ladder.h"
 #include "alerts/missed-beats.h"
 #include "base/limits.h"
 #include "base/text.h"
@@ -509,4 +510,46 @@ void explanation_name_nodes(Explanation *e, const Value *value) {
 
                 set_name(&report->node_name, value, report->node_id);
         }
+}
+
+/* The outage, or else the mark "unstable". NULL: the check has neither. */
+static const Incident *present_incident(const Value *value, const char *check_id) {
+        const CheckStatus *status = value_object(value, RECORD_STATUS, check_id);
+
+        if (value_is_down(value, check_id))
+                return value_incident(value, check_id);
+        return status && status->unstable_incident
+                               ? value_object(value, RECORD_INCIDENT, status->unstable_incident)
+                               : NULL;
+}
+
+static void add_undelivered(Explanation *e, const Notice *notice) {
+        FOREACH (const DeliveryReport, report, e->deliveries)
+                if (g_strcmp0(report->notice, notice->id) == 0)
+                        g_ptr_array_add(e->undelivered, delivery_report_copy(report));
+}
+
+void explanation_add_notified(Explanation *e, const Value *value) {
+        const Check *check = value_object(value, RECORD_CHECK, e->id);
+        const Incident *incident = check ? present_incident(value, check->id) : NULL;
+        g_autoptr(GStrvBuilder) notified = g_strv_builder_new();
+
+        assert(!e->notified && !e->undelivered);
+
+        if (!incident)
+                return;
+        e->undelivered = object_list_new(&delivery_report_type);
+        FOREACH (const IncidentAlert, sent, incident->alerts) {
+                const Alert *alert = value_object(value, RECORD_ALERT, sent->alert_id);
+                const Notice *undelivered;
+
+                if (!alert || !sent->knows)
+                        continue;
+                undelivered = ladder_undelivered(value, check, alert, sent->down_at);
+                if (undelivered)
+                        add_undelivered(e, undelivered);
+                else
+                        g_strv_builder_add(notified, alert->name);
+        }
+        e->notified = g_strv_builder_end(notified);
 }

@@ -32,3 +32,5 @@ void explanation_merge(Explanation *explanation, Explanation *other);
 void explanation_drop_cancelled(Explanation *explanation, const Value *value);
 /* After the last merge: fills in the names of the nodes. */
 void explanation_name_nodes(Explanation *explanation, const Value *value);
+/* Once, as the last step: fills in notified and undelivered. */
+void explanation_add_notified(Explanation *explanation, const Value *value);

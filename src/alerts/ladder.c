@@ -47,9 +47,10 @@ static LadderStep find_step(Holds *holds, const Check *check, const Alert *alert
         return step;
 }
 
-static bool has_down(const Notice *notice, const Check *check) {
+static bool begins_incident(const Notice *notice, const Check *check) {
         FOREACH (const NoticeItem, item, notice->items)
-                if (item->event == NOTICE_DOWN && g_strcmp0(notice_item_check_id(item), check->id) == 0)
+                if ((item->event == NOTICE_DOWN || item->event == NOTICE_UNSTABLE) &&
+                                g_strcmp0(notice_item_check_id(item), check->id) == 0)
                         return true;
         return false;
 }
@@ -61,15 +62,16 @@ static bool has_arrived(const Notice *notice) {
         return false;
 }
 
-const char *ladder_undelivered(const Value *value, const Check *check, const Alert *alert, usec_t sent_at) {
+const Notice *ladder_undelivered(
+                const Value *value, const Check *check, const Alert *alert, usec_t sent_at) {
         size_t n;
         Record *const *records = notices_of_alert(value, alert->id, &n);
 
         for (size_t i = 0; i < n; i++) {
                 const Notice *notice = records[i]->object;
 
-                if (notice->created == sent_at && has_down(notice, check) && !has_arrived(notice))
-                        return notice_is_owed(notice) ? "pending" : "failed";
+                if (notice->created == sent_at && begins_incident(notice, check) && !has_arrived(notice))
+                        return notice;
         }
         return NULL;
 }
@@ -96,8 +98,10 @@ GPtrArray *ladder_new(Holds *holds, const Check *check) {
         steps = object_list_new(&ladder_step_type);
         FOREACH (const Alert, alert, alerts) {
                 LadderStep step = find_step(holds, check, alert);
+                const Notice *undelivered = ladder_undelivered(holds->value, check, alert, step.sent_at);
 
-                step.undelivered = (char *) ladder_undelivered(holds->value, check, alert, step.sent_at);
+                if (undelivered)
+                        step.undelivered = (char *) (notice_is_owed(undelivered) ? "pending" : "failed");
                 g_ptr_array_add(steps, ladder_step_copy(&step));
         }
         g_ptr_array_sort(steps, compare_steps); /* stable */

@@ -17,9 +17,10 @@
  * and no news about a server waits. */
 GPtrArray *ladder_new(Holds *holds, const Check *check);
 
-/* LadderStep.undelivered: why no recipient has the DOWN that was made at sent_at. NULL: one has it. That is
- * also the answer if the notification is gone, because it is deleted when all recipients have it. */
-const char *ladder_undelivered(const Value *value, const Check *check, const Alert *alert, usec_t sent_at);
+/* The DOWN or UNSTABLE that was made at sent_at, if no recipient has it. NULL: one has it, so the alert
+ * counts as notified. That is also the answer if the notification is gone, because it is deleted when all
+ * recipients have it. */
+const Notice *ladder_undelivered(const Value *value, const Check *check, const Alert *alert, usec_t sent_at);
 
 /* The next news of an open outage that waits for its time or for hours, and for nothing else. That is a
  * DOWN, or a STILL DOWN that is no mere reminder. It borrows the name of the alert. Returns false if there

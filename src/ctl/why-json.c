@@ -100,12 +100,8 @@ static void append_response_times(GString *json, Client *client, const char *id,
         json_append_list(json, &response_time_type, times, /* names= */ NULL);
 }
 
-/* The sentences for which a front end would otherwise repeat the rules. */
-static void append_sentences(GString *json, const Explanation *explanation, usec_t now) {
+static char **escalation_of(const Explanation *explanation, usec_t now, bool for_people) {
         g_autoptr(GStrvBuilder) builder = g_strv_builder_new();
-        g_autofree char *cause = why_cause(explanation, now, /* for_people= */ false);
-        g_autofree char *screen_cause = why_cause(explanation, now, /* for_people= */ true);
-        g_auto(GStrv) notifications = NULL;
 
         FOREACH (const LadderStep, step, explanation->ladder) {
                 g_autofree char *text = ladder_step_text(step, now);
@@ -113,14 +109,24 @@ static void append_sentences(GString *json, const Explanation *explanation, usec
                 g_strv_builder_add(builder, text);
         }
         FOREACH (const Withheld, withheld, explanation->withheld) {
-                g_autofree char *text = withheld_text(withheld, /* for_people= */ false);
+                g_autofree char *text = withheld_text(withheld, for_people);
 
                 g_strv_builder_add(builder, text);
         }
-        notifications = g_strv_builder_end(builder);
+        return g_strv_builder_end(builder);
+}
+
+/* The sentences for which a front end would otherwise repeat the rules. */
+static void append_sentences(GString *json, const Explanation *explanation, usec_t now) {
+        g_autofree char *cause = why_cause(explanation, now, /* for_people= */ false);
+        g_autofree char *screen_cause = why_cause(explanation, now, /* for_people= */ true);
+        g_auto(GStrv) escalation = escalation_of(explanation, now, /* for_people= */ false);
+        g_auto(GStrv) screen_escalation = escalation_of(explanation, now, /* for_people= */ true);
+
         append_field(json, "cause", cause);
         append_field(json, "screen_cause", screen_cause);
-        append_list(json, "escalation", notifications);
+        append_list(json, "escalation", escalation);
+        append_list(json, "screen_escalation", screen_escalation);
 }
 
 static void append_report(GString *json, const Explanation *explanation, const WhyStyle *style) {

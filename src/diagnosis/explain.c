@@ -149,6 +149,7 @@ static void inquiry_free(void *p) {
 static void inquiry_reply(const Inquiry *inquiry) {
         explanation_drop_cancelled(inquiry->explanation, inquiry->explainer->local->value);
         explanation_name_nodes(inquiry->explanation, inquiry->explainer->local->value);
+        explanation_add_notified(inquiry->explanation, inquiry->explainer->local->value);
         call_answer(inquiry->call,
                         &(ManagerAnswer){ .outcome = CHANGE_DONE, .explanation = inquiry->explanation });
 }

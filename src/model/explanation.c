@@ -143,5 +143,8 @@ static const Field explanation_fields[] = {
         FIELD(Explanation, description, FIELD_STRING, .max = DESCRIPTION_MAX_BYTES, .flags = FIELD_TEXT),
         FIELD(Explanation, ladder, FIELD_LIST, .object = &ladder_step_type, .max = ALERTS_MAX),
         FIELD(Explanation, withheld, FIELD_LIST, .object = &withheld_type, .max = WITHHELD_SHOWN_MAX),
+        FIELD(Explanation, notified, FIELD_STRV, .max = ALERTS_MAX),
+        FIELD(Explanation, undelivered, FIELD_LIST, .object = &delivery_report_type,
+                        .max = EXPLAINED_DELIVERIES_MAX),
 };
 const ObjectType explanation_type = OBJECT_TYPE(Explanation, "explanation", explanation_fields);

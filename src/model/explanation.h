@@ -168,5 +168,9 @@ typedef struct Explanation {
         GPtrArray *rounds; /* of RoundView, newest first */
 
         GPtrArray *deliveries; /* of DeliveryReport, newest first, at most EXPLAINED_DELIVERIES_MAX */
+
+        /* of the present outage, or else of the mark "unstable"; from the node that the client asked */
+        char **notified;        /* the names of the alerts whose DOWN or UNSTABLE has reached a recipient */
+        GPtrArray *undelivered; /* of DeliveryReport: those of the other alerts that were sent one */
 } Explanation;
 DECLARE_OBJECT(Explanation, explanation);

@@ -129,7 +129,7 @@ class Journey:
 
         page.follow(link)
         page.sees("status 503", ".overview .callout")
-        page.until("return /Told\\s+ops/.test(document.querySelector('.overview').innerText)")
+        page.until("return /Notified\\s+ops/.test(document.querySelector('.overview').innerText)")
         page.sees("ongoing", "[data-key=Incidents]")
         page.until("return !!document.querySelector('.chart .outage')")
         self.look()

@@ -250,7 +250,7 @@ def test_the_past_shows_an_unstable_check():
 
     page.go("checks/flaky")
     page.sees("no outage, unstable for", ".figures")
-    page.until("return /Told\\s+ops/.test(document.querySelector('.overview').innerText)")
+    page.until("return /Notified\\s+ops/.test(document.querySelector('.overview').innerText)")
     # The oldest bars have no cause, because a node keeps it only for its last 40 probes.
     page.until("return [...document.querySelectorAll('.probes .d')].at(-1).title.includes('502')")
     page.until("return /unstable \\d/.test(document.querySelector('.card > .bars:has(.a)').ariaLabel)")

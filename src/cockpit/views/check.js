@@ -59,31 +59,14 @@ function settingsButtons(check) {
             async () => removeObject("Check", check, await lossesOfPages([check])), "quiet danger"));
 }
 
-/**
- * The alerts that got DOWN for the present outage, or else UNSTABLE for the mark, and those that have not taken it.
- * A restart makes the nodes forget the deliveries that have succeeded, but not the others. So an alert that the
- * history names was told, unless a delivery says otherwise.
- * @param {CheckPage} page
- */
-function whoWasTold({ explanation, past }) {
-    const { state, since, unstable_since: unstableSince, deliveries, alerts } = explanation;
-    const [event, kind, begun] = state === "down" ? ["DOWN", "outage", since] : ["UNSTABLE", "unstable", unstableSince];
-    const incident = begun && past.incidents.find(row => row.kind === kind && !row.end);
-    const start = Math.min(Date.parse(begun), Date.parse(incident?.start ?? begun)); // an incident can reopen
-    /** @type {Row[]} */
-    const sent = deliveries.filter((/** @type {Row} */ row) => row.event === event && Date.parse(row.created) >= start);
-    /** @type {string[]} */
-    const recorded = alerts.filter((/** @type {string} */ name) => incident?.notified?.includes(name));
-    const told = new Set([
-        ...sent.filter(row => row.result === "delivered").map(row => row.alert),
-        ...recorded.filter(name => !sent.some(row => row.alert === name)),
-    ]);
-    const failed = sent.filter(row => row.result !== "delivered" && !told.has(row.alert));
+/** @param {CheckPage} page */
+function whoWasNotified({ explanation: { alerts, notified, undelivered } }) {
     return [
-        told.size > 0 ? [el("dt", {}, "Told"), el("dd", {}, [...told].join(", "))]
-            : [el("dt", {}, "Notifies"), el("dd", {}, alerts.join(", ") || "nobody")],
-        failed.length > 0 && el("dt", {}, "Not told"),
-        failed.map(row => el("dd", { class: "bad" }, `${row.alert}: ${row.answer || row.result}`)),
+        notified.length > 0 ? entry("Notified", [notified.join(", ")])
+            : entry("Notifies", [alerts.join(", ") || "no alert"]),
+        undelivered.length > 0 && el("dt", {}, "Not notified"),
+        undelivered.map((/** @type {Row} */ row) =>
+            el("dd", { class: "bad" }, `${row.alert}: ${row.answer || row.result}`)),
     ];
 }
 
@@ -97,8 +80,8 @@ function facts(page, why, card) {
         .map(hold => hold.reason).filter(Boolean);
     const hasRunbook = explanation.description && !card?.runbooks.includes(explanation.description);
     return el("dl", {},
-        whoWasTold(page),
-        entry("Escalation", why.escalation.map(line => line.replace(/^REMINDER to /, "STILL DOWN to "))),
+        whoWasNotified(page),
+        entry("Escalation", why.screen_escalation),
         entry("On hold", isHeld ? [[check.held, ...reasons].join(": ")] : []),
         entry("When slow", second ? [el("a", { href: addressOfCheck(second.id) }, second.name)] : []),
         entry("Runbook", hasRunbook ? [withLinks(explanation.description)] : []));

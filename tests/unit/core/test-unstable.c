@@ -4,6 +4,7 @@
 
 #include <string.h>
 
+#include "alerts/explanation.h"
 #include "cluster.h"
 #include "model/level.h"
 
@@ -691,6 +692,32 @@ static void test_rounds_without_an_answer(void) {
         cluster_end();
 }
 
+static void assert_notified(const char *expected) {
+        _cleanup_(explanation_freep) Explanation *e = explanation_new();
+        g_autofree char *names = NULL;
+
+        e->id = g_strdup(value_check(cluster_value(), "web")->id);
+        explanation_add_notified(e, cluster_value());
+        names = e->notified ? g_strjoinv(",", e->notified) : NULL;
+        g_assert_cmpstr(names ?: "", ==, expected);
+}
+
+static void test_notified_only_after_delivery(void) {
+        begin(1);
+        cluster.hosts[0].sending_fails = true;
+        break_one_of_three();
+        assert_mails(15 * MINUTE, "");
+        g_assert_cmpint(mark_of("web"), ==, INSTABILITY_FAILING);
+        assert_notified("");
+        cluster.hosts[0].sending_fails = false;
+        assert_mails(15 * MINUTE, "UNSTABLE web");
+        assert_notified("ops");
+        world = (World){};
+        cluster_play(2 * HOUR);
+        assert_notified("");
+        cluster_end();
+}
+
 int main(int argc, char **argv) {
         g_autoptr(GRand) own_dice = g_rand_new();
 
@@ -721,6 +748,7 @@ int main(int argc, char **argv) {
         g_test_add_func("/unstable/outage/lost-answers", test_rounds_without_an_answer);
         g_test_add_func("/unstable/outage/crash-loop", test_crash_loop);
         g_test_add_func("/unstable/outage/rejected", test_rejected_unstable);
+        g_test_add_func("/unstable/notified-only-after-delivery", test_notified_only_after_delivery);
         g_test_add_func("/unstable/settings/off", test_off);
         g_test_add_func("/unstable/settings/disable", test_disable);
         g_test_add_func("/unstable/settings/remove", test_remove);
