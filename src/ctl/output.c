@@ -8,13 +8,22 @@
 #include "config/error-text.h"
 #include "display/wrap.h"
 
-G_GNUC_PRINTF(2, 0)
-static void print_message(const char *prefix, const char *format, va_list ap) {
+static GStrvBuilder *recorded_warnings, *recorded_errors;
+
+void output_record(GStrvBuilder *warnings, GStrvBuilder *errors) {
+        recorded_warnings = warnings;
+        recorded_errors = errors;
+}
+
+G_GNUC_PRINTF(3, 0)
+static void print_message(const char *prefix, GStrvBuilder *record, const char *format, va_list ap) {
         g_autofree char *text = g_strdup_vprintf(format, ap), *masked = error_text_masked(text);
         g_autofree char *escaped = text_escape_lines(g_strchomp(masked));
         g_autofree char *message = g_strconcat(prefix, ": ", escaped, NULL);
         g_autofree char *wrapped = wrap_message(message, isatty(STDERR_FILENO) ? output_width() : 0);
 
+        if (record)
+                g_strv_builder_add(record, escaped);
         /* keep the order if both streams go to one file */
         (void) fflush(stdout);
         (void) fprintf(stderr, "%s\n", wrapped);
@@ -24,7 +33,7 @@ ExitStatus fail(ExitStatus status, const char *format, ...) {
         va_list ap;
 
         va_start(ap, format);
-        print_message("error", format, ap);
+        print_message("error", recorded_errors, format, ap);
         va_end(ap);
         return status;
 }
@@ -33,7 +42,7 @@ void warn(const char *format, ...) {
         va_list ap;
 
         va_start(ap, format);
-        print_message("warning", format, ap);
+        print_message("warning", recorded_warnings, format, ap);
         va_end(ap);
 }
 

@@ -10,6 +10,9 @@
 /* Print an escaped message on standard error. fail() returns status. */
 ExitStatus fail(ExitStatus status, const char *format, ...) G_GNUC_PRINTF(2, 3);
 void warn(const char *format, ...) G_GNUC_PRINTF(1, 2);
+/* From now on, their texts are also added to these lists, which are borrowed until the next call. NULL: to
+ * none. */
+void output_record(GStrvBuilder *warnings, GStrvBuilder *errors);
 
 /* False with --quiet or --json. */
 bool wants_text(const Context *context);

@@ -53,6 +53,7 @@ extern const Verb verb_history_accept_loss, verb_history_withdraw, verb_history_
 extern const Verb verb_cluster_edit;
 extern const Verb verb_config_show, verb_config_check, verb_config_diff, verb_config_apply;
 extern const Verb verb_backup, verb_restore;
+extern const ObjectType restore_summary_type; /* of "restore --summary" */
 extern const Verb verb_edit, verb_doctor;
 extern const Verb verb_help;
 

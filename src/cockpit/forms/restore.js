@@ -3,6 +3,7 @@
 
 import { needsRoot } from "../access.js";
 import { QUCTL, announceEdit, call, spawn } from "../host.js";
+import { outputOf } from "../surroundings/process.js";
 import { el } from "../ui/dom.js";
 import { callout } from "../ui/parts.js";
 import { countText, sentenceOf, timeText } from "../ui/words.js";
@@ -11,33 +12,24 @@ import { demand, offerToServe } from "./node.js";
 import { fileField, upload } from "./upload.js";
 
 const FILE_NAME = "the file"; // as the messages of quctl call it
-const STATUS_DIFFERENT = 5;
-const DATE_WITHIN_BYTES = 256;
+const STATUSES = [1, 2, 3, 4, 5]; // with these, the summary says whether something has failed
 const NOUNS = ["check", "alert", "page"];
 
-/** @typedef {{output: string, warnings: string[]}} Outcome */
-
-/** @param {string | undefined} stderr */
-const messagesIn = stderr =>
-    (stderr ?? "").split(/^(?:warning|error): /m).map(text => sentenceOf(text.trim())).filter(Boolean);
-/** @param {string} stderr */
-const withoutWarnings = stderr => stderr.replace(/^warning: .*\n/gm, "");
+/** @typedef {{created: string, differences: Row[], failed: boolean, warnings: string[], errors: string[]}} Outcome */
 
 /** @param {string} directory of the upload @param {string[]} options @returns {Promise<Outcome>} */
-function runRestore(directory, options) {
-    const argv = [...QUCTL, "--json=short", "restore", ...options, FILE_NAME];
-    // Cockpit words a status other than 0 itself, and those words would pass for a warning.
-    const process = spawn(["sh", "-c", `"$@" || [ $? = ${STATUS_DIFFERENT} ]`, "sh", ...argv],
-        { directory, asRoot: needsRoot("configure") });
-    return new Promise((resolve, reject) => process.then(
-        (output, stderr) => resolve({ output, warnings: messagesIn(stderr) }),
-        error => reject(new Error(messagesIn(withoutWarnings(error.message)).join("\n")))));
+async function runRestore(directory, options) {
+    const argv = [...QUCTL, "--json=short", "restore", "--summary", ...options, FILE_NAME];
+    /** @type {Outcome} */
+    const outcome = JSON.parse(await outputOf(spawn(argv, { directory, asRoot: needsRoot("configure") }), STATUSES));
+    if (outcome.failed)
+        throw new Error(outcome.errors.map(sentenceOf).join("\n"));
+    return { ...outcome, warnings: outcome.warnings.map(sentenceOf) };
 }
 
 /** @param {File} file which quctl has verified @param {Outcome} preview */
-async function describe(file, { output, warnings }) {
-    const [, created] = (await file.slice(0, DATE_WITHIN_BYTES).text()).match(/"created":"([^"]+)"/) ?? [];
-    const added = /** @type {Row[]} */ (JSON.parse(output)).filter(row => row.kind === "added");
+function describe(file, { created, differences, warnings }) {
+    const added = differences.filter(row => row.kind === "added");
     const counts = NOUNS.map(noun => countText(added.filter(row => row.object === noun).length, noun));
     return [
         el("p", {}, el("b", {}, created ? `Backup of ${timeText(created)}` : "Backup"), `: ${counts.join(", ")}.`),
@@ -82,11 +74,10 @@ export function restoreBackup() {
             return;
         try {
             const plan = await runRestore(uploaded.directory, ["--dry-run", ...options]);
-            const description = await describe(file, plan);
             if (nInputs !== nInputsBefore)
                 throw new Error("The form has changed meanwhile. Preview it again.");
             previewed = { restore: () => restore(uploaded.directory, options), discard: uploaded.discard };
-            form.showOutcome(description, []);
+            form.showOutcome(describe(file, plan), []);
             form.mainButton.replaceChildren("Restore");
             form.cancelButton.focus(); // or a second Enter would restore
         } catch (error) {

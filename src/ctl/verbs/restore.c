@@ -23,8 +23,27 @@
 
 #define WARNINGS_SHOWN 10U /* of one kind */
 
+/* What --summary prints. */
+typedef struct RestoreSummary {
+        usec_t created;
+        GPtrArray *differences; /* of DocumentChange */
+        bool failed;
+        char **warnings;
+        char **errors;
+} RestoreSummary;
+
+static const Field restore_summary_fields[] = {
+        FIELD(RestoreSummary, created, FIELD_TIME),
+        FIELD(RestoreSummary, differences, FIELD_LIST, .object = &document_change_type),
+        FIELD(RestoreSummary, failed, FIELD_BOOL),
+        FIELD(RestoreSummary, warnings, FIELD_STRV),
+        FIELD(RestoreSummary, errors, FIELD_STRV),
+};
+const ObjectType restore_summary_type = OBJECT_TYPE(RestoreSummary, "summary", restore_summary_fields);
+
 typedef struct Restore {
         Context *context;
+        RestoreSummary *summary; /* NULL: it is not wanted */
         bool only_missing;
         bool is_own; /* the backup is of this cluster */
         Backup backup;
@@ -371,7 +390,8 @@ static ExitStatus carry_out(const Restore *restore, const Draft *draft, bool dif
                 status = transfer_import(context, backup->history, /* n_read= */ 1, backup->label)
                                          ?: of_jobs;
         }
-        status = transfer_done(context, status, history_outcome(restore));
+        if (!restore->summary)
+                status = transfer_done(context, status, history_outcome(restore));
         backup_name_units(context, backup->head, restore->saved);
         return status;
 }
@@ -387,6 +407,10 @@ static ExitStatus propose(const Restore *restore, const Arguments *arguments, co
         status = draft_check(context, &draft, &differences, &warnings, &error);
         if (status != STATUS_DONE)
                 return fail_restore(restore, status, &draft, &error);
+        if (restore->summary) {
+                restore->summary->created = restore->backup.head->created;
+                restore->summary->differences = g_ptr_array_ref(differences);
+        }
         FOREACH (DocumentWarning, warning, warnings)
                 warning->line = warning->column = 0;
         warnings_show(warnings, draft.label);
@@ -397,7 +421,7 @@ static ExitStatus propose(const Restore *restore, const Arguments *arguments, co
                 if (is_for_people(context))
                         inform(context, "This dry run changed nothing and notified no one. A real restore "
                                         "starts the alerts at once.");
-                if (context->json != JSON_OFF)
+                if (context->json != JSON_OFF && !restore->summary)
                         json_print_list(&document_change_type, differences, context->json);
                 return differences->len > 0 ? STATUS_DIFFERENT : STATUS_DONE;
         }
@@ -424,11 +448,12 @@ static ExitStatus read_rest(Restore *restore, FILE *file) {
         return status;
 }
 
-static ExitStatus run_restore(Context *context, const Arguments *arguments) {
+static ExitStatus restore_file(Context *context, const Arguments *arguments, RestoreSummary *summary) {
         const char *path = arguments_word(arguments, 0);
         const bool is_stdin = g_str_equal(path, "-");
         _cleanup_(restore_done) Restore restore = {
                 .context = context,
+                .summary = summary,
                 .only_missing = arguments_bool(arguments, "missing"),
                 .backup.label = is_stdin ? "Standard input" : path,
                 .new_ids = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, g_free),
@@ -451,6 +476,31 @@ static ExitStatus run_restore(Context *context, const Arguments *arguments) {
         return status == STATUS_DONE ? propose(&restore, arguments, text) : status;
 }
 
+static ExitStatus restore_with_summary(Context *context, const Arguments *arguments) {
+        g_autoptr(GStrvBuilder) warnings = g_strv_builder_new(), errors = g_strv_builder_new();
+        RestoreSummary *summary = object_new(&restore_summary_type);
+        ExitStatus status;
+
+        output_record(warnings, errors);
+        status = restore_file(context, arguments, summary);
+        output_record(/* warnings= */ NULL, /* errors= */ NULL);
+
+        summary->failed = status != STATUS_DONE && status != STATUS_DIFFERENT;
+        summary->warnings = g_strv_builder_end(warnings);
+        summary->errors = g_strv_builder_end(errors);
+        json_print_object(&restore_summary_type, summary, /* names= */ NULL, context->json);
+        (void) object_free(&restore_summary_type, summary);
+        return status;
+}
+
+static ExitStatus run_restore(Context *context, const Arguments *arguments) {
+        if (!arguments_bool(arguments, "summary"))
+                return restore_file(context, arguments, /* summary= */ NULL);
+        if (context->json == JSON_OFF)
+                return fail(STATUS_USAGE, "--summary needs --json.");
+        return restore_with_summary(context, arguments);
+}
+
 static const Flag restore_flags[] = {
         { .name = "yes", .letter = 'y', .type = FLAG_BOOL, .help = "Do not ask for confirmation" },
         { .name = "dry-run", .type = FLAG_BOOL, .help = "Only show what would change" },
@@ -459,6 +509,9 @@ static const Flag restore_flags[] = {
                         .help = "Restore only missing entries, such as a removed check, and the references "
                                 "to them" },
         { .name = "no-history", .type = FLAG_BOOL, .help = "Restore only the configuration" },
+        { .name = "summary",
+                        .type = FLAG_BOOL,
+                        .help = "With --json, print the date, the changes and all messages as one object" },
         {},
 };
 
