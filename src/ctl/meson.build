@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 room_sources = files(
         'alert-view.c',
+        'applying-alerts.c',
         'ask.c',
         'backup-file.c',
         'backup-host.c',

@@ -19,6 +19,7 @@
 #include "config/warnings.h"
 #include "config/whole-text.h"
 #include "config/yaml.h"
+#include "ctl/applying-alerts.h"
 #include "ctl/ask.h"
 #include "ctl/config-files.h"
 #include "ctl/deprecated.h"
@@ -326,6 +327,12 @@ static ExitStatus run_check(Context *context, const Arguments *arguments) {
         const char *label = g_str_equal(path, "-") ? "(standard input)" : path;
         const bool has_several = arguments_n_words(arguments) > 1;
 
+        if (arguments_bool(arguments, "alerts")) {
+                if (arguments_bool(arguments, "lines") || arguments_bool(arguments, "replace") ||
+                                arguments_bool(arguments, "adopt"))
+                        return fail(STATUS_USAGE, "--alerts takes no other option.");
+                return applying_alerts_print(context, arguments);
+        }
         if (arguments_bool(arguments, "lines")) {
                 if (has_several || arguments_bool(arguments, "replace") ||
                                 arguments_bool(arguments, "adopt"))
@@ -346,6 +353,9 @@ static const Flag check_flags[] = {
         { .name = "lines",
                         .type = FLAG_BOOL,
                         .help = "Validate each line alone, and print its problem as JSON" },
+        { .name = "alerts",
+                        .type = FLAG_BOOL,
+                        .help = "Only print the alerts that apply to each check, as JSON" },
         DEPRECATED_ADOPT_FLAG,
         {},
 };

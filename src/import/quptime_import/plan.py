@@ -9,6 +9,7 @@ from .addition import JOBS_TAG, Existing
 from .fields import Entry
 from .notices import Rank, Subject, listed
 from .result import Result
+from .validation import find_alerts
 
 NOUNS = {"checks": "check", "alerts": "alert", "maintenance": "maintenance window"}
 NAMES_SHOWN = 5
@@ -37,26 +38,14 @@ def quoted(name: str) -> str:
     return "".join(filter(str.isprintable, str(Subject(name))))
 
 
-def is_set(alert: Entry, flag: str) -> bool:
-    return alert.get(flag) in (True, "true")
-
-
-def applies(alert: Entry, check: Entry) -> bool:
-    """As alert_applies() of the daemon, which cannot be asked about a check that does not exist yet."""
-    is_named = alert["name"] in check.get("alert_ids", [])
-    has_tag = any(tag in check.get("tags", []) for tag in alert.get("tags") or [])
-    is_off = is_set(alert, "disabled") or alert["name"] in check.get("suppress_alert_ids", [])
-    return (is_set(alert, "default") or is_named or has_tag) and not is_off
-
-
 def notified_lines(result: Result, existing: Existing) -> list[str]:
     alerts = {f"the {age} alert {quoted(alert['name'])} ({alert['type']})": alert
               for age, entries in (("existing", existing.entries("alerts")), ("new", result.lists["alerts"]))
               for alert in entries}
     groups = collections.defaultdict(list)
-    for check in result.lists["checks"]:
-        recipients = [words for words, alert in alerts.items() if applies(alert, check)]
-        groups[listed(recipients or ["no alert"])].append(quoted(check["name"]))
+    for check, applying in find_alerts(result, existing.text).items():
+        recipients = [words for words, alert in alerts.items() if alert["name"] in applying]
+        groups[listed(recipients or ["no alert"])].append(quoted(check))
 
     lines = []
     for words, names in groups.items():

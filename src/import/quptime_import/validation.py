@@ -8,6 +8,7 @@ import re
 import shutil
 import subprocess
 import sys
+from collections.abc import Sequence
 
 from .fields import Entry
 from .notices import Rank
@@ -27,9 +28,9 @@ def find_quctl() -> str | None:
     return shutil.which("quctl", path=os.pathsep.join([str(beside), os.environ.get("PATH", os.defpath)]))
 
 
-def run(quctl: str, text: str, *options: str) -> subprocess.CompletedProcess[str]:
+def run(quctl: str, text: str, *options: str, pass_fds: Sequence[int] = ()) -> subprocess.CompletedProcess[str]:
     return subprocess.run([quctl, "config", "check", *options, "-"], input=text, capture_output=True,
-                          encoding="utf-8", errors="replace", check=False)
+                          encoding="utf-8", errors="replace", check=False, pass_fds=pass_fds)
 
 
 def as_line(kind: str, entry: Entry) -> str:
@@ -118,3 +119,17 @@ def validate(result: Result) -> None:
     drop_dangling_references(result)
     if any(result.lists.values()) and (done := run(quctl, result.text())).returncode != 0:
         raise Unreadable(f"The result is not valid. {done.stderr.strip()}")
+
+
+def find_alerts(result: Result, existing: str) -> dict[str, list[str]]:
+    """For the name of each new check, the names of the new and existing alerts that apply. Empty without quctl."""
+    quctl, n_new = find_quctl(), len(result.lists["checks"])
+    if not quctl or n_new == 0:
+        return {}
+    # The file has no name, and is in memory, because a container may have no place to write to.
+    with open(os.memfd_create("existing"), "w", encoding="utf-8") as file:
+        print(existing, end="", file=file, flush=True)
+        done = run(quctl, result.text(), "--alerts", f"/dev/fd/{file.fileno()}", pass_fds=[file.fileno()])
+    if done.returncode != 0:
+        raise Unreadable(f"Cannot find the alerts of the new checks. {done.stderr.strip()}")
+    return {check["name"]: check["alerts"] for check in json.loads(done.stdout)[-n_new:]}

@@ -1,0 +1,74 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "ctl/applying-alerts.h"
+
+#include <string.h>
+
+#include "base/limits.h"
+#include "base/list.h"
+#include "base/secret.h"
+#include "config/yaml.h"
+#include "ctl/ask.h"
+#include "ctl/json.h"
+#include "ctl/output.h"
+#include "model/document.h"
+
+typedef struct CheckAlerts {
+        char *name;
+        char **alerts;
+} CheckAlerts;
+
+static const Field check_alerts_fields[] = {
+        FIELD(CheckAlerts, name, FIELD_STRING),
+        FIELD(CheckAlerts, alerts, FIELD_STRV),
+};
+static const ObjectType check_alerts_type = OBJECT_TYPE(CheckAlerts, "check", check_alerts_fields);
+
+/* Nothing is validated, because a file may be a part of a configuration, or have masked secrets. */
+static ExitStatus read_document(Context *context, const char *path, GPtrArray *documents) {
+        const char *label = g_str_equal(path, "-") ? "(standard input)" : path;
+        _cleanup_(diagnostic_freep) Diagnostic *diagnostic = NULL;
+        _cleanup_(secret_freep) char *text = NULL;
+        void *document;
+        int r;
+
+        r = read_value(context, path, (size_t) DOCUMENT_MAX_BYTES, &text);
+        if (r < 0)
+                return read_value_fail(r, label, (size_t) DOCUMENT_MAX_BYTES);
+        if (yaml_parse(&document_type, text, strlen(text), YAML_KEEP_UNKNOWN, &document, &diagnostic) < 0) {
+                g_autofree char *problem = diagnostic_to_string(diagnostic, label);
+
+                return fail(STATUS_FAILED, "%s", problem);
+        }
+        g_ptr_array_add(documents, document);
+        return STATUS_DONE;
+}
+
+static CheckAlerts *describe(const Check *check, const GPtrArray *documents) {
+        g_autoptr(GStrvBuilder) names = g_strv_builder_new();
+        CheckAlerts *row = object_new(&check_alerts_type);
+
+        FOREACH (const Document, document, documents)
+                FOREACH (const Alert, alert, document->alerts)
+                        if (alert->name && alert_applies(alert, check))
+                                g_strv_builder_add(names, alert->name);
+        row->name = g_strdup(check->name);
+        row->alerts = g_strv_builder_end(names);
+        return row;
+}
+
+ExitStatus applying_alerts_print(Context *context, const Arguments *arguments) {
+        g_autoptr(GPtrArray) documents = object_list_new(&document_type);
+        g_autoptr(GPtrArray) rows = object_list_new(&check_alerts_type);
+
+        for (size_t i = 0; i < arguments_n_words(arguments); i++) {
+                const ExitStatus status = read_document(context, arguments_word(arguments, i), documents);
+
+                if (status != STATUS_DONE)
+                        return status;
+        }
+        FOREACH (const Document, document, documents)
+                FOREACH (const Check, check, document->checks)
+                        g_ptr_array_add(rows, describe(check, documents));
+        json_print_list(&check_alerts_type, rows, context->json == JSON_OFF ? JSON_SHORT : context->json);
+        return STATUS_DONE;
+}
