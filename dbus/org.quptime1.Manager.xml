@@ -1209,6 +1209,19 @@
     </method>
 
     <!--
+      ExplainChange: Returns what a client should show after the calling user's successful call of this method, such as
+      "EditCheck". version is the result of that call, or 0 if the method returns none. The warnings are those of
+      ListWarnings() or of ListLastWarnings(), whichever belongs to the method. edited_fields is that of
+      ListEditedFields() if the method is an edit, and otherwise empty. An unknown method causes the error Invalid.
+    -->
+    <method name="ExplainChange">
+      <arg type="s" name="method" direction="in"/>
+      <arg type="t" name="version" direction="in"/>
+      <arg type="aa{sv}" name="warnings" direction="out"/>
+      <arg type="aa{sv}" name="edited_fields" direction="out"/>
+    </method>
+
+    <!--
       ExplainError: Returns the parts of an error about a change, for a form. text is the whole message of the error.
       The node keeps its last 64 errors. For any other text, and if the master is older, the parts are empty.
       - field (s): the field of the object, if the error concerns one

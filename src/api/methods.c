@@ -39,7 +39,7 @@ const Method methods[] = {
         { "ExplainCheck", "s id_or_name", "a{sv} explanation", NULL, METHOD_LONG_ANSWER },
         { "AddCheck", "a{sv} check", "s id, t version", BUS_ACTION_CONFIGURE, METHOD_SENSITIVE },
         { "EditCheck", "s id_or_name, a{sv} fields", "t version", BUS_ACTION_CONFIGURE,
-          METHOD_SENSITIVE | METHOD_ALTERS_PAGES },
+          METHOD_SENSITIVE | METHOD_ALTERS_PAGES | METHOD_EDITS },
         { "RemoveCheck", CHANGES_OBJECT, BUS_ACTION_CONFIGURE, METHOD_ALTERS_PAGES },
         { "EnableCheck", CHANGES_OBJECT, BUS_ACTION_PAUSE, METHOD_ALTERS_PAGES },
         { "DisableCheck", CHANGES_OBJECT, BUS_ACTION_PAUSE, METHOD_ALTERS_PAGES },
@@ -56,7 +56,8 @@ const Method methods[] = {
         { "CreateBeatKey", "", "", BUS_ACTION_CONFIGURE, 0 },
         { "RotateBeatKey", "", "t version", BUS_ACTION_TRUST, 0 },
         { "AddAlert", "a{sv} alert", "s id, t version", BUS_ACTION_CONFIGURE, METHOD_SENSITIVE },
-        { "EditAlert", "s id_or_name, a{sv} fields", "t version", BUS_ACTION_CONFIGURE, METHOD_SENSITIVE },
+        { "EditAlert", "s id_or_name, a{sv} fields", "t version", BUS_ACTION_CONFIGURE,
+          METHOD_SENSITIVE | METHOD_EDITS },
         { "RemoveAlert", "s id_or_name", "t version, as detached_from", BUS_ACTION_CONFIGURE, 0 },
         { "EnableAlert", CHANGES_OBJECT, BUS_ACTION_PAUSE, 0 },
         { "DisableAlert", CHANGES_OBJECT, BUS_ACTION_PAUSE, 0 },
@@ -66,12 +67,13 @@ const Method methods[] = {
           METHOD_SENSITIVE | METHOD_SLOW },
         { "ListWindows", "", "aa{sv} windows", NULL, METHOD_BEFORE_INIT | METHOD_LONG_ANSWER },
         { "AddWindow", "a{sv} window", "s id, t version", BUS_ACTION_ON_CALL, METHOD_ALTERS_PAGES },
-        { "EditWindow", "s id_or_name, a{sv} fields", "t version", BUS_ACTION_ON_CALL, METHOD_ALTERS_PAGES },
+        { "EditWindow", "s id_or_name, a{sv} fields", "t version", BUS_ACTION_ON_CALL,
+          METHOD_ALTERS_PAGES | METHOD_EDITS },
         { "ExtendWindow", "s id_or_name, s duration", "t version", BUS_ACTION_ON_CALL, 0 },
         { "EndWindow", CHANGES_OBJECT, BUS_ACTION_ON_CALL, METHOD_ALTERS_PAGES },
         { "RemoveWindow", CHANGES_OBJECT, BUS_ACTION_ON_CALL, METHOD_ALTERS_PAGES },
         { "ListIncidentCards", "a{sv} filter", "aa{sv} cards, t total", NULL, METHOD_LONG_ANSWER | METHOD_JSON },
-        { "Acknowledge", "a{sv} request", "as names", BUS_ACTION_ON_CALL, 0 },
+        { "Acknowledge", "a{sv} request", "as names", BUS_ACTION_ON_CALL, METHOD_LAST_WARNINGS },
         { "Unacknowledge", "a{sv} request", "as names", BUS_ACTION_ON_CALL, 0 },
         { "ListPages", "", "aa{sv} pages", NULL, METHOD_BEFORE_INIT | METHOD_LONG_ANSWER },
         { "GetPage", "s name", "a{sv} page", NULL, METHOD_LONG_ANSWER },
@@ -80,15 +82,17 @@ const Method methods[] = {
           METHOD_LONG_ANSWER | METHOD_UNLOGGED },
         { "PreviewChange", "s method, a{sv} change", "aa{sv} previews", NULL, METHOD_LONG_ANSWER | METHOD_SENSITIVE },
         { "AddPage", "a{sv} page", "s id, t version", BUS_ACTION_CONFIGURE, 0 },
-        { "EditPage", "s id_or_name, a{sv} fields", "t version", BUS_ACTION_CONFIGURE, METHOD_ALTERS_PAGES },
+        { "EditPage", "s id_or_name, a{sv} fields", "t version", BUS_ACTION_CONFIGURE,
+          METHOD_ALTERS_PAGES | METHOD_EDITS },
         { "RemovePage", CHANGES_OBJECT, BUS_ACTION_CONFIGURE, 0 },
         { "ListPublicChecks", "", "aa{sv} public_checks", NULL, METHOD_LONG_ANSWER },
         { "ListNotes", "", "aa{sv} notes", NULL, METHOD_LONG_ANSWER },
         { "FindThreads", "a{sv} note", "aa{sv} notes, as names", NULL, METHOD_LONG_ANSWER },
         { "PreviewNote", "s name, a{sv} note", "a{sv} preview, as names", BUS_ACTION_ANNOUNCE,
           METHOD_LONG_ANSWER | METHOD_UNLOGGED },
-        { "AddNote", "a{sv} note", "s id, as names", BUS_ACTION_ANNOUNCE, 0 },
-        { "EditCluster", "a{sv} fields", "t version", BUS_ACTION_CONFIGURE, METHOD_SENSITIVE },
+        { "AddNote", "a{sv} note", "s id, as names", BUS_ACTION_ANNOUNCE, METHOD_LAST_WARNINGS },
+        { "EditCluster", "a{sv} fields", "t version", BUS_ACTION_CONFIGURE,
+          METHOD_SENSITIVE | METHOD_EDITS },
         { "GetReport", "a{sv} filter, s cursor, t limit", "aa{sv} report, s next_cursor, a{sv} range",
           NULL, METHOD_LONG_ANSWER | METHOD_JSON },
         { "ListIncidents", "a{sv} filter, s cursor, t limit", "aa{sv} incidents, s next_cursor, a{sv} range",
@@ -108,6 +112,8 @@ const Method methods[] = {
         { "ListWarnings", "t version", "aa{sv} warnings", NULL, 0 },
         { "ListLastWarnings", "", "aa{sv} warnings", NULL, METHOD_PER_USER },
         { "ListEditedFields", "t version", "aa{sv} edited_fields", NULL, METHOD_LONG_ANSWER | METHOD_PER_USER },
+        { "ExplainChange", "s method, t version", "aa{sv} warnings, aa{sv} edited_fields", NULL,
+          METHOD_LONG_ANSWER | METHOD_PER_USER },
         { "ExplainError", "s text", "a{sv} error", NULL, 0 },
         { "CheckDocument", "s text, a{sv} options", "aa{sv} differences, aa{sv} warnings", BUS_ACTION_CONFIGURE,
           METHOD_SENSITIVE | METHOD_LONG_ANSWER },
@@ -115,7 +121,7 @@ const Method methods[] = {
           METHOD_SENSITIVE | METHOD_ALTERS_PAGES },
         { "ProbeNode", "s address", "s node_id, s fingerprint, s state", BUS_ACTION_PEERS, METHOD_SLOW },
         { "AddNode", "s address, s fingerprint", "s node_id, s name, t version", BUS_ACTION_PEERS, METHOD_JOINS },
-        { "EditNode", "s id_or_name, a{sv} fields", "t version", BUS_ACTION_PEERS, 0 },
+        { "EditNode", "s id_or_name, a{sv} fields", "t version", BUS_ACTION_PEERS, METHOD_EDITS },
         { "RemoveNode", "s node_id", "t version", BUS_ACTION_PEERS, 0 },
         { "InviteNode", "s duration", "s id, s token", BUS_ACTION_PEERS, 0 },
         { "ReplaceNode", "s id_or_name, s duration", "s id, s token", BUS_ACTION_PEERS, 0 },
@@ -148,6 +154,12 @@ const Method *method_find(const char *name) {
                 if (strcmp(method->name, name) == 0)
                         return method;
         return NULL;
+}
+
+bool method_has_flag(const char *name, MethodFlags flag) {
+        const Method *method = name ? method_find(name) : NULL;
+
+        return method && (method->flags & flag) != 0;
 }
 
 static const char *take_word(const char *p, const char *ends, char word[static ARGUMENT_TEXT_SIZE]) {

@@ -18,8 +18,10 @@ typedef enum MethodFlags {
         METHOD_JSON = 1 << 6,
         /* It has no effect at all, and a form calls it while the user types. Only refusals are logged. */
         METHOD_UNLOGGED = 1 << 7,
-        METHOD_PER_USER = 1 << 8,    /* It needs no action, but its answer depends on the calling user. */
-        METHOD_ALTERS_PAGES = 1 << 9 /* It can alter the headline of a status page as a side effect. */
+        METHOD_PER_USER = 1 << 8,      /* It needs no action, but its answer depends on the calling user. */
+        METHOD_ALTERS_PAGES = 1 << 9,  /* It can alter the headline of a status page as a side effect. */
+        METHOD_EDITS = 1 << 10,        /* ListEditedFields() may have rows for its version. */
+        METHOD_LAST_WARNINGS = 1 << 11 /* It returns no version, so ListLastWarnings() has its warnings. */
 } MethodFlags;
 
 #define BUS_METHOD_READ_JSON "ReadJson"
@@ -35,6 +37,7 @@ typedef struct Method {
 } Method;
 extern const Method methods[]; /* ends with one without a name */
 const Method *method_find(const char *name);
+bool method_has_flag(const char *name, MethodFlags flag); /* false if the name is NULL or unknown */
 
 typedef struct Signal {
         const char *name;

@@ -43,13 +43,13 @@ static int begin(const Request *r, BusCall **ret, sd_bus_error *reterr) {
         return bus_call_new(r->connection, r->message, r->method, ret, reterr);
 }
 
-static int call_manager(const Request *request, sd_bus_error *reterr) {
+static int ask_manager(const Request *request, QuestionKind kind, sd_bus_error *reterr) {
         const char *texts[] = { request->id, request->address, request->duration, request->fingerprint,
                 request->state };
         g_autofree char *cause =
                         request->method->flags & METHOD_PER_USER ? access_cause(request->connection) : NULL;
         const Question question = {
-                .kind = verb_find(request->method)->question,
+                .kind = kind,
                 .id = request->id,
                 .address = request->address,
                 .duration = request->duration,
@@ -70,6 +70,21 @@ static int call_manager(const Request *request, sd_bus_error *reterr) {
                 return r;
         manager_ask(request->manager, &question, bus_call_answered, call);
         return 0;
+}
+
+static int call_manager(const Request *request, sd_bus_error *reterr) {
+        return ask_manager(request, verb_find(request->method)->question, reterr);
+}
+
+static int explain_change(const Request *request, sd_bus_error *reterr) {
+        const Method *method = method_find(request->method_name);
+
+        if (!method)
+                return sd_bus_error_set(reterr, BUS_ERROR_INVALID, "There is no such method.");
+        if (method->flags & METHOD_LAST_WARNINGS)
+                return ask_manager(request, ASK_LAST_WARNINGS, reterr);
+        return ask_manager(
+                        request, method->flags & METHOD_EDITS ? ASK_LIST_EDITED : ASK_LIST_WARNINGS, reterr);
 }
 
 static int call_history(const Request *request, sd_bus_error *reterr) {
@@ -520,6 +535,7 @@ static const Verb verbs[] = {
         { "ListWarnings", call_manager, .question = ASK_LIST_WARNINGS },
         { "ListLastWarnings", call_manager, .question = ASK_LAST_WARNINGS },
         { "ListEditedFields", call_manager, .question = ASK_LIST_EDITED },
+        { "ExplainChange", explain_change },
         { "ExplainError", explain_error },
         { "GetDocument", call_manager, .question = ASK_GET_DOCUMENT },
         { "CheckDocument", check_document },

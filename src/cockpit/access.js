@@ -60,24 +60,19 @@ export function ask(action, method, ...args) {
 export const readWarnings = async version => await list("ListWarnings", version).catch(showError) ?? [];
 
 /**
- * Calls a method that needs the action. If its last result is a version, the user sees the warnings about that.
+ * Calls a method that needs the action. The user sees the daemon's warnings about the change, and what it has edited.
  * @param {Action} action
  * @param {string} method
  * @param {unknown[]} args
  */
 export async function change(action, method, ...args) {
     const results = await ask(action, method, ...args).finally(announceEdit).finally(redraw);
-    const version = results[results.length - 1];
-    if (typeof version === "number")
-        events.dispatchEvent(new CustomEvent("warned", { detail: await readWarnings(version) }));
-    if (method === "Acknowledge" || method === "AddNote") { // they have no version
-        const [detail] = await ask(action, "ListLastWarnings").catch(() => [[]]);
-        events.dispatchEvent(new CustomEvent("warned", { detail }));
-    }
-    if (method.startsWith("Edit")) {
-        // The daemon answers only the user who made the edit. An older one lacks the method.
-        const [edited] = await ask(action, "ListEditedFields", version).catch(() => [[]]);
-        noteEdited(edited);
-    }
+    const last = results[results.length - 1];
+    const version = typeof last === "number" ? last : 0;
+    // Only the user who made the change gets the whole answer. An older daemon lacks the method.
+    const [warnings, edited] = await ask(action, "ExplainChange", method, version)
+        .catch(async () => [version ? await readWarnings(version) : [], []]);
+    events.dispatchEvent(new CustomEvent("warned", { detail: warnings }));
+    noteEdited(edited);
     return results;
 }

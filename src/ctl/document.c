@@ -5,6 +5,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "api/methods.h"
 #include "base/names.h"
 #include "base/secret.h"
 #include "base/text.h"
@@ -246,9 +247,8 @@ static GPtrArray *list_warnings(Context *context) {
                         g_strdup_printf("{\"version\":%" G_GUINT64_FORMAT "}", context->changed_version);
         _cleanup_(client_error_done) ClientError error = {};
         _cleanup_(answer_freep) Answer *answer = NULL;
-        const char *method = context->verb->method ?: "";
 
-        if (g_str_equal(method, "Acknowledge") || g_str_equal(method, "AddNote")) /* they have no version */
+        if (method_has_flag(context->verb->method, METHOD_LAST_WARNINGS))
                 (void) client_call(context->client, "ListLastWarnings", "{}", &answer, &error);
         else if (context->changed_version > 0)
                 (void) client_call(context->client, "ListWarnings", json, &answer, &error);

@@ -4,6 +4,7 @@
 #include <assert.h>
 
 #include "api/answer.h"
+#include "api/methods.h"
 #include "base/list.h"
 #include "cluster/edited-fields.h"
 #include "ctl/output.h"
@@ -44,7 +45,7 @@ void edited_show(Context *context) {
 
         /* A verb without options, such as "alert default", has said all in its confirmation. */
         if (context->changed_version == 0 || !context->verb->flags ||
-                        !g_str_has_prefix(context->verb->method ?: "", "Edit"))
+                        !method_has_flag(context->verb->method, METHOD_EDITS))
                 return;
 
         /* The change is made, so a failure is no error. An older daemon lacks the method. */

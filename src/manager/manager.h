@@ -115,7 +115,7 @@ typedef enum QuestionKind {
         ASK_DIAGNOSE,       /* findings */
         ASK_LIST_WARNINGS,  /* version: the warnings about the recent manager_change() that made it */
         ASK_LAST_WARNINGS,  /* about the last acknowledgement or note of this user */
-        ASK_LIST_EDITED,    /* version: the fields that this change replaced, if it was an edit */
+        ASK_LIST_EDITED,    /* version: those warnings, and the fields that the change replaced */
         ASK_GET_DOCUMENT,   /* the cluster configuration as YAML without secrets, and its version */
         ASK_EXPLAIN_CHECK,  /* id: an explanation within EXPLAIN_ASK_USEC, even without a master */
         ASK_TEST_ALERT,     /* id: one TestResult of a test DOWN notification from the master */

@@ -254,8 +254,13 @@ static void list_last_warnings(const Manager *m, const Question *q, Call *call) 
 static void list_edited_fields(const Manager *m, const Question *q, Call *call) {
         const Answer results = { .edited_fields = recent_changes_edited(
                                                  m->recent_changes, q->version, q->cause) };
+        const GPtrArray *warnings = recent_changes_warnings(m->recent_changes, q->version);
+        Answer *copy = answer_copy(&results);
 
-        call_answer_results(call, answer_copy(&results));
+        copy->warnings = object_list_new(&document_warning_type);
+        FOREACH (const Diagnostic, warning, warnings)
+                g_ptr_array_add(copy->warnings, document_warning_of(warning));
+        call_answer_results(call, copy);
 }
 
 static void list_cards(const LocalNode *local, const char *json, Call *call) {

@@ -49,6 +49,7 @@ foreach t : [
         'doctor',
         'status_page',
         'resolving',
+        'front_ends',
         'http',
         'http_alone',
         'in_container',
