@@ -27,7 +27,7 @@
 #define FLAG_NEW_TOKEN "new-token"
 #define FLAG_FOR_SERVER "for-server"
 #define TOKEN_BYTES (BEAT_GENERATED_TOKEN_CHARS / 2)
-#define ADVICE_COLUMNS 78 /* like the lines around it */
+#define ADVICE_COLUMNS 76 /* like the lines around it */
 #define PUBLIC_PORT 9902  /* of quptime-http-public.socket */
 
 typedef struct NewToken {
@@ -366,7 +366,8 @@ static void print_indented(const char *text) {
 static void print_for_job(Context *context, const Check *check, char *const *urls, Obstacle obstacle) {
         g_autofree char *pin = obtain_pin(context, urls), *curl = beat_command_for_people(urls);
         _cleanup_(job_lines_freep) JobLines *job = job_lines_of(check, urls, pin);
-        g_autofree char *timer_advice = wrap_message(job->timer_advice, ADVICE_COLUMNS);
+        g_auto(GStrv) advice_lines = wrap_text(job->timer_advice, ADVICE_COLUMNS);
+        g_autofree char *timer_advice = g_strjoinv("\n", advice_lines);
         g_autofree char *shown = text_escape(check->name), *word = text_shell_word(shown);
 
         (void) puts("\nOn the job's host, install the package quptime-beat, and paste this as root.");
