@@ -70,7 +70,7 @@ def main():
         for name in re.findall(r"\$quptime (\w+)", call):
             if name not in methods:
                 complaints.append(f"{PAGE}: '{words}': the manager has no {name}")
-    return report(complaints, f"{len(texts)} members of the bus and {len(verbs)} verbs")
+    return report(complaints, f"{len(texts)} members of the bus and {len(verbs)} verbs", len(texts))
 
 
 if __name__ == "__main__":

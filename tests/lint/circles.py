@@ -61,7 +61,7 @@ def main():
     n_files = len(os.listdir(os.path.join(sys.argv[1], "src", "manager")))
     if n_files > MANAGER_FILES_MAX:
         complaints.append(f"src/manager/ has {n_files} files, more than {MANAGER_FILES_MAX}.")
-    return report(complaints, f"circles of {len(graph)} object files")
+    return report(complaints, f"circles of {len(graph)} object files", len(graph))
 
 
 if __name__ == "__main__":

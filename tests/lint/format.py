@@ -62,13 +62,14 @@ def main():
     root, exact = sys.argv[1], "--exact" in sys.argv
     files = walk(root, [".c", ".h"])
     if not exact:
-        return report([c for path in files for c in plain_complaints(root, path)], f"plain form of {len(files)} files")
+        complaints = [c for path in files for c in plain_complaints(root, path)]
+        return report(complaints, f"plain form of {len(files)} files", len(files))
 
     program = find_clang_format()
     if not program:
         print("needs the package clang-format-14, which defines the layout")
         return SKIP
-    return report(list(exact_complaints(program, root, files)), f"layout of {len(files)} files")
+    return report(list(exact_complaints(program, root, files)), f"layout of {len(files)} files", len(files))
 
 
 if __name__ == "__main__":

@@ -83,9 +83,8 @@ def main():
     source = os.path.join(root, "src")
     pure, rest = read_rooms(sys.argv[2] if len(sys.argv) > 2 else os.path.join(source, "meson.build"))
     files = walk(source, [".c", ".h"])
-    return report(
-        [*check_order(source, files, pure + rest), *check_cycles(source, files)], f"includes of {len(files)} files"
-    )
+    complaints = [*check_order(source, files, pure + rest), *check_cycles(source, files)]
+    return report(complaints, f"includes of {len(files)} files", len(files))
 
 
 if __name__ == "__main__":

@@ -56,7 +56,7 @@ def main():
         complaints.append(f"{MANUAL}: speaks of {field}=, which no entry has")
     for one in set(re.findall(r"MESSAGE_ID=([0-9a-f]+)", manual)) - ids:
         complaints.append(f"{MANUAL}: asks for event {one}, which does not exist")
-    return report(complaints, f"{len(ids)} events and {len(fields)} fields of the journal")
+    return report(complaints, f"{len(ids)} events and {len(fields)} fields of the journal", len(ids))
 
 
 if __name__ == "__main__":

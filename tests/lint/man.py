@@ -110,7 +110,7 @@ def main():
     pages += map(os.path.abspath, sys.argv[2:])
     complaints += [one for page in pages for one in complaints_of(root, page)]
     complaints += dead_ends(root, pages)
-    return report(complaints, f"{len(pages)} manuals")
+    return report(complaints, f"{len(pages)} manuals", len(pages))
 
 
 if __name__ == "__main__":

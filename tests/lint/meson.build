@@ -5,6 +5,7 @@ quick_lint = ['lint', 'plain', 'basic']
 
 foreach lint : [
         ['includes', 'includes.py', []],
+        ['imports', 'imports.py', []],
         ['phrases', 'phrases.py', []],
         ['spdx', 'spdx.py', []],
         ['format-plain', 'format.py', []],

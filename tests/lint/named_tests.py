@@ -63,7 +63,7 @@ def main():
     rows = [int(n) for n in re.findall(r"(?m)^\| (\d+) \|", read(root, "docs", "development", "faults.md"))]
     if rows != list(range(1, FAULTS + 1)):
         complaints.append(f"docs/development/faults.md: rows {rows} are not 1 to {FAULTS}")
-    return report(complaints, f"{named} names of tests in docs/")
+    return report(complaints, f"{named} names of tests in docs/", named)
 
 
 if __name__ == "__main__":

@@ -34,6 +34,7 @@ def main():
             if any(fnmatch.fnmatchcase(symbol, pattern) for pattern in patterns.split("|"))
         ],
         f"network of {name}",
+        len(called),
     )
 
 

@@ -10,6 +10,9 @@
     new_files.py ROOT eslint             JavaScript, by src/cockpit/.eslintrc.json
     new_files.py ROOT tsc                JavaScript outside tests/, by src/cockpit/tsconfig.json
 
+Each linter except clang-tidy also takes paths from ROOT, and then reads only these files or folders. tsc still reads
+all files, and mypy a whole package, because a changed type breaks the files that use it.
+
 clang-tidy takes minutes for all files, so it skips those that are unchanged since their last pass (tidy.py). With
 QUPTIME_LINT_CHANGED=1, it also skips those that are as in the last commit. Skipped (77) where the linter is not
 installed.
@@ -75,7 +78,7 @@ def check_list(root):
     most = MOST.search(Path(root, OLD_FILES).read_text(encoding="utf-8"))
     if not most or len(old) > int(most[1]):
         complaints.append(f"{OLD_FILES}: {len(old)} entries are more than its head allows; a new file is never exempt")
-    return report(complaints, f"list of {len(old)} old files")
+    return report(complaints, f"list of {len(old)} old files", len(old))
 
 
 def only_changed(root, files):
@@ -101,10 +104,10 @@ def new_files(root, linter):
     return files
 
 
-def commands(linter, files):
+def commands(root, linter, files):
     if linter == "mypy":
         # One by one, because mypy takes two scripts without a suffix for the same module. A package is one run.
-        packages = {os.path.dirname(path) for path in files if os.path.basename(path) == "__init__.py"}
+        packages = {folder for folder in map(os.path.dirname, files) if Path(root, folder, "__init__.py").exists()}
         units = sorted(packages) + [path for path in files if os.path.dirname(path) not in packages]
         return [[linter, f"--config-file={PROJECT}/.mypy.ini", path] for path in units]
     if linter == "flake8":
@@ -152,7 +155,7 @@ def run_clang_tidy(root, files, build):
     with tempfile.TemporaryDirectory() as folder:
         Path(folder, "compile_commands.json").write_text(json.dumps(list(database.values())), encoding="utf-8")
         complaints = complaints_of(check, tidy_groups(root, unchecked))
-    return report(complaints, f"clang-tidy on {len(unchecked)} of {len(files)} new files")
+    return report(complaints, f"clang-tidy on {len(unchecked)} of {len(files)} new files", len(files))
 
 
 def run_tsc(root, files):
@@ -161,10 +164,10 @@ def run_tsc(root, files):
     with tempfile.TemporaryDirectory() as folder:
         Path(folder, "tsconfig.json").write_text(json.dumps({"extends": f"{COCKPIT}/tsconfig.json", "files": paths}))
         complaint = complaint_of(root, [*DEBIANS_NODE, PROGRAMS["tsc"], "--project", folder])
-    return report([complaint] if complaint else [], f"tsc on {len(files)} new files")
+    return report([complaint] if complaint else [], f"tsc on {len(files)} new files", len(files))
 
 
-def run_linter(root, linter, build):
+def run_linter(root, linter, build=None, chosen=()):
     if not shutil.which(PROGRAMS.get(linter, linter)):
         print(f"needs {linter}; run tools/setup --linters")
         return SKIP
@@ -173,8 +176,10 @@ def run_linter(root, linter, build):
         return run_clang_tidy(root, files, build)
     if linter == "tsc":
         return run_tsc(root, files)
-    complaints = complaints_of(lambda command: complaint_of(root, command), commands(linter, files))
-    return report(complaints, f"{linter} on {len(files)} new files")
+    if chosen:
+        files = [path for path in files if any(map(Path(path).is_relative_to, chosen))]
+    complaints = complaints_of(lambda command: complaint_of(root, command), commands(root, linter, files))
+    return report(complaints, f"{linter} on {len(files)} new files", len(files))
 
 
 def main():
@@ -183,8 +188,8 @@ def main():
             return check_list(root)
         case [root, "clang-tidy", build]:
             return run_linter(root, "clang-tidy", os.path.abspath(build))
-        case [root, "flake8" | "mypy" | "shellcheck" | "eslint" | "tsc" as linter]:
-            return run_linter(root, linter, None)
+        case [root, "flake8" | "mypy" | "shellcheck" | "eslint" | "tsc" as linter, *chosen]:
+            return run_linter(root, linter, chosen=chosen)
     print(__doc__, file=sys.stderr)
     return 2
 

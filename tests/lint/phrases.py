@@ -51,7 +51,7 @@ def main():
     root = sys.argv[1]
     paths = [path for path in walk(root, [".c", ".h"]) if path.startswith("src/") and path not in (HEADER, *DOOR)]
     complaints = [*find_users(root, paths), *find_new_phrases(root), *find_undocumented_kinds(root)]
-    return report(complaints, f"phrases in {len(paths)} files")
+    return report(complaints, f"phrases in {len(paths)} files", len(paths))
 
 
 if __name__ == "__main__":

@@ -96,7 +96,8 @@ def check_state(library):
 
 def main():
     library = sys.argv[1]
-    return report([*check_calls(library), *check_state(library)], f"purity of {os.path.basename(library)}")
+    complaints = [*check_calls(library), *check_state(library)]
+    return report(complaints, f"purity of {os.path.basename(library)}", len(run("ar", "t", library)))
 
 
 if __name__ == "__main__":

@@ -47,8 +47,10 @@ def walk(root, suffixes, hidden=False):
     return sorted(found)
 
 
-def report(complaints, what):
-    """Prints complaints and returns the exit code."""
+def report(complaints, what, n_read):
+    """Prints complaints and returns the exit code. A lint that has read nothing fails, because it guards nothing."""
+    if n_read == 0:
+        complaints = [*complaints, "found no file to read"]
     for complaint in complaints:
         print(complaint)
     print(f"{what}: {len(complaints)} complaints")

@@ -28,7 +28,7 @@ def main():
             head = f.read(1024).decode(errors="replace")
         if needs_line(path, head) and LINE not in "\n".join(head.splitlines()[:5]):
             complaints.append(f"{path}:1: no line '{LINE}'")
-    return report(complaints, f"licence lines of {len(files)} files")
+    return report(complaints, f"licence lines of {len(files)} files", len(files))
 
 
 if __name__ == "__main__":

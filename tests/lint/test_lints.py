@@ -8,6 +8,7 @@
 import json
 import os
 import pathlib
+import shutil
 import subprocess
 import sys
 import tempfile
@@ -40,6 +41,16 @@ def in_tree(lint, tree, *words, args=()):
     return lambda: must_refuse(run_lint(lint, os.path.join(BAD, tree), *args), *words)
 
 
+def without(lint, tree, folder, *words):
+    def run():
+        with tempfile.TemporaryDirectory() as copy:
+            shutil.copytree(os.path.join(BAD, tree), copy, dirs_exist_ok=True)
+            shutil.rmtree(os.path.join(copy, folder))
+            return must_refuse(run_lint(lint, copy), *words)
+
+    return run
+
+
 def compiled(source, *words, lint="purity.py"):
     def run():
         with tempfile.TemporaryDirectory() as folder:
@@ -69,7 +80,7 @@ def ring(n_files, *words):
     return run
 
 
-def in_new_files(linter, *words, spared):
+def in_new_files(linter, *words, spared, chosen=()):
     """The linter refuses the new files of the example, and says nothing of the files in `spared`."""
 
     def run():
@@ -77,7 +88,7 @@ def in_new_files(linter, *words, spared):
         with tempfile.TemporaryDirectory() as build:
             with open(os.path.join(build, "compile_commands.json"), "w", encoding="utf-8") as f:
                 json.dump([{"directory": tree, "file": "src/new.c", "command": "cc -c src/new.c"}], f)
-            result = run_lint("new_files.py", tree, linter, *([build] if linter == "clang-tidy" else []))
+            result = run_lint("new_files.py", tree, linter, *([build] if linter == "clang-tidy" else chosen))
         named = [path for path in spared if path in result[1]]
         return f"names {named}: {result[1]}" if named else must_refuse(result, *words)
 
@@ -168,8 +179,30 @@ TESTS = {
     "words that are not for users": in_tree(
         "words.py", "words", 'verb.c:3: "for good"', 'bad.1:2: "given up"', 'bad.1:4: "leader": write "master"',
         'README.md:2: "relay"', "docs/page.md:1", "bad.xml:1", "bad.catalog:1", "bad.policy:1", "bad.desktop:1",
-        ": 11 complaints"
+        ": 23 complaints"
     ),
+    # Each count includes the malformed exception.
+    "such words in the page": in_tree(
+        "words.py", "words", 'bad.js:3: "Told"', 'bad.js:3: "nobody"', 'bad.js:4: "for good"', 'bad.js:6: "relay"',
+        'bad.js:6: "anew"', 'index.html:2: "news"', 'index.html:2: "leader"', "2 files: 8 complaints",
+        args=["src/cockpit"]
+    ),
+    "such words in the importer, the script and the login": in_tree(
+        "words.py", "words", 'bad.py:4: "given up"', 'bad.sh:2: "leader"', 'bad.sh:3: "anew"', 'bad.sh:5: "given up"',
+        'quptime-cockpit:2: "strangers"', "3 files: 6 complaints", args=["src/import", "src/beat", "packaging"]
+    ),
+    "a path without texts": in_tree("words.py", "words", "found no file to read", "in 0 files", args=["src/nothing"]),
+    "a part whose texts have moved": without("words.py", "words", "src/import", "quptime-import): found no file"),
+    "modules in a circle": in_tree(
+        "imports.py", "imports", "forms/form.js -> src/cockpit/forms/remedy.js -> src/cockpit/forms/form.js: modules",
+        "first.py -> src/import/quptime_import/second.py -> src/import/quptime_import/third.py -> ", ": 5 complaints"
+    ),
+    "a circle through import()": in_tree("imports.py", "imports", "later.js -> src/cockpit/views/view.js -> "),
+    "an import that cannot be followed": in_tree(
+        "imports.py", "imports", "main.js:2: imports src/cockpit/gone.js", "main.js:4: the path of import() is computed"
+    ),
+    "a part whose modules have moved": without("imports.py", "imports", "src/cockpit", "src/cockpit: found no file"),
+    "a tree without C": in_tree("format.py", "imports", "found no file to read"),
     "an exception that is unused or has no reason": in_tree(
         "words.py", "words", "exceptions.txt:2: unused exception", "exceptions.txt:3: expected"
     ),
@@ -189,6 +222,10 @@ TESTS = {
     "faults in new Python": in_new_files(
         "flake8", "tools/new-python:2:1: F401", "tests/test_new.py:6:121: E501", spared=["old.py", "test_new.py:5"]
     ),
+    "faults in one chosen file": in_new_files(
+        "flake8", "new-python:2:1: F401", "on 1 new files", spared=["test_new.py"], chosen=["tools/new-python"]
+    ),
+    "a choice without a file for the linter": in_new_files("flake8", "found no file", spared=[], chosen=["src"]),
     "missing and wrong types in new Python": in_new_files(
         "mypy", "new-python:7: error: Function is missing a type", "new-python:11: error: Incompatible types",
         spared=["old.py", "test_new.py"]

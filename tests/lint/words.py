@@ -4,8 +4,9 @@
 
     words.py ROOT [PREFIX…]     with prefixes, only the files whose paths start with one of them
 
-Texts for users are the files of TEXTS and, in src/, the string literals that contain a space. Names such as
-register.db or QUPTIME_NOTIFICATION are not words. Exceptions are listed in tests/lint/words-exceptions.txt.
+Texts for users are the files of TEXTS. Of code, they are only the string literals that contain a space, and outside C
+also a label of one word, such as "Told". Names such as register.db or QUPTIME_NOTIFICATION are not words. Exceptions
+are listed in tests/lint/words-exceptions.txt.
 """
 
 import fnmatch
@@ -13,19 +14,30 @@ import os
 import re
 import sys
 
+import literals
 from rooms import report, walk
 
 EXCEPTIONS = "tests/lint/words-exceptions.txt"
-TEXTS = r"README\.md|docs/[^/]+\.md|(man|dbus|units|polkit|src/applet/data)/.+|src/.+\.[ch]"
-NOT_TEXTS = r".*(meson\.build|\.svg|\.png|\.py)"
+# Each pattern must match a file, so that a part cannot move out of sight.
+TEXTS = [
+    r"README\.md|docs/[^/]+\.md",
+    r"(man|dbus|units|polkit|src/applet/data)/.+(?<!\.py)",
+    r"src/.+\.[ch]",
+    r"src/cockpit/(.+\.(js|py|html|css)|manifest\.json)",
+    r"src/import/(.+\.py|quptime-import)",
+    r"src/beat/(.+\.sh|finders/.+)",  # quptime-beat is joined from them
+    r"packaging/container/quptime-cockpit",
+]
+NOT_TEXTS = r".*(meson\.build|\.svg|\.png)"
 
+PRONOUNS = "whoever|whom|somebody|someone|nobody|anybody|everybody"
 GIVE = "(gives?|gave|given|giving)"
 TAKE = "(takes?|took|taken|taking)"
 OBJECT = r"( it| them| itself| (a|the|this) \w+)?"
 
 # a pattern, and what to write instead
 WORDS = {
-    "whoever|whom|somebody|someone|nobody|anybody|everybody": "the node, user or client that is meant",
+    PRONOUNS: "the node, user or client that is meant",
     "for want of|save (for|that|where|when)": '"if", "without" or "except"',
     "stands?(?! for)|stood": '"is", "remains" or "is listed"',
     "(go|goes|went|gone|going) on": '"continue" or "resume"',
@@ -64,14 +76,34 @@ PATTERNS = {
 
 STRING = r'"(?:[^"\\\n]|\\.)*"'
 C_TOKEN = re.compile(rf"/\*.*?\*/|//[^\n]*|'(?:[^'\\]|\\.)+'|(?P<strings>{STRING}(?:[\s\\]*{STRING})*)", re.S)
+SQL = re.compile(r"(SELECT|INSERT|UPDATE|DELETE|CREATE|PRAGMA) ")
+HTML_TEXT = re.compile(r'<!--.*?-->|(?<=>)(?P<text>[^<]+)'
+                       r'|(?:aria-label|title|alt|placeholder)="(?P<label>[^"]*)"', re.S)
 
 
 def sentences_of_c(source):
     """Yields (line, text). Adjacent literals are joined, as the compiler joins them."""
     for token in C_TOKEN.finditer(source):
         text = "".join(part[1:-1] for part in re.findall(STRING, token["strings"] or ""))
-        if " " in text and not re.match(r"(SELECT|INSERT|UPDATE|DELETE|CREATE|PRAGMA) ", text):
+        if " " in text and not SQL.match(text):
             yield source.count("\n", 0, token.start()) + 1, re.sub(r"\\[nt]|%[-.*\d]*s", " ", text)
+
+
+def is_for_users(literal):
+    """One word in lower case is a name, such as the tone "notice". A pronoun is not, as in `names || "nobody"`."""
+    if SQL.match(literal.text) or literal.before.endswith(" class :"):
+        return False
+    return " " in literal.text or bool(re.fullmatch(rf"[A-Z][a-z]+\W*|{PRONOUNS}", literal.text))
+
+
+def sentences_of(found):
+    return [(literal.line, re.sub(rf"\\[nt]|%s|{literals.HOLE}", " ", literal.text))
+            for literal in found if is_for_users(literal)]
+
+
+def sentences_of_html(source):
+    for found in HTML_TEXT.finditer(source):
+        yield literals.line_at(source, found.start()), found["text"] or found["label"] or ""
 
 
 def without_roff(source):
@@ -82,8 +114,16 @@ def without_roff(source):
 def texts_of(root, path):
     with open(os.path.join(root, path), encoding="utf-8") as f:
         source = f.read()
-    if path.endswith((".c", ".h")):
+    if path.endswith((".c", ".h", ".css")):
         return sentences_of_c(source)
+    if path.endswith(".html"):
+        return sentences_of_html(source)
+    if path.endswith((".js", ".json")):
+        return sentences_of(literals.of_javascript(source))
+    if path.endswith(".py") or source.startswith("#!/usr/bin/python3"):
+        return sentences_of(literals.of_python(source))
+    if path.startswith("src/beat/"):
+        return sentences_of(literals.of_shell(source))
     return [(1, without_roff(source) if path.startswith("man/") else source)]
 
 
@@ -126,11 +166,12 @@ def words_in(root, path):
 def main():
     root, prefixes = sys.argv[1], tuple(sys.argv[2:])
     exceptions, complaints = read_exceptions(root)
-    paths = [
-        path
-        for path in walk(root, [])
-        if re.fullmatch(TEXTS, path) and not re.fullmatch(NOT_TEXTS, path) and path.startswith(prefixes or "")
-    ]
+    files = [path for path in walk(root, []) if not re.fullmatch(NOT_TEXTS, path)]
+    paths = []
+    for pattern in TEXTS:
+        matching = [path for path in files if re.fullmatch(pattern, path)]
+        complaints += [] if matching else [f"{pattern}: found no file to read"]
+        paths += [path for path in matching if path.startswith(prefixes or "")]
     unused = set() if prefixes else set(exceptions)
     for path in paths:
         for line, word, advice in words_in(root, path):
@@ -139,7 +180,7 @@ def main():
             if not matching:
                 complaints.append(f'{path}:{line}: "{" ".join(word[0].split())}": write {advice}')
     complaints += [f"{EXCEPTIONS}:{number}: unused exception" for number in sorted(unused)]
-    return report(complaints, f"words in {len(paths)} files")
+    return report(complaints, f"words in {len(paths)} files", len(paths))
 
 
 if __name__ == "__main__":

@@ -1,0 +1,1 @@
+import { openLater } from "../views/view.js";

@@ -1,0 +1,1 @@
+import * as forms from "./form.js";

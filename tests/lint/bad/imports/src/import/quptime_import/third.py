@@ -1,0 +1,2 @@
+def convert():
+    import quptime_import.first
