@@ -39,10 +39,6 @@ foreach t : [
         'import',
         'import_add',
         'import_exporter',
-        'import_gatus',
-        'import_kuma',
-        'import_lists',
-        'import_meanings',
         'verbs',
         'runner',
         'advice',
@@ -78,6 +74,20 @@ foreach t : [
                 protocol: 'tap',
                 timeout: 900,
                 depends: programs + [disk_shim, chaos_shim],
+                env: {'QUPTIME_BUILD': meson.project_build_root(), 'QUPTIME_PATIENCE': patience},
+        )
+endforeach
+
+# The importer's quick tests. They start no daemon.
+foreach t : ['import_gatus', 'import_kuma', 'import_lists', 'import_meanings']
+        test(
+                t,
+                python,
+                args: ['-B', files('test_' + t + '.py')],
+                suite: ['integration', 'basic', 'importer'],
+                protocol: 'tap',
+                timeout: 900,
+                depends: quctl,
                 env: {'QUPTIME_BUILD': meson.project_build_root(), 'QUPTIME_PATIENCE': patience},
         )
 endforeach

@@ -9,6 +9,7 @@ import subprocess
 import sys
 import tempfile
 import types
+import unittest.mock
 
 TOP = pathlib.Path(__file__).resolve().parents[2]
 sys.path.insert(0, str(TOP / "tests" / "integration"))
@@ -56,8 +57,49 @@ def test_a_source_selects_the_tests_that_exercise_it():
     assert "beat-finders" in selected("src/beat/finders/containers")
     for name in "src/alerts/worse.c", "src/alerts/notifier.c", "src/alerts":
         assert {"core-further", "core-findings", "core-servers"} <= selected(name), name
-    for names in named.ALSO_TESTED_BY.values():
-        assert all(selected(name) for name in names)
+    assert selected("src/runner") == {"runner"}
+
+
+def test_each_row_of_the_tables_has_a_source_and_its_tests():
+    paths = [*(TOP / "src").rglob("*"), TOP / named.LOGIN]
+    for table in named.ALSO_TESTED_BY, named.SLOWER_TESTS, named.LINTED_BY:
+        for key, names in table.items():
+            assert any(named.names_for(table, path) is names for path in paths), key
+            assert all(selected(name) for name in names)
+
+
+def test_no_source_selects_a_booted_host_or_a_test_of_a_release():
+    tests = [test for path in (TOP / "src").glob("*/") for test in named.own_tests(ALL, path)]
+    tests += [test for names in named.ALSO_TESTED_BY.values() for name in names for test, _ in named.select(ALL, name)]
+    assert [test.name for test in tests if {"systemd", "release", "bench"} & set(test.suites)] == []
+
+
+def test_the_page_the_importer_and_the_login_get_linters_and_quick_tests():
+    python = {"flake8", "mypy", "words"}
+    importer = {"import_gatus", "import_kuma", "import_lists", "import_meanings"}
+    for name, linters, quick, slower in (
+        ("src/cockpit/views/alerts.js", {"eslint", "tsc", "imports", "words"}, {"cockpit-lists"}, "cockpit-page"),
+        ("src/cockpit/forms/upload.py", python, {"cockpit-lists", "cockpit-import"}, "cockpit-nodes"),
+        ("src/cockpit/ui/base.css", {"words"}, {"cockpit-lists"}, "under-stress"),
+        ("src/import/quptime_import/gatus.py", python | {"imports"}, {"import_gatus"}, "import_exporter"),
+        ("src/import/quptime_import/source.py", python | {"imports"}, importer, "cockpit-import"),
+        ("src/import", python | {"imports"}, importer, "import_add"),
+        (named.LOGIN, python, {"cockpit-service"}, "cockpit-demo"),
+    ):
+        sources = named.sources_among(ALL, [name])
+        assert set(named.lints_of(sources)) == {f"lint-{linter}" for linter in linters}, name
+        assert selected(name) == quick, name
+        offered = " ".join(named.notes(ALL, sources, {test for test in ALL if test.name in quick})).split()
+        assert slower in offered and quick.isdisjoint(offered), (name, offered)
+    assert named.lints_of(named.sources_among(ALL, ["src/store/file.c", "import", "tests/cockpit"])) == []
+
+
+def test_a_missing_browser_is_named_with_its_command():
+    tests = {test for test, _ in named.select(ALL, "cockpit-lists")}
+    with unittest.mock.patch.dict(os.environ, PATH="/none"):
+        cockpit, browser = named.notes(ALL, [], tests)
+        assert "tools/setup --browser" in cockpit and "install-packages chromium-headless-shell" in browser
+        assert named.notes(ALL, [], {test for test, _ in named.select(ALL, "src/import")}) == []
 
 
 def test_a_stale_script_is_refused():
@@ -88,6 +130,7 @@ def test_each_test_is_in_a_run():
     assert found.items() >= {
         "store-file": ["basic", "sanitized"], "tour": ["basic"], "node-power-loss": ["plain"], "doctor": ["sanitized"],
         "secrets": ["plain", "sanitized"], "lint-mypy": ["lint"], "cockpit-page": ["booted"], "sim-more": ["seeds"],
+        "import_gatus": ["basic", "sanitized"], "lint-imports": ["basic"], "lint-words": ["basic"],
     }.items()
 
 
