@@ -140,13 +140,13 @@ static const Field request_fields[] = {
         FIELD(Acknowledgement, reason, FIELD_STRING),
         FIELD_AS("user", Acknowledgement, by, FIELD_STRING, .max = NAME_MAX_BYTES),
 };
-static const ObjectType request_type = OBJECT_TYPE(Acknowledgement, "request", request_fields);
+const ObjectType acknowledge_request_type = OBJECT_TYPE(Acknowledgement, "request", request_fields);
 
 static int read_acknowledgement(const ChangeArguments *a, bool begins, Change **ret, sd_bus_error *reterr) {
         _cleanup_(acknowledgement_freep) Acknowledgement *request = NULL;
         int r;
 
-        r = bus_decode(a->connection->bus, &request_type, a->json, (void **) &request, reterr);
+        r = bus_decode(a->connection->bus, &acknowledge_request_type, a->json, (void **) &request, reterr);
         if (r < 0)
                 return r;
         if (request->all == ((request->checks && *request->checks) || (request->tags && *request->tags)))

@@ -20,3 +20,5 @@ typedef int change_read_t(const ChangeArguments *arguments, Change **ret, sd_bus
 change_read_t read_add, read_edit, read_remove, read_enable, read_disable;
 change_read_t read_extend, read_end, read_acknowledge, read_unacknowledge;
 change_read_t read_beat, read_note;
+
+extern const ObjectType acknowledge_request_type; /* the dictionary of Acknowledge() and Unacknowledge() */

@@ -108,13 +108,14 @@ static bool is_hidden(Bus *bus, const Check *check) {
         return row && node_check_is_hidden(row);
 }
 
+static const Field check_name_fields[] = {
+        FIELD(Check, id, FIELD_STRING),
+        FIELD(Check, name, FIELD_STRING),
+        FIELD(Check, tags, FIELD_STRV),
+};
+const ObjectType check_name_type = OBJECT_TYPE(Check, "name", check_name_fields);
+
 int list_check_names(const Request *request, sd_bus_error *reterr) {
-        static const Field fields[] = {
-                FIELD(Check, id, FIELD_STRING),
-                FIELD(Check, name, FIELD_STRING),
-                FIELD(Check, tags, FIELD_STRV),
-        };
-        static const ObjectType type = OBJECT_TYPE(Check, "name", fields);
         _cleanup_(sd_bus_message_unrefp) sd_bus_message *reply = NULL;
         Bus *bus = request->connection->bus;
         const GPtrArray *checks = snapshot_list(bus->snapshot, RECORD_CHECK);
@@ -124,7 +125,7 @@ int list_check_names(const Request *request, sd_bus_error *reterr) {
         r = new_list(request, &reply);
         for (uint64_t i = request->offset; r >= 0 && i < checks->len && i - request->offset < limit; i++)
                 if (!is_hidden(bus, checks->pdata[i]))
-                        r = message_append_object(reply, &type, checks->pdata[i]);
+                        r = message_append_object(reply, &check_name_type, checks->pdata[i]);
         if (r >= 0)
                 r = sd_bus_message_close_container(reply);
         if (r >= 0)

@@ -169,7 +169,7 @@ static const Field join_fields[] = {
         FIELD(InitArguments, port, FIELD_UINT),
         FIELD(InitArguments, outbound_only, FIELD_BOOL),
 };
-static const ObjectType join_type = OBJECT_TYPE(InitArguments, "node", join_fields);
+const ObjectType join_options_type = OBJECT_TYPE(InitArguments, "node", join_fields);
 
 typedef struct DocumentOptions {
         bool adopt;
@@ -186,7 +186,7 @@ static const Field document_fields[] = {
         FIELD(DocumentOptions, change_peers, FIELD_BOOL),
         FIELD(DocumentOptions, remove_node, FIELD_STRING, .max = NAME_MAX_BYTES),
 };
-static const ObjectType document_options_type =
+const ObjectType document_options_type =
                 OBJECT_TYPE(DocumentOptions, "configuration option", document_fields);
 
 static int read_dictionary(const Request *r, const ObjectType *type, void **ret, sd_bus_error *reterr) {
@@ -234,7 +234,7 @@ static int init(const Request *request, sd_bus_error *reterr) {
 }
 
 static int join(const Request *request, sd_bus_error *reterr) {
-        return call_init(request, &join_type, manager_join, reterr);
+        return call_init(request, &join_options_type, manager_join, reterr);
 }
 
 static int on_call_again(sd_bus_message *m, void *userdata, sd_bus_error *reterr);

@@ -6,5 +6,10 @@
 
 #include <glib.h>
 
+#include "model/field.h"
+
+/* The dictionaries of Join(), ApplyDocument() and PreviewChange(). */
+extern const ObjectType join_options_type, document_options_type, change_draft_type;
+
 /* Adds all methods and signals. The handler's userdata is the Connection. */
 void add_methods(GArray *vtable);

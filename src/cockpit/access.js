@@ -44,9 +44,10 @@ async function throwWithParts(error) {
 
 /**
  * Calls a method that needs the action, but changes nothing.
+ * @template {Method} M
  * @param {Action} action
- * @param {string} method
- * @param {unknown[]} args
+ * @param {M} method
+ * @param {Arguments<M>} args
  */
 export function ask(action, method, ...args) {
     return (needsRoot(action) ? callAsRoot : call)(method, ...args).catch(throwWithParts);
@@ -55,15 +56,16 @@ export function ask(action, method, ...args) {
 /**
  * The change is made, so an error here must not pass for its failure.
  * @param {number} version of the configuration
- * @returns {Promise<Row[]>} the daemon's warnings about the change that led to it
+ * @returns {Promise<DocumentWarning[]>} the daemon's warnings about the change that led to it
  */
 export const readWarnings = async version => await list("ListWarnings", version).catch(showError) ?? [];
 
 /**
  * Calls a method that needs the action. The user sees the daemon's warnings about the change, and what it has edited.
+ * @template {Method} M
  * @param {Action} action
- * @param {string} method
- * @param {unknown[]} args
+ * @param {M} method
+ * @param {Arguments<M>} args
  */
 export async function change(action, method, ...args) {
     const results = await ask(action, method, ...args).finally(announceEdit).finally(redraw);
@@ -71,7 +73,7 @@ export async function change(action, method, ...args) {
     const version = typeof last === "number" ? last : 0;
     // Only the user who made the change gets the whole answer. An older daemon lacks the method.
     const [warnings, edited] = await ask(action, "ExplainChange", method, version)
-        .catch(async () => [version ? await readWarnings(version) : [], []]);
+        .catch(async () => /** @type {Results<"ExplainChange">} */ ([version ? await readWarnings(version) : [], []]));
     events.dispatchEvent(new CustomEvent("warned", { detail: warnings }));
     noteEdited(edited);
     return results;

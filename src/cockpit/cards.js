@@ -7,16 +7,19 @@ import { call } from "./host.js";
 export const NAMED_PER_CALL = 256;
 
 /**
- * As JSON, because Cockpit is slow with a thousand rows. That leaves out the empty members.
+ * As JSON, because Cockpit is slow with a thousand rows. That leaves out a card's empty members, so its empty
+ * texts and false values are undefined.
  * @param {string[]} checks their cards come first, even if these are not open
  * @returns {Promise<{cards: Card[], total: number}>}
  */
 export async function readCards(checks = []) {
     const empty = { down: 0, changed: [], runbooks: [], notified: [], undelivered: [] };
     try {
+        /** @type {CardFilter} */
         const filter = { checks: checks.slice(0, NAMED_PER_CALL) };
+        /** @type {{cards: Card[], total: number}} */
         const { cards, total } = JSON.parse((await call("ReadJson", "ListIncidentCards", { filter }))[0]);
-        return { cards: cards.map((/** @type {Row} */ card) => ({ ...empty, ...card })), total };
+        return { cards: cards.map(card => ({ ...empty, ...card })), total };
     } catch (error) {
         if (/** @type {Error} */ (error).name === "org.freedesktop.DBus.Error.UnknownMethod")
             return { cards: [], total: 0 }; // the daemon has not been restarted since the upgrade

@@ -37,5 +37,5 @@ export function readSummary(summaries, args) {
     const key = JSON.stringify(args);
     const answer = summaries.get(key) ?? quctl("status", "--summary", ...args);
     summaries.set(key, answer);
-    return /** @type {Promise<Summary>} */ (answer);
+    return answer;
 }

@@ -89,36 +89,36 @@ async function connect() {
     return daemon;
 }
 
-/** @returns {Promise<Row>} */
+/** @returns {Promise<Properties>} */
 export async function readProperties() {
     const [properties] = await send(await connect(), PROPERTIES, "GetAll", [MANAGER]);
     return properties;
 }
 
-/** @param {string} method @param {unknown[]} args @returns {Promise<any[]>} */
+/** @template {Method} M @param {M} method @param {Arguments<M>} args @returns {Promise<Results<M>>} */
 export async function call(method, ...args) {
     return send(await connect(), MANAGER, method, args);
 }
 
-/** @param {string} method @param {unknown[]} args @returns {Promise<any[]>} */
+/** @template {Method} M @param {M} method @param {Arguments<M>} args @returns {Promise<Results<M>>} */
 export async function callAsRoot(method, ...args) {
     const client = surroundings.connect(await uniqueName(), surroundings.asRoot);
     return send(client, MANAGER, method, args).finally(() => client.close());
 }
 
 /**
- * @param {string} method
- * @param {unknown[]} args
- * @returns {Promise<any[]>} the rows of the first result
+ * @template {ListMethod} M
+ * @param {M} method
+ * @param {Arguments<M>} args
+ * @returns {Promise<Results<M>[0]>} the rows of the first result
  */
 export async function list(method, ...args) {
-    const [rows] = await call(method, ...args);
-    return rows;
+    return (await call(method, ...args))[0];
 }
 
 /**
  * @param {string[]} argv
- * @param {{asRoot?: boolean} & Row} options the others are those of cockpit.spawn()
+ * @param {{asRoot?: boolean, binary?: boolean, directory?: string}} options the others are those of cockpit.spawn()
  */
 export const spawn = (argv, { asRoot = false, ...options } = {}) =>
     startProcess(argv, { ...options, ...asRoot && surroundings.asRoot });
@@ -153,5 +153,5 @@ export async function quctlText(...args) {
     return run(["env", `TZ=${await timeZone}`, ...QUCTL, ...args], { accepted: UNHEALTHY_STATUSES });
 }
 
-/** @param {string[]} args */
-export const quctl = async (...args) => JSON.parse(await quctlText("--json=short", ...args));
+/** @template {keyof Outputs} V @param {V} verb @param {string[]} args @returns {Promise<Outputs[V]>} */
+export const quctl = async (verb, ...args) => JSON.parse(await quctlText("--json=short", verb, ...args));

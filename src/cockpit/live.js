@@ -48,7 +48,7 @@ async function read() {
         return null;
     const [summary, alerts] = lists;
     // The quorum may be lost or regained between any two calls, and the overview is the source of the headline.
-    const saysNoQuorum = overview.problems.some((/** @type {Problem} */ problem) => problem.kind === "no-quorum");
+    const saysNoQuorum = overview.problems.some(problem => problem.kind === "no-quorum");
     const hasQuorum = node.Quorum && !saysNoQuorum && (await readProperties()).Quorum;
     return { phase: "ready", cluster: { overview, summary, summaries, alerts, node, hasQuorum } };
 }

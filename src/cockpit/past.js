@@ -42,15 +42,15 @@ export function readReports(checks, span, now) {
     return cached(span + keyOf(checks), () => quctl("report", ...range, "--", ...checks.map(check => check.id)));
 }
 
-/** @param {Check[]} checks @returns {Promise<{check_id: string, results: string[]}[]>} */
+/** @param {Check[]} checks */
 export function readRecentProbes(checks) {
     return cached(`probes${keyOf(checks)}`, () => list("ListRecentProbes", { checks: checks.map(check => check.id) }));
 }
 
 /**
  * Not kept, because an outage that lasts must have the same duration as the state above it.
- * @param {Row} filter
- * @returns {Promise<{incidents: Row[], isComplete: boolean}>} newest first
+ * @param {Partial<HistoryFilter>} filter
+ * @returns {Promise<{incidents: IncidentRow[], isComplete: boolean}>} newest first
  */
 export async function readIncidents(filter) {
     const incidents = [];

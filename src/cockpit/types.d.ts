@@ -1,33 +1,39 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
-// For tsc only. quctl(1) and dbus/org.quptime1.Manager.xml describe the data.
+// For tsc only: the page's own types, and what quctl prints without a table. daemon.d.ts has those of the tables.
 
-/** A dictionary of the bus, without its variants. */
+/** Data without a fixed shape, such as the values of a form. Nothing checks its members. */
 type Row = Record<string, any>;
+type Attributes = Record<string, unknown>;
 type Content = Node | string | false | null | undefined | Content[];
 type Tone = "good" | "bad" | "notice" | "dim" | "";
 type Action = "configure" | "pause" | "test" | "on-call" | "announce" | "manage-peers" | "manage-trust";
+
+type Method = keyof Methods;
+type Arguments<M extends Method> = Parameters<Methods[M]>;
+type Results<M extends Method> = ReturnType<Methods[M]>;
+/** Its first result is a list of rows. */
+type ListMethod = { [M in Method]: Results<M> extends [object[], ...unknown[]] ? M : never }[Method];
+/** An error of the daemon also has the parts of ExplainError(). */
+type Failure = Error & Partial<ErrorParts>;
 
 interface Named {
     id: string;
     name: string;
 }
 
-/** A row of ListCheckNames(). */
-interface CheckName extends Named {
-    tags: string[];
+/** What quctl prints as JSON, by its verb. */
+interface Outputs {
+    status: Summary;
+    why: Why;
+    report: Report[];
+    doctor: Finding[];
 }
 
-interface Check extends CheckName {
-    type: string;
-    beat_source: string;
-    late_since: string | null;
-    target: string;
-    holds: { kind: string, name: string, until: string, reason: string }[];
+/** A row of "quctl status --summary". */
+interface Check extends CheckName, Pick<CheckInfo, "type" | "beat_source" | "late_since" | "target" | "holds"> {
     group: string;
     state: string;
     word: string;
-    predicate: string;
-    slow: boolean;
     text: string;
     screen_reason: string;
     held: string;
@@ -36,122 +42,45 @@ interface Check extends CheckName {
     fact: string;
 }
 
-interface Finding {
-    text: string;
-    since: string;
-    acknowledged: boolean;
-}
-
-interface CardCheck extends Named {
-    down: boolean;
-    escalates: boolean;
-    behind: boolean;
-    acknowledged: boolean;
-    public: boolean;
-    silent: boolean;
-    findings?: Finding[];
-}
-
-/** A row of ListIncidentCards(). Its empty texts and false values are undefined. */
-interface Card {
-    id: string;
-    since: string;
-    until: string;
-    total: number;
-    down: number;
-    checks: CardCheck[];
-    selected: boolean;
-    recovered: boolean;
-    title?: string;
-    changed: string[];
-    runbooks: string[];
-    notified: string[];
-    undelivered: string[];
-    next_alert: string;
-    next_at: string;
-    next_reason?: string;
-    thread: string;
-    note: string;
-    may_resolve: boolean;
-}
-
-interface Remedy {
-    action?: string;
-    subject?: string;
-    field?: string;
-}
-
-interface Problem {
-    id: string;
-    kind: string;
-    severity: string;
-    subject_id: string;
-    fact: string;
-    remedy?: Remedy;
-    retry_at?: string;
-}
-
-/** The result of GetSummary(). */
-interface Overview {
-    severity: string;
-    state: string;
-    headline: string;
-    title?: string;
-    text: string;
-    attention: string;
-    checks: number;
-    problems: Problem[];
-}
-
 /** The output of "quctl status --summary". Its checks are one page. */
 interface Summary {
     time: string;
     groups: { name: string, title: string, count: number }[];
-    nodes: { node_id: string, name: string, self: boolean, problem: string, state: string, text: string }[];
-    counts: { total: number, attention_or_late: number, maintenance: number, tags: string[] };
+    nodes: (Pick<PeerInfo, "node_id" | "name" | "self" | "problem"> & { state: string, text: string })[];
+    counts: QueryCounts;
     checks: Check[];
 }
 
 /** A row of "quctl report --bars". */
-interface Report {
-    id: string;
-    name: string;
-    node: boolean;
-    removed: boolean;
+interface Report extends Omit<ReportRow, "availability" | "coverage" | "days" | "hours" | `${string}_figures`> {
     availability: string | null;
     coverage: string | null;
-    incidents: number;
-    down: number;
-    longest: number;
-    at_least: boolean;
-    blind: number;
-    maintenance: number;
-    unstable: number;
     bars: { start: string, classes: string, text: string }[];
 }
 
+/** The output of "quctl why --summary". */
 interface Why {
     screen_cause: string;
-    escalation: string[];
-    findings: (Finding & { ignore_line: string, ignore_remark: string })[];
+    screen_escalation: string[];
+    findings: (ShownFinding & { ignore_line: string, ignore_remark: string })[];
     findings_advice: string[];
     report_title: string;
     report: { spans: { text: string, tone: string }[] }[];
-    explanation: Row;
-    response_times: Row[];
+    explanation: Explanation;
+    response_times: ResponseTime[];
 }
 
 /** What the cards of one check are drawn from. */
 interface CheckPage {
     mayGetLimit: boolean; // for its response time
-    second?: Row; // the check that has such a limit for it
+    second?: CheckInfo; // the check that has such a limit for it
     check: Check;
-    explanation: Row;
-    hours: Row[];
+    explanation: Explanation;
+    hours: ResponseTime[];
     problems: Problem[];
     nodes: Summary["nodes"];
     /** Of the last 90 days, newest first. */
-    past: { incidents: Row[], isComplete: boolean, error?: Error };
+    past: { incidents: IncidentRow[], isComplete: boolean, error?: Error };
     now: string;
 }
 
@@ -175,8 +104,8 @@ interface Cluster {
     summary: Summary;
     /** For readSummary(). */
     summaries: Map<string, Promise<Summary>>;
-    alerts: Row[];
-    node: Row;
+    alerts: AlertInfo[];
+    node: Properties;
     hasQuorum: boolean;
 }
 
@@ -184,24 +113,11 @@ type Reading = { phase: "ready", cluster: Cluster } | { phase: "stopped" | "new"
 type View = (cluster: Cluster, id: string) => Content | Promise<Content>;
 
 /** A row of ListFields(). Only the page's own forms have the last two inputs, or refer to tags. */
-interface Field {
+interface Field extends Partial<FormField> {
     name: string;
     label: string;
     input: "line" | "duration" | "text" | "file" | "commas" | "lines" | "bool" | "choice" | "time" | "clock";
-    section?: string;
-    help?: string;
-    default?: string;
-    example?: string;
-    choices?: string[];
-    titles?: string[];
-    cautions?: string[];
     refers_to?: "" | "alerts" | "checks" | "nodes" | "tags";
-    required?: boolean;
-    everyday?: boolean;
-    secret?: boolean;
-    credential?: boolean;
-    changes_probe?: boolean;
-    changes_destination?: boolean;
     // The rest is the page's own.
     isUnfolded?: boolean;
     isShown?: (values: Row) => boolean;
@@ -217,7 +133,7 @@ interface Widget {
     follow?(values: Row): void;
 }
 
-type Maker = (field: Field, value: any, attributes: Row) => Widget;
+type Maker = (field: Field, value: any, attributes: Attributes) => Widget;
 
 interface BusClient {
     call(path: string, iface: string, method: string, args: unknown[], options?: object): Promise<any[]>;
@@ -271,8 +187,8 @@ interface Surroundings {
     /** The kinds of checks and alerts that cannot run here. */
     missingKinds: string[];
     /** Why a probe may have failed here, although its target works. */
-    explainFailure?(target: string, votes: Row[]): string | undefined;
-    readServing(node: Row): Promise<Serving>;
+    explainFailure?(target: string, votes: ExplainedVote[]): string | undefined;
+    readServing(node: Properties): Promise<Serving>;
     serve?(): Promise<unknown>;
     start?(): Promise<unknown>;
     /** Takes the place of start(). */
@@ -294,9 +210,9 @@ declare const cockpit: {
     location: {
         href: string;
         path: string[];
-        options: Row;
+        options: Record<string, string | string[]>;
         go(path: string[]): void;
-        replace(path: string[], options?: Row): void;
+        replace(path: string[], options?: object): void;
     };
     transport: { csrf_token?: string; control(command: string, options: object): void };
     jump(address: string): void;

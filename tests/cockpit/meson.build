@@ -1,4 +1,22 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
+# The types of the daemon's data come from its tables. They are committed, so that the page needs no build.
+declarations = [
+        files('declarations.sh'),
+        executable('declarations', 'declarations.c', dependencies: [shell_dep, ctl_dep]),
+        meson.project_source_root() / 'src' / 'cockpit' / 'daemon.d.ts',
+]
+run_target('cockpit-declarations', command: declarations + ['renew'])
+test('cockpit-declarations', find_program('/bin/sh'), args: declarations + ['compare'], suite: ['unit', 'plain'])
+
+# Misspelled members and methods must fail the type check. Needs tsc.
+test(
+        'cockpit-types',
+        python,
+        args: ['-B', files('test_types.py')],
+        suite: ['lint', 'plain'],
+        timeout: 600,
+)
+
 # The page in Chromium, against real Cockpit on a booted node. Needs root.
 test(
         'cockpit-page',

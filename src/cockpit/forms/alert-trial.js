@@ -9,7 +9,7 @@ import { sentenceOf } from "../ui/words.js";
 import { isSame } from "./control.js";
 import { addTryButton, fieldsOf } from "./object.js";
 
-/** @param {Row} result of TestAlert() or TryAlert() */
+/** @param {TestResult} result */
 export const outcomeText = ({ delivered, answer, fact }) =>
     `${delivered ? "was delivered" : "failed"}.\n${fact || answer}`;
 
@@ -24,9 +24,9 @@ export class AlertTrial {
     constructor(form, id) {
         this.form = form;
         this.id = id;
-        /** @type {Row?} the destination that a test has reached */
+        /** @type {object?} the destination that a test has reached */
         this.reached = null;
-        /** @type {Row?} the values that the user may now save without a delivered test */
+        /** @type {object?} the values that the user may now save without a delivered test */
         this.offered = null;
 
         addTryButton(form, "Send a test", "This really sends a message. Nothing is saved.", () => this.send());
@@ -46,7 +46,7 @@ export class AlertTrial {
         return this.isDelivered ? " Its test was delivered." : "";
     }
 
-    /** @param {Row?} values @param {string} words follow the verb of the main button */
+    /** @param {object?} values @param {string} words follow the verb of the main button */
     offer(values, words = "") {
         this.offered = values;
         this.form.mainButton.replaceChildren(`${this.form.spec.verb} ${words}`.trim());
@@ -79,7 +79,7 @@ export class AlertTrial {
             this.reached = result.delivered ? destination : null;
             conclude(result.delivered ? "good" : "bad", `The test ${outcomeText(result)}`);
         } catch (error) {
-            const { name, fact, message } = /** @type {Error & {fact?: string}} */ (error);
+            const { name, fact, message } = /** @type {Failure} */ (error);
             form.outcome.replaceChildren();
             // This host may be unable to send for an alert that works on the other nodes.
             if (name !== "org.quptime1.Error.Refused")

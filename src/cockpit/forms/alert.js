@@ -21,10 +21,11 @@ function openNewAlert(spec, isCopy = false) {
     const form = openForm({
         ...spec,
         verb: "Add",
+        /** @param {Partial<AlertSettings>} values */
         async submit(values) {
             if (isCopy)
                 requireSecrets(form);
-            if (!await trial.maySave(values.type))
+            if (!await trial.maySave(values.type ?? ""))
                 return false;
             const [id, version] = await change("configure", "AddAlert", values);
             if (trial.isDelivered)
@@ -77,7 +78,7 @@ export async function editAlert(idOrName) {
     return form;
 }
 
-/** @param {Row} alert */
+/** @param {Named} alert */
 export async function testAlert(alert) {
     clearMessages();
     const [[result]] = await change("test", "TestAlert", alert.id);

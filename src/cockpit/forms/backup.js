@@ -13,7 +13,7 @@ import { openForm } from "./form.js";
 /** As "quctl backup --keep" names its files. */
 const datedName = () => `quptime-${new Date().toISOString().replace(/[-:]|\.\d+/g, "")}.backup`;
 
-/** @param {Row} values @param {import("./form.js").Form} form */
+/** @param {object} values @param {import("./form.js").Form} form */
 async function download(values, form) {
     /** @type {Uint8Array[]} */
     const parts = [];

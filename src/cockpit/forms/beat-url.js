@@ -25,13 +25,6 @@ export function copyable(title, text) {
 }
 
 /**
- * What quctl prints.
- * @typedef {{urls: string[], pin: string, job: Job, terminal_command: string, server_commands: string}} Printed
- * @typedef {Record<"path" | "save_command" | "run_command" | "shell_command" | "drop_in" | "timer_advice" |
- *     "cron_times" | "cron_zone", string>} Job
- */
-
-/**
  * Returns the offer to take beats, why other hosts may not reach the URLs, and a function that puts this host's
  * public name into a text.
  * @param {string[]} urls
@@ -55,8 +48,9 @@ export async function describeServing(urls, onServed) {
     return [offer, notes, text => isServedHere ? text.replaceAll(`${origin}/`, `${serving.origin}/`) : text];
 }
 
-/** @param {Printed} printed @param {(text: string) => string} named */
-function jobLines({ job, terminal_command: curlCommand }, named) {
+/** @param {NewToken} printed @param {(text: string) => string} named */
+function jobLines(printed, named) {
+    const job = /** @type {JobLines} */ (printed.job);
     const { cron_times: times, cron_zone: zone } = job;
     const start = times ? `${times} ` : "";
     const title = times ? `For crontab -e${zone && `, on a host with the time zone ${zone}`}` : "For one program";
@@ -69,7 +63,8 @@ function jobLines({ job, terminal_command: curlCommand }, named) {
         ...copyable("For a line with cd, && or |", start + job.shell_command),
         ...copyable("For a systemd timer, in \"systemctl edit JOB.service\" (needs systemd 251)", job.drop_in),
         el("p", {}, job.timer_advice),
-        ...copyable("With curl alone, which does not use a pin", `${start}your-job; ${named(curlCommand)}`),
+        ...copyable("With curl alone, which does not use a pin",
+            `${start}your-job; ${named(printed.terminal_command)}`),
     ];
 }
 
@@ -83,7 +78,7 @@ async function showPrinted(id, verb, { asRoot, isNewServer }) {
     const check = rowWithId(await list("FindChecks", id), id);
     const isServer = isNewServer || check.beat_source === "server";
     const argv = [...QUCTL, "--json=short", "check", ...verb, "--", id];
-    /** @type {Printed} */
+    /** @type {NewToken} */
     const printed = JSON.parse(await run(argv, { asRoot }));
     const inClear = !printed.pin && printed.urls[0].startsWith("http:") &&
         callout("notice", "These lines have no pin, so the beats are not encrypted.");

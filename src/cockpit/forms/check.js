@@ -27,7 +27,7 @@ const SLOW_FIELDS = ["slower_than", "after"];
 /** @param {string} id */
 export const readCheck = async id => rowWithId(await list("FindChecks", id), id);
 
-/** @param {Row} vote */
+/** @param {ExplainedVote} vote */
 function voteRow(vote) {
     const time = vote.total !== "0s" && vote.total.replace(/(\.\d)\d+/, "$1");
     const facts = [resultText(vote.result), time, vote.address, vote.detail].filter(Boolean).join(" · ");
@@ -37,8 +37,7 @@ function voteRow(vote) {
 /**
  * @param {Form} form
  * @param {string} id empty for a new check
- * @param {Row} values
- * @returns {Promise<Row>}
+ * @param {Partial<CheckSettings>} values
  */
 async function tryCheck(form, id, values) {
     const [trial, warnings] = await change("configure", "TryCheck", id, values);
@@ -55,7 +54,7 @@ function offerTrial(form, action) {
 
 /** @param {string} id @returns {Promise<Form>} */
 async function openSaved(id) {
-    /** @type {Row?} */
+    /** @type {object?} */
     let tried = null;
     /** @type {Form} */
     const form = await editObject("Check", () => readCheck(id), () => openSaved(id), (_, row) => maySave(row));
@@ -68,7 +67,7 @@ async function openSaved(id) {
         return trial;
     }
 
-    /** @param {Row} row */
+    /** @param {CheckInfo} row */
     async function maySave(row) {
         const changesProbe = form.controls.some(control => control.isChanged && control.field.changes_probe);
         if (!changesProbe || ["beat", "node"].includes(row.type) || isSame(form.changes(), tried))
@@ -89,7 +88,7 @@ async function openSaved(id) {
     return form;
 }
 
-/** @param {Form} form @param {Row} values @param {string} trialText */
+/** @param {Form} form @param {Partial<CheckSettings>} values @param {string} trialText */
 async function saveNew(form, values, trialText, isServer = false) {
     const [id, version] = await change("configure", "AddCheck", values);
     if (values.type === "beat" && !values.token)
@@ -98,12 +97,12 @@ async function saveNew(form, values, trialText, isServer = false) {
     await reportSaved(form, `Added ${values.name}. ${trialText}`, version, () => openSaved(id));
 }
 
-/** @param {string} title @param {Field[]} fields @param {Row} initial */
+/** @param {string} title @param {Field[]} fields @param {Partial<CheckSettings>} initial */
 function openNewCheck(title, fields, initial, { isServer = false, intro = "" } = {}) {
     const form = openForm({ title, intro, fields, values: initial, verb: "Add", submit });
     const values = () => ({ type: initial.type, ...form.values() });
     const awaitSuggestions = form.control("type") && followTarget(form); // a copy has no choice of the kind
-    /** @type {Row?} */
+    /** @type {object?} */
     let tried = null;
 
     async function tryNew() {

@@ -8,6 +8,10 @@ import { makeWidget } from "./widgets.js";
 /** @param {unknown} a @param {unknown} b */
 export const isSame = (a, b) => JSON.stringify(a) === JSON.stringify(b);
 
+/** @template {object} T @param {T} stored @param {Partial<T>} wanted @returns {Row} the wanted values that differ */
+export const changesFrom = (stored, wanted) =>
+    Object.fromEntries(Object.entries(wanted).filter(([key, value]) => !isSame(value, Reflect.get(stored, key))));
+
 /** @param {Row} row @param {Field} field */
 export const valueIn = (row, field) => field.parts?.map(name => row[name] ?? []) ?? row[field.name];
 

@@ -18,7 +18,7 @@ export const degradersWidget = checks => (field, value) => {
         value: checks.find(check => check.id === reference)?.name ?? reference,
     });
 
-    /** @param {Row} entry */
+    /** @param {Partial<PageDegrader>} entry */
     function addRow(entry) {
         const row = { check: input("Shown check", entry.check), by: input("Second check", entry.by) };
         rows.push(row);

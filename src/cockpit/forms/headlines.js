@@ -8,7 +8,7 @@ import { callout } from "../ui/parts.js";
 import { sentenceOf } from "../ui/words.js";
 import { addHeadlines, followDraft, headlineRows } from "./preview.js";
 
-/** @typedef {{method: string, targets?: string[], fields?: Row}} Draft */
+/** @typedef {{method: Method} & Partial<ChangeDraft>} Draft */
 
 /**
  * An error must not prevent the change, but must not pass for "no effect" either.
@@ -23,7 +23,7 @@ export async function readHeadlines(action, { method, ...change }, when = "") {
         const [previews] = await ask(action, "PreviewChange", method, change);
         return headlineRows(previews, when);
     } catch (error) {
-        const { fact, message } = /** @type {Row} */ (error);
+        const { fact, message } = /** @type {Failure} */ (error);
         return [callout("notice", `The effect on the status pages is not known. ${sentenceOf(fact || message)}`)];
     }
 }
@@ -31,7 +31,7 @@ export async function readHeadlines(action, { method, ...change }, when = "") {
 /**
  * Thousands may be selected, so this asks only about the public ones.
  * @param {Action} action
- * @param {string} method
+ * @param {Method} method
  * @param {Named[]} checks
  */
 export async function readHeadlinesOfChecks(action, method, checks) {

@@ -12,7 +12,7 @@ const isSetIn = new Map();
 
 /**
  * The configuration may be large, so each version of it is read once.
- * @param {Row} node the properties
+ * @param {Properties} node
  */
 export async function hasHeartbeat(node) {
     const version = `${node.ClusterId} ${node.ConfigVersion}`;

@@ -55,7 +55,7 @@ const FIELDS = [
 ];
 
 /**
- * @param {Row} values
+ * @param {Row} values the files have the names of their sources
  * @param {import("./form.js").Form} form
  * @returns {Promise<Plan | null>} null: the user has cancelled
  */
@@ -65,6 +65,7 @@ async function readPlan(values, form) {
     if (!values[source])
         throw Object.assign(new Error(isPasted ? "enter a URL" : "choose a file"), { field: source });
 
+    /** @type {File} */
     const file = isPasted ? new File([`${values.urls}\n`], "the list") : values[source];
     const [existing] = await call("GetDocument");
     const uploaded = await upload(form,
@@ -91,7 +92,7 @@ function section(title, lines, open) {
         el("ul", { class: "lines" }, lines.map(line => el("li", {}, line))));
 }
 
-/** @param {Plan} plan @param {Row[]} warnings of the daemon */
+/** @param {Plan} plan @param {DocumentWarning[]} warnings of the daemon */
 function preview(plan, warnings) {
     const skipped = section("Skipped", plan.skipped, true);
     if (plan.checks.length === 0) {

@@ -18,18 +18,17 @@ export const isImportTag = tag => /^import:(\d+|job)$/.test(tag);
 
 /** @returns {Promise<string[]>} the tags by which alerts, windows and pages select their checks */
 async function readSelectedTags() {
-    const lists = await Promise.all(["ListAlerts", "ListWindows", "ListPages"].map(method => list(method)));
-    return lists.flat().flatMap(row => [row, ...row.groups ?? []]).flatMap(row => row.tags ?? []);
+    const [alerts, windows, pages] = await Promise.all([list("ListAlerts"), list("ListWindows"), list("ListPages")]);
+    return [...alerts, ...windows, ...pages, ...pages.flatMap(page => page.groups)].flatMap(row => row.tags);
 }
 
 /**
  * Removes the tag, so that a check that is disabled later does not seem to wait again.
  * @param {Named} check
- * @param {Row} fields what else to change
+ * @param {Partial<CheckSettings>} fields what else to change
  * @param {string[]} keptTags
  */
 async function settle({ id }, fields = {}, keptTags = []) {
-    /** @type {string[]} */
     const present = rowWithId(await list("FindChecks", id), id).tags;
     const tags = present.filter(tag => !isImportTag(tag) || keptTags.includes(tag));
     await ask("configure", "EditCheck", id, { ...fields, tags });
@@ -69,12 +68,13 @@ export function keepDisabled(checks) {
 /**
  * Only root can read a token. No job uses its URL yet, so other users can get a new one instead.
  * @param {Named} job
- * @returns {Promise<string[]>}
  */
 async function readFirstUrls({ id }) {
     const verb = isAdministrator() ? ["urls"] : ["edit", "--new-token"];
     const asRoot = isAdministrator();
-    return JSON.parse(await run([...QUCTL, "--json=short", "check", ...verb, "--", id], { asRoot })).urls;
+    /** @type {NewToken} */
+    const { urls } = JSON.parse(await run([...QUCTL, "--json=short", "check", ...verb, "--", id], { asRoot }));
+    return urls;
 }
 
 /** @param {Element} place @param {Named[]} jobs */

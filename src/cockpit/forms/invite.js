@@ -21,7 +21,7 @@ export function isOnlyLocal(address) {
     return host !== "" && (isLoopback(host) || WILDCARDS.includes(host));
 }
 
-/** @param {string} address of this node @param {Row[]} peers */
+/** @param {string} address of this node @param {PeerInfo[]} peers */
 async function showNewToken(address, peers) {
     const [, token] = await change("manage-peers", "InviteNode", VALIDITY);
     const offline = peers.filter(peer => !peer.live && !peer.joining).map(({ name }) => ({ name }));
@@ -49,7 +49,7 @@ export async function inviteNode() {
     const peers = await list("ListPeers");
     const own = peers.find(peer => peer.self);
     const present = own?.advertise ?? "";
-    if (!isOnlyLocal(present))
+    if (!own || !isOnlyLocal(present))
         return showNewToken(present, peers);
 
     openForm({

@@ -43,7 +43,9 @@ export function joinCluster() {
         fields: FIELDS,
         values: { advertise: isOnlyLocal(address) ? "" : address },
         verb: "Join",
+        /** @param {Partial<JoinOptions>} values */
         async submit(values, form) {
+            /** @type {Partial<JoinOptions>} */
             const options = {
                 token: tokenIn(demand(values, "token")),
                 name: demand(values, "name"),

@@ -17,7 +17,7 @@ export function linksWidget(field, value) {
     /** @type {{text: HTMLInputElement, url: HTMLInputElement}[]} */
     const rows = [];
 
-    /** @param {Row} link */
+    /** @param {Partial<PageLink>} link */
     function addRow(link) {
         const name = `link ${rows.length + 1}`;
         const text = el("input", { "aria-label": `Text of ${name}`, placeholder: "Text", value: link.text });

@@ -5,11 +5,13 @@ import { change, may, needsRoot } from "../access.js";
 import { list, timeZoneName } from "../host.js";
 import { el } from "../ui/dom.js";
 import { showMessage } from "../ui/messages.js";
-import { isSame } from "./control.js";
+import { changesFrom, isSame } from "./control.js";
 import { openForm } from "./form.js";
 import { followHeadlines, headlinesBlock, readHeadlines } from "./headlines.js";
 import { rowWithId } from "./object.js";
 import { DURATION, REASON } from "./on-call.js";
+
+/** @typedef {Partial<Maintenance & {when: string, days: string, time: string, zone: string}>} Values of the form */
 
 const OTHER = "other";
 const WEEKDAYS = ["Monday", "Tuesday", "Wednesday", "Thursday", "Friday", "Saturday", "Sunday"];
@@ -22,9 +24,9 @@ const DAYS = new Map([
     [OTHER, "Other times…"],
 ]);
 
-/** @param {Row} values */
+/** @param {Values} values */
 const repeats = values => values.when === "repeating";
-/** @param {Row} values */
+/** @param {Values} values */
 const repeatsSimply = values => repeats(values) && values.days !== OTHER;
 
 /** @type {Field[]} */
@@ -77,7 +79,7 @@ export function scheduleText(schedule) {
     return days === OTHER ? schedule : `${DAYS.get(days)} at ${time}, ${zone}`;
 }
 
-/** @param {Row} values of the form @returns {Row} the fields for the daemon */
+/** @param {Values} values @returns {Partial<Maintenance>} */
 function windowOf({ when, days, time, zone, ...fields }) {
     if (!fields.all && !fields.checks && !fields.tags)
         throw Object.assign(new Error("choose checks, tags or all checks"), { field: "checks" });
@@ -90,16 +92,17 @@ function windowOf({ when, days, time, zone, ...fields }) {
     return fields;
 }
 
-/** @param {Row} fields an announcement needs a second right */
+/** @param {Values} fields an announcement needs a second right */
 const actionFor = fields => fields.announce && needsRoot("announce") ? "announce" : "on-call";
 
 /**
  * A window that has not begun is previewed as if it began now.
  * @param {import("./form.js").Form} form
- * @param {Row} [row] the window that is edited
+ * @param {MaintenanceInfo} [row] the window that is edited
  */
 function showPublicEffect(form, row) {
     followHeadlines(form, "on-call", () => {
+        /** @type {Values} */
         const { all = false, checks = [], tags = [], when } = form.values();
         const fields = { all, checks, tags };
         if (!all && checks.length + tags.length === 0)
@@ -142,8 +145,7 @@ export async function editMaintenance(id) {
         async submit(values, form) {
             const emptied = { start: "", schedule: "", checks: [], tags: [], reason: "", duration: "" };
             const wanted = { ...emptied, ...form.control("announce") && { announce: "" }, ...windowOf(values) };
-            const changes =
-                Object.fromEntries(Object.entries(wanted).filter(([key, value]) => !isSame(value, row[key])));
+            const changes = changesFrom(row, wanted);
             if (isSame(changes, {}))
                 return;
             await change(actionFor({ ...row, ...changes }), "EditWindow", row.id, changes);

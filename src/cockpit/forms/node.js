@@ -6,6 +6,7 @@ import { el } from "../ui/dom.js";
 import { showMessage, showWarning } from "../ui/messages.js";
 import { button, callout } from "../ui/parts.js";
 import { namesText } from "../ui/words.js";
+import { changesFrom, isSame } from "./control.js";
 import { openForm } from "./form.js";
 import { offerServing, readServing } from "./serving.js";
 
@@ -39,11 +40,11 @@ export function demand(values, field) {
 /**
  * If the user has typed only a host, the node keeps its port.
  * @param {Row} values
- * @param {Row} peer
+ * @param {PeerInfo} peer
  */
 export function typedAddress(values, peer) {
     const typed = demand(values, "advertise");
-    const [port = ""] = peer.advertise?.match(/:\d+$/) ?? [];
+    const [port = ""] = peer.advertise.match(/:\d+$/) ?? [];
     return /^([^:]+|\[.*\])$/.test(typed) ? typed + port : typed;
 }
 
@@ -53,7 +54,7 @@ export async function offerToServe() {
     return serving && offerServing(serving, "This host serves no status pages, and takes no beats.");
 }
 
-/** @param {Row} peer of ListPeers() */
+/** @param {PeerInfo} peer */
 export function editNode(peer) {
     openForm({
         title: `Edit node ${peer.name}`,
@@ -63,10 +64,10 @@ export function editNode(peer) {
         async submit(values) {
             const name = demand(values, "name");
             const advertise = values.outbound_only ? "" : typedAddress(values, peer);
-            const changed = Object.entries({ name, advertise }).filter(([key, value]) => value !== (peer[key] ?? ""));
-            if (changed.length === 0)
+            const changes = changesFrom(peer, { name, advertise });
+            if (isSame(changes, {}))
                 return;
-            await change("manage-peers", "EditNode", peer.node_id, Object.fromEntries(changed));
+            await change("manage-peers", "EditNode", peer.node_id, changes);
             showMessage(`Saved node ${name}.`);
         },
     });
@@ -78,14 +79,14 @@ async function rotateSecret() {
         await change("manage-trust", "RotateSecret");
         return true;
     } catch (error) {
-        const { fact, message } = /** @type {Row} */ (error);
+        const { fact, message } = /** @type {Failure} */ (error);
         const retry = async () => await rotateSecret() && showMessage("Changed the cluster secret.");
         showMessage(`The cluster secret was not changed: ${fact || message}`, "bad", button("Try again", retry));
         return false;
     }
 }
 
-/** @param {Row} peer @param {Row[]} peers all rows of ListPeers() */
+/** @param {PeerInfo} peer @param {PeerInfo[]} peers all of them */
 export function removeNode(peer, peers) {
     const offline = peers.filter(each => !each.live && !each.joining).map(({ name }) => ({ name }));
     openForm({
@@ -113,7 +114,7 @@ export function removeNode(peer, peers) {
     });
 }
 
-/** @param {Row} node the properties of this node, which was removed */
+/** @param {Properties} node which was removed */
 export function resetNode(node) {
     openForm({
         title: `Reset node ${node.Name}?`,

@@ -10,6 +10,8 @@ import { openForm } from "./form.js";
 import { previewNote } from "./preview.js";
 import { makeWidget } from "./widgets.js";
 
+/** @typedef {import("./preview.js").NoteDraft} NoteDraft */
+
 /** @type {Field} */
 const TITLE = { name: "title", label: "Title", input: "line" };
 /** @type {Field} */
@@ -35,7 +37,7 @@ const updateFields = impact =>
 /**
  * The impact follows the states of the chosen checks, until the writer chooses one. A note for all pages names no
  * check, so it begins as a notice.
- * @param {Row[]} publicChecks of ListPublicChecks()
+ * @param {PublicCheck[]} publicChecks
  * @returns {Maker}
  */
 const impactWidget = publicChecks => (field, value, attributes) => {
@@ -44,8 +46,8 @@ const impactWidget = publicChecks => (field, value, attributes) => {
     let isChosen = false;
     select.oninput = () => { isChosen = true; };
 
-    /** @param {Row} values */
-    function follow({ all, checks }) {
+    /** @param {NoteDraft} values */
+    function follow({ all, checks = [] }) {
         const impacts = publicChecks.filter(({ name }) => !all && checks.includes(name)).map(({ impact }) => impact);
         if (!isChosen)
             select.value = ["major", "minor"].find(impact => impacts.includes(impact)) ?? "none";
@@ -56,19 +58,19 @@ const impactWidget = publicChecks => (field, value, attributes) => {
 
 /** The threads and their notes come newest first. */
 export async function readThreads() {
-    /** @type {Map<string, Row[]>} */
+    /** @type {Map<string, NoteInfo[]>} */
     const threads = new Map();
     for (const note of (await list("ListNotes")).reverse())
         threads.set(note.thread, [...threads.get(note.thread) ?? [], note]);
     return [...threads.values()];
 }
 
-/** @param {Row[]} thread newest first */
+/** @param {NoteInfo[]} thread newest first */
 export const isOpen = ([last]) => last.status !== "resolved" || last.leaves_open;
 
 /**
  * The note that an update of the whole thread continues.
- * @param {Row} last the newest one
+ * @param {NoteInfo} last the newest one
  */
 export async function leadingNote(last) {
     const open = last.leaves_open ? await list("FindThreads", {}) : [];
@@ -77,7 +79,7 @@ export async function leadingNote(last) {
 
 const showPages = () => cockpit.location.go(["pages"]);
 
-/** @param {Row} note */
+/** @param {NoteDraft} note */
 async function publish(note) {
     const [, pages] = await change("announce", "AddNote", note);
     if (pages.length > 0)
@@ -89,7 +91,7 @@ async function publish(note) {
 
 /**
  * A note continues the public incident of its checks, also if a colleague has begun its thread just now.
- * @param {Row} note
+ * @param {NoteDraft} note
  */
 async function withThread(note) {
     const standsAlone = note.impact === "none" || !note.checks;
@@ -100,13 +102,14 @@ async function withThread(note) {
 /**
  * A form that shows the pages as they will be.
  * @param {Omit<import("./form.js").FormSpec, "verb">} spec
- * @param {(values: Row) => Row} noteOf
- * @param {(note: Row) => Row | Promise<Row>} complete
+ * @param {(values: NoteDraft) => NoteDraft} noteOf
+ * @param {(note: NoteDraft) => NoteDraft | Promise<NoteDraft>} complete
  */
 function openNoteForm(spec, noteOf, complete = note => note) {
     const form = openForm({
         ...spec,
         verb: "Publish",
+        /** @param {NoteDraft} values */
         async submit(values) {
             if (!values.text) // which would withdraw a stored note
                 throw Object.assign(new Error("Enter the text"), { field: "text" });
@@ -117,8 +120,8 @@ function openNoteForm(spec, noteOf, complete = note => note) {
 }
 
 /**
- * @param {Row} last the note that the new one continues
- * @param {string} nextStatus
+ * @param {NoteInfo} last the note that the new one continues
+ * @param {NoteInfo["status"]} nextStatus
  * @param {string[]} [names] the checks that the writer may choose from; without them, those of the last note
  */
 export function continueThread(last, nextStatus = last.status, names = undefined) {
@@ -149,7 +152,7 @@ export async function resolveThread(prefix) {
 /**
  * No page shows a note about a second check, so a note for customers names the services that it degrades.
  * @param {Named[]} checks
- * @param {Row[]} publicChecks of ListPublicChecks()
+ * @param {PublicCheck[]} publicChecks
  * @returns {Named[]}
  */
 function servicesOf(checks, publicChecks) {
@@ -191,7 +194,7 @@ export async function writeNote(chosen = []) {
     }, values => values, withThread);
 }
 
-/** @param {Row[]} outages rows of ListIncidents() */
+/** @param {IncidentRow[]} outages */
 export async function explainOutages(outages) {
     const checks = outages.map(outage => ({ id: outage.check_id, name: outage.check }));
     const incidents = outages.map(({ id, start }) => ({ id, since: start }));
@@ -210,7 +213,7 @@ export async function explainOutages(outages) {
 
 /**
  * Such a period is no incident on a page, so the note stands alone.
- * @param {Row} period a row of ListIncidents()
+ * @param {IncidentRow} period
  */
 export function explainUnstablePeriod({ start, end, check: name, check_id: checkId }) {
     if (!end)
@@ -224,7 +227,7 @@ export function explainUnstablePeriod({ start, end, check: name, check_id: check
 
 /**
  * The note keeps its time, and feeds show no new entry.
- * @param {Row} note
+ * @param {NoteInfo} note
  */
 export function correctNote(note) {
     const { id, thread, checks, all, incidents, keeps_state: keepsState } = note;
@@ -235,7 +238,7 @@ export function correctNote(note) {
     });
 }
 
-/** @param {Row} note */
+/** @param {NoteInfo} note */
 export function withdrawNote({ id, thread, checks, all, text }) {
     const withdrawal = { id, thread, checks, all, text: "" };
     const form = openForm({

@@ -7,7 +7,7 @@ import { shortDuration } from "../ui/words.js";
 
 /**
  * Why the alert applies although the check does not name it, or "".
- * @param {Row} alert
+ * @param {AlertInfo} alert
  * @param {string[]} tags of the check
  */
 function inheritance(alert, tags) {
@@ -23,7 +23,7 @@ function notifiedWidget(field, [alertIds, suppressedIds]) {
     const content = el("div", { class: "names actions", role: "group", "aria-label": field.label });
     const alerts = currentCluster()?.alerts ?? [];
 
-    /** @param {Row} alert @param {string[]} tags */
+    /** @param {AlertInfo} alert @param {string[]} tags */
     function checkbox(alert, tags) {
         const { name } = alert;
         const reason = inheritance(alert, tags);
@@ -45,7 +45,7 @@ function notifiedWidget(field, [alertIds, suppressedIds]) {
             el("span", { class: "small dim" }, remarks.filter(Boolean).join(", ")));
     }
 
-    /** @param {Row} values */
+    /** @param {Partial<CheckSettings>} values */
     function follow({ tags = [] }) {
         update(content, alerts.length > 0 ? alerts.map(alert => checkbox(alert, tags))
             : el("p", { class: "dim" }, "There is no alert yet."));

@@ -21,8 +21,8 @@ const REMOVAL_EFFECTS = {
     Page: "Its address stops working. The checks and their history stay.",
 };
 
-/** @param {Noun} noun @param {string} kind @returns {Promise<Field[]>} */
-export const fieldsOf = (noun, kind) => list("ListFields", noun.toLowerCase(), kind);
+/** @param {Noun} noun @param {string} kind */
+export const fieldsOf = (noun, kind) => /** @type {Promise<Field[]>} */ (list("ListFields", noun.toLowerCase(), kind));
 
 /**
  * Whether the object has a value of its own.
@@ -106,10 +106,11 @@ export async function reportSaved(form, text, version, edit) {
 
 /**
  * Sends only the changed fields, and fails after another user's edit.
+ * @template {CheckInfo | AlertInfo | Page} T
  * @param {Noun | "Page"} noun
- * @param {() => Promise<Row>} read
+ * @param {() => Promise<T>} read
  * @param {() => Promise<Form>} editAgain
- * @param {(form: Form, row: Row) => Promise<boolean>} maySave false keeps the form open
+ * @param {(form: Form, row: T) => Promise<boolean>} maySave false keeps the form open
  * @param {object} options
  * @param {Field[]} [options.pageFields] ListFields() does not describe a page
  * @param {() => string} [options.remark] follows the sentence that confirms the save
@@ -148,7 +149,7 @@ export async function editObject(noun, read, editAgain, maySave, { pageFields = 
     return form;
 }
 
-/** @param {Row[]} rows @param {string} id or the name */
+/** @template {Named} T @param {T[]} rows @param {string} id or the name */
 export function rowWithId(rows, id) {
     const found = rows.find(row => row.id === id) ?? rows.find(row => row.name === id);
     if (!found)
@@ -165,17 +166,17 @@ export function addTryButton(form, label, title, action) {
     return tryButton;
 }
 
-/** @param {Noun} noun @param {Row} object @param {boolean} isEnabled */
+/** @param {Noun} noun @param {Named} object @param {boolean} isEnabled */
 export async function setEnabled(noun, object, isEnabled) {
     const verb = isEnabled ? "Enable" : "Disable";
-    await change("pause", verb + noun, object.id);
+    await change("pause", `${verb}${noun}`, object.id);
     showMessage(`${verb}d ${object.name}.`);
 }
 
-/** @param {Noun | "Window" | "Page"} noun @param {Row} object @param {Content} furtherEffects */
+/** @param {Noun | "Window" | "Page"} noun @param {Named} object @param {Content} furtherEffects */
 export async function removeObject(noun, object, furtherEffects = null) {
     const action = noun === "Window" ? "on-call" : "configure";
-    const method = `Remove${noun}`;
+    const method = /** @type {const} */ (`Remove${noun}`);
     const isOnPages = noun === "Check" || noun === "Window";
     const headlines = isOnPages ? await readHeadlines(action, { method, targets: [object.id] }) : [];
     openForm({

@@ -9,6 +9,8 @@ import { button, callout } from "../ui/parts.js";
 import { countText, namesText } from "../ui/words.js";
 import { openForm } from "./form.js";
 
+/** @typedef {Partial<AcknowledgeRequest>} Values */
+
 /** @type {Field} */
 export const REASON =
     { name: "reason", label: "Reason", input: "line", help: "For colleagues; status pages do not show it" };
@@ -27,7 +29,7 @@ const subjectText = checks => checks.length === 1 ? checks[0].name : countText(c
 /** @param {Named[]} checks */
 const leftOutText = checks => `${namesText(checks)} ${checks.length === 1 ? "is" : "are"} not acknowledged.`;
 
-/** @param {string} method @param {Named[]} checks @param {Row} values */
+/** @param {"Acknowledge" | "Unacknowledge"} method @param {Named[]} checks @param {Values} values */
 async function changeAll(method, checks, values = {}) {
     const ids = checks.map(check => check.id);
     for (let first = 0; first < ids.length; first += NAMED_PER_CALL)
@@ -58,7 +60,7 @@ export function askAndUnacknowledge(checks) {
  * Covers only these checks, and names the others of their incidents, and of incidents with a next message.
  * One that has recovered meanwhile is left out, because the daemon would refuse all.
  * @param {Named[]} checks
- * @param {Row} values
+ * @param {Values} values
  */
 export async function acknowledge(checks, values = {}) {
     const onBehalf = needsRoot("on-call") ? { user: (await cockpit.user()).name } : {};

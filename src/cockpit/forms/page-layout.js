@@ -28,26 +28,23 @@ function swap(list, a, b) {
 }
 
 export class Layout {
-    /** @param {Row} page @param {CheckName[]} checks in the order of the configuration */
-    constructor(page, checks) {
+    /** @param {Partial<Page>} page @param {CheckName[]} checks in the order of the configuration */
+    constructor({ groups = [], folded = [], labels = [], ...page }, checks) {
         this.checks = checks;
         this.byId = new Map(checks.map(check => [check.id, check]));
         this.byName = new Map(checks.map(check => [check.name, check]));
         this.sectionsMade = 0;
         this.top = this.makeSection({ checks: page.checks, tags: page.tags });
-        /** @type {Section[]} */
-        this.groups = page.groups.map((/** @type {Row} */ group) =>
-            this.makeSection({ ...group, isFolded: page.folded.includes(group.name) }));
-        /** @type {{check: string, label: string}[]} */
-        this.labels = page.labels;
+        this.groups = groups.map(group => this.makeSection({ ...group, isFolded: folded.includes(group.name) }));
+        this.labels = labels;
     }
 
-    /** @param {Row} stored @returns {Section} */
+    /** @param {Partial<Section>} stored @returns {Section} */
     makeSection({ name = "", checks = [], tags = [], isFolded = false }) {
         return { key: String(this.sectionsMade++), name, checks, tags, isFolded };
     }
 
-    /** @returns {any[]} the values of LAYOUT_FIELDS */
+    /** @returns {unknown[]} the values of LAYOUT_FIELDS */
     get stored() {
         return structuredClone([
             this.top.checks,
@@ -167,6 +164,6 @@ export class Layout {
     }
 }
 
-/** @param {Row} page @param {CheckName[]} checks @returns {CheckName[]} those that the page shows */
+/** @param {Page} page @param {CheckName[]} checks @returns {CheckName[]} those that the page shows */
 export const servicesOf = (page, checks) =>
     new Layout(page, checks).shown().map(service => service.check).filter(check => checks.includes(check));

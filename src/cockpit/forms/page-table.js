@@ -201,8 +201,8 @@ export const tableWidget = allChecks => (field, [checks, groups, folded, labels]
     const layout = new Layout({ checks, groups, folded, labels }, allChecks);
     const table = new Table(layout);
 
-    /** @param {Row} values */
-    function follow({ tags }) {
+    /** @param {Partial<Page>} values */
+    function follow({ tags = [] }) {
         if (!isSame(tags, layout.top.tags)) {
             layout.top.tags = tags;
             table.draw();

@@ -20,13 +20,13 @@ const FRESH_MS = 15000; // the states change, too
 const TONES = { up: "good", down: "bad", degraded: "notice" };
 
 /** @typedef {import("./form.js").Form} Form */
-/** @typedef {{name: string, state: string, headline: string, html: string, anchor: string}} Preview */
+/** @typedef {Partial<StatusNote>} NoteDraft */
 
 /** @param {string} state of a page @param {Content[]} content */
 export const headlineOf = (state, ...content) =>
     el("p", { class: "page-headline" }, icon(TONES[state] ?? "dim"), el("span", {}, content));
 
-/** @param {Preview[]} previews @param {string} when such as " during the maintenance" */
+/** @param {PagePreview[]} previews @param {string} when such as " during the maintenance" */
 export const headlineRows = (previews, when = "") => previews.map(({ name, state, headline }) =>
     headlineOf(state, `Visitors of page ${name} will read${when}: `, el("b", {}, headline)));
 
@@ -48,16 +48,16 @@ function makeFrame() {
     const frame = el("iframe", { title: "Preview", sandbox: "allow-same-origin", srcdoc: "<!DOCTYPE html>" });
     const loaded = new Promise(resolve => frame.addEventListener("load", resolve));
 
-    /** @param {Preview} preview */
+    /** @param {PagePreview} preview */
     async function show({ html, anchor }) {
         await loaded;
-        const inner = /** @type {any} */ (frame.contentWindow);
+        const inner = /** @type {typeof window | null} */ (frame.contentWindow);
         if (!inner)
             return; // the form has closed
         const page = new DOMParser().parseFromString(html, "text/html");
         const sheet = new inner.CSSStyleSheet();
         const { scrollY } = inner;
-        sheet.replaceSync(page.querySelector("style")?.textContent);
+        sheet.replaceSync(page.querySelector("style")?.textContent ?? "");
         page.querySelectorAll("style, link").forEach(element => element.remove());
         page.head.append(el("base", { target: "_blank" }));
         for (const { id } of inner.document.querySelectorAll("details[open][id]"))
@@ -68,7 +68,7 @@ function makeFrame() {
 
         const pastIncident = anchor && inner.document.querySelector(`details[id="${anchor}"]`);
         if (pastIncident) { // it is closed, and far below the headline
-            pastIncident.open = true;
+            pastIncident.setAttribute("open", "");
             inner.scrollBy(0, pastIncident.getBoundingClientRect().top);
         }
     }
@@ -76,7 +76,7 @@ function makeFrame() {
     return { frame, show };
 }
 
-/** @param {Form} form @returns {(previews: Preview[], problem: string) => void} */
+/** @param {Form} form @returns {(previews: PagePreview[], problem: string) => void} */
 function addPane(form) {
     const { frame, show } = makeFrame();
     const sizeButton = button("Enlarge", () => setLarge(!isLarge()), "quiet");
@@ -94,7 +94,7 @@ function addPane(form) {
         frame.tabIndex = large ? 0 : -1; // or each service would be a stop on the way to the main button
     }
 
-    /** @param {Preview[]} previews @param {string} problem */
+    /** @param {PagePreview[]} previews @param {string} problem */
     function draw(previews, problem) {
         const shown = previews.find(({ name }) => name === chosen) ?? previews[0];
         update(chips, previews.length > 1 && previews.map(({ name }) => chip(name, name, name === shown.name, () => {
@@ -142,21 +142,21 @@ export async function followDraft(form, read, show) {
     }
 }
 
-/** @param {Form} form @param {() => Row} read @param {(draft: Row) => Promise<Preview[]>} render */
+/** @template T @param {Form} form @param {() => T} read @param {(draft: T) => Promise<PagePreview[]>} render */
 function keepPreview(form, read, render) {
     const draw = addPane(form);
     followDraft(form, read, draft => render(draft)
         .then(previews => draw(previews, ""), error => draw([], sentenceOf(error.fact || error.message))));
 }
 
-/** @param {Form} form @param {string} id "" for a new page @param {() => Row} readFields */
+/** @param {Form} form @param {string} id "" for a new page @param {() => Partial<Page>} readFields */
 export function previewPage(form, id, readFields) {
     keepPreview(form, readFields, fields => ask("configure", "PreviewPage", id, fields));
 }
 
 /**
  * A note resolves its thread also on the pages that do not show its text.
- * @param {Row} note
+ * @param {NoteDraft} note
  * @param {string[]} showing the names of the pages that do
  */
 async function alsoResolved(note, showing) {
@@ -170,7 +170,11 @@ async function alsoResolved(note, showing) {
     return previews;
 }
 
-/** @param {Form} form @param {() => Row} readNote @param {(note: Row) => Row | Promise<Row>} complete */
+/**
+ * @param {Form} form
+ * @param {() => NoteDraft} readNote
+ * @param {(note: NoteDraft) => NoteDraft | Promise<NoteDraft>} complete
+ */
 export function previewNote(form, readNote, complete = note => note) {
     keepPreview(form, readNote, async draft => {
         const note = await complete(draft);

@@ -22,7 +22,8 @@ export const showLog = () => surroundings.showLog?.("quptime");
 
 /**
  * `act` gets the subject. If it returns a form, that shows the remedy's field.
- * @type {Record<string, {label: string, needs?: Action, tab?: string, act: (subject: string) => unknown}>}
+ * @typedef {{label: string, needs?: Action, tab?: string, act: (subject: string) => unknown}} Button
+ * @type {Partial<Record<Remedy["action"], Button>>}
  */
 const BUTTONS = {
     "add-check": { label: "Add a check", needs: "configure", act: () => addCheck() },
@@ -43,19 +44,19 @@ const BUTTONS = {
     "resolve-note": { label: "Resolve", needs: "announce", tab: "pages", act: resolveThread },
     "show-log": { label: "Show the log", act: unit => surroundings.showLog?.(unit || "quptime") },
 };
-/** The other remedies concern the hosts, and the doctor explains them. */
+/** @type {Button} The other remedies concern the hosts, and the doctor explains them. */
 const OTHER_BUTTON = { label: "Examine", act: () => go("nodes") };
 
 /**
  * For the doctor's own page, which needs no button that leads there.
- * @param {Remedy | undefined} remedy
+ * @param {Nested<Remedy> | undefined} remedy
  */
 export const mendButton = remedy => remedy?.action && remedy.action in BUTTONS ? remedyButton(remedy) : null;
 
-/** @param {Remedy} remedy */
+/** @param {Partial<Remedy>} remedy */
 const isImpossible = ({ action }) => action === "show-log" && !surroundings.showLog;
 
-/** @param {Remedy | undefined} remedy */
+/** @param {Nested<Remedy> | undefined} remedy */
 export function remedyButton(remedy) {
     if (!remedy?.action || remedy.action === "none" || !currentCluster())
         return null;

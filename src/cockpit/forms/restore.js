@@ -15,19 +15,17 @@ const FILE_NAME = "the file"; // as the messages of quctl call it
 const STATUSES = [1, 2, 3, 4, 5]; // with these, the summary says whether something has failed
 const NOUNS = ["check", "alert", "page"];
 
-/** @typedef {{created: string, differences: Row[], failed: boolean, warnings: string[], errors: string[]}} Outcome */
-
-/** @param {string} directory of the upload @param {string[]} options @returns {Promise<Outcome>} */
+/** @param {string} directory of the upload @param {string[]} options @returns {Promise<RestoreSummary>} */
 async function runRestore(directory, options) {
     const argv = [...QUCTL, "--json=short", "restore", "--summary", ...options, FILE_NAME];
-    /** @type {Outcome} */
+    /** @type {RestoreSummary} */
     const outcome = JSON.parse(await outputOf(spawn(argv, { directory, asRoot: needsRoot("configure") }), STATUSES));
     if (outcome.failed)
         throw new Error(outcome.errors.map(sentenceOf).join("\n"));
     return { ...outcome, warnings: outcome.warnings.map(sentenceOf) };
 }
 
-/** @param {File} file which quctl has verified @param {Outcome} preview */
+/** @param {File} file which quctl has verified @param {RestoreSummary} preview */
 function describe(file, { created, differences, warnings }) {
     const added = differences.filter(row => row.kind === "added");
     const counts = NOUNS.map(noun => countText(added.filter(row => row.object === noun).length, noun));
@@ -50,7 +48,7 @@ async function showRestored(warnings) {
     });
 }
 
-/** @param {Overview} overview @param {Row[]} alerts */
+/** @param {Overview} overview @param {AlertInfo[]} alerts */
 export const isEmpty = (overview, alerts) => overview.checks === 0 && alerts.length === 0;
 
 /** Another user may have begun to work while the form was open. */

@@ -16,12 +16,12 @@ const SEARCH_MAX_CHARACTERS = 60;
 const SEARCH_MAX_ROWS = 50;
 const PROMPT_MS = 60 * 1000; // such a delay only bridges a restart, and is no escalation
 
-/** @param {Row} first a row of ListChecks() @returns {Promise<Row | undefined>} its second check */
+/** @param {CheckInfo} first @returns {Promise<CheckInfo | undefined>} its second check */
 export function findSecondCheck({ id, name, target }) {
     return cached(`second ${id} ${currentCluster()?.node.ConfigVersion}`, async () => {
         const search = [...target].slice(0, SEARCH_MAX_CHARACTERS).join("");
         const [, , rows] = await call("QueryChecks", { search, sort: "name", limit: SEARCH_MAX_ROWS });
-        return rows.find((/** @type {Row} */ row) => row.target === target && row.slower_than !== "0s" &&
+        return rows.find(row => row.target === target && row.slower_than !== "0s" &&
             (row.depends_on.includes(name) || row.depends_on.includes(id)));
     });
 }
@@ -34,7 +34,7 @@ const isSlow = (ms, usualMs) => ms > Math.max(LIMIT_FACTOR * usualMs, LIMIT_MIN_
 
 /**
  * One slow time can spoil the average of two hours. If there are hardly more, the fastest answer shows that.
- * @param {Row[]} hours at least one
+ * @param {ResponseTime[]} hours at least one
  */
 function usualOfHours(hours) {
     const average = median(hours.map(hour => hour.sum / hour.count / 1000));
@@ -49,7 +49,7 @@ function usualOfHours(hours) {
  * @returns {{usualMs: number, slowMs?: number}} usualMs is 0 if no probe has passed
  */
 function responseTimes({ hours, explanation }) {
-    /** @param {{recent: Row[]}} vote */
+    /** @param {ExplainedVote} vote */
     const ofNode = ({ recent }) =>
         median(recent.filter(probe => probe.result === "ok").map(probe => millisecondsOf(probe.total)));
     const ofNodes = explanation.votes.map(ofNode).filter(Boolean);
@@ -61,7 +61,7 @@ function responseTimes({ hours, explanation }) {
     return { usualMs: Math.max(here, farthest) };
 }
 
-/** @param {number} usualMs @param {Row} row */
+/** @param {number} usualMs @param {CheckInfo} row */
 function limitOf(usualMs, row) {
     const rounded = Math.ceil(Math.max(LIMIT_FACTOR * usualMs, LIMIT_MIN_MS) / 100) * 100;
     return `${Math.min(rounded, Math.floor(0.9 * millisecondsOf(row.timeout)))}ms`;
@@ -78,7 +78,7 @@ function splitAlerts(names) {
 /**
  * How the second check differs from a copy. A tag could publish it, so it names the alerts that tags gave the first.
  * @param {CheckPage} page
- * @param {Row} row
+ * @param {CheckInfo} row
  */
 export function secondCheckOf(page, row) {
     const { usualMs, slowMs } = responseTimes(page);
@@ -93,7 +93,7 @@ export function secondCheckOf(page, row) {
         suppress_alert_ids: [...row.suppress_alert_ids, ...later.map(alert => alert.name)],
         unstable: undefined, // without the mark, a target at the limit would alternate
         ignore_expiry: true, // the first check warns
-        conditions: row.conditions.filter((/** @type {string} */ condition) => !/^\s*expiry\b/.test(condition)),
+        conditions: row.conditions.filter(condition => !/^\s*expiry\b/.test(condition)),
     };
     const sentences = [
         `This second check goes down while ${row.name} is slow.`,

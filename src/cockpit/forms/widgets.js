@@ -9,7 +9,7 @@ import { completed } from "./shorthand.js";
 const FILE_MAX_BYTES = 1024 * 1024; // more than any field takes, so the daemon rejects a file that is cut
 const LONE_URL = /^\s*https?:\/\/\S+\s*$/;
 
-/** @param {Field} field @param {string} text @param {Row} attributes */
+/** @param {Field} field @param {string} text @param {Attributes} attributes */
 function textBox(field, text, attributes) {
     const hasLines = ["text", "lines", "file"].includes(field.input);
     const box = hasLines ? el("textarea", { ...attributes, rows: 3 }) : el("input", attributes);
@@ -88,7 +88,7 @@ function secretWidget(field, value, attributes) {
         el("option", { value: "secret" }, "Secret"),
         field.credential && el("option", { value: "credential", selected: Boolean(value?.credential) }, "Credential"),
         (value?.kept || field.example) && el("option", { value: "none" }, "None"));
-    /** @type {Row} */
+    /** @type {Record<string, string>} */
     const placeholders = {
         secret: value?.kept ? "Unchanged" : box.placeholder,
         credential: "Name of a systemd credential",

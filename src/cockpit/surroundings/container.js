@@ -6,6 +6,7 @@ import { isLoopback, publicNameOf } from "./host-name.js";
 
 const PING_TIMEOUT_MS = 90000;
 const RETRY_MS = 3000;
+/** @type {Reason["kind"][]} */
 const UNRESOLVED = ["no-such-host", "lookup-failed", "resolver-fails", "resolver-silent"];
 const NETWORK_GUIDE = 'See "Reach other containers and the host" in docs/containers.md.';
 
@@ -60,10 +61,10 @@ function daemonFinder(connect) {
     return find;
 }
 
-/** @param {string} target a URL, HOST:PORT or HOST @param {Row[]} votes */
+/** @param {string} target a URL, HOST:PORT or HOST @param {ExplainedVote[]} votes */
 function explainFailure(target, votes) {
     const host = target.toLowerCase().replace(/^\w+:\/\/([^/]*@)?/, "").replace(/(:\d+)?([/?#].*)?$/, "");
-    const kinds = votes.map(vote => vote.reason?.kind);
+    const kinds = votes.flatMap(vote => vote.reason?.kind ?? []);
     const isNameOfDocker = !host.includes(".") || host === "host.docker.internal";
 
     if (isLoopback(host) && kinds.includes("connection-refused"))

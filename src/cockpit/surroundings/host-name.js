@@ -6,8 +6,7 @@ export const isLoopback = host => /^((.*\.)?localhost|127\..*|\[::1\]|)$/.test(h
 
 /**
  * undefined: both the node and the browser use loopback.
- * @param {Row} node its properties
- * @returns {string | undefined}
+ * @param {Properties} node
  */
 export const publicNameOf = node =>
     [node.Advertise.replace(/:\d+$/, ""), location.hostname].find(host => !isLoopback(host));

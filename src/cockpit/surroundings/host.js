@@ -16,10 +16,10 @@ const PRINT_GRANTED = 'for a; do if pkcheck -a "org.quptime1.$a" -p $$ >&2; then
 const run = (...argv) => outputOf(startProcess(argv));
 /** @param {string} unit */
 const enable = unit => outputOf(startProcess(["systemctl", "enable", "--now", unit], AS_ROOT));
-/** @param {Row} node */
+/** @param {Properties} node */
 const nameOfHost = async node => publicNameOf(node) ?? (await run("uname", "-n")).trim();
 
-/** @param {Row} node @returns {Promise<Serving>} */
+/** @param {Properties} node @returns {Promise<Serving>} */
 async function readServing(node) {
     const unit = await run("systemctl", "show", "--property=LoadState,ActiveState,Listen", PUBLIC_UNIT);
     const [, socket = ""] = unit.match(/^Listen=(.*) \(/m) ?? [];

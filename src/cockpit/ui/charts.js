@@ -73,7 +73,7 @@ export function responseChart({ from, to, columns, outages, firstText }) {
     const top = roundUp(Math.max(...columns.map(column => column.ms), 0.1));
     /** @param {number} position */
     const xOf = position => (Math.min(Math.max(position, from), to) - from) / (to - from) * CHART_WIDTH;
-    /** @param {Stretch} stretch @param {Row} attributes */
+    /** @param {Stretch} stretch @param {Attributes} attributes */
     const rectangle = (stretch, attributes) => svg("rect", attributes, svg("title", {}, stretch.text));
 
     const shades = outages.map(outage => {

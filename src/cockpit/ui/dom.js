@@ -16,7 +16,7 @@ function nodesOf(content) {
 /**
  * @template {Element} T
  * @param {T} element
- * @param {Row} attributes
+ * @param {Attributes} attributes
  * @param {Content} content
  */
 function fill(element, attributes, content) {
@@ -24,7 +24,7 @@ function fill(element, attributes, content) {
         if (HANDLERS.includes(name))
             Reflect.set(element, name, value);
         else if (value !== false && value !== undefined)
-            element.setAttribute(name, value);
+            element.setAttribute(name, String(value));
     }
     element.append(...nodesOf(content));
     return element;
@@ -33,14 +33,14 @@ function fill(element, attributes, content) {
 /**
  * @template {keyof HTMLElementTagNameMap} T
  * @param {T} tag
- * @param {Row} attributes
+ * @param {Attributes} attributes
  * @param {Content[]} content
  */
 export function el(tag, attributes = {}, ...content) {
     return fill(document.createElement(tag), attributes, content);
 }
 
-/** @param {string} tag @param {Row} attributes @param {Content[]} content */
+/** @param {string} tag @param {Attributes} attributes @param {Content[]} content */
 export function svg(tag, attributes, ...content) {
     return fill(document.createElementNS("http://www.w3.org/2000/svg", tag), attributes, content);
 }

@@ -13,7 +13,7 @@ const edited = new Set();
 
 /**
  * The next message lists these fields.
- * @param {Row[]} rows of ListEditedFields()
+ * @param {EditedField[]} rows
  */
 export function noteEdited(rows) {
     for (const { label, from, to } of rows)
@@ -69,7 +69,7 @@ export function showWarning(text, action) {
         list.append(el("div", { class: "spread" }, el("p", {}, text), action));
 }
 
-/** @param {any} error */
+/** @param {Failure} error */
 export const showError = error => showMessage(error.fact || error.message, "bad");
 /** The warnings about one change are out of date after the next. */
 export const clearMessages = () => byId("messages").replaceChildren();

@@ -9,7 +9,7 @@ import { badge, button, card, emptyState, item, toneOf } from "../ui/parts.js";
 import { shortDuration } from "../ui/words.js";
 import { problemsOf, problemText } from "./problems.js";
 
-/** @param {Row} alert */
+/** @param {AlertInfo} alert */
 function description(alert) {
     return [
         alert.type,
@@ -20,13 +20,13 @@ function description(alert) {
     ].filter(Boolean).join(" · ");
 }
 
-/** @param {Row} alert @param {Problem[]} problems */
+/** @param {AlertInfo} alert @param {Problem[]} problems */
 function row(alert, problems) {
     const toggle = () => setEnabled("Alert", alert, alert.disabled);
     const content = [
         el("b", {}, alert.name),
         alert.default && badge("all checks"),
-        alert.tags.map((/** @type {string} */ tag) => badge(tag)),
+        alert.tags.map(tag => badge(tag)),
         alert.disabled && badge("disabled", "notice"),
         el("p", { class: "small dim" }, description(alert)),
         problems.map(problem => el("p", { class: `small ${toneOf(problem.severity)}` }, problemText(problem))),

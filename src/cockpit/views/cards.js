@@ -46,7 +46,7 @@ const needsPerson = card => Boolean(card.may_resolve) || card.checks.some(check 
 /** @param {Card} card the reader of a link has asked for the selected one */
 const isOpen = card => needsPerson(card) || (opened.get(card.id) ?? Boolean(card.selected));
 
-/** @param {Card} card which has ended @param {CardCheck[]} checks @returns {Promise<Row[]>} from the history */
+/** @param {Card} card which has ended @param {CardCheck[]} checks @returns {Promise<IncidentRow[]>} from the history */
 async function readOutages({ since, until }, checks) {
     const to = new Date(Date.parse(until) + 1000).toISOString();
     const { incidents } = await readIncidents({ checks: checks.map(({ id }) => id), from: since, to });
@@ -158,7 +158,7 @@ function nextMessage({ next_alert: alert, next_at: at, next_reason: reason }, no
     return [alert, at && `at ${nearTimeText(at, now)}`, reason && `(${reason})`].filter(Boolean).join(" ");
 }
 
-/** @param {Card} card @param {Row[]} outages @param {string} now */
+/** @param {Card} card @param {IncidentRow[]} outages @param {string} now */
 function facts(card, outages, now) {
     return el("dl", {},
         entry("Changed", distinct([...card.changed, ...outages.map(outage => outage.changed)])),

@@ -10,7 +10,7 @@ import {
     exactTimeText, millisecondsOf, millisecondsText, resultText, secondsText, shortDuration, timeText,
 } from "../ui/words.js";
 
-/** @param {Row} vote */
+/** @param {ExplainedVote} vote */
 function voteCells(vote) {
     const phases = [vote.resolve, vote.connect, vote.tls, vote.first_byte, vote.total].map(millisecondsOf);
     const isSilent = vote.result === "silent";
@@ -24,7 +24,7 @@ function voteCells(vote) {
     ];
 }
 
-/** @param {Row} explanation */
+/** @param {Explanation} explanation */
 function votes({ votes: rows, majority, voters, rounds_needed: rounds }) {
     const titles = ["Node", "Result", "When", "Lookup", "Connect", "TLS", "First byte", "Total", "Address", "Detail"];
     const who = voters > 1 ? `${majority} of ${voters} nodes see` : "this host sees";
@@ -34,8 +34,9 @@ function votes({ votes: rows, majority, voters, rounds_needed: rounds }) {
     ];
 }
 
-/** @param {Row} vote */
-function lastFailure({ name, failure }) {
+/** @param {ExplainedVote} vote which has a failure */
+function lastFailure(vote) {
+    const failure = /** @type {FailedProbe} */ (vote.failure);
     const phases = [["lookup", failure.resolve], ["connect", failure.connect], ["TLS", failure.tls],
         ["first byte", failure.first_byte], ["total", failure.total]]
         .filter(([, duration]) => millisecondsOf(duration) > 0)
@@ -45,15 +46,15 @@ function lastFailure({ name, failure }) {
         ["Redirected to", failure.origin],
         ["Address", failure.address],
         ["Phases", phases.join(", ")],
-        ...failure.headers.map((/** @type {Row} */ header) => [header.name, header.value]),
+        ...failure.headers.map(header => [header.name, header.value]),
     ].filter(([, text]) => text);
     return [
-        el("h3", {}, `${name}, ${exactTimeText(failure.at)}`),
+        el("h3", {}, `${vote.name}, ${exactTimeText(failure.at)}`),
         el("dl", {}, facts.map(([label, text]) => [el("dt", {}, label), el("dd", {}, text)])),
     ];
 }
 
-/** @param {Row} delivery */
+/** @param {DeliveryReport} delivery */
 const deliveryCells = delivery => [
     timeText(delivery.at || delivery.created),
     delivery.event === "REMINDER" ? "STILL DOWN" : delivery.event, // as in the subject of the message
@@ -64,7 +65,7 @@ const deliveryCells = delivery => [
     delivery.answer,
 ];
 
-/** @param {Row[]} deliveries */
+/** @param {DeliveryReport[]} deliveries */
 function notifications(deliveries) {
     const titles = ["When", "Message", "Alert", "Recipient", "Result", "Sent by", "Reply"];
     return deliveries.length > 0
@@ -72,7 +73,7 @@ function notifications(deliveries) {
         : el("p", { class: "dim" }, "None since the nodes started. The incidents name the alerts of older ones.");
 }
 
-/** @param {Field} field @param {any} value */
+/** @param {Field} field @param {any} value of the type that the field has */
 function valueText(field, value) {
     if (field.secret)
         return value.credential ? `the credential ${value.credential}` : "set, and hidden";
@@ -85,6 +86,7 @@ function valueText(field, value) {
 
 /** @param {Check} check */
 async function settings(check) {
+    /** @type {[Field[], Row]} */
     const [fields, row] = await Promise.all([fieldsOf("Check", check.type), readCheck(check.id)]);
     const shown = fields.filter(field => isSet(field, row) || (field.everyday && field.default));
     return el("dl", {}, shown.map(field => [
@@ -95,7 +97,7 @@ async function settings(check) {
 
 /** @param {CheckPage} page */
 export async function detailCards({ check, explanation }) {
-    const failed = explanation.votes.filter((/** @type {Row} */ vote) => vote.failure);
+    const failed = explanation.votes.filter(vote => vote.failure);
     const hasVotes = check.type !== "beat"; // all nodes read the same beat
     return [
         hasVotes && failed.length > 0 && fold("Last failed probes", failed.map(lastFailure)),

@@ -77,7 +77,7 @@ function figures(page, day, month) {
 
 /**
  * "3 probes ago: failed after 12ms: status 502". A node keeps the order of its probes, but not their times.
- * @param {Row} probe @param {number} index @param {Row[]} probes
+ * @param {RecentProbe} probe @param {number} index @param {RecentProbe[]} probes
  */
 function probeText({ result, total, detail }, index, probes) {
     const age = probes.length - 1 - index;
@@ -86,9 +86,9 @@ function probeText({ result, total, detail }, index, probes) {
     return [age > 0 ? `${countText(age, "probe")} ago` : "Last probe", outcome, detail].filter(Boolean).join(": ");
 }
 
-/** @param {Row} vote @param {CheckPage["nodes"]} nodes */
+/** @param {ExplainedVote} vote @param {CheckPage["nodes"]} nodes */
 function probesRow({ node_id: id, name, recent }, nodes) {
-    const results = recent.map((/** @type {Row} */ probe) => probe.result);
+    const results = recent.map(probe => probe.result);
     // Each node keeps its own probes, so those of a lost node are unknown.
     const lost = results.length === 0 && nodes.find(node => node.node_id === id && node.state !== "up");
     return el("div", { class: "probes", "data-key": id },
@@ -96,10 +96,9 @@ function probesRow({ node_id: id, name, recent }, nodes) {
         el("p", { class: lost ? "small bad" : "small dim" }, lost ? sentenceOf(lost.text) : failuresText(results)));
 }
 
-/** @param {Row} vote @returns {Chart} */
+/** @param {ExplainedVote} vote @returns {Chart} */
 function chartOfProbes({ name, recent }) {
-    /** @type {(Stretch & {ms: number, result: string})[]} */
-    const probes = recent.map((/** @type {Row} */ probe, /** @type {number} */ index) => {
+    const probes = recent.map((probe, index) => {
         const text = probeText(probe, index, recent);
         return { from: index, to: index + 1, ms: millisecondsOf(probe.total), result: probe.result, text };
     });
@@ -112,7 +111,7 @@ function chartOfProbes({ name, recent }) {
     };
 }
 
-/** @param {Row[]} times @param {Row[]} incidents @param {string} now @param {boolean} byDay @returns {Chart} */
+/** @param {ResponseTime[]} times @param {IncidentRow[]} incidents @param {string} now @param {boolean} byDay */
 function chartOfTimes(times, incidents, now, byDay) {
     const [step, count, startText] = byDay ? [DAY_MS, 30, dayText] : [HOUR_MS, 24, timeText];
     const to = (Math.floor(Date.parse(now) / step) + 1) * step;
@@ -131,10 +130,9 @@ function chartOfTimes(times, incidents, now, byDay) {
     return { from, to, columns: columns.filter(isShown), outages: outages.filter(isShown), firstText: startText(from) };
 }
 
-/** @param {CheckPage} page @param {Row[]} incidents */
+/** @param {CheckPage} page @param {IncidentRow[]} incidents */
 async function responseCard({ check, explanation, hours, now }, incidents) {
-    /** @type {Row[]} */
-    const voters = explanation.votes.filter((/** @type {Row} */ vote) => vote.recent.length > 0);
+    const voters = explanation.votes.filter(vote => vote.recent.length > 0);
     const voter = voters.find(vote => vote.node_id === explanation.node_id) ?? voters[0];
     const span = option("chart") || (hours.length < HOURS_FOR_A_CHART ? "probes" : "24h");
     const readDays = () => list("GetResponseTimes", check.id, { days: true });
@@ -151,8 +149,8 @@ async function responseCard({ check, explanation, hours, now }, incidents) {
 
 /* ---- all ---- */
 
-/** @param {Row[]} incidents @param {boolean} isComplete @param {Report | undefined} report @param {string} now */
-function incidentsCard(incidents, isComplete, report, now) {
+/** @param {CheckPage["past"]} past @param {Report | undefined} report @param {string} now */
+function incidentsCard({ incidents, isComplete }, report, now) {
     const older = incidents.length - INCIDENTS_SHOWN;
     return card("Incidents", el("p", { class: "small dim" }, "Last 90 days"),
         !isComplete && incompleteHistory(),
@@ -181,12 +179,12 @@ export async function pastCards(page) {
     const [day, month, quarter] = await Promise.all([readReport("24h"), readReport("30d"), readReport("90d")]);
     const isProbed = !["beat", "node"].includes(check.type);
     const damage = past.error?.name !== "org.quptime1.Error.NotFound" && past.error;
-    const probes = explanation.votes.map((/** @type {Row} */ vote) => probesRow(vote, nodes));
+    const probes = explanation.votes.map(vote => probesRow(vote, nodes));
 
     return [
         figures(page, day, month),
         isProbed && check.group !== "disabled" && card("Recent probes", null, probes),
         isProbed && await responseCard(page, past.incidents),
-        damage ? callout("notice", damage.message) : incidentsCard(past.incidents, past.isComplete, quarter, now),
+        damage ? callout("notice", damage.message) : incidentsCard(past, quarter, now),
     ];
 }

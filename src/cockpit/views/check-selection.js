@@ -96,7 +96,7 @@ const refusal = (field, text) => Object.assign(new Error(text), { field });
  */
 async function changeEach(checks, verb, action) {
     for (const check of checks.filter(({ id }) => selected.has(id))) {
-        await action(check).catch(({ fact, message, field }) => {
+        await action(check).catch((/** @type {Failure} */ { fact, message, field = "" }) => {
             const place = field ? `the ${field} of ${check.name}` : check.name;
             throw refusal(field, `Stopped at ${place}: ${fact || message}`);
         });

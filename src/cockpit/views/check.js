@@ -65,8 +65,7 @@ function whoWasNotified({ explanation: { alerts, notified, undelivered } }) {
         notified.length > 0 ? entry("Notified", [notified.join(", ")])
             : entry("Notifies", [alerts.join(", ") || "no alert"]),
         undelivered.length > 0 && el("dt", {}, "Not notified"),
-        undelivered.map((/** @type {Row} */ row) =>
-            el("dd", { class: "bad" }, `${row.alert}: ${row.answer || row.result}`)),
+        undelivered.map(row => el("dd", { class: "bad" }, `${row.alert}: ${row.answer || row.result}`)),
     ];
 }
 

@@ -26,19 +26,19 @@ const SPANS = [["probes", "Last probes"], ["", "24 hours"], ["30d", "30 days"]];
 
 /* ---- the past, which is read only for the checks on the screen, and after they are drawn ---- */
 
-/** @type {{span: string, answers: unknown[], reports: Report[], probes: Row[]}} */
+/** @type {{span: string, answers: unknown[], reports: Report[], probes: RecentResults[]}} */
 let past = { span: "", answers: [], reports: [], probes: [] };
 
 /** @param {Check[]} checks @param {string} now */
 async function requestPast(checks, now) {
     const span = option("past");
-    const answers = await Promise.allSettled([
-        readReports(checks, span === "30d" ? "30d" : "24h", now),
-        span === "probes" ? readRecentProbes(checks) : undefined,
-    ]).then(results => results.map(result => result.status === "fulfilled" ? result.value : undefined));
+    const answers = await Promise.all([
+        readReports(checks, span === "30d" ? "30d" : "24h", now).catch(() => undefined),
+        span === "probes" ? readRecentProbes(checks).catch(() => undefined) : undefined,
+    ]);
     const isNew = span !== past.span || answers.some((answer, index) => answer !== past.answers[index]);
     if (isNew && span === option("past")) {
-        past = { span, answers, reports: /** @type {Report[]} */ (answers[0] ?? []), probes: answers[1] ?? [] };
+        past = { span, answers, reports: answers[0] ?? [], probes: answers[1] ?? [] };
         redraw();
     }
 }

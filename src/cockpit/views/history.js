@@ -113,7 +113,6 @@ function reportTable(month, rows) {
 
 /** @param {string} month */
 async function monthlyReport(month) {
-    /** @type {Report[]} */
     const rows = await cached(month, () => quctl("report", `--month=${month}`));
     return { names: rows.map(row => row.name), content: reportTable(month, rows.filter(row => isWanted(row.name))) };
 }

@@ -15,10 +15,10 @@ const SLACK_SECONDS = 10; // the time and the incidents are read one after the o
 export const incompleteHistory = () =>
     callout("notice", "This node lacks a part of the history, which counts as not observed.");
 
-/** @param {Row} incident */
+/** @param {IncidentRow} incident */
 const isWithdrawn = incident => Boolean(incident.withdrawn_by) && incident.down === 0 && Boolean(incident.end);
 
-/** @param {Row} incident */
+/** @param {IncidentRow} incident */
 function withdraw(incident) {
     openForm({
         title: `Was this outage of ${incident.check} a false alarm?`,
@@ -32,7 +32,7 @@ function withdraw(incident) {
     });
 }
 
-/** @param {Row} incident */
+/** @param {IncidentRow} incident */
 async function reinstate(incident) {
     await change("configure", "ReinstateOutage", incident.check_id, { at: incident.start });
     showMessage("The outage counts again.");
@@ -40,14 +40,14 @@ async function reinstate(incident) {
 
 /**
  * If one outage was observed throughout and is not withdrawn, only maintenance keeps time from counting as down.
- * @param {Row} incident
+ * @param {IncidentRow} incident
  * @param {number} seconds from its start to its end
  */
 function isPartlyPlanned({ outages, at_least: atLeast, withdrawn, down }, seconds) {
     return outages === 1 && !atLeast && withdrawn === 0 && seconds - down > SLACK_SECONDS;
 }
 
-/** @param {Row} incident @param {string} now @returns {{tone: Tone, text: string}} */
+/** @param {IncidentRow} incident @param {string} now @returns {{tone: Tone, text: string}} */
 function describe(incident, now) {
     const seconds = Math.max(Date.parse(incident.end || now) - Date.parse(incident.start), 0) / 1000;
     const length = secondsText(seconds);
@@ -64,7 +64,7 @@ function describe(incident, now) {
     return { tone: "bad", text: `down for ${secondsText(incident.down, incident.at_least)}` };
 }
 
-/** @param {Row} incident */
+/** @param {IncidentRow} incident */
 function remarks(incident) {
     /** @param {string} what @param {string} user @param {string} reason */
     const byUser = (what, user, reason) => user && `${what} by ${user}${reason && `: ${reason}`}`;
@@ -77,10 +77,10 @@ function remarks(incident) {
     ].filter(Boolean).join(" · ");
 }
 
-/** @param {Row} incident @returns {string[]} an older daemon has only the whole reports */
+/** @param {IncidentRow} incident @returns {string[]} an older daemon has only the whole reports */
 const causesOf = incident => incident.causes ?? [incident.cause, ...incident.later_causes];
 
-/** @param {Row} incident */
+/** @param {IncidentRow} incident */
 function buttonsOf(incident) {
     if (incident.kind === "unstable")
         return may("announce") && button("Write a note", () => explainUnstablePeriod(incident), "quiet");
@@ -95,7 +95,7 @@ function buttonsOf(incident) {
 }
 
 /**
- * @param {Row} incident
+ * @param {IncidentRow} incident
  * @param {string} now
  * @param {{when: (time: string) => string, namesCheck: boolean}} style
  */

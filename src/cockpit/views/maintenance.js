@@ -9,9 +9,9 @@ import { el } from "../ui/dom.js";
 import { badge, button, card, emptyState, item } from "../ui/parts.js";
 import { periodText } from "../ui/words.js";
 
-/** @param {Row} period @param {Summary["nodes"]} nodes a node that reboots has a period, by its ID */
+/** @param {MaintenanceInfo} period @param {Summary["nodes"]} nodes a node that reboots has a period, by its ID */
 function row(period, nodes) {
-    const checks = period.checks.map((/** @type {string} */ id) => nodes.find(node => node.node_id === id)?.name ?? id);
+    const checks = period.checks.map(id => nodes.find(node => node.node_id === id)?.name ?? id);
     const hasFuture = period.schedule || !period.active;
     const content = [
         el("b", {}, period.name),
@@ -20,7 +20,7 @@ function row(period, nodes) {
         el("p", {}, period.from && periodText(period.from, period.until)),
         el("p", { class: "small dim" },
             `Covers ${period.all ? "all checks" : checks.join(", ")}`,
-            period.tags.map((/** @type {string} */ tag) => badge(tag))),
+            period.tags.map(tag => badge(tag))),
         el("p", { class: "small" }, period.reason),
         el("p", { class: "small" }, period.announce && `Announced: ${period.announce}`),
     ];

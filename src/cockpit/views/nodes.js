@@ -17,23 +17,24 @@ const VERDICTS = ["fail", "warn", "ok"];
 
 /**
  * The doctor connects to mail servers, so it runs once for each visit, and when the nodes change.
- * @type {{at: number, findings?: Row[]}?}
+ * @type {{at: number, findings?: Finding[]}?}
  */
 let diagnosis = null;
 let diagnosedNodes = "";
 cockpit.addEventListener("locationchanged", () => { diagnosis = null; });
 
 async function diagnose() {
-    const started = diagnosis = { at: Date.now(), findings: undefined };
+    /** @type {typeof diagnosis} */
+    const started = diagnosis = { at: Date.now() };
     started.findings = await quctl("doctor")
-        .catch(error => [{ name: "doctor", verdict: "fail", detail: error.message }]);
+        .catch(error => [{ name: "doctor", verdict: "fail", detail: error.message, remedy: "", action: null }]);
     redraw();
 }
 
 /**
  * A node is removed from another one, which can then change the cluster secret.
  * @param {Summary["nodes"][0]} node
- * @param {Row[]} peers
+ * @param {PeerInfo[]} peers
  * @param {boolean} mayChange
  */
 function nodeRow(node, peers, mayChange) {
@@ -49,7 +50,7 @@ function nodeRow(node, peers, mayChange) {
     ]);
 }
 
-/** @param {Row} invitation @param {boolean} mayChange */
+/** @param {Invitation} invitation @param {boolean} mayChange */
 function invitationRow({ id, expires }, mayChange) {
     return item(id, icon("dim"),
         [el("b", {}, `Invitation ${id}`), el("p", { class: "small dim" }, `Valid until ${timeText(expires)}`)],
@@ -84,7 +85,7 @@ function precautionsCard(isHeartbeatSet) {
             isAdministrator() && button("Download a backup", downloadBackup)));
 }
 
-/** @param {Row} finding */
+/** @param {Finding} finding */
 function findingRow({ name, verdict, detail, remedy, action }) {
     return item(name, icon(toneOf(verdict)), [
         el("b", {}, name),

@@ -18,6 +18,8 @@ import { el } from "../ui/dom.js";
 import { badge, button, card, emptyState, item, link } from "../ui/parts.js";
 import { countText, timeText } from "../ui/words.js";
 
+/** @typedef {Pick<PagePreview, "state" | "headline"> & Partial<PagePreview>} Headline */
+
 const THREADS_STEP = 20;
 /** @type {Record<string, string>} by impact */
 const KINDS = { none: "notice", minor: "degraded", major: "disrupted" };
@@ -33,7 +35,7 @@ function servingLine(serving) {
         el("p", { class: "small dim" }, `This host serves the pages at ${where}.`);
 }
 
-/** @param {Row} page @param {Serving} serving */
+/** @param {Page} page @param {Serving} serving */
 function addressOf(page, serving) {
     const url = page.url || (serving.state === "on" && `${serving.origin}/${encodeURIComponent(page.name)}/`);
     if (url)
@@ -43,10 +45,10 @@ function addressOf(page, serving) {
 
 /**
  * The daemon reads the history for it, so it is read again only after a while, or if the cluster has changed.
- * @param {Row} page
+ * @param {Page} page
  * @param {Cluster} cluster
- * @param {Row[][]} threads
- * @returns {Promise<Row>}
+ * @param {NoteInfo[][]} threads
+ * @returns {Promise<Headline>}
  */
 function readHeadline(page, { overview, node }, threads) {
     const ids = [...overview.problems, ...threads.flat()].map(({ id }) => id);
@@ -55,7 +57,7 @@ function readHeadline(page, { overview, node }, threads) {
         error => ({ state: "unknown", headline: `The headline is not known. ${error.message}` })));
 }
 
-/** @param {Row} page @param {Row} now of readHeadline() @param {CheckName[]} checks @param {Serving} serving */
+/** @param {Page} page @param {Headline} now @param {CheckName[]} checks @param {Serving} serving */
 function pageRow(page, now, checks, serving) {
     const content = [
         el("b", {}, page.title || page.name),
@@ -70,7 +72,7 @@ function pageRow(page, now, checks, serving) {
     ]);
 }
 
-/** @param {Row} note */
+/** @param {NoteInfo} note */
 function noteRow(note) {
     return el("div", { class: "note", "data-key": note.id },
         el("p", {}, note.text),
@@ -80,7 +82,7 @@ function noteRow(note) {
         ]));
 }
 
-/** @param {Row[]} thread @param {CheckName[]} checks */
+/** @param {NoteInfo[]} thread @param {CheckName[]} checks */
 function threadRow(thread, checks) {
     const [last] = thread;
     const names = checks.filter(check => last.checks.includes(check.id)).map(check => check.name);
@@ -97,7 +99,7 @@ function threadRow(thread, checks) {
     ]);
 }
 
-/** @param {Row[][]} threads @param {CheckName[]} checks */
+/** @param {NoteInfo[][]} threads @param {CheckName[]} checks */
 function notesCard(threads, checks) {
     const count = Number(option("notes")) || THREADS_STEP;
     const openFirst = [...threads.filter(isOpen), ...threads.filter(thread => !isOpen(thread))];

@@ -8,7 +8,7 @@ import { clockText } from "../ui/words.js";
 
 const UNFOLDED_MAX = 4;
 
-/** The state and the reason of a check say the same as these problems. */
+/** @type {Problem["kind"][]} The state and the reason of a check say the same as these problems. */
 export const TOLD_BY_THE_STATE = ["check-down", "check-stale", "check-unstable", "check-disputed"];
 
 /** @param {Cluster} cluster @param {string} id of a check, an alert or a node */

@@ -1,0 +1,56 @@
+#!/usr/bin/python3
+# SPDX-License-Identifier: LGPL-2.1-or-later
+"""The type check rejects misspelled data. This puts mistakes into a copy of the page, and runs tsc on it once."""
+
+import os
+import re
+import shutil
+import subprocess
+import sys
+import tempfile
+from pathlib import Path
+
+PAGE = Path(__file__).resolve().parents[2] / "src" / "cockpit"
+TSC = "/usr/bin/tsc"
+SKIP = 77
+
+# A file, a text in it, the mistake that replaces the text, and a word of the complaint about it.
+MISTAKES = [
+    ("views/alerts.js", "alert.disabled", "alert.reminders", "reminders"),
+    ("views/maintenance.js", "period.announce", "period.anounce", "anounce"),
+    ("forms/maintenance.js", 'list("ListWindows")', 'list("ListWindow")', "ListWindow"),
+    ("forms/maintenance.js", '"ExtendWindow", name, duration', '"ExtendWindow", name', "arguments"),
+    ("views/incidents.js", "{ at: incident.start }", "{ time: incident.start }", "time"),
+    ("views/incidents.js", 'incident.kind === "unstable"', 'incident.kind === "instable"', "instable"),
+    ("views/check-past.js", "explanation.certificate_expires", "explanation.expires", "expires"),
+    ("live.js", "node.Initialized", "node.initialized", "initialized"),
+]
+
+
+def make_mistake(path: Path, text: str, mistake: str) -> int:
+    """Returns the number of its line."""
+    before, found, after = path.read_text(encoding="utf-8").partition(text)
+    assert found, f"{path.name} no longer has {text}. Choose another place for this mistake."
+    path.write_text(before + mistake + after, encoding="utf-8")
+    return before.count("\n") + 1
+
+
+def main() -> int:
+    if not os.path.exists(TSC):
+        print("needs tsc; run tools/setup --linters")
+        return SKIP
+
+    with tempfile.TemporaryDirectory() as folder:
+        page = shutil.copytree(PAGE, Path(folder, "cockpit"))
+        lines = [make_mistake(page / name, text, mistake) for name, text, mistake, _ in MISTAKES]
+        done = subprocess.run([TSC, "--project", "."], cwd=page, env={**os.environ, "NODE_PATH": "/usr/share/nodejs"},
+                              stdout=subprocess.PIPE, text=True)
+
+    print(done.stdout)
+    for (name, _, mistake, word), line in zip(MISTAKES, lines):
+        assert re.search(rf"(?m)^{re.escape(name)}\({line},.*\b{word}\b", done.stdout), f"tsc accepts {mistake}"
+    return 0
+
+
+if __name__ == "__main__":
+    sys.exit(main())
