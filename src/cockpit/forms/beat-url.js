@@ -10,9 +10,6 @@ import { openForm } from "./form.js";
 import { rowWithId } from "./object.js";
 import { EXPOSURE, offerServing, reachNote, readServing, serve } from "./serving.js";
 
-/** As in quptime-beat(1). */
-export const SERVER_TIMES = { every: "10m0s", grace: "10m0s" };
-
 /** @param {string} title @param {string} text */
 export function copyable(title, text) {
     const code = el("pre", {}, text);

@@ -8,7 +8,7 @@ import { el } from "../ui/dom.js";
 import { showError } from "../ui/messages.js";
 import { callout, icon, item, toneOf } from "../ui/parts.js";
 import { resultText } from "../ui/words.js";
-import { SERVER_TIMES, showNewBeatUrl } from "./beat-url.js";
+import { showNewBeatUrl } from "./beat-url.js";
 import { isSame } from "./control.js";
 import { copyOf, requireSecrets } from "./copy.js";
 import { openForm } from "./form.js";
@@ -139,13 +139,14 @@ export async function addCheck() {
 }
 
 export async function addServer() {
-    const fields = (await fieldsOfNew("Check", "beat")).filter(field => field.name === "name");
+    const fields = await fieldsOfNew("Check", "beat");
+    const times = fields.filter(field => field.server_default).map(field => [field.name, field.server_default]);
     openForm({
         title: "Watch a server",
         intro: "A small script on the server reports failed services and full disks. The server need not be a node.",
-        fields: fields.map(field => ({ ...field, example: "web1" })),
+        fields: fields.filter(field => field.name === "name").map(field => ({ ...field, example: "web1" })),
         verb: "Add",
-        submit: (values, form) => saveNew(form, { ...values, ...SERVER_TIMES, type: "beat" }, "", true),
+        submit: (values, form) => saveNew(form, { ...values, ...Object.fromEntries(times), type: "beat" }, "", true),
     });
 }
 
