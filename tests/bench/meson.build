@@ -32,3 +32,12 @@ foreach part, options : short_forms
                 env: {'QUPTIME_BUILD': meson.project_build_root()},
         )
 endforeach
+
+test(
+        'bench-medians',
+        python,
+        args: ['-B', files('test_rest.py')],
+        suite: ['integration', 'plain'],
+        protocol: 'tap',
+        env: {'QUPTIME_BUILD': meson.project_build_root()},
+)

@@ -91,12 +91,11 @@ class Side:
         return all(bench.count_in("up", node) == count for node in self.cluster.nodes)
 
     def counters(self) -> dict[str, list[float]]:
-        """One for each node, or one for the whole cluster. All nodes write the same, but the journal of one disk
-        can add a tenth to a minute. So the writes are their mean."""
+        """One for each node, or one for the whole cluster."""
         nodes, rules = self.cluster.nodes, netns.run("nft", "list", "table", "ip", self.table)
         return {"time": [time.monotonic()],
                 "CPU": [bench.cpu_seconds(node.process.pid) for node in nodes],
-                "disk": [statistics.mean(disk.written() for disk in self.disks)],
+                "disk": [disk.written() for disk in self.disks],
                 "traffic": [sum(map(int, re.findall(r"bytes (\d+)", rules)))],
                 "fsyncs": [node.dir.with_suffix(".syncs").stat().st_size for node in nodes],
                 "wake-ups": [sum(map(wake_ups, nodes))]}
@@ -114,11 +113,24 @@ def rest(sides: list[Side], seconds: float) -> None:
         time.sleep(max(0, began + seconds * i / len(JOBS) - time.monotonic()))
 
 
+def node_rates(samples: list[dict[str, list[float]]], name: str) -> list[list[float]]:
+    """For each node, its rate in each period."""
+    periods = list(zip(samples, samples[1:]))
+    return [[UNITS[name][1] * (after[name][node] - before[name][node]) / (after["time"][0] - before["time"][0])
+             for before, after in periods] for node in range(len(samples[0][name]))]
+
+
 def rates(samples: list[dict[str, list[float]]], name: str) -> list[float]:
-    """Of the busiest node in each period."""
-    def growth(before, after, key):
-        return max(now - then for then, now in zip(before[key], after[key]))
-    return [UNITS[name][1] * growth(*pair, name) / growth(*pair, "time") for pair in zip(samples, samples[1:])]
+    """For ratios: the rate of the busiest node in each period. All nodes write the same, but the journal of one
+    disk can add a tenth to a minute. So the writes are their mean."""
+    combine = statistics.mean if name == "disk" else max
+    return [combine(period) for period in zip(*node_rates(samples, name))]
+
+
+def highest_median(samples: list[dict[str, list[float]]], name: str) -> float:
+    """For fixed bounds. Each node has its checkpoint in another period, so together they could raise most periods.
+    A single node has at most two large ones: that of its checkpoint, and the one in which an hour ends."""
+    return max(map(statistics.median, node_rates(samples, name)))
 
 
 class StaticPage:
@@ -151,20 +163,21 @@ def measure(sides: list[Side], options: argparse.Namespace) -> None:
             found.append(side.counters())
     assert all(side.is_up(options.checks) for side in sides), "a cluster was not calm"
 
-    def record(name, unit, *rounds):
-        if options.amounts:
-            print(f"{name} in each round, {unit}:", *map(round, rounds[0]))
-            figures.amount(name, statistics.median(rounds[0]), unit)
-        else:
-            figures.ratio(name, unit, *rounds)
-
-    record("peak memory", "MiB", *([side.peak_mib()] for side in sides))
-    for name in UNITS if options.details else ("CPU", "disk", "traffic"):
-        record(name, UNITS[name][0], *(rates(found, name) for found in samples))
+    names = UNITS if options.details else ("CPU", "disk", "traffic")
+    if options.amounts:
+        figures.amount("peak memory", sides[0].peak_mib(), "MiB")
+        for name in names:
+            for rounds in node_rates(samples[0], name):
+                print(f"{name} in each round, {UNITS[name][0]}:", *map(round, rounds))
+            figures.amount(name, highest_median(samples[0], name), UNITS[name][0])
+    else:
+        figures.ratio("peak memory", "MiB", *([side.peak_mib()] for side in sides))
+        for name in names:
+            figures.ratio(name, UNITS[name][0], *(rates(found, name) for found in samples))
     figures.amount("new terms", bench.term_of(sides[0].cluster) - sides[0].first_term)
     if page:
         for name in ("disk", "traffic"):  # performance.md has these bounds
-            figures.amount(f"promised {name}", statistics.median(rates(samples[0], name)), UNITS[name][0])
+            figures.amount(f"promised {name}", highest_median(samples[0], name), UNITS[name][0])
         a_day = page_update * (DAY // 60 - PAGE_REFRESHES) + page.write("--refresh", "0") * PAGE_REFRESHES
         figures.amount("disk of the static page", a_day / 1e6, "MB/day")
 
@@ -174,7 +187,7 @@ def main() -> None:
     parser.add_argument("--checks", type=int, required=True)
     parser.add_argument("--edits", type=int, default=50)
     parser.add_argument("--period", type=float, default=60, help="in seconds")
-    parser.add_argument("--periods", type=int, default=3)
+    parser.add_argument("--periods", type=int, default=5)
     parser.add_argument("--details", action="store_true", help="also syncs, wake-ups and a static page")
     parser.add_argument("--amounts", action="store_true", help="no ratios: two large clusters overload two cores")
     options = parser.parse_args()
