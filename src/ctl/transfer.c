@@ -189,9 +189,9 @@ static int keep_earlier(const Export *export, const char *path) {
 static ExitStatus write_and_replace(Context *context, Export *export, const char *path) {
         g_autofree char *draft = g_strdup_printf("%s.%08x", path, g_random_int()), *name = NULL;
         bool has_name = false;
+        const bool exists = access(path, F_OK) >= 0;
         const int fd = open_draft(draft, &has_name);
         _cleanup_(transfer_closep) FILE *file = fd < 0 ? NULL : fdopen(fd, "w");
-        const bool exists = access(path, F_OK) >= 0;
         ExitStatus status;
 
         if (!file)

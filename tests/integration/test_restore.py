@@ -3,6 +3,8 @@
 import json
 import os
 import random
+import re
+import subprocess
 import time
 
 import harness
@@ -209,6 +211,21 @@ def test_jobs_keep_their_last_beat() -> None:
         new.quctl("beat", "bad", "--message", "mended")
         new.quctl("restore", "-", input=text)
         assert shown(new, "bad", "beat_message") == "mended"
+
+
+def test_a_backup_names_the_error_of_its_directory() -> None:
+    as_user = ["setpriv", "--bounding-set=-dac_override,-dac_read_search"] * (os.geteuid() == 0)
+    with Cluster(1) as cluster:
+        node = cluster.up().nodes[0]
+        folder = cluster.base / "backups"
+        folder.mkdir()
+        for mode, words, error in ((0o500, ["backup", folder / "new"], "Cannot write"),
+                                   (0o500, ["history", "export", folder / "new"], "Cannot write"),
+                                   (0o300, ["backup", folder, "--keep", "1"], "Cannot read")):
+            folder.chmod(mode)
+            done = subprocess.run([*as_user, harness.QUCTL, *words], env=node.env(), capture_output=True, text=True)
+            folder.chmod(0o700)
+            assert done.returncode == 1 and re.search(f"{error} .*: Permission denied", done.stderr), done
 
 
 def test_no_changed_bit_is_restored() -> None:
