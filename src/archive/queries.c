@@ -331,8 +331,9 @@ static char *read_request(Query *query, const HistoryRequest *request) {
                 return g_strdup(REVERSED_RANGE_TEXT);
         query->zone = zone_from_name(text_is_set(filter->time_zone) ? filter->time_zone : "UTC");
         if (!query->zone)
-                return g_strdup("The time zone is unknown. Use UTC or a name from \"timedatectl "
-                                "list-timezones\".");
+                return g_strdup_printf("The time zone is unknown%s. Use UTC or a name from \"timedatectl "
+                                       "list-timezones\".",
+                                zone_unknown_remark());
         if (!cursor_parse(request->cursor, &query->cursor))
                 return g_strdup(INVALID_CURSOR_TEXT);
         query->limit = request->limit > 0 ? MIN(request->limit, HISTORY_PART_ROWS_MAX)

@@ -213,9 +213,6 @@ static const char *parse(Calendar *calendar, const char *text) {
 
         calendar->names_zone = *word;
         calendar->zone = zone_from_name(*word ?: "UTC");
-        if (!calendar->zone)
-                return "The time zone of the schedule is unknown. "
-                       "Use UTC or a name from \"timedatectl list-timezones\".";
         return NULL;
 }
 
@@ -228,7 +225,13 @@ static int from_expression(const char *text, Calendar **ret, char **reterr_messa
         error = parse(calendar, text);
         if (error) {
                 *reterr_message = g_strdup(error);
-                return calendar->names_zone ? -ENOENT : -EINVAL; /* the zone is read last */
+                return -EINVAL;
+        }
+        if (!calendar->zone) {
+                *reterr_message = g_strdup_printf("The time zone of the schedule is unknown%s. Use UTC or a "
+                                                  "name from \"timedatectl list-timezones\".",
+                                zone_unknown_remark());
+                return -ENOENT;
         }
 
         *ret = TAKE_PTR(calendar);

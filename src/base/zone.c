@@ -24,6 +24,15 @@ const char *zone_to_name(GTimeZone *zone) {
         return named ? name : NULL;
 }
 
+/* Debian 13 has moved all old names into one package, so one of them stands for all. */
+const char *zone_unknown_remark(void) {
+        g_autoptr(GTimeZone) present = zone_from_name("Asia/Kolkata"), old = zone_from_name("Asia/Calcutta");
+
+        if (!present)
+                return " (the package tzdata is missing)";
+        return old ? "" : " (old names such as Asia/Calcutta need the package tzdata-legacy)";
+}
+
 static int64_t offset_at(GTimeZone *zone, int64_t instant) {
         return g_time_zone_get_offset(zone, g_time_zone_find_interval(zone, G_TIME_TYPE_UNIVERSAL, instant));
 }

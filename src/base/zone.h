@@ -15,6 +15,9 @@
 GTimeZone *zone_from_name(const char *name);
 /* The name for zone_from_name(), borrowed from the zone. NULL: the zone has none, as with TZ=CET-1. */
 const char *zone_to_name(GTimeZone *zone);
+/* For the words "unknown time zone": a remark with a leading space if this host lacks all zones, or their
+ * old names, which browsers still report. Otherwise it is empty. */
+const char *zone_unknown_remark(void);
 
 int64_t zone_local_time(GTimeZone *zone, int64_t instant);
 /* A local time that occurs twice gives the first instant. A skipped one keeps the offset before the skip. */

@@ -4,6 +4,7 @@
 #include "base/calendar.h"
 #include "base/limits.h"
 #include "base/list.h"
+#include "base/zone.h"
 #include "config/near-miss.h"
 #include "config/validate.h"
 #include "model/beat.h"
@@ -61,16 +62,19 @@ int window_schedule_validate(const char *schedule, usec_t duration, char **reter
 }
 
 Diagnostic *schedule_refusal(const char *field, int r, char *text_consumed) {
-        g_autofree char *text = text_consumed;
+        g_autofree char *text = text_consumed, *fact = NULL;
 
-        return diagnostic_new_worded(field, text,
-                        r == -ENOENT ? "unknown time zone; use UTC, or a name such as Europe/Berlin" : text);
+        if (r == -ENOENT)
+                fact = g_strdup_printf("unknown time zone%s; use UTC, or a name such as Europe/Berlin",
+                                zone_unknown_remark());
+        return diagnostic_new_worded(field, text, fact ?: text);
 }
 
 Diagnostic *time_zone_refusal(void) {
-        return diagnostic_add_shell_hint(
-                        diagnostic_new(0, 0, "time_zone",
-                                        g_strdup("unknown time zone; use a name such as Europe/Berlin")),
+        char *text = g_strdup_printf(
+                        "unknown time zone%s; use a name such as Europe/Berlin", zone_unknown_remark());
+
+        return diagnostic_add_shell_hint(diagnostic_new(0, 0, "time_zone", text),
                         ", as listed by \"timedatectl list-timezones\"");
 }
 

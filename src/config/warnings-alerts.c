@@ -67,6 +67,7 @@ static void survey_alert(Survey *survey, const Alert *alert) {
 
         survey_nodes(survey, WARNING_NO_SENDER, alert->id, alert->name, alert->senders);
         survey_hours(survey, alert);
+        survey_zone(survey, "alert", alert->id, alert->name, alert->time_zone, "its messages and reports");
         survey_unstable(survey, alert);
         survey_paste(survey, "alert", alert->id, alert->name, near_miss_of_settings(alert));
         if (!alert->is_default)

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "base/list.h"
+#include "base/text.h"
 #include "base/url-login.h"
 #include "config/json-entries.h"
 #include "config/own-host.h"
@@ -24,6 +25,11 @@ static void survey_beat(Survey *survey, const Check *check) {
         if (!survey_is_new(survey, WARNING_BEAT_NEVER_DUE, check->id, times))
                 return;
         calendar = survey_calendar(survey, check->schedule);
+        if (!calendar && text_is_set(check->schedule))
+                survey_report(survey, WARNING_UNREADABLE_SCHEDULE, "check", check->name,
+                                "this node lacks the time zone of the schedule \"%s\", so it cannot judge "
+                                "whether check %s is late",
+                                check->schedule, check->name);
         due = usec_add(beat_expected(check, calendar, survey->now), beat_grace(check));
         if ((calendar || check->every > 0) && due > usec_add(survey->now, BEAT_HORIZON_USEC)) {
                 ConfigWarning *warning = survey_report(survey, WARNING_BEAT_NEVER_DUE, "check", check->name,

@@ -332,6 +332,12 @@ static void survey_window(Survey *survey, const Maintenance *window) {
                                 "the schedule \"%s\" of window %s means a month and a day, not a range of "
                                 "hours",
                                 window->schedule, window->name);
+        if (text_is_set(window->schedule) && !survey_calendar(survey, window->schedule) &&
+                        survey_is_new(survey, WARNING_UNPLANNED_WINDOW, window->id, window->schedule))
+                survey_report(survey, WARNING_UNPLANNED_WINDOW, "window", window->name,
+                                "this node lacks the time zone of the schedule \"%s\", so as master it "
+                                "cannot plan window %s",
+                                window->schedule, window->name);
         if (is_past(survey, window) && survey_is_new(survey, WARNING_PAST_WINDOW, window->id, NULL)) {
                 warning = survey_report(survey, WARNING_PAST_WINDOW, "window", window->name,
                                 "window %s is in the past and never starts", window->name);
@@ -391,6 +397,7 @@ void survey_pages(Survey *survey) {
         if (!survey->document->checks)
                 return;
         FOREACH (const Page, page, survey->document->pages) {
+                survey_zone(survey, "page", page->id, page->name, page->time_zone, "its days and times");
                 survey_page_tags(survey, page, "tags", page->tags);
                 FOREACH (const PageGroup, group, page->groups)
                         survey_page_tags(survey, page, "groups", group->tags);

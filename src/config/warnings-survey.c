@@ -3,10 +3,14 @@
 
 #include "base/list.h"
 #include "base/text.h"
+#include "base/zone.h"
 #include "model/document-list.h"
 #include "model/form-words.h"
 
 #define ATTACH_ADVICE "run \"quctl alert default ALERT on\" or \"quctl check edit CHECK --alerts ALERT\""
+#define ZONE_ADVICE(option)                                                                                 \
+        "install tzdata on this node, for an old name also tzdata-legacy, and restart quptime; or name "    \
+        "another zone in " option
 
 typedef struct KindInfo {
         const char *topic; /* NULL: the warning is named after its object */
@@ -34,8 +38,10 @@ static const KindInfo kinds[_WARNING_KIND_MAX] = {
                         .topic = "hours",
                         .advice = "add an alert without --hours, or one for the other times" },
         [WARNING_PAST_HOURS] = { .field = "hours", .is_failure = true, .advice = "correct --hours" },
-        [WARNING_UNREADABLE_HOURS] = { .field = "hours",
-                        .advice = "correct --hours, or update tzdata on this node" },
+        [WARNING_UNREADABLE_HOURS] = { .field = "hours", .advice = ZONE_ADVICE("--hours") },
+        [WARNING_UNPLANNED_WINDOW] = { .field = "schedule", .advice = ZONE_ADVICE("--schedule") },
+        [WARNING_UNREADABLE_SCHEDULE] = { .field = "schedule", .advice = ZONE_ADVICE("--schedule") },
+        [WARNING_UNKNOWN_ZONE] = { .field = "time_zone", .advice = ZONE_ADVICE("--time-zone") },
         [WARNING_HOURS_AS_DATE] = { .field = "hours",
                         .advice = "enter the start and the length, as in --hours '09:00 UTC' --hours-for "
                                   "8h" },
@@ -227,6 +233,19 @@ const Calendar *survey_calendar(Survey *survey, const char *schedule) {
 }
 
 /* ---- for objects of several types ---- */
+
+void survey_zone(Survey *survey, const char *noun, const char *id, const char *name, const char *zone_name,
+                const char *users) {
+        g_autoptr(GTimeZone) zone = NULL;
+
+        if (!text_is_set(zone_name) || !survey_is_new(survey, WARNING_UNKNOWN_ZONE, id, zone_name))
+                return;
+        zone = zone_from_name(zone_name);
+        if (!zone)
+                survey_report(survey, WARNING_UNKNOWN_ZONE, noun, name,
+                                "this node lacks the time zone %s of %s %s, so it uses UTC for %s",
+                                zone_name, noun, name, users);
+}
 
 void survey_paste(Survey *survey, const char *noun, const char *id, const char *name, Paste paste) {
         g_autofree char *claim = paste.text,

@@ -61,6 +61,9 @@ const Calendar *survey_calendar(Survey *survey, const char *schedule);
 
 /* ---- for objects of several types ---- */
 
+/* A zone is valid when it is entered, but an upgrade of the host can remove it. users: "its messages". */
+void survey_zone(Survey *survey, const char *noun, const char *id, const char *name, const char *zone_name,
+                const char *users);
 void survey_paste(Survey *survey, const char *noun, const char *id, const char *name, Paste paste);
 void survey_tags(Survey *survey, const char *noun, const char *id, const char *name, char *const *tags);
 /* kind: of the warning if none of the nodes exists */

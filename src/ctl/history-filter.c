@@ -117,8 +117,10 @@ ExitStatus history_zone_read(const Arguments *arguments, GTimeZone **ret) {
         GTimeZone *zone = name ? zone_from_name(usual) : g_time_zone_new_local();
 
         if (!zone)
-                return fail(STATUS_USAGE, "--time-zone needs a name such as Europe/Berlin or UTC. "
-                                          "\"timedatectl list-timezones\" lists them.");
+                return fail(STATUS_USAGE,
+                                "--time-zone needs a name such as Europe/Berlin or UTC%s. "
+                                "\"timedatectl list-timezones\" lists them.",
+                                zone_unknown_remark());
         *ret = zone;
         return STATUS_DONE;
 }

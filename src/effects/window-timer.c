@@ -97,15 +97,16 @@ static const Calendar *calendar_of(void *userdata, const Maintenance *window) {
         const char *schedule = window->schedule ?: "";
         g_autofree char *error = NULL;
         Calendar *calendar = NULL;
+        const bool was_tried =
+                        g_hash_table_lookup_extended(timer->calendars, schedule, NULL, (void **) &calendar);
 
-        if (g_hash_table_lookup_extended(timer->calendars, schedule, NULL, (void **) &calendar))
+        if (calendar)
                 return calendar;
         if (g_hash_table_size(timer->calendars) >= 2 * WINDOWS_MAX)
                 g_hash_table_remove_all(timer->calendars);
-        if (calendar_new(schedule, &calendar, &error) < 0)
-                journal_event(EVENT_WARNING, NULL,
-                                "Cannot plan the maintenance window %s. %s If tzdata is missing, install it "
-                                "and restart quptime.",
+        /* A missing zone may have been installed since the last try. */
+        if (calendar_new(schedule, &calendar, &error) < 0 && !was_tried)
+                journal_event(EVENT_WARNING, NULL, "Cannot plan the maintenance window %s. %s",
                                 window->name ?: "", error);
         (void) g_hash_table_insert(timer->calendars, g_strdup(schedule), calendar);
         return calendar;

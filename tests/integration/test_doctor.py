@@ -5,6 +5,7 @@ import json
 import os
 import re
 import resource
+import shutil
 import signal
 
 import harness
@@ -161,6 +162,49 @@ def test_no_alert_passes_untested():
             return True
         harness.wait_until("each alert has a row, and only the holder counts", is_truthful, every=1)
     mail.stop()
+
+
+def test_a_time_zone_that_has_vanished():
+    """As after an upgrade to Debian 13, which has the old names of zones in tzdata-legacy."""
+    with Cluster(1) as cluster:
+        node, zones = cluster.nodes[0], cluster.base / "zones"
+        (zones / "Asia").mkdir(parents=True)
+        for name in "Kolkata", "Calcutta":
+            shutil.copy("/usr/share/zoneinfo/Asia/Kolkata", zones / "Asia" / name)
+        node.more_env = {"TZDIR": str(zones)}
+        cluster.up()
+        node.quctl("check", "add", "beat", "dump", "--schedule", "03:00 UTC")
+        node.quctl("alert", "add", "command", "ops", "--default", "--command", "true")
+        node.quctl("maintenance", "add", "patches", "--schedule", "04:00 UTC", "--for", "1h", "--all")
+        node.quctl("page", "add", "public", "--checks", "dump")
+        assert "tzdata" not in node.quctl("page", "edit", "public", "--time-zone", "Asia/Nowhere", check=False).stderr
+
+        def name_zone(zone):
+            node.quctl("maintenance", "edit", "patches", "--schedule", f"04:00 {zone}")
+            node.quctl("check", "edit", "dump", "--schedule", f"03:00 {zone}")
+            node.quctl("alert", "edit", "ops", "--time-zone", zone, "--hours", f"08:00 {zone}", "--hours-for", "24h")
+            node.quctl("page", "edit", "public", "--time-zone", zone)
+
+        def lacking():
+            rows = json.loads(node.quctl("doctor", "--json=short", check=False).stdout)
+            return sorted((row["name"], row["detail"]) for row in rows if "tzdata-legacy" in row["remedy"])
+
+        name_zone("Asia/Calcutta")
+        assert lacking() == []
+        node.stop()
+        (zones / "Asia" / "Calcutta").unlink()
+        node.start()
+        cluster.settled()
+        found = lacking()
+        names = [name for name, _ in found]
+        assert names == ["alert ops", "alert ops", "check dump", "page public", "window patches"], found
+        assert '"04:00 Asia/Calcutta"' in found[-1][1] and "cannot plan" in found[-1][1], found
+        wait_for("the log", lambda: "Cannot plan the maintenance window patches" in node.text())
+        refusal = node.quctl("page", "add", "other", "--checks", "dump", "--time-zone", "Asia/Calcutta", check=False)
+        assert "unknown time zone" in refusal.stderr and "tzdata-legacy" in refusal.stderr, refusal
+
+        name_zone("Asia/Kolkata")
+        assert lacking() == []
 
 
 def test_no_ca_certificates():
