@@ -163,7 +163,7 @@ static char *title_of(const Overview *overview, bool is_blind, OutageTally outag
         return outage_title(outages, worst->subject);
 }
 
-void headline_write(Overview *overview, const char *blindness, OutageTally outages) {
+void headline_write(Overview *overview, const char *blindness, OutageTally outages, OutageTally titled) {
         Speech speech = { overview, g_string_new(NULL) };
 
         assert(!overview->headline);
@@ -182,7 +182,7 @@ void headline_write(Overview *overview, const char *blindness, OutageTally outag
         if (!blindness && overview->groups[GROUP_DOWN] == 0)
                 say_other_checks(&speech);
         overview->text = g_string_free(speech.text, /* free_segment= */ FALSE);
-        overview->title = title_of(overview, blindness, outages);
+        overview->title = title_of(overview, blindness, titled);
         overview->attention = state_warnings(overview, is_for_attention);
 }
 

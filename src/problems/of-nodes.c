@@ -70,7 +70,7 @@ static const CheckInfo *find_check(const GPtrArray *node_checks, const PeerInfo 
         return NULL;
 }
 
-static bool is_of_lost_node(const CheckInfo *check, const GPtrArray *peers) {
+bool check_is_of_lost_node(const CheckInfo *check, const GPtrArray *peers) {
         FOREACH (const PeerInfo, peer, peers)
                 if (peer_is_lost(peer) && g_strcmp0(peer->peer.node_id, check->check.id) == 0)
                         return true;
@@ -84,6 +84,6 @@ void problems_of_nodes(const ClusterReading *reading, const GPtrArray *node_chec
                 if (peer_is_lost(peer))
                         add_lost(peer, find_check(node_checks, peer), problems);
         FOREACH (const CheckInfo, check, node_checks)
-                if (!is_of_lost_node(check, reading->peers) && check_is_listed(check, reading))
+                if (!check_is_of_lost_node(check, reading->peers) && check_is_listed(check, reading))
                         problems_of_check(check, reading, /* causes= */ NULL, problems);
 }

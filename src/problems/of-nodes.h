@@ -14,6 +14,8 @@ typedef struct Blindness {
 void blindness_learn(Blindness *blindness, const CheckInfo *check);
 
 bool peer_is_lost(const PeerInfo *peer); /* offline, or not counted */
+/* The problem of that node then replaces those of its check. peers: of PeerInfo. */
+bool check_is_of_lost_node(const CheckInfo *check, const GPtrArray *peers);
 
 /* Appends them. node_checks: of CheckInfo, the built-in checks of the nodes, as far as they were read. */
 void problems_of_nodes(const ClusterReading *reading, const GPtrArray *node_checks,

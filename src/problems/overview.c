@@ -47,8 +47,8 @@ struct OverviewBuilder {
         GPtrArray *found;                    /* of Problem: those that are not counted yet */
         GPtrArray *node_checks;              /* of CheckInfo; their problems depend on their nodes */
         Blindness blindness;
-        OutageTally outages;
-        GHashTable *causes; /* see checks_find_causes(); may be NULL */
+        OutageTally outages, titled; /* see headline_write() */
+        GHashTable *causes;          /* see checks_find_causes(); may be NULL */
 };
 
 /* ---- lifecycle ---- */
@@ -119,8 +119,11 @@ static void count_found(OverviewBuilder *builder, usec_t now) {
 void overview_builder_add(OverviewBuilder *builder, const ClusterReading *reading, const CheckInfo *check) {
         if (check_is_listed(check, reading))
                 builder->groups[check_group(check)]++;
-        if (check_is(check, CHECK_DOWN) && check_is_listed(check, reading))
+        if (check_is(check, CHECK_DOWN) && check_is_listed(check, reading)) {
                 outage_tally_add(&builder->outages, outage_kind(check));
+                if (check->check.type != CHECK_NODE)
+                        outage_tally_add(&builder->titled, outage_kind(check));
+        }
         blindness_learn(&builder->blindness, check);
         if (check->check.type == CHECK_NODE)
                 g_ptr_array_add(builder->node_checks, check_info_copy(check));
@@ -155,6 +158,13 @@ static void postpone_changes(GPtrArray *problems) {
                 }
 }
 
+static void tally_nodes(OverviewBuilder *builder, const ClusterReading *reading) {
+        FOREACH (const CheckInfo, check, builder->node_checks)
+                if (check_is(check, CHECK_DOWN) && check_is_listed(check, reading) &&
+                                !check_is_of_lost_node(check, reading->peers))
+                        outage_tally_add(&builder->titled, outage_kind(check));
+}
+
 Overview *overview_builder_finish(OverviewBuilder *builder, const ClusterReading *reading) {
         Overview *overview = overview_new();
 
@@ -175,8 +185,9 @@ Overview *overview_builder_finish(OverviewBuilder *builder, const ClusterReading
                         list_problems(builder, severity, kind, overview);
         if (reading->node->initialized && !reading->node->quorum)
                 postpone_changes(overview->problems);
+        tally_nodes(builder, reading);
         headline_write(overview, reading->node->quorum ? builder->blindness.words : "no quorum",
-                        builder->outages);
+                        builder->outages, builder->titled);
         return overview;
 }
 

@@ -41,7 +41,9 @@ static char *flag_text(const NoticeItem *item, NoteFlag flag) {
                 return NULL;
         case NOTED_OFF_HOURS:
                 return g_strdup("not sent earlier because this alert sends only at set hours");
-        case NOTED_ACK_ENDED:
+        case NOTED_ACK_ENDED: /* the reader of a DOWN may not have heard of it */
+                if (item->event == NOTICE_DOWN)
+                        return g_strdup("an earlier acknowledgement has ended");
                 return g_strdup("the acknowledgement has ended, so it needs attention again");
         case NOTED_MAINTENANCE:
                 return g_strdup("not sent during maintenance, which has ended");

@@ -221,7 +221,7 @@ static void test_acknowledgement(void) {
         assert_sent(2 * MINUTE, "ops: STILL DOWN web; sms: STILL DOWN web");
         assert_sent(17 * MINUTE, "");
         assert_sent(2 * MINUTE, "boss: DOWN web");
-        assert_matches(body(0), "\\(the acknowledgement has ended, so it needs attention again\\)\n");
+        assert_matches(body(0), "\\(an earlier acknowledgement has ended\\)\n");
         cluster_end();
 }
 

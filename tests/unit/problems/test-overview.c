@@ -289,6 +289,26 @@ static void test_lost_node(void) {
         assert_list(&w, "info node-offline bravo");
 }
 
+static void test_title_leaves_out_a_lost_node(void) {
+        _cleanup_(world_done) World w = world_new();
+        CheckInfo *server = add_check(&w, "bravo-host", CHECK_DOWN);
+        g_autofree char *rest = NULL;
+
+        (void) reasons_add(&server->reasons, &(Reason){ .kind = REASON_SERVER_LATE });
+        add_peer(&w, "bravo")->live = false;
+        add_check(&w, "bravo", CHECK_DOWN)->check.type = CHECK_NODE;
+        read_world(&w);
+        rest = overview_after_headline(w.overview);
+        g_assert_cmpstr(w.overview->title, ==, "bravo-host is not reporting");
+        g_assert_cmpstr(rest, ==, " Node bravo is offline.");
+        g_assert_cmpstr(w.overview->text, ==, "2 of 2 checks are down. Node bravo is offline.");
+        g_assert_cmpuint(w.overview->groups[GROUP_DOWN], ==, 2);
+
+        (void) add_check(&w, "shop", CHECK_DOWN);
+        read_world(&w);
+        g_assert_cmpstr(w.overview->title, ==, "1 check is down, 1 server is not reporting");
+}
+
 static void test_no_alert(void) {
         _cleanup_(world_done) World w = world_new();
         CheckInfo *shop = add_check(&w, "shop", CHECK_UP);
@@ -501,6 +521,7 @@ int main(int argc, char *argv[]) {
         g_test_add_func("/overview/checks-that-are-up", test_checks_that_are_up);
         g_test_add_func("/overview/without-verdict", test_without_verdict);
         g_test_add_func("/overview/lost-node", test_lost_node);
+        g_test_add_func("/problems/title-leaves-out-a-lost-node", test_title_leaves_out_a_lost_node);
         g_test_add_func("/overview/no-alert", test_no_alert);
         g_test_add_func("/overview/failed-test", test_failed_test);
         g_test_add_func("/overview/remedy-of-a-webhook", test_remedy_of_a_webhook);
