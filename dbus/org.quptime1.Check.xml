@@ -196,6 +196,10 @@
     <!-- CertificateWarning: When the first EXPIRING about that end is due, or empty. -->
     <property name="CertificateWarning" type="s" access="read"/>
 
+    <!-- CertificateHost: The host that serves that certificate after a redirect, with its port unless that is 443.
+      Empty if the target itself serves it. -->
+    <property name="CertificateHost" type="s" access="read"/>
+
     <!-- LastBeat: The time of the last beat, or empty. -->
     <property name="LastBeat" type="s" access="read"/>
 

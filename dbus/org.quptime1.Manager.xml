@@ -313,7 +313,7 @@
       - decided_body (s): the start of the error page that decided_detail quotes, or empty
       - instability, unstable_since, unstable_until (s): as in org.quptime1.Check, but empty without the mark "unstable"
       - could_quote_body (b): true if the check is down by a wrong status, and quote_body could be set
-      - certificate_expires (s): as in org.quptime1.Check
+      - certificate_expires, certificate_host (s): as in org.quptime1.Check
       - certificate_name (s): the CA certificate that ends first, or empty if the server's own certificate does
       - every, schedule, grace, last_beat, beat_duration, beat_message, beat_source, running_since (s): likewise
       - beat_output (s): the last message of a job, with its line breaks

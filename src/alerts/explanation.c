@@ -42,6 +42,7 @@ static void fill_status(Explanation *e, const ExplanationSources *from) {
 
         e->certificate_expires = certificate ? certificate->expires : 0;
         e->certificate_name = certificate ? g_strdup(certificate->name) : NULL;
+        e->certificate_host = certificate ? g_strdup(certificate->host) : NULL;
         e->state = g_strdup(check_state_to_string(status ? status->state : CHECK_UNKNOWN));
         if (!status)
                 return;

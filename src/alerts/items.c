@@ -49,13 +49,18 @@ static void note_state(NoticeItem *item, const Value *value, const Incident *inc
                 item_note_add(item, status->since > incident->since ? NOTED_NOW_DOWN : NOTED_STILL_DOWN);
 }
 
-/* The server's own certificate has no name. */
+/* The target's own certificate needs no note. */
 static void note_certificate(NoticeItem *item, const Value *value, const Incident *incident) {
         const Certificate *certificate =
                         value_object(value, RECORD_CERTIFICATE, incident->transition->check->id);
 
         if (certificate && text_is_set(certificate->name))
                 item_note_add_with(item, NOTED_CA_CERTIFICATE, &(ItemNote){ .subject = certificate->name });
+        if (certificate && text_is_set(certificate->host)) {
+                g_autofree char *text = redirect_certificate_text(certificate->host, certificate->name);
+
+                item_note_add_with(item, NOTED_REDIRECT_TARGET, &(ItemNote){ .subject = text });
+        }
 }
 
 static void note_wait(NoticeItem *item, Holds *holds, const Incident *incident, const Check *check,

@@ -139,6 +139,7 @@ void show_check_state(Bus *bus, const Check *check, CheckInfo *info) {
 
         info->certificate_expires = certificate ? certificate->expires : 0;
         info->certificate_warning = certificate ? certificate_first_warning(certificate) : 0;
+        info->certificate_host = certificate ? g_strdup(certificate->host) : NULL;
         if (status) {
                 info->state = status->state;
                 info->since = status->since;

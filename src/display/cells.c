@@ -59,6 +59,8 @@ static char *latest_result_text(const CheckInfo *check, usec_t now_realtime, boo
                 return for_people ? screen_text_from_phrase(check->detail) : g_strdup(check->detail);
         if (check->certificate_expires > 0) {
                 text = text_days_left(check->certificate_expires, now_realtime);
+                if (text_is_set(check->certificate_host))
+                        return g_strdup_printf("certificate: %s on %s", text, check->certificate_host);
                 return g_strdup_printf("%s: %s",
                                 check->check.type == CHECK_DOMAIN ? "registration" : "certificate", text);
         }

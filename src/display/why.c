@@ -11,6 +11,7 @@
 #include "display/table.h"
 #include "display/words.h"
 #include "model/from-phrase.h"
+#include "model/item-note.h"
 #include "model/observation.h"
 
 #define WIDE_LEAST 120 /* on narrower terminals, tables omit some columns */
@@ -171,7 +172,12 @@ static void add_certificate(Page *page) {
                 return;
         line = add_label(page, is_domain(page) ? "domain" : "cert");
         line_printf(line, COLOR_NONE, "%s, valid until %s", left, end);
-        if (text_is_set(page->e->certificate_name))
+        if (text_is_set(page->e->certificate_host)) {
+                g_autofree char *text = redirect_certificate_text(
+                                page->e->certificate_host, page->e->certificate_name);
+
+                line_printf(line, COLOR_NONE, ", when the %s ends", text);
+        } else if (text_is_set(page->e->certificate_name))
                 line_printf(line, COLOR_NONE, ", when CA certificate \"%s\" ends",
                                 page->e->certificate_name);
 }

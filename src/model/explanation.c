@@ -94,6 +94,7 @@ static const Field explanation_fields[] = {
         FIELD(Explanation, could_quote_body, FIELD_BOOL),
         FIELD(Explanation, certificate_expires, FIELD_TIME),
         FIELD(Explanation, certificate_name, FIELD_STRING, .max = NAME_MAX_BYTES),
+        FIELD(Explanation, certificate_host, FIELD_STRING, .max = ADVERTISE_MAX_BYTES),
         FIELD(Explanation, every, FIELD_DURATION),
         FIELD(Explanation, schedule, FIELD_STRING),
         FIELD(Explanation, grace, FIELD_DURATION),

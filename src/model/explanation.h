@@ -110,6 +110,7 @@ typedef struct Explanation {
         bool could_quote_body;      /* it is down by a wrong status, and may get quote_body */
         usec_t certificate_expires; /* 0: none */
         char *certificate_name;     /* of the CA that ends then; empty: the server's own certificate does */
+        char *certificate_host;     /* that serves it after a redirect; empty: the target does */
         GPtrArray *holds;           /* of HoldInfo; from the node that the client asked */
         GPtrArray *ladder;          /* of LadderStep; likewise; empty if no alert has a delay or hours */
         GPtrArray *withheld;        /* of Withheld; from the master */

@@ -161,6 +161,7 @@ static const Field certificate_fields[] = {
         FIELD(Certificate, lifetime, FIELD_USEC),
         FIELD(Certificate, shortened, FIELD_BOOL),
         FIELD(Certificate, name, FIELD_STRING, .max = NAME_MAX_BYTES),
+        FIELD(Certificate, host, FIELD_STRING, .max = ADVERTISE_MAX_BYTES),
 };
 const ObjectType certificate_type = OBJECT_TYPE(Certificate, "certificate", certificate_fields);
 

@@ -222,5 +222,6 @@ typedef struct Certificate {
         usec_t lifetime; /* as Observation.certificate_lifetime */
         bool shortened;  /* it replaced one that ends later: the target may serve both */
         char *name;      /* as Observation.certificate_name */
+        char *host;      /* as Observation.certificate_host */
 } Certificate;
 DECLARE_OBJECT(Certificate, certificate);

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "model/item-note.h"
 
+#include "base/text.h"
 #include "model/from-phrase.h"
 #include "model/to-phrase.h"
 
@@ -35,6 +36,10 @@ void item_note_add(NoticeItem *item, NoteFlag flag) {
 }
 
 void item_note_drop_flags(NoticeItem *item) {
+        /* Without flags, every release takes the sentence of an EXPIRING for a CA certificate, and would
+         * advise a new chain instead of a renewal. */
+        if (item_note_has(item, NOTED_REDIRECT_TARGET) && !item_note_has(item, NOTED_CA_CERTIFICATE))
+                g_clear_pointer(&item->note, g_free);
         item->noted = item_note_free(item->noted);
 }
 
@@ -49,6 +54,12 @@ const ItemNote *item_note_of(const NoticeItem *item) {
 
 bool item_note_has(const NoticeItem *item, NoteFlag flag) {
         return (item->noted ? item->noted->flags : note_flags_from_phrase(item)) & NOTED(flag);
+}
+
+char *redirect_certificate_text(const char *host, const char *ca_name) {
+        if (text_is_set(ca_name))
+                return g_strdup_printf("CA certificate \"%s\" of the redirect target %s", ca_name, host);
+        return g_strconcat("certificate of the redirect target ", host, NULL);
 }
 
 char *item_note_join(const NoticeItem *item, char *(*word)(const NoticeItem *item, NoteFlag flag)) {

@@ -58,6 +58,8 @@ typedef enum NoteFlag {
         NOTED_CHECK_DISABLED,
         /* STILL DOWN */
         NOTED_REPORTS_AGAIN, /* alerts/further.h */
+        /* EXPIRING */
+        NOTED_REDIRECT_TARGET, /* subject: redirect_certificate_text(), which also names a CA certificate */
         _NOTE_FLAG_MAX
 } NoteFlag;
 
@@ -76,12 +78,16 @@ DECLARE_OBJECT(ItemNote, item_note);
 void item_note_add(NoticeItem *item, NoteFlag flag);
 void item_note_add_with(NoticeItem *item, NoteFlag flag, const ItemNote *values);
 void item_note_clear(NoticeItem *item);
-void item_note_drop_flags(NoticeItem *item); /* the sentence stays */
+void item_note_drop_flags(NoticeItem *item); /* the sentence stays, unless it would mislead without them */
 
 /* NULL: the item has only the sentence, or flags of a newer version. Show that sentence as it is. */
 const ItemNote *item_note_of(const NoticeItem *item);
 /* For an item that has only the sentence, it knows the flags of note_flags_from_phrase(). */
 bool item_note_has(const NoticeItem *item, NoteFlag flag);
+
+/* What ends on the host to which a check is redirected: "certificate of the redirect target example.org".
+ * ca_name may be NULL. The caller frees the result. */
+char *redirect_certificate_text(const char *host, const char *ca_name);
 
 /* One sentence from what `word` gives for each flag of item->noted. It returns NULL to leave a flag out. The
  * caller frees the result. */

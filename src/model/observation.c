@@ -58,6 +58,7 @@ static const Field observation_fields[] = {
         FIELD(Observation, keeps_pace, FIELD_BOOL),
         FIELD(Observation, facts, FIELD_OBJECT, .object = &server_facts_type),
         FIELD_CHANGES(Observation),
+        FIELD(Observation, certificate_host, FIELD_STRING, .max = ADVERTISE_MAX_BYTES),
 };
 const ObjectType observation_type = OBJECT_TYPE(Observation, "observation", observation_fields);
 

@@ -65,8 +65,9 @@ typedef struct Observation {
         usec_t certificate_end;
         usec_t certificate_lifetime; /* of the certificate that ends then; 0: unknown */
         char *certificate_name;      /* of the CA that ends then; NULL: the server's own certificate does */
-        uint64_t http_status;        /* of the last response; 0: none */
-        uint64_t http_version;       /* of that response, in tenths: 11 is HTTP/1.1 */
+        char *certificate_host; /* "host[:port]" that serves it after a redirect; NULL: the target does */
+        uint64_t http_status;   /* of the last response; 0: none */
+        uint64_t http_version;  /* of that response, in tenths: 11 is HTTP/1.1 */
         /* The start of its body, in a failed answer to a round. It is no part of the detail, because votes
          * are grouped by that, and error pages contain request IDs. */
         char *excerpt;

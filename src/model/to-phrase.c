@@ -227,7 +227,11 @@ char *note_flag_to_phrase(const NoticeItem *item, NoteFlag flag) {
         case NOTED_STILL_DOWN:
                 return g_strdup("still" PHRASE_COUNTS_AS_DOWN);
         case NOTED_CA_CERTIFICATE:
+                if (note->flags & NOTED(NOTED_REDIRECT_TARGET))
+                        return NULL;
                 return g_strdup_printf("CA certificate \"%s\"", subject);
+        case NOTED_REDIRECT_TARGET:
+                return g_strdup(subject);
         case NOTED_CONFIRMED_BY:
                 return g_strconcat("confirmed by ", subject, NULL);
         case NOTED_NONE_FAILING:

@@ -64,6 +64,8 @@ static void merge_certificates(const EachAddress *each, Observation *merged) {
         merged->certificate_lifetime = first->certificate_lifetime;
         g_free(merged->certificate_name);
         merged->certificate_name = g_strdup(first->certificate_name);
+        g_free(merged->certificate_host);
+        merged->certificate_host = g_strdup(first->certificate_host);
 }
 
 /* The decisive server differs from probe to probe, so only the list of addresses can be compared. */

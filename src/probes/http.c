@@ -507,6 +507,31 @@ static void on_transferred(void *userdata, CURL *easy, CURLcode code, const char
         http_conclude(http, &facts, finding, ending);
 }
 
+/* Whether the present HTTPS server is the one that a user would expect from the target. So it is after the
+ * usual redirect from http://example.org to https://example.org. */
+static bool is_at_target(const Http *http) {
+        const HttpUrl *target = http->first ?: http->url;
+
+        return g_ascii_strcasecmp(http->url->host, target->host) == 0 &&
+               http->url->port == (target->tls ? target->port : 443);
+}
+
+/* Also notes the host, if its certificate is the first to end so far. */
+static ObservationResult verify_server(Http *http, const TlsPeer *peer) {
+        Observation *observation = http->probe->observation;
+        const usec_t earlier_end = observation->certificate_end;
+        const ObservationResult result = probe_verify(http->probe, peer, http->url->host, &http->failure);
+        g_autofree char *origin = NULL;
+
+        if (observation->certificate_end == earlier_end)
+                return result;
+        origin = is_at_target(http) ? NULL : http_url_origin(http->url);
+        g_free(observation->certificate_host);
+        observation->certificate_host =
+                        origin ? text_clean(origin + strlen("https://"), ADVERTISE_MAX_BYTES) : NULL;
+        return result;
+}
+
 /* Called after the handshake and before the request is sent. */
 static int on_connected(void *userdata, char *to, char *from, int to_port, int from_port) {
         Http *http = userdata;
@@ -516,7 +541,7 @@ static int on_connected(void *userdata, char *to, char *from, int to_port, int f
                 const TlsPeer *peer = transfer_tls(http->transfer);
 
                 http->probe->observation->tls += now - http->phase_usec;
-                switch (probe_verify(http->probe, peer, http->url->host, &http->failure)) {
+                switch (verify_server(http, peer)) {
                 case OBSERVATION_OK:
                         http->verified = true;
                         if (peer->is_tls13)

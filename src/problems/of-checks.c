@@ -196,12 +196,21 @@ static char *describe_end(usec_t left) {
         return g_strdup_printf("expires in %u day%s", days, days == 1 ? "" : "s");
 }
 
-static void add_expiring(const Subject *subject) {
+static char *describe_expiry(const Subject *subject) {
         const CheckInfo *check = subject->check;
         g_autofree char *end = describe_end(usec_sub(check->certificate_expires, subject->reading->at));
-        char *fact = g_strdup_printf("The %s of %s %s",
+
+        if (text_is_set(check->certificate_host))
+                return g_strdup_printf("%s redirects to %s, whose certificate %s", subject->name,
+                                check->certificate_host, end);
+        return g_strdup_printf("The %s of %s %s",
                         check->check.type == CHECK_DOMAIN ? "registration" : "certificate", subject->name,
                         end);
+}
+
+static void add_expiring(const Subject *subject) {
+        const CheckInfo *check = subject->check;
+        char *fact = describe_expiry(subject);
         Problem *problem = add_warning(
                         subject, PROBLEM_CHECK_EXPIRING, fact, first_warning(check), /* delay= */ 0);
 

@@ -119,6 +119,34 @@ static bool corrects_lifetime(const CheckVotes *votes) {
         return n >= majority_of(votes->ballot.n);
 }
 
+/* The host that a voter names for the certificate that ends then, or NULL. The caller frees it. */
+static char *host_of(const CheckVotes *votes, usec_t end) {
+        for (size_t i = 0; i < votes->ballot.n; i++) {
+                const Observation *observation = votes->ballot.slots[i].observation;
+                g_autofree char *host = NULL;
+
+                if (!observation || observation->certificate_end != end || !observation->certificate_host)
+                        continue;
+                host = text_clean(observation->certificate_host, ADVERTISE_MAX_BYTES);
+                if (*host)
+                        return TAKE_PTR(host);
+        }
+        return NULL;
+}
+
+/* An older master stores no host. A stored one is not replaced while the end stays, or a target that
+ * redirects to several hosts with one certificate would cause a commit with each probe. */
+static bool adds_host(const CheckVotes *votes) {
+        const bool lacks_host = committed(votes) && !text_is_set(committed(votes)->host);
+        g_autofree char *host = lacks_host ? host_of(votes, committed_end(votes)) : NULL;
+
+        return host;
+}
+
+static bool corrects_details(const CheckVotes *votes) {
+        return corrects_lifetime(votes) || adds_host(votes);
+}
+
 void certificates_configure(CheckVotes *votes, Record *record) {
         usec_t before = committed_end(votes);
 
@@ -146,7 +174,7 @@ void certificates_count(Verdict *verdict, CheckVotes *votes, BallotSlot *slot, u
                 slot->returned_at = slot->at;
         slot->later_end = slot->n_later > 0 ? MIN(slot->later_end, end) : end;
         slot->n_later = end > committed_end(votes) ? slot->n_later + 1 : 0;
-        if (agreed_end(verdict, votes, now_usec) != committed_end(votes) || corrects_lifetime(votes))
+        if (agreed_end(verdict, votes, now_usec) != committed_end(votes) || corrects_details(votes))
                 verdict->certificates_differ = true;
 }
 
@@ -196,6 +224,7 @@ static void put_certificate(Delta *delta, const CheckVotes *votes, usec_t end) {
         certificate->check_id = g_strdup(votes->record->id);
         certificate->expires = end;
         certificate->name = name_of(votes, end) ? text_clean(name_of(votes, end), NAME_MAX_BYTES) : NULL;
+        certificate->host = host_of(votes, end);
         if (committed(votes))
                 certificate->shortened = end == committed_end(votes) ? committed(votes)->shortened
                                                                      : end < committed_end(votes);
@@ -219,7 +248,7 @@ Delta *verdict_take_certificates(Verdict *verdict, usec_t now_usec) {
                 CheckVotes *votes = g_ptr_array_index(verdict->checks, i);
                 usec_t end = agreed_end(verdict, votes, now_usec);
 
-                if (end == committed_end(votes) && !corrects_lifetime(votes))
+                if (end == committed_end(votes) && !corrects_details(votes))
                         continue;
                 if (end == NO_CERTIFICATE)
                         delta_delete(delta, RECORD_CERTIFICATE, votes->record->id);

@@ -180,6 +180,43 @@ def test_chains():
         wait_for("EXPIRING", lambda: any('CA certificate "intermediate" ends in 2' in mail.text for mail in smtp.mails))
 
 
+def test_expiry_names_the_target_of_a_redirect():
+    with Servers() as servers, Cluster(1, timing=TIMING) as cluster:
+        servers.issue("good", end=80)
+        soon = servers.issue("soon", begin=-85, end=5)
+        ca = Certificate("short CA", servers.root, is_ca=True, begin=-85, end=3)
+        below = Certificate("localhost", ca)
+        servers.write("below.crt", below.pem + ca.pem)
+        servers.write("below.key", below.key)
+        host = {name: f"localhost:{servers.port(name)}" for name in ("good", "soon", "below", "far", "chain", "near")}
+        servers.nginx(("good", "good", ""), ("soon", "soon", ""), ("below", "below", ""),
+                      ("far", "good", f"return 302 https://{host['soon']}/;"),
+                      ("chain", "good", f"return 302 https://{host['below']}/;"),
+                      ("near", "soon", f"return 302 https://{host['good']}/;"))
+        smtp = SmtpReceiver().start()
+        node = cluster.up().nodes[0]
+        node.quctl("alert", "add", "smtp", "ops", "--default", "--host", smtp.address, "--port", smtp.port,
+                   "--starttls=false", "--from", "quptime@example.com", "--to", "ops@example.com")
+
+        def warning_of(name):
+            node.quctl("check", "add", "http", name, f"https://{host[name]}/", "--ca", servers.ca)
+            return wait_for(f"EXPIRING {name}", lambda: [
+                mail.text for mail in smtp.mails if f"EXPIRING {name}" in mail.subject])[0]
+
+        text = warning_of("far")
+        assert f"certificate of the redirect target {host['soon']} ends in" in text and "renew it before" in text, text
+        assert f"when the certificate of the redirect target {host['soon']} ends" in node.quctl("why", "far").stdout
+        assert f"far redirects to {host['soon']}, whose certificate expires" in node.on_terminal("status")
+        assert f"days left on {host['soon']}" in node.quctl("check", "list").stdout
+        check, = json.loads(node.quctl("--json=short", "check", "list").stdout)
+        assert (check["certificate_host"], check["certificate_expires"]) == (host["soon"], soon.expires), check
+
+        text = warning_of("chain")
+        assert f'CA certificate "short CA" of the redirect target {host["below"]} ends in' in text, text
+        assert "newer certificate chain" in text and text.count("short CA") == 1, text
+        assert "redirect" not in warning_of("near") + node.quctl("check", "list", "near").stdout
+
+
 def test_client_certificate():
     with Servers() as servers, Cluster(1, timing=TIMING) as cluster:
         servers.issue("good")

@@ -13,6 +13,7 @@ static unsigned n_commits;
 static ObservationResult served_result = OBSERVATION_OK; /* the result of a probe that gets a certificate */
 
 static usec_t served_lifetimes[PEERS_MAX];
+static const char *served_host;
 
 static void begin(unsigned n_voters, usec_t interval) {
         value = fixture_value(n_voters, 1, interval);
@@ -35,6 +36,7 @@ static void vote(size_t voter, int end) {
         observation->result = end == FAILS ? OBSERVATION_FAILED : served_result;
         observation->certificate_end = (usec_t) MAX(end, 0);
         observation->certificate_lifetime = served_lifetimes[voter];
+        observation->certificate_host = g_strdup(served_host);
         verdict_observe(verdict, value_voter(value, voter), observation, now);
 }
 
@@ -101,6 +103,31 @@ static void test_lifetime(void) {
         g_assert_cmpuint(lifetime(), ==, 90);
         g_assert_cmpuint(n_commits, ==, 3);
         memset(served_lifetimes, 0, sizeof served_lifetimes);
+        finish();
+}
+
+static const char *host(void) {
+        return ((const Certificate *) value_object(value, RECORD_CERTIFICATE, "check-0000"))->host;
+}
+
+static void test_host(void) {
+        begin(3, 0);
+        (void) SERVE(1, 100, 100, 100); /* older nodes */
+        g_assert_null(host());
+        served_host = "";
+        (void) SERVE(3, 100, 100, 100);
+        g_assert_cmpuint(n_commits, ==, 1);
+
+        served_host = "a.test";
+        (void) SERVE(1, 100, 100, 100);
+        g_assert_cmpstr(host(), ==, "a.test");
+        served_host = "b.test"; /* with the same certificate */
+        (void) SERVE(3, 100, 100, 100);
+        g_assert_cmpuint(n_commits, ==, 2);
+
+        served_host = NULL; /* after the renewal, the target's own certificate ends first */
+        g_assert_cmpuint(SERVE(20, 200, 200, 200), ==, 200);
+        g_assert_null(host());
         finish();
 }
 
@@ -225,6 +252,7 @@ int main(int argc, char **argv) {
         g_test_add_func("/verdict/certificates/load-balancer", test_load_balancer);
         g_test_add_func("/verdict/certificates/proposed-until-committed", test_proposed_until_committed);
         g_test_add_func("/verdict/certificates/lifetime", test_lifetime);
+        g_test_add_func("/verdict/certificates/host", test_host);
         g_test_add_func("/certificates/failed-http-probe-renews-nothing",
                         test_failed_http_probe_renews_nothing);
         return g_test_run();

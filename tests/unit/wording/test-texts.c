@@ -148,6 +148,23 @@ static void assert_chat_has(const char *expected) {
                 g_assert_cmpstr(body, ==, expected);
 }
 
+static void test_certificate_behind_a_redirect(void) {
+        g_autofree char *subject = redirect_certificate_text("b.test", /* ca_name= */ NULL),
+                        *variable = NULL;
+        NoticeItem *item = begin(CHECK_TCP, NOTICE_EXPIRING, "");
+
+        item->until = NOW + 5 * USEC_PER_DAY;
+        item_note_add_with(item, NOTED_REDIRECT_TARGET, &(ItemNote){ .subject = subject });
+        assert_chat_has("certificate of the redirect target b.test ends in 5 days");
+        assert_chat_has("renew it before then");
+        variable = body_for(ALERT_SMTP, "{{.Event}}: {{.Note}}");
+        g_assert_cmpstr(variable, ==, "expiring: certificate of the redirect target b.test");
+
+        item_note_drop_flags(item); /* for a node before 1.3.0 */
+        g_assert_null(item->note);
+        assert_chat_has("renew it before then");
+}
+
 static void test_notes(void) {
         static const char note[] = "due after 1 min, held back behind a, due after b, not confirmed: the "
                                    "check is not observed now";
@@ -399,6 +416,7 @@ int main(int argc, char **argv) {
         g_test_init(&argc, &argv, NULL);
         skip_program_without_tzdata();
         g_test_add_func("/wording/texts/delayed-down", test_delayed_down);
+        g_test_add_func("/wording/texts/certificate-behind-a-redirect", test_certificate_behind_a_redirect);
         g_test_add_func("/wording/texts/job", test_job);
         g_test_add_func("/wording/texts/unknown-run", test_unknown_run);
         g_test_add_func("/wording/texts/abstentions", test_abstentions);
