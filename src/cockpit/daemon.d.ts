@@ -242,6 +242,7 @@ type CheckInfo = {
     since: Time;
     certificate_expires: Time;
     certificate_warning: Time;
+    certificate_host: string;
     last_beat: Time;
     beat_duration: Duration;
     beat_message: string;
@@ -510,6 +511,7 @@ type Explanation = {
     could_quote_body: boolean;
     certificate_expires: Time;
     certificate_name: string;
+    certificate_host: string;
     every: Duration;
     schedule: string;
     grace: Duration;
