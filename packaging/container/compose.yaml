@@ -25,6 +25,13 @@ services:
     # host.docker.internal is left to compose.override.yaml, because Podman 4.3 refuses "host-gateway".
     sysctls:
       - net.ipv4.ping_group_range=9901 9901 # for ICMP checks
+    # It asks only whether the daemon answers. An outage or a lost quorum must never make a tool restart the node.
+    # The exit status 1 is the answer of a node that is in no cluster yet.
+    healthcheck:
+      test: timeout 8 quctl fingerprint || test $$? = 1
+      interval: 10s
+      retries: 3
+      start_period: 2m
     ports: ['9901:9901']
     volumes: ['data:/data', 'socket:/run/quptime-web', 'spool:/var/tmp']
 
@@ -48,7 +55,11 @@ services:
     pull_policy: never
     deploy:
       replicas: ${QUPTIME_BROWSER:-0} # podman-compose 1.0 would ignore a profile, and always start the service
-    command: quptime-cockpit --state /login --spool /var/tmp --address 0.0.0.0 ${QUPTIME_BROWSER_OPTIONS:- }
+    # A shell splits the options, because podman-compose 1.1 and later would pass them as one argument.
+    # The command is no list, because podman-compose 1.0 could then not merge the command of an override.
+    command: sh -fc 'eval "exec quptime-cockpit --state /login --spool /login --address 0.0.0.0 $$BROWSER_OPTIONS"'
+    environment:
+      BROWSER_OPTIONS: '${QUPTIME_BROWSER_OPTIONS:- }'
     init: true
     mem_limit: 512m
     networks: [browser] # apart from the public web server
@@ -62,5 +73,5 @@ networks:
 volumes:
   data:
   socket:
-  login:
-  spool: # for uploads and backups, which may not fit into memory
+  login: # also for uploads, which may not fit into memory
+  spool: # for backups, likewise
