@@ -1,5 +1,7 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
-"""The engine that $QUPTIME_ENGINE names, with its own storage and network: this host's Podman, or Debian 13's Docker.
+"""The engine that $QUPTIME_ENGINE names, with its own storage and network.
+
+"podman" is this host's. "docker" and "podman-13" are those of Debian 13.
 
 The base images are made here and imported under their usual names, so nothing is pulled from a registry."""
 
@@ -11,7 +13,8 @@ import subprocess
 
 from packages import DEBIAN_ROOT, WORK, WORLD, output, run, wait_for
 
-ENGINE = os.environ["QUPTIME_ENGINE"]
+VARIANT = os.environ["QUPTIME_ENGINE"]
+ENGINE = VARIANT.partition("-")[0]
 CLONE_NEWNS, CLONE_NEWNET = 0x20000, 0x40000000
 BASES = {"trixie": "docker.io/library/debian:13-slim", "bookworm": "docker.io/library/debian:bookworm"}
 # As in Debian's images, there is no sources.list.
@@ -65,50 +68,69 @@ def uplink():
             slirp.terminate()
 
 
-@contextlib.contextmanager
-def podman():
+def configure_podman():
+    place = WORK / VARIANT
+    place.mkdir(exist_ok=True)
     for variable, text in {
-            "CONTAINERS_STORAGE_CONF": f'[storage]\ndriver="overlay"\ngraphroot="{WORK}/images"\n'
-                                       f'runroot="{WORK}/run"\n',
+            "CONTAINERS_STORAGE_CONF": f'[storage]\ndriver="overlay"\ngraphroot="{place}/images"\n'
+                                       f'runroot="/run/storage"\n',
             "CONTAINERS_CONF": f'[containers]\ndefault_ulimits=["nofile=4096:4096","nproc=4096:4096"]\n'
                                f'log_driver="k8s-file"\n'
-                               f'[engine]\ncgroup_manager="cgroupfs"\nevents_logger="none"\ntmp_dir="{WORK}/libpod"\n'
+                               f'[engine]\ncgroup_manager="cgroupfs"\nevents_logger="none"\ntmp_dir="/run/libpod"\n'
                                f'runtime="runc"\n'
                                f'[network]\nnetwork_backend="netavark"\n'
-                               f'network_config_dir="{WORK}/networks"\n'}.items():
-        (WORK / variable).write_text(text)
-        os.environ[variable] = str(WORK / variable)
-    isolate()
-    yield
+                               f'network_config_dir="{place}/networks"\n'}.items():
+        (place / variable).write_text(text)
+        os.environ[variable] = str(place / variable)
 
 
-def install_docker():
-    """Returns a system with Docker, in which the paths below WORK are the same as here."""
+def install_in_debian_13(*packages):
+    """Returns a system with these packages, in which the paths below WORK are the same as here."""
     name = f"test-trixie-{output('dpkg', '--print-architecture')}"
     root = pathlib.Path(output(DEBIAN_ROOT, name, env=os.environ | {"QUPTIME_ROOTS": str(WORK / "roots")}))
     run(DEBIAN_ROOT, root, WORK, "bash", "-ec", """
-        command -v dockerd || { apt-get -qq update; apt-get -qq install docker.io docker-{cli,compose,buildx}; }
-        mkdir -p "${0%/*}"; ln -sfT /build "$0" """, WORK)
+        dpkg -s "$@" >/dev/null 2>&1 || { apt-get -qq update; apt-get -qq install "$@"; }
+        mkdir -p "${0%/*}"; ln -sfT /build "$0" """, WORK, *packages)
     return root
 
 
 @contextlib.contextmanager
-def docker():
-    root = install_docker()
+def in_debian_13(packages, service, greeting, clients):
+    """Starts the service there, and waits for its greeting. The clients then run beside it."""
+    root, folder = install_in_debian_13(*packages), WORK / VARIANT
+    folder.mkdir(exist_ok=True)
     isolate()
-    with open(WORK / "dockerd.log", "w") as log, \
-            subprocess.Popen([DEBIAN_ROOT, root, WORK, "dockerd"], stdout=log, stderr=log) as system:
-        client = WORK / "bin/docker"
-        client.parent.mkdir(exist_ok=True)
-        client.write_text(f"#!/bin/sh\nexec nsenter --mount=/proc/{system.pid}/ns/mnt "
-                          f'--pid=/proc/{system.pid}/ns/pid_for_children env -C "$PWD" /usr/bin/docker "$@"\n')
-        client.chmod(0o755)
-        os.environ.update(PATH=f"{client.parent}:{os.environ['PATH']}", DOCKER_HOST="unix:///run/docker.sock")
+    with open(folder / "log", "w") as log, \
+            subprocess.Popen([DEBIAN_ROOT, root, WORK, "sh", "-c", service], stdout=log, stderr=log) as system:
+        namespaces = f"--mount=/proc/{system.pid}/ns/mnt --pid=/proc/{system.pid}/ns/pid_for_children"
+        for name in clients:
+            (folder / name).write_text(f'#!/bin/sh\nexec nsenter {namespaces} /usr/bin/env -C "$PWD" '
+                                       f'PATH=/usr/local/bin:/usr/sbin:/usr/bin {name} "$@"\n')
+            (folder / name).chmod(0o755)
+        os.environ["PATH"] = f"{folder}:{os.environ['PATH']}"
         try:
-            wait_for("Docker", lambda: "API listen" in (WORK / "dockerd.log").read_text(), 120)
+            wait_for(VARIANT, lambda: greeting in (folder / "log").read_text(), 120)
             yield
         finally:
             system.kill()
+
+
+@contextlib.contextmanager
+def podman():
+    configure_podman()
+    if VARIANT == "podman":
+        isolate()
+        yield
+        return
+    packages = "podman podman-compose runc netavark aardvark-dns catatonit nftables iptables".split()
+    with in_debian_13(packages, "echo ready; sleep infinity", "ready", ["podman", "podman-compose"]):
+        yield
+
+
+def docker():
+    os.environ["DOCKER_HOST"] = "unix:///run/docker.sock"
+    packages = "docker.io docker-cli docker-compose docker-buildx".split()
+    return in_debian_13(packages, "exec dockerd", "API listen", ["docker"])
 
 
 @contextlib.contextmanager

@@ -12,8 +12,10 @@ import sqlite3
 import subprocess
 import sys
 
-from engines import ENGINE, for_this_engine, remove_containers, running, succeeds, uplink
-from packages import MAIL, ROOT, WORK, WORLD, apt, booted, checkout, harness, output, run, wait_for
+import yaml
+
+from engines import ENGINE, VARIANT, for_this_engine, remove_containers, running, succeeds, uplink
+from packages import LAST_RELEASE, MAIL, ROOT, WORK, WORLD, apt, booted, checkout, harness, output, run, wait_for
 from page import Page
 from test_http import get
 
@@ -23,8 +25,9 @@ import service_journey as journey  # noqa: E402
 from service import ServicePage  # noqa: E402
 
 NAMES = ("alpha", "bravo", "charlie")
-SECTIONS = ("Run a node", "The login", "Change the password", "Use the shell", "Import from Uptime Kuma",
-            "Apply a mounted file", "Back up", "Upgrade", "Try three nodes")
+SECTIONS = ("Run a node", "The login", "Turn the login off", "Change the password", "Use the shell",
+            "Import from Uptime Kuma", "Apply a mounted file", "Back up", "Upgrade", "Try three nodes",
+            "Close the private ports")
 HAS_CHANGES = 5
 SERVICES = ("quptime", "quptime-web", "quptime-cockpit")
 LOGIN_URL = "http://localhost:9904"
@@ -223,21 +226,32 @@ def test_the_first_hour_in_a_browser():
         page.sees("1 check is up", "h1")
 
 
-def build_last_release(folder):
+def build(folder, image):
     with uplink():
-        run(ENGINE, "build", "--build-arg", "RESULT=runtime", "-t", "localhost/before",
+        run(ENGINE, "build", "--build-arg", "RESULT=runtime", "-t", image,
+            "--build-arg", f"DEB_BUILD_OPTIONS={os.environ.get('DEB_BUILD_OPTIONS', 'noautodbgsym')}",
             "-f", "packaging/container/Containerfile", ".", cwd=folder)
+
+
+@contextlib.contextmanager
+def started_release(commit, settings=""):
+    """Its compose.yaml has the volumes of this one. podman-compose 1.3 could start it only with these two names."""
+    image = f"localhost/before:{commit}"
+    build_image()
+    with checkout() as old, contextlib.ExitStack() as stack:
+        stack.callback(clean_up)
+        run("git", "checkout", "--quiet", commit, cwd=old)
+        if not succeeds("image", "inspect", image):
+            build(old, image)
+        shell(f"""cd {old}; export QUPTIME_IMAGE={image} QUPTIME_NAME=alpha QUPTIME_ADVERTISE=127.0.0.1:9901 {settings}
+            docker compose -f packaging/container/compose.yaml up -d""")
+        wait_for_quorum()
+        yield
 
 
 def test_an_upgrade_opens_the_login_only_on_request():
     on_host = harness.HttpTarget("0.0.0.0").start()
-    build_image()
-    with checkout() as old, contextlib.ExitStack() as stack:
-        stack.callback(clean_up)
-        run("git", "checkout", "--quiet", WITHOUT_BROWSER, cwd=old)
-        build_last_release(old)
-        shell(f"cd {old}; QUPTIME_IMAGE=localhost/before docker compose -f packaging/container/compose.yaml up -d")
-        wait_for_quorum()
+    with started_release(WITHOUT_BROWSER):
         quctl("quptime", "check", "add", "http://shop:8080", "--name", "shop", "--yes")
         fingerprint = quctl("quptime", "fingerprint")
 
@@ -254,6 +268,169 @@ def test_an_upgrade_opens_the_login_only_on_request():
         wait_for_quorum()
         assert (quctl("quptime", "fingerprint"), checks(), generated_password()) == (fingerprint, {"shop"}, password)
         assert_reaches_neighbour_and_host(on_host.port)
+
+
+def command_of_the_login():
+    return shell("docker exec quptime-cockpit sh -c 'cat /proc/[0-9]*/cmdline' | tr '\\0' ' '")
+
+
+def test_an_upgrade_from_the_last_release_keeps_volumes_and_settings():
+    had_login = VARIANT != "podman-13"  # which could not start it
+    options = "--public-port 443 --for-tls-proxy"
+    with started_release(LAST_RELEASE, f"QUPTIME_BROWSER={had_login:d} QUPTIME_BROWSER_OPTIONS='{options}'"):
+        pathlib.Path(".env").write_text(f"QUPTIME_BROWSER=1\nQUPTIME_BROWSER_OPTIONS={options}\n")
+        quctl("quptime", "check", "add", "http://shop:8080", "--name", "shop", "--yes")
+        shell("""docker exec quptime quctl backup - |
+            docker run --rm -i -v container_spool:/var/tmp localhost/quptime sh -c 'cat >/var/tmp/quptime-1.backup'""")
+        fingerprint, password = quctl("quptime", "fingerprint"), had_login and generated_password()
+
+        upgrade()
+        wait_for_quorum()
+        assert (quctl("quptime", "fingerprint"), checks()) == (fingerprint, {"shop"})
+        assert generated_password() == password or not had_login
+        assert "--spool /login --address 0.0.0.0 " + options in command_of_the_login()
+        assert "http://shop:8080" in shell("docker exec quptime cat /var/tmp/quptime-1.backup")
+
+        shell(commands("Turn the login off"))
+        assert running_containers() == {"quptime", "quptime-web"}
+        replace_containers()
+        assert running_containers() == {"quptime", "quptime-web"}
+        assert not output("ss", "-Hltn", "sport = 9904")
+
+
+def test_quoted_options_and_an_override_of_the_command():
+    released = "quptime-cockpit --state /login --spool /var/tmp --address 0.0.0.0 --public-port 8443"
+    with started("Run a node"):
+        shell("docker exec quptime-cockpit sh -c 'echo a password of my own >\"/login/my password\"'")
+        with open(".env", "a") as settings:
+            print("QUPTIME_BROWSER_OPTIONS=--password-file '/login/my password' --public-port=80", file=settings)
+        replace_containers()
+        wait_for_login()
+        guards.log_in(LOGIN_URL, "a password of my own")
+
+        pathlib.Path("compose.override.yaml").write_text(f"services: {{cockpit: {{command: {released}}}}}\n")
+        replace_containers()
+        guards.log_in(LOGIN_URL, generated_password())
+        assert released in command_of_the_login()
+
+
+def test_backups_and_uploads_stay_on_disk():
+    """Without podman-compose.yaml, Podman 5 hides the volume in about every other start."""
+    with started("Run a node"):
+        quctl("quptime", "backup", "--keep", "7", "/var/tmp")
+        backups = shell("docker exec quptime sh -c 'ls /var/tmp/*.backup'")
+        for _ in range(6):
+            replace_containers()
+            wait_for_login()
+            assert shell("docker exec quptime sh -c 'ls /var/tmp/*.backup'") == backups
+            for container, folder in ("quptime", "/var/tmp"), ("quptime-cockpit", "/login"):
+                assert output(ENGINE, "exec", container, "stat", "-fc%T", folder) != "tmpfs"
+        assert not succeeds("exec", "quptime", "touch", "/new")
+
+
+def is_healthy():
+    if ENGINE == "podman":  # its timers need systemd
+        return succeeds("healthcheck", "run", "quptime")
+    return "(healthy)" in output(ENGINE, "ps", "--filter", "name=^quptime$")
+
+
+def test_only_a_daemon_that_hangs_is_unhealthy():
+    with started("Run a node"):
+        if ENGINE == "docker":
+            pathlib.Path("compose.override.yaml").write_text(example("Health and logs"))
+            replace_containers()
+            assert output(ENGINE, "ps").count("health") == 1
+        wait_for("health", is_healthy, 60, every=1)
+        run(ENGINE, "kill", "--signal", "STOP", "quptime")
+        wait_for("the verdict", lambda: not is_healthy(), 70, every=1)
+        run(ENGINE, "kill", "--signal", "CONT", "quptime")
+        wait_for("health", is_healthy, 60, every=1)
+
+        shell("""docker run -d --name bravo --network container_default localhost/quptime
+            docker exec quptime quctl node edit alpha --advertise quptime:9901""")
+        wait_for("bravo", lambda: succeeds("exec", "bravo", "test", "-S", "/data/quptime.sock"))
+        node = yaml.safe_load(pathlib.Path("compose.yaml").read_text())["services"]["node"]
+        test = node["healthcheck"]["test"].replace("$$", "$")
+        run(ENGINE, "exec", "bravo", "sh", "-c", test)  # it is in no cluster
+        shell("docker exec quptime quctl -q node invite | docker exec -i bravo quctl join - --name bravo "
+              "--advertise bravo:9901; docker kill bravo")
+        wait_for("no quorum", lambda: not succeeds("exec", "quptime", "quctl", "status", "--check=quorum"))
+        run(ENGINE, "exec", "quptime", "sh", "-c", test)
+
+
+@contextlib.contextmanager
+def host_on_the_link():
+    """It has a route to the containers. Its first address is that of a node in the manual."""
+    shell("""ip netns add lan; ip link add lan type veth peer eth0 netns lan
+        ip addr add 198.51.100.1/24 dev lan; ip link set lan up; ip route add 192.0.2.2 dev lan
+        for address in 192.0.2.2/32 198.51.100.2/24; do ip -n lan addr add $address dev eth0; done
+        ip -n lan link set eth0 up; ip -n lan route add default via 198.51.100.1""")
+    try:
+        with harness.in_namespace("lan"):
+            listener = socket.create_server(("192.0.2.2", 9901))
+        with listener:
+            yield
+    finally:
+        shell("""ip link del lan; ip netns del lan
+            for table in quptime quptime-containers; do nft delete table inet $table || :; done""")
+
+
+def reached_from_the_link(source, targets):
+    def is_open(target):
+        with harness.in_namespace("lan"), socket.socket() as client:
+            client.bind((source, 0))
+            client.settimeout(2)
+            return client.connect_ex(target) == 0
+
+    return set(filter(is_open, targets))
+
+
+def load_rules(script):
+    """The services of this host and its /etc stay as they are."""
+    shell(script.replace("/etc/", "./").replace("systemctl enable nftables", ""))
+
+
+def test_the_rules_of_the_manual_close_the_ports():
+    with started("Run a node"), host_on_the_link():
+        wait_for_login()
+        node, web, login = (output(ENGINE, "exec", name, "hostname", "-i").split()[0] for name in SERVICES)
+        peers, pages = ("198.51.100.1", 9901), ("198.51.100.1", 9902)
+        targets = {peers, pages, (node, 9901), (web, 9900), (web, 9903), (login, 9904)}
+        assert reached_from_the_link("198.51.100.2", targets) == targets
+
+        load_rules(commands("Close the private ports"))
+        assert reached_from_the_link("198.51.100.2", targets) == {peers, pages}
+        load_rules(Page("docs/deployment.md").take("On the public internet")[0].text)
+        assert reached_from_the_link("198.51.100.2", targets) == {pages}
+        assert reached_from_the_link("192.0.2.2", targets) == {peers, pages}
+        assert connects("quptime", "192.0.2.2", 9901)
+        for url in f"{LOGIN_URL}/ping", "http://localhost:9903/", "http://localhost:9900/metrics":
+            assert get(url)[0] == 200, url
+
+
+def test_a_browser_in_india_gets_its_zone():
+    smtp = harness.SmtpReceiver(WORLD).start()
+    with started("Run a node"), ServicePage(LOGIN_URL, generated_password()) as page:
+        page.send("Emulation.setTimezoneOverride", timezoneId="Asia/Calcutta")
+        page.log_in()
+        journey.add_a_check(page, harness.HttpTarget(WORLD).start().url)
+        journey.add_a_tested_alert(page, smtp)
+        journey.publish_a_page(page)
+        assert " IST" in smtp.mails[0].text, smtp.mails[0].text
+        shell(commands("Back up").replace("~", str(WORK)))
+
+    with started("Run a node"):
+        shell(f"docker exec -i quptime quctl restore --yes - <{WORK}/quptime.backup")
+        assert quctl("quptime", "config", "show").count("Asia/Calcutta") == 2
+
+
+def test_a_checkout_as_on_windows_builds():
+    """Git for Windows converts line ends by default, and a build there sees each file as executable."""
+    with checkout() as windows:
+        shell(f"cd {windows}; git ls-files -z | xargs -0 rm; git -c core.autocrlf=true checkout -q .; chmod -R +x *")
+        assert b"\r" not in (windows / "packaging/debian/rules").read_bytes()
+        build(windows, "localhost/windows")
+    run(ENGINE, "run", "--rm", "localhost/windows", "quptime-cockpit", "--help")
 
 
 def connects(container, address, port):
@@ -282,10 +459,10 @@ def test_the_browser_service_is_confined():
         assert connects("quptime-cockpit", address, 9904)
         assert not connects("quptime-web", address, 9904)
 
-        run(ENGINE, "exec", "quptime-cockpit", "mkdir", "/var/tmp/quptime-upload-1")
+        run(ENGINE, "exec", "quptime-cockpit", "mkdir", "/login/quptime-upload-1")
         shell(commands("Change the password"))
         assert generated_password() != page.password
-        assert not succeeds("exec", "quptime-cockpit", "ls", "/var/tmp/quptime-upload-1")
+        assert not succeeds("exec", "quptime-cockpit", "ls", "/login/quptime-upload-1")
 
 
 def test_a_secret_and_tls_through_caddy():
