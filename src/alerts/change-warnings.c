@@ -17,6 +17,8 @@ Document configuration_borrow(const Value *value) {
         return (Document){
                 .election_timeout = meta ? meta->election_timeout : 0,
                 .probes = meta ? meta->probes : NULL,
+                .private_url = meta ? meta->private_url : NULL,
+                .cockpit_url = meta ? meta->cockpit_url : NULL,
                 .peers = value_in_order(value, RECORD_PEER),
                 .checks = value_in_order(value, RECORD_CHECK),
                 .alerts = value_in_order(value, RECORD_ALERT),

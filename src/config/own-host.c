@@ -24,8 +24,7 @@ static bool is_own_host(const char *host) {
                g_strv_contains(names, name);
 }
 
-/* text: a URL, HOST:PORT or HOST */
-static bool names_own_host(const char *text) {
+bool names_own_host(const char *text) {
         g_autofree char *host = NULL;
         const char *problem;
         bool tls;

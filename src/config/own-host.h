@@ -8,6 +8,9 @@
 
 #include "model/check.h"
 
+/* Whether the address leads every host to itself, as "localhost" does. text: a URL, HOST:PORT or HOST */
+bool names_own_host(const char *text);
+
 /* The target is the probing host itself, and several hosts vote. peers: of Peer. */
 bool check_means_several_hosts(const Check *check, const GPtrArray *peers);
 /* A unit, a known local plug-in, or a command that names only the local host. A port on loopback may be a

@@ -5,6 +5,7 @@
 #include "base/list.h"
 #include "base/text.h"
 #include "config/ended-services.h"
+#include "config/own-host.h"
 #include "config/unstable-fit.h"
 #include "config/warnings-survey.h"
 
@@ -100,7 +101,23 @@ static void survey_alert(Survey *survey, const Alert *alert) {
         warning_set_advice(warning, ended->remedy);
 }
 
+static void survey_link(Survey *survey) {
+        const Document *document = survey->document;
+        const bool links_to_cockpit = text_is_set(document->cockpit_url);
+        const char *url = links_to_cockpit ? document->cockpit_url : document->private_url;
+        ConfigWarning *warning;
+
+        if (!text_is_set(url) || !names_own_host(url) ||
+                        !survey_is_new(survey, WARNING_LOOPBACK_LINK, /* id= */ NULL, url))
+                return;
+        warning = survey_report(survey, WARNING_LOOPBACK_LINK, "cluster", /* name= */ NULL,
+                        "notifications link to a loopback address, which a phone or another computer cannot "
+                        "open");
+        warning_set_field(warning, links_to_cockpit ? "cockpit_url" : "private_url");
+}
+
 void survey_alerts(Survey *survey) {
+        survey_link(survey);
         FOREACH (const Alert, alert, survey->document->alerts)
                 if (!alert->disabled)
                         survey_alert(survey, alert);

@@ -54,6 +54,9 @@ static const KindInfo kinds[_WARNING_KIND_MAX] = {
         [WARNING_REPORT_BESIDE_TEMPLATE] = { .field = "report",
                         .advice = "if its readers must not see these, use --report off" },
         [WARNING_TOPIC_IN_SERVER] = { .field = "server", .advice = "remove the topic from --server" },
+        [WARNING_LOOPBACK_LINK] = { .topic = "links",
+                        .is_transient = true, /* it is right for a user with an SSH tunnel */
+                        .advice = "use an address that your other devices can reach" },
         [WARNING_TEMPLATE_LACKS_UNSTABLE] = { .field = "body_template",
                         .advice = "give it a text for {{if eq .Verb \"UNSTABLE\"}}, or add {{/* UNSTABLE "
                                   "*/}} if it fits already" },

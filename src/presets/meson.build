@@ -42,6 +42,7 @@ released_preset_files = files(
         'released/jsm.yaml',
         'released/mattermost.yaml',
         'released/nextcloud-talk.yaml',
+        'released/ntfy.yaml',
         'released/opsgenie.yaml',
         'released/pagerduty.yaml',
         'released/rocketchat.yaml',

@@ -11,6 +11,7 @@ json:
   topic: "{{.topic}}"
   title: "{{.Sign}}{{.Title}}"
   message: "{{.Text}}"
+  click: "{{.RemoteLink}}"
   sequence_id: "{{.ID}}" # from server 2.16 on a repeat replaces the first; older ones show both
 events:
   down: {json: {priority: "{{.priority}}"}}

@@ -288,7 +288,7 @@ char *footer_common_advice(const Notice *notice, const NoticeItem *item) {
         return g_strjoin("; ", "outages of these would not be noticed", advice, NULL);
 }
 
-char *footer_command_text(const NoticeItem *item, const char *name) {
+char *footer_command_text(const NoticeItem *item, const char *name, bool has_link) {
         switch (item->is_test ? NOTICE_TEST : item->event) {
         case NOTICE_TEST:
         case NOTICE_CLOSED: /* the check may be gone */
@@ -299,6 +299,6 @@ char *footer_command_text(const NoticeItem *item, const char *name) {
         case NOTICE_ALERT_WORKING:
                 return g_strdup("for details, run: quctl doctor");
         default:
-                return command_text("for details, run: quctl why", name);
+                return has_link ? NULL : command_text("for details, run: quctl why", name);
         }
 }

@@ -15,8 +15,9 @@ char *footer_beat_text(const NoticeItem *item, const GPtrArray *zones);
 char *footer_time_text(const NoticeItem *item, const GPtrArray *zones);
 /* "renew it before then" */
 char *footer_advice_text(const NoticeItem *item, const char *name);
-/* "for details, run: quctl why homepage" */
-char *footer_command_text(const NoticeItem *item, const char *name);
+/* "for details, run: quctl why homepage". A link shows the same details, and its reader may have no
+ * quctl. */
+char *footer_command_text(const NoticeItem *item, const char *name, bool has_link);
 /* The advice for several items with the event of this one. NULL: there is none that fits them all. */
 char *footer_common_advice(const Notice *notice, const NoticeItem *item);
 /* The remedies for the findings of all servers in the message, wherever they are in its list. */

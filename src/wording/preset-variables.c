@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "wording/preset-variables.h"
 
+#include "config/own-host.h"
 #include "wording/opening.h"
 
 /* leaves room for what a preset writes around a text */
@@ -22,7 +23,7 @@ static const DatumType type_opening = {
 };
 
 /* The templates of an alert do not have these. */
-static const DatumField incident_fields[] = {
+static const DatumField request_fields[] = {
         { .name = "Opening",
                         .type = &type_opening,
                         .offset = offsetof(PresetVariables, opening),
@@ -30,6 +31,10 @@ static const DatumField incident_fields[] = {
         { .name = "TestEnd",
                         .type = &type_string,
                         .offset = offsetof(PresetVariables, test_end),
+                        .is_silent = true },
+        { .name = "RemoteLink",
+                        .type = &type_string,
+                        .offset = offsetof(PresetVariables, remote_link),
                         .is_silent = true },
 };
 
@@ -63,6 +68,15 @@ static const char *const *read_pairs(const Tree *mapping, const char *pairs[2 * 
         return n > 0 ? pairs : NULL;
 }
 
+/* On a phone, a link to loopback would lead to the phone itself. And a body template without .Link may be
+ * meant for readers who must not learn the address. */
+static TemplateString remote_link(const TemplateContext *message) {
+        const char *link = message->link.bytes;
+        const bool is_shown = message->link.n > 0 && strstr(message->text.bytes, link);
+
+        return is_shown && !names_own_host(link) ? message->link : template_string("");
+}
+
 static void add_message(PresetVariables *variables, const Message *message, const Tree *escaping,
                 TextOptions options) {
         const Tree *escape = tree_get(escaping, "escape"), *newline = tree_get(escape, "\n");
@@ -73,6 +87,7 @@ static void add_message(PresetVariables *variables, const Message *message, cons
                 read_pairs(tree_get(escaping, "defuse"), defuse) };
         variables->storage = texts_render(message, &options);
         variables->message = *message_context_get(variables->storage);
+        variables->remote_link = remote_link(&variables->message);
         fit(variables, &variables->message.title, line_end);
         fit(variables, &variables->message.summary, line_end);
         fit(variables, &variables->message.text, line_end);
@@ -109,14 +124,14 @@ PresetVariables *preset_variables_new(const Preset *preset, const Alert *alert, 
                 const Message *message, const Tree *escaping, TextOptions options) {
         PresetVariables *variables = g_new0(PresetVariables, 1);
         DatumField *fields = g_new0(DatumField,
-                        type_context.n_fields + G_N_ELEMENTS(incident_fields) + preset->fields->len);
+                        type_context.n_fields + G_N_ELEMENTS(request_fields) + preset->fields->len);
 
         add_message(variables, message, escaping, options);
         add_incident(variables, preset, alert, notice_first(message->notice));
         variables->type = type_context;
         variables->type.fields = memcpy(fields, type_context.fields, type_context.n_fields * sizeof *fields);
-        for (size_t i = 0; i < G_N_ELEMENTS(incident_fields); i++)
-                fields[variables->type.n_fields++] = incident_fields[i];
+        for (size_t i = 0; i < G_N_ELEMENTS(request_fields); i++)
+                fields[variables->type.n_fields++] = request_fields[i];
         for (unsigned i = 0; i < preset->fields->len; i++) {
                 const PresetField *field = preset->fields->pdata[i];
                 const char *value = g_str_equal(field->name, SETTING_TO) ? recipient

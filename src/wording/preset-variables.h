@@ -16,6 +16,7 @@ typedef struct PresetVariables {
         TemplateContext message; /* first, so that the offsets of its fields remain valid */
         TemplateOpening opening;
         TemplateString test_end;
+        TemplateString remote_link;
         union {
                 TemplateString text;
                 int64_t number;

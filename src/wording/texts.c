@@ -108,6 +108,7 @@ static bool shares_its_event(const Writer *writer, const NoticeItem *item) {
 static void add_footer(const Writer *writer, MessageContext *context, const NoticeItem *item) {
         const char *name = message_context_get(context)->check->name.bytes;
         const bool is_single = writer->message->notice->items->len == 1;
+        const bool has_link = message_context_get(context)->link.n > 0;
         g_autofree char *common_advice =
                         shares_its_event(writer, item) ? footer_common_advice(writer->message->notice, item)
                                                        : NULL;
@@ -124,7 +125,7 @@ static void add_footer(const Writer *writer, MessageContext *context, const Noti
                         advice && !is_single ? g_strjoin(": ", name, advice, NULL) : TAKE_PTR(advice));
         add_part(footer, "\n", g_strdup(common_advice));
         add_part(footer, "\n", footer_findings_advice(writer->message->notice));
-        add_part(footer, "\n", footer_command_text(item, name));
+        add_part(footer, "\n", footer_command_text(item, name, has_link));
         add_lines(context, writer->options->is_mail ? "\n\n" : "\n",
                         quote(writer, g_string_free(footer, /* free_segment= */ FALSE)));
 }

@@ -68,6 +68,21 @@ static void test_alerts(void) {
                         "no alert applies to 1 check: db");
 }
 
+#define ON_LOOPBACK "notifications link to a loopback address, which a phone or another computer cannot open"
+
+static void test_link_on_loopback(void) {
+        assert_warnings("cockpit_url: http://localhost:9904", ON_LOOPBACK);
+        assert_warnings("cockpit_url: https://127.1.2.3/admin", ON_LOOPBACK);
+        assert_warnings("cockpit_url: 'http://[0:0::1]:9090'", ON_LOOPBACK);
+        assert_warnings("cockpit_url: http://Monitor.LOCALHOST.", ON_LOOPBACK);
+        assert_warnings("cockpit_url: http://0.0.0.0:9904", ON_LOOPBACK);
+        assert_warnings("private_url: http://localhost/private/", ON_LOOPBACK);
+        assert_warnings("cockpit_url: http://192.168.1.20:9904\nprivate_url: http://localhost/", "");
+        assert_warnings("cockpit_url: https://localhost.example.org/127.0.0.1", "");
+        assert_warnings_at("cockpit_url: http://localhost:1", "cockpit_url: http://localhost:2", NOW,
+                        ON_LOOPBACK);
+}
+
 #define PASSED_OVER "alert ops gets UNSTABLE only if no other alert does, because its "
 
 static void test_unstable(void) {
@@ -456,6 +471,7 @@ int main(int argc, char **argv) {
         g_test_add_func("/warnings/shifts", test_shifts_leave_no_gap);
         g_test_add_func("/warnings/shared-checks", test_shared_checks);
         g_test_add_func("/warnings/topic-in-server", test_topic_in_server);
+        g_test_add_func("/warnings/link-on-loopback", test_link_on_loopback);
         g_test_add_func("/warnings/remedies", test_remedies);
         g_test_add_func("/warnings/tags-of-pages", test_tags_of_pages);
         g_test_add_func("/warnings/separate-disks", test_separate_disks);

@@ -350,6 +350,7 @@ static void test_link(void) {
         (void) add_event(notice, NOTICE_DOWN, "web", NULL);
         several = mail_of(notice, NULL);
         g_assert_true(g_str_has_suffix(several->body, "\nhttps://example.org/\n"));
+        g_assert_null(strstr(several->body, WHY));
 
         g_free(notice->private_url);
         notice->private_url = g_strdup("https://a/quptime#/");

@@ -1,0 +1,18 @@
+title: ntfy
+docs: https://docs.ntfy.sh/publish/
+fields:
+  topic: {help: "Topic, which also acts as the password for readers", secret: true, pattern: "[-_A-Za-z0-9]{1,64}"}
+  server: {help: URL of the server, default: "https://ntfy.sh"}
+  token: {help: "Access token, if the topic requires one", secret: true, default: ""}
+  priority: {help: "Priority of DOWN, from 1 to 5, the loudest", pattern: "[1-5]", default: 4}
+url: "{{.server}}"
+headers: {Authorization: "{{if .token}}Bearer {{.token}}{{end}}"}
+json:
+  topic: "{{.topic}}"
+  title: "{{.Sign}}{{.Title}}"
+  message: "{{.Text}}"
+  sequence_id: "{{.ID}}" # from server 2.16 on a repeat replaces the first; older ones show both
+events:
+  down: {json: {priority: "{{.priority}}"}}
+limits: {title: 250, message: 1365} # 4,096 bytes; what is longer becomes an attachment
+repeat: merged
