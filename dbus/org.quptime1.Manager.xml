@@ -373,8 +373,9 @@
       - age (s): the time since the probe ended
       - total, resolve, connect, tls, first_byte (s): the duration of the probe and its phases
       - certificate_expires (s): the end of the certificate that this node was served
-      - recent (aa{sv}): the last 60 probes of this node, oldest first, each with result, total and detail (s).
-        detail is the reason of a failure, if the node still knows it. The list is empty if
+      - recent (aa{sv}): the last 60 probes of this node, oldest first, each with result, total, detail and at (s).
+        detail is the reason of a failure, if the node still knows it. at is the time of the probe. It can be too early by a
+        second and a sixteenth of the pause before the probe, and is empty from a node of 1.6.0 or older. The list is empty if
         the node did not answer or runs an older version. A restart, or an edit that changes the probe, clears it
       - failure (a{sv}): the last failed probe of this node, also if the check is up again; it is empty like recent.
         It has at, detail, address and origin (s), status (t), the five durations, and headers (aa{sv}), each with name and
@@ -1068,6 +1069,9 @@
       of the range are optional:
       - from, to (s): RFC 3339; the default is everything up to now
       - days (b): return UTC days instead of hours
+      - node (s): the ID or name of a node, to get the times of that node's probes. The daemon asks it, and waits up to 3 s.
+        If it is offline, does not answer or runs 1.6.0 or an older version, the error is org.quptime1.Error.Refused. Another
+        node is not asked about a removed check. Call the method for each node at once, so that none delays the others.
 
       There is a row for each hour or day that overlaps the range and has such a probe, oldest first:
       - start (s): RFC 3339

@@ -42,6 +42,8 @@ static const ObjectType empty_type = { .name = "nothing", .size = 1, .fields = &
         { METHOD_TRY, &try_params_type }, \
         { METHOD_TRY, &explained_vote_type, .is_result = true }, \
         { METHOD_HASTEN, &explain_params_type }, \
+        { METHOD_TIMES, &times_params_type }, \
+        { METHOD_TIMES, &times_result_type, .is_result = true }, \
         { METHOD_REPORT, &report_params_type }, \
         { METHOD_CLOCK, &clock_result_type, .is_result = true }, \
         { METHOD_JOIN_OFFER, &join_offer_type }, \

@@ -176,7 +176,7 @@ static void fill_votes(Explanation *e, const ExplanationSources *from) {
         if (mine && own && (is_silent(mine) || own->age < mine->age))
                 say(mine, own, e->fresh_for);
         if (mine && from->recent)
-                mine->recent = recent_list(from->recent);
+                mine->recent = recent_list(from->recent, from->booted_at);
         if (mine)
                 mine->failure = failed_probe_copy(from->failure);
 }

@@ -15,6 +15,7 @@ typedef struct ExplanationSources {
         const CheckView *view;
         const Judgement *judgement;
         const Recent *recent;       /* may be NULL */
+        usec_t booted_at;           /* for recent_list() */
         const FailedProbe *failure; /* the last one of this node, or NULL */
         const DeliveryHistory *history;
         const char *node_id;

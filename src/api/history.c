@@ -179,6 +179,7 @@ static const Field response_range_fields[] = {
         FIELD(ResponseRange, from, FIELD_TIME),
         FIELD(ResponseRange, to, FIELD_TIME),
         FIELD(ResponseRange, days, FIELD_BOOL),
+        FIELD(ResponseRange, node, FIELD_STRING, .max = NAME_MAX_BYTES),
 };
 const ObjectType response_range_type = OBJECT_TYPE(ResponseRange, "range", response_range_fields);
 

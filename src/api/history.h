@@ -157,6 +157,7 @@ typedef struct ResponseRange {
         usec_t from; /* 0: the oldest that the node has */
         usec_t to;   /* 0: now */
         bool days;   /* instead of hours */
+        char *node;  /* the ID or name of the node whose probes are meant; NULL: the one that is asked */
 } ResponseRange;
 DECLARE_OBJECT(ResponseRange, response_range);
 

@@ -302,6 +302,14 @@ void archive_unwatch(Archive *archive, void *userdata) {
                         g_array_remove_index(archive->watchers, i);
 }
 
+unsigned archive_count_watchers(const Archive *archive, archive_done_t stopped) {
+        unsigned n = 0;
+
+        for (unsigned i = 0; i < archive->watchers->len; i++)
+                n += g_array_index(archive->watchers, Watcher, i).stopped == stopped;
+        return n;
+}
+
 void archive_fail_call(Call *call, int error) {
         if (error == -ECANCELED)
                 call_fail(call, CHANGE_REFUSED, "The daemon is stopping.");

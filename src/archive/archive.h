@@ -67,6 +67,7 @@ void archive_write(Archive *archive, archive_run_t run, archive_done_t done, voi
 /* For work that waits between its jobs: if the archive is freed first, `stopped` gets -ECANCELED. */
 void archive_watch(Archive *archive, archive_done_t stopped, void *userdata);
 void archive_unwatch(Archive *archive, void *userdata);
+unsigned archive_count_watchers(const Archive *archive, archive_done_t stopped);
 
 /* Answers a call with the message for an error of a job. */
 void archive_fail_call(Call *call, int error);

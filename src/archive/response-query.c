@@ -5,9 +5,11 @@
 #include <string.h>
 
 #include "api/answer.h"
+#include "archive/response-poll.h"
 #include "archive/response-table.h"
 #include "archive/subjects.h"
 #include "base/limits.h"
+#include "base/text.h"
 #include "loop/timer.h"
 #include "wire/codec.h"
 
@@ -50,6 +52,10 @@ static void on_done(void *userdata, int r) {
         (void) response_range_free(query->range);
 }
 
+static bool names_another_node(const LocalNode *local, const char *node) {
+        return text_is_set(node) && g_strcmp0(value_node_id(local->value, node), local_node_id(local)) != 0;
+}
+
 void archive_get_response_times(Archive *archive, const HistoryRequest *request, Call *call) {
         const Check *check = value_check(archive_local(archive)->value, request->check);
         _cleanup_(response_range_freep) ResponseRange *range = NULL;
@@ -68,6 +74,10 @@ void archive_get_response_times(Archive *archive, const HistoryRequest *request,
         }
         if (range->to > 0 && range->from > range->to) {
                 call_fail(call, CHANGE_INVALID, REVERSED_RANGE_TEXT);
+                return;
+        }
+        if (names_another_node(archive_local(archive), range->node)) {
+                response_poll_ask(archive, request->check, range, call);
                 return;
         }
         if (range->to == 0)

@@ -19,6 +19,7 @@ typedef enum WorkerQueue {
         WORKER_NOTES,
         WORKER_TRANSFERS,
         WORKER_REPORTS,
+        WORKER_OTHER_NODES,
         _WORKER_QUEUE_MAX
 } WorkerQueue;
 

@@ -47,6 +47,7 @@ static Explanation *explain_here(LocalNode *local, const Check *check) {
                         .view = view,
                         .judgement = &judgement,
                         .recent = verdict_recent(verdict, check->id),
+                        .booted_at = usec_sub(now.realtime, now.boottime),
                         .failure = failure,
                         .history = local->deliveries,
                         .node_id = status.node_id,

@@ -344,7 +344,7 @@ static const Recent *find_recent(Manager *m, const char *check_id) {
 }
 
 GPtrArray *manager_check_recent_list(Manager *m, const char *check_id) {
-        return recent_list(find_recent(m, check_id));
+        return recent_list(find_recent(m, check_id), usec_sub(local_time(&m->local), now_boottime()));
 }
 
 RecentCounts manager_check_recent(Manager *m, const char *check_id) {

@@ -29,6 +29,7 @@ static const Field recent_probe_fields[] = {
                         .flags = FIELD_KEEP_EMPTY),
         FIELD(RecentProbe, total, FIELD_DURATION),
         FIELD(RecentProbe, detail, FIELD_STRING, .max = DETAIL_MAX_BYTES),
+        FIELD(RecentProbe, at, FIELD_TIME),
 };
 const ObjectType recent_probe_type = OBJECT_TYPE(RecentProbe, "probe", recent_probe_fields);
 

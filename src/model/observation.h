@@ -39,6 +39,7 @@ typedef struct RecentProbe {
         ObservationResult result;
         usec_t total; /* its duration, within 0.2 % or 10 µs */
         char *detail; /* why it failed, if the node still knows that */
+        usec_t at;    /* when it ended, as recent_list() says; 0 from an older node */
 } RecentProbe;
 DECLARE_OBJECT(RecentProbe, recent_probe);
 

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "node/messages.h"
 
+#include "api/history.h"
 #include "base/limits.h"
 #include "model/notice.h"
 #include "model/reason.h"
@@ -55,6 +56,19 @@ static const Field try_params_fields[] = {
         FIELD(TryParams, is_lone_voter, FIELD_BOOL),
 };
 const ObjectType try_params_type = OBJECT_TYPE(TryParams, "trial", try_params_fields);
+
+static const Field times_params_fields[] = {
+        FIELD(TimesParams, check, FIELD_STRING, .max = NAME_MAX_BYTES, .flags = FIELD_REQUIRED),
+        FIELD(TimesParams, from, FIELD_USEC),
+        FIELD(TimesParams, to, FIELD_USEC),
+        FIELD(TimesParams, days, FIELD_BOOL),
+};
+const ObjectType times_params_type = OBJECT_TYPE(TimesParams, "question", times_params_fields);
+
+static const Field times_result_fields[] = {
+        FIELD(TimesResult, times, FIELD_LIST, .object = &response_time_type, .max = TIMES_ROWS_MAX),
+};
+const ObjectType times_result_type = OBJECT_TYPE(TimesResult, "response times", times_result_fields);
 
 static const Field reached_fields[] = {
         FIELD(Reached, alert, FIELD_STRING, .max = NAME_MAX_BYTES, .flags = FIELD_REQUIRED),

@@ -14,6 +14,7 @@
 #define METHOD_TEST_CHECK "check.test"     /* call to the master: TestCheckParams -> TestResults */
 #define METHOD_TRY "check.try"             /* call to any member: TryParams -> ExplainedVote */
 #define METHOD_HASTEN "check.hasten"       /* call to any member: ExplainParams -> {} */
+#define METHOD_TIMES "check.times"         /* call to any member: TimesParams -> TimesResult */
 #define METHOD_CLOCK "node.clock"          /* call to any member: {} -> ClockResult */
 #define METHOD_JOIN_REQUEST "join.request" /* call of an invited host to a member: JoinRequest -> {} */
 #define METHOD_JOIN_OFFER "join.offer"     /* call to a new node, which changes nothing: JoinOffer -> {} */
@@ -53,6 +54,21 @@ typedef struct TryParams {
         bool is_lone_voter;
 } TryParams;
 DECLARE_OBJECT(TryParams, try_params);
+
+/* As in ResponseRange. */
+typedef struct TimesParams {
+        char *check; /* its id */
+        usec_t from, to;
+        bool days;
+} TimesParams;
+DECLARE_OBJECT(TimesParams, times_params);
+
+#define TIMES_ROWS_MAX 1024 /* more than a node keeps */
+
+typedef struct TimesResult {
+        GPtrArray *times; /* of ResponseTime, oldest first */
+} TimesResult;
+DECLARE_OBJECT(TimesResult, times_result);
 
 /* A node that has often been slow to answer the sender's pings. */
 typedef struct SlowLink {

@@ -18,6 +18,11 @@
 #define RESULT_SHIFT 14
 #define DURATION_UNIT_USEC 10
 
+/* The pause before a probe takes 8 more bits, also as a floating-point number. The codes up to 31 are
+ * seconds, 32 is 32 s, 33 is 34 s, and 255 is nearly 6 days. */
+#define PAUSE_STEPS 16u
+#define PAUSE_MAX_SEC (31u << 14)
+
 /* A set of the probes in the window. Bit 0 is the latest probe. */
 typedef uint64_t ProbeSet;
 
@@ -41,7 +46,9 @@ struct Recent {
         uint32_t drop_sec[UNSTABLE_DROPS]; /* when the last drops began, the latest first */
         uint32_t since_sec;  /* the first counted drop; 0: it has not been unstable since it was steady */
         uint32_t failed_sec; /* of the last failed probe outside an outage, or else of recent_new() */
+        uint32_t latest_sec; /* of the latest probe, as the pauses add up */
         uint16_t ring[RECENT_PROBES_MAX];
+        uint8_t pauses[RECENT_PROBES_MAX]; /* before each probe of the ring */
         uint16_t calm_sec;
         uint16_t gap; /* in GAP_UNITS */
         uint8_t n_gaps;
@@ -49,7 +56,7 @@ struct Recent {
         uint8_t n_good; /* since failed_sec, at most STEADY_PROBES */
         bool has_failed;
 };
-G_STATIC_ASSERT(sizeof(Recent) <= 200); /* a node may have 10,000 checks */
+G_STATIC_ASSERT(sizeof(Recent) <= 264); /* a node may have 10,000 checks */
 
 static uint32_t seconds_of(usec_t usec) {
         return (uint32_t) (usec / USEC_PER_SEC);
@@ -107,6 +114,33 @@ static RecentProbe unpack(uint16_t packed) {
                 .result = (ObservationResult) (packed >> RESULT_SHIFT),
                 .total = ((usec_t) (packed & MANTISSA_MAX) << exponent) * DURATION_UNIT_USEC,
         };
+}
+
+static uint8_t pack_pause(uint32_t sec) {
+        unsigned shift = 0;
+
+        while (sec >> shift >= 2 * PAUSE_STEPS)
+                shift++;
+        return (uint8_t) (shift * PAUSE_STEPS + (sec >> shift));
+}
+
+static uint32_t unpack_pause(uint8_t packed) {
+        const unsigned shift = MAX(packed / PAUSE_STEPS, 1) - 1;
+
+        return (packed - shift * PAUSE_STEPS) << shift;
+}
+
+/* What the rounding takes from a pause is part of the next one, so the errors do not add up. */
+static void add_to_ring(Recent *recent, const Observation *observation, uint32_t now_sec) {
+        if (recent->n_in_ring == 0 || now_sec - recent->latest_sec > PAUSE_MAX_SEC) {
+                recent->n_in_ring = 0;
+                recent->latest_sec = now_sec;
+        }
+        recent->ring[recent->next] = pack(observation);
+        recent->pauses[recent->next] = pack_pause(now_sec - recent->latest_sec);
+        recent->latest_sec += unpack_pause(recent->pauses[recent->next]);
+        recent->next = (recent->next + 1) % RECENT_PROBES_MAX;
+        recent->n_in_ring = MIN(recent->n_in_ring + 1, RECENT_PROBES_MAX);
 }
 
 /* If all places are taken, the rarest reason gives way. */
@@ -221,9 +255,7 @@ bool recent_is_failing(const Recent *recent) {
 void recent_add(Recent *recent, const Observation *observation, RecentFlags flags, usec_t now_usec) {
         assert(recent);
 
-        recent->ring[recent->next] = pack(observation);
-        recent->next = (recent->next + 1) % RECENT_PROBES_MAX;
-        recent->n_in_ring = MIN(recent->n_in_ring + 1, RECENT_PROBES_MAX);
+        add_to_ring(recent, observation, seconds_of(now_usec));
         if (observation->result == OBSERVATION_ABSTAINED)
                 return;
 
@@ -295,14 +327,17 @@ static char *reason_at(const Recent *recent, unsigned place) {
         return NULL;
 }
 
-GPtrArray *recent_list(const Recent *recent) {
+GPtrArray *recent_list(const Recent *recent, usec_t booted_at) {
         GPtrArray *list = object_list_new(&recent_probe_type);
+        uint32_t sec = recent ? recent->latest_sec : 0;
         unsigned place = 0;
 
         for (unsigned age = 1; recent && age <= recent->n_in_ring; age++) {
-                RecentProbe probe = unpack(
-                                recent->ring[(recent->next + RECENT_PROBES_MAX - age) % RECENT_PROBES_MAX]);
+                const unsigned i = (recent->next + RECENT_PROBES_MAX - age) % RECENT_PROBES_MAX;
+                RecentProbe probe = unpack(recent->ring[i]);
 
+                probe.at = booted_at + sec * USEC_PER_SEC;
+                sec -= unpack_pause(recent->pauses[i]);
                 if (probe.result != OBSERVATION_ABSTAINED)
                         probe.detail = reason_at(recent, place++);
                 g_ptr_array_insert(list, 0, recent_probe_copy(&probe));

@@ -55,5 +55,7 @@ typedef struct RecentCounts {
 RecentCounts recent_count(const Recent *recent);
 const char *recent_reason(const Recent *recent); /* the most frequent one in the window; NULL: none failed */
 
-/* Of RecentProbe, oldest first and with the abstentions: an object_list_new(). recent may be NULL. */
-GPtrArray *recent_list(const Recent *recent);
+/* Of RecentProbe, oldest first and with the abstentions: an object_list_new(). recent may be NULL.
+ * booted_at: the CLOCK_REALTIME at which CLOCK_BOOTTIME was 0. The time of a probe is in whole seconds since
+ * then, and can be too early by a sixteenth of the pause before that probe. */
+GPtrArray *recent_list(const Recent *recent, usec_t booted_at);

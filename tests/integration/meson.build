@@ -52,6 +52,7 @@ foreach t : [
         'prometheus',
         'proxy_example',
         'history',
+        'response_times',
         'one_host',
         'evidence',
         'reports',

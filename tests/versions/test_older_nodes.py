@@ -6,8 +6,9 @@ import json
 import re
 
 import released
-from harness import Cluster, Node, main, wait_for
+from harness import Cluster, Node, TcpTarget, main, wait_for
 from offers import MANAGER, busctl
+from test_response_times import times
 from test_status_page import written
 
 N_FINDINGS = 20
@@ -181,6 +182,23 @@ def test_acknowledgements_with_1_4_0():
         old.quctl("join", node.quctl("--quiet", "node", "invite").stdout.strip())
         await_agreement(node, old)
         assert is_acknowledged(old)
+
+
+def test_a_node_without_response_times_for_others():
+    def probes(at, of):
+        votes = json.loads(at.quctl("--json=short", "why", "web").stdout)["votes"]
+        return next(vote["recent"] for vote in votes if vote["node_id"] == of.node_id)
+
+    with Cluster(2) as cluster:
+        old, new = cluster.nodes
+        old.programs = released.programs("1.6.0")
+        cluster.up()
+        target = TcpTarget().start()
+        cluster.cleanup.callback(target.stop)
+        new.quctl("check", "add", "tcp", "web", f"{target.address}:{target.port}", "--interval=1s")
+        assert not wait_for("the older node's probes", lambda: probes(new, of=old))[0]["at"]
+        assert wait_for("the newer node's probes", lambda: probes(old, of=new))[0]["result"] == "ok"
+        assert f"Node {old.name} runs an older version." in times(new, old.name)
 
 
 if __name__ == "__main__":

@@ -219,7 +219,7 @@ static void test_list(void) {
                 made[i] = (Observation){ .result = (ObservationResult) (i % 3), .total = total };
                 recent_add(recent, &made[i], /* flags= */ 0, now);
         }
-        list = recent_list(recent);
+        list = recent_list(recent, /* booted_at= */ 0);
         g_assert_cmpuint(list->len, ==, RECENT_PROBES_MAX);
         FOREACH (RecentProbe, probe, list) {
                 g_assert_cmpint(probe->result, ==, expected->result);
@@ -235,12 +235,45 @@ static void test_list_has_reasons(void) {
         g_autoptr(GPtrArray) list = NULL;
 
         play(recent, ".a-.b-a.", 1);
-        list = recent_list(recent);
+        list = recent_list(recent, /* booted_at= */ 0);
         FOREACH (RecentProbe, probe, list) {
                 g_string_append(reasons, probe->detail ?: "_");
                 (void) recent_probe_free(probe);
         }
         g_assert_cmpstr(reasons->str, ==, "_a__b_a_");
+}
+
+static void test_list_has_times(void) {
+        static const usec_t pauses_sec[] = { 0, 1, 15, 16, 30, 31, 33, 60, 301, 3600, 86399 };
+        const usec_t booted_at = 1000 * USEC_PER_DAY;
+        _cleanup_(recent_freep) Recent *recent = begin();
+        g_autoptr(GPtrArray) list = NULL, after_a_week = NULL;
+        usec_t made[RECENT_PROBES_MAX + 1];
+
+        play(recent, ".", 100);
+        made[0] = now;
+        for (size_t i = 1; i <= RECENT_PROBES_MAX; i++) {
+                interval = pauses_sec[i % G_N_ELEMENTS(pauses_sec)] * USEC_PER_SEC;
+                play(recent, ".", 1);
+                made[i] = now;
+        }
+        list = recent_list(recent, booted_at);
+        for (size_t i = 0, previous = made[0] / USEC_PER_SEC; i < RECENT_PROBES_MAX; i++) {
+                RecentProbe *probe = list->pdata[i];
+                const size_t sec = (probe->at - booted_at) / USEC_PER_SEC,
+                             true_sec = made[i + 1] / USEC_PER_SEC;
+
+                g_assert_cmpuint(true_sec - sec, <=, (true_sec - previous) / 16);
+                previous = sec;
+                (void) recent_probe_free(probe);
+        }
+
+        interval = 7 * USEC_PER_DAY;
+        play(recent, ".", 1);
+        after_a_week = recent_list(recent, booted_at);
+        g_assert_cmpuint(after_a_week->len, ==, 1);
+        g_assert_cmpuint(((RecentProbe *) after_a_week->pdata[0])->at, ==, booted_at + now);
+        (void) recent_probe_free(after_a_week->pdata[0]);
 }
 
 int main(int argc, char **argv) {
@@ -259,5 +292,6 @@ int main(int argc, char **argv) {
         g_test_add_func("/recent/reason", test_reason);
         g_test_add_func("/recent/list", test_list);
         g_test_add_func("/recent/list-has-reasons", test_list_has_reasons);
+        g_test_add_func("/recent/list-has-times", test_list_has_times);
         return g_test_run();
 }
