@@ -29,8 +29,15 @@ static const char *objection_of(const Explanation *e, const ExplainedVote *vote,
         return NULL;
 }
 
-/* "timeout (alpha, bravo); no route (charlie)", or "". After the error of a job or server, the names of
- * the nodes would read as the place of that error. */
+/* After the error of a job or server, the names of the nodes would read as the place of that error. And the
+ * name of the only node tells a person nothing. */
+static bool names_nodes(const Explanation *e, bool for_people) {
+        const bool is_only_node = e->voters == 1 && e->asked == 0;
+
+        return !why_is_about_beats(e) && !(for_people && is_only_node);
+}
+
+/* "timeout (alpha, bravo); no route (charlie)", or "". */
 static char *reasons_text(const Explanation *e, const char *result, bool for_people) {
         g_autoptr(GHashTable) said = g_hash_table_new(g_str_hash, g_str_equal);
         GString *text = g_string_new(NULL);
@@ -42,7 +49,7 @@ static char *reasons_text(const Explanation *e, const char *result, bool for_peo
                 if (!reason || !g_hash_table_add(said, (char *) reason))
                         continue;
                 g_string_append_printf(text, "%s%s", text->len > 0 ? "; " : "", for_people ? shown : reason);
-                if (why_is_about_beats(e))
+                if (!names_nodes(e, for_people))
                         continue;
                 FOREACH (const ExplainedVote, other, e->votes)
                         if (g_strcmp0(objection_of(e, other, result), reason) == 0) {
@@ -70,8 +77,8 @@ static char *missing_nodes_text(const Explanation *e) {
         return g_strdup_printf("no node probes it, because the cluster has no node named %s", names);
 }
 
-static char *doubt_text(const Explanation *e, const char *failures) {
-        g_autofree char *abstentions = reasons_text(e, "abstained", /* for_people= */ false);
+static char *doubt_text(const Explanation *e, const char *failures, bool for_people) {
+        g_autofree char *abstentions = reasons_text(e, "abstained", for_people);
         g_autofree char *age = text_age(e->stale_for);
         g_autofree char *missing = missing_nodes_text(e);
         const char *reason = missing ?: *abstentions ? abstentions : failures;
@@ -157,7 +164,7 @@ char *why_cause(const Explanation *e, usec_t now_realtime, bool for_people) {
         case CHECK_UP:
                 return up_text(e, age, failures, now_realtime);
         default:
-                return doubt_text(e, failures);
+                return doubt_text(e, failures, for_people);
         }
 }
 

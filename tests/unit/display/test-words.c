@@ -81,6 +81,21 @@ static void test_late_server_needs_attention(void) {
         g_assert_cmpuint(counts->attention, ==, 0); /* scripts alarm on it */
 }
 
+static void test_the_only_node_is_not_named(void) {
+        ExplainedVote vote = { .name = "alpha", .result = "failed", .counts = true, .detail = "timeout" };
+        g_autoptr(GPtrArray) votes = g_ptr_array_new();
+        Explanation why = {
+                .name = "a", .state = "down", .since = NOW - USEC_PER_MINUTE, .voters = 1, .votes = votes
+        };
+
+        g_ptr_array_add(votes, &vote);
+        assert_text(why_cause(&why, NOW, /* for_people= */ true), "a has been down for 1m: timeout");
+        assert_text(why_cause(&why, NOW, /* for_people= */ false),
+                        "a has been down for 1m: timeout (alpha)");
+        why.asked = 2;
+        assert_text(why_cause(&why, NOW, /* for_people= */ true), "a has been down for 1m: timeout (alpha)");
+}
+
 static void test_durations(void) {
         const CheckInfo check = { .state = CHECK_DOWN, .detail = "no beat within 20m0s" };
         const Explanation why = {
@@ -153,5 +168,6 @@ int main(int argc, char **argv) {
         g_test_add_func("/words/durations", test_durations);
         g_test_add_func("/words/history", test_history_names_each_finding_once);
         g_test_add_func("/words/ignore-lines", test_ignore_lines);
+        g_test_add_func("/display/words/only-node", test_the_only_node_is_not_named);
         return g_test_run();
 }
