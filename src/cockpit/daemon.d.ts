@@ -558,7 +558,7 @@ type Explanation = {
     holds: HoldInfo[];
     deliveries: DeliveryReport[];
     description: string;
-    ladder: unknown[];
+    ladder: LadderStep[];
     withheld: unknown[];
     notified: string[];
     undelivered: DeliveryReport[];
@@ -715,6 +715,18 @@ type Maintenance = {
     duration: Duration;
     reason: string;
     announce: string;
+};
+
+type LadderStep = {
+    alert: string;
+    after: Duration;
+    hours: string;
+    hours_for: Duration;
+    sent_at: Time;
+    next: string;
+    next_at: Time;
+    held: string;
+    undelivered: string;
 };
 
 type MaintenanceInfo = {
@@ -1020,6 +1032,7 @@ type RecentProbe = {
         | "abstained";
     total: Duration;
     detail: string;
+    at: Time;
 };
 
 type RecentResults = {
@@ -1095,6 +1108,7 @@ type ResponseRange = {
     from: Time;
     to: Time;
     days: boolean;
+    node: string;
 };
 
 type ResponseTime = {

@@ -72,6 +72,7 @@ interface Why {
 
 /** What the cards of one check are drawn from. */
 interface CheckPage {
+    mayUseAnyNode: boolean; // its settings name no nodes
     mayGetLimit: boolean; // for its response time
     second?: CheckInfo; // the check that has such a limit for it
     check: Check;
@@ -84,19 +85,54 @@ interface CheckPage {
     now: string;
 }
 
-/** A part of a chart's horizontal axis, in any unit. */
+/** In milliseconds since 1970, like all instants of a chart. */
 interface Stretch {
     from: number;
     to: number;
+}
+
+/** Response times, in milliseconds. */
+interface Times {
+    mean: number;
+    minimum: number;
+    maximum: number;
+}
+
+/** What a node has measured in a stretch. A line joins two points only if their stretches touch. */
+interface ChartPoint extends Stretch {
+    at: number;
+    times?: Times;
+    hasFailed?: boolean;
+    /** What is shown if there are no times. */
+    text?: string;
+}
+
+interface ChartLine {
+    key: string;
+    name: string;
+    points: ChartPoint[];
+    total?: Times;
+    /** Why its points are not known. */
+    absence?: string;
+}
+
+/** A place of the cursor. */
+interface ChartStop extends Stretch {
+    at: number;
     text: string;
 }
 
-interface Chart {
-    from: number;
-    to: number;
-    firstText: string;
-    columns: (Stretch & { ms: number })[];
-    outages: Stretch[];
+interface ChartBand extends Stretch {
+    isOutage: boolean;
+    text: string;
+}
+
+interface Chart extends Stretch {
+    /** Another key is another chart, which has no cursor yet. */
+    key: string;
+    lines: ChartLine[];
+    stops: ChartStop[];
+    bands: ChartBand[];
 }
 
 interface Cluster {

@@ -15,7 +15,8 @@ import harness
 # Chromium reads descriptor 3, and writes to 4.
 COMMAND = """exec chromium-headless-shell --no-sandbox --disable-gpu --disable-dev-shm-usage --no-proxy-server \
     --hide-scrollbars --force-prefers-reduced-motion --remote-debugging-pipe --user-data-dir="$0" 3<&0 4<&0"""
-KEY_CODES = {"Backspace": 8, "Tab": 9, "Enter": 13, "Escape": 27, " ": 32, "ArrowDown": 40, "Home": 36}
+KEY_CODES = {"Backspace": 8, "Tab": 9, "Enter": 13, "Escape": 27, " ": 32, "ArrowDown": 40, "Home": 36,
+             "ArrowLeft": 37, "ArrowRight": 39, "PageUp": 33}
 
 
 class Browser:

@@ -71,6 +71,7 @@ static const Table tables[] = {
         { "JobLines", &job_lines_type },
         { "JoinOptions", &join_options_type, WORDS("Join") },
         { "Maintenance", &maintenance_type, WORDS("AddWindow", "EditWindow") },
+        { "LadderStep", &ladder_step_type },
         { "MaintenanceInfo", &maintenance_info_type },
         { "NewToken", &new_token_type },
         { "NoteIncident", &note_incident_type },

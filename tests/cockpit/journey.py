@@ -128,8 +128,8 @@ class Journey:
         link = re.search(r"http://localhost:9090/\S+", self.mail("DOWN").text)[0]
 
         page.follow(link)
-        page.sees("status 503", ".overview .callout")
-        page.until("return /Notified\\s+ops/.test(document.querySelector('.overview').innerText)")
+        page.sees("status 503", ".incident .cause")
+        page.until("return /Notified\\s+ops/.test(document.querySelector('.incident').innerText)")
         page.sees("ongoing", "[data-key=Incidents]")
         page.until("return !!document.querySelector('.chart .outage')")
         self.look()

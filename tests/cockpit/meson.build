@@ -85,6 +85,18 @@ test(
         env: {'QUPTIME_BUILD': meson.project_build_root(), 'QUPTIME_PATIENCE': patience},
 )
 
+# The page of a check and its chart, likewise.
+test(
+        'cockpit-chart',
+        python,
+        args: ['-B', files('test_chart.py')],
+        suite: ['integration', 'plain'],
+        protocol: 'tap',
+        timeout: 900,
+        depends: programs,
+        env: {'QUPTIME_BUILD': meson.project_build_root(), 'QUPTIME_PATIENCE': patience},
+)
+
 # The import and its upload, likewise.
 test(
         'cockpit-import',

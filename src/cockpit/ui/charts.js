@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
-// Bars of availability and of probes, and the chart of response times.
+// Bars of availability and of probes.
 
-import { el, svg } from "./dom.js";
-import { dayText, millisecondsText, resultText, timeText } from "./words.js";
+import { el } from "./dom.js";
+import { dayText, resultText, timeText } from "./words.js";
 
 /** @type {Record<string, string>} */
 const PROBE_CLASSES = { ok: "u", failed: "d" };
@@ -10,9 +10,6 @@ const LEGEND = [
     ["u", "up"], ["u a", "unstable"], ["u s", "short outage"], ["d", "down"], ["u m", "maintenance"],
     ["b", "not observed"],
 ];
-const CHART_WIDTH = 1000;
-const CHART_HEIGHT = 100;
-const OUTAGE_MIN_WIDTH = 3;
 
 /** @param {{classes: string, text: string}[]} marks @param {string} description */
 function drawBars(marks, description) {
@@ -54,43 +51,4 @@ export function barsLegend(first) {
         el("span", {}, el("span", { class: "bars" }, el("i", { class: classes })), word));
     return el("div", { class: "axis" },
         el("span", {}, first), el("span", { class: "legend" }, keys), el("span", {}, "Today"));
-}
-
-/**
- * The next round number, for the top of a scale.
- * @param {number} value
- */
-function roundUp(value) {
-    const step = 10 ** Math.floor(Math.log10(value));
-    return Math.ceil(value / step) * step;
-}
-
-/**
- * A column for each response time, in front of the outages.
- * @param {Chart} chart
- */
-export function responseChart({ from, to, columns, outages, firstText }) {
-    const top = roundUp(Math.max(...columns.map(column => column.ms), 0.1));
-    /** @param {number} position */
-    const xOf = position => (Math.min(Math.max(position, from), to) - from) / (to - from) * CHART_WIDTH;
-    /** @param {Stretch} stretch @param {Attributes} attributes */
-    const rectangle = (stretch, attributes) => svg("rect", attributes, svg("title", {}, stretch.text));
-
-    const shades = outages.map(outage => {
-        const width = Math.max(xOf(outage.to) - xOf(outage.from), OUTAGE_MIN_WIDTH);
-        const x = Math.min(xOf(outage.from), CHART_WIDTH - width);
-        return rectangle(outage, { class: "outage", x, width, y: 0, height: CHART_HEIGHT });
-    });
-    const bars = columns.map(column => {
-        const width = xOf(column.to) - xOf(column.from);
-        const height = Math.max(column.ms / top * CHART_HEIGHT, 1);
-        const x = xOf(column.from) + width / 8;
-        return rectangle(column, { x, width: width * 3 / 4, y: CHART_HEIGHT - height, height });
-    });
-    const frame = { viewBox: `0 0 ${CHART_WIDTH} ${CHART_HEIGHT}`, preserveAspectRatio: "none" };
-
-    return el("div", { class: "chart" },
-        el("div", { class: "axis scale" }, [top, top / 2, 0].map(ms => el("span", {}, millisecondsText(ms)))),
-        svg("svg", { ...frame, role: "img", "aria-label": "Response times, with outages shaded" }, bars, shades),
-        el("div", { class: "axis" }, el("span", {}, firstText), el("span", {}, "Now")));
 }

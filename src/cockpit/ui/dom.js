@@ -1,7 +1,10 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
 // Builds and updates elements. A string always becomes text, never markup.
 
-const HANDLERS = ["onclick", "oninput", "onchange", "onsubmit"];
+const HANDLERS = [
+    "onclick", "oninput", "onchange", "onsubmit", "onfocus", "onblur", "onkeydown", "onpointerdown", "onpointermove",
+    "onpointerleave",
+];
 const USERS_ATTRIBUTES = ["aria-busy", "open"]; // they follow what the user does, and survive an update
 
 /** @param {Content} content @returns {Node[]} */

@@ -4,6 +4,7 @@
 const EXACT_TIMES = new Intl.DateTimeFormat(undefined, { dateStyle: "medium", timeStyle: "long", hourCycle: "h23" });
 const TIMES = new Intl.DateTimeFormat(undefined, { dateStyle: "medium", timeStyle: "short", hourCycle: "h23" });
 const CLOCK = new Intl.DateTimeFormat(undefined, { timeStyle: "short", hourCycle: "h23" });
+const SECONDS = new Intl.DateTimeFormat(undefined, { timeStyle: "medium", hourCycle: "h23" });
 const DAYS = new Intl.DateTimeFormat(undefined, { dateStyle: "medium" });
 /** @type {[string, number][]} */
 const UNITS = [["d", 86400], ["h", 3600], ["m", 60], ["s", 1]];
@@ -21,8 +22,10 @@ export const exactTimeText = time => EXACT_TIMES.format(new Date(time));
 /** @param {string | number} time */
 export const clockText = time => CLOCK.format(new Date(time));
 /** @param {string | number} time */
+export const secondText = time => SECONDS.format(new Date(time));
+/** @param {string | number} time */
 export const dayText = time => DAYS.format(new Date(time));
-/** @param {string} from @param {string} until */
+/** @param {string | number} from @param {string | number} until */
 export const periodText = (from, until) => TIMES.formatRange(new Date(from), new Date(until));
 /** @param {number} n @param {string} noun */
 export const countText = (n, noun) => `${n} ${noun}${n === 1 ? "" : "s"}`;

@@ -10,12 +10,12 @@ import {
     exactTimeText, millisecondsOf, millisecondsText, resultText, secondsText, shortDuration, timeText,
 } from "../ui/words.js";
 
-/** @param {ExplainedVote} vote */
-function voteCells(vote) {
+/** @param {ExplainedVote} vote @param {boolean} namesNodes */
+function voteCells(vote, namesNodes) {
     const phases = [vote.resolve, vote.connect, vote.tls, vote.first_byte, vote.total].map(millisecondsOf);
     const isSilent = vote.result === "silent";
     return [
-        vote.name,
+        namesNodes && vote.name,
         el("span", { class: toneOf(vote.result) }, resultText(vote.result), !isSilent && !vote.counts && " (too old)"),
         !isSilent && `${secondsText(millisecondsOf(vote.age) / 1000)} ago`,
         ...phases.map(ms => ms > 0 && millisecondsText(ms)),
@@ -24,18 +24,18 @@ function voteCells(vote) {
     ];
 }
 
-/** @param {Explanation} explanation */
-function votes({ votes: rows, majority, voters, rounds_needed: rounds }) {
+/** @param {Explanation} explanation @param {boolean} namesNodes */
+function votes({ votes: rows, majority, voters, rounds_needed: rounds }, namesNodes) {
     const titles = ["Node", "Result", "When", "Lookup", "Connect", "TLS", "First byte", "Total", "Address", "Detail"];
-    const who = voters > 1 ? `${majority} of ${voters} nodes see` : "this host sees";
+    const who = voters > 1 ? `${majority} of ${voters} nodes see` : "the probes show";
     return [
-        table("Votes", titles, rows.map(voteCells)),
+        table(namesNodes ? "Votes" : "Timings", titles, rows.map(vote => voteCells(vote, namesNodes))),
         el("p", { class: "small dim" }, `The state changes when ${who} the other one, ${rounds} times in a row.`),
     ];
 }
 
-/** @param {ExplainedVote} vote which has a failure */
-function lastFailure(vote) {
+/** @param {ExplainedVote} vote which has a failure @param {boolean} namesNodes */
+function lastFailure(vote, namesNodes) {
     const failure = /** @type {FailedProbe} */ (vote.failure);
     const phases = [["lookup", failure.resolve], ["connect", failure.connect], ["TLS", failure.tls],
         ["first byte", failure.first_byte], ["total", failure.total]]
@@ -49,28 +49,28 @@ function lastFailure(vote) {
         ...failure.headers.map(header => [header.name, header.value]),
     ].filter(([, text]) => text);
     return [
-        el("h3", {}, `${vote.name}, ${exactTimeText(failure.at)}`),
+        el("h3", {}, namesNodes && `${vote.name}, `, exactTimeText(failure.at)),
         el("dl", {}, facts.map(([label, text]) => [el("dt", {}, label), el("dd", {}, text)])),
     ];
 }
 
-/** @param {DeliveryReport} delivery */
-const deliveryCells = delivery => [
+/** @param {DeliveryReport} delivery @param {boolean} namesNodes */
+const deliveryCells = (delivery, namesNodes) => [
     timeText(delivery.at || delivery.created),
     delivery.event === "REMINDER" ? "STILL DOWN" : delivery.event, // as in the subject of the message
     delivery.alert,
     delivery.recipient,
     el("span", { class: toneOf(delivery.result) }, delivery.result),
-    delivery.node_name,
+    namesNodes && delivery.node_name,
     delivery.answer,
 ];
 
-/** @param {DeliveryReport[]} deliveries */
-function notifications(deliveries) {
+/** @param {DeliveryReport[]} deliveries @param {boolean} namesNodes */
+function notifications(deliveries, namesNodes) {
     const titles = ["When", "Message", "Alert", "Recipient", "Result", "Sent by", "Reply"];
     return deliveries.length > 0
-        ? table("Notifications", titles, deliveries.map(deliveryCells))
-        : el("p", { class: "dim" }, "None since the nodes started. The incidents name the alerts of older ones.");
+        ? table("Notifications", titles, deliveries.map(delivery => deliveryCells(delivery, namesNodes)))
+        : el("p", { class: "dim" }, "None since the last restart. The incidents name the alerts of older ones.");
 }
 
 /** @param {Field} field @param {any} value of the type that the field has */
@@ -96,13 +96,15 @@ async function settings(check) {
 }
 
 /** @param {CheckPage} page */
-export async function detailCards({ check, explanation }) {
+export async function detailCards({ check, explanation, nodes }) {
+    const namesNodes = nodes.length > 1;
     const failed = explanation.votes.filter(vote => vote.failure);
     const hasVotes = check.type !== "beat"; // all nodes read the same beat
     return [
-        hasVotes && failed.length > 0 && fold("Last failed probes", failed.map(lastFailure)),
-        hasVotes && fold("Votes and timings", votes(explanation)),
-        fold("Notifications", notifications(explanation.deliveries)),
+        hasVotes && failed.length > 0 && fold(namesNodes ? "Last failed probes" : "Last failed probe",
+            failed.map(vote => lastFailure(vote, namesNodes))),
+        hasVotes && fold(namesNodes ? "Votes and timings" : "Timings", votes(explanation, namesNodes)),
+        fold("Notifications", notifications(explanation.deliveries, namesNodes)),
         fold("Settings", await cached(`settings ${check.id}`, () => settings(check))),
     ];
 }

@@ -1,22 +1,19 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
 // The cards about a check's past: its figures, probes, response times and incidents.
 
-import { option, setOptions } from "../address.js";
-import { list } from "../host.js";
-import { cached, readIncidents, readReports } from "../past.js";
-import { barsLegend, failuresText, historyBars, probeBars, responseChart } from "../ui/charts.js";
+import { readIncidents, readReports } from "../past.js";
+import { barsLegend, failuresText, historyBars, probeBars } from "../ui/charts.js";
 import { el } from "../ui/dom.js";
-import { actions, callout, card, chip, toneOf } from "../ui/parts.js";
+import { callout, card, toneOf } from "../ui/parts.js";
 import {
-    countText, dayText, millisecondsOf, millisecondsText, percentText, resultText, secondsText, sentenceOf, timeText,
+    countText, millisecondsOf, millisecondsText, percentText, resultText, secondsText, sentenceOf, timeText,
 } from "../ui/words.js";
+import { responseCard } from "./check-chart.js";
 import { incidentRow, incompleteHistory } from "./incidents.js";
 
-const HOUR_MS = 3600 * 1000;
-const DAY_MS = 24 * HOUR_MS;
+const DAY_MS = 24 * 3600 * 1000;
 const PROBES_KEPT = 60;
 const INCIDENTS_SHOWN = 10;
-const HOURS_FOR_A_CHART = 3;
 
 /* ---- figures ---- */
 
@@ -73,10 +70,10 @@ function figures(page, day, month) {
         check.type === "beat" && beatFigures(page));
 }
 
-/* ---- probes and response times ---- */
+/* ---- probes ---- */
 
 /**
- * "3 probes ago: failed after 12ms: status 502". A node keeps the order of its probes, but not their times.
+ * "3 probes ago: failed after 12ms: status 502".
  * @param {RecentProbe} probe @param {number} index @param {RecentProbe[]} probes
  */
 function probeText({ result, total, detail }, index, probes) {
@@ -92,59 +89,9 @@ function probesRow({ node_id: id, name, recent }, nodes) {
     // Each node keeps its own probes, so those of a lost node are unknown.
     const lost = results.length === 0 && nodes.find(node => node.node_id === id && node.state !== "up");
     return el("div", { class: "probes", "data-key": id },
-        el("b", {}, name), lost ? el("div") : probeBars(results, PROBES_KEPT, recent.map(probeText)),
+        nodes.length > 1 && el("b", {}, name),
+        lost ? el("div") : probeBars(results, PROBES_KEPT, recent.map(probeText)),
         el("p", { class: lost ? "small bad" : "small dim" }, lost ? sentenceOf(lost.text) : failuresText(results)));
-}
-
-/** @param {ExplainedVote} vote @returns {Chart} */
-function chartOfProbes({ name, recent }) {
-    const probes = recent.map((probe, index) => {
-        const text = probeText(probe, index, recent);
-        return { from: index, to: index + 1, ms: millisecondsOf(probe.total), result: probe.result, text };
-    });
-    return {
-        from: Math.min(probes.length - PROBES_KEPT / 2, 0),
-        to: probes.length,
-        columns: probes.filter(probe => probe.result === "ok"),
-        outages: probes.filter(probe => probe.result === "failed"),
-        firstText: `${countText(probes.length, "probe")} from ${name}`,
-    };
-}
-
-/** @param {ResponseTime[]} times @param {IncidentRow[]} incidents @param {string} now @param {boolean} byDay */
-function chartOfTimes(times, incidents, now, byDay) {
-    const [step, count, startText] = byDay ? [DAY_MS, 30, dayText] : [HOUR_MS, 24, timeText];
-    const to = (Math.floor(Date.parse(now) / step) + 1) * step;
-    const from = to - count * step;
-    const columns = times.map(time => {
-        const [start, ms] = [Date.parse(time.start), time.sum / time.count / 1000];
-        return { from: start, to: start + step, ms, text: `${startText(start)}: mean ${millisecondsText(ms)}` };
-    });
-    const outages = incidents.filter(incident => incident.down > 0).map(incident => ({
-        from: Date.parse(incident.start),
-        to: Date.parse(incident.end || now),
-        text: `${timeText(incident.start)}: down for ${secondsText(incident.down, incident.at_least)}`,
-    }));
-    /** @param {Stretch} stretch */
-    const isShown = stretch => stretch.to > from;
-    return { from, to, columns: columns.filter(isShown), outages: outages.filter(isShown), firstText: startText(from) };
-}
-
-/** @param {CheckPage} page @param {IncidentRow[]} incidents */
-async function responseCard({ check, explanation, hours, now }, incidents) {
-    const voters = explanation.votes.filter(vote => vote.recent.length > 0);
-    const voter = voters.find(vote => vote.node_id === explanation.node_id) ?? voters[0];
-    const span = option("chart") || (hours.length < HOURS_FOR_A_CHART ? "probes" : "24h");
-    const readDays = () => list("GetResponseTimes", check.id, { days: true });
-    const times = span === "30d" ? await cached(`days ${check.id}`, readDays).catch(() => []) : hours;
-    const chart = span === "probes" ? voter && chartOfProbes(voter)
-        : chartOfTimes(times, incidents, now, span === "30d");
-    const spans = [["probes", "Last probes"], ["24h", "24 hours"], ["30d", "30 days"]]
-        .map(([name, title]) => chip(name, title, name === span, () => setOptions({ chart: name })));
-
-    return card("Response times", actions(spans), chart?.columns.length
-        ? responseChart(chart)
-        : el("p", { class: "dim" }, "No probe of this host has passed in this time."));
 }
 
 /* ---- all ---- */
@@ -171,20 +118,28 @@ export function readPast(id, now) {
     return readIncidents({ checks: [id], from }).catch(error => ({ incidents: [], isComplete: true, error }));
 }
 
-/** @param {CheckPage} page */
-export async function pastCards(page) {
+/**
+ * @param {CheckPage} page
+ * @param {Content} chartAction
+ * @returns {Promise<{measurements: Content, events: Content}>}
+ */
+export async function pastCards(page, chartAction) {
     const { check, explanation, nodes, past, now } = page;
     /** @param {"24h" | "30d" | "90d"} span */
     const readReport = span => readReports([check], span, now).then(([row]) => row, () => undefined);
-    const [day, month, quarter] = await Promise.all([readReport("24h"), readReport("30d"), readReport("90d")]);
     const isProbed = !["beat", "node"].includes(check.type);
+    const [day, month, quarter, chart] = await Promise.all([
+        readReport("24h"), readReport("30d"), readReport("90d"), isProbed && responseCard(page, chartAction),
+    ]);
     const damage = past.error?.name !== "org.quptime1.Error.NotFound" && past.error;
-    const probes = explanation.votes.map(vote => probesRow(vote, nodes));
+    const probes = [...explanation.votes].sort((a, b) => a.name.localeCompare(b.name))
+        .map(vote => probesRow(vote, nodes));
 
-    return [
-        figures(page, day, month),
-        isProbed && check.group !== "disabled" && card("Recent probes", null, probes),
-        isProbed && await responseCard(page, past.incidents),
-        damage ? callout("notice", damage.message) : incidentsCard(past, quarter, now),
-    ];
+    return {
+        measurements: [figures(page, day, month), chart],
+        events: [
+            isProbed && check.group !== "disabled" && card("Recent probes", null, probes),
+            damage ? callout("notice", damage.message) : incidentsCard(past, quarter, now),
+        ],
+    };
 }

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
-// One check. It begins with what a person needs at night: the cause, who saw it, who was told, and the runbook.
+// One check: its state, its figures and its chart, and then its past. The card of an incident comes first, and what
+// that card says is not repeated.
 
 import { change, isAdministrator, may } from "../access.js";
 import { addressOfCheck } from "../address.js";
@@ -19,12 +20,16 @@ import { cached } from "../past.js";
 import { el } from "../ui/dom.js";
 import { showMessage } from "../ui/messages.js";
 import { actions, badge, button, callout, emptyState, entry, toneOfCheck, withLinks } from "../ui/parts.js";
+import { shortDuration } from "../ui/words.js";
 import { incidentCards } from "./cards.js";
 import { detailCards } from "./check-details.js";
 import { pastCards, readPast } from "./check-past.js";
 import { reportCard } from "./check-report.js";
 import { lossesOfPages } from "./check-selection.js";
 import { TOLD_BY_THE_STATE, otherProblems, problemRow, problemsOf } from "./problems.js";
+
+/** @param {Check} check */
+const isProbed = check => check.group !== "disabled" && !["beat", "node"].includes(check.type);
 
 /** @param {Check} check */
 async function probe(check) {
@@ -34,12 +39,12 @@ async function probe(check) {
 
 /** @param {Check} check @param {Card | undefined} card which has the buttons for the whole incident */
 function onCallButtons(check, card) {
-    const isLeftToCard = card?.total === 1 && card.checks[0].acknowledged;
+    const isButtonOfCard = card?.total === 1 && card.checks[0].acknowledged;
     const maintenance = onCall.holdOf(check, "maintenance");
     return [
         !card && onCall.needsAcknowledgement(check) &&
             button("Acknowledge", () => onCall.askAndAcknowledge([check]), "primary"),
-        !isLeftToCard && onCall.holdOf(check, "acknowledged") &&
+        !isButtonOfCard && onCall.holdOf(check, "acknowledged") &&
             button("Unacknowledge", () => onCall.unacknowledge([check])),
         maintenance
             ? button("End maintenance", () => endMaintenance(maintenance.name))
@@ -59,14 +64,54 @@ function settingsButtons(check) {
             async () => removeObject("Check", check, await lossesOfPages([check])), "quiet danger"));
 }
 
-/** @param {CheckPage} page */
-function whoWasNotified({ explanation: { alerts, notified, undelivered } }) {
+/**
+ * The card of a current outage of this check alone has its cause, and the notified alerts.
+ * @param {Explanation} explanation
+ * @param {Card | undefined} card
+ */
+const isLeftToCard = ({ state, stale, quorum }, card) =>
+    card?.total === 1 && card.down > 0 && state === "down" && !stale && quorum;
+
+/**
+ * Whether the sentence about the cause would say more than "up for 3h" or "disabled".
+ * @param {Explanation} explanation
+ */
+function hasCause({ disabled, state, stale, instability, late_since: lateSince, dissent, not_ok: failures }) {
+    const isPlainlyUp = state === "up" && !stale && !instability && !lateSince && !dissent && failures === 0;
+    return !disabled && !isPlainlyUp;
+}
+
+/**
+ * If all alerts have the same delay at all hours, one line names them.
+ * @param {Explanation} explanation
+ */
+const escalates = ({ ladder, withheld }) =>
+    withheld.length > 0 || ladder.some(step => step.after !== ladder[0].after || step.hours);
+
+/** @param {Explanation} explanation */
+function alertsText({ alerts, ladder }) {
+    const delay = ladder[0]?.after ?? "0s";
+    return (alerts.join(", ") || "no alert") + (delay === "0s" ? "" : ` after ${shortDuration(delay)}`);
+}
+
+/** @param {Why} why @param {Card | undefined} card */
+function alertFacts({ explanation, screen_escalation: escalation }, card) {
+    const { notified, undelivered, ladder } = explanation;
+    const isInEscalation = escalates(explanation) && ladder.length > 0;
+    const names = notified.length > 0 ? entry("Notified", [notified.join(", ")])
+        : !isInEscalation && entry("Notifies", [alertsText(explanation)]);
     return [
-        notified.length > 0 ? entry("Notified", [notified.join(", ")])
-            : entry("Notifies", [alerts.join(", ") || "no alert"]),
-        undelivered.length > 0 && el("dt", {}, "Not notified"),
-        undelivered.map(row => el("dd", { class: "bad" }, `${row.alert}: ${row.answer || row.result}`)),
+        !isLeftToCard(explanation, card) && names,
+        entry("Not notified", undelivered.map(({ alert, answer, result }) =>
+            el("span", { class: "bad" }, `${alert}: ${answer || result}`))),
+        entry("Escalation", escalates(explanation) ? escalation : []),
     ];
+}
+
+/** @param {CheckPage} page */
+function witnesses({ check, explanation, nodes }) {
+    const names = explanation.votes.filter(vote => vote.counts && vote.result === "failed").map(vote => vote.name);
+    return nodes.length > 1 && check.type !== "beat" && names.length > 0 && entry("Seen by", [names.join(", ")]);
 }
 
 /** @param {CheckPage} page @param {Why} why @param {Card | undefined} card */
@@ -79,8 +124,8 @@ function facts(page, why, card) {
         .map(hold => hold.reason).filter(Boolean);
     const hasRunbook = explanation.description && !card?.runbooks.includes(explanation.description);
     return el("dl", {},
-        whoWasNotified(page),
-        entry("Escalation", why.screen_escalation),
+        isLeftToCard(explanation, card) && witnesses(page),
+        alertFacts(why, card),
         entry("On hold", isHeld ? [[check.held, ...reasons].join(": ")] : []),
         entry("When slow", second ? [el("a", { href: addressOfCheck(second.id) }, second.name)] : []),
         entry("Runbook", hasRunbook ? [withLinks(explanation.description)] : []));
@@ -88,26 +133,24 @@ function facts(page, why, card) {
 
 /** @param {CheckPage} page @param {Why} why @param {Card | undefined} card */
 function overview(page, why, card) {
-    const { check, problems } = page;
+    const { check, explanation, problems } = page;
     const tone = toneOfCheck(check);
-    const isProbed = check.group !== "disabled" && !["beat", "node"].includes(check.type);
+    const showsCause = hasCause(explanation) && !isLeftToCard(explanation, card);
     return el("section", { class: "card overview" },
         el("div", { class: "spread" },
             el("div", {},
-                el("h2", {}, check.name, badge(check.word, tone)),
+                el("h2", {}, check.name, badge(showsCause ? check.word : check.text, tone)),
                 el("p", { class: "dim" }, withLinks(check.target) || check.beat_source || check.type,
                     check.tags.map(tag => badge(tag)))),
             settingsButtons(check)),
-        callout(tone, why.screen_cause),
+        showsCause && callout(tone, why.screen_cause),
         problems.filter(problem => !TOLD_BY_THE_STATE.includes(problem.kind)).map(problemRow),
-        facts(page, why, card),
-        actions(
+        el("div", { class: "facts" }, facts(page, why, card), actions(
             may("on-call") && onCallButtons(check, card),
-            may("test") && isProbed && button("Probe now", () => probe(check)),
+            may("test") && isProbed(check) && button("Probe now", () => probe(check)),
             isAdministrator() && check.type === "beat" && button("Show URLs", () => showBeatUrls(check)),
             may("configure") && check.type === "beat" && button("New URL", () => replaceBeatUrl(check)),
-            may("configure") && isProbed && page.mayGetLimit && button("Warn when slow", () => warnWhenSlow(page)),
-            may("announce") && button("Write a note", () => writeNote([check]))));
+            may("announce") && button("Write a note", () => writeNote([check])))));
 }
 
 /**
@@ -142,6 +185,7 @@ export async function checkView(cluster, id) {
         check,
         explanation: why.explanation,
         hours: why.response_times,
+        mayUseAnyNode: found.nodes.length === 0,
         mayGetLimit: hasNoLimit && !second,
         second,
         problems: problemsOf(cluster, check.id),
@@ -150,14 +194,19 @@ export async function checkView(cluster, id) {
         now,
     };
     const needsServer = check.type === "beat" && !cluster.node.BeatUrl;
-    const [serving, ...cards] =
-        await Promise.all([needsServer && cached("serving", readServing), pastCards(page), detailCards(page)]);
+    const limitButton = may("configure") && isProbed(check) && page.mayGetLimit &&
+        button("Warn when slow", () => warnWhenSlow(page), "quiet");
+    const [serving, { measurements, events }, details] = await Promise.all([
+        needsServer && cached("serving", readServing), pastCards(page, limitButton), detailCards(page),
+    ]);
     return [
         await incidentCards(cluster, incidents),
         serving && offerServing(serving, "This host takes no beats by URL."),
         overview(page, why, incidents[0]),
+        measurements,
         reportCard(why, now),
         otherProblems(cluster, [check], incidents, "Other problems"),
-        cards,
+        events,
+        details,
     ];
 }

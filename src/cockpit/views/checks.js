@@ -8,7 +8,7 @@ import { PAGE_SIZE, pageInAddress, pageOptions, readSummary } from "../checks.js
 import { acknowledge, askAndUnacknowledge, holdOf, needsAcknowledgement } from "../forms/on-call.js";
 import { remedyButton } from "../forms/remedy.js";
 import { redraw } from "../live.js";
-import { readRecentProbes, readReports } from "../past.js";
+import { HOURS_OF_YOUTH, chooseSpan, chosenSpan, readRecentProbes, readReports } from "../past.js";
 import { historyBars, probeBars } from "../ui/charts.js";
 import { el } from "../ui/dom.js";
 import { findingList } from "../ui/findings.js";
@@ -22,23 +22,44 @@ import { TOLD_BY_THE_STATE, otherProblems, problemsOf, problemsOfHiddenChecks } 
 import { firstSteps } from "./welcome.js";
 
 const PROBES_SHOWN = 30;
-const SPANS = [["probes", "Last probes"], ["", "24 hours"], ["30d", "30 days"]];
+const SPANS = [["probes", "Last probes"], ["24h", "24 hours"], ["30d", "30 days"]];
 
 /* ---- the past, which is read only for the checks on the screen, and after they are drawn ---- */
 
 /** @type {{span: string, answers: unknown[], reports: Report[], probes: RecentResults[]}} */
-let past = { span: "", answers: [], reports: [], probes: [] };
+let past = { span: "24h", answers: [], reports: [], probes: [] };
+
+/** @param {Report | undefined} report of 24 hours */
+const isYoung = report => (report?.bars.filter(bar => bar.classes !== "n").length ?? 0) < HOURS_OF_YOUTH;
+
+/**
+ * A young check would have one bar of 24, so it shows its last probes. If all checks are young, the button "Last
+ * probes" says so, and the button "24 hours" still gives their hours.
+ * @param {Check[]} checks
+ * @param {Report[]} reports
+ * @param {string | undefined} chosen
+ * @returns {{span: string, withProbes: Check[]}}
+ */
+function decideBars(checks, reports, chosen) {
+    if (chosen === "probes" || chosen === "30d")
+        return { span: chosen, withProbes: chosen === "probes" ? checks : [] };
+    const probed = checks.filter(check => check.type !== "beat");
+    const young = probed.filter(check => isYoung(reports.find(({ id }) => id === check.id)));
+    if (young.length === 0 || young.length < probed.length)
+        return { span: "24h", withProbes: young };
+    return chosen ? { span: chosen, withProbes: [] } : { span: "probes", withProbes: young };
+}
 
 /** @param {Check[]} checks @param {string} now */
 async function requestPast(checks, now) {
-    const span = option("past");
-    const answers = await Promise.all([
-        readReports(checks, span === "30d" ? "30d" : "24h", now).catch(() => undefined),
-        span === "probes" ? readRecentProbes(checks).catch(() => undefined) : undefined,
-    ]);
+    const chosen = chosenSpan("past", SPANS);
+    const reports = await readReports(checks, chosen === "30d" ? "30d" : "24h", now).catch(() => undefined);
+    const { span, withProbes } = decideBars(checks, reports ?? [], chosen);
+    const probes = withProbes.length > 0 ? await readRecentProbes(withProbes).catch(() => undefined) : undefined;
+    const answers = [reports, probes];
     const isNew = span !== past.span || answers.some((answer, index) => answer !== past.answers[index]);
-    if (isNew && span === option("past")) {
-        past = { span, answers, reports: answers[0] ?? [], probes: answers[1] ?? [] };
+    if (isNew && chosen === chosenSpan("past", SPANS)) {
+        past = { span, answers, reports: reports ?? [], probes: probes ?? [] };
         redraw();
     }
 }
@@ -50,8 +71,9 @@ function pastOf(check) {
     const title = report && `Up for ${percentText(report.availability)} of the time that was observed, ` +
         `which is ${percentText(report.coverage)} of the last ${past.span === "30d" ? "30 days" : "24 hours"}` +
         (report.unstable > 0 ? `. Unstable for ${secondsText(report.unstable)}` : "");
-    const bars = past.span === "probes" ? probes && probeBars(probes.results, PROBES_SHOWN)
-        : report && historyBars(report);
+    // A check that only other nodes probe has no probes here.
+    const showsProbes = probes && (probes.results.length > 0 || chosenSpan("past", SPANS) === "probes");
+    const bars = showsProbes ? probeBars(probes.results, PROBES_SHOWN) : report && historyBars(report);
     return el("div", { class: "past" }, el("div", {}, bars),
         el("p", { title }, report && percentText(report.availability)));
 }
@@ -180,8 +202,8 @@ function pager(page, total) {
  */
 function checkList(cluster, summary, shown, selected, cards) {
     const { total } = summary.counts;
-    const spans = SPANS.map(([span, title]) =>
-        chip(span, title, span === option("past"), () => setOptions({ past: span })));
+    const pressed = chosenSpan("past", SPANS) ?? past.span;
+    const spans = SPANS.map(([span, title]) => chip(span, title, span === pressed, () => chooseSpan("past", span)));
 
     if (shown.length > 0)
         requestPast([...shown].sort((a, b) => a.id.localeCompare(b.id)), summary.time);

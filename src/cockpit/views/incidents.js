@@ -48,7 +48,7 @@ function isPartlyPlanned({ outages, at_least: atLeast, withdrawn, down }, second
 }
 
 /** @param {IncidentRow} incident @param {string} now @returns {{tone: Tone, text: string}} */
-function describe(incident, now) {
+export function describe(incident, now) {
     const seconds = Math.max(Date.parse(incident.end || now) - Date.parse(incident.start), 0) / 1000;
     const length = secondsText(seconds);
     if (incident.kind === "unstable")
