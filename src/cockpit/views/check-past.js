@@ -40,9 +40,10 @@ function availabilityFigure(title, report) {
 function expiryFigure({ explanation, problems, now }) {
     const days = Math.floor((Date.parse(explanation.certificate_expires) - Date.parse(now)) / DAY_MS);
     const problem = problems.find(({ kind }) => kind === "check-expiring");
+    const host = explanation.certificate_host ? `, of ${explanation.certificate_host}` : ""; // after a redirect
     return figure(explanation.type === "domain" ? "Registration" : "Certificate",
         days < 0 ? "expired" : `${countText(days, "day")} left`,
-        `until ${timeText(explanation.certificate_expires)}`, problem ? toneOf(problem.severity) : "");
+        `until ${timeText(explanation.certificate_expires)}${host}`, problem ? toneOf(problem.severity) : "");
 }
 
 /** @param {CheckPage} page */
