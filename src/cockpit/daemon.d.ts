@@ -684,6 +684,7 @@ type Invitation = {
 };
 
 type JobLines = {
+    curl_command: string;
     path: string;
     save_command: string;
     script_test: string;

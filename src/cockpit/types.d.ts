@@ -31,6 +31,7 @@ interface Outputs {
 
 /** A row of "quctl status --summary". */
 interface Check extends CheckName, Pick<CheckInfo, "type" | "beat_source" | "late_since" | "target" | "holds"> {
+    noun: string;
     group: string;
     state: string;
     word: string;
@@ -224,6 +225,8 @@ interface Surroundings {
     missingKinds: string[];
     /** Why a probe may have failed here, although its target works. */
     explainFailure?(target: string, votes: ExplainedVote[]): string | undefined;
+    /** The commands that bring quptime-beat to a host, if the user has no package of it. */
+    beatScript?: { fetch: string, unpack: string };
     readServing(node: Properties): Promise<Serving>;
     serve?(): Promise<unknown>;
     start?(): Promise<unknown>;

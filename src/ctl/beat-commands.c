@@ -15,6 +15,8 @@
 /* cron takes commands of up to 1,000 bytes. A cluster of 9 nodes has no quorum if these are all dead. */
 #define CRON_URLS_MAX 5
 #define FILE_NAME_MAX_BYTES 64
+#define FILE_NAME_WORDS_MAX_BYTES 40
+#define FILE_NAME_HASH_DIGITS 6
 #define SERVER_DIR "/etc/quptime-beat"
 
 /* cron takes % for a line break. Both cron and the shell remove the backslash. */
@@ -86,15 +88,32 @@ char *beat_commands_for_server(char *const *urls, const char *pin) {
                         "quptime-beat host --test; systemctl enable --now quptime-beat.timer\n", NULL);
 }
 
-/* Replacing the other characters could give two jobs the same file. */
+/* "Anna's Büro" becomes "anna-s-buro-", and a name without Latin letters or digits becomes "job-". */
+static GString *words_of_name(const char *name) {
+        g_autofree char *ascii = g_str_to_ascii(name, "C");
+        GString *words = g_string_new(NULL);
+
+        for (const char *c = ascii; *c && words->len < FILE_NAME_WORDS_MAX_BYTES; c++)
+                if (g_ascii_isalnum(*c))
+                        g_string_append_c(words, g_ascii_tolower(*c));
+                else if (words->len > 0 && !g_str_has_suffix(words->str, "-"))
+                        g_string_append_c(words, '-');
+
+        if (words->len == 0)
+                g_string_append(words, "job");
+        return g_str_has_suffix(words->str, "-") ? words : g_string_append_c(words, '-');
+}
+
+/* The jobs "db backup" and "DB backup" have the same words, so a few digits keep their files apart. These
+ * are a hash, because IDs from a file may all begin alike. */
 char *beat_name_for_job(const char *name, const char *id) {
         const size_t n_plain = strspn(name, G_CSET_a_2_z G_CSET_A_2_Z G_CSET_DIGITS "._-");
         const bool is_plain = !name[n_plain] && n_plain <= FILE_NAME_MAX_BYTES;
+        g_autofree char *hash = NULL;
 
         if (is_plain)
                 return g_strdup(name);
-        /* The name of a unit cannot contain these two characters of a URL. */
-        return g_strdelimit(
-                        g_uri_escape_string(id, /* reserved_chars_allowed= */ NULL, /* allow_utf8= */ FALSE),
-                        "%~", '_');
+        hash = g_compute_checksum_for_string(G_CHECKSUM_SHA256, id, /* length= */ -1);
+        return g_string_free(g_string_append_len(words_of_name(name), hash, FILE_NAME_HASH_DIGITS),
+                        /* free_segment= */ FALSE);
 }

@@ -11,7 +11,7 @@ char *beat_command_for_people(char *const *urls);
 /* The URL file of quptime-beat(1). pin: of the key for beats, or NULL. */
 char *beat_url_file(char *const *urls, const char *pin);
 /* The NAME in a job's "/etc/NAME.url" and "quptime-beat-success@NAME.service". If the check's name would
- * need quotes in a shell, a crontab or a unit, it is the ID instead. */
+ * need quotes in a shell, a crontab or a unit, it is simplified, as in "nightly-backup-3f9a1c". */
 char *beat_name_for_job(const char *name, const char *id);
 /* Lines for a shell, which save the URL file. path: needs no quotes. */
 char *beat_command_to_save(const char *path, char *const *urls, const char *pin);

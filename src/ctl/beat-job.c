@@ -13,6 +13,7 @@
         "check's grace time, or a healthy job gets DOWN. \"systemctl cat JOB.timer\" shows them."
 
 static const Field job_lines_fields[] = {
+        FIELD(JobLines, curl_command, FIELD_STRING),
         FIELD(JobLines, path, FIELD_STRING),
         FIELD(JobLines, save_command, FIELD_STRING),
         FIELD(JobLines, script_test, FIELD_STRING),
@@ -77,10 +78,20 @@ static char *times_of_period(usec_t every) {
         return NULL;
 }
 
+/* With several nodes, only the longer command still reports while the first node is dead. */
+static char *command_with_curl(char *const *urls) {
+        const bool has_one_node = !urls[1];
+        g_autofree char *curl =
+                        has_one_node ? beat_command_for_scripts(urls[0]) : beat_command_for_people(urls);
+
+        return g_strconcat("PROGRAM; ", curl, has_one_node ? "/$?" : "", NULL);
+}
+
 JobLines *job_lines_of(const Check *check, char *const *urls, const char *pin) {
         g_autofree char *job = beat_name_for_job(check->name, check->id);
         JobLines *lines = job_lines_new();
 
+        lines->curl_command = command_with_curl(urls);
         lines->path = g_strdup_printf("/etc/%s.url", job);
         lines->save_command = beat_command_to_save(lines->path, urls, pin);
         lines->script_test = g_strdup(beat_script_test(pin));

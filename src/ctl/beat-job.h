@@ -7,6 +7,7 @@
 #include "model/check.h"
 
 typedef struct JobLines {
+        char *curl_command;  /* runs PROGRAM and reports its exit status, without quptime-beat */
         char *path;          /* of the URL file */
         char *save_command;  /* writes that file */
         char *script_test;   /* warns of a quptime-beat that would ignore the pin; empty without a pin */

@@ -2,12 +2,15 @@
 
 /* Front ends rely on these keys: see quctl-json(7). */
 
+#include "api/form-fields.h"
+#include "base/text.h"
 #include "ctl/call.h"
 #include "ctl/json.h"
 #include "ctl/summary.h"
 #include "display/chart.h"
 #include "display/history-text.h"
 #include "display/words.h"
+#include "model/beat.h"
 #include "problems/hints.h"
 #include "problems/of-alerts.h"
 #include "problems/of-checks.h"
@@ -64,6 +67,24 @@ static void append_worst_problem(GString *json, const CheckInfo *check, const Cl
         append_field(json, "fact", worst->fact);
 }
 
+static bool equals_duration(usec_t usec, const char *duration) {
+        usec_t parsed;
+
+        return usec_from_duration(duration, &parsed) >= 0 && usec == parsed;
+}
+
+/* Only the first beat tells a server from a job. Until then, a server is known by the times that
+ * --for-server has set. */
+static const char *noun_of(const CheckInfo *info) {
+        const Check *check = &info->check;
+
+        if (check->type != CHECK_BEAT || text_is_set(info->beat_source))
+                return check_info_noun(info);
+        if (equals_duration(check->every, SERVER_EVERY) && equals_duration(check->grace, SERVER_GRACE))
+                return BEAT_SOURCE_SERVER;
+        return BEAT_SOURCE_JOB;
+}
+
 static void append_check(GString *json, const CheckInfo *check, const SummaryStyle *style,
                 const ClusterReading *reading) {
         const usec_t now = reading->at;
@@ -74,6 +95,7 @@ static void append_check(GString *json, const CheckInfo *check, const SummarySty
                         style->reports ? g_hash_table_lookup(style->reports, check->check.id) : NULL;
 
         begin_row(json, &check_info_type, check, keys);
+        append_field(json, "noun", noun_of(check));
         append_field(json, "group", check_group_name(check_group(check)));
         append_field(json, "state", check_word(check));
         append_field(json, "word", check_marked_word(check));

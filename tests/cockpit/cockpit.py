@@ -186,6 +186,8 @@ class CockpitPage(Browser):
             const shows = (name, value) => {
                 if (name == "suppress_alert_ids")
                     return !value.some(alert => ticked("alert_ids").includes(alert));
+                if (name == "schedule" && input("zone"))
+                    return `${input(name).value} ${input("zone").value}` == value;
                 return input(name) ? input(name)[property(value)] == typed(name, value) : ticked(name).join() == value;
             };
             return Object.keys(values).filter(name => !shows(name, values[name]));""", values=values)

@@ -97,6 +97,18 @@ test(
         env: {'QUPTIME_BUILD': meson.project_build_root(), 'QUPTIME_PATIENCE': patience},
 )
 
+# The dialogs for jobs and servers, the first steps and the settings, likewise.
+test(
+        'cockpit-first-days',
+        python,
+        args: ['-B', files('test_first_days.py')],
+        suite: ['integration', 'plain'],
+        protocol: 'tap',
+        timeout: 600,
+        depends: programs,
+        env: {'QUPTIME_BUILD': meson.project_build_root(), 'QUPTIME_PATIENCE': patience},
+)
+
 # The import and its upload, likewise.
 test(
         'cockpit-import',

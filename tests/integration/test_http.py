@@ -5,6 +5,7 @@ import concurrent.futures
 import contextlib
 import json
 import os
+import pathlib
 import re
 import socket
 import subprocess
@@ -107,7 +108,7 @@ def test_the_lines_to_paste_for_a_job():
             printed = on_terminal(node, "check", "add", "beat", name, "--every", "1d", "--new-token")
             pasted = run(re.search(r"^\(umask.*?\n\n", printed, re.M | re.S)[0])
             assert (pasted.returncode, pasted.stderr) == (0, ""), pasted
-            path = f"{cluster.base}/{name if name == 'backup' else node.check_state(name)['id']}.url"
+            path, = pathlib.Path(cluster.base).glob("backup.url" if name == "backup" else "anna-s-100-home-dump-*.url")
             assert os.stat(path).st_mode & 0o777 == 0o600
             job = os.path.basename(path).removesuffix(".url")
             assert f"OnSuccess=quptime-beat-success@{job}.service" in printed

@@ -5,21 +5,11 @@ import { needsRoot } from "../access.js";
 import { list, QUCTL, run } from "../host.js";
 import { currentCluster } from "../live.js";
 import { el, update } from "../ui/dom.js";
-import { button, callout } from "../ui/parts.js";
+import { callout } from "../ui/parts.js";
+import { folded, jobLines, serverLines } from "./beat-lines.js";
 import { openForm } from "./form.js";
 import { rowWithId } from "./object.js";
 import { EXPOSURE, offerServing, reachNote, readServing, serve } from "./serving.js";
-
-/** @param {string} title @param {string} text */
-export function copyable(title, text) {
-    const code = el("pre", {}, text);
-    const copyButton = button("Copy", async () => {
-        getSelection()?.selectAllChildren(code);
-        await navigator.clipboard.writeText(text);
-        copyButton.replaceChildren("Copied");
-    }, "quiet");
-    return [el("div", { class: "spread" }, el("b", {}, title), isSecureContext && copyButton), code];
-}
 
 /**
  * Returns the offer to take beats, why other hosts may not reach the URLs, and a function that puts this host's
@@ -45,72 +35,45 @@ export async function describeServing(urls, onServed) {
     return [offer, notes, text => isServedHere ? text.replaceAll(`${origin}/`, `${serving.origin}/`) : text];
 }
 
-/** @param {NewToken} printed @param {(text: string) => string} named */
-function jobLines(printed, named) {
-    const job = /** @type {JobLines} */ (printed.job);
-    const { cron_times: times, cron_zone: zone } = job;
-    const start = times ? `${times} ` : "";
-    const title = times ? `For crontab -e${zone && `, on a host with the time zone ${zone}`}` : "For one program";
-    return [
-        ...copyable("On the job's host, install the package quptime-beat, and paste this as root",
-            named(job.save_command)),
-        el("p", { class: "small dim" }, `If another user calls quptime-beat, run "chown USER ${job.path}". ` +
-            "If the job already has a URL file, use its path instead."),
-        ...copyable(title, start + job.run_command),
-        ...copyable("For a line with cd, && or |", start + job.shell_command),
-        ...copyable("For a systemd timer, in \"systemctl edit JOB.service\" (needs systemd 251)", job.drop_in),
-        el("p", {}, job.timer_advice),
-        ...copyable("With curl alone, which does not use a pin",
-            `${start}your-job; ${named(printed.terminal_command)}`),
-    ];
-}
-
 /**
  * Returns when the user has closed the dialog.
  * @param {string} id
  * @param {string[]} verb of quctl
- * @param {{asRoot: boolean, isNewServer: boolean}} options
+ * @param {{asRoot: boolean, isServer: boolean}} options
  */
-async function showPrinted(id, verb, { asRoot, isNewServer }) {
+async function showPrinted(id, verb, { asRoot, isServer }) {
     const check = rowWithId(await list("FindChecks", id), id);
-    const isServer = isNewServer || check.beat_source === "server";
     const argv = [...QUCTL, "--json=short", "check", ...verb, "--", id];
     /** @type {NewToken} */
     const printed = JSON.parse(await run(argv, { asRoot }));
-    const inClear = !printed.pin && printed.urls[0].startsWith("http:") &&
-        callout("notice", "These lines have no pin, so the beats are not encrypted.");
+    const mayBeEither = !check.beat_source; // only the first beat shows what the check is for
     const details = el("div", { class: "stack" });
 
     async function describe() {
         const [offer, notes, named] = await describeServing(printed.urls, describe);
-        const forServer = copyable("On the server, install the package quptime-beat, and paste this as root",
-            named(printed.server_commands));
-        const forJob = [
-            jobLines(printed, named),
-            !check.beat_source && // only the first beat shows what the check is for
-                el("details", {}, el("summary", {}, "For the disks and services of a server"), forServer),
-        ];
-        update(details, [offer, isServer ? forServer : forJob, inClear, notes]);
+        const [lines, otherLines] = isServer ? [serverLines, jobLines] : [jobLines, serverLines];
+        const otherUse = isServer ? "For a job instead" : "For the disks and services of a server instead";
+        update(details, [
+            offer,
+            lines(printed, named, notes),
+            mayBeEither && folded(otherUse, otherLines(printed, named, null)),
+            el("p", { class: "small dim" }, "Only an administrator can show these lines again."),
+        ]);
     }
 
     await describe();
-    const purpose = isServer
-        ? "The server then reports its failed services and full disks. Containers are not watched by default."
-        : "The job reports to one of these URLs after each run.";
-    const { dialog } = openForm({
-        title: isServer ? `Watch ${check.name}` : `The URL of ${check.name}`,
-        verb: "Done",
-        intro: [el("p", {}, `${purpose} Only an administrator can show these lines again.`), details],
-    });
+    const title = isServer ? `Watch ${check.name}` : `The URL of ${check.name}`;
+    const { dialog } = openForm({ title, verb: "Done", intro: details });
     await new Promise(resolve => dialog.addEventListener("close", resolve));
 }
 
-/** @param {string} id @param {boolean} isNewServer the check is for a server, and not for a job */
-export const showNewBeatUrl = (id, isNewServer = false) =>
-    showPrinted(id, ["edit", "--new-token"], { asRoot: needsRoot("configure"), isNewServer });
+/** @param {string} id @param {boolean} isServer the check is for a server, and not for a job */
+export const showNewBeatUrl = (id, isServer) =>
+    showPrinted(id, ["edit", "--new-token"], { asRoot: needsRoot("configure"), isServer });
 
 /** @param {Check} check */
-export const showBeatUrls = check => showPrinted(check.id, ["urls"], { asRoot: true, isNewServer: false });
+export const showBeatUrls = check =>
+    showPrinted(check.id, ["urls"], { asRoot: true, isServer: check.noun === "server" });
 
 /** @param {Check} check */
 export function replaceBeatUrl(check) {
@@ -119,6 +82,6 @@ export function replaceBeatUrl(check) {
         intro: "The present URL stops working.",
         verb: "Replace",
         isDangerous: true,
-        submit: () => showNewBeatUrl(check.id),
+        submit: () => showNewBeatUrl(check.id, check.noun === "server"),
     });
 }

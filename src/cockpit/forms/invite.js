@@ -8,7 +8,7 @@ import { el } from "../ui/dom.js";
 import { showMessage } from "../ui/messages.js";
 import { callout } from "../ui/parts.js";
 import { namesText } from "../ui/words.js";
-import { copyable } from "./beat-url.js";
+import { copyable } from "./clipboard.js";
 import { openForm } from "./form.js";
 import { ADDRESS_FIELD, TWO_ARE_WEAKER, typedAddress } from "./node.js";
 
@@ -37,7 +37,7 @@ async function showNewToken(address, peers) {
             el("p", {}, "Open this page on the new host, choose ", el("b", {}, "Join a cluster"),
                 ", and paste this token. Keep it secret: for one hour, it admits any one host."),
             address && el("p", {}, `The new host will connect to ${address}.`),
-            el("div", {}, copyable("Token", token)),
+            copyable("Token", token),
             el("details", {}, el("summary", {}, "If the new host has only a shell"),
                 copyable("Run this there as root", `quctl join ${token}`))),
         verb: "Done",

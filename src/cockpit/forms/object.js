@@ -10,6 +10,7 @@ import { button, callout } from "../ui/parts.js";
 import { openForm } from "./form.js";
 import { headlinesBlock, readHeadlines } from "./headlines.js";
 import { withOneListOfAlerts } from "./notified.js";
+import { withTimeZone } from "./schedule.js";
 
 /** @typedef {import("./form.js").Form} Form */
 /** @typedef {"Check" | "Alert"} Noun as in the names of the methods */
@@ -37,7 +38,7 @@ export const isSet = (field, row) => !["", "0", "0s", "false", field.default].in
  * @param {Row} row with at least the type
  */
 export async function formFieldsOf(noun, row) {
-    const fields = await fieldsOf(noun, row.type);
+    const fields = await withTimeZone(await fieldsOf(noun, row.type));
     /** @param {Field} field a short interval also shortens the timeout */
     const isOwn = field => isSet(field, row) && !(field.name === "timeout" && row.timeout === row.interval);
     return withOneListOfAlerts(fields.map(field => ({ ...field, isUnfolded: isOwn(field) })));

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
-// The name and the kind of a new check follow its target, until the user sets them.
+// The name of a new check follows its target, until the user sets it. Only the user changes the kind: under
+// "Monitor a URL", HOST:PORT is a URL, because a TCP check would stay up while that service answers with errors.
 
 import { call } from "../host.js";
 import { followKind } from "./object.js";
@@ -9,30 +10,17 @@ import { followKind } from "./object.js";
  * @returns {() => Promise<void>} waits until the form has caught up with the typing
  */
 export function followTarget(form) {
-    const setByUser = new Set();
+    let isNamedByUser = false;
     let pending = Promise.resolve();
-
-    /**
-     * @param {string} name
-     * @param {string} value
-     * @returns {boolean} whether the field has changed
-     */
-    function suggest(name, value) {
-        const input = form.control(name)?.input;
-        if (!input || !value || input.value === value || setByUser.has(name))
-            return false;
-        input.value = value;
-        return true;
-    }
 
     /** @param {string} target */
     async function follow(target) {
         if (target !== form.control("target")?.input?.value) // the user has typed on
             return;
-        const [kind, name] = await call("SuggestCheck", target.trim());
-        suggest("name", name);
-        if (suggest("type", kind))
-            await followKind(form, "Check");
+        const [, name] = await call("SuggestCheck", target.trim());
+        const input = form.control("name")?.input;
+        if (input && name && !isNamedByUser)
+            input.value = name;
     }
 
     /** @param {() => Promise<void>} step */
@@ -42,7 +30,8 @@ export function followTarget(form) {
 
     form.dialog.addEventListener("input", event => {
         const { name, value } = /** @type {HTMLInputElement} */ (event.target);
-        setByUser.add(name);
+        if (name === "name")
+            isNamedByUser = true;
         if (name === "target")
             enqueue(() => follow(value));
         if (name === "type")

@@ -110,6 +110,10 @@ export function inContainer({ socket, public_port: publicPort }) {
         address: location.origin,
         missingKinds: ["unit", "exec", "command"],
         explainFailure,
+        beatScript: {
+            fetch: "docker cp quptime:/usr/share/quptime/quptime-beat.tar .",
+            unpack: "tar -xf quptime-beat.tar -C /",
+        },
         readServing: async node => ({
             state: node.TakesBeats ? "on" : "missing",
             origin: `http://${publicNameOf(node) ?? "127.0.0.1"}:${publicPort}`,

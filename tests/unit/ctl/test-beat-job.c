@@ -3,7 +3,9 @@
 /* The lines for a job's host. A crontab line with other times than its check would cause an outage. */
 
 #include <glib.h>
+#include <string.h>
 
+#include "ctl/beat-commands.h"
 #include "ctl/beat-job.h"
 
 static JobLines *lines_of(const char *name, const char *schedule, usec_t every) {
@@ -74,8 +76,38 @@ static void test_names(void) {
                         "(umask 077 && cat >/etc/db-backup.url) "
                         "<<'END'\nhttp://alpha:9902/beat/id/token\nEND\n");
         g_assert_cmpstr(odd->shell_command, ==,
-                        "quptime-beat run --url-file /etc/a_20b_.url --shell 'LINE'");
-        g_assert_true(g_str_has_suffix(odd->drop_in, "\nOnFailure=quptime-beat-failure@a_20b_.service\n"));
+                        "quptime-beat run --url-file /etc/anna-s-dump-0a9bbd.url --shell 'LINE'");
+        g_assert_true(g_str_has_suffix(
+                        odd->drop_in, "\nOnFailure=quptime-beat-failure@anna-s-dump-0a9bbd.service\n"));
+}
+
+static void test_readable_names(void) {
+        static const char *const cases[][2] = {
+                { "Nightly backup", "nightly-backup-0a9bbd" },
+                { " ../Café: 100% $HOME! ", "cafe-100-home-0a9bbd" },
+                { "备份", "job-0a9bbd" },
+                { "a name that is much longer than a file name should be",
+                                "a-name-that-is-much-longer-than-a-file-n-0a9bbd" },
+        };
+        g_autofree char *twin = beat_name_for_job("nightly backup", "a b~2");
+
+        for (size_t i = 0; i < G_N_ELEMENTS(cases); i++) {
+                g_autofree char *name = beat_name_for_job(cases[i][0], "a b~");
+
+                g_assert_cmpstr(name, ==, cases[i][1]);
+        }
+        g_assert_cmpstr(twin, !=, cases[0][1]);
+}
+
+static void test_curl_tries_each_node(void) {
+        const Check check = { .id = "id", .name = "backup" };
+        _cleanup_(job_lines_freep) JobLines *one = lines_of("backup", NULL, 0);
+        _cleanup_(job_lines_freep) JobLines *two = job_lines_of(&check,
+                        (char *[]){ "http://a/beat/id/t", "http://b/beat/id/t", NULL }, /* pin= */ NULL);
+
+        g_assert_true(g_str_has_prefix(one->curl_command, "PROGRAM; curl "));
+        g_assert_true(g_str_has_suffix(one->curl_command, " http://alpha:9902/beat/id/token/$?"));
+        g_assert_nonnull(strstr(two->curl_command, " 'http://a/beat/id/t' 'http://b/beat/id/t';"));
 }
 
 int main(int argc, char **argv) {
@@ -83,5 +115,7 @@ int main(int argc, char **argv) {
         g_test_add_func("/beat-job/schedules", test_schedules);
         g_test_add_func("/beat-job/periods", test_periods);
         g_test_add_func("/beat-job/names", test_names);
+        g_test_add_func("/beat-job/readable-names", test_readable_names);
+        g_test_add_func("/beat-job/curl", test_curl_tries_each_node);
         return g_test_run();
 }

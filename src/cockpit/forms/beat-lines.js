@@ -1,0 +1,72 @@
+// SPDX-License-Identifier: LGPL-2.1-or-later
+// Arranges the lines that quctl gives for a job or a server. The simplest way comes first.
+
+import { surroundings } from "../surroundings.js";
+import { el } from "../ui/dom.js";
+import { callout } from "../ui/parts.js";
+import { copyable } from "./clipboard.js";
+
+/**
+ * `named` puts this host's public name into a text, and `notes` say which hosts reach the URLs.
+ * @typedef {(printed: NewToken, named: (text: string) => string, notes: Content) => Content} Lines
+ */
+
+/** @param {Content[]} content */
+const remark = (...content) => el("p", { class: "small dim" }, content);
+/** @param {NewToken} printed */
+const isPlainHttp = printed => printed.url.startsWith("http:");
+
+/** @param {string} title @param {Content[]} content */
+export const folded = (title, ...content) =>
+    el("details", {}, el("summary", {}, title), el("div", { class: "stack" }, content));
+
+/** @param {NewToken} printed */
+const missingPinNote = printed =>
+    isPlainHttp(printed) && !printed.pin && callout("notice", "These lines have no pin, so the beats are not encrypted.");
+
+/** @param {string} host that needs the script, such as "the server" */
+function installation(host) {
+    const commands = surroundings.beatScript;
+    if (!commands)
+        return el("b", {}, `1. On ${host}, install the package quptime-beat`);
+    return [
+        copyable(`1. Put the script quptime-beat on ${host}, as root`, `${commands.fetch}\n${commands.unpack}\n`),
+        remark(`If ${host} is not the host of this container, run only the first line here. ` +
+            "Copy the file there with scp, and run the second line there. The script needs curl."),
+    ];
+}
+
+/** @type {Lines} */
+export const serverLines = (printed, named, notes) => [
+    el("p", {}, "The server reports its failed services and full disks. Containers are not watched by default."),
+    installation("the server"),
+    copyable("2. Paste this there as root", named(printed.server_commands)),
+    missingPinNote(printed),
+    notes,
+];
+
+/** @type {Lines} */
+export function jobLines(printed, named, notes) {
+    const job = /** @type {JobLines} */ (printed.job);
+    const start = job.cron_times ? `${job.cron_times} ` : "";
+    const zone = job.cron_zone && `, on a host with the time zone ${job.cron_zone}`;
+    const place = start ? `crontab -e${zone}` : "the job's script";
+    return [
+        copyable("URL", named(printed.url)),
+        notes,
+        copyable(`One line for ${place}`, start + named(job.curl_command)),
+        el("p", { class: "small" }, "Replace PROGRAM with your job. The line reports both success and failure. ",
+            isPlainHttp(printed) && el("b", {}, "This way is unencrypted, so others on the network can read the URL.")),
+        folded("Encrypted, with the job's output",
+            installation("the job's host"),
+            copyable("2. Paste this there as root", named(job.save_command) + job.script_test),
+            remark(`If another user runs the job, run "chown USER ${job.path}". ` +
+                "If the job already has a URL file, use its path instead."),
+            missingPinNote(printed),
+            copyable(`3. Start the job like this in ${place}`, start + job.run_command),
+            folded("If the line has cd, && or |", copyable("Replace LINE with all of it", start + job.shell_command)),
+            folded("If a systemd timer starts the job",
+                copyable("For \"systemctl edit JOB.service\" (needs systemd 251)", job.drop_in),
+                remark(job.timer_advice))),
+    ];
+}
