@@ -94,3 +94,13 @@ foreach page, name : {
                 install_dir: get_option('mandir') / 'man7',
         )
 endforeach
+
+# The manual for the browser. It is beside Cockpit's page, because slim images drop /usr/share/doc and /usr/share/man.
+custom_target(
+        output: 'manual.html',
+        depfile: 'manual.html.d',
+        depend_files: files('page.py'),
+        command: [find_program('/usr/bin/python3'), '-B', files('html_manual.py'), '@OUTPUT@', '@DEPFILE@'],
+        install: true,
+        install_dir: get_option('datadir') / 'cockpit' / 'quptime',
+)

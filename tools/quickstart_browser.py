@@ -24,14 +24,23 @@ def install_cockpit() -> None:
         sys.exit(1)
 
 
+def with_manual(page: Path) -> Path:
+    """The page's files are links, so that an edit of the source shows after a reload."""
+    shutil.rmtree(page, ignore_errors=True)
+    shutil.copytree(TOP / "src/cockpit", page, copy_function=os.symlink)
+    subprocess.run([sys.executable, "-B", TOP / "man/html_manual.py", page / "manual.html"], check=True)
+    return page
+
+
 def start(folder: Path, socket: Path, quctl: Path, port: int, public_port: int) -> subprocess.Popen[bytes]:
     environment = {**os.environ, "QUPTIME_SOCKET": str(socket), "QUPTIME_DIR": str(socket.parent),
                    "PATH": f"{quctl.resolve().parent}:{TOP}/src/import:{os.environ['PATH']}"}
     folder.mkdir(exist_ok=True)
+    page = with_manual(folder / "page")
     with open(folder / "log", "w") as log:
         return subprocess.Popen(
             [TOP / "packaging/container/quptime-cockpit", f"--state={folder}", f"--spool={folder}", f"--port={port}",
-             f"--public-port={public_port}", f"--page={TOP}/src/cockpit"],
+             f"--public-port={public_port}", f"--page={page}"],
             env=environment, stdin=subprocess.DEVNULL, stdout=log, stderr=log, start_new_session=True)
 
 

@@ -3,6 +3,7 @@
 
 import { surroundings } from "../surroundings.js";
 import { el } from "../ui/dom.js";
+import { manualLink } from "../ui/manual.js";
 import { callout } from "../ui/parts.js";
 import { copyable } from "./clipboard.js";
 
@@ -27,8 +28,10 @@ const missingPinNote = printed =>
 /** @param {string} host that needs the script, such as "the server" */
 function installation(host) {
     const commands = surroundings.beatScript;
-    if (!commands)
-        return el("b", {}, `1. On ${host}, install the package quptime-beat`);
+    if (!commands) {
+        return el("p", {}, el("b", {}, `1. On ${host}, install the package quptime-beat`), ", or ",
+            manualLink("copy the script", "servers/without-the-package"), ".");
+    }
     return [
         copyable(`1. Put the script quptime-beat on ${host}, as root`, `${commands.fetch}\n${commands.unpack}\n`),
         remark(`If ${host} is not the host of this container, run only the first line here. ` +
@@ -38,7 +41,8 @@ function installation(host) {
 
 /** @type {Lines} */
 export const serverLines = (printed, named, notes) => [
-    el("p", {}, "The server reports its failed services and full disks. Containers are not watched by default."),
+    el("p", {}, "The server reports its failed services and full disks. ",
+        manualLink("Containers", "servers/containers-raid-and-your-own-findings"), " are not watched by default."),
     installation("the server"),
     copyable("2. Paste this there as root", named(printed.server_commands)),
     missingPinNote(printed),
