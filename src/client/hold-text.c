@@ -77,12 +77,13 @@ char *hold_phrase(const HoldInfo *hold, usec_t now_realtime) {
         case HOLD_RECOVERING:
                 return g_strconcat("RECOVERED due in ", span, NULL);
         case HOLD_WAITING:
-                return text_is_set(hold->name) ? g_strconcat("DOWN due in ", span, NULL)
+                return text_is_set(hold->name) ? g_strconcat("message in ", span, NULL)
                                                : hold_text(hold, now_realtime);
         case HOLD_ESCALATING:
                 /* The daemon gives a reason only for a further failure, if the alert has its DOWN. */
-                return g_strdup_printf("%s to %s due in %s",
-                                text_is_set(hold->reason) ? "STILL DOWN" : "DOWN", hold->name ?: "", span);
+                return g_strdup_printf("%s to %s in %s",
+                                text_is_set(hold->reason) ? "further message" : "message", hold->name ?: "",
+                                span);
         default:
                 return hold_text(hold, now_realtime);
         }

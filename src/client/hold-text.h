@@ -12,7 +12,7 @@ char *past_time_text(usec_t realtime_usec, usec_t now_realtime); /* likewise, wi
 char *duration_text(usec_t usec);
 /* As a pipe and --full have it: "DOWN at 03:06" */
 char *hold_text(const HoldInfo *hold, usec_t now_realtime);
-/* For people: "DOWN due in 44s" */
+/* For people: "message in 44s" */
 char *hold_phrase(const HoldInfo *hold, usec_t now_realtime);
 /* To follow a state: " (maintenance until 04:00, behind router)", or "". */
 char *holds_text(const GPtrArray *holds, usec_t now_realtime);

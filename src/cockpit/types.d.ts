@@ -157,6 +157,8 @@ interface Field extends Partial<FormField> {
     refers_to?: "" | "alerts" | "checks" | "nodes" | "tags";
     // The rest is the page's own.
     isUnfolded?: boolean;
+    /** The original of this copy has a secret here. */
+    lacksCopiedSecret?: boolean;
     isShown?: (values: Row) => boolean;
     /** One control for several lists. Its value is an array of them. */
     parts?: string[];
@@ -221,6 +223,10 @@ interface Surroundings {
 
     /** Of Cockpit, as this browser reaches it. */
     address: string;
+    /** The place in the manual that says how a phone reaches the page. */
+    phoneGuide: string;
+    /** Whether a form offers to name a credential instead of a secret. */
+    offersCredentials: boolean;
     /** The kinds of checks and alerts that cannot run here. */
     missingKinds: string[];
     /** Why a probe may have failed here, although its target works. */

@@ -12,8 +12,9 @@ import tempfile
 
 import harness
 
-# Chromium reads descriptor 3, and writes to 4.
+# Chromium reads descriptor 3, and writes to 4. It treats nas.test as another host, although that is loopback.
 COMMAND = """exec chromium-headless-shell --no-sandbox --disable-gpu --disable-dev-shm-usage --no-proxy-server \
+    --host-resolver-rules='MAP nas.test 127.0.0.1' \
     --hide-scrollbars --force-prefers-reduced-motion --remote-debugging-pipe --user-data-dir="$0" 3<&0 4<&0"""
 KEY_CODES = {"Backspace": 8, "Tab": 9, "Enter": 13, "Escape": 27, " ": 32, "ArrowDown": 40, "Home": 36,
              "ArrowLeft": 37, "ArrowRight": 39, "PageUp": 33}

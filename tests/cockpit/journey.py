@@ -94,11 +94,11 @@ class Journey:
         assert page.call("ListAlerts") == [[]]
         self.submit("Add")
         page.sees("1 check is up", "h1")
-        page.until("return !document.body.innerText.includes('First steps')")
-
-        self.use("Alerts")
+        page.sees("A phone cannot open http://localhost:9090", "[data-key='First steps']")
         self.use("Set the address")
         self.submit("Save")
+        self.use("Hide")
+        page.until("return !document.body.innerText.includes('First steps')")
 
     def publish_a_page(self):
         page = self.page

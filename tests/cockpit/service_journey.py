@@ -35,6 +35,7 @@ def add_a_tested_alert(page, smtp):
     page.submit("Add", name="ops", smtp_to="ops@example.com", smtp_from="quptime@example.com", smtp_host=smtp.address,
                 smtp_port=str(smtp.port), smtp_starttls=False, after="")
     assert len(smtp.subjects("TEST")) == 1, smtp.subjects()
+    page.go("settings")
     page.click("Set the address")
     page.submit("Save")
 
@@ -65,9 +66,9 @@ def acknowledge_from_the_mail(page, smtp, user):
 
 
 def find_no_advice_for_a_host(page):
-    for path in "checks", "checks/shop", "alerts", "maintenance", "pages", "history", "nodes":
+    for path in "checks", "checks/shop", "alerts", "maintenance", "pages", "history", "nodes", "settings":
         page.go(path)
-        if path == "nodes":
+        if path == "settings":
             page.sees("Run again")
         text = page.run("return document.body.textContent")
         assert not ADVICE_FOR_A_HOST.search(text) and "This cannot be shown" not in text, text

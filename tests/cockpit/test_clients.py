@@ -28,7 +28,7 @@ APART_SECONDS = 130  # more than the two minutes of a card, which no setting sho
 PREDICATES = {"down": "is down", "has a problem": "has a problem", "not reporting": "is not reporting",
               "unstable": "is up, but unstable"}
 TROUBLE = re.compile("[Dd]own|[Hh]as a problem|[Nn]ot reporting|unstable")
-NEXT = re.compile(r"acknowledged by \w+|(?:STILL DOWN|DOWN|RECOVERED)(?: to \w+)?(?= due in)")
+NEXT = re.compile(r"acknowledged by \w+|(?:further )?message(?: to \w+)?(?= in \d)|RECOVERED(?= due in)")
 
 
 def plain(value):
@@ -84,7 +84,7 @@ class Clients:
         self.call("Beat", "sa{sv}", name, *"3 fail b true findings b true message s".split(), findings)
 
     def in_the_bus(self):
-        phrases = {"acknowledged": "acknowledged by {name}", "waiting": "DOWN", "escalating": "DOWN to {name}",
+        phrases = {"acknowledged": "acknowledged by {name}", "waiting": "message", "escalating": "message to {name}",
                    "recovering": "RECOVERED"}
         facts = [problem["fact"] for problem in self.call("GetSummary")[0]["problems"]]
         troubles = {name: word for name in NAMES for word, predicate in PREDICATES.items()
@@ -194,7 +194,7 @@ def play_a_database_behind_a_trifle(clients):
 
 
 def play_a_server(clients):
-    escalates = ["DOWN to second"]
+    escalates = ["message to second"]
     clients.report("logrotate.service: failed")
     clients.agree({"web1": ("has a problem", escalates)})
     clients.all_say("web1", "has a problem", "logrotate")
@@ -217,7 +217,7 @@ def play_a_server(clients):
 
 def play_three_sites(clients, shop):
     shop.status = 503
-    clients.agree(dict.fromkeys(SITES, ("down", ["DOWN to second"])))
+    clients.agree(dict.fromkeys(SITES, ("down", ["message to second"])))
     clients.page.sees("second at ", ".incident")
     for name in SITES:
         assert name in clients.quctl("why cart") and name in clients.page.text(".incident")
@@ -263,7 +263,7 @@ def test_all_clients_tell_one_story():
         lasting = play_a_server(clients)
 
         api.delay = 2.5
-        lasting["slow"] = ("down", ["DOWN to second"])
+        lasting["slow"] = ("down", ["message to second"])
         clients.agree(lasting)
         flaky.is_flaky = True
         clients.agree({**lasting, "flaky": ("unstable", [])})

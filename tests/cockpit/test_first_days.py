@@ -4,12 +4,16 @@
 
 import datetime
 import json
+import os
 import re
+import shutil
+import ssl
 import subprocess
+import sys
 import urllib.parse
 import zoneinfo
 
-from service import Service, ServicePage
+from service import TOP, Service, ServicePage
 
 import harness
 from harness import Cluster, wait_for
@@ -17,6 +21,7 @@ from test_http import served
 from upkeep import finish, send
 
 BERLIN = "Europe/Berlin"
+STEPS = "[data-key='First steps']"
 
 
 def printed(node, *command):
@@ -34,7 +39,9 @@ def copyable_texts(page):
 
 def move_to_berlin(page):
     page.send("Emulation.setTimezoneOverride", timezoneId=BERLIN)
-    page.follow(page.url)
+    page.evaluate("window.isOld = true")
+    page.send("Page.reload")
+    page.until("return !window.isOld && !!document.querySelector('nav a')")
 
 
 def keep_a_url_a_url(page):
@@ -110,6 +117,93 @@ def test_a_job_and_a_server():
         keep_stored_zones(node, page)
         watch_a_server(node, page)
         assert not page.exceptions, page.exceptions
+
+
+def accept_a_self_signed_certificate(cluster, page):
+    key, certificate = cluster.base / "nas.key", cluster.base / "nas.pem"
+    subprocess.run(["openssl", "req", "-x509", "-newkey", "ed25519", "-nodes", "-subj", "/CN=nas", "-days", "90",
+                    "-keyout", key, "-out", certificate], check=True, capture_output=True)
+    context = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
+    context.load_cert_chain(certificate, key)
+    nas = harness.HttpTarget(context=context).start()
+    cluster.cleanup.callback(nas.stop)
+
+    page.activate("Add a check")
+    send(page, "Add", target=f"127.0.0.1:{nas.port}", name="nas")
+    page.sees('choose "Accept any certificate"', ".outcome")
+    page.activate("Show the setting")
+    page.until("return document.activeElement.name == 'insecure'")
+    page.press(" ")
+    finish(page, "Add")
+
+
+def add_an_alert(cluster, page):
+    hook = harness.Webhook().start()
+    cluster.cleanup.callback(hook.stop)
+    page.activate("Add an alert")
+    page.choose_kind("webhook")
+    assert page.run("return scope.querySelectorAll('.secret').length > 0 && !scope.querySelector('.secret select')")
+    finish(page, "Add", name="ops", url=hook.url)
+
+
+def be_warned_of_loopback(page):
+    page.sees(f"A phone cannot open {page.url}", STEPS)
+    page.activate("Set the address")
+    finish(page, "Save")
+    page.sees("loopback address", "#warnings")
+    page.sees("A phone cannot open", STEPS)
+
+
+def continue_at_a_further_address(node, page):
+    """For a browser, plain HTTP is insecure there."""
+    page.url = page.url.replace("127.0.0.1", "nas.test")
+    page.log_in(size=(390, 800))
+    assert not page.evaluate("isSecureContext")
+    page.activate("Use this address")
+    page.until("return !document.querySelector(steps)", steps=STEPS)
+    assert printed(node, "config", "show")["cockpit_url"] == page.url
+
+    page.activate("More")
+    page.activate("Watch a server")
+    send(page, "Add", name="web1")
+    page.activate("Copy")
+    page.sees("Copied", "dialog")
+    shown = copyable_texts(page)[0]
+    finish(page, "Done")
+    page.tab_to("scope.querySelector('[type=search]')")
+    page.send("Input.dispatchKeyEvent", type="keyDown", commands=["paste"])
+    page.until("return document.activeElement.value.trim() == text", text=" ".join(shown.split()))
+
+
+def read_the_manual(page):
+    page.go("settings")
+    page.sees("This node runs quptime ")
+    page.send("Page.navigate", url=page.run("return document.querySelector('main a[target]').href"))
+    page.sees("Managing in a browser", "nav")
+    assert page.run("return getComputedStyle(document.querySelector('header')).position") == "sticky"
+    places = page.run("return [...document.querySelectorAll('[id]')].map(each => each.id)")
+    linked = page.run("return [...document.querySelectorAll('a[href^=\\'#\\']')].map(each => each.hash.slice(1))")
+    for path in (TOP / "src/cockpit").rglob("*.js"):
+        linked += re.findall(r'(?:manualLink\("[^"]+", |phoneGuide: )"([^"]+)"', path.read_text())
+    assert len(linked) > 300 and not set(linked) - set(places), set(linked) - set(places)
+    prose = page.run("document.querySelectorAll('pre, code').forEach(each => each.remove()); return scope.innerText")
+    assert not re.findall(r".*(?:`|\*\*|\]\(|<!--|\|---).*", prose)
+
+
+def test_from_a_first_check_to_the_phone():
+    with Cluster(1) as cluster:
+        node = cluster.up().nodes[0]
+        installed = shutil.copytree(TOP / "src/cockpit", cluster.base / "page", copy_function=os.symlink)
+        subprocess.run([sys.executable, "-B", TOP / "man/html_manual.py", installed / "manual.html"], check=True)
+        with Service(node, f"--page={installed}") as service, \
+                ServicePage(service.url, service.password) as page:
+            page.log_in()
+            accept_a_self_signed_certificate(cluster, page)
+            add_an_alert(cluster, page)
+            be_warned_of_loopback(page)
+            continue_at_a_further_address(node, page)
+            assert not page.exceptions, page.exceptions
+            read_the_manual(page)
 
 
 if __name__ == "__main__":

@@ -90,7 +90,7 @@ def test_a_backup_moves_to_an_empty_node():
         with page_of(old) as page:
             page.sees("café")
             assert not {"Restore a backup", "Join a cluster"} & set(page.buttons())
-            page.go("nodes")
+            page.go("settings")
             page.activate("Set the URL")
             send(page, "Save", heartbeat_url="ftp://localhost/")
             page.sees("URL", "#field-heartbeat_url-problem")
@@ -127,7 +127,7 @@ def test_a_backup_moves_to_an_empty_node():
             assert [(row["name"], row["description"]) for row in rows(new, "check", "list")] == [("café", MARKUP)]
             assert heartbeat in (new.dir / "cluster.yaml").read_text()
 
-            page.go("nodes")
+            page.go("settings")
             page.activate("Set the URL")
             page.tab_to("scope.querySelector('.secret select')")
             page.press("ArrowDown")

@@ -85,7 +85,7 @@ def test_a_reader_changes_nothing():
         assert page.buttons() == [], path
     page.sees("You can only read")
     page.go("checks/shop")
-    page.click("Settings")
+    page.until("document.querySelector('[data-key=Settings] summary').click(); return true")  # not the tab
     page.sees("Check every", "[data-key=Settings]")
     page.sees("shop is down", ".incident")
     assert re.search("AccessDenied|AuthorizationRequired", page.call("PreviewChange", "DisableCheck", {}))

@@ -18,11 +18,14 @@ CONFIGURATION_CHANGES = [("EditCluster", {}), ("CheckDocument", "", {}), ("Apply
                          ("ImportHistory", "", "")]
 
 
-def buttons_of_tab_nodes(page):
-    page.go("nodes")
-    page.sees("If all nodes fail")
-    return page.run("""return [...scope.querySelectorAll("main .card:not([data-key=Doctor]) button")]
-        .map(button => button.innerText)""")
+def buttons_for_upkeep(page):
+    buttons = []
+    for path, card in ("nodes", "[data-key=Nodes]"), ("settings", "[data-key=General]"):
+        page.go(path)
+        page.until("return !!document.querySelector(card)", card=card)
+        buttons += page.run("""return [...scope.querySelectorAll("main .card:not([data-key=Doctor]) button")]
+            .map(button => button.innerText)""")
+    return buttons
 
 
 def assert_refused(page, host, calls):
@@ -44,8 +47,8 @@ def join_and_back_up(page, host, other, folder):
     page.sees(f"{host.address}:9901", "[data-key=Nodes]")
     upkeep.invite(page)
     page.sees("Withdraw")
-    assert set(buttons_of_tab_nodes(page)) == {
-        "Invite a node", "Edit", "Remove", "Withdraw", "Set the URL", "Download a backup"}
+    assert set(buttons_for_upkeep(page)) == {
+        "Invite a node", "Edit", "Remove", "Withdraw", "Set the address", "Set the URL", "Download a backup"}
     return upkeep.back_up(page, folder)
 
 
@@ -57,10 +60,10 @@ def test_each_role_sees_only_what_it_may_do():
         backup = join_and_back_up(page, host, other, folder)
 
         page.log_in("reader1")
-        assert buttons_of_tab_nodes(page) == []
+        assert buttons_for_upkeep(page) == []
         assert_refused(page, host, NODE_CHANGES + CONFIGURATION_CHANGES)
         page.log_in("ann")
-        assert buttons_of_tab_nodes(page) == ["Set the URL"]
+        assert buttons_for_upkeep(page) == ["Set the address", "Set the URL"]
         assert_refused(page, host, NODE_CHANGES)
 
         host.quctl("node", "reset", "--yes")

@@ -61,7 +61,7 @@ def start_backup(page, parent):
     """Returns the new folder into which the browser downloads."""
     folder = pathlib.Path(tempfile.mkdtemp(dir=parent))
     page.send("Browser.setDownloadBehavior", behavior="allow", downloadPath=str(folder), **page.context)
-    page.go("nodes")
+    page.go("settings")
     page.activate("Download a backup")
     page.sees("secrets in plain text", "dialog")
     page.activate("Download")

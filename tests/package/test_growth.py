@@ -100,6 +100,7 @@ def test_from_kuma_to_three_nodes_and_a_restore():
             import_monitors(page, web.url, 50)
             service_journey.add_a_tested_alert(page, smtp)
             grow(page, alpha, bravo, charlie)
+            page.go("settings")
             page.activate("Set the URL")
             upkeep.finish(page, "Save", heartbeat_url=heartbeat.url)
 

@@ -34,7 +34,7 @@ def test_the_answer_comes_first():
         assert status.startswith("shop is down. nightly has no enabled alert. Warning: No enabled alert applies to "
                                  'nightly -> run "quctl check edit nightly --alerts ops" '
                                  "CHECK STATE FOR DETAIL shop down "), status
-        assert "status 503 Service Unavailable DOWN due in 5" in status and status.endswith("ended with 6"), status
+        assert "status 503 Service Unavailable message in 5" in status and status.endswith("ended with 6"), status
         assert shown(node, "status", "--state=up").startswith("shop is down.")
         assert shown(node, "why", "shop").startswith("shop has been down for ")
         assert f"shop http down {web.url}" in shown(node, "check", "list")

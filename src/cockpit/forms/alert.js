@@ -3,7 +3,6 @@
 
 import { change } from "../access.js";
 import { events, list, timeZoneName } from "../host.js";
-import { surroundings } from "../surroundings.js";
 import { el, update } from "../ui/dom.js";
 import { clearMessages, showMessage } from "../ui/messages.js";
 import { link } from "../ui/parts.js";
@@ -85,21 +84,4 @@ export async function testAlert(alert) {
     showMessage(`The test of ${alert.name} ${outcomeText(result)}`, result.delivered ? "good" : "bad");
     if (result.delivered)
         announceDelivery();
-}
-
-/** @param {string} address the present one, or "" */
-export function linkMessages(address) {
-    openForm({
-        title: "Link messages to this page",
-        fields: [{
-            name: "cockpit_url", label: "Address of Cockpit", input: "line", example: "https://alpha.example.com:9090",
-            help: "As the readers of the messages reach it. Empty it to end the links",
-        }],
-        values: { cockpit_url: address || surroundings.address },
-        verb: "Save",
-        async submit({ cockpit_url: url = "" }) {
-            await change("configure", "EditCluster", { cockpit_url: url });
-            showMessage(url ? "Messages now link to this page." : "Messages no longer link to this page.");
-        },
-    });
 }

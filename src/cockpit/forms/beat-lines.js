@@ -22,8 +22,8 @@ export const folded = (title, ...content) =>
     el("details", {}, el("summary", {}, title), el("div", { class: "stack" }, content));
 
 /** @param {NewToken} printed */
-const missingPinNote = printed =>
-    isPlainHttp(printed) && !printed.pin && callout("notice", "These lines have no pin, so the beats are not encrypted.");
+const missingPinNote = printed => isPlainHttp(printed) && !printed.pin &&
+    callout("notice", "These lines have no pin, so the beats are not encrypted.");
 
 /** @param {string} host that needs the script, such as "the server" */
 function installation(host) {
@@ -34,8 +34,8 @@ function installation(host) {
     }
     return [
         copyable(`1. Put the script quptime-beat on ${host}, as root`, `${commands.fetch}\n${commands.unpack}\n`),
-        remark(`If ${host} is not the host of this container, run only the first line here. ` +
-            "Copy the file there with scp, and run the second line there. The script needs curl."),
+        remark("Both lines are for the host that runs this container. For another host, copy the file of the first " +
+            "line there with scp, and run the second line there. The script needs curl."),
     ];
 }
 

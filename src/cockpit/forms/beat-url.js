@@ -23,11 +23,10 @@ export async function describeServing(urls, onServed) {
     const serving = await readServing();
     const isServedHere = !isChosen && Boolean(serving.origin); // now or later, so that the lines stay valid
     const { origin } = new URL(urls[0]);
-    const offer = !isChosen && [
-        offerServing(serving, `This host takes no beats yet. ${EXPOSURE}`, () => serve().then(onServed)),
-        isServedHere && reachNote(serving),
-    ];
+    const offer = !isChosen &&
+        offerServing(serving, `This host takes no beats yet. ${EXPOSURE}`, () => serve().then(onServed));
     const notes = [
+        isServedHere && reachNote(serving),
         !isChosen && serving.state === "local" &&
             callout("notice", "This URL works only on this host. Other hosts need the address of your web server."),
         urls.length > 1 && el("p", { class: "small dim" }, "Each of the other nodes must be set up to take beats too."),

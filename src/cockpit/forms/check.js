@@ -6,7 +6,7 @@ import { list } from "../host.js";
 import { surroundings } from "../surroundings.js";
 import { el } from "../ui/dom.js";
 import { showError } from "../ui/messages.js";
-import { callout, icon, item, toneOf } from "../ui/parts.js";
+import { button, callout, icon, item, toneOf } from "../ui/parts.js";
 import { resultText } from "../ui/words.js";
 import { showNewBeatUrl } from "./beat-url.js";
 import { isSame } from "./control.js";
@@ -35,6 +35,20 @@ function voteRow(vote) {
 }
 
 /**
+ * The two settings that can accept a certificate are folded away.
+ * @param {Form} form
+ * @param {ExplainedVote[]} votes
+ */
+function certificateHint(form, votes) {
+    const [trusted, insecure] = [form.control("ca"), form.control("insecure")];
+    if (!trusted || !insecure || insecure.value || !votes.some(vote => vote.reason?.kind === "bad-certificate"))
+        return null;
+    return callout("notice",
+        `If the certificate is self-signed, choose "${insecure.field.label}", or add it to "${trusted.field.label}".`,
+        button("Show the setting", () => form.reveal("insecure")));
+}
+
+/**
  * @param {Form} form
  * @param {string} id empty for a new check
  * @param {Partial<CheckSettings>} values
@@ -43,7 +57,8 @@ async function tryCheck(form, id, values) {
     const [trial, warnings] = await change("configure", "TryCheck", id, values);
     const hint = surroundings.explainFailure?.(form.values().target ?? "", trial.votes);
     const verdict = callout(toneOf(trial.state), trial.text);
-    form.showOutcome([verdict, trial.votes.map(voteRow), hint && callout("notice", hint)], warnings);
+    const hints = [hint && callout("notice", hint), certificateHint(form, trial.votes)];
+    form.showOutcome([verdict, hints, trial.votes.map(voteRow)], warnings);
     return trial;
 }
 

@@ -22,5 +22,7 @@ async function onclick({ currentTarget: button }) {
 
 /** @param {string} title @param {string} text */
 export const copyable = (title, text) => el("div", { class: "copyable" },
-    el("div", { class: "spread" }, el("b", {}, title), el("button", { type: "button", class: "quiet", onclick }, "Copy")),
+    el("div", { class: "spread" },
+        el("b", {}, title),
+        el("button", { type: "button", class: "quiet", onclick }, "Copy")),
     el("pre", {}, text));

@@ -9,8 +9,9 @@ import { formFieldsOf } from "./object.js";
  * @param {Row} row the original
  */
 export async function copyOf(noun, row) {
+    const again = { required: true, example: "Enter it again", lacksCopiedSecret: true };
     const fields = (await formFieldsOf(noun, row)).map(field =>
-        row[field.name]?.kept && row.type !== "beat" ? { ...field, required: true, example: "Enter it again" } : field);
+        row[field.name]?.kept && row.type !== "beat" ? { ...field, ...again } : field);
     const copied = fields.filter(field => !row[field.name]?.kept && row[field.name] !== field.default);
     const values = Object.fromEntries(copied.flatMap(field => field.parts ?? field.name)
         .map(name => [name, row[name]]));

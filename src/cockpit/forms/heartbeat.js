@@ -32,7 +32,7 @@ export function editHeartbeat(isSet) {
             "Get one from a heartbeat service, and allow a grace time of a few minutes there."),
         fields: [{
             name: "heartbeat_url", label: "URL", input: "line", secret: true,
-            example: "https://heartbeat.example.com/TOKEN", help: "To stop the calls, choose None.",
+            example: "https://heartbeat.example.com/TOKEN", help: isSet ? "To stop the calls, choose None." : "",
         }],
         values: { heartbeat_url: isSet ? { kept: true } : "" },
         verb: "Save",

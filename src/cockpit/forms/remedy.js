@@ -20,6 +20,9 @@ const objectNamed = name => ({ id: name, name });
 
 export const showLog = () => surroundings.showLog?.("quptime");
 
+/** @type {Button} */
+const NODES_BUTTON = { label: "Show the nodes", act: () => go("nodes") };
+
 /**
  * `act` gets the subject. If it returns a form, that shows the remedy's field.
  * @typedef {{label: string, needs?: Action, tab?: string, act: (subject: string) => unknown}} Button
@@ -42,10 +45,15 @@ const BUTTONS = {
     "remove-window": { label: "Show the maintenance", act: () => go("maintenance") },
     "edit-page": { label: "Edit the page", needs: "configure", tab: "pages", act: name => editPage(name) },
     "resolve-note": { label: "Resolve", needs: "announce", tab: "pages", act: resolveThread },
+    "invite-node": NODES_BUTTON,
+    "edit-node": NODES_BUTTON,
+    "replace-node": NODES_BUTTON,
+    "remove-node": NODES_BUTTON,
+    "reset-node": NODES_BUTTON,
     "show-log": { label: "Show the log", act: unit => surroundings.showLog?.(unit || "quptime") },
 };
 /** @type {Button} The other remedies concern the hosts, and the doctor explains them. */
-const OTHER_BUTTON = { label: "Examine", act: () => go("nodes") };
+const OTHER_BUTTON = { label: "Examine", act: () => go("settings") };
 
 /**
  * For the doctor's own page, which needs no button that leads there.

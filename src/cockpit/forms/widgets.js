@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
 // One widget for each input of ListFields(). The daemon parses and validates what they read.
 
+import { surroundings } from "../surroundings.js";
 import { el, update } from "../ui/dom.js";
 import { shortDuration } from "../ui/words.js";
 import { namesWidget } from "./names.js";
@@ -84,10 +85,12 @@ function clockWidget(field, value, attributes) {
  */
 function secretWidget(field, value, attributes) {
     const box = textBox(field, value?.credential ?? "", { ...attributes, autocomplete: "new-password" });
+    const isCredential = Boolean(value?.credential);
+    const offersCredential = field.credential && (surroundings.offersCredentials || isCredential);
     const source = el("select", { "aria-label": `${field.label}: source` },
         el("option", { value: "secret" }, "Secret"),
-        field.credential && el("option", { value: "credential", selected: Boolean(value?.credential) }, "Credential"),
-        (value?.kept || field.example) && el("option", { value: "none" }, "None"));
+        offersCredential && el("option", { value: "credential", selected: isCredential }, "Credential"),
+        (value?.kept || field.lacksCopiedSecret) && el("option", { value: "none" }, "None"));
     /** @type {Record<string, string>} */
     const placeholders = {
         secret: value?.kept ? "Unchanged" : box.placeholder,

@@ -108,6 +108,8 @@ export function inContainer({ socket, public_port: publicPort }) {
         readGranted: async actions => actions,
 
         address: location.origin,
+        phoneGuide: "containers/open-it-on-your-phone",
+        offersCredentials: false,
         missingKinds: ["unit", "exec", "command"],
         explainFailure,
         beatScript: {

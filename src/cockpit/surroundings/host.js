@@ -67,6 +67,8 @@ export function onHost() {
             (await run("sh", "-c", PRINT_GRANTED, "sh", ...actions)).split("\n").filter(Boolean),
 
         address: location.href.replace(/\/cockpit\/.*/, ""),
+        phoneGuide: "cockpit/reach-cockpit-from-a-phone",
+        offersCredentials: true,
         missingKinds: [],
         readServing,
         serve: () => enable(PUBLIC_UNIT),

@@ -6,4 +6,5 @@ import { el } from "./dom.js";
 const ADDRESS = new URL("../manual.html", import.meta.url).href;
 
 /** @param {string} text @param {string} place a page of docs/, as in "jobs", or its section, as in "jobs/encryption" */
-export const manualLink = (text, place = "contents") => el("a", { href: `${ADDRESS}#${place}`, target: "_blank" }, text);
+export const manualLink = (text, place = "contents") =>
+    el("a", { href: `${ADDRESS}#${place}`, target: "_blank" }, text);

@@ -2,7 +2,7 @@
 // The alerts: where notifications go.
 
 import { may } from "../access.js";
-import { addAlert, copyAlert, editAlert, linkMessages, testAlert } from "../forms/alert.js";
+import { addAlert, copyAlert, editAlert, testAlert } from "../forms/alert.js";
 import { removeObject, setEnabled } from "../forms/object.js";
 import { el } from "../ui/dom.js";
 import { badge, button, card, emptyState, item, toneOf } from "../ui/parts.js";
@@ -39,21 +39,10 @@ function row(alert, problems) {
         may("configure") && button("Remove", () => removeObject("Alert", alert), "quiet danger"));
 }
 
-/** @param {string} address */
-function linksCard(address) {
-    const text = address ? `Messages link to their check at ${address}.`
-        : "A message can link to its check on this page, where you acknowledge it.";
-    return card("Links in messages", may("configure") && button("Set the address", () => linkMessages(address)),
-        el("p", { class: "dim" }, text));
-}
-
 /** @param {Cluster} cluster */
 export function alertsView(cluster) {
-    const { alerts, node } = cluster;
-    return [
-        card("Alerts", may("configure") && button("Add alert", addAlert, "primary"),
-            alerts.map(alert => row(alert, problemsOf(cluster, alert.id))),
-            alerts.length === 0 && emptyState("No alerts", "Without an alert, an outage sends no notification.")),
-        alerts.length > 0 && linksCard(node.CockpitUrl),
-    ];
+    const { alerts } = cluster;
+    return card("Alerts", may("configure") && button("Add alert", addAlert, "primary"),
+        alerts.map(alert => row(alert, problemsOf(cluster, alert.id))),
+        alerts.length === 0 && emptyState("No alerts", "Without an alert, an outage sends no notification."));
 }

@@ -140,7 +140,7 @@ function overview(page, why, card) {
         el("div", { class: "spread" },
             el("div", {},
                 el("h2", {}, check.name, badge(showsCause ? check.word : check.text, tone)),
-                el("p", { class: "dim" }, withLinks(check.target) || check.beat_source || check.type,
+                el("p", { class: "dim" }, withLinks(check.target) || check.noun,
                     check.tags.map(tag => badge(tag)))),
             settingsButtons(check)),
         showsCause && callout(tone, why.screen_cause),

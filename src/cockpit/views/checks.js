@@ -17,9 +17,9 @@ import { percentText, secondsText } from "../ui/words.js";
 import { incidentCards } from "./cards.js";
 import { areControlsFolded, groupButtons, toolbar } from "./check-filter.js";
 import { maySelect, readSelected, selectAllBox, selectionBar, selectionBox } from "./check-selection.js";
+import { firstSteps } from "./first-steps.js";
 import { importedCard } from "./imported.js";
 import { TOLD_BY_THE_STATE, otherProblems, problemsOf, problemsOfHiddenChecks } from "./problems.js";
-import { firstSteps } from "./welcome.js";
 
 const PROBES_SHOWN = 30;
 const SPANS = [["probes", "Last probes"], ["24h", "24 hours"], ["30d", "30 days"]];
@@ -152,7 +152,7 @@ function row(check, cluster, cards) {
             el("a", { href: addressOfCheck(check.id) }, check.name),
             check.tags.map(tag => badge(tag)),
             el("p", { class: "small dim clipped" },
-                el("span", { class: "kind" }, check.beat_source || check.type), check.target)),
+                el("span", { class: "kind" }, check.noun), check.target)),
         el("div", { class: "state" },
             el("p", {},
                 el("span", { class: tone }, check.text),

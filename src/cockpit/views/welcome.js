@@ -1,22 +1,17 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
-// A host without a working daemon, and the way from there to the first test message.
+// A host without a working daemon, and the way to one.
 
 import { may, needsRoot } from "../access.js";
-import { addAlert, testAlert } from "../forms/alert.js";
-import { addCheck } from "../forms/check.js";
 import { openForm } from "../forms/form.js";
-import { importChecks } from "../forms/import.js";
 import { joinCluster } from "../forms/join.js";
 import { showLog } from "../forms/remedy.js";
-import { isEmpty, restoreBackup } from "../forms/restore.js";
-import { QUCTL, announceChange, events, run } from "../host.js";
-import { redraw } from "../live.js";
+import { QUCTL, announceChange, run } from "../host.js";
 import { surroundings } from "../surroundings.js";
 import { el } from "../ui/dom.js";
+import { manualLink } from "../ui/manual.js";
 import { showMessage } from "../ui/messages.js";
-import { actions, button, card, icon, item } from "../ui/parts.js";
+import { actions, button } from "../ui/parts.js";
 
-const HIDDEN_KEY = "quptime:first-steps-hidden";
 // The output has the cluster secret, which stays on the host.
 const INIT = ["sh", "-c", 'exec "$@" >/dev/null', "sh", ...QUCTL, "init"];
 
@@ -28,9 +23,6 @@ const INIT_FIELDS = [
         help: "Set the address at which other nodes and jobs will reach this host. You can leave it empty.",
     },
 ];
-
-let isGuiding = false;
-let isTested = false;
 
 function start() {
     return surroundings.start?.()
@@ -53,7 +45,7 @@ function initialize() {
 /** @param {string} title @param {Content} text @param {Content[]} content */
 function wholePage(title, text, ...content) {
     return el("section", { class: "card empty", role: "status" },
-        el("h1", {}, title), el("p", { class: "dim" }, text), content);
+        el("h1", {}, title), el("p", { class: "dim" }, text), content, el("p", {}, manualLink("Manual")));
 }
 
 /** @param {Content[]} buttons */
@@ -77,75 +69,4 @@ export function unavailableView({ phase, problem }) {
         return wholePage("Status unknown", problem, el("p", { class: "small dim" },
             surroundings.hasGivenUp?.() ? "Correct the proxy, and load this page again." : "This page keeps trying."));
     }
-}
-
-function hideGuide() {
-    localStorage.setItem(HIDDEN_KEY, "yes");
-    isGuiding = false;
-    redraw();
-}
-
-events.addEventListener("tested", () => {
-    isTested = true;
-    redraw();
-});
-
-/**
- * Restoring and joining need an empty node, so they are offered before the first check.
- * @param {Cluster} cluster
- */
-function waysToStart({ overview, alerts, summary }) {
-    const ways = [
-        {
-            title: "Start from scratch", text: "Enter a website, such as www.example.com. An alert comes next.",
-            offer: may("configure") && button("Add a check", addCheck, "primary"),
-        },
-        {
-            title: "Bring your monitors", text: "From Uptime Kuma, Gatus, a CSV file or a list of URLs.",
-            offer: may("configure") && button("Import", importChecks),
-        },
-        {
-            title: "Continue from a backup", text: "Get back the checks, alerts and history of an earlier node.",
-            offer: may("configure") && isEmpty(overview, alerts) && button("Restore a backup", restoreBackup),
-        },
-        {
-            title: "Become a further node", text: "If you already have a node, join before you add a check.",
-            offer: may("manage-trust") && isEmpty(overview, alerts) && summary.nodes.length === 1 &&
-                button("Join a cluster", joinCluster),
-        },
-    ];
-    const rows = ways.filter(way => way.offer).map(({ title, text, offer }) =>
-        item(title, null, [el("b", {}, title), el("p", { class: "small dim" }, text)], offer));
-    return card("First steps", null,
-        rows.length > 0 ? rows : el("p", { class: "dim" }, "An operator or an administrator can add the first check."));
-}
-
-/**
- * Shown from a missing check or alert until a test message is delivered.
- * @param {Cluster} cluster
- */
-export function firstSteps(cluster) {
-    const { overview, alerts } = cluster;
-    const hasCheck = overview.checks > 0;
-    const hasAlert = alerts.length > 0;
-    if (!hasCheck || (!hasAlert && may("configure") && !localStorage.getItem(HIDDEN_KEY)))
-        isGuiding = true;
-    else if (isTested)
-        isGuiding = false;
-    if (!isGuiding)
-        return null;
-    if (!hasCheck)
-        return waysToStart(cluster);
-
-    const steps = [
-        { label: "Add a check", isDone: true, action: addCheck },
-        { label: "Add an alert", text: "Get notified by mail, chat or phone.", isDone: hasAlert, action: addAlert },
-        { label: "Send a test", text: "Make sure that a message arrives.", action: () => testAlert(alerts[0]) },
-    ];
-    const next = steps.find(step => !step.isDone);
-    return card("First steps", button("Hide", hideGuide, "quiet"), steps.map((step, index) =>
-        item(step.label,
-            step.isDone ? icon("good") : el("span", { class: "number" }, String(index + 1)),
-            [el("b", {}, step.label), el("p", { class: "small dim" }, step.isDone ? "Done." : step.text)],
-            step === next && may("configure") && button(step.label, step.action, "primary"))));
 }

@@ -50,7 +50,7 @@ static const Situation situations[] = {
         { "da", "", CHECK_DOWN, "2 of 2 checks are down", "01", "acknowledged by ann until 00:09" },
         { "dm", "", CHECK_DOWN, "2 of 2 checks are down", "01", "maintenance until 00:09" },
         { "db", "", CHECK_DOWN, "2 of 2 checks are down", "01", "behind ann" },
-        { "h", "", CHECK_DOWN, "svc0 is down", "0", "DOWN due in 9m" },
+        { "h", "", CHECK_DOWN, "svc0 is down", "0", "message in 9m" },
         { "r", "", CHECK_UP, "1 check is up", "0", "RECOVERED due in 9m" },
         { "us", "", CHECK_UNKNOWN, "1 check is without a current state", "10",
                         "2 nodes cannot probe: no route" },

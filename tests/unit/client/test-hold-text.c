@@ -42,9 +42,9 @@ static void test_phrases_name_the_message(void) {
         g_autofree char *first_text = hold_phrase(&first, NOON), *later_text = hold_phrase(&later, NOON);
         g_autofree char *further_text = hold_phrase(&further, NOON);
 
-        g_assert_cmpstr(first_text, ==, "DOWN due in 44s");
-        g_assert_cmpstr(later_text, ==, "DOWN to sms due in 9m");
-        g_assert_cmpstr(further_text, ==, "STILL DOWN to ops due in 1m");
+        g_assert_cmpstr(first_text, ==, "message in 44s");
+        g_assert_cmpstr(later_text, ==, "message to sms in 9m");
+        g_assert_cmpstr(further_text, ==, "further message to ops in 1m");
 }
 
 static void test_durations(void) {

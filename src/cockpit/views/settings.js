@@ -1,0 +1,85 @@
+// SPDX-License-Identifier: LGPL-2.1-or-later
+// What is set once for the whole cluster, the version and the manual, and the findings of "quctl doctor".
+
+import { isAdministrator, may } from "../access.js";
+import { downloadBackup } from "../forms/backup.js";
+import { editHeartbeat, hasHeartbeat } from "../forms/heartbeat.js";
+import { editAddress } from "../forms/own-address.js";
+import { mendButton } from "../forms/remedy.js";
+import { list, quctl } from "../host.js";
+import { redraw } from "../live.js";
+import { el } from "../ui/dom.js";
+import { manualLink } from "../ui/manual.js";
+import { actions, badge, button, card, icon, item, toneOf } from "../ui/parts.js";
+import { timeText } from "../ui/words.js";
+
+const VERDICTS = ["fail", "warn", "ok"];
+
+/**
+ * The doctor connects to mail servers, so it runs once for each visit, and when the nodes change.
+ * @type {{at: number, findings?: Finding[]}?}
+ */
+let diagnosis = null;
+let diagnosedNodes = "";
+cockpit.addEventListener("locationchanged", () => { diagnosis = null; });
+
+async function diagnose() {
+    /** @type {typeof diagnosis} */
+    const started = diagnosis = { at: Date.now() };
+    started.findings = await quctl("doctor")
+        .catch(error => [{ name: "doctor", verdict: "fail", detail: error.message, remedy: "", action: null }]);
+    redraw();
+}
+
+/** @param {string} title @param {string} text @param {Content} action */
+const row = (title, text, action) =>
+    item(title, null, [el("b", {}, title), el("p", { class: "small dim" }, text)], action);
+
+/** @param {Properties} node */
+function generalCard({ CockpitUrl: address, Version: version }) {
+    return card("General", null,
+        row("Address of this page",
+            address ? `Messages link to their check at ${address}.`
+                : "Not set. With an address, a message links to its check, where you acknowledge it.",
+            may("configure") && button("Set the address", () => editAddress(address))),
+        row("Version", `This node runs quptime ${version}.`, manualLink("Manual")));
+}
+
+/** @param {boolean} isHeartbeatSet */
+function precautionsCard(isHeartbeatSet) {
+    return card("If all nodes fail", null,
+        row("Heartbeat URL",
+            isHeartbeatSet ? "Set. That service notifies you when the calls stop."
+                : "Not set. Only an outside service can notify you then.",
+            may("configure") && button("Set the URL", () => editHeartbeat(isHeartbeatSet))),
+        row("Backup", "An administrator can save the configuration and the history in one file.",
+            isAdministrator() && button("Download a backup", downloadBackup)));
+}
+
+/** @param {Finding} finding */
+function findingRow({ name, verdict, detail, remedy, action }) {
+    return item(name, icon(toneOf(verdict)), [
+        el("b", {}, name),
+        verdict !== "ok" && badge(verdict, toneOf(verdict)),
+        el("p", { class: "small" }, detail),
+        remedy && el("details", { class: "small" }, el("summary", {}, "How to fix it in a shell"), remedy),
+    ], mendButton(action));
+}
+
+function doctorCard() {
+    if (!diagnosis?.findings)
+        return card("Doctor", null, el("p", { class: "dim" }, "Examining this node…"));
+    const { at, findings } = diagnosis;
+    return card("Doctor", actions(el("p", { class: "small dim" }, timeText(at)), button("Run again", diagnose)),
+        VERDICTS.flatMap(verdict => findings.filter(finding => finding.verdict === verdict)).map(findingRow));
+}
+
+/** @param {Cluster} cluster */
+export async function settingsView({ node }) {
+    const [peers, isHeartbeatSet] = await Promise.all([list("ListPeers"), hasHeartbeat(node)]);
+    const nodes = JSON.stringify(peers.map(peer => [peer.name, peer.advertise, peer.joining]));
+    if (!diagnosis || nodes !== diagnosedNodes)
+        diagnose();
+    diagnosedNodes = nodes;
+    return [generalCard(node), precautionsCard(isHeartbeatSet), doctorCard()];
+}
