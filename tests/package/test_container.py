@@ -11,6 +11,7 @@ import socket
 import sqlite3
 import subprocess
 import sys
+import tempfile
 
 import yaml
 
@@ -224,6 +225,49 @@ def test_the_first_hour_in_a_browser():
         page.sees("Start the container quptime.")
         run(ENGINE, "start", "quptime")
         page.sees("1 check is up", "h1")
+
+
+def on_a_copy_of_this_host(script):
+    """What the script writes to /usr, /etc or /var ends with it. It sees no running systemd."""
+    with tempfile.TemporaryDirectory() as changes:
+        return shell(f"""unshare --mount sh -e <<'SCRIPT'
+            mount -t tmpfs tmpfs {changes}
+            for folder in usr etc var; do
+                mkdir {changes}/$folder {changes}/$folder.work
+                mount -t overlay -o lowerdir=/$folder,upperdir={changes}/$folder,workdir={changes}/$folder.work copy /$folder
+            done
+            mount -t tmpfs tmpfs /run
+            set +e\n{script}\nSCRIPT""")
+
+
+def test_the_dialog_leads_to_a_watched_host():
+    with Page("docs/servers.md", "package test") as manual:
+        documented = manual.take("From a container")[0].text
+    with started("Run a node"), ServicePage(LOGIN_URL, generated_password()) as page:
+        page.log_in()
+        quctl("quptime", "check", "add", "beat", "backup", "--every=1d")
+        page.click("Watch a server")
+        page.fill(name="home")
+        page.click("Add")
+        page.sees("quptime-beat host --test", "dialog")
+        install, start, *_ = page.run("return [...scope.querySelectorAll('pre')].map(each => each.textContent)")
+        assert install == documented
+        fetch, unpack = install.splitlines()
+        try:
+            shell(fetch)
+            files = shell("tar -tf quptime-beat.tar").split()
+            assert not [name for name in files if name.endswith("/")], files
+            assert {"quptime-beat", "containers", "quptime-beat.service", "quptime-beat-success@.service",
+                    "quptime-beat-failure@.service"} <= {os.path.basename(name) for name in files}, files
+            said = on_a_copy_of_this_host(f"{unpack}\n{start.replace(' --now', '')}"
+                                          "test -e /etc/systemd/system/timers.target.wants/quptime-beat.timer")
+        finally:
+            shell("rm -f quptime-beat.tar")
+        assert json.loads(quctl("quptime", "--json=short", "check", "show", "home"))["beat_source"] == "server", said
+
+        page.go("settings")
+        page.send("Page.navigate", url=page.until("return document.querySelector('main a[target]').href"))
+        page.sees("Running in a container", "nav")
 
 
 def build(folder, image):
