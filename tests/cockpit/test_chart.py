@@ -118,6 +118,8 @@ def read_by_keyboard(page: ServicePage, fast: Node, slow: Node) -> None:
     page.press("PageUp")
     page.sees("down for 3h", ".readout")
     assert f"{slow.name} 400ms 200ms to 600ms" in page.run("return document.activeElement.ariaValueText")
+    page.press("ArrowLeft")
+    assert "down for" not in page.text(".readout")
     page.press("Escape")
     page.sees("Mean, and", ".readout")
 
