@@ -96,7 +96,7 @@ foreach page, name : {
 endforeach
 
 # The manual for the browser. It is beside Cockpit's page, because slim images drop /usr/share/doc and /usr/share/man.
-custom_target(
+html_manual = custom_target(
         output: 'manual.html',
         depfile: 'manual.html.d',
         depend_files: files('page.py'),

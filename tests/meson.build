@@ -52,7 +52,7 @@ add_test_setup('nicely', exe_wrapper: find_program('nicely'), timeout_multiplier
 
 # A test must name all that it needs, because tools/test NAME builds nothing else.
 programs = [quptimed, quctl, quptime_runner] + (libsoup_server.found() ? [quptime_http] : [])
-installed = programs + [interfaces_manual] + roff_manuals + page_manuals + yaml_manuals + (adwaita.found() ? [quptime_applet] : [])
+installed = programs + [interfaces_manual, html_manual] + roff_manuals + page_manuals + yaml_manuals + (adwaita.found() ? [quptime_applet] : [])
 
 inside = static_library('inside', 'inside.c', dependencies: pure_dep)
 

@@ -93,6 +93,13 @@ def test_a_reader_changes_nothing():
     assert re.search("AccessDenied|AuthorizationRequired", refusal) and not check("shop")["disabled"]
 
 
+def test_a_reader_gets_the_manual():
+    page = visit("settings", "reader1")
+    assert 'id="cockpit/reach-cockpit-from-a-phone"' in page.until("""
+        const response = await window.fetch(document.querySelector("main a[target]").href);
+        return response.text();""")
+
+
 def test_a_preview_needs_the_right_to_make_its_change():
     visit("pages", "reader1")
     preview.check_rights(world.node)
