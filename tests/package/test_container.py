@@ -12,6 +12,7 @@ import sqlite3
 import subprocess
 import sys
 import tempfile
+from unittest import mock
 
 import yaml
 
@@ -454,8 +455,8 @@ def test_the_rules_of_the_manual_close_the_ports():
 
 def test_a_browser_in_india_gets_its_zone():
     smtp = harness.SmtpReceiver(WORLD).start()
-    with started("Run a node"), ServicePage(LOGIN_URL, generated_password()) as page:
-        page.send("Emulation.setTimezoneOverride", timezoneId="Asia/Calcutta")
+    with started("Run a node"), mock.patch.dict(os.environ, TZ="Asia/Kolkata"), \
+            ServicePage(LOGIN_URL, generated_password()) as page:
         page.log_in()
         journey.add_a_check(page, harness.HttpTarget(WORLD).start().url)
         journey.add_a_tested_alert(page, smtp)
