@@ -23,6 +23,14 @@ static const Field check_alerts_fields[] = {
 };
 static const ObjectType check_alerts_type = OBJECT_TYPE(CheckAlerts, "check", check_alerts_fields);
 
+static void free_document(void *document) {
+        object_free(&document_type, document);
+}
+
+static void free_row(void *row) {
+        object_free(&check_alerts_type, row);
+}
+
 /* Nothing is validated, because a file may be a part of a configuration, or have masked secrets. */
 static ExitStatus read_document(Context *context, const char *path, GPtrArray *documents) {
         const char *label = g_str_equal(path, "-") ? "(standard input)" : path;
@@ -57,8 +65,8 @@ static CheckAlerts *describe(const Check *check, const GPtrArray *documents) {
 }
 
 ExitStatus applying_alerts_print(Context *context, const Arguments *arguments) {
-        g_autoptr(GPtrArray) documents = object_list_new(&document_type);
-        g_autoptr(GPtrArray) rows = object_list_new(&check_alerts_type);
+        g_autoptr(GPtrArray) documents = g_ptr_array_new_with_free_func(free_document);
+        g_autoptr(GPtrArray) rows = g_ptr_array_new_with_free_func(free_row);
 
         for (size_t i = 0; i < arguments_n_words(arguments); i++) {
                 const ExitStatus status = read_document(context, arguments_word(arguments, i), documents);
