@@ -544,7 +544,7 @@ void explanation_add_notified(Explanation *e, const Value *value) {
                 const Alert *alert = value_object(value, RECORD_ALERT, sent->alert_id);
                 const Notice *undelivered;
 
-                if (!alert || !sent->knows)
+                if (!alert || !ladder_has_down(sent))
                         continue;
                 undelivered = ladder_undelivered(value, check, alert, sent->down_at);
                 if (undelivered)

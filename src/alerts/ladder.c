@@ -62,6 +62,10 @@ static bool has_arrived(const Notice *notice) {
         return false;
 }
 
+bool ladder_has_down(const IncidentAlert *sent) {
+        return sent->knows && !sent->repeat;
+}
+
 const Notice *ladder_undelivered(
                 const Value *value, const Check *check, const Alert *alert, usec_t sent_at) {
         size_t n;

@@ -17,6 +17,9 @@
  * and no news about a server waits. */
 GPtrArray *ladder_new(Holds *holds, const Check *check);
 
+/* Whether the alert has its DOWN, or that DOWN is pending. False if an edit of the alert has dropped it. */
+bool ladder_has_down(const IncidentAlert *sent);
+
 /* The DOWN or UNSTABLE that was made at sent_at, if no recipient has it. NULL: one has it, so the alert
  * counts as notified. That is also the answer if the notification is gone, because it is deleted when all
  * recipients have it. */

@@ -368,7 +368,7 @@ static void add_notified(const Value *value, const Outage *outage, Card *card) {
 
                 if (sent->last_at < outage->moved_at) /* that message was about another card */
                         continue;
-                if (!alert || !sent->knows || strv_has(card->notified, alert->name) ||
+                if (!alert || !ladder_has_down(sent) || strv_has(card->notified, alert->name) ||
                                 strv_has(card->undelivered, alert->name))
                         continue;
                 if (ladder_undelivered(value, outage->check, alert, sent->down_at))

@@ -43,6 +43,10 @@ def test_an_outage_and_the_changes_around_it():
 
         node.quctl("beat", "job", "--fail")
         wait_for("one DOWN has arrived, and one has not", is_sent)
+        node.quctl("alert", "disable", "dead")  # drops its DOWN
+        assert printed(node, "why", "job")["notified"] == ["ops"]
+        [card] = call(node, "ListIncidentCards", "a{sv}", 0)[0]
+        assert card["notified"]["data"] == ["ops"], card
 
         for duration in "30d", "1h":
             node.quctl("ack", "job", "--for", duration)
