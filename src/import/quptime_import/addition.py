@@ -25,7 +25,6 @@ class Existing:
     """What the cluster has, from the output of "quctl config show". Each value is a text."""
 
     def __init__(self, text: str, path: pathlib.Path) -> None:
-        self.text = text
         self.document = files.top_mapping(files.parse_yaml(text, path), path, "peers", "quptime")
 
     def entries(self, *kinds: str) -> list[Entry]:

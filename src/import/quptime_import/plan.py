@@ -43,7 +43,7 @@ def notified_lines(result: Result, existing: Existing) -> list[str]:
               for age, entries in (("existing", existing.entries("alerts")), ("new", result.lists["alerts"]))
               for alert in entries}
     groups = collections.defaultdict(list)
-    for check, applying in find_alerts(result, existing.text).items():
+    for check, applying in find_alerts(result, existing.entries("alerts")).items():
         recipients = [words for words, alert in alerts.items() if alert["name"] in applying]
         groups[listed(recipients or ["no alert"])].append(quoted(check))
 

@@ -121,14 +121,17 @@ def validate(result: Result) -> None:
         raise Unreadable(f"The result is not valid. {done.stderr.strip()}")
 
 
-def find_alerts(result: Result, existing: str) -> dict[str, list[str]]:
+def find_alerts(result: Result, existing: list[Entry]) -> dict[str, list[str]]:
     """For the name of each new check, the names of the new and existing alerts that apply. Empty without quctl."""
     quctl, n_new = find_quctl(), len(result.lists["checks"])
     if not quctl or n_new == 0:
         return {}
+    # quctl gets no more than it needs, because it might refuse another value of an edited file.
+    alerts = [{key: alert[key] for key in ("id", "name", "type", "tags") if alert.get(key)} |
+              {flag: alert.get(flag) == "true" for flag in ("default", "disabled")} for alert in existing]
     # The file has no name, and is in memory, because a container may have no place to write to.
     with open(os.memfd_create("existing"), "w", encoding="utf-8") as file:
-        print(existing, end="", file=file, flush=True)
+        print(json.dumps({"alerts": alerts}, ensure_ascii=False), file=file, flush=True)
         done = run(quctl, result.text(), "--alerts", f"/dev/fd/{file.fileno()}", pass_fds=[file.fileno()])
     if done.returncode != 0:
         raise Unreadable(f"Cannot find the alerts of the new checks. {done.stderr.strip()}")
