@@ -152,10 +152,11 @@ static void warn_of_server_checks(Entry *entry, const Value *value) {
         if (names->len == 0)
                 return;
 
-        fact = g_string_new(names->len == 1 ? "acknowledging node " : "acknowledging the nodes ");
+        fact = g_string_new(names->len == 1 ? "this does not acknowledge the server check of node "
+                                            : "this does not acknowledge the server checks of the nodes ");
         short_list_append_prose(fact, names, NODES_NAMED_MAX);
         g_string_append(fact,
-                        " covers no server check. If a dead node has a server check, that check escalates "
+                        ". If a dead node has a server check, that check escalates "
                         "by itself. Start maintenance for it, and end the maintenance after the repair");
         text = g_strconcat(
                         fact->str, ". To start it, run \"quctl maintenance start CHECK --for 12h\"", NULL);

@@ -167,7 +167,7 @@ def test_each_client_says_that_a_dead_nodes_server_check_escalates():
         for asked, words in (master, [name]), (node, ["--incident", name]), (node, ["--all"]):
             assert "server check" not in asked.quctl("unack", name).stderr
             warning = asked.quctl("ack", *words).stderr
-            assert f"node {name} covers no server check" in warning and "maintenance start CHECK" in warning, warning
+            assert f"server check of node {name}." in warning and "maintenance start CHECK" in warning, warning
 
         node.quctl("unack", name)
         with Terminal(node, 80) as terminal:
