@@ -271,6 +271,8 @@ def test_the_journal_tells_who_asked():
     alice.quctl("check", "edit", "audited", "--description", "none")
     assert "hunter2" in alice.busctl("ListEditedFields", "t", version(node)).stdout
     assert bob.busctl("ListEditedFields", "t", version(node)).stdout.split() == ["aa{sv}", "0"]
+    assert "hunter2" in alice.busctl("ExplainChange", "st", "EditCheck", version(node)).stdout
+    assert "hunter2" not in bob.busctl("ExplainChange", "st", "EditCheck", version(node)).stdout
     alice.quctl("check", "remove", "audited")
     # what was not done is told, too
     alice.busctl("RemoveCheck", "s", "never-was", check=False)
