@@ -54,6 +54,7 @@ services:
     container_name: quptime-cockpit
     pull_policy: never
     deploy:
+      mode: replicated # or podman-compose 1.4 and later ignore the number, and always start the service
       replicas: ${QUPTIME_BROWSER:-0} # podman-compose 1.0 would ignore a profile, and always start the service
     # A shell splits the options, because podman-compose 1.1 and later would pass them as one argument.
     # The command is no list, because podman-compose 1.0 could then not merge the command of an override.

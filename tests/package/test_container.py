@@ -288,8 +288,8 @@ def started_release(commit, settings=""):
         run("git", "checkout", "--quiet", commit, cwd=old)
         if not succeeds("image", "inspect", image):
             build(old, image)
-        shell(f"""cd {old}; export QUPTIME_IMAGE={image} QUPTIME_NAME=alpha QUPTIME_ADVERTISE=127.0.0.1:9901 {settings}
-            docker compose -f packaging/container/compose.yaml up -d""")
+        shell(f"""export QUPTIME_IMAGE={image} QUPTIME_NAME=alpha QUPTIME_ADVERTISE=127.0.0.1:9901 {settings}
+            docker compose -f {old}/packaging/container/compose.yaml up -d""")
         wait_for_quorum()
         yield
 
@@ -300,7 +300,7 @@ def test_an_upgrade_opens_the_login_only_on_request():
         quctl("quptime", "check", "add", "http://shop:8080", "--name", "shop", "--yes")
         fingerprint = quctl("quptime", "fingerprint")
 
-        shell("cd ../..; for verb in down 'up -d'; do docker compose -f packaging/container/compose.yaml $verb; done")
+        shell('cd ../..; for verb in down "up -d"; do docker compose -f "$OLDPWD/compose.yaml" $verb; done')
         assert running_containers() == {"quptime", "quptime-web"}
         assert not output("ss", "-Hltn", "sport = 9904")
 
@@ -431,8 +431,8 @@ def reached_from_the_link(source, targets):
 
 
 def load_rules(script):
-    """The services of this host and its /etc stay as they are."""
-    shell(script.replace("/etc/", "./").replace("systemctl enable nftables", ""))
+    """This host's /etc stays as it is."""
+    shell(script.replace("/etc/", "./"))
 
 
 def test_the_rules_of_the_manual_close_the_ports():

@@ -182,11 +182,14 @@ def deploy_in_public(hosts, page):
     wait_for("an open port", lambda: port_is_public(hosts))
     hosts.run(page.take("On the public internet"))
     assert not port_is_public(hosts)
+    hosts.run(page.take("Load the rules at boot"))
     hosts.alpha.reboot()
     hosts.wait_until_healthy()
     assert not port_is_public(hosts)
+    hosts.alpha.sh("systemctl restart nftables")  # which removes all rules
+    wait_for("the rules", lambda: not port_is_public(hosts))
     for node in hosts.bed.nodes:
-        node.fresh().sh("systemctl disable nftables; nft flush ruleset")
+        node.fresh().sh("systemctl disable --now quptime-firewall; nft flush ruleset")
 
 
 def deploy_in_a_container(hosts):
