@@ -336,6 +336,10 @@ def test_an_upgrade_from_the_last_release_keeps_volumes_and_settings():
         assert "--spool /login --address 0.0.0.0 " + options in command_of_the_login()
         assert "http://shop:8080" in shell("docker exec quptime cat /var/tmp/quptime-1.backup")
 
+
+def test_the_login_can_be_turned_off():
+    with started("Run a node"):
+        wait_for_login()
         shell(commands("Turn the login off"))
         assert running_containers() == {"quptime", "quptime-web"}
         replace_containers()
