@@ -51,7 +51,6 @@ def new_address(port: int) -> str:
 
 def print_login(folder: Path, address: str) -> None:
     print(f"""Open {address} and log in:
-    User name: admin
-    Password:  {(folder / "password").read_text().strip()}
+    Password: {(folder / "password").read_text().strip()}
 
 The login can run programs as you, and works only on this machine. "tools/quickstart stop" ends it.""")

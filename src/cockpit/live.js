@@ -84,7 +84,10 @@ const sleep = ms => new Promise(resolve => setTimeout(resolve, ms));
 export async function keepReading() {
     let wake = () => {};
     events.addEventListener("change", () => wake());
-    cockpit.addEventListener("visibilitychange", () => wake());
+    cockpit.addEventListener("visibilitychange", () => {
+        dropOldReading(); // the loop may still wait for a connection that has ended meanwhile
+        wake();
+    });
 
     for (;;) {
         const woken = new Promise(resolve => { wake = () => resolve(null); });

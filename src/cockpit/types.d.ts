@@ -177,6 +177,8 @@ type Maker = (field: Field, value: any, attributes: Attributes) => Widget;
 interface BusClient {
     call(path: string, iface: string, method: string, args: unknown[], options?: object): Promise<any[]>;
     subscribe(match: object, handler: () => void): void;
+    /** Until it is open. */
+    wait(): Promise<void>;
     addEventListener(event: "close", handler: (event: Event, options: { problem: string }) => void): void;
     close(): void;
 }
@@ -242,15 +244,40 @@ interface Surroundings {
     logOut?(): void;
 }
 
+/** Why a container's tab loads again: after a login, after "Log out", or for another session or version. */
+type Step = "entering" | "leaving" | "renewing";
+
+interface LoginAnswer {
+    outcome: "accepted" | "refused" | "failed";
+    /** Identifies the session. */
+    token?: string;
+    pass?: string;
+}
+
+/** One WebSocket to a session of Cockpit. */
+interface Link {
+    ways: Pick<typeof cockpit, "dbus" | "spawn" | "user">;
+    /** As in LoginAnswer, once the link has opened. */
+    token(): string | undefined;
+    logOut(): void;
+    /** Ends a link in a frame. `closed` may then never settle. */
+    drop(): void;
+    opened: Promise<boolean>;
+    /** With Cockpit's name for the problem. */
+    closed: Promise<string>;
+}
+
 interface ServiceSettings {
     /** Its path, escaped for a D-Bus address. */
     socket: string;
     public_port: number;
+    /** A hash of the page's files. */
+    version: string;
 }
 
 declare const cockpit: {
     manifests: { quptime?: { service?: ServiceSettings } };
-    logout(): void;
+    logout(reload: boolean): void;
     hidden: boolean;
     location: {
         href: string;

@@ -7,6 +7,7 @@ import contextlib
 import http.client
 import json
 import socket
+import time
 import urllib.parse
 from concurrent.futures import ThreadPoolExecutor
 
@@ -14,6 +15,7 @@ from harness import HANG_SECONDS, wait_for
 
 LOGIN = "/cockpit/login"
 OUR_SCRIPT = "/cockpit/@localhost/quptime/host.js"
+DAY = 86400
 PENDING_MAX = 9  # Cockpit drops logins while ten are pending
 
 
@@ -74,6 +76,46 @@ def assert_refuses_wrong_logins(url, password):
     assert request(url, remote, Authorization=basic(f"admin:{password}"))[0] != 200
     for cookie in "other=1", "cockpit=" + base64.b64encode(b"v=2;k=0").decode():
         assert not reads_the_page(url, cookie) and not opens_a_session(url, cookie, url)
+
+
+def earn_pass(url, password):
+    status, body, _ = request(url, LOGIN, Authorization=basic(f"admin:{password}"))
+    assert status == 200, status
+    return json.loads(body)["login-data"]["pass"]
+
+
+def accepts_pass(url, given):
+    status, body, cookie = request(url, LOGIN, Authorization=f"Bearer {given}")
+    if status == 200:
+        assert reads_the_page(url, cookie.partition(";")[0])
+        assert "login-data" not in json.loads(body), "the pass was renewed"
+    else:
+        assert status == 401 and (not cookie or "=deleted" in cookie), (given, status, cookie)
+    return status == 200
+
+
+# It prints a pass with the service's own key: python3 -c SIGN_PASS PROGRAM STATE PASSWORD EXPIRY
+SIGN_PASS = """import pathlib, runpy, sys
+program, (state, password, expiry) = runpy.run_path(sys.argv[1]), sys.argv[2:]
+print(program["sign_pass"](program["provide_key"](pathlib.Path(state, "pass-key"), password), password, int(expiry)))"""
+
+
+def assert_refuses_wrong_passes(url, password, sign):
+    """sign(expiry) runs SIGN_PASS where the service runs, so that the test need not wait for 30 days."""
+    now = int(time.time())
+    right = earn_pass(url, password)
+    expiry, signature = right.split(".")
+    assert 0 <= int(expiry) - now - 30 * DAY <= HANG_SECONDS and password not in right, right
+    assert accepts_pass(url, right) and accepts_pass(url, sign(now + DAY))
+
+    expired, too_long = sign(now - 1), sign(now + 40 * DAY)
+    altered = [f"{int(expiry) + 1}.{signature}", f"0{right}", f"{right}0", right[:-1], f"{expiry}.",
+               f"{expiry}.{int(signature, 16) ^ 1:064x}", f"{'9' * 2000}.{signature}"]
+    wrong = [expired, too_long, *altered, password, basic(f"admin:{password}").split()[1]]
+    with ThreadPoolExecutor(PENDING_MAX) as pool:
+        as_password = pool.submit(request, url, LOGIN, Authorization=basic(f"admin:{right}"))
+        assert not any(pool.map(lambda given: accepts_pass(url, given), wrong))
+        assert as_password.result()[0] == 401
 
 
 def assert_confines_the_session(page):

@@ -61,6 +61,18 @@ test(
         env: {'QUPTIME_BUILD': meson.project_build_root(), 'QUPTIME_PATIENCE': patience},
 )
 
+# Staying logged in to that page, and forms that outlast the connection.
+test(
+        'cockpit-login',
+        python,
+        args: ['-B', files('test_login.py')],
+        suite: ['integration', 'plain'],
+        protocol: 'tap',
+        timeout: 600,
+        depends: programs,
+        env: {'QUPTIME_BUILD': meson.project_build_root(), 'QUPTIME_PATIENCE': patience},
+)
+
 # The whole demo, and then its browser client.
 test(
         'cockpit-demo',

@@ -52,6 +52,10 @@ class Service(contextlib.AbstractContextManager):
         self.process.terminate()
         self.process.wait()
 
+    def restart(self):
+        self.stop()
+        self.start()
+
     @property
     def password(self):
         """The generated one."""
@@ -72,19 +76,40 @@ class ServicePage(CockpitPage, contextlib.AbstractContextManager):
         self.close()
 
     def wait_for_login_form(self):
-        self.until("return document.activeElement.id == 'login-user-input'")
+        self.until("return document.activeElement.id == 'login-password-input'")
 
-    def type_login(self, user="admin"):
-        self.wait_for_login_form()
-        assert "server user account" not in self.text()  # Cockpit's own advice
-        self.type(user)
-        self.press("Tab")
-        self.type(self.password)
-        self.press("Enter")
+    def wait_for_the_page(self):
         self.until("return document.querySelector('#header h1, #view h1').checkVisibility()")
-        self.user = user
 
-    def log_in(self, user="admin", link=None, size=(1280, 800)):
+    def type_login(self, stay=False):
+        self.wait_for_login_form()
+        self.type(self.password)
+        if stay:
+            self.press("Tab")
+            self.press(" ")
+        self.press("Enter")
+        self.wait_for_the_page()
+        self.user = "admin"
+
+    def open_tab(self, url):
+        """A further tab with the same cookies and storage. self.session names the current tab."""
+        self.session = {}
+        target = self.send("Target.createTarget", url=url, **self.context)
+        self.session = self.send("Target.attachToTarget", flatten=True, **target)
+        self.send("Runtime.enable")
+
+    def follow_from_another_site(self, link):
+        """In a further tab. To a browser, a data URL is no part of any site."""
+        self.open_tab(f"data:text/html,<a href='{link.replace('#', '%23')}'>DOWN</a>")
+        self.until("document.querySelector('a').click(); return true")
+
+    def stored(self):
+        """All that the page keeps in the browser, except for cookies."""
+        stored = self.evaluate("({ ...localStorage, ...sessionStorage })")
+        stored.pop("logout-intent", None)  # of cockpit.js
+        return stored
+
+    def log_in(self, link=None, size=(1280, 800), stay=False):
         self.open(link or self.url)
         self.resize(*size)
-        self.type_login(user)
+        self.type_login(stay)

@@ -162,14 +162,16 @@ PASS_SOCKETS = "proxy_set_header Upgrade $http_upgrade; proxy_set_header Connect
 def test_the_page_names_the_mistakes_of_a_proxy():
     harness.need("nginx")
     with Cluster(1) as cluster, Service(cluster.up().nodes[0]) as service:
-        ports = {lines: harness.free_port() for lines in (PASS_HOST, PASS_SOCKETS, PASS_HOST + PASS_SOCKETS)}
+        add_password = f'proxy_set_header Authorization "{guards.basic(f"admin:{service.password}")}";'
+        variants = PASS_HOST, PASS_SOCKETS, PASS_HOST + PASS_SOCKETS, PASS_HOST + PASS_SOCKETS + add_password
+        ports = {lines: harness.free_port() for lines in variants}
         (cluster.base / "nginx.conf").write_text(NGINX.format(servers="".join(
             f"server {{ listen 127.0.0.1:{port}; location / {{ proxy_pass {service.url}; {lines} }} }}"
             for lines, port in ports.items())))
         nginx = subprocess.Popen(["nginx", "-p", cluster.base, "-c", "nginx.conf", "-g", "master_process off;"],
                                  preexec_fn=harness.die_with_parent)
         cluster.cleanup.callback(nginx.terminate)
-        *wrong, right = (f"http://127.0.0.1:{port}" for port in ports.values())
+        *wrong, right, with_password = (f"http://127.0.0.1:{port}" for port in ports.values())
         harness.wait_for("nginx", lambda: guards.request(right, "/ping")[0] == 200)
         for url in wrong:
             with ServicePage(url, service.password) as page:
@@ -182,6 +184,11 @@ def test_the_page_names_the_mistakes_of_a_proxy():
         with ServicePage(right, service.password) as page:
             page.log_in()
             page.sees("First steps")
+
+            page.open(with_password)
+            page.sees("First steps")
+            page.click("Log out")
+            page.wait_for_login_form()
 
 
 if __name__ == "__main__":

@@ -2,33 +2,14 @@
 // In a container and in the demo, Cockpit serves only this page. The one login has the daemon's private socket, and so
 // all rights. There is no systemd, and no shell of Cockpit that logs out or reconnects.
 
+import { useOwnLook } from "../ui/brand.js";
+import { Connection } from "./connection.js";
 import { isLoopback, publicNameOf } from "./host-name.js";
 
 const PING_TIMEOUT_MS = 90000;
-const RETRY_MS = 3000;
 /** @type {Reason["kind"][]} */
 const UNRESOLVED = ["no-such-host", "lookup-failed", "resolver-fails", "resolver-silent"];
 const NETWORK_GUIDE = 'See "Reach other containers and the host" in docs/containers.md.';
-
-const LOST = "The browser has no connection to the host.";
-const BLOCKED = "The host answers, but the page cannot open its WebSocket. A proxy must pass WebSockets and the " +
-    'header Host, and one with TLS needs the option --for-tls-proxy. See "Behind a proxy" in docs/containers.md.';
-
-const isServed = () => fetch("/ping", { cache: "no-store" }).then(response => response.ok, () => false);
-
-/** Cockpit's connection never comes back, so the page loads again once the service answers. */
-function reloadWhenServed() {
-    setTimeout(async () => await isServed() ? location.reload() : reloadWhenServed(), RETRY_MS);
-}
-
-/**
- * If the service answers although its socket has never opened, a proxy is in the way. Loading again would not help.
- * @param {string} problem with which Cockpit's connection has ended
- */
-async function isBlockedByProxy(problem) {
-    const hasOpened = Boolean(cockpit.transport.csrf_token);
-    return !hasOpened && problem !== "no-session" && await isServed();
-}
 
 /**
  * Cockpit does not report that a socket was closed, so a ping finds that out. Each new connection gets a new number.
@@ -40,21 +21,32 @@ function daemonFinder(connect) {
     let current = null;
     let number = 0;
 
+    /** @param {BusClient} client */
+    function discard(client) {
+        if (current === client) {
+            current = null;
+            number++;
+            client.close();
+        }
+    }
+
+    function open() {
+        const client = connect();
+        client.addEventListener("close", () => discard(client));
+        return client;
+    }
+
     /** @returns {Promise<string>} */
     async function find() {
         const isNew = !current;
-        const client = current = current ?? connect();
+        const client = current = current ?? open();
         try {
             await client.call("/", "org.freedesktop.DBus.Peer", "Ping", [], { type: "", timeout: PING_TIMEOUT_MS });
             return String(number);
         } catch (error) {
             if (/\.Timeout$/.test(/** @type {Error} */ (error).name))
                 throw error;
-            if (current === client) {
-                client.close();
-                current = null;
-                number++;
-            }
+            discard(client);
             return isNew ? "" : find(); // the daemon may only have restarted
         }
     }
@@ -75,31 +67,22 @@ function explainFailure(target, votes) {
 }
 
 /** @param {ServiceSettings} settings @returns {Surroundings} */
-export function inContainer({ socket, public_port: publicPort }) {
+export function inContainer({ socket, public_port: publicPort, version }) {
     const connect = () => cockpit.dbus(null, { bus: "none", address: `unix:path=${socket}` });
     const find = daemonFinder(connect);
-    let isCutOff = false;
-    let isBlocked = false;
+    const connection = new Connection(version);
 
     document.querySelector("base")?.remove(); // Cockpit adds it, and the links between the views would follow it
-    document.title = "quptime";
+    useOwnLook();
     return {
-        watchDaemon(onChange) {
-            cockpit.dbus(null, { bus: "internal" }).addEventListener("close", async (_, { problem }) => {
-                isCutOff = true;
-                isBlocked = await isBlockedByProxy(problem);
-                onChange();
-                if (!isBlocked)
-                    reloadWhenServed();
-            });
-        },
+        watchDaemon: onChange => connection.watch(onChange),
         async findDaemon() {
-            const name = isCutOff ? "" : await find();
-            if (isCutOff)
-                throw new Error(isBlocked ? BLOCKED : LOST);
+            const name = connection.problem ? "" : await find();
+            if (connection.problem)
+                throw new Error(connection.problem);
             return name;
         },
-        hasGivenUp: () => isBlocked,
+        hasGivenUp: () => connection.hasGivenUp(),
         connect,
         quctl: ["quctl"],
 
@@ -122,6 +105,6 @@ export function inContainer({ socket, public_port: publicPort }) {
             advice: "Start the container quptime-web.",
         }),
         howToStart: "Start the container quptime. If it stops again, its log has the cause.",
-        logOut: () => cockpit.logout(),
+        logOut: () => connection.logOut(),
     };
 }

@@ -3,6 +3,7 @@
 
 import { mayOnlyRead } from "../access.js";
 import { surroundings } from "../surroundings.js";
+import { brand } from "../ui/brand.js";
 import { el } from "../ui/dom.js";
 import { button, icon, toneOf } from "../ui/parts.js";
 
@@ -14,8 +15,8 @@ function toneOfAll({ severity, state }) {
 }
 
 /** On a host, Cockpit's shell has such a bar. */
-export const sessionBar = () => surroundings.logOut && el("div", { class: "spread", "data-key": "session" },
-    el("b", {}, "quptime"), button("Log out", surroundings.logOut, "quiet"));
+export const sessionBar = () => surroundings.logOut && el("div", { class: "spread session", "data-key": "session" },
+    brand(), button("Log out", surroundings.logOut));
 
 /** @param {Overview} overview @param {{name: string, title: string}[]} tabs @param {string} current */
 export function header(overview, tabs, current) {
