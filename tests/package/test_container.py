@@ -29,7 +29,7 @@ from service import ServicePage  # noqa: E402
 NAMES = ("alpha", "bravo", "charlie")
 SECTIONS = ("Run a node", "The login", "Turn the login off", "Change the password", "Use the shell",
             "Import from Uptime Kuma", "Apply a mounted file", "Back up", "Upgrade", "Try three nodes",
-            "Close the private ports")
+            "Close the private ports", "Open it on your phone")
 HAS_CHANGES = 5
 SERVICES = ("quptime", "quptime-web", "quptime-cockpit")
 LOGIN_URL = "http://localhost:9904"
@@ -457,6 +457,47 @@ def test_the_rules_of_the_manual_close_the_ports():
             assert get(url)[0] == 200, url
 
 
+def test_a_phone_on_a_further_address():
+    address = "198.51.100.1"
+    url, nonlocal_bind = f"http://{address}:9904", pathlib.Path("/proc/sys/net/ipv4/ip_nonlocal_bind")
+    with started("Run a node"), contextlib.ExitStack() as stack:
+        override = example("Open it on your phone").replace("10.98.0.1", address)
+        pathlib.Path("compose.override.yaml").write_text(override)
+
+        # The address is still missing, as at boot.
+        shell("docker compose down; docker compose up -d || :")
+        assert "quptime-cockpit" not in running_containers()
+        stack.callback(nonlocal_bind.write_text, nonlocal_bind.read_text())
+        stack.callback(shell, "rm -f quptime-containers.conf")
+        shell(commands("Open it on your phone").replace("/etc/sysctl.d/", "./"))
+        replace_containers()
+        wait_for_quorum()
+        password = generated_password()
+
+        stack.enter_context(host_on_the_link())
+        login = output(ENGINE, "exec", "quptime-cockpit", "hostname", "-i").split()[0]
+        targets = {(address, 9904), (address, 9903), (WORLD, 9904), (login, 9904)}
+        rules = commands("Close the private ports")
+        load_rules(rules)
+        assert not reached_from_the_link("198.51.100.2", targets)
+        allowing = re.search(r'(?m)^iifname "wg0".*', (ROOT / "docs/containers.md").read_text())[0]
+        allowing = allowing.replace("wg0", "lan").replace("10.98.0.1", address)
+        load_rules(re.sub(r"(?m)^.* drop$", rf"{allowing}\n\g<0>", rules, count=1))
+        assert reached_from_the_link("198.51.100.2", targets) == {(address, 9904)}
+        guards.log_in(LOGIN_URL, password)
+
+        quctl("quptime", "cluster", "edit", "--cockpit-url", url)
+        quctl("quptime", "check", "add", "beat", "backup", "--every", "24h")
+        page = stack.enter_context(ServicePage(url, password, "lan"))
+        page.log_in(size=(390, 800), stay=True)
+        page.send("Page.navigate", url="about:blank")
+        replace_containers()
+        wait_for_quorum()
+        wait_for_login()
+        page.follow_from_another_site(f"{url}/#/check/backup")
+        page.sees("backup", "main h2")
+
+
 def test_a_browser_in_india_gets_its_zone():
     smtp = harness.SmtpReceiver(WORLD).start()
     with started("Run a node"), mock.patch.dict(os.environ, TZ="Asia/Kolkata"), \
@@ -493,6 +534,10 @@ def test_the_browser_service_is_confined():
             shell(f"podman network rm --force {name}; podman network create -o isolate=true {name}")
     with started("Run a node"), ServicePage(LOGIN_URL, generated_password()) as page:
         guards.assert_refuses_wrong_logins(LOGIN_URL, page.password)
+        guards.assert_refuses_wrong_passes(LOGIN_URL, page.password, lambda expiry: output(
+            ENGINE, "exec", "quptime-cockpit", "python3", "-c", guards.SIGN_PASS, "/usr/bin/quptime-cockpit", "/login",
+            page.password, str(expiry)))
+        old_pass = guards.earn_pass(LOGIN_URL, page.password)
         page.log_in()
         guards.assert_confines_the_session(page)
         said = shell("docker logs quptime-cockpit 2>&1; docker inspect quptime-cockpit")
@@ -510,7 +555,7 @@ def test_the_browser_service_is_confined():
 
         run(ENGINE, "exec", "quptime-cockpit", "mkdir", "/login/quptime-upload-1")
         shell(commands("Change the password"))
-        assert generated_password() != page.password
+        assert generated_password() != page.password and not guards.accepts_pass(LOGIN_URL, old_pass)
         assert not succeeds("exec", "quptime-cockpit", "ls", "/login/quptime-upload-1")
 
 
