@@ -12,7 +12,8 @@ const LOGOUT_TIMEOUT_MS = 3000;
 const LOST = "The browser has no connection to the host.";
 const ENDED = "The session has ended.";
 const BLOCKED = "The host answers, but the page cannot open its WebSocket. A proxy must pass WebSockets and the " +
-    'header Host, and one with TLS needs the option --for-tls-proxy. See "Behind a proxy" in docs/containers.md.';
+    "header Host. The service needs the option --for-tls-proxy with https, and must not have it with http. " +
+    'See "Behind a proxy" in docs/containers.md.';
 
 /** @param {number} ms */
 const sleep = ms => new Promise(resolve => setTimeout(resolve, ms));

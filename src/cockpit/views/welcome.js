@@ -67,6 +67,6 @@ export function unavailableView({ phase, problem }) {
             el("p", { class: "small dim" }, "To import monitors or restore a backup, set up this host first."));
     default:
         return wholePage("Status unknown", problem, el("p", { class: "small dim" },
-            surroundings.hasGivenUp?.() ? "Correct the proxy, and load this page again." : "This page keeps trying."));
+            surroundings.hasGivenUp?.() ? "Correct that, and load this page again." : "This page keeps trying."));
     }
 }
