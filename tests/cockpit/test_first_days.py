@@ -179,7 +179,7 @@ def read_the_manual(page):
     page.go("settings")
     page.sees("This node runs quptime ")
     page.send("Page.navigate", url=page.run("return document.querySelector('main a[target]').href"))
-    page.sees("Managing in a browser", "nav")
+    page.until("return document.title == 'quptime manual' && document.readyState == 'complete'")
     assert page.run("return getComputedStyle(document.querySelector('header')).position") == "sticky"
     places = page.run("return [...document.querySelectorAll('[id]')].map(each => each.id)")
     linked = page.run("return [...document.querySelectorAll('a[href^=\\'#\\']')].map(each => each.hash.slice(1))")
