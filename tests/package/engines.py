@@ -140,6 +140,8 @@ def running():
     for suite in BASES:
         make_base(suite)
     with {"docker": docker, "podman": podman}[ENGINE]():
+        if ENGINE == "podman":  # the pod of an earlier run in WORK has lost its cgroup
+            run(ENGINE, "pod", "rm", "--all", "--force")
         for suite, name in BASES.items():
             if not succeeds("image", "inspect", name):
                 run(ENGINE, "import", "--change", "ENV PATH=/usr/sbin:/usr/bin:/sbin:/bin", f"{suite}.tar", name)
