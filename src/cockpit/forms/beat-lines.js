@@ -60,6 +60,7 @@ export function jobLines(printed, named, notes) {
         notes,
         copyable(`One line for ${place}`, start + named(job.curl_command)),
         el("p", { class: "small" }, "Replace PROGRAM with your job. The line reports both success and failure. ",
+            "Other users of the job's host can see the URL in the process list. ",
             isPlainHttp(printed) && el("b", {}, "This way is unencrypted, so others on the network can read the URL.")),
         folded("Encrypted, with the job's output",
             installation("the job's host"),
