@@ -157,7 +157,8 @@ function timesTexts({ mean, minimum, maximum }) {
 function readingOf(line, stop) {
     const point = stop && pointAt(line, stop);
     const times = stop ? point?.times : line.total;
-    return times ? timesTexts(times) : ["", line.absence ?? point?.text ?? "no data"];
+    const gapText = !stop && line.points.some(({ hasFailed }) => hasFailed) ? "no probe passed" : "no data";
+    return times ? timesTexts(times) : ["", line.absence ?? point?.text ?? gapText];
 }
 
 /** @param {ChartLine} line @param {number} index @param {ChartStop | undefined} stop */

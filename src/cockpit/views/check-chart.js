@@ -180,7 +180,9 @@ function bandsOf({ past, now }, shown) {
     return past.incidents.filter(incident => incident.kind !== "unstable").map(incident => {
         const { tone, text } = describe(incident, now);
         const to = incident.end ? Date.parse(incident.end) : Infinity;
-        return { from: Date.parse(incident.start), to, isOutage: tone === "bad", text };
+        // The history gives only the start and end of an incident, so its band also covers the times between outages.
+        const parts = incident.outages > 1 ? `, in ${incident.outages} parts` : "";
+        return { from: Date.parse(incident.start), to, isOutage: tone === "bad", text: text + parts };
     }).filter(({ from, to }) => to > shown.from && from <= shown.to);
 }
 
