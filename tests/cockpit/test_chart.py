@@ -172,6 +172,8 @@ def test_three_nodes_with_a_month() -> None:
             see_a_month(page, month, cluster.nodes)
             read_by_keyboard(page, fast, slow)
             read_a_week(page, month, slow)
+            page.click("Recent probes")
+            page.sees("Offline", "[data-key='Recent probes']")
             page.follow(f"{service.url}/#/checks/shop")
             pressed(page, "7 days")
             assert not page.exceptions, page.exceptions
@@ -194,6 +196,9 @@ def see_an_outage(page: ServicePage, node: Node, target: HttpTarget) -> None:
     page.until("return document.querySelector('.plot .outage') && !!document.querySelector('.plot .failure')")
     page.sees("down for", ".overview h2")
     assert "503" not in page.text(".overview")
+    node.quctl("ack", "shop", "--reason=<b>on it")
+    page.until("return /Acknowledged by .* until .*: <b>on it/.test(document.querySelector('.incident').innerText)")
+    page.until("return !document.querySelector('.overview').innerText.includes('on it')")
     target.status = 200
     wait_for("a gap in the line", lambda: len(line_of(page, node, 3)) >= 2, 60)
     assert node.name not in page.run("return document.querySelector('main').textContent")
@@ -214,6 +219,10 @@ def test_a_young_check_on_one_node() -> None:
         pressed(page, "Last probes")
         see_a_healthy_check(page, node)
         see_an_outage(page, node, target)
+
+        node.quctl("check", "add", "tcp", "closed", f"127.0.0.1:{harness.free_port()}", "--interval=2s")
+        page.go("checks/closed")
+        page.sees("no probe passed", ".readout")
 
         page.go("checks")
         page.activate("30 days")

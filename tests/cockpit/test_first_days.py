@@ -104,6 +104,18 @@ def watch_a_server(node, page):
     page.go("checks/nas")
     page.click("Show URLs")
     page.sees("Watch nas", "dialog h2")
+    finish(page, "Done")
+
+
+def read_a_finding_once(node, page):
+    subprocess.run(["busctl", f"--address=unix:path={node.socket}", "call", "org.quptime1", "/org/quptime1",
+                    *"org.quptime1.Manager Beat sa{sv} nas 3 fail b true findings b true message s".split(),
+                    "a.service: failed; /var is full"], check=True, capture_output=True)
+    page.sees("a.service: failed", ".incident")
+    page.sees("Examine or ignore the findings")
+    assert "(since " not in page.text("main")
+    page.click("Examine or ignore the findings")
+    page.sees("/var is full (since ", ".findings.report")
 
 
 def test_a_job_and_a_server():
@@ -116,6 +128,7 @@ def test_a_job_and_a_server():
         add_a_nightly_job(node, page, root)
         keep_stored_zones(node, page)
         watch_a_server(node, page)
+        read_a_finding_once(node, page)
         assert not page.exceptions, page.exceptions
 
 

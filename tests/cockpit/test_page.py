@@ -110,8 +110,8 @@ def test_an_operator_acts_under_their_own_name():
     shop_is_down()
     page.click("Acknowledge")
     page.submit("Acknowledge", reason=MARKUP)
-    page.sees("acknowledged by ann")
-    page.sees(MARKUP, ".overview")
+    page.sees("Acknowledged by ann", ".incident")
+    page.sees(MARKUP, ".incident")
     uid = world.node.sh("id -u ann")
     assert "Acknowledge" in world.node.log(20, f"QUPTIME_CALLER_UID={uid}")
     refusal = page.call("Acknowledge", {"all": {"t": "b", "v": True}, "user": {"t": "s", "v": "admin1"}})
@@ -329,7 +329,8 @@ def test_a_server_gets_the_lines_that_quctl_prints():
                    *"3 fail b true findings b true message s".split(), "a.service: failed; /var is full")
     page.go("checks/web1")
     page.sees("web1 has a problem", "main")
-    page.sees("a.service: failed", ".findings.report")
+    page.sees("a.service: failed", ".incident")
+    page.click("Examine or ignore the findings")
     page.sees("/var is full (since ", ".findings.report")
     page.sees("Last report")
     quctl("check", "remove", "web1")
@@ -694,6 +695,7 @@ def test_nothing_is_green_without_a_quorum_a_connection_or_a_daemon():
         page.go(path)
         assert not page.has_green("no quorum"), path
     page.go("checks/shop")
+    page.click("Recent probes")
     page.sees("Offline", "[data-key='Recent probes']")
     page.go("checks")
 

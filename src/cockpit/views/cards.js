@@ -146,11 +146,13 @@ function buttons(card) {
         ]);
 }
 
-/** @param {Check[]} rows */
-function acknowledgements(rows) {
+/** @param {Check[]} rows @param {string} now */
+function acknowledgements(rows, now) {
     const holds = rows.flatMap(row => row.holds).filter(hold => hold.kind === "acknowledged");
-    return distinct(holds.map(({ name, reason }) => reason ? `${name}: ${reason}` : name))
-        .map(text => el("p", { class: "dim" }, `Acknowledged by ${text}`));
+    /** @param {string} until several checks would need a line for each end */
+    const endText = until => rows.length === 1 && until ? ` until ${nearTimeText(until, now)}` : "";
+    const texts = holds.map(({ name, until, reason }) => name + endText(until) + (reason ? `: ${reason}` : ""));
+    return distinct(texts).map(text => el("p", { class: "dim" }, `Acknowledged by ${text}`));
 }
 
 /** @param {Card} card @param {string} now */
@@ -217,7 +219,7 @@ async function openCard({ hasQuorum, summary: { time: now } }, card, allRows) {
             causes(card, failures),
             findingList(withoutLoneSilence(card), FINDINGS_SHOWN),
             hasQuorum && buttons(card)),
-        el("div", { class: "stack" }, acknowledgements(rowsOf(sample)), facts(card, outages, now)),
+        el("div", { class: "stack" }, acknowledgements(rowsOf(sample), now), facts(card, outages, now)),
     ];
 }
 

@@ -4,7 +4,7 @@
 import { readIncidents, readReports } from "../past.js";
 import { barsLegend, failuresText, historyBars, probeBars } from "../ui/charts.js";
 import { el } from "../ui/dom.js";
-import { callout, card, toneOf } from "../ui/parts.js";
+import { callout, card, fold, toneOf } from "../ui/parts.js";
 import {
     countText, millisecondsOf, millisecondsText, percentText, resultText, secondsText, sentenceOf, timeText,
 } from "../ui/words.js";
@@ -139,8 +139,8 @@ export async function pastCards(page, chartAction) {
     return {
         measurements: [figures(page, day, month), chart],
         events: [
-            isProbed && check.group !== "disabled" && card("Recent probes", null, probes),
             damage ? callout("notice", damage.message) : incidentsCard(past, quarter, now),
+            isProbed && check.group !== "disabled" && fold("Recent probes", probes), // the chart has them too
         ],
     };
 }

@@ -3,7 +3,7 @@
 
 import { el } from "../ui/dom.js";
 import { acknowledgedBadge } from "../ui/findings.js";
-import { card } from "../ui/parts.js";
+import { card, fold } from "../ui/parts.js";
 import { nearTimeText, sentenceOf } from "../ui/words.js";
 
 /** @param {Why["report"][number]} line */
@@ -32,15 +32,17 @@ function findingRow(finding, now) {
         ]);
 }
 
-/** @param {Why} why @param {string} now */
-export function reportCard({ report_title: title, report, findings, findings_advice: advice, explanation }, now) {
+/** @param {Why} why @param {string} now @param {boolean} areListedAbove the findings, on the incident's card */
+export function reportCard(why, now, areListedAbove) {
+    const { report_title: title, report, findings, findings_advice: advice, explanation } = why;
     if (!title)
         return null;
     if (explanation.beat_output)
         return card(title, null, el("pre", { class: "output" }, explanation.beat_output));
     if (findings.length === 0)
         return card(title, null, report.map(paragraph));
-    return card(title, null, el("div", { class: "findings report" },
+    const details = el("div", { class: "findings report" },
         el("ul", {}, findings.map(finding => findingRow(finding, now))),
-        advice.map(text => el("p", { class: "small dim" }, sentenceOf(text)))));
+        advice.map(text => el("p", { class: "small dim" }, sentenceOf(text))));
+    return areListedAbove ? fold("Examine or ignore the findings", details) : card(title, null, details);
 }

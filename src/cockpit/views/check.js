@@ -37,9 +37,12 @@ async function probe(check) {
     showMessage(`Probing ${check.name} from ${nodes.join(", ")}.`);
 }
 
+/** @param {Card | undefined} card @returns {CardCheck | undefined} a card of several checks speaks of them all */
+const onlyCheckOf = card => card?.total === 1 ? card.checks[0] : undefined;
+
 /** @param {Check} check @param {Card | undefined} card which has the buttons for the whole incident */
 function onCallButtons(check, card) {
-    const isButtonOfCard = card?.total === 1 && card.checks[0].acknowledged;
+    const isButtonOfCard = onlyCheckOf(card)?.acknowledged;
     const maintenance = onCall.holdOf(check, "maintenance");
     return [
         !card && onCall.needsAcknowledgement(check) &&
@@ -117,16 +120,16 @@ function witnesses({ check, explanation, nodes }) {
 /** @param {CheckPage} page @param {Why} why @param {Card | undefined} card */
 function facts(page, why, card) {
     const { check, explanation, second } = page;
-    // The escalation names the delays.
-    const isHeld = check.holds.some(hold => !["waiting", "escalating"].includes(hold.kind));
+    // The escalation names the delays, and the card of this check alone names its acknowledgement.
+    const namedElsewhere = ["waiting", "escalating", onlyCheckOf(card)?.acknowledged && "acknowledged"];
+    const holds = check.holds.filter(hold => !namedElsewhere.includes(hold.kind));
     // The phrase has the daemon's own reasons, but not those of users.
-    const reasons = check.holds.filter(hold => !["waiting", "escalating"].includes(hold.kind))
-        .map(hold => hold.reason).filter(Boolean);
+    const reasons = holds.map(hold => hold.reason).filter(Boolean);
     const hasRunbook = explanation.description && !card?.runbooks.includes(explanation.description);
     return el("dl", {},
         isLeftToCard(explanation, card) && witnesses(page),
         alertFacts(why, card),
-        entry("On hold", isHeld ? [[check.held, ...reasons].join(": ")] : []),
+        entry("On hold", holds.length > 0 ? [[check.held, ...reasons].join(": ")] : []),
         entry("When slow", second ? [el("a", { href: addressOfCheck(second.id) }, second.name)] : []),
         entry("Runbook", hasRunbook ? [withLinks(explanation.description)] : []));
 }
@@ -204,7 +207,7 @@ export async function checkView(cluster, id) {
         serving && offerServing(serving, "This host takes no beats by URL."),
         overview(page, why, incidents[0]),
         measurements,
-        reportCard(why, now),
+        reportCard(why, now, Boolean(onlyCheckOf(incidents[0])?.findings?.length)),
         otherProblems(cluster, [check], incidents, "Other problems"),
         events,
         details,
