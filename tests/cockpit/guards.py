@@ -79,7 +79,7 @@ def assert_refuses_wrong_logins(url, password):
 
 
 def earn_pass(url, password):
-    status, body, _ = request(url, LOGIN, Authorization=basic(f"admin:{password}"))
+    status, body, _ = request(url, LOGIN, Authorization=basic(f"admin:{password}\0stay"))
     assert status == 200, status
     return json.loads(body)["login-data"]["pass"]
 

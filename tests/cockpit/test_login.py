@@ -35,6 +35,17 @@ def test_wrong_passes_get_nothing():
         assert (service.state / "pass-key").stat().st_mode & 0o077 == 0
 
 
+def test_a_pass_is_given_only_on_request():
+    """Cockpit's own form stores all login data. Its newer versions append the known SSH hosts."""
+    with Cluster(1) as cluster, Service(cluster.nodes[0]) as service:
+        for suffix in "", "\0", "\0example.org ssh-ed25519 AAAA":
+            header = guards.basic(f"admin:{service.password}{suffix}")
+            status, body, _ = guards.request(service.url, guards.LOGIN, Authorization=header)
+            assert status == 200 and "login-data" not in json.loads(body), (suffix, status)
+        assert guards.request(service.url, guards.LOGIN, Authorization=guards.basic("admin:wrong\0stay"))[0] == 401
+        assert guards.accepts_pass(service.url, guards.earn_pass(service.url, service.password))
+
+
 def test_a_new_password_ends_passes_for_good():
     first, second = "the first password", "the second password"
     with Cluster(1) as cluster:

@@ -3,6 +3,7 @@
 // may keep a signed pass, with which it opens the next one. It never keeps the password.
 
 const USER = "admin";
+const PASS_REQUEST = "\0stay"; // follows the password, because Cockpit hands on no other header
 const PASS_KEY = "quptime:pass";
 const STEP_KEY = "quptime:step";
 const TIMEOUT_MS = 20000;
@@ -40,7 +41,7 @@ export async function resumeSession() {
 
 /** @param {string} password @param {boolean} shouldStay */
 export async function logIn(password, shouldStay) {
-    const bytes = new TextEncoder().encode(`${USER}:${password.trim()}`);
+    const bytes = new TextEncoder().encode(`${USER}:${password.trim()}${shouldStay ? PASS_REQUEST : ""}`);
     const answer = await request({ Authorization: `Basic ${btoa(String.fromCharCode(...bytes))}` });
     if (!shouldStay)
         forgetPass();
