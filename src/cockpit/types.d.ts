@@ -244,8 +244,11 @@ interface Surroundings {
     logOut?(): void;
 }
 
-/** Why a container's tab loads again: after a login, after "Log out", or for another session or version. */
-type Step = "entering" | "leaving" | "renewing";
+/**
+ * Why a container's tab loads again: after a login, after "Log out", or for another session or version.
+ * After "leaving", the next document ends a session that is still open. After "left" it does not, so there is no loop.
+ */
+type Step = "entering" | "leaving" | "left" | "renewing";
 
 interface LoginAnswer {
     outcome: "accepted" | "refused" | "failed";

@@ -134,6 +134,19 @@ def test_staying_logged_in():
             assert page.stored() == {} and not fetches_files(page)
 
 
+def test_log_out_ends_a_session_without_a_link():
+    with Cluster(1) as cluster, Service(cluster.up().nodes[0]) as service, \
+            ServicePage(service.url, service.password) as page:
+        page.log_in()
+        cookie = guards.request(service.url, guards.LOGIN, Authorization=guards.basic(f"admin:{service.password}"))[2]
+        cookie = cookie.partition(";")[0]
+        name, _, value = cookie.partition("=")
+        page.send("Network.setCookie", url=service.url, name=name, value=value, httpOnly=True)
+        page.click("Log out")
+        page.wait_for_login_form()
+        assert not guards.reads_the_page(service.url, cookie)
+
+
 def test_a_refused_pass_is_forgotten():
     with Cluster(1) as cluster, Service(cluster.up().nodes[0]) as service, \
             ServicePage(service.url, service.password) as page:

@@ -42,6 +42,7 @@ async function enterWithoutInput() {
     case "entering": // another attempt would lead here again, for ever
         return NO_COOKIE;
     case "leaving": // a proxy that adds the password would log in again
+    case "left":
         return "";
     }
     const { outcome } = await resumeSession();

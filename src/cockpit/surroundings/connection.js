@@ -56,13 +56,15 @@ export class Connection {
     /** @param {() => void} onChange */
     watch(onChange) {
         this.onChange = onChange;
-        takeStep();
-        otherTabs.onmessage = ({ data }) => data === "logged-out" ? this.leave() : this.check();
+        otherTabs.onmessage = ({ data }) => data === "logged-out" ? this.leave("left") : this.check();
         addEventListener("online", () => this.check());
         document.addEventListener("visibilitychange", () => document.hidden || this.check());
         // The user may have closed that dialog, to copy from the form.
         document.addEventListener("submit", () => this.problem === ENDED && showLoginDialog(() => this.wake()));
         this.keepConnected();
+        // "Log out" had no link to the cookie's session, for example because the connection was lost.
+        if (takeStep() === "leaving")
+            this.leave("left");
     }
 
     hasGivenUp() {
@@ -72,7 +74,7 @@ export class Connection {
     logOut() {
         forgetPass();
         otherTabs.postMessage("logged-out");
-        return this.leave();
+        return this.leave("leaving");
     }
 
     /** @param {string} problem */
@@ -159,11 +161,12 @@ export class Connection {
         this.hold(further);
     }
 
-    async leave() {
+    /** @param {Step} step */
+    async leave(step) {
         this.isLeaving = true;
         const links = [...this.links];
         links.forEach(link => link.logOut());
         await Promise.race([Promise.all(links.map(link => link.closed)), sleep(LOGOUT_TIMEOUT_MS)]);
-        loadAgain("leaving");
+        loadAgain(step);
     }
 }
