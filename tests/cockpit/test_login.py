@@ -174,6 +174,19 @@ def test_a_lost_cookie_starts_no_loop():
         assert PASS in page.stored()
 
 
+def test_blocked_storage_is_named():
+    with Cluster(1) as cluster, Service(cluster.nodes[0]) as service, \
+            ServicePage(service.url, service.password) as page:
+        page.open(service.url)
+        page.wait_for_login_form()
+        page.send("Page.enable")
+        page.send("Page.addScriptToEvaluateOnNewDocument", source="""
+            Object.defineProperty(window, "localStorage", { get() { throw new Error("blocked"); } })""")
+        page.send("Page.reload")
+        harness.wait_for("the advice", lambda: page.evaluate(
+            "!document.documentElement.hidden && document.documentElement.innerText.includes('site data')"))
+
+
 def test_a_form_outlasts_the_connection():
     target = harness.HttpTarget().start()
     with Cluster(1) as cluster:

@@ -6,12 +6,27 @@ const root = document.documentElement;
 root.hidden = true; // Cockpit's form
 root.style.colorScheme = "light dark";
 
-function showFailure() {
-    root.replaceChildren("Cannot load the login form. Load this page again.");
+/** @param {string} problem */
+function show(problem) {
+    root.replaceChildren(problem);
     root.hidden = false;
 }
 
+const showFailure = () => show("Cannot load the login form. Load this page again.");
+
+function hasStorage() {
+    try {
+        return Boolean(localStorage && sessionStorage);
+    } catch {
+        return false;
+    }
+}
+
 fetch("/cockpit/static/version.txt", { cache: "no-store" }).then(response => response.text()).then(version => {
+    if (!hasStorage()) {
+        show("The login needs cookies and site data. Allow them for this address, and load this page again.");
+        return;
+    }
     const src = `/cockpit/static/${encodeURIComponent(version)}/login/page.js`;
     root.append(Object.assign(document.createElement("script"), { type: "module", src, onerror: showFailure }));
 }, showFailure);
