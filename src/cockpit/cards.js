@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
 // Reads the incidents. The daemon says which checks belong together.
 
+import { option } from "./address.js";
 import { call } from "./host.js";
 
 /** The most checks that one call may name. */
@@ -25,4 +26,25 @@ export async function readCards(checks = []) {
             return { cards: [], total: 0 }; // the daemon has not been restarted since the upgrade
         throw error;
     }
+}
+
+const AHEAD_MS = 2000;
+
+/** @type {{address: string, readAt: number, answer: ReturnType<typeof readCards>} | null} */
+let ahead = null;
+
+const readLinkedFirst = () => readCards(option("incident") ? [option("incident")] : []);
+
+/** For the first drawing of the list, which would otherwise ask only after the reading is complete. */
+export function readCardsAhead() {
+    ahead = { address: cockpit.location.href, readAt: Date.now(), answer: readLinkedFirst() };
+    ahead.answer.catch(() => {}); // the list may never be drawn
+}
+
+/** An answer that was read ahead serves once, and only while it is fresh. */
+export function readCardsOfList() {
+    const early = ahead;
+    ahead = null;
+    const isUsable = early?.address === cockpit.location.href && Date.now() - early.readAt < AHEAD_MS;
+    return isUsable ? early.answer : readLinkedFirst();
 }

@@ -39,3 +39,17 @@ export function readSummary(summaries, args) {
     summaries.set(key, answer);
     return answer;
 }
+
+/* ---- what both the list and its forms ask ---- */
+
+/** @param {Check} check @param {string} kind */
+export const holdOf = (check, kind) => check.holds.find(hold => hold.kind === kind);
+/** @param {Check} check */
+export const needsAcknowledgement = check =>
+    check.state === "down" && !holdOf(check, "acknowledged") && !holdOf(check, "maintenance");
+
+/** @param {string} tag */
+export const isImportTag = tag => /^import:(\d+|job)$/.test(tag);
+
+/** @param {Overview} overview @param {AlertInfo[]} alerts */
+export const isEmpty = (overview, alerts) => overview.checks === 0 && alerts.length === 0;

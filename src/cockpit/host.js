@@ -8,6 +8,7 @@ const PATH = "/org/quptime1";
 const MANAGER = "org.quptime1.Manager";
 const PROPERTIES = "org.freedesktop.DBus.Properties";
 const CALL_TIMEOUT_MS = 90000; // a trial may take a minute
+const JUST_NOW_MS = 50;
 const UNHEALTHY_STATUSES = [1, 4, 6]; // with these, "status" and "doctor" may still print their answer
 
 /** The first arguments of each command for quctl. */
@@ -16,6 +17,7 @@ export const QUCTL = surroundings.quctl;
 /** @type {BusClient | null} */
 let daemon = null;
 let daemonName = "";
+let lastAnswer = { name: "", at: -Infinity };
 
 /** Dispatches "change" if the daemon may have something new. */
 export const events = new EventTarget();
@@ -65,13 +67,24 @@ function variantOf(value) {
 async function send(client, iface, method, args) {
     const variants = args.map(variantOf);
     const options = { type: variants.map(variant => variant.t).join(""), timeout: CALL_TIMEOUT_MS };
-    return withoutVariants(await client.call(PATH, iface, method, variants.map(variant => variant.v), options));
+    const results = await client.call(PATH, iface, method, variants.map(variant => variant.v), options);
+    if (client === daemon)
+        noteAnswer(daemonName);
+    return withoutVariants(results);
 }
 
-export const isRunning = async () => await surroundings.findDaemon() !== "";
+/** @param {string} name of the daemon that has answered, or "" */
+function noteAnswer(name) {
+    lastAnswer = { name, at: performance.now() };
+    return name;
+}
 
+export const isRunning = async () => noteAnswer(await surroundings.findDaemon()) !== "";
+
+/** Finding the daemon costs a round trip. A call that directly follows an answer of the daemon does without it. */
 async function uniqueName() {
-    const name = await surroundings.findDaemon().catch(() => "");
+    const hasJustAnswered = lastAnswer.name && performance.now() - lastAnswer.at < JUST_NOW_MS;
+    const name = hasJustAnswered ? lastAnswer.name : await surroundings.findDaemon().catch(() => "");
     if (!name)
         throw new Error("The daemon is not reachable.");
     return name;

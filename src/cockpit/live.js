@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
 // Keeps a reading of the cluster current. A daemon that hangs sends no signal, so this also polls.
 
+import { readCardsAhead } from "./cards.js";
 import { pageOptions, readSummary } from "./checks.js";
 import { announceChange, call, events, isRunning, list, readProperties } from "./host.js";
 import { signal } from "./signal.js";
@@ -27,22 +28,34 @@ function publish(next) {
     redraw();
 }
 
-/** @returns {Promise<Reading | null>} null: the page is hidden, so only the menu needs to know */
+/** @param {Cluster["summaries"]} summaries @returns {Promise<[Summary, AlertInfo[]]>} */
+function readLists(summaries) {
+    const showsList = ["", "checks"].includes(String(cockpit.location.path));
+    if (showsList && !reading)
+        readCardsAhead();
+    return Promise.all([readSummary(summaries, showsList ? pageOptions() : ["--limit=1"]), list("ListAlerts")]);
+}
+
+/**
+ * All calls begin at once, because each that waits for another costs a round trip.
+ * @returns {Promise<Reading | null>} null: the page is hidden, so only the menu needs to know
+ */
 async function read() {
     if (!await isRunning()) {
         signal("warning", "quptime is not running");
         return { phase: "stopped" };
     }
-    const node = await readProperties();
+    const summaries = new Map();
+    const properties = readProperties();
+    const answers = Promise.all([call("GetSummary"), !cockpit.hidden && readLists(summaries)]);
+    answers.catch(() => {}); // a node that is not set up refuses them
+
+    const node = await properties;
     if (!node.Initialized) {
         signal("ok", "");
         return { phase: "new" };
     }
-    const summaries = new Map();
-    const showsList = ["", "checks"].includes(String(cockpit.location.path));
-    const rows = !cockpit.hidden &&
-        Promise.all([readSummary(summaries, showsList ? pageOptions() : ["--limit=1"]), list("ListAlerts")]);
-    const [[overview], lists] = await Promise.all([call("GetSummary"), rows]);
+    const [[overview], lists] = await answers;
     signal(overview.severity, overview.problems[0]?.fact ?? overview.headline);
     if (!lists)
         return null;

@@ -6,3 +6,14 @@ install_subdir(
         strip_directory: true,
         exclude_files: ['.eslintrc.json', 'README.md', 'daemon.d.ts', 'meson.build', 'tsconfig.json', 'types.d.ts'],
 )
+
+# load.js notices an upgrade by this checksum of the page.
+configure_file(
+        output: 'version.txt',
+        command: [
+                'sh', '-c', 'cd "$0" && find . -type f | LC_ALL=C sort | xargs cat | sha256sum',
+                meson.current_source_dir(),
+        ],
+        capture: true,
+        install_dir: get_option('datadir') / 'cockpit' / 'quptime',
+)

@@ -14,7 +14,7 @@ type Results<M extends Method> = ReturnType<Methods[M]>;
 /** Its first result is a list of rows. */
 type ListMethod = { [M in Method]: Results<M> extends [object[], ...unknown[]] ? M : never }[Method];
 /** An error of the daemon also has the parts of ExplainError(). */
-type Failure = Error & Partial<ErrorParts>;
+type Failure = Error & Partial<ErrorParts> & { offer?: HTMLElement };
 
 interface Named {
     id: string;

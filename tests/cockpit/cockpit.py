@@ -17,7 +17,10 @@ TAB_STOPS_MAX = 200
 IN_SHELL = """
     const frame = top.document.querySelector('iframe[name$="/quptime"]');
     const window = frame.contentWindow, document = window.document;"""
+# A script first lets the page load the form or the view that the previous step has asked for.
 PRELUDE = """
+    while (document.querySelector("html.loading"))
+        await new Promise(resolve => setTimeout(resolve, 10));
     const scope = document.querySelector("dialog[open]") ?? document.body;
     const field = name => scope.querySelector(`label[for=field-${name}]`)?.parentElement;
     const input = name => scope.querySelector(`[name=${name}]`);
@@ -141,6 +144,7 @@ class CockpitPage(Browser):
         kind = self.run("return document.activeElement.matches('input') && document.activeElement.type")
         if kind != "text":
             self.press(" " if kind == "checkbox" else "Enter")
+            self.until("return true")  # the next key is for the form that this may load
 
     def type_into(self, name, value):
         """With the keyboard. For a choice, the value is its title."""

@@ -97,6 +97,18 @@ test(
         env: {'QUPTIME_BUILD': meson.project_build_root(), 'QUPTIME_PATIENCE': patience},
 )
 
+# The loading of forms and views, likewise.
+test(
+        'cockpit-loading',
+        python,
+        args: ['-B', files('test_loading.py')],
+        suite: ['integration', 'plain'],
+        protocol: 'tap',
+        timeout: 600,
+        depends: programs,
+        env: {'QUPTIME_BUILD': meson.project_build_root(), 'QUPTIME_PATIENCE': patience},
+)
+
 # The page of a check and its chart, likewise.
 test(
         'cockpit-chart',

@@ -3,11 +3,12 @@
 // destination, and for which kinds the form must ask first. It also keeps the result with the saved alert.
 
 import { change, may } from "../access.js";
+import { fieldsOf } from "../objects.js";
 import { update } from "../ui/dom.js";
 import { callout } from "../ui/parts.js";
 import { sentenceOf } from "../ui/words.js";
 import { isSame } from "./control.js";
-import { addTryButton, fieldsOf } from "./object.js";
+import { addTryButton } from "./object.js";
 
 /** @param {TestResult} result */
 export const outcomeText = ({ delivered, answer, fact }) =>

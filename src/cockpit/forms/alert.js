@@ -3,13 +3,14 @@
 
 import { change } from "../access.js";
 import { events, list, timeZoneName } from "../host.js";
+import { fieldsOf, rowWithId } from "../objects.js";
 import { el, update } from "../ui/dom.js";
 import { clearMessages, showMessage } from "../ui/messages.js";
 import { link } from "../ui/parts.js";
 import { AlertTrial, outcomeText } from "./alert-trial.js";
 import { copyOf, requireSecrets } from "./copy.js";
 import { openForm } from "./form.js";
-import { editObject, fieldsOf, fieldsOfNew, followKind, reportSaved, rowWithId } from "./object.js";
+import { editObject, fieldsOfNew, followKind, reportSaved } from "./object.js";
 
 /** @typedef {import("./form.js").Form} Form */
 

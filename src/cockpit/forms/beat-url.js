@@ -2,13 +2,13 @@
 // The URL of a beat check. quctl generates or reads the token, and knows the addresses and the pin.
 
 import { needsRoot } from "../access.js";
-import { list, QUCTL, run } from "../host.js";
+import { QUCTL, list, run } from "../host.js";
 import { currentCluster } from "../live.js";
+import { rowWithId } from "../objects.js";
 import { el, update } from "../ui/dom.js";
 import { callout } from "../ui/parts.js";
 import { folded, jobLines, serverLines } from "./beat-lines.js";
 import { openForm } from "./form.js";
-import { rowWithId } from "./object.js";
 import { EXPOSURE, offerServing, reachNote, readServing, serve } from "./serving.js";
 
 /**

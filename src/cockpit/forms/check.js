@@ -2,7 +2,7 @@
 // Adding, copying and editing a check. A new or changed probe is tried before it is saved.
 
 import { change } from "../access.js";
-import { list } from "../host.js";
+import { readCheck } from "../objects.js";
 import { surroundings } from "../surroundings.js";
 import { el } from "../ui/dom.js";
 import { showError } from "../ui/messages.js";
@@ -13,7 +13,7 @@ import { isSame } from "./control.js";
 import { copyOf, requireSecrets } from "./copy.js";
 import { openForm } from "./form.js";
 import { followHeadlines } from "./headlines.js";
-import { addTryButton, editObject, fieldsOfNew, reportSaved, rowWithId } from "./object.js";
+import { addTryButton, editObject, fieldsOfNew, reportSaved } from "./object.js";
 import { secondCheckOf } from "./second-check.js";
 import { followTarget } from "./target.js";
 
@@ -23,9 +23,6 @@ const PUBLIC_FIELDS = ["name", "tags", "disabled", "depends_on"];
 const SLOW_FIELDS = ["slower_than", "after"];
 
 /** @typedef {import("./form.js").Form} Form */
-
-/** @param {string} id */
-export const readCheck = async id => rowWithId(await list("FindChecks", id), id);
 
 /** @param {ExplainedVote} vote */
 function voteRow(vote) {

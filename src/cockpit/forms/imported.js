@@ -2,7 +2,9 @@
 // After an import: a tag marks each check that was active in the old monitor, until a user decides about it.
 
 import { ask, isAdministrator } from "../access.js";
+import { isImportTag } from "../checks.js";
 import { QUCTL, announceEdit, list, run } from "../host.js";
+import { rowWithId } from "../objects.js";
 import { el, update } from "../ui/dom.js";
 import { showError, showMessage } from "../ui/messages.js";
 import { callout } from "../ui/parts.js";
@@ -11,11 +13,7 @@ import { describeServing } from "./beat-url.js";
 import { copyable } from "./clipboard.js";
 import { openForm } from "./form.js";
 import { headlinesBlock, readHeadlinesOfChecks } from "./headlines.js";
-import { rowWithId } from "./object.js";
 import { confirmSwitch } from "./switch.js";
-
-/** @param {string} tag */
-export const isImportTag = tag => /^import:(\d+|job)$/.test(tag);
 
 /** @returns {Promise<string[]>} the tags by which alerts, windows and pages select their checks */
 async function readSelectedTags() {

@@ -3,12 +3,12 @@
 
 import { change, may, needsRoot } from "../access.js";
 import { list, timeZoneName } from "../host.js";
+import { rowWithId } from "../objects.js";
 import { el } from "../ui/dom.js";
 import { showMessage } from "../ui/messages.js";
 import { changesFrom, isSame } from "./control.js";
 import { openForm } from "./form.js";
 import { followHeadlines, headlinesBlock, readHeadlines } from "./headlines.js";
-import { rowWithId } from "./object.js";
 import { DURATION, REASON } from "./on-call.js";
 
 /** @typedef {Partial<Maintenance & {when: string, days: string, time: string, zone: string}>} Values of the form */

@@ -2,7 +2,7 @@
 // What checks and alerts share. Their fields come from ListFields().
 
 import { change, readWarnings } from "../access.js";
-import { list } from "../host.js";
+import { fieldsOf, isSet } from "../objects.js";
 import { surroundings } from "../surroundings.js";
 import { el } from "../ui/dom.js";
 import { clearMessages, showError, showMessage, takeEdited, withEdited } from "../ui/messages.js";
@@ -21,16 +21,6 @@ const REMOVAL_EFFECTS = {
     Window: "The maintenance ends, with all its future occurrences.",
     Page: "Its address stops working. The checks and their history stay.",
 };
-
-/** @param {Noun} noun @param {string} kind */
-export const fieldsOf = (noun, kind) => /** @type {Promise<Field[]>} */ (list("ListFields", noun.toLowerCase(), kind));
-
-/**
- * Whether the object has a value of its own.
- * @param {Field} field
- * @param {Row} row
- */
-export const isSet = (field, row) => !["", "0", "0s", "false", field.default].includes(String(row[field.name] ?? ""));
 
 /**
  * The fields as a form shows them. A section is unfolded if the object has a value in it.
@@ -148,14 +138,6 @@ export async function editObject(noun, read, editAgain, maySave, { pageFields = 
     }
 
     return form;
-}
-
-/** @template {Named} T @param {T[]} rows @param {string} id or the name */
-export function rowWithId(rows, id) {
-    const found = rows.find(row => row.id === id) ?? rows.find(row => row.name === id);
-    if (!found)
-        throw new Error("Another user has removed this entry.");
-    return found;
 }
 
 /** @param {Form} form @param {string} label @param {string} title @param {() => Promise<unknown>} action */

@@ -18,12 +18,6 @@ export const REASON =
 export const DURATION =
     { name: "duration", label: "Duration", input: "duration", default: "1h", help: "Such as 30m or 2h" };
 
-/** @param {Check} check @param {string} kind */
-export const holdOf = (check, kind) => check.holds.find(hold => hold.kind === kind);
-/** @param {Check} check */
-export const needsAcknowledgement = check =>
-    check.state === "down" && !holdOf(check, "acknowledged") && !holdOf(check, "maintenance");
-
 /** @param {Named[]} checks */
 const subjectText = checks => checks.length === 1 ? checks[0].name : countText(checks.length, "check");
 /** @param {Named[]} checks */

@@ -4,11 +4,9 @@
 import { change } from "../access.js";
 import { surroundings } from "../surroundings.js";
 import { el } from "../ui/dom.js";
-import { manualLink } from "../ui/manual.js";
+import { phoneGuideLink } from "../ui/manual.js";
 import { showMessage } from "../ui/messages.js";
 import { openForm } from "./form.js";
-
-export const phoneGuideLink = () => manualLink("How to reach this page from a phone", surroundings.phoneGuide);
 
 /** @param {string} url "" ends the links */
 export async function saveAddress(url) {
@@ -20,7 +18,7 @@ export async function saveAddress(url) {
 export function editAddress(address) {
     openForm({
         title: "Link messages to this page",
-        intro: el("p", {}, phoneGuideLink()),
+        intro: el("p", {}, phoneGuideLink(surroundings.phoneGuide)),
         fields: [{
             name: "cockpit_url", label: "Address of this page", input: "line", example: "https://uptime.example.com",
             help: "As the readers of the messages reach it. Empty it to end the links",

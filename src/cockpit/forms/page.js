@@ -3,6 +3,7 @@
 
 import { change } from "../access.js";
 import { list, timeZoneName } from "../host.js";
+import { rowWithId } from "../objects.js";
 import { showMessage } from "../ui/messages.js";
 import { callout } from "../ui/parts.js";
 import { degradersWidget } from "./degraders.js";
@@ -10,7 +11,7 @@ import { openForm } from "./form.js";
 import { linksWidget } from "./links.js";
 import { logoWidget } from "./logo.js";
 import { readNames } from "./names.js";
-import { editObject, rowWithId } from "./object.js";
+import { editObject } from "./object.js";
 import { LAYOUT_FIELDS, Layout } from "./page-layout.js";
 import { tableWidget } from "./page-table.js";
 import { previewPage } from "./preview.js";

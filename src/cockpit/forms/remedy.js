@@ -5,13 +5,10 @@ import { may } from "../access.js";
 import { currentCluster } from "../live.js";
 import { surroundings } from "../surroundings.js";
 import { button } from "../ui/parts.js";
-import { addAlert, editAlert, testAlert } from "./alert.js";
-import { addCheck, editCheck } from "./check.js";
-import { editMaintenance } from "./maintenance.js";
-import { resolveThread } from "./note.js";
-import { setEnabled } from "./object.js";
-import { editPage } from "./page.js";
-import { switchCheck } from "./switch.js";
+import {
+    addAlert, addCheck, editAlert, editCheck, editMaintenance, editPage, resolveThread, setEnabled, switchCheck,
+    testAlert,
+} from "./on-demand.js";
 
 /** @param {string[]} path */
 const go = (...path) => cockpit.location.go(path);

@@ -2,6 +2,7 @@
 // Restores a backup on an empty node. Without a terminal, "quctl restore" does not ask, so the form previews and asks.
 
 import { needsRoot } from "../access.js";
+import { isEmpty } from "../checks.js";
 import { QUCTL, announceEdit, call, spawn } from "../host.js";
 import { outputOf } from "../surroundings/process.js";
 import { el } from "../ui/dom.js";
@@ -47,9 +48,6 @@ async function showRestored(warnings) {
         verb: "Done",
     });
 }
-
-/** @param {Overview} overview @param {AlertInfo[]} alerts */
-export const isEmpty = (overview, alerts) => overview.checks === 0 && alerts.length === 0;
 
 /** Another user may have begun to work while the form was open. */
 async function demandEmpty() {

@@ -3,12 +3,14 @@
 
 import { isAdministrator } from "../access.js";
 import { announceEdit, readProperties } from "../host.js";
+import { onDemand } from "../load.js";
 import { surroundings } from "../surroundings.js";
 import { isLoopback } from "../surroundings/host-name.js";
 import { el } from "../ui/dom.js";
 import { showMessage } from "../ui/messages.js";
 import { button, callout } from "../ui/parts.js";
-import { openForm } from "./form.js";
+
+const openForm = onDemand(() => import("./form.js"))("openForm"); // the page of a check needs the rest of this file
 
 export const readServing = async () => surroundings.readServing(await readProperties());
 
@@ -31,7 +33,7 @@ export function reachNote({ origin }) {
 }
 
 function askAndServe() {
-    openForm({
+    return openForm({
         title: "Serve status pages and take beats?",
         intro: EXPOSURE,
         verb: "Serve",

@@ -2,13 +2,14 @@
 // Enabling and disabling checks. That asks first if it would hide an outage or alter a public headline.
 
 import { change, may } from "../access.js";
+import { needsAcknowledgement } from "../checks.js";
 import { el } from "../ui/dom.js";
 import { showMessage } from "../ui/messages.js";
 import { button } from "../ui/parts.js";
 import { namesText } from "../ui/words.js";
 import { openForm } from "./form.js";
 import { headlinesBlock, readHeadlinesOfChecks } from "./headlines.js";
-import { acknowledge, needsAcknowledgement } from "./on-call.js";
+import { acknowledge } from "./on-call.js";
 
 /**
  * @param {(Named | Check)[]} checks

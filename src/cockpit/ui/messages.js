@@ -70,6 +70,6 @@ export function showWarning(text, action) {
 }
 
 /** @param {Failure} error */
-export const showError = error => showMessage(error.fact || error.message, "bad");
+export const showError = error => showMessage(error.fact || error.message, "bad", error.offer);
 /** The warnings about one change are out of date after the next. */
 export const clearMessages = () => byId("messages").replaceChildren();

@@ -5,8 +5,9 @@
 import { may } from "../access.js";
 import { addressOfCheck } from "../address.js";
 import { readSummary } from "../checks.js";
-import { explainOutages, resolveThread, writeNote } from "../forms/note.js";
-import { askAndAcknowledge, askAndUnacknowledge } from "../forms/on-call.js";
+import {
+    askAndAcknowledge, askAndUnacknowledge, explainOutages, resolveThread, writeNote,
+} from "../forms/on-demand.js";
 import { redraw } from "../live.js";
 import { cached, readIncidents } from "../past.js";
 import { el } from "../ui/dom.js";
@@ -117,7 +118,7 @@ async function acknowledgeTicked(card) {
     const ticked = escalating.filter(check => !unticked.has(keyOf(card, check)));
     if (ticked.length === 0)
         throw new Error("Tick the checks that you want to acknowledge.");
-    askAndAcknowledge(ticked, escalating.filter(check => !check.behind && !ticked.includes(check)),
+    await askAndAcknowledge(ticked, escalating.filter(check => !check.behind && !ticked.includes(check)),
         findingList(ticked));
 }
 

@@ -1,8 +1,7 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
 // The folded parts of a check's page: votes, failed probes, notifications and settings.
 
-import { readCheck } from "../forms/check.js";
-import { fieldsOf, isSet } from "../forms/object.js";
+import { fieldsOf, isSet, readCheck } from "../objects.js";
 import { cached } from "../past.js";
 import { el } from "../ui/dom.js";
 import { fold, table, toneOf } from "../ui/parts.js";

@@ -4,8 +4,7 @@
 import { may } from "../access.js";
 import { option, setOptions } from "../address.js";
 import { ORDERS, SEARCH_MAX } from "../checks.js";
-import { addCheck, addServer } from "../forms/check.js";
-import { importChecks } from "../forms/import.js";
+import { addCheck, addServer, importChecks } from "../forms/on-demand.js";
 import { redraw } from "../live.js";
 import { el } from "../ui/dom.js";
 import { button, chip, choice } from "../ui/parts.js";

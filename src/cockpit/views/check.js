@@ -5,16 +5,13 @@
 import { change, isAdministrator, may } from "../access.js";
 import { addressOfCheck } from "../address.js";
 import { readCards } from "../cards.js";
-import { readSummary } from "../checks.js";
-import { replaceBeatUrl, showBeatUrls } from "../forms/beat-url.js";
-import { copyCheck, editCheck, warnWhenSlow } from "../forms/check.js";
-import { endMaintenance, startMaintenance } from "../forms/maintenance.js";
-import { writeNote } from "../forms/note.js";
-import { removeObject } from "../forms/object.js";
-import * as onCall from "../forms/on-call.js";
+import { holdOf, needsAcknowledgement, readSummary } from "../checks.js";
+import {
+    askAndAcknowledge, copyCheck, editCheck, endMaintenance, lossesOfPages, removeObject, replaceBeatUrl, showBeatUrls,
+    startMaintenance, switchCheck, unacknowledge, warnWhenSlow, writeNote,
+} from "../forms/on-demand.js";
 import { TIMED_KINDS, findSecondCheck } from "../forms/second-check.js";
 import { offerServing, readServing } from "../forms/serving.js";
-import { switchCheck } from "../forms/switch.js";
 import { list, quctl } from "../host.js";
 import { cached } from "../past.js";
 import { el } from "../ui/dom.js";
@@ -25,7 +22,6 @@ import { incidentCards } from "./cards.js";
 import { detailCards } from "./check-details.js";
 import { pastCards, readPast } from "./check-past.js";
 import { reportCard } from "./check-report.js";
-import { lossesOfPages } from "./check-selection.js";
 import { TOLD_BY_THE_STATE, otherProblems, problemRow, problemsOf } from "./problems.js";
 
 /** @param {Check} check */
@@ -43,12 +39,12 @@ const onlyCheckOf = card => card?.total === 1 ? card.checks[0] : undefined;
 /** @param {Check} check @param {Card | undefined} card which has the buttons for the whole incident */
 function onCallButtons(check, card) {
     const isButtonOfCard = onlyCheckOf(card)?.acknowledged;
-    const maintenance = onCall.holdOf(check, "maintenance");
+    const maintenance = holdOf(check, "maintenance");
     return [
-        !card && onCall.needsAcknowledgement(check) &&
-            button("Acknowledge", () => onCall.askAndAcknowledge([check]), "primary"),
-        !isButtonOfCard && onCall.holdOf(check, "acknowledged") &&
-            button("Unacknowledge", () => onCall.unacknowledge([check])),
+        !card && needsAcknowledgement(check) &&
+            button("Acknowledge", () => askAndAcknowledge([check]), "primary"),
+        !isButtonOfCard && holdOf(check, "acknowledged") &&
+            button("Unacknowledge", () => unacknowledge([check])),
         maintenance
             ? button("End maintenance", () => endMaintenance(maintenance.name))
             : button("Start maintenance", () => startMaintenance([check.name])),

@@ -3,9 +3,9 @@
 
 import { may } from "../access.js";
 import { addressOfCheck, option, setOptions } from "../address.js";
-import { readCards } from "../cards.js";
-import { PAGE_SIZE, pageInAddress, pageOptions, readSummary } from "../checks.js";
-import { acknowledge, askAndUnacknowledge, holdOf, needsAcknowledgement } from "../forms/on-call.js";
+import { readCardsOfList } from "../cards.js";
+import { PAGE_SIZE, holdOf, needsAcknowledgement, pageInAddress, pageOptions, readSummary } from "../checks.js";
+import { acknowledge, askAndUnacknowledge } from "../forms/on-demand.js";
 import { remedyButton } from "../forms/remedy.js";
 import { redraw } from "../live.js";
 import { HOURS_OF_YOUTH, chooseSpan, chosenSpan, readRecentProbes, readReports } from "../past.js";
@@ -236,8 +236,7 @@ function readPage(cluster) {
 /** @param {Cluster} cluster */
 export async function checksView(cluster) {
     const address = cockpit.location.href;
-    const linked = option("incident") ? [option("incident")] : [];
-    const [summary, { cards, total }] = await Promise.all([readPage(cluster), readCards(linked)]);
+    const [summary, { cards, total }] = await Promise.all([readPage(cluster), readCardsOfList()]);
     const lastPage = Math.max(Math.ceil(summary.counts.total / PAGE_SIZE) - 1, 0);
     const isPastTheEnd = summary.checks.length === 0 && pageInAddress() > lastPage;
     if (isPastTheEnd)

@@ -2,18 +2,16 @@
 // The way from an empty node to a test message, and to messages whose links open on a phone.
 
 import { may } from "../access.js";
-import { addAlert, testAlert } from "../forms/alert.js";
-import { addCheck } from "../forms/check.js";
-import { importChecks } from "../forms/import.js";
-import { joinCluster } from "../forms/join.js";
-import { editAddress, phoneGuideLink, saveAddress } from "../forms/own-address.js";
-import { isEmpty, restoreBackup } from "../forms/restore.js";
+import { isEmpty } from "../checks.js";
+import {
+    addAlert, addCheck, editAddress, importChecks, joinCluster, restoreBackup, saveAddress, testAlert,
+} from "../forms/on-demand.js";
 import { events } from "../host.js";
 import { redraw } from "../live.js";
 import { surroundings } from "../surroundings.js";
 import { isLoopback } from "../surroundings/host-name.js";
 import { el } from "../ui/dom.js";
-import { manualLink } from "../ui/manual.js";
+import { manualLink, phoneGuideLink } from "../ui/manual.js";
 import { button, card, icon, item } from "../ui/parts.js";
 
 /** @typedef {{label: string, text: Content, isDone: boolean, offer: Content}} Step */
@@ -83,7 +81,7 @@ function phoneStep(linked) {
         ...step,
         text: [
             `A phone cannot open ${address}. Give the page a further address, and continue there. `,
-            phoneGuideLink(),
+            phoneGuideLink(surroundings.phoneGuide),
         ],
         offer: button("Set the address", () => editAddress(linked)),
     };

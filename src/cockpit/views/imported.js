@@ -3,9 +3,8 @@
 // returns here if it is disabled later.
 
 import { isAdministrator, may } from "../access.js";
-import { readSummary } from "../checks.js";
-import { replaceBeatUrl, showBeatUrls } from "../forms/beat-url.js";
-import { enableImported, isImportTag, keepDisabled } from "../forms/imported.js";
+import { isImportTag, readSummary } from "../checks.js";
+import { enableImported, keepDisabled, replaceBeatUrl, showBeatUrls } from "../forms/on-demand.js";
 import { el } from "../ui/dom.js";
 import { button, card, icon, item } from "../ui/parts.js";
 import { countText, namesText } from "../ui/words.js";

@@ -3,8 +3,7 @@
 
 import { change, may } from "../access.js";
 import { addressOfCheck } from "../address.js";
-import { openForm } from "../forms/form.js";
-import { explainOutages, explainUnstablePeriod } from "../forms/note.js";
+import { explainOutages, explainUnstablePeriod, openForm } from "../forms/on-demand.js";
 import { el } from "../ui/dom.js";
 import { showMessage } from "../ui/messages.js";
 import { badge, button, callout, icon, item } from "../ui/parts.js";
@@ -20,7 +19,7 @@ const isWithdrawn = incident => Boolean(incident.withdrawn_by) && incident.down 
 
 /** @param {IncidentRow} incident */
 function withdraw(incident) {
-    openForm({
+    return openForm({
         title: `Was this outage of ${incident.check} a false alarm?`,
         intro: `The outage of ${timeText(incident.start)} leaves the status pages, and counts as not observed.`,
         fields: [{ name: "reason", label: "Reason", input: "line", required: true, help: "It is not public" }],

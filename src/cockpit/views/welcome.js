@@ -1,45 +1,18 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
 // A host without a working daemon, and the way to one.
 
-import { may, needsRoot } from "../access.js";
-import { openForm } from "../forms/form.js";
-import { joinCluster } from "../forms/join.js";
+import { may } from "../access.js";
+import { initialize, joinCluster } from "../forms/on-demand.js";
 import { showLog } from "../forms/remedy.js";
-import { QUCTL, announceChange, run } from "../host.js";
 import { surroundings } from "../surroundings.js";
 import { el } from "../ui/dom.js";
 import { manualLink } from "../ui/manual.js";
 import { showMessage } from "../ui/messages.js";
 import { actions, button } from "../ui/parts.js";
 
-// The output has the cluster secret, which stays on the host.
-const INIT = ["sh", "-c", 'exec "$@" >/dev/null', "sh", ...QUCTL, "init"];
-
-/** @type {Field[]} */
-const INIT_FIELDS = [
-    { name: "name", label: "Name", input: "line", help: "Set the name of this node (default: the host name)" },
-    {
-        name: "advertise", label: "Address", input: "line", example: "alpha.example.com:9901",
-        help: "Set the address at which other nodes and jobs will reach this host. You can leave it empty.",
-    },
-];
-
 function start() {
     return surroundings.start?.()
         .catch(() => showMessage("quptime did not start.", "bad", button("Show the log", showLog, "quiet")));
-}
-
-function initialize() {
-    openForm({
-        title: "Set up this host",
-        fields: INIT_FIELDS,
-        verb: "Set up",
-        async submit(values) {
-            const options = Object.entries(values).map(([name, value]) => `--${name}=${value}`);
-            await run([...INIT, ...options], { asRoot: needsRoot("manage-trust") });
-            announceChange();
-        },
-    });
 }
 
 /** @param {string} title @param {Content} text @param {Content[]} content */

@@ -1,0 +1,99 @@
+// SPDX-License-Identifier: LGPL-2.1-or-later
+// Forms that change all checks that are ticked in the list.
+
+import { change } from "../access.js";
+import { list } from "../host.js";
+import { fieldsOf } from "../objects.js";
+import { el, update } from "../ui/dom.js";
+import { callout } from "../ui/parts.js";
+import { countText, namesText } from "../ui/words.js";
+import { openForm } from "./form.js";
+import { headlinesBlock, readHeadlinesOfChecks } from "./headlines.js";
+import { readNames } from "./names.js";
+import { servicesOf } from "./page-layout.js";
+
+/**
+ * @typedef {(checks: Check[], verb: string, action: (check: Check) => Promise<unknown>) => Promise<void>} ChangeEach
+ */
+
+/** @param {string} field @param {string} text */
+const refusal = (field, text) => Object.assign(new Error(text), { field });
+
+/** @param {CheckName[]} checks @param {CheckName[]} others */
+const without = (checks, others) => checks.filter(check => !others.some(other => other.id === check.id));
+
+/** @param {Check[]} checks @param {ChangeEach} changeEach */
+export async function addTag(checks, changeEach) {
+    const [pages, before] = await Promise.all([list("ListPages"), readNames()]);
+    const ids = new Set(checks.map(check => check.id));
+    const form = openForm({
+        title: `Add a tag to ${countText(checks.length, "check")}`,
+        intro: el("p", {}, "Alerts, maintenance and status pages that select this tag then apply to them."),
+        fields: [{ name: "tag", label: "Tag", input: "line", required: true }],
+        verb: "Add",
+        async submit({ tag }) {
+            if (!tag)
+                throw refusal("tag", "enter a tag");
+            await changeEach(checks, "Tagged", check =>
+                change("configure", "EditCheck", check.id, { tags: [...new Set([...check.tags, tag])] }));
+        },
+    });
+
+    form.dialog.addEventListener("input", () => {
+        const { tag } = form.values();
+        const after = before.map(check => ids.has(check.id) ? { ...check, tags: [...check.tags, tag] } : check);
+        update(form.outcome, pages.map(page => {
+            const added = without(servicesOf(page, after), servicesOf(page, before));
+            return added.length > 0 &&
+                callout("notice", `Page ${page.name} will publish ${namesText(added)}.`);
+        }));
+    });
+}
+
+/** @param {Check[]} checks @param {ChangeEach} changeEach */
+export async function changeInterval(checks, changeEach) {
+    /** @type {Map<string, Field | undefined>} */
+    const fieldOfKind = new Map();
+    for (const kind of new Set(checks.map(check => check.type)))
+        fieldOfKind.set(kind, (await fieldsOf("Check", kind)).find(field => field.name === "interval"));
+    const probed = checks.filter(check => fieldOfKind.get(check.type));
+    const others = without(checks, probed);
+    const field = fieldOfKind.get(probed[0]?.type);
+    if (!field)
+        throw new Error("These checks are not probed, so they have no interval.");
+
+    openForm({
+        title: `Change the interval of ${countText(probed.length, "check")}`,
+        intro: others.length > 0 && el("p", {}, `Not probed, and so left alone: ${namesText(others)}.`),
+        fields: [{ ...field, section: "", required: true }],
+        verb: "Save",
+        async submit({ interval }) {
+            if (!interval)
+                throw refusal("interval", "enter an interval");
+            await changeEach(probed, "Changed the interval of", check =>
+                change("configure", "EditCheck", check.id, { interval }));
+        },
+    });
+}
+
+/** @param {Check[]} checks @returns {Promise<Content>} what their removal does to the status pages */
+export async function lossesOfPages(checks) {
+    const [pages, all] = await Promise.all([list("ListPages"), readNames()]);
+    return pages.map(page => {
+        const lost = servicesOf(page, all).filter(service => checks.some(check => check.id === service.id));
+        return lost.length > 0 && el("p", {}, `Page ${page.name} will lose ${namesText(lost)}.`);
+    });
+}
+
+/** @param {Check[]} checks @param {ChangeEach} changeEach */
+export async function removeChecks(checks, changeEach) {
+    const headlines = await readHeadlinesOfChecks("configure", "RemoveCheck", checks);
+    const effects = [await lossesOfPages(checks), headlinesBlock(headlines)];
+    openForm({
+        title: `Remove ${countText(checks.length, "check")}?`,
+        intro: [el("p", {}, `This ends the monitoring of ${namesText(checks)}. The settings are lost.`), effects],
+        verb: "Remove",
+        isDangerous: true,
+        submit: () => changeEach(checks, "Removed", check => change("configure", "RemoveCheck", check.id)),
+    });
+}
