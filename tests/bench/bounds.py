@@ -146,4 +146,10 @@ BOUNDS: dict[str, dict[str, float]] = {
         "slowest query": 1.3,
         "slowest change": 1.3,
     },
+    "visit": {  # against 1.6.0, which loads all its forms at once. Against a later release, each bound is about 1.1.
+        "list on loopback": 1,
+        "list over 100 ms": 0.6,
+        "files": 0.6,
+        "link to a check over 100 ms": 1,
+    },
 }
