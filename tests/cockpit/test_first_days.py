@@ -75,6 +75,7 @@ def add_a_nightly_job(node, page, root):
     assert install.startswith("docker cp quptime:") and "An older one does not encrypt" in save
     assert re.search(r"--url-file /etc/nightly-backup-\w{6}\.url ", run), run
     finish(page, "Done")
+    page.sees("Added Nightly backup", "#messages")  # only now has the page gone to the list
 
 
 def keep_stored_zones(node, page):
@@ -98,6 +99,7 @@ def watch_a_server(node, page):
     page.sees("quptime-beat host --test", "dialog")
     assert "install the package" not in page.text("dialog") and copyable_texts(page)[0].startswith("docker cp ")
     finish(page, "Done")
+    page.sees("Added nas", "#messages")
     node.quctl("check", "add", "beat", "dump", "--every=1d")
     nouns = {row["name"]: row["noun"] for row in printed(node, "status", "--summary")["checks"]}
     assert nouns == {"Nightly backup": "job", "dump": "job", "nas": "server"}, nouns
