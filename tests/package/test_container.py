@@ -498,6 +498,31 @@ def test_a_phone_on_a_further_address():
         page.sees("backup", "main h2")
 
 
+def test_a_link_at_night_needs_two_taps():
+    smtp = harness.SmtpReceiver(WORLD, 25).start()
+    with started("Run a node"), ServicePage(LOGIN_URL, generated_password()) as page:
+        page.log_in(size=(390, 800), stay=True)
+        page.send("Page.navigate", url="about:blank")
+        page.send("Network.clearBrowserCookies")  # as closing the browser does
+        replace_containers()
+        wait_for_quorum()
+        wait_for_login()
+        quctl("quptime", "cluster", "edit", "--cockpit-url", LOGIN_URL)
+        quctl("quptime", "alert", "add", "smtp", "ops", "--default", *MAIL)
+        quctl("quptime", "check", "add", "tcp", "shop", f"{WORLD}:1", "--yes")
+        mail = wait_for("DOWN", lambda: next((mail for mail in smtp.mails if "DOWN shop" in mail.subject), None), 120)
+
+        page.follow_from_another_site(re.search(rf"{LOGIN_URL}/\S+", mail.text)[0])
+        page.resize(390, 800)
+        page.sees("shop is down", ".incident")
+        for button in ".incident button.primary", "dialog button.primary":
+            page.until("""const button = document.querySelector(selector);
+                return button.innerText == 'Acknowledge' && button.getBoundingClientRect().bottom <= innerHeight
+                """, selector=button)
+            page.press_mouse(*page.position_of(button))
+        page.sees("cknowledged by admin")
+
+
 def test_a_browser_in_india_gets_its_zone():
     smtp = harness.SmtpReceiver(WORLD).start()
     with started("Run a node"), mock.patch.dict(os.environ, TZ="Asia/Kolkata"), \
