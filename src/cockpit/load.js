@@ -9,9 +9,11 @@ import { button } from "./ui/parts.js";
 
 const VERSION_FILE = new URL("version.txt", import.meta.url); // meson.build makes it
 const TIMEOUT_MS = 15000;
+const NO_SESSION = "no session"; // instead of a version
 
-const UNREACHABLE = "Cannot load this part of the page, because the host does not answer or the session has ended. " +
+const UNREACHABLE = "Cannot load this part of the page, because the host does not answer. " +
     "Try again when the connection is back.";
+const LOGGED_OUT = "Cannot load this part of the page until you log in again.";
 const INTERRUPTED = "This part of the page was not loaded completely.";
 const UPGRADED = "This page is from before an upgrade of quptime. If reloading does not help, log out and in again.";
 
@@ -27,6 +29,8 @@ async function readVersion(cache) {
         const response = await fetch(VERSION_FILE, { cache, signal: abort.signal });
         if (response.status === 404)
             return "";
+        if (response.status === 401) // a login page in another tab deletes the cookie, while this tab stays connected
+            return NO_SESSION;
         return response.ok ? await response.text() : null;
     } catch {
         return null;
@@ -41,6 +45,8 @@ export async function demandSameVersion() {
     const [own, installed] = await Promise.all([ownVersion, readVersion("no-store")]);
     if (installed === null)
         throw new Error(UNREACHABLE);
+    if (installed === NO_SESSION)
+        throw failureUntilReload(LOGGED_OUT);
     if (own !== installed)
         throw failureUntilReload(own === null ? INTERRUPTED : UPGRADED);
 }

@@ -134,6 +134,23 @@ def test_staying_logged_in():
             assert page.stored() == {} and not fetches_files(page)
 
 
+def test_a_tab_that_has_lost_its_cookie_offers_the_login():
+    with Cluster(1) as cluster, Service(cluster.up().nodes[0]) as service, \
+            ServicePage(service.url, service.password) as page:
+        page.log_in()
+        first = page.session
+        page.follow_from_another_site(service.url)
+        page.wait_for_login_form()
+        page.session = first
+        page.send("Page.bringToFront")
+        page.click("Add a check")
+        page.sees("until you log in again", "#messages")
+        page.click("Reload the page")
+        page.type_login()
+        page.click("Add a check")
+        page.sees("Try", "dialog")
+
+
 def test_log_out_ends_a_session_without_a_link():
     with Cluster(1) as cluster, Service(cluster.up().nodes[0]) as service, \
             ServicePage(service.url, service.password) as page:
