@@ -509,7 +509,7 @@ def test_a_link_at_night_needs_two_taps():
         wait_for_login()
         quctl("quptime", "cluster", "edit", "--cockpit-url", LOGIN_URL)
         quctl("quptime", "alert", "add", "smtp", "ops", "--default", *MAIL)
-        quctl("quptime", "check", "add", "tcp", "shop", f"{WORLD}:1", "--yes")
+        quctl("quptime", "check", "add", "tcp", "shop", f"{WORLD}:1")
         mail = wait_for("DOWN", lambda: next((mail for mail in smtp.mails if "DOWN shop" in mail.subject), None), 120)
 
         page.follow_from_another_site(re.search(rf"{LOGIN_URL}/\S+", mail.text)[0])
@@ -542,6 +542,8 @@ def test_a_browser_in_india_gets_its_zone():
 def test_a_checkout_as_on_windows_builds():
     """Git for Windows converts line ends by default, and a build there sees each file as executable."""
     with checkout() as windows:
+        names = output("git", "ls-files", cwd=windows)
+        assert not re.findall(r'(?im)(?:^|/)(?:nul|con|prn|aux|com\d|lpt\d)(?:[./].*)?$|.*[<>:"|?*\\].*|.*[. ]$', names)
         shell(f"cd {windows}; git ls-files -z | xargs -0 rm; git -c core.autocrlf=true checkout -q .; chmod -R +x *")
         assert b"\r" not in (windows / "packaging/debian/rules").read_bytes()
         build(windows, "localhost/windows")
