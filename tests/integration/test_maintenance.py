@@ -204,7 +204,7 @@ def test_a_ladder_is_shown_and_climbed():
         assert "boss after 1s: DOWN is held back (acknowledged)" in site.quctl("why", "web")
         site.quctl("unack", "web")
         mail = wait_for("the second level", lambda: [raw for raw in site.mails("DOWN", "web") if b"boss@" in raw])[0]
-        assert b" JST" in mail and b"the acknowledgement has ended" in mail, mail
+        assert b" JST" in mail and b"an earlier acknowledgement has ended" in mail, mail
 
 
 def test_every_node_says_why_the_master_withholds_a_message():
