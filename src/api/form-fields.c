@@ -162,9 +162,11 @@ static void fit_to_kind_of_check(FormField *row, CheckKind kind) {
                 replace_text(&row->help, "The one node that runs the unit");
                 replace_text(&row->section, NULL);
                 row->required = true;
-        } else if (kind == CHECK_BEAT && g_str_equal(row->name, "every"))
+        }
+
+        if (kind == CHECK_BEAT && g_str_equal(row->name, "every"))
                 replace_text(&row->server_default, SERVER_EVERY);
-        else if (kind == CHECK_BEAT && g_str_equal(row->name, "grace"))
+        if (kind == CHECK_BEAT && g_str_equal(row->name, "grace"))
                 replace_text(&row->server_default, SERVER_GRACE);
 }
 
