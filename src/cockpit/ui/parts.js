@@ -134,6 +134,13 @@ export function item(key, lead, content, ...buttons) {
     return el("div", { class: "item", "data-key": key }, lead, el("div", { class: "text" }, content), actions(buttons));
 }
 
+/**
+ * The usual content of an item().
+ * @param {string} title
+ * @param {Content} text
+ */
+export const titled = (title, text) => [el("b", {}, title), el("p", { class: "small dim" }, text)];
+
 /** @param {string} title @param {string} text @param {Content[]} content */
 export function emptyState(title, text, ...content) {
     return el("div", { class: "empty" }, el("h2", {}, title), el("p", { class: "dim" }, text), content);

@@ -12,7 +12,7 @@ import { surroundings } from "../surroundings.js";
 import { isLoopback } from "../surroundings/host-name.js";
 import { el } from "../ui/dom.js";
 import { manualLink, phoneGuideLink } from "../ui/manual.js";
-import { button, card, icon, item } from "../ui/parts.js";
+import { button, card, icon, item, titled } from "../ui/parts.js";
 
 /** @typedef {{label: string, text: Content, isDone: boolean, offer: Content}} Step */
 
@@ -58,7 +58,7 @@ function waysToStart({ overview, alerts, summary }) {
         },
     ];
     const rows = ways.filter(way => way.offer).map(({ title, text, offer }) =>
-        item(title, null, [el("b", {}, title), el("p", { class: "small dim" }, text)], offer));
+        item(title, null, titled(title, text), offer));
     return card("First steps", manualLink("Manual"),
         rows.length > 0 ? rows : el("p", { class: "dim" }, "An operator or an administrator can add the first check."));
 }
@@ -107,7 +107,7 @@ function stepsCard(steps) {
     return next && card("First steps", button("Hide", hideGuide, "quiet"), steps.map((step, index) =>
         item(step.label,
             steps.length > 1 && mark(step, index),
-            [el("b", {}, step.label), el("p", { class: "small dim" }, step.isDone ? "Done." : step.text)],
+            titled(step.label, step.isDone ? "Done." : step.text),
             step === next && may("configure") && step.offer)));
 }
 

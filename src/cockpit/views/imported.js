@@ -6,14 +6,14 @@ import { isAdministrator, may } from "../access.js";
 import { isImportTag, readSummary } from "../checks.js";
 import { enableImported, keepDisabled, replaceBeatUrl, showBeatUrls } from "../forms/on-demand.js";
 import { el } from "../ui/dom.js";
-import { button, card, icon, item } from "../ui/parts.js";
+import { button, card, icon, item, titled } from "../ui/parts.js";
 import { countText, namesText } from "../ui/words.js";
 
 const JOBS_UNFOLDED_MAX = 5;
 
 /** @param {string} key @param {string} title @param {string} text @param {Content[]} buttons */
 function row(key, title, text, ...buttons) {
-    const content = [el("b", {}, title), el("p", { class: "small dim" }, text)];
+    const content = titled(title, text);
     return item(key, icon("dim"), content, may("configure") && buttons);
 }
 

@@ -10,7 +10,7 @@ import { list, quctl } from "../host.js";
 import { redraw } from "../live.js";
 import { el } from "../ui/dom.js";
 import { manualLink } from "../ui/manual.js";
-import { actions, badge, button, card, icon, item, toneOf } from "../ui/parts.js";
+import { actions, badge, button, card, icon, item, titled, toneOf } from "../ui/parts.js";
 import { timeText } from "../ui/words.js";
 
 const VERDICTS = ["fail", "warn", "ok"];
@@ -32,8 +32,7 @@ async function diagnose() {
 }
 
 /** @param {string} title @param {string} text @param {Content} action */
-const row = (title, text, action) =>
-    item(title, null, [el("b", {}, title), el("p", { class: "small dim" }, text)], action);
+const row = (title, text, action) => item(title, null, titled(title, text), action);
 
 /** @param {Properties} node */
 function generalCard({ CockpitUrl: address, Version: version }) {
