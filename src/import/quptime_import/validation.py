@@ -126,7 +126,7 @@ def find_alerts(result: Result, existing: list[Entry]) -> dict[str, list[str]]:
     quctl, n_new = find_quctl(), len(result.lists["checks"])
     if not quctl or n_new == 0:
         return {}
-    # quctl gets no more than it needs, because it might refuse another value of an edited file.
+    # Pass only the fields that select an alert, because quctl could reject an invalid value in any other field.
     alerts = [{key: alert[key] for key in ("id", "name", "type", "tags") if alert.get(key)} |
               {flag: alert.get(flag) == "true" for flag in ("default", "disabled")} for alert in existing]
     # The file has no name, and is in memory, because a container may have no place to write to.
