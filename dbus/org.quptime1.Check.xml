@@ -89,8 +89,11 @@
     <!-- Headers: The request headers that are not secret. -->
     <property name="Headers" type="as" access="read"/>
 
-    <!-- User: The user for basic or digest authentication, or empty. -->
+    <!-- User: The user for basic or digest authentication, or for the login to a database. May be empty. -->
     <property name="User" type="s" access="read"/>
+
+    <!-- Database: The database that a postgres or mysql check logs in to, or empty. -->
+    <property name="Database" type="s" access="read"/>
 
     <!-- OauthUrl: The token endpoint, if the check logs in with OAuth. Otherwise empty. -->
     <property name="OauthUrl" type="s" access="read"/>
@@ -170,6 +173,9 @@
     <!-- Proxy: The proxy of an HTTP check, with "***" for its login, or "none". If empty, that of the cluster
          is used. -->
     <property name="Proxy" type="s" access="read"/>
+
+    <!-- Tls: Whether a redis, mqtt or mongodb check connects with TLS. -->
+    <property name="Tls" type="b" access="read"/>
 
     <!-- Insecure: Whether probes accept a certificate without verifying it. -->
     <property name="Insecure" type="b" access="read"/>

@@ -161,6 +161,11 @@ type CheckInfo = {
         | "exec"
         | "udp"
         | "domain"
+        | "postgres"
+        | "mysql"
+        | "redis"
+        | "mqtt"
+        | "mongodb"
         | "node";
     target: string;
     interval: Duration;
@@ -189,6 +194,7 @@ type CheckInfo = {
     data: string;
     user: string;
     password: Secret;
+    database: string;
     bearer: Secret;
     oauth_url: string;
     oauth_client: string;
@@ -226,6 +232,7 @@ type CheckInfo = {
     server_name: string;
     http_server_name: string;
     proxy: string;
+    tls: boolean;
     ca: string;
     insecure: boolean;
     ignore_expiry: boolean;
@@ -311,6 +318,11 @@ type CheckSettings = {
         | "exec"
         | "udp"
         | "domain"
+        | "postgres"
+        | "mysql"
+        | "redis"
+        | "mqtt"
+        | "mongodb"
         | "node";
     target: string;
     interval: Duration;
@@ -339,6 +351,7 @@ type CheckSettings = {
     data: string;
     user: string;
     password: Secret;
+    database: string;
     bearer: Secret;
     oauth_url: string;
     oauth_client: string;
@@ -376,6 +389,7 @@ type CheckSettings = {
     server_name: string;
     http_server_name: string;
     proxy: string;
+    tls: boolean;
     ca: string;
     insecure: boolean;
     ignore_expiry: boolean;
@@ -981,6 +995,8 @@ type Reason = {
         | "token-refused"
         | "no-credential"
         | "login-refused"
+        | "password-withheld"
+        | "host-blocked"
         | "mail-status"
         | "no-starttls"
         | "plugin-failed"

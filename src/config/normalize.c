@@ -8,6 +8,7 @@
 #include "config/host.h"
 #include "config/spelling.h"
 #include "model/document-list.h"
+#include "model/kinds.h"
 
 static void replace(char **text, char *new_consumed) {
         g_free(*text);
@@ -41,6 +42,15 @@ static void add_tls_port(Check *check) {
                 replace(&check->target, address);
 }
 
+static void add_database_port(Check *check) {
+        char *address = check->target && check_is_database(check)
+                                        ? host_with_port(check->target, check_kinds[check->type].port)
+                                        : NULL;
+
+        if (address)
+                replace(&check->target, address);
+}
+
 /* Releases reject these, so trimming changes no value that they have stored. */
 static bool has_stray_blanks(const char *lines) {
         return strchr(lines, '\r') || strspn(lines, " \t") > 0 || strstr(lines, "\n ") ||
@@ -49,6 +59,7 @@ static bool has_stray_blanks(const char *lines) {
 
 static void normalize_check(Check *check) {
         add_tls_port(check);
+        add_database_port(check);
         respell(&check->expect_status, spelling_of_statuses);
         if (check->method)
                 replace(&check->method, g_ascii_strup(check->method, -1));

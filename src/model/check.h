@@ -18,6 +18,11 @@
         X(CHECK_EXEC, exec_probe)                                                                           \
         X(CHECK_UDP, udp_probe)                                                                             \
         X(CHECK_DOMAIN, domain_probe)                                                                       \
+        X(CHECK_POSTGRES, tcp_probe)                                                                        \
+        X(CHECK_MYSQL, tcp_probe)                                                                           \
+        X(CHECK_REDIS, tcp_probe)                                                                           \
+        X(CHECK_MQTT, tcp_probe)                                                                            \
+        X(CHECK_MONGODB, tcp_probe)                                                                         \
         /* end */
 
 #define CHECK_KIND_VALUE(kind, probe) kind,
@@ -69,12 +74,14 @@ typedef struct Check {
 
         bool quote_body;
         bool invert;
+        bool tls; /* the connection to a database begins with TLS */
         Follow follow;
         char *method;
         char **headers;       /* "Name: value" */
         char *secret_headers; /* the same, one in each line */
         char *data, *secret_data;
         char *user, *password, *bearer;
+        char *database;  /* that a login selects */
         char *oauth_url; /* the token endpoint; empty: no OAuth */
         char *oauth_client, *oauth_scope, *oauth_secret;
         char **oauth_params; /* "name=value" */
@@ -132,6 +139,9 @@ int check_is_down_on(const Check *check, unsigned exit_status);
 size_t probes_count(const char *probes); /* of a check or of the cluster; 0: no number */
 /* A secret field is set, or the URL has a user. or_credential: the name of a credential counts, too. */
 bool check_has_secret(const Check *check, bool or_credential);
+bool check_is_database(const Check *check); /* or a broker: its kind has a usual port */
+/* A database check verifies the server if it has a password, `ca` or `tls`, and is not insecure. */
+bool check_verifies_database(const Check *check);
 bool check_can_quote_body(const Check *check);  /* validation would accept quote_body */
 bool check_can_be_unstable(const Check *check); /* it is enabled, has probes, and the mark is not off */
 /* Whether an edit changes the probe, so that earlier votes no longer count: see FIELD_NO_PROBE. */

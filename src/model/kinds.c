@@ -28,6 +28,21 @@ const CheckKindInfo check_kinds[_CHECK_KIND_MAX] = {
         [CHECK_DOMAIN] = { "domain", "Monitor the registration of a domain", TARGET_DOMAIN,
                         { "registration", "example.com", "the registry is about to delete the domain",
                                         "registered" } },
+        [CHECK_POSTGRES] = { "postgres", "Monitor PostgreSQL", TARGET_ADDRESS,
+                        { "db", "db.example.com", "the server has too many connections", "answered" },
+                        .port = 5432 },
+        [CHECK_MYSQL] = { "mysql", "Monitor MySQL or MariaDB", TARGET_ADDRESS,
+                        { "db", "db.example.com", "the server has too many connections", "answered" },
+                        .port = 3306 },
+        [CHECK_REDIS] = { "redis", "Monitor Redis or Valkey", TARGET_ADDRESS,
+                        { "cache", "cache.example.com", "the server has too many connections", "answered" },
+                        .port = 6379 },
+        [CHECK_MQTT] = { "mqtt", "Monitor an MQTT broker", TARGET_ADDRESS,
+                        { "broker", "mqtt.example.com", "the server takes no clients", "answered" },
+                        .port = 1883 },
+        [CHECK_MONGODB] = { "mongodb", "Monitor MongoDB", TARGET_ADDRESS,
+                        { "db", "db.example.com", "the server takes no clients", "answered" },
+                        .port = 27017 },
 };
 DEFINE_STRTAB_OF(check_kind, CheckKind, check_kinds);
 

@@ -29,6 +29,7 @@ typedef struct CheckKindInfo {
                 const char *name, *target;
                 const char *down, *up; /* sample probe details */
         } example;
+        uint16_t port; /* of a database or a broker, if the target names none */
 } CheckKindInfo;
 extern const CheckKindInfo check_kinds[_CHECK_KIND_MAX];
 

@@ -13,6 +13,7 @@ enum {
         LEVEL_SEVENTH_RELEASE = 7,
         LEVEL_EIGHTH_RELEASE = 8,
         LEVEL_NINTH_RELEASE = 9,
-        LEVEL_OWN = LEVEL_NINTH_RELEASE,
+        LEVEL_ELEVENTH_RELEASE = 10, /* the tenth kept the level of the ninth */
+        LEVEL_OWN = LEVEL_ELEVENTH_RELEASE,
         LEVEL_KEEPS_NEW_FACTS = LEVEL_SEVENTH_RELEASE /* the lowest with room for each FIELD_NEW_FACT */
 };

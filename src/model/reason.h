@@ -43,6 +43,8 @@ DECLARE_STRTAB(fault, Fault);
         X(REASON_TOKEN_REFUSED, "token-refused", FAULT_SETTINGS)                                            \
         X(REASON_NO_CREDENTIAL, "no-credential", FAULT_SETTINGS)                                            \
         X(REASON_LOGIN_REFUSED, "login-refused", FAULT_SETTINGS)                                            \
+        X(REASON_PASSWORD_WITHHELD, "password-withheld", FAULT_SETTINGS)                                    \
+        X(REASON_HOST_BLOCKED, "host-blocked", FAULT_NODE)                                                  \
         X(REASON_MAIL_STATUS, "mail-status", FAULT_UNKNOWN)                                                 \
         X(REASON_NO_STARTTLS, "no-starttls", FAULT_SETTINGS)                                                \
         /* plug-ins, units and jobs */                                                                      \

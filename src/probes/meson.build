@@ -2,6 +2,7 @@
 room_sources = files(
         'challenge-page.c',
         'converters.c',
+        'database.c',
         'dns-reply.c',
         'dns.c',
         'domain.c',

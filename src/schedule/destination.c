@@ -40,6 +40,11 @@ bool destination_of_check(const Check *check, Destination *ret) {
         case CHECK_TCP:
         case CHECK_TLS:
         case CHECK_UDP:
+        case CHECK_POSTGRES:
+        case CHECK_MYSQL:
+        case CHECK_REDIS:
+        case CHECK_MQTT:
+        case CHECK_MONGODB:
         case CHECK_ICMP:
                 *ret = parse(target, /* default_port= */ 0);
                 return true;

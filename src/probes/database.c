@@ -1,0 +1,78 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "probes/database.h"
+
+#include <assert.h>
+
+#include "base/text.h"
+#include "probes/context.h"
+#include "probes/expectations.h"
+
+static Reason *distrust_plain_connection(const Check *check, ObservationResult *ret_result) {
+        if (!text_is_set(check->password)) { /* it has `ca` */
+                *ret_result = OBSERVATION_FAILED;
+                return reason_copy(&(Reason){ .kind = REASON_BAD_CERTIFICATE,
+                                .text = (char *) "the server offers no TLS" });
+        }
+        *ret_result = OBSERVATION_ABSTAINED;
+        return reason_copy(&(Reason){ .kind = REASON_PASSWORD_WITHHELD,
+                        .text = (char *) "the connection has no TLS, so the password was not sent",
+                        .hint = (char *) "on a trusted network, use --insecure",
+                        .field = (char *) "insecure" });
+}
+
+Reason *database_distrust(
+                Probe *probe, const TlsPeer *peer, const char *host, ObservationResult *ret_result) {
+        g_autofree char *problem = NULL;
+        ObservationResult result;
+
+        if (!check_verifies_database(probe->check))
+                return NULL;
+        probe_note_reached(probe);
+        if (!peer)
+                return distrust_plain_connection(probe->check, ret_result);
+
+        result = probe_verify(probe, peer, host, &problem);
+        if (result == OBSERVATION_OK)
+                return NULL;
+        *ret_result = result;
+        if (result == OBSERVATION_ABSTAINED)
+                return reason_copy(&(Reason){ .text = problem });
+        return reason_copy(&(Reason){
+                        .kind = REASON_BAD_CERTIFICATE, .text = problem, .field = (char *) "insecure" });
+}
+
+static const struct {
+        ObservationResult result;
+        ReasonKind kind;
+        const char *text, *hint;
+} votes[_DATABASE_ANSWER_MAX] = {
+        [DATABASE_SERVES] = { OBSERVATION_OK, REASON_OTHER, "" },
+        [DATABASE_REFUSES_LOGIN] = { OBSERVATION_ABSTAINED, REASON_LOGIN_REFUSED,
+                        "the server refuses the login" },
+        [DATABASE_FULL] = { OBSERVATION_FAILED, REASON_WRONG_ANSWER, "the server has too many connections" },
+        [DATABASE_NOT_READY] = { OBSERVATION_FAILED, REASON_WRONG_ANSWER, "the server takes no clients" },
+        [DATABASE_CLOSED] = { OBSERVATION_FAILED, REASON_OTHER, "connection closed without a reply" },
+        [DATABASE_OTHER_PROTOCOL] = { OBSERVATION_FAILED, REASON_WRONG_ANSWER,
+                        "the server speaks another protocol" },
+        [DATABASE_BLOCKS_HOST] = { OBSERVATION_ABSTAINED, REASON_HOST_BLOCKED,
+                        "the server has blocked this node after connection errors",
+                        "run \"mysqladmin flush-hosts\" on the server" },
+};
+
+void database_finish(Probe *probe, DatabaseAnswer answer, const char *cause, const char *words) {
+        const Check *check = probe->check;
+
+        assert(answer < _DATABASE_ANSWER_MAX);
+
+        if (answer != DATABASE_CLOSED)
+                probe_note_rejection(probe);
+        /* A server that turns a stranger away is alive, and a check without a password asks no more. */
+        if (answer == DATABASE_REFUSES_LOGIN && !text_is_set(check->password))
+                return probe_finish(probe, OBSERVATION_OK, "answers; no login was tried");
+        probe->spares_target = answer == DATABASE_REFUSES_LOGIN;
+        probe_finish_with(probe, votes[answer].result,
+                        &(Reason){ .kind = votes[answer].kind,
+                                        .text = (char *) (cause ?: votes[answer].text),
+                                        .hint = (char *) votes[answer].hint,
+                                        .quote = expectations_may_quote(check) ? (char *) words : NULL });
+}
