@@ -7,6 +7,7 @@
 #   both          in both builds; a comment gives the reason
 #   background    plain, and may take any time. It uses the processors while other tests wait
 #   release       only in tools/check-release, with gcc
+#   databases     with "release": in a part of its own, which also has MySQL and MongoDB
 python = find_program('/usr/bin/python3')
 sanitized = get_option('b_sanitize') != 'none'
 build_suites = {

@@ -15,11 +15,18 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        part: [readme-root, readme-user, port, seeds, days, journeys, bench]
+        part: [readme-root, readme-user, port, seeds, days, journeys, databases, bench]
     steps:
       - uses: actions/checkout@v6
         with:
           persist-credentials: false
           fetch-depth: 0 # the test of older clients builds earlier releases
+      - if: matrix.part == 'databases'
+        uses: mamba-org/setup-micromamba@v2
+        with:
+          init-shell: none
+      - if: matrix.part == 'databases'
+        name: Make micromamba available to root
+        run: sudo install "$(command -v micromamba)" /usr/local/bin
       - name: Run
         run: sudo tools/check-release ${{ matrix.part }}

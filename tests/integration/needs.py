@@ -15,7 +15,7 @@ import sys
 PACKAGES = {
     **{name: name for name in (
         "apprise", "borgmatic", "curl", "dbus-daemon", "fish", "glewlwyd", "gpg", "mandoc", "microsocks", "openssl",
-        "busybox", "cron", "crun", "dash", "podman",
+        "busybox", "cron", "crun", "dash", "firefox-esr", "mosquitto", "pgbouncer", "podman", "redis-server",
         "prometheus", "prometheus-blackbox-exporter", "slapd", "squid", "strace", "tmux", "wireguard-go", "xdotool",
         "zsh", "chromium-headless-shell", "cockpit-bridge", "sudo")},
     "/usr/lib/dovecot/imap-login": "dovecot-imapd",
@@ -46,6 +46,9 @@ PACKAGES = {
     "groff": "groff-base",
     "ip": "iproute2",
     "man": "man-db",
+    "mariadb": "mariadb-client-core",
+    "mariadb-install-db": "mariadb-server-core",
+    "mariadbd": "mariadb-server-core",
     "mkfs.btrfs": "btrfs-progs",
     "mkfs.ext4": "e2fsprogs",
     "mkfs.xfs": "xfsprogs",
@@ -53,6 +56,7 @@ PACKAGES = {
     "nginx": "nginx-light",
     "pkcheck": "polkitd",
     "promtool": "prometheus",
+    "r2e": "rss2email",
     "ssh": "openssh-client",
     "ssh-keygen": "openssh-client",
     "sshd": "openssh-server",
