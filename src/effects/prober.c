@@ -169,6 +169,11 @@ static void on_probe_done(void *userdata, Observation *observation) {
         const Check *check = running->check->object;
 
         running->probe = NULL; /* frees itself after this call */
+        if (!observation) {
+                core_probe_dropped(local->core, running->number);
+                (void) g_hash_table_remove(prober->running, &running->number);
+                return;
+        }
         measurements_probed(prober->measurements, local->value, observation);
         prober->probed(prober->userdata, observation);
         log_overload(prober);

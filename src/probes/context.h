@@ -10,6 +10,7 @@
 #include "probes/probe.h"
 #include "probes/token-logins.h"
 #include "probes/uplink-control.h"
+#include "schedule/program-queue.h"
 #include "senders/tokens.h"
 
 typedef struct IcmpSockets IcmpSockets;
@@ -27,6 +28,7 @@ struct ProbeContext {
         Registries *registries;
         Tokens *tokens;
         TokenLogins *logins;
+        ProgramQueue *programs;
         GHashTable *readings; /* check ID -> result of plugin_output_readings() */
         size_t body_bytes;    /* that all HTTP probes keep */
         char **resolvers;     /* of the cluster */
@@ -35,6 +37,7 @@ struct ProbeContext {
         /* Probes for the master's rounds start first. The master limits their number. */
         GQueue asked;
         GQueue waiting;         /* all other probes that have not started */
+        GQueue without_place;   /* they need a program, and wait in `programs` */
         GQueue young;           /* began less than PROBE_YOUNG_USEC ago */
         GQueue running;         /* longer ago: they wait for their targets */
         GQueue finished;        /* waiting for their done function */
@@ -68,6 +71,7 @@ struct Probe {
         bool late;
         bool finished;
         sd_event_source *timer;
+        ProgramTicket ticket;
 
         DnsServers *search; /* for the name servers of the check; the kind starts after it */
         char *dns_servers;  /* of the check or the cluster; NULL: of the node */
@@ -99,6 +103,7 @@ extern const ProbeVTable each_address_probe;
 Probe *probe_context_next(const ProbeContext *context); /* the probe to begin next; NULL: none waits */
 void probe_move(Probe *probe, GQueue *to);              /* to: NULL only unlinks */
 void probe_release(Probe *probe);                       /* stops all work of an unfinished probe */
+void probe_wait_for_place(Probe *probe);                /* it returns to `asked` when it has one */
 /* The target of the check has changed its state. */
 void probe_context_hasten(ProbeContext *context, const char *check_id);
 /* Ends the probe; call it only once. reason is copied and cleaned. done is called asynchronously. */

@@ -51,6 +51,47 @@ void probe_context_hasten(ProbeContext *context, const char *check_id) {
                 context->hasten(context->userdata, check_id);
 }
 
+/* ---- the places for programs ---- */
+
+/* The wait is neither the target's time nor a sign of a busy node, so the probe's times move by it. */
+static void fill_places(ProbeContext *context) {
+        ProgramTicket *ticket;
+
+        while ((ticket = program_queue_take(context->programs))) {
+                Probe *probe = ticket->owner;
+                const usec_t waited = now_boottime() - ticket->since;
+
+                probe->due_usec += waited;
+                probe->began_usec += waited;
+                probe_move(probe, &context->asked);
+        }
+}
+
+/* The probe has not begun, and ends without an observation. */
+static void drop(Probe *probe) {
+        ProbeContext *context = probe->context;
+
+        probe->finished = true;
+        probe->observation = observation_free(probe->observation);
+        probe_move(probe, &context->finished);
+        (void) sd_event_source_set_enabled(context->deliver, SD_EVENT_ONESHOT);
+}
+
+void probe_wait_for_place(Probe *probe) {
+        ProbeContext *context = probe->context;
+        const ProgramTicket *needless;
+
+        probe->ticket = (ProgramTicket){ .owner = probe,
+                .check = probe->check,
+                .since = now_boottime(),
+                .is_for_round = probe->observation->round != 0 };
+        probe_move(probe, &context->without_place);
+        needless = program_queue_add(context->programs, &probe->ticket);
+        if (needless)
+                drop(needless->owner);
+        fill_places(context);
+}
+
 /* ---- the end ---- */
 
 void probe_release(Probe *probe) {
@@ -58,6 +99,8 @@ void probe_release(Probe *probe) {
         probe->search = dns_servers_free(probe->search);
         probe->vtable->cancel(probe);
         probe->resolver = resolver_release(probe->resolver);
+        program_queue_leave(probe->context->programs, &probe->ticket);
+        fill_places(probe->context);
 }
 
 static const Reason started_late = { .kind = REASON_OVERLOADED, .text = (char *) "probe started late" };
@@ -215,6 +258,8 @@ void probe_finish_with(Probe *probe, ObservationResult result, const Reason *rea
         if (result == OBSERVATION_OK)
                 probe->uplink = uplink_control_answered(probe->uplink);
         context->n_late += probe->late;
+        if (probe->ticket.state == TICKET_HAS_PLACE)
+                program_queue_note_duration(context->programs, probe->check, observation->total);
         probe_release(probe);
         probe->finished = true;
         if (probe->uplink && observation->result == OBSERVATION_FAILED)

@@ -256,6 +256,8 @@ static void begin_next(ProbeContext *context) {
         _cleanup_(reason_freep) Reason *unread = NULL;
         int r;
 
+        if (check_needs_program(probe->check) && probe->ticket.state != TICKET_HAS_PLACE)
+                return probe_wait_for_place(probe);
         if (now_boottime() > usec_add(probe->began_usec, probe->timeout)) {
                 context->overloaded_usec = now_boottime();
                 probe->late = true;
@@ -386,6 +388,7 @@ int probe_context_new(Network *network, loop_stalled_t loop_stalled, void *userd
         context->registries = registries_new(context);
         context->tokens = tokens_new(network, WEBHOOK_DEADLINE_USEC);
         context->logins = token_logins_new(context->tokens);
+        context->programs = program_queue_new();
         context->readings = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, readings_free);
 
         r = sd_event_add_defer(event, &context->deliver, on_deliver, context);
@@ -446,11 +449,13 @@ void probe_context_forget(ProbeContext *context, const char *check_id) {
         (void) g_hash_table_remove(context->readings, check_id);
         unit_watches_forget(context->units, check_id);
         token_logins_forget(context->logins, check_id);
+        program_queue_forget(context->programs, check_id);
 }
 
 ProbeContext *probe_context_free(ProbeContext *context) {
-        GQueue *queues[] = { &context->asked, &context->waiting, &context->young, &context->running,
-                &context->finished };
+        /* In the order in which probes move, because the end of one can give another its place. */
+        GQueue *queues[] = { &context->without_place, &context->asked, &context->waiting, &context->young,
+                &context->running, &context->finished };
 
         if (!context)
                 return NULL;
@@ -467,6 +472,7 @@ ProbeContext *probe_context_free(ProbeContext *context) {
         (void) registries_free(context->registries);
         (void) token_logins_free(context->logins);
         (void) tokens_free(context->tokens);
+        (void) program_queue_free(context->programs);
         g_hash_table_unref(context->readings);
         (void) sd_event_source_disable_unref(context->deliver);
         (void) sd_event_source_disable_unref(context->begin);

@@ -39,15 +39,16 @@ void probe_context_forget(ProbeContext *context, const char *check_id);
 /* The next probe of the check does not settle for a stored answer, or for a token that has not worked. */
 void probe_context_outdate(ProbeContext *context, const Check *check);
 
-/* observation: consumed; check_id, revision and round are filled. The probe is freed after the call. */
+/* observation: consumed; check_id, revision and round are filled. The probe is freed after the call. NULL:
+ * the probe was dropped, because another probe of the check waits for a program in its place. */
 typedef void (*probe_done_t)(void *userdata, Observation *observation);
 
 /* Starts as soon as this node has finished enough of the others (PROBES_YOUNG_COST_MAX, PROBES_COST_MAX).
- * check: borrowed until the done function is called or the probe is cancelled.
- * due_usec: when the schedule wanted it (CLOCK_BOOTTIME). A *failure* becomes an abstention if the probe
- * began later than min(1 s, interval/4) after that, or if a loop turn took over 500 ms during the probe. A
- * probe that could not begin within its time-out is an abstention, too. The done function is never called
- * from within probe_start(). */
+ * check: borrowed until the done function is called or the probe is cancelled. due_usec: when the schedule
+ * wanted it (CLOCK_BOOTTIME). A *failure* becomes an abstention if the probe began later than min(1 s,
+ * interval/4) after that, or if a loop turn took over 500 ms during the probe. A probe that could not begin
+ * within its time-out is an abstention, too. The done function is never called from within probe_start(). A
+ * wait for a program (schedule/program-queue.h) has no limit, and counts for neither rule. */
 Probe *probe_start(ProbeContext *context, const Check *check, uint64_t round, usec_t due_usec,
                 probe_done_t done, void *userdata);
 /* Call it right after probe_start(). If a public name does not answer, the probe tests the uplink of this

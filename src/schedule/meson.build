@@ -1,2 +1,2 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
-room_sources = files('destination.c', 'schedule.c', 'throttle.c')
+room_sources = files('destination.c', 'program-queue.c', 'schedule.c', 'throttle.c')

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "base/limits.h"
+#include "schedule/program-queue.h"
 #include "verdict/pace.h"
 
 /* How a suspicion becomes a transition.
@@ -175,6 +176,10 @@ static void open_first_round(Verdict *verdict, CheckVotes *votes, usec_t now_use
         open_round(verdict, votes, now_usec);
 }
 
+static usec_t program_wait(const Verdict *verdict, const CheckVotes *votes) {
+        return check_needs_program(votes->check) ? verdict->program_wait : 0;
+}
+
 /* Transition.lead. One node's old failure must not date the outage, so it reaches back no further than one
  * probe and the rounds can take. An erratic check has many old failures, so only the time that its rounds
  * have really taken counts. */
@@ -185,7 +190,7 @@ static usec_t time_to_confirm(const Verdict *verdict, const CheckVotes *votes, u
                         votes->is_erratic ? verdict->timing.confirm_delay + now_usec - votes->rounds_began
                                           : check_votes_time_for_rounds(
                                                             verdict, votes, /* is_erratic= */ false);
-        const usec_t longest = check_timeout(votes->check) + rounds;
+        const usec_t longest = check_timeout(votes->check) + rounds + program_wait(verdict, votes);
         const usec_t lead = usec_sub(vote_instant(now_usec, 0), since);
 
         return MIN(MIN(lead, longest), usec_sub(now_usec, verdict->led_since));
@@ -356,6 +361,16 @@ void check_votes_answer_late(CheckVotes *votes, size_t voter, const Observation 
         }
 }
 
+/* The round is due to close, but its probes may still wait for a program. Once a majority has answered, it
+ * closes all the same, because the missing voter may be dead. */
+static bool awaits_programs(const Verdict *verdict, const CheckVotes *votes, usec_t now_usec) {
+        const Tally tally = ballot_tally_answers(&votes->ballot);
+        const usec_t latest = usec_add(
+                        votes->round_opened_at, check_timeout(votes->check) + program_wait(verdict, votes));
+
+        return now_usec < latest && tally.ok + tally.not_ok + tally.abstained < majority_of(tally.n);
+}
+
 void check_votes_act(Verdict *verdict, CheckVotes *votes, usec_t now_usec) {
         switch (votes->phase) {
         case CHECK_PHASE_SUSPECT:
@@ -364,7 +379,11 @@ void check_votes_act(Verdict *verdict, CheckVotes *votes, usec_t now_usec) {
                         open_first_round(verdict, votes, now_usec);
                 break;
         case CHECK_PHASE_ROUND:
-                close_round(verdict, votes, now_usec);
+                if (awaits_programs(verdict, votes, now_usec))
+                        check_votes_set_phase(
+                                        verdict, votes, CHECK_PHASE_ROUND, usec_add(now_usec, USEC_PER_SEC));
+                else
+                        close_round(verdict, votes, now_usec);
                 break;
         case CHECK_PHASE_BETWEEN:
                 open_round(verdict, votes, now_usec);

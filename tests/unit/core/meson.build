@@ -30,6 +30,7 @@ unit_tests += [
         ['core-probers', files('test-probers.c'), cluster_dep],
         ['core-probing', files('test-probing.c'), cluster_dep],
         ['core-rate-limit', files('test-rate-limit.c'), cluster_dep],
+        ['core-frozen-databases', files('test-frozen-databases.c'), cluster_dep],
         ['core-beat-key', files('test-beat-key.c'), cluster_dep],
         ['core-receivers', files('test-receivers.c'), cluster_dep],
         ['core-self-watch', files('test-self-watch.c'), cluster_dep],
