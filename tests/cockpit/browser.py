@@ -26,6 +26,9 @@ class Browser:
         self.exceptions = []
         self.last_id, self.session, self.context = 0, {}, None
         self.profile = tempfile.TemporaryDirectory(prefix="quptime-browser-", ignore_cleanup_errors=True)
+        self.launch(namespace)
+
+    def launch(self, namespace):
         self.socket, theirs = socket.socketpair()
         self.socket.settimeout(harness.HANG_SECONDS)
         with theirs, harness.in_namespace(namespace):
@@ -90,6 +93,11 @@ class Browser:
         self.send("Input.dispatchMouseEvent", type="mouseMoved", x=x, y=y)
         for event in ("mousePressed", "mouseReleased"):
             self.send("Input.dispatchMouseEvent", type=event, x=x, y=y, button="left", clickCount=1)
+
+    def set_file(self, expression, path):
+        """Chooses the file in the picker that the expression gives."""
+        picker = self.send("Runtime.evaluate", expression=expression)["result"]["objectId"]
+        self.send("DOM.setFileInputFiles", files=[str(path)], objectId=picker)
 
     def download(self, action):
         """The text of the file that the action makes the browser save."""

@@ -14,8 +14,7 @@ CARD = "[data-key^=Imported]"
 
 def choose_file(page: CockpitPage, name: str, path: pathlib.Path) -> None:
     page.until("top.picker = input(name); return top.picker.checkVisibility()", name=name)
-    picker = page.send("Runtime.evaluate", expression="top.picker")["result"]["objectId"]
-    page.send("DOM.setFileInputFiles", files=[str(path)], objectId=picker)
+    page.set_file("top.picker", path)
 
 
 def preview_kuma(page: CockpitPage, path: pathlib.Path) -> None:

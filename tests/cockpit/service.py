@@ -15,6 +15,7 @@ sys.path += [str(TOP / "tests" / name) for name in ("integration", "pages")]
 import harness  # noqa: E402
 from browser import Browser  # noqa: E402
 from cockpit import PRELUDE, CockpitPage  # noqa: E402
+from firefox import Firefox  # noqa: E402
 from test_http import get  # noqa: E402
 
 PROGRAM = TOP / "packaging/container/quptime-cockpit"
@@ -113,3 +114,7 @@ class ServicePage(CockpitPage, contextlib.AbstractContextManager):
         self.open(link or self.url)
         self.resize(*size)
         self.type_login(stay)
+
+
+class FirefoxServicePage(Firefox, ServicePage):
+    pass

@@ -17,7 +17,7 @@ PACKAGES = {
         "apprise", "borgmatic", "curl", "dbus-daemon", "fish", "glewlwyd", "gpg", "mandoc", "microsocks", "openssl",
         "busybox", "cron", "crun", "dash", "firefox-esr", "mosquitto", "pgbouncer", "podman", "redis-server",
         "prometheus", "prometheus-blackbox-exporter", "slapd", "squid", "strace", "tmux", "wireguard-go", "xdotool",
-        "zsh", "chromium-headless-shell", "cockpit-bridge", "sudo")},
+        "zsh", "chromium-headless-shell", "cockpit-bridge", "firefox-esr", "sudo")},
     "/usr/lib/dovecot/imap-login": "dovecot-imapd",
     "/usr/lib/dovecot/pop3-login": "dovecot-pop3d",
     "/usr/lib/dovecot/submission-login": "dovecot-submissiond",
