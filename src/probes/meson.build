@@ -31,6 +31,7 @@ room_sources = files(
         'starttls.c',
         'stream-search.c',
         'tcp.c',
+        'tls-client.c',
         'tls.c',
         'token-logins.c',
         'token-standing.c',

@@ -3,21 +3,15 @@
 /* Completes a TLS handshake, after STARTTLS if the check says so, and verifies the certificate. */
 
 #include <errno.h>
-#include <netinet/tcp.h>
 #include <string.h>
 #include <sys/epoll.h>
 #include <sys/socket.h>
 
 #include "base/text.h"
 #include "model/peer.h"
-#include "net/clock.h"
-#include "net/tls-session.h"
 #include "probes/context.h"
 #include "probes/starttls.h"
-
-/* GnuTLS limits each message, but not the number of records that it comes in. */
-#define HANDSHAKE_READ_MAX_BYTES (128 * 1024)
-#define HANDSHAKE_WARNINGS_MAX 4
+#include "probes/tls-client.h"
 
 typedef struct TlsProbe {
         Probe *probe;
@@ -29,11 +23,7 @@ typedef struct TlsProbe {
         const StarttlsStep *step;
         GString *reply;
 
-        gnutls_certificate_credentials_t credentials;
-        gnutls_session_t session;
-        usec_t handshake_usec; /* when it began */
-        size_t n_read;
-        unsigned n_warnings;
+        TlsClient client;
 } TlsProbe;
 
 /* Frees tls. */
@@ -55,31 +45,11 @@ static void tls_finish(TlsProbe *tls, ObservationResult result, const char *phas
 
 /* ---- the handshake ---- */
 
-static ssize_t on_pull(gnutls_transport_ptr_t userdata, void *bytes, size_t size) {
-        TlsProbe *tls = userdata;
-        ssize_t n = tls->n_read > HANDSHAKE_READ_MAX_BYTES ? 0 : recv(tls->fd, bytes, size, 0);
-
-        tls->n_read += (size_t) MAX(n, 0);
-        return n;
-}
-
 static void handshake_fail(TlsProbe *tls, const TlsFault *fault) {
         const bool may_need_starttls =
                         fault->cause == TLS_NOT_TLS && tls->probe->check->starttls == STARTTLS_NONE;
-        const bool is_own_limit = tls_fault_is_own_limit(fault, tls->probe->check->insecure);
-        g_autofree char *text = NULL;
 
-        if (fault->cause != TLS_CLOSED && fault->cause != TLS_BROKEN)
-                probe_note_rejection(tls->probe);
-        if (tls->n_read > HANDSHAKE_READ_MAX_BYTES)
-                return tls_finish(tls, OBSERVATION_FAILED, "TLS", "the handshake is too long");
-        if (tls->n_warnings > HANDSHAKE_WARNINGS_MAX)
-                return tls_finish(tls, OBSERVATION_FAILED, "TLS", "too many warnings");
-        text = tls_fault_text(fault);
-        probe_finish_with(tls->probe, is_own_limit ? OBSERVATION_ABSTAINED : OBSERVATION_FAILED,
-                        &(Reason){ .text = text,
-                                        .hint = may_need_starttls ? (char *) "the port may need --starttls"
-                                                                  : NULL });
+        tls_client_fail(&tls->client, fault, may_need_starttls ? "the port may need --starttls" : NULL);
 }
 
 static void handshake_continue(TlsProbe *tls) {
@@ -89,71 +59,29 @@ static void handshake_continue(TlsProbe *tls) {
         TlsPeer peer;
         int r;
 
-        do
-                r = tls_session_shake(tls->session, gnutls_handshake, &fault);
-        while (r == GNUTLS_E_WARNING_ALERT_RECEIVED && ++tls->n_warnings <= HANDSHAKE_WARNINGS_MAX);
-        if (r == GNUTLS_E_AGAIN || r == GNUTLS_E_INTERRUPTED) {
-                (void) sd_event_source_set_io_events(
-                                tls->io, gnutls_record_get_direction(tls->session) ? EPOLLOUT : EPOLLIN);
+        r = tls_client_shake(&tls->client, tls->io, &fault);
+        if (r == 0)
                 return;
-        }
         if (r < 0)
                 return handshake_fail(tls, &fault);
 
-        tls->probe->observation->tls = now_boottime() - tls->handshake_usec;
-        peer = tls_session_peer(tls->session);
+        peer = tls_session_peer(tls->client.session);
         result = probe_verify(tls->probe, &peer, tls->name, &detail);
         /* Servers log clients that just disconnect. */
         if (tls->step->size > 0)
-                (void) gnutls_record_send(tls->session, tls->step->request, tls->step->size);
-        (void) gnutls_bye(tls->session, GNUTLS_SHUT_WR);
+                (void) gnutls_record_send(tls->client.session, tls->step->request, tls->step->size);
+        (void) gnutls_bye(tls->client.session, GNUTLS_SHUT_WR);
         probe_finish_as(tls->probe, result,
                         result == OBSERVATION_FAILED ? REASON_BAD_CERTIFICATE : REASON_OTHER, detail);
 }
 
-static int make_credentials(TlsProbe *tls) {
-        const Check *check = tls->probe->check;
-        int r;
-
-        r = gnutls_certificate_allocate_credentials(&tls->credentials);
-        if (r < 0 || !text_is_set(check->client_cert) || !text_is_set(check->client_key))
-                return r;
-        return gnutls_certificate_set_x509_key_mem(tls->credentials, &PEM_DATUM(check->client_cert),
-                        &PEM_DATUM(check->client_key), GNUTLS_X509_FMT_PEM);
-}
-
-static int make_session(TlsProbe *tls) {
-        size_t name_size = strlen(tls->name) - (size_t) g_str_has_suffix(tls->name, ".");
-        int r;
-
-        r = gnutls_init(&tls->session, GNUTLS_CLIENT | GNUTLS_NONBLOCK | GNUTLS_NO_SIGNAL |
-                                                       GNUTLS_NO_TICKETS | GNUTLS_FORCE_CLIENT_CERT |
-                                                       tls_session_flags());
-        if (r >= 0)
-                r = gnutls_credentials_set(tls->session, GNUTLS_CRD_CERTIFICATE, tls->credentials);
-        if (r >= 0 && !g_hostname_is_ip_address(tls->name)) /* RFC 6066 section 3 */
-                r = gnutls_server_name_set(tls->session, GNUTLS_NAME_DNS, tls->name, name_size);
-        if (r < 0)
-                return r;
-
-        gnutls_handshake_set_timeout(tls->session, 0); /* the probe has its own */
-        gnutls_transport_set_ptr2(tls->session, tls, GINT_TO_POINTER(tls->fd));
-        gnutls_transport_set_pull_function(tls->session, on_pull);
-        return 0;
-}
-
 static void handshake_begin(TlsProbe *tls) {
+        const char *phase;
         int r;
 
-        r = make_credentials(tls);
+        r = tls_client_open(&tls->client, tls->probe, tls->fd, tls->name, &phase);
         if (r < 0)
-                return tls_finish(tls, OBSERVATION_ABSTAINED, "cannot use the client certificate",
-                                gnutls_strerror(r));
-        r = make_session(tls);
-        if (r < 0)
-                return tls_finish(tls, OBSERVATION_ABSTAINED, "cannot start TLS", gnutls_strerror(r));
-
-        tls->handshake_usec = now_boottime();
+                return tls_finish(tls, OBSERVATION_ABSTAINED, phase, gnutls_strerror(r));
         handshake_continue(tls);
 }
 
@@ -200,7 +128,7 @@ static int on_ready(sd_event_source *source, int fd, uint32_t events, void *user
         /* sd-event polls before each dispatch. One-shot mode stops epoll from returning all ready sockets
          * every time. */
         (void) sd_event_source_set_enabled(source, SD_EVENT_ONESHOT);
-        if (tls->session)
+        if (tls->client.session)
                 handshake_continue(tls);
         else
                 step_continue(tls);
@@ -218,8 +146,6 @@ static void on_dialled(void *userdata, const DialOutcome *outcome) {
                 return probe_finish_undialled(probe, outcome);
 
         tls->fd = TAKE_FD(*outcome->fd);
-        /* GnuTLS sends the records of a flight one by one. */
-        (void) setsockopt(tls->fd, IPPROTO_TCP, TCP_NODELAY, &(int){ 1 }, sizeof(int));
         r = sd_event_add_io(probe->context->network->event, &tls->io, tls->fd, EPOLLIN, on_ready, tls);
         if (r < 0)
                 return tls_finish(tls, OBSERVATION_ABSTAINED, "cannot start TLS", g_strerror(-r));
@@ -250,7 +176,8 @@ static void tls_expired(Probe *probe) {
 
         if (tls->dial)
                 return dial_expire(tls->dial, on_dialled);
-        tls_finish_as(tls, OBSERVATION_FAILED, REASON_TIMEOUT, tls->session ? "TLS" : "STARTTLS", reason);
+        tls_finish_as(tls, OBSERVATION_FAILED, REASON_TIMEOUT, tls->client.session ? "TLS" : "STARTTLS",
+                        reason);
 }
 
 static void tls_cancel(Probe *probe) {
@@ -260,8 +187,7 @@ static void tls_cancel(Probe *probe) {
                 return;
         (void) dial_cancel(tls->dial);
         (void) sd_event_source_disable_unref(tls->io);
-        g_clear_pointer(&tls->session, gnutls_deinit);
-        g_clear_pointer(&tls->credentials, gnutls_certificate_free_credentials);
+        tls_client_done(&tls->client);
         (void) close_fd(tls->fd);
         (void) g_string_free(tls->reply, /* free_segment= */ TRUE);
         g_free(tls->name);
