@@ -20,9 +20,9 @@
         X(CHECK_DOMAIN, domain_probe)                                                                       \
         X(CHECK_POSTGRES, tcp_probe)                                                                        \
         X(CHECK_MYSQL, tcp_probe)                                                                           \
-        X(CHECK_REDIS, tcp_probe)                                                                           \
-        X(CHECK_MQTT, tcp_probe)                                                                            \
-        X(CHECK_MONGODB, tcp_probe)                                                                         \
+        X(CHECK_REDIS, dialogue_probe)                                                                      \
+        X(CHECK_MQTT, dialogue_probe)                                                                       \
+        X(CHECK_MONGODB, dialogue_probe)                                                                    \
         /* end */
 
 #define CHECK_KIND_VALUE(kind, probe) kind,

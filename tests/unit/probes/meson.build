@@ -5,6 +5,7 @@ http_test_dep = declare_dependency(
 )
 
 unit_tests += [
+        ['probes-dialogue', files('test-dialogue.c'), shell_dep],
         ['probes-dns', files('test-dns.c'), shell_dep],
         ['probes-domain', files('test-domain.c'), shell_dep],
         ['probes-expectations', files('test-expectations.c'), shell_dep],
