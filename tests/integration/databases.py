@@ -17,6 +17,7 @@ from tls_servers import AS_USER, USER, Servers
 # Debian lacks MySQL and MongoDB, so tools/setup installs them from conda-forge.
 CONDA = pathlib.Path("/var/cache/quptime-conda/bin")
 PASSWORD = "planted-4f9c-password"
+PACE = ("--interval", "3s", "--timeout", "3s", "--unstable", "off")
 
 
 def connections_at(port):
@@ -170,9 +171,9 @@ class Monitor(contextlib.ExitStack):
         vote, = json.loads(done.stdout)["votes"]
         return f"{vote['result']}: {vote['detail']}"
 
-    def add(self, kind, name, target, *words, password=None, timeout="3s"):
+    def add(self, kind, name, target, *words, password=None):
         """Returns once the check is up."""
-        self._add([kind, name, target, *words, "--interval", "1s", "--timeout", timeout, "--unstable", "off"], password)
+        self._add([kind, name, target, *words, *PACE], password)
         self.cluster.all_see(name, "up")
 
     def mails(self, verb, name):
@@ -210,10 +211,10 @@ class Monitor(contextlib.ExitStack):
             return connections_at(server.port), sockets, children
 
         before = wait_for("the daemon's descriptors", held)
-        names = [f"many{number}" for number in range(20)]
+        names = [f"many{number}" for number in range(50)]
         with Forwarder(server) as forwarder:
             for name in names:
-                self._add([kind, name, forwarder.target, *words, "--interval", "1s", "--timeout", "10s"], password)
+                self._add([kind, name, forwarder.target, *words, *PACE], password)
             wait_for(f"{probes} probes", lambda: forwarder.accepted >= probes, 300)
             for name in names:
                 assert self.node.check_state(name)["state"] == "up" and not self.mails("DOWN", name), name
