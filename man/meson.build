@@ -63,6 +63,7 @@ foreach page, name : {
         'overview': 'quptime',
         'channels': 'quptime-channels',
         'checks': 'quptime-checks',
+        'databases': 'quptime-databases',
         'git': 'quptime-git',
         'history': 'quptime-history',
         'jobs': 'quptime-jobs',

@@ -156,7 +156,10 @@ static void fit_to_kind_of_check(FormField *row, CheckKind kind) {
                 replace_text(&row->label, targets[info->form]);
                 replace_text(&row->example, info->example.target);
                 g_free(row->help);
-                row->help = g_strconcat("Probe this ", target_form_value(info->form), NULL);
+                row->help = info->port > 0 ? g_strdup_printf("The default port is %u. You can paste a "
+                                                             "connection string",
+                                                             info->port)
+                                           : g_strconcat("Probe this ", target_form_value(info->form), NULL);
         } else if (kind == CHECK_UNIT && g_str_equal(row->name, "nodes")) {
                 replace_text(&row->label, "Runs on");
                 replace_text(&row->help, "The one node that runs the unit");
@@ -170,10 +173,18 @@ static void fit_to_kind_of_check(FormField *row, CheckKind kind) {
                 replace_text(&row->server_default, SERVER_GRACE);
 }
 
-static bool has_words(const ObjectType *type, const Field *field, const FormWords *words) {
+static bool has_words(const ObjectType *type, const char *kind, const Field *field, const FormWords *words) {
         const bool is_of_preset = form_preset(type) && preset_field(form_preset(type), field->name);
 
-        return g_str_equal(words->name, is_of_preset ? FORM_PRESET_FIELDS : field->name);
+        return g_str_equal(words->name, is_of_preset ? FORM_PRESET_FIELDS : field->name) &&
+               field_is_of_kind(&(Field){ .kinds = words->kinds }, kind);
+}
+
+static bool has_row(const GPtrArray *rows, const Field *field) {
+        FOREACH (const FormField, row, rows)
+                if (g_str_equal(row->name, field->name))
+                        return true;
+        return false;
 }
 
 /* The rows of a section stay together, also if a kind has moved a field into it. */
@@ -193,7 +204,8 @@ GPtrArray *form_fields_of(const ObjectType *type, const char *kind) {
                 for (const Field *field = type->fields; field < type->fields + type->n_fields; field++) {
                         FormField *row;
 
-                        if (!has_words(type, field, words) || !form_has_field(type, kind, field))
+                        if (!has_words(type, kind, field, words) || !form_has_field(type, kind, field) ||
+                                        has_row(rows, field))
                                 continue;
                         row = describe_field(field, words);
                         if (type == &check_type)

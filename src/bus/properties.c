@@ -391,7 +391,12 @@ static int append_property(sd_bus_message *reply, Shown *shown, const char *prop
 
 static int get_property(sd_bus *sd, const char *path, const char *interface, const char *property,
                 sd_bus_message *reply, void *userdata, sd_bus_error *reterr) {
-        return append_property(reply, userdata, property);
+        Shown *shown = userdata;
+
+        if (shown->type == &check_info_type && g_str_equal(property, "Reasons"))
+                FOREACH (Reason, reason, ((CheckInfo *) shown->object)->reasons)
+                        reason->kind = reason_kind_in_property(reason->kind);
+        return append_property(reply, shown, property);
 }
 
 /* The manager object has no find() callback to prepare a Shown. */

@@ -8,6 +8,7 @@
 
 #include "base/text.h"
 #include "base/url-login.h"
+#include "model/invitation.h"
 #include "model/kinds.h"
 #include "model/peer.h"
 
@@ -37,12 +38,16 @@ bool text_is_host(const char *host) {
         return is_host_name(host, strlen(host)) || is_ipv6(host, strlen(host));
 }
 
+/* These have the syntax of a host name, and must not be looked up by mistake. */
+static bool is_token_or_secret(const char *text) {
+        return strstr(text, JOIN_TOKEN_PREFIX) || strstr(text, CLUSTER_SECRET_PREFIX);
+}
+
 char *host_with_port(const char *text, uint16_t port) {
         const size_t n = strlen(text);
 
-        /* Without brackets, the end of "2001:db8::1:443" may be meant as the port. A number is no host.
-         * Tokens and cluster secrets have an underscore, and must not be looked up by mistake. */
-        if ((is_host_name(text, n) && text[strspn(text, G_CSET_DIGITS)] && !strchr(text, '_')) ||
+        /* Without brackets, the end of "2001:db8::1:443" may be meant as the port. A number is no host. */
+        if ((is_host_name(text, n) && text[strspn(text, G_CSET_DIGITS)] && !is_token_or_secret(text)) ||
                         (n > 2 && text[0] == '[' && text[n - 1] == ']' && is_ipv6(text + 1, n - 2)))
                 return g_strdup_printf("%s:%u", text, port);
         return NULL;

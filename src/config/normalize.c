@@ -10,6 +10,8 @@
 #include "model/document-list.h"
 #include "model/kinds.h"
 
+#define PORT_MQTT_TLS 8883
+
 static void replace(char **text, char *new_consumed) {
         g_free(*text);
         *text = new_consumed;
@@ -43,10 +45,13 @@ static void add_tls_port(Check *check) {
 }
 
 static void add_database_port(Check *check) {
-        char *address = check->target && check_is_database(check)
-                                        ? host_with_port(check->target, check_kinds[check->type].port)
-                                        : NULL;
+        const bool is_mqtt_with_tls = check->type == CHECK_MQTT && (check->tls || text_is_set(check->ca));
+        char *address;
 
+        if (!check->target || !check_is_database(check))
+                return;
+        address = host_with_port(
+                        check->target, is_mqtt_with_tls ? PORT_MQTT_TLS : check_kinds[check->type].port);
         if (address)
                 replace(&check->target, address);
 }

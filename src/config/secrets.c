@@ -97,7 +97,8 @@ static bool check_is_redirected(const Check *base, const Check *edited) {
         g_autofree char *before = destination_of(base), *after = destination_of(edited);
 
         return strcmp(before, after) != 0 || hides_another_host(base, edited) ||
-               (edited->insecure && !base->insecure) || proxy_differs(base->proxy, edited->proxy);
+               (edited->insecure && !base->insecure) || edited->tls != base->tls ||
+               proxy_differs(base->proxy, edited->proxy);
 }
 
 /* The client secret also goes to the token server. Its token goes to the target. */

@@ -108,6 +108,13 @@ static Diagnostic *validate_login(const Check *check) {
                         .proxy = check->proxy });
 }
 
+static Diagnostic *validate_database(const Check *check) {
+        /* Redis has a default user. */
+        if (check->type != CHECK_REDIS && text_is_set(check->password) && !text_is_set(check->user))
+                return REFUSE("user", "missing; a password needs a user");
+        return NULL;
+}
+
 static Diagnostic *validate_response(const Check *check) {
         g_autofree char *problem = NULL;
 
@@ -272,7 +279,7 @@ int probe_settings_validate(const Check *check, Diagnostic **reterr) {
 
         d = d ?: validate_request(check);
         d = d ?: validate_headers(check);
-        d = d ?: validate_login(check);
+        d = d ?: check_is_database(check) ? validate_database(check) : validate_login(check);
         d = d ?: validate_response(check);
         d = d ?: validate_quote(check);
         d = d ?: validate_json(check);

@@ -6,6 +6,7 @@
 
 #include "api/suggestion.h"
 #include "ctl/check-trial.h"
+#include "model/kinds.h"
 
 static const Flag own_flags[] = {
         { .name = "name",
@@ -31,20 +32,28 @@ static const Verb *long_form(const char *kind) {
         return verb_find((char *[]){ "check", "add", (char *) kind, NULL }, &n);
 }
 
-/* The global --user takes no value, so "--user admin" can only be the login of a check. */
+static const char *word_after_options(char *const *argv);
+
+/* The global --user takes no value, so "--user admin" can only be the login of a check. Users are often
+ * named like their database: in "--user postgres URL", the target shows that postgres is no type. */
 static bool is_login(char *const *argv) {
-        size_t n;
+        CheckKind kind;
 
         if (g_str_has_prefix(argv[0], "--user="))
                 return true;
-        return g_str_equal(argv[0], "--user") && argv[1] && *argv[1] != '-' && !suggestion_kind(argv[1]) &&
-               !verb_find((char *[]){ "check", "add", argv[1], NULL }, &n);
+        if (!g_str_equal(argv[0], "--user") || !argv[1] || *argv[1] == '-' || suggestion_kind(argv[1]))
+                return false;
+        if (!long_form(argv[1]))
+                return true;
+        kind = check_kind_from_string(argv[1]);
+        return check_kinds[kind].port > 0 && suggestion_kind(word_after_options(argv + 2));
 }
 
 /* The option of the short form that argv begins with, or NULL. Before the target, a global option wins. */
 static const Flag *find_option(char *const *argv) {
         const char *word = argv[0];
-        const Flag *const tables[] = { own_flags, long_form("http")->flags, long_form("tcp")->flags };
+        const Flag *const tables[] = { own_flags, long_form("http")->flags, long_form("tcp")->flags,
+                long_form("postgres")->flags, long_form("redis")->flags };
         const Flag *option = NULL;
         g_autofree char *name = NULL;
 

@@ -106,6 +106,29 @@ static Verb *verb_with_fields(const Verb *verb, const char *kind) {
         return copy;
 }
 
+static char *database_help(const Verb *verb, const CheckKindInfo *kind) {
+        GString *text = g_string_new(NULL);
+
+        g_string_printf(text, "The default port is %u. A connection string can replace HOST.\n", kind->port);
+        if (flag_find(verb->flags, "password", /* letter= */ 0))
+                g_string_append_printf(text,
+                                "A password is sent only over verified TLS, or with --insecure. To log in, "
+                                "run:\n"
+                                "  quctl %s %s %s --user monitor%s\n",
+                                verb->name, kind->example.name, kind->example.target,
+                                flag_find(verb->flags, "tls", /* letter= */ 0) ? " --tls" : "");
+        g_string_append(text, "See \"man quptime-databases\".\n");
+        return g_string_free(text, /* free_segment= */ FALSE);
+}
+
+static void describe_check(Verb *verb, const CheckKindInfo *kind) {
+        if (kind->port > 0) {
+                verb->args = "NAME HOST[:PORT]";
+                verb->more = database_help(verb, kind);
+        } else
+                verb->args = g_strchomp(g_strdup_printf("NAME %s", target_form_value(kind->form)));
+}
+
 static void add_verbs_of_kinds(GPtrArray *all, const Verb *verb) {
         const bool is_check = verb->type == &check_type;
         const StrTab *kinds = object_field(verb->type, "type")->names;
@@ -116,8 +139,7 @@ static void add_verbs_of_kinds(GPtrArray *all, const Verb *verb) {
                 of_kind->name = g_strdup_printf("%s %s", verb->name, of_kind->kind);
                 of_kind->help = kind_help(verb->type, i);
                 if (is_check)
-                        of_kind->args = g_strchomp(
-                                        g_strdup_printf("NAME %s", target_form_value(check_kinds[i].form)));
+                        describe_check(of_kind, &check_kinds[i]);
                 g_ptr_array_add(all, of_kind);
         }
 }

@@ -9,7 +9,11 @@
 
 #define KIND(kind) (1U << (kind))
 #define ALL_KINDS (~0U)
-#define KINDS_WITH_HOST (KIND(CHECK_HTTP) | KIND(CHECK_TCP) | KIND(CHECK_TLS) | KIND(CHECK_ICMP))
+#define DATABASE_KINDS                                                                                      \
+        (KIND(CHECK_POSTGRES) | KIND(CHECK_MYSQL) | KIND(CHECK_REDIS) | KIND(CHECK_MQTT) |                  \
+                        KIND(CHECK_MONGODB))
+#define KINDS_WITH_TLS (KIND(CHECK_HTTP) | KIND(CHECK_TLS) | DATABASE_KINDS)
+#define KINDS_WITH_HOST (KINDS_WITH_TLS | KIND(CHECK_TCP) | KIND(CHECK_ICMP))
 #define KINDS_WITH_TIMEOUT (~(KIND(CHECK_BEAT) | KIND(CHECK_NODE)))
 
 typedef struct Subject {
@@ -157,9 +161,9 @@ static const struct {
                         true },
         { "probe_dns_duration_seconds", "The phases of the query.", dns_phases, KIND(CHECK_DNS), true },
         { "probe_ssl_earliest_cert_expiry", "When the certificate expires, in Unix time.", certificate,
-                        KIND(CHECK_HTTP) | KIND(CHECK_TLS), true },
+                        KINDS_WITH_TLS, true },
         { "probe_ssl_last_chain_expiry_timestamp_seconds", "When the verified chain expires.", chain,
-                        KIND(CHECK_HTTP) | KIND(CHECK_TLS), true },
+                        KINDS_WITH_TLS, true },
         { "quptime_probe_ok", "Whether this node's last probe succeeded.", vote, ALL_KINDS, true },
         { "quptime_probe_timestamp_seconds", "When this node's last probe ended.", timestamp, ALL_KINDS,
                         true },

@@ -7,6 +7,7 @@
 #include "base/text.h"
 #include "base/url-login.h"
 #include "config/host.h"
+#include "model/kinds.h"
 #include "model/peer.h"
 
 #define NO_KIND _CHECK_KIND_MAX
@@ -109,9 +110,11 @@ static CheckKind kind_of_module(const char *module) {
         return NO_KIND;
 }
 
-/* blackbox_exporter has one prober for TCP and TLS. */
+/* blackbox_exporter has one prober for TCP, TLS and databases. */
 static CheckKind family_of(CheckKind kind) {
-        return kind == CHECK_TLS ? CHECK_TCP : kind;
+        const bool is_database = kind != NO_KIND && check_kinds[kind].port > 0;
+
+        return kind == CHECK_TLS || is_database ? CHECK_TCP : kind;
 }
 
 /* The name that the check requests instead of the host of its target, or NULL. */

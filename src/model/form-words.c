@@ -13,9 +13,19 @@
 #define NETWORK FORM_SECTION_NETWORK
 #define NOTIFICATIONS "Notifications"
 
+#define LOGINS "postgres mysql redis"
+
 static const FormWords check_words[] = {
         { "name", "Name", NULL, "Messages and lists use this name" },
         { "target", "Target" },
+        { "user", "User", NULL, "An account without privileges is enough", LOGINS },
+        { "password", "Password", NULL, "Without a login, some failures remain unseen", LOGINS },
+        { "database", "Database" },
+        { "tls", "Connect with TLS", NULL, "For a port that begins with TLS" },
+        { "insecure", "Send password unsafely", NULL,
+                        "Also without encryption, or to a server with any certificate. Only for a trusted "
+                        "network",
+                        LOGINS },
         { "every", "Runs every", NULL, "How often the job runs, such as 1h or 1d" },
         { "schedule", "Or runs at", NULL, "A time such as 02:00 UTC, or a line of cron" },
         { "grace", "May be late by", NULL, "Include the time that the job takes" },
@@ -50,7 +60,6 @@ static const FormWords check_words[] = {
         { "data", "Request body", REQUEST },
         { "user", "User", REQUEST },
         { "password", "Password", REQUEST },
-        { "database", "Database", REQUEST },
         { "bearer", "Bearer token", REQUEST },
         { "secret_headers", "Secret headers", REQUEST },
         { "secret_data", "Secret request body", REQUEST },
@@ -65,7 +74,6 @@ static const FormWords check_words[] = {
         { "server_name", "Server name", TLS, "Request and verify this name instead of the host" },
         { "http_server_name", "Server name", TLS },
         { "ca", "Trusted CAs", TLS },
-        { "tls", "Connect with TLS", TLS },
         { "insecure", "Accept any certificate", TLS },
         { "ignore_expiry", "No expiry warning", TLS },
         { "client_cert", "Client certificate", TLS },
@@ -149,7 +157,7 @@ static char *label_from_name(const char *name) {
 
 char *form_label(const ObjectType *type, const char *field) {
         for (const FormWords *words = type ? form_words_of(type) : NULL; words && words->name; words++)
-                if (words->label && g_str_equal(words->name, field))
+                if (words->label && !words->kinds && g_str_equal(words->name, field))
                         return g_strdup(words->label);
         return label_from_name(field);
 }

@@ -11,6 +11,7 @@ typedef struct FormWords {
         const char *label;   /* at most FORM_LABEL_MAX_CHARS */
         const char *section; /* NULL: the field is in the short form */
         const char *help;    /* NULL: that of the field */
+        const char *kinds;   /* as Field.kinds: for these, the row replaces a later one of the field */
 } FormWords;
 
 #define FORM_LABEL_MAX_CHARS 22

@@ -133,6 +133,10 @@ Reason *reason_for_clients(const Reason *reason) {
         return shown;
 }
 
+ReasonKind reason_kind_in_property(ReasonKind kind) {
+        return kind == REASON_PASSWORD_WITHHELD || kind == REASON_HOST_BLOCKED ? REASON_OTHER : kind;
+}
+
 char *vote_to_phrase(const Reason *reason) {
         g_autofree char *sentence = reason_to_phrase(reason);
 

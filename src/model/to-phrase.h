@@ -18,6 +18,8 @@ char *vote_to_phrase(const Reason *reason);
 char *reasons_to_phrase(const GPtrArray *reasons);
 /* A copy for clients, whose text is the whole sentence without the hint. NULL gives NULL. */
 Reason *reason_for_clients(const Reason *reason);
+/* Clients of 1.3.0 reject the property Reasons if it has a kind that they do not know. */
+ReasonKind reason_kind_in_property(ReasonKind kind);
 /* The sentence of a kind that has no values, such as REASON_NO_ROUTE. Otherwise NULL. */
 const char *reason_kind_to_phrase(ReasonKind kind);
 const char *bad_disk_to_phrase(void);

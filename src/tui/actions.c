@@ -95,7 +95,7 @@ static Dialog *pick_kind(
 
         for (int i = 0; (size_t) i < kinds->n && kind_help(type, i); i++) {
                 g_autofree char *choice =
-                                g_strdup_printf("%-7s  %s", strtab_to_string(kinds, i), kind_help(type, i));
+                                g_strdup_printf("%-8s  %s", strtab_to_string(kinds, i), kind_help(type, i));
 
                 g_strv_builder_add(builder, choice);
         }

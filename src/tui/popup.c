@@ -8,8 +8,8 @@
 #include "tui/key.h"
 
 #define POPUP_MAX_WIDTH 84
-#define SHORT_LIST_MAX 12
-#define POPUP_EDGE 4 /* columns of the frame, and of blanks beside the text */
+#define SHORT_LIST_MAX 16 /* the types of checks fit */
+#define POPUP_EDGE 4      /* columns of the frame, and of blanks beside the text */
 
 typedef struct Popup {
         Dialog dialog;

@@ -20,6 +20,7 @@ SLOW = {"slower_than": "800ms"}
 TLS = {"ca": CERTIFICATE, "client_cert": CERTIFICATE, "client_key": KEY, "ignore_expiry": True, **SLOW}
 INVERTED = {"invert": True}
 DIALOGUE = {"send": r"PING\r\n", "match": " 0s"}
+DATABASE = {"user": "ann", "password": SECRET, "database": "shop", "tls": True, **TLS}
 CHECKS = {
     "http": ("https://localhost:1/", [
         {"expect_status": "200,300-399", "body_match": "0s", "body_regex": r"^a,\d+$", "json": ["a=b,c", "load<=5"],
@@ -53,6 +54,8 @@ CHECKS = {
         {"rdap_server": "https://localhost:1/", "ca": CERTIFICATE, "conditions": ["expiry > 3d"]},
         {"expires": "2035-01-01", "resolvers": None},
     ]),
+    **{kind: ("localhost:1", [DATABASE, {"insecure": True}])
+       for kind in ("postgres", "mysql", "redis", "mqtt", "mongodb")},
 }
 
 ALERT_VALUES = {

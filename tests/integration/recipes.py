@@ -1,12 +1,11 @@
 #!/usr/bin/python3
 # SPDX-License-Identifier: LGPL-2.1-or-later
-"""Runs the recipes for databases and gRPC of docs/plugins.md against real servers, through the real runner.
+"""Runs the recipes for a query and for gRPC of docs/plugins.md against real servers, through the real runner.
 
 No other test needs these servers, so this is no part of tools/test. Run it as root after changing a recipe:
 
-    apt-get install --no-install-recommends monitoring-plugins-standard postgresql mariadb-server-core \\
-        mariadb-client-core redis-server etcd-server
-    QUPTIME_BUILD=build tests/integration/recipes.py [PostgreSQL|MariaDB|Redis|gRPC]...
+    apt-get install --no-install-recommends monitoring-plugins-standard postgresql etcd-server
+    QUPTIME_BUILD=build tests/integration/recipes.py ['A query in a database'|gRPC]...
 
 grpc_health_probe must be in $PATH. The script has its own network and mounts, so the servers listen on their usual
 ports of a private loopback, and the manual's paths are temporary. The runner has no sandbox."""
@@ -51,18 +50,6 @@ def postgres(folder):
     return [f"{programs}/postgres", "-D", "data", "-k", folder, "-h", "127.0.0.1"]
 
 
-def mariadb(folder):
-    (folder / "init.sql").write_text(f"CREATE OR REPLACE USER monitor IDENTIFIED BY '{PASSWORD}';\n")
-    common = ["--no-defaults", f"--datadir={folder}/data"]
-    run("mariadb-install-db", *common, "--skip-test-db", cwd=folder, **NOBODY)
-    return ["mariadbd", *common, f"--socket={folder}/socket", f"--init-file={folder}/init.sql",
-            "--bind-address=127.0.0.1"]
-
-
-def redis(folder):
-    return ["redis-server", "--bind", "127.0.0.1", "--requirepass", PASSWORD, "--dir", folder]
-
-
 def etcd(folder):
     url = "http://127.0.0.1:50051"
     return ["etcd", "--data-dir", folder / "data", "--listen-client-urls", url, "--advertise-client-urls", url]
@@ -70,9 +57,7 @@ def etcd(folder):
 
 # By heading: what prepares the server, its port, the client, and what that says about a wrong password.
 RECIPES = {
-    "PostgreSQL": (postgres, 5432, "/usr/lib/nagios/plugins/check_pgsql", "password authentication failed"),
-    "MariaDB": (mariadb, 3306, "/usr/lib/nagios/plugins/check_mysql", "Access denied"),
-    "Redis": (redis, 6379, "/usr/bin/redis-cli", "WRONGPASS"),
+    "A query in a database": (postgres, 5432, "/usr/lib/nagios/plugins/check_pgsql", "password authentication failed"),
     "gRPC": (etcd, 50051, f"{OWN_PROGRAMS}/grpc_health_probe", None),
 }
 
@@ -86,13 +71,12 @@ def enter_namespaces():
         run("mount", "-t", "tmpfs", "-o", "mode=755", "tmpfs", path)
     CREDENTIALS.mkdir(parents=True)
     OWN_PROGRAMS.mkdir(mode=0o755)
-    pathlib.Path("/run/hosts").write_text("127.0.0.1 localhost db.example.com cache.example.com api.example.com\n")
+    pathlib.Path("/run/hosts").write_text("127.0.0.1 localhost db.example.com api.example.com\n")
     run("mount", "--bind", "/run/hosts", "/etc/hosts")
 
 
 def write_credentials(password):
-    (CREDENTIALS / "db.ini").write_text(blocks("Databases and gRPC")[1].replace("SECRET", password))
-    (CREDENTIALS / "redis").write_text(password + "\n")
+    (CREDENTIALS / "db.ini").write_text(blocks("Recipes")[1].replace("SECRET", password))
 
 
 @contextlib.contextmanager
@@ -189,7 +173,7 @@ def check(heading):
         host.cluster.cleanup.callback(mail.stop)
         host.node.quctl("alert", "add", "smtp", "ops", "--default", "--smtp-host=127.0.0.1", f"--smtp-port={mail.port}",
                         "--starttls=false", "--smtp-from=q@example.com", "--smtp-to=ops@example.com")
-        programs = re.search("QUPTIME_PROGRAMS=(.*)", blocks("Databases and gRPC")[0])[1]
+        programs = re.search("QUPTIME_PROGRAMS=(.*)", blocks("Recipes")[0])[1]
         host.start_runner("checks", QUPTIME_PROGRAMS=programs, CREDENTIALS_DIRECTORY=str(CREDENTIALS))
         play(heading, host, mail, pathlib.Path(folder))
 

@@ -10,6 +10,7 @@
 #include "model/hold.h"
 #include "model/info.h"
 #include "model/problem.h"
+#include "model/to-phrase.h"
 
 typedef struct Comparison {
         char **accepted;
@@ -38,6 +39,8 @@ static bool is_name_sent(const Field *field, int value) {
                 return hold_kind_is_in(value, HOLD_IN_CHECK);
         if (field->names == &problem_kind_table)
                 return (int) local_problem_kind((ProblemKind) value) == value;
+        if (field->names == &reason_kind_table)
+                return (int) reason_kind_in_property((ReasonKind) value) == value;
         return true;
 }
 
@@ -62,6 +65,10 @@ static void compare_properties(Comparison *comparison, const ObjectType *type) {
         for (size_t i = 0; i < type->n_fields; i++) {
                 g_autofree char *path = g_strjoin("/", type->name, type->fields[i].name, NULL);
 
+                /* They read the properties of a check only from PropertiesChanged, which has no
+                 * constants. */
+                if (type == &check_info_type && type->fields[i].flags & FIELD_FIXED)
+                        continue;
                 if (is_accepted(comparison, path))
                         compare_field(comparison, path, &type->fields[i]);
         }

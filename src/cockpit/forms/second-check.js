@@ -6,7 +6,7 @@ import { currentCluster } from "../live.js";
 import { cached } from "../past.js";
 import { millisecondsOf, millisecondsText } from "../ui/words.js";
 
-export const TIMED_KINDS = ["http", "tcp", "tls", "dns", "udp"];
+export const TIMED_KINDS = ["http", "tcp", "tls", "dns", "udp", "postgres", "mysql", "redis", "mqtt", "mongodb"];
 
 const DELAY = "8m"; // tests/unit/core/test-slow-sites.c counts the messages that it gives
 const LIMIT_FACTOR = 3;

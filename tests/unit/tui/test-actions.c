@@ -270,9 +270,9 @@ static void test_kinds(void) {
                 Tab tab;
                 const char *key, *line, *title;
         } cases[] = {
-                { TAB_CHECKS, "h", "http     Monitor a URL", "Add http check" },
-                { TAB_CHECKS, "t", "tcp      Monitor a TCP port", "Add tcp check" },
-                { TAB_CHECKS, "i", "icmp     Monitor a host", "Add icmp check" },
+                { TAB_CHECKS, "h", "http      Monitor a URL", "Add http check" },
+                { TAB_CHECKS, "t", "tcp       Monitor a TCP port", "Add tcp check" },
+                { TAB_CHECKS, "i", "icmp      Monitor a host", "Add icmp check" },
                 { TAB_ALERTS, "s", "smtp     Send notifications by mail", "Add smtp alert" },
         };
         _cleanup_(world_done) World world;
