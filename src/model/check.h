@@ -18,8 +18,8 @@
         X(CHECK_EXEC, exec_probe)                                                                           \
         X(CHECK_UDP, udp_probe)                                                                             \
         X(CHECK_DOMAIN, domain_probe)                                                                       \
-        X(CHECK_POSTGRES, tcp_probe)                                                                        \
-        X(CHECK_MYSQL, tcp_probe)                                                                           \
+        X(CHECK_POSTGRES, login_probe)                                                                      \
+        X(CHECK_MYSQL, login_probe)                                                                         \
         X(CHECK_REDIS, dialogue_probe)                                                                      \
         X(CHECK_MQTT, dialogue_probe)                                                                       \
         X(CHECK_MONGODB, dialogue_probe)                                                                    \

@@ -29,10 +29,11 @@ struct ProbeContext {
         Tokens *tokens;
         TokenLogins *logins;
         ProgramQueue *programs;
-        GHashTable *readings; /* check ID -> result of plugin_output_readings() */
-        size_t body_bytes;    /* that all HTTP probes keep */
-        char **resolvers;     /* of the cluster */
-        char *proxy;          /* of the cluster */
+        bool has_login_program; /* the last quptime-probe has worked */
+        GHashTable *readings;   /* check ID -> result of plugin_output_readings() */
+        size_t body_bytes;      /* that all HTTP probes keep */
+        char **resolvers;       /* of the cluster */
+        char *proxy;            /* of the cluster */
 
         /* Probes for the master's rounds start first. The master limits their number. */
         GQueue asked;

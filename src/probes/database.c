@@ -56,11 +56,12 @@ static const struct {
                         "the server speaks another protocol" },
         [DATABASE_BLOCKS_HOST] = { OBSERVATION_ABSTAINED, REASON_HOST_BLOCKED,
                         "the server has blocked this node after connection errors",
-                        "run \"mysqladmin flush-hosts\" on the server" },
+                        "run \"mysqladmin flush-hosts\" or \"mariadb-admin flush-hosts\" on the server" },
 };
 
-void database_finish(Probe *probe, DatabaseAnswer answer, const char *cause, const char *words) {
+void database_finish_with(Probe *probe, DatabaseAnswer answer, const Reason *cause) {
         const Check *check = probe->check;
+        Reason reason = *cause;
 
         assert(answer < _DATABASE_ANSWER_MAX);
 
@@ -70,9 +71,15 @@ void database_finish(Probe *probe, DatabaseAnswer answer, const char *cause, con
         if (answer == DATABASE_REFUSES_LOGIN && !text_is_set(check->password))
                 return probe_finish(probe, OBSERVATION_OK, "answers; no login was tried");
         probe->spares_target = answer == DATABASE_REFUSES_LOGIN;
-        probe_finish_with(probe, votes[answer].result,
-                        &(Reason){ .kind = votes[answer].kind,
-                                        .text = (char *) (cause ?: votes[answer].text),
-                                        .hint = (char *) votes[answer].hint,
-                                        .quote = expectations_may_quote(check) ? (char *) words : NULL });
+
+        reason.kind = votes[answer].kind;
+        reason.text = reason.text ?: (char *) votes[answer].text;
+        reason.hint = reason.hint ?: (char *) votes[answer].hint;
+        if (!expectations_may_quote(check))
+                reason.quote = NULL;
+        probe_finish_with(probe, votes[answer].result, &reason);
+}
+
+void database_finish(Probe *probe, DatabaseAnswer answer, const char *cause, const char *words) {
+        database_finish_with(probe, answer, &(Reason){ .text = (char *) cause, .quote = (char *) words });
 }

@@ -17,3 +17,6 @@ Reason *database_distrust(
 /* Ends the probe. cause: plainer words than those of the answer, as in "the server is starting"; or NULL.
  * words: the server's own, or NULL. They are quoted only if the check has no password. */
 void database_finish(Probe *probe, DatabaseAnswer answer, const char *cause, const char *words);
+/* The same with more values, such as a hint. The kind follows from the answer, and the words are the
+ * quote. */
+void database_finish_with(Probe *probe, DatabaseAnswer answer, const Reason *cause);

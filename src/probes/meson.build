@@ -21,6 +21,10 @@ room_sources = files(
         'icmp-packet.c',
         'icmp-socket.c',
         'icmp.c',
+        'login-packet.c',
+        'login-program.c',
+        'login-vote.c',
+        'login.c',
         'mongodb.c',
         'mqtt.c',
         'probe-connection.c',
@@ -48,4 +52,9 @@ room_sources += custom_target(
         output: 'html-entities.c',
         command: [find_program('/usr/bin/python3'), files('html-entities.py')],
         capture: true,
+)
+room_sources += configure_file(
+        input: 'login-program-path.c.in',
+        output: 'login-program-path.c',
+        configuration: {'libexecdir': get_option('prefix') / get_option('libexecdir')},
 )

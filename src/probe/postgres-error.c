@@ -1,0 +1,88 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "probe/postgres-error.h"
+
+#include <string.h>
+
+#define AFTER_SEVERITY ":  "
+
+/* The first row that matches counts. The SQLSTATE decides between up and down, because a server may speak
+ * any language, and its words only refine the cause. Poolers are the exception: they have one SQLSTATE for
+ * all errors, and speak only English. */
+static const struct {
+        const char *state; /* its beginning */
+        const char *words; /* a part of them */
+        LoginResult result;
+} rules[] = {
+        /* The name of the server's function, which follows the words, is the same in each language. */
+        { "53300", "InitializeSessionUserId", LOGIN_ACCOUNT_LIMIT },
+        { "53300", "", LOGIN_FULL },
+        { "53100", "", LOGIN_DISK_FULL },
+        { "53", "", LOGIN_NO_RESOURCES },
+        { "57P01", "", LOGIN_SHUTTING_DOWN },
+        { "57P03", "shutting down", LOGIN_SHUTTING_DOWN },
+        { "57P03", "starting up", LOGIN_STARTING },
+        { "57P03", "recovery", LOGIN_STARTING },
+        { "57", "", LOGIN_NOT_READY },
+        { "55", "", LOGIN_NOT_READY },
+        { "28P01", "", LOGIN_WRONG_PASSWORD },
+        { "28", "pg_hba.conf", LOGIN_HOST_DENIED },
+        { "28", "", LOGIN_REFUSED },
+        { "3D", "", LOGIN_UNKNOWN_DATABASE },
+        { "42", "", LOGIN_DATABASE_DENIED },
+
+        /* PgBouncer */
+        { "08P01", "no more connections allowed", LOGIN_FULL },
+        { "08P01", "cannot connect to server", LOGIN_POOLER_CUT_OFF },
+        { "08P01", "server login has been failing", LOGIN_POOLER_CUT_OFF },
+        { "08P01", "server down", LOGIN_POOLER_CUT_OFF },
+        { "08P01", "server conn crashed", LOGIN_POOLER_CUT_OFF },
+        { "08P01", "query_wait_timeout", LOGIN_POOLER_CUT_OFF },
+        { "08P01", "shutting down", LOGIN_SHUTTING_DOWN },
+        { "08P01", "is disabled", LOGIN_NOT_READY },
+        { "08P01", "does not allow connections", LOGIN_NOT_READY },
+        { "08P01", "no such database", LOGIN_UNKNOWN_DATABASE },
+        { "08P01", "authentication failed", LOGIN_WRONG_PASSWORD },
+        /* The poolers of hosted databases report a refusal as an internal error. */
+        { "XX", "authentication failed", LOGIN_WRONG_PASSWORD },
+        { "XX", "user not found", LOGIN_WRONG_PASSWORD },
+
+        { "", "No space left on device", LOGIN_DISK_FULL },
+        { "080", "", LOGIN_POOLER_CUT_OFF },
+        { "58", "", LOGIN_SERVER_ERROR },
+        { "XX", "", LOGIN_SERVER_ERROR },
+};
+
+void postgres_error_prepare(PGconn *connection) {
+        (void) PQsetErrorVerbosity(connection, PQERRORS_VERBOSE);
+}
+
+/* connection to server at "db" (0.0.0.0), port 5432 failed: FATAL:  53300: sorry, too many clients already
+ * LOCATION:  InitProcess, proc.c:359 */
+bool postgres_error_parse(const char *message, PostgresError *ret) {
+        const char *state = strstr(message, AFTER_SEVERITY);
+
+        if (!state)
+                return false;
+        state += strlen(AFTER_SEVERITY);
+        if (strspn(state, "0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZ") != LOGIN_CODE_BYTES ||
+                        strncmp(state + LOGIN_CODE_BYTES, ": ", 2) != 0)
+                return false;
+
+        *ret = (PostgresError){ .words = state + LOGIN_CODE_BYTES + 2 };
+        memcpy(ret->state, state, LOGIN_CODE_BYTES);
+        return true;
+}
+
+LoginResult postgres_error_judge(const PostgresError *error, LoginResult otherwise) {
+        for (size_t i = 0; i < sizeof rules / sizeof *rules; i++)
+                if (strncmp(error->state, rules[i].state, strlen(rules[i].state)) == 0 &&
+                                strstr(error->words, rules[i].words))
+                        return rules[i].result;
+        return otherwise;
+}
+
+/* The program sets no locale, so libpq speaks English. */
+bool postgres_error_is_of_method(const char *message) {
+        return strstr(message, "not supported") || strstr(message, "are supported") ||
+               strstr(message, "GSSAPI");
+}
