@@ -2,7 +2,8 @@
 // The ways to the host: D-Bus and programs, both through Cockpit's connection.
 
 import { surroundings } from "./surroundings.js";
-import { outputOf, startProcess } from "./surroundings/process.js";
+import { callThroughBridge } from "./surroundings/bridge.js";
+import { fitsInMessage, outputOf, startProcess } from "./surroundings/process.js";
 
 const PATH = "/org/quptime1";
 const MANAGER = "org.quptime1.Manager";
@@ -10,11 +11,14 @@ const PROPERTIES = "org.freedesktop.DBus.Properties";
 const CALL_TIMEOUT_MS = 90000; // a trial may take a minute
 const JUST_NOW_MS = 50;
 const UNHEALTHY_STATUSES = [1, 4, 6]; // with these, "status" and "doctor" may still print their answer
+const RUN_FROM_INPUT = ["bash", "-c", 'mapfile -d "" argv && exec "${argv[@]}"'];
 
 /** The first arguments of each command for quctl. */
 export const QUCTL = surroundings.quctl;
 
-/** @type {BusClient | null} */
+/** @typedef {Pick<BusClient, "call" | "subscribe" | "close">} DaemonClient */
+
+/** @type {DaemonClient | null} */
 let daemon = null;
 let daemonName = "";
 let lastAnswer = { name: "", at: -Infinity };
@@ -59,7 +63,25 @@ function variantOf(value) {
 }
 
 /**
- * @param {BusClient} client
+ * Its calls may have any size.
+ * @param {string} name of the daemon
+ * @param {object} access
+ * @returns {DaemonClient}
+ */
+function openClient(name, access = {}) {
+    const bus = surroundings.busOf(name);
+    const client = cockpit.dbus(bus.name ?? null, { ...bus, ...access });
+    return {
+        call: (path, iface, method, args, options) => fitsInMessage(args)
+            ? client.call(path, iface, method, args, options)
+            : callThroughBridge(bus, { call: [path, iface, method, args], ...options }, access),
+        subscribe: (match, handler) => client.subscribe(match, handler),
+        close: () => client.close(),
+    };
+}
+
+/**
+ * @param {DaemonClient} client
  * @param {string} iface
  * @param {string} method
  * @param {unknown[]} args
@@ -94,7 +116,7 @@ async function connect() {
     const name = await uniqueName();
     if (!daemon || name !== daemonName) {
         daemon?.close();
-        daemon = surroundings.connect(name);
+        daemon = openClient(name);
         daemonName = name;
         daemon.subscribe({ path: PATH, member: "PropertiesChanged" }, announceChange);
         daemon.subscribe({ path: PATH, member: "CheckStateChanged" }, announceChange);
@@ -115,7 +137,7 @@ export async function call(method, ...args) {
 
 /** @template {Method} M @param {M} method @param {Arguments<M>} args @returns {Promise<Results<M>>} */
 export async function callAsRoot(method, ...args) {
-    const client = surroundings.connect(await uniqueName(), surroundings.asRoot);
+    const client = openClient(await uniqueName(), surroundings.asRoot);
     return send(client, MANAGER, method, args).finally(() => client.close());
 }
 
@@ -136,12 +158,17 @@ export async function list(method, ...args) {
 export const spawn = (argv, { asRoot = false, ...options } = {}) =>
     startProcess(argv, { ...options, ...asRoot && surroundings.asRoot });
 
-/** @param {string[]} argv @param {{asRoot?: boolean, accepted?: number[], input?: string}} options */
-export function run(argv, { asRoot = false, accepted = [], input } = {}) {
-    const process = spawn(argv, { asRoot });
-    if (input !== undefined)
-        process.input(input);
-    return outputOf(process, accepted);
+/**
+ * Arguments that do not fit in a message, such as the IDs of thousands of checks, travel as input.
+ * @param {string[]} argv
+ * @param {{asRoot?: boolean, accepted?: number[]}} options
+ */
+export async function run(argv, { asRoot = false, accepted = [] } = {}) {
+    if (fitsInMessage([argv, surroundings.asRoot]))
+        return outputOf(spawn(argv, { asRoot }), accepted);
+
+    const input = new TextEncoder().encode(argv.map(argument => `${argument}\0`).join(""));
+    return outputOf(spawn(RUN_FROM_INPUT, { asRoot, binary: true }).input(input), accepted);
 }
 
 /** A browser may use an old name that the host lacks, such as Asia/Calcutta. Then the present offset serves. */

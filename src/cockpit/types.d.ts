@@ -187,12 +187,14 @@ interface ProcessError {
     message: string;
     problem: string | null;
     exit_status: number | null;
+    /** Such as "TERM". */
+    exit_signal?: string | null;
 }
 
-/** Its data is text, or with the option "binary" a Uint8Array. */
+/** Its data is text, or with the option "binary" a Uint8Array. Only binary input is cut into messages that fit. */
 interface Process {
     then(done: (output: any, errors: string) => void, failed: (error: ProcessError, output: any) => void): void;
-    input(data?: string | Uint8Array | null, hasMore?: boolean): Process;
+    input(data?: Uint8Array, hasMore?: boolean): Process;
     stream(handler: (data: any) => void): Process;
     close(problem?: string): void;
 }
@@ -214,7 +216,8 @@ interface Surroundings {
     findDaemon(): Promise<string>;
     /** findDaemon() will fail until the user loads the page again. */
     hasGivenUp?(): boolean;
-    connect(name: string, options?: object): BusClient;
+    /** The options of a channel of Cockpit that leads to the daemon of that name. */
+    busOf(name: string): { bus: string, name?: string, address?: string };
     quctl: string[];
 
     /** The options that give a connection or a program administrative access. */

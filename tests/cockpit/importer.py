@@ -38,6 +38,19 @@ def import_monitors(page: CockpitPage, url: str, n: int = 50) -> None:
     page.until("return !scope.open")
 
 
+def import_long_list(page: CockpitPage, n: int) -> list[str]:
+    """Returns the names. The configuration is too large for one message to Cockpit from about 500 checks."""
+    names = [f"客户的网站和商店 {i}" for i in range(n)]
+    page.click("Import")
+    page.fill(source="urls", urls="\n".join(f"{name} http://127.0.0.1:1/{i}" for i, name in enumerate(names)))
+    page.click("Preview")
+    page.sees(f"The import adds {n} checks", "dialog")
+    page.click("Import")
+    page.sees("Imported", "dialog h2")
+    page.click("Close")
+    return names
+
+
 def check_rights(page: CockpitPage, node: Any, url: str) -> None:
     """On a booted host, where the operator is logged in. The reader is logged in afterwards."""
     page.click("Import")
@@ -53,6 +66,10 @@ def check_rights(page: CockpitPage, node: Any, url: str) -> None:
     page.sees("New URL", CARD)
     assert "ApplyDocument" in node.log(20, f"QUPTIME_CALLER_UID={node.sh('id -u ann')}")
     wait_for("the removal of the upload", lambda: "quptime-upload-" not in node.sh("ls /var/tmp /tmp"))
+
+    names = import_long_list(page, 700)
+    assert node.log(20, f"QUPTIME_CALLER_UID={node.sh('id -u ann')}").count("ApplyDocument") == 2
+    node.quctl("check", "remove", *names)
 
     page.log_in("reader1")
     page.sees("pasted-job", CARD)

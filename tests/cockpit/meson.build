@@ -145,6 +145,20 @@ test(
         env: {'QUPTIME_BUILD': meson.project_build_root(), 'QUPTIME_PATIENCE': patience},
 )
 
+# The size of the page's messages. The long form runs in Firefox.
+foreach name, long : {'cockpit-sizes': '', 'cockpit-sizes-firefox': '1'}
+        test(
+                name,
+                python,
+                args: ['-B', files('test_sizes.py')],
+                suite: ['integration', 'plain'] + (long == '' ? [] : ['release']),
+                protocol: 'tap',
+                timeout: 900,
+                depends: programs,
+                env: {'QUPTIME_BUILD': meson.project_build_root(), 'QUPTIME_PATIENCE': patience, 'QUPTIME_LONG': long},
+        )
+endforeach
+
 # The forms for nodes and backups, with plain daemons.
 test(
         'cockpit-nodes',

@@ -68,8 +68,8 @@ function explainFailure(target, votes) {
 
 /** @param {ServiceSettings} settings @returns {Surroundings} */
 export function inContainer({ socket, public_port: publicPort, version }) {
-    const connect = () => cockpit.dbus(null, { bus: "none", address: `unix:path=${socket}` });
-    const find = daemonFinder(connect);
+    const bus = { bus: "none", address: `unix:path=${socket}` };
+    const find = daemonFinder(() => cockpit.dbus(null, bus));
     const connection = new Connection(version);
 
     document.querySelector("base")?.remove(); // Cockpit adds it, and the links between the views would follow it
@@ -83,7 +83,7 @@ export function inContainer({ socket, public_port: publicPort, version }) {
             return name;
         },
         hasGivenUp: () => connection.hasGivenUp(),
-        connect,
+        busOf: () => bus,
         quctl: ["quctl"],
 
         asRoot: {},

@@ -58,7 +58,7 @@ export function onHost() {
         // Unlike a message to NAME, one to the unique name never starts a daemon that an administrator has stopped.
         findDaemon: () => bus.call(BUS_PATH, BUS, "GetNameOwner", [NAME]).then(([name]) => name,
             error => error.name === `${BUS}.Error.NameHasNoOwner` ? "" : Promise.reject(error)),
-        connect: (name, options) => cockpit.dbus(name, { bus: "system", ...options }),
+        busOf: name => ({ bus: "system", name }),
         quctl: ["quctl", "--system"],
 
         asRoot: AS_ROOT,

@@ -2,6 +2,7 @@
 // A link is one WebSocket to Cockpit. cockpit.js opens only one in a document, so each further link has a hidden frame.
 
 import { el } from "../ui/dom.js";
+import { failedProcess } from "./process.js";
 
 const OPEN_TIMEOUT_MS = 20000;
 const LINGER_MS = 5000; // the calls that fail with a link need the timers of its frame
@@ -49,18 +50,11 @@ export async function openLink() {
  * @returns {Link["ways"]}
  */
 export function closedWays(message) {
-    /** @type {Process} */
-    const process = {
-        then: (_, failed) => failed({ message, problem: "disconnected", exit_status: null }, ""),
-        input: () => process,
-        stream: () => process,
-        close() {},
-    };
     return {
         dbus() {
             throw new Error(message);
         },
-        spawn: () => process,
+        spawn: () => failedProcess(message, "disconnected"),
         user: () => Promise.reject(new Error(message)),
     };
 }

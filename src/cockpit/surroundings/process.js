@@ -2,10 +2,41 @@
 // Programs, through Cockpit's connection.
 
 const ENVIRONMENT = ["LC_ALL=C.UTF-8", "QUPTIME_NO_START=1"];
+// Cockpit ends the connection at a frame of 128 KiB, and Firefox sends each message as one frame. Above 64 KiB,
+// Chromium may cut a message within a character, which ends the connection of Cockpit 287.
+const MESSAGE_MAX_BYTES = 60000;
+
+/** @param {unknown} content */
+export const fitsInMessage = content => new TextEncoder().encode(JSON.stringify(content)).length <= MESSAGE_MAX_BYTES;
+
+/** @param {string} message @param {string} problem as Cockpit would name it @returns {Process} */
+export function failedProcess(message, problem) {
+    /** @type {Process} */
+    const process = {
+        then: (_, failed) => failed({ message, problem, exit_status: null }, ""),
+        input: () => process,
+        stream: () => process,
+        close() {},
+    };
+    return process;
+}
 
 /** @param {string[]} argv @param {object} options of cockpit.spawn() */
-export const startProcess = (argv, options = {}) =>
-    cockpit.spawn(argv, { err: "message", environ: ENVIRONMENT, ...options });
+export function startProcess(argv, options = {}) {
+    if (!fitsInMessage([argv, options]))
+        return failedProcess("The input is too long.", "too-large");
+    return cockpit.spawn(argv, { err: "message", environ: ENVIRONMENT, ...options });
+}
+
+/**
+ * A program that was killed could not say why.
+ * @param {ProcessError} error
+ */
+function reasonOf({ message, exit_signal: signal }) {
+    if (signal === "KILL")
+        return "the program was killed with SIGKILL, most likely at the memory limit of its host or container";
+    return signal ? `the program was killed with SIG${signal}` : message.replace(/^error: /, "");
+}
 
 /**
  * @param {Process} process
@@ -13,10 +44,12 @@ export const startProcess = (argv, options = {}) =>
  * @returns {Promise<string>}
  */
 export function outputOf(process, accepted = []) {
-    return new Promise((resolve, reject) => process.then(resolve, (error, output) => {
-        if (output && accepted.includes(Number(error.exit_status)))
-            resolve(output);
+    /** @param {string | Uint8Array} output */
+    const textOf = output => typeof output === "string" ? output : new TextDecoder().decode(output);
+    return new Promise((resolve, reject) => process.then(output => resolve(textOf(output)), (error, output) => {
+        if (output?.length > 0 && accepted.includes(Number(error.exit_status)))
+            resolve(textOf(output));
         else
-            reject(new Error(error.message.replace(/^error: /, "")));
+            reject(Object.assign(new Error(reasonOf(error)), { status: error.exit_status }));
     }));
 }
