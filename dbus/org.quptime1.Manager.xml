@@ -293,6 +293,22 @@
     </method>
 
     <!--
+      SplitConnectionString: Splits a text such as "postgres://monitor@db/shop" into the fields of a check, as
+      AddCheck() does with its target. A form can then show them. Nothing is stored. The type is empty if the text is no
+      connection string, and an invalid one is an error. The warning is about a part that is dropped, or empty.
+    -->
+    <method name="SplitConnectionString">
+      <arg type="s" name="text" direction="in"/>
+      <arg type="s" name="type" direction="out"/>
+      <arg type="s" name="target" direction="out"/>
+      <arg type="s" name="user" direction="out"/>
+      <arg type="s" name="password" direction="out"/>
+      <arg type="s" name="database" direction="out"/>
+      <arg type="b" name="tls" direction="out"/>
+      <arg type="s" name="warning" direction="out"/>
+    </method>
+
+    <!--
       ListTrust: Lists the keys that this node trusts. Each row has node_id, address, fingerprint and added_at.
     -->
     <method name="ListTrust">

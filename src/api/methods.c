@@ -35,6 +35,8 @@ const Method methods[] = {
         { "ListAlertTypes", "", "aa{sv} types", NULL, METHOD_BEFORE_INIT | METHOD_LONG_ANSWER },
         { "ListFields", "s object, s kind", "aa{sv} fields", NULL, METHOD_BEFORE_INIT | METHOD_LONG_ANSWER },
         { "SuggestCheck", "s text", "s type, s name", NULL, METHOD_BEFORE_INIT | METHOD_SENSITIVE },
+        { "SplitConnectionString", "s text", "s type, s target, s user, s password, s database, b tls, s warning", NULL,
+          METHOD_BEFORE_INIT | METHOD_SENSITIVE },
         { "ListTrust", "", "aa{sv} entries", NULL, METHOD_BEFORE_INIT | METHOD_LONG_ANSWER },
         { "ExplainCheck", "s id_or_name", "a{sv} explanation", NULL, METHOD_LONG_ANSWER },
         { "AddCheck", "a{sv} check", "s id, t version", BUS_ACTION_CONFIGURE, METHOD_SENSITIVE },

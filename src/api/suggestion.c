@@ -9,10 +9,15 @@
 #include "base/text.h"
 #include "base/token-guess.h"
 #include "base/url-login.h"
+#include "config/connection-string.h"
 
 #define HASH_DIGITS 8
 
 const char *suggestion_kind(const char *target) {
+        const int database = connection_string_kind(target);
+
+        if (database >= 0)
+                return check_kind_to_string(database);
         if (g_regex_match_simple("^\\w+://", target, G_REGEX_RAW, 0))
                 return "http";
         if (g_regex_match_simple("^(\\w[^:/@\\s]*|\\[.*\\]):\\d+$", target, G_REGEX_RAW, 0))
@@ -38,8 +43,17 @@ static char *with_hash(const char *name, const char *target) {
         return g_strdup_printf("%s~%.*s", start, HASH_DIGITS, hash);
 }
 
+/* Any part of an invalid string may be its password. */
+static char *name_of_connection_string(const char *target) {
+        _cleanup_(connection_string_done) ConnectionString string = {};
+
+        if (connection_string_split(target, &string, /* reterr_problem= */ NULL) < 0)
+                return g_strdup(suggestion_kind(target));
+        return text_clean(string.target, NAME_MAX_BYTES);
+}
+
 /* Status pages show names. So a name ends before a segment of the path that looks like a token. */
-char *suggestion_name(const char *target) {
+static char *name_of_target(const char *target) {
         const char *kind = suggestion_kind(target);
         g_autofree char *without_arguments =
                         g_strndup(target, kind ? strlen(target) : strcspn(target, " \t"));
@@ -54,4 +68,9 @@ char *suggestion_name(const char *target) {
                 }
         }
         return text_clean(name, NAME_MAX_BYTES);
+}
+
+char *suggestion_name(const char *target) {
+        return connection_string_kind(target) >= 0 ? name_of_connection_string(target)
+                                                   : name_of_target(target);
 }

@@ -69,3 +69,11 @@ char *trial_redirect_warning(const Trial *trial) {
         }
         return NULL;
 }
+
+bool trial_distrusts_database(const Trial *trial) {
+        FOREACH (const ExplainedVote, vote, trial->votes)
+                if (vote->reason && vote->reason->kind == REASON_BAD_CERTIFICATE &&
+                                g_strcmp0(vote->reason->field, "insecure") == 0)
+                        return true;
+        return false;
+}

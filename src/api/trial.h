@@ -24,3 +24,9 @@ void trial_conclude(Trial *trial);
  * frees. */
 char *trial_redirect_warning(const Trial *trial);
 #define TRIAL_REDIRECT_REMEDY "set --body-match to a text of your own page, or enter the final URL"
+
+/* Whether a database's certificate has failed where `insecure` would pass. A withheld password has its own
+ * hint. */
+bool trial_distrusts_database(const Trial *trial);
+#define TRIAL_DISTRUST_FACT "many databases have only a self-signed certificate, which nodes cannot verify"
+#define TRIAL_DISTRUST_REMEDY "give its CA with --ca, or on a trusted network use --insecure"

@@ -23,6 +23,7 @@
 #include "bus/recent-errors.h"
 #include "bus/request.h"
 #include "bus/user-name.h"
+#include "config/connection-string.h"
 #include "wire/codec.h"
 
 /* The implementation of a method. The members after run are its parameters. */
@@ -427,6 +428,19 @@ static int suggest_check(const Request *request, sd_bus_error *reterr) {
                         request->message, "ss", suggestion_kind(request->text) ?: "", name);
 }
 
+static int split_connection_string(const Request *request, sd_bus_error *reterr) {
+        _cleanup_(connection_string_done) ConnectionString string = {};
+        const char *problem;
+        const int r = connection_string_split(request->text, &string, &problem);
+
+        if (r == -EINVAL)
+                return bus_error_of_field(request->connection->bus, reterr, "target", problem);
+        return sd_bus_reply_method_return(request->message, "sssssbs",
+                        r < 0 ? "" : check_kind_to_string(string.kind), string.target ?: "",
+                        string.user ?: "", string.password ?: "", string.database ?: "", (int) string.tls,
+                        string.warning ?: "");
+}
+
 static int refuse_before_init(Manager *manager, const Method *method, sd_bus_error *reterr) {
         ManagerStatus status;
 
@@ -475,6 +489,7 @@ static const Verb verbs[] = {
         { "ListAlertTypes", list_alert_types },
         { "ListFields", list_fields },
         { "SuggestCheck", suggest_check },
+        { "SplitConnectionString", split_connection_string },
         { "ListTrust", list_trust },
         { "ExplainCheck", call_manager, .question = ASK_EXPLAIN_CHECK },
         { "AddCheck", change_object, .read_change = read_add, .type = &check_type },

@@ -11,6 +11,7 @@ room_sources = files(
         'events.c',
         'hosts.c',
         'id-prefix.c',
+        'older-probers.c',
         'page-checks.c',
         'periods.c',
         'plan-acknowledge.c',

@@ -1240,6 +1240,7 @@ interface Methods {
     ListAlertTypes(): [types: Preset[]];
     ListFields(object: string, kind: string): [fields: FormField[]];
     SuggestCheck(text: string): [type: string, name: string];
+    SplitConnectionString(text: string): [type: string, target: string, user: string, password: string, database: string, tls: boolean, warning: string];
     ListTrust(): [entries: unknown[]];
     ExplainCheck(id_or_name: string): [explanation: Explanation];
     AddCheck(check: Partial<CheckSettings>): [id: string, version: number];

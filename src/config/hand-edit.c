@@ -205,7 +205,7 @@ static bool parse_text(Judge *judge) {
                 return false;
         if (judge->input->warnings)
                 whole_text_warn(tree, judge->input->warnings);
-        document_normalize(judge->edited);
+        document_normalize(judge->edited, judge->input->warnings);
         if (secret_is_mark(judge->edited->beat_key)) /* like an omitted key, it then fits any cluster */
                 g_clear_pointer(&judge->edited->beat_key, g_free);
         return !judge->input->adopt || adopt_text(judge);

@@ -2,6 +2,7 @@
 room_sources = files(
         'diagnostic.c',
         'condition.c',
+        'connection-string.c',
         'diff.c',
         'discreet.c',
         'document-size.c',

@@ -5,6 +5,8 @@
 
 #include "base/file-text.h"
 #include "base/text.h"
+#include "config/connection-string.h"
+#include "config/diagnostic.h"
 #include "config/host.h"
 #include "config/spelling.h"
 #include "model/document-list.h"
@@ -64,6 +66,7 @@ static bool has_stray_blanks(const char *lines) {
 
 static void normalize_check(Check *check) {
         add_tls_port(check);
+        (void) check_split_target(check);
         add_database_port(check);
         respell(&check->expect_status, spelling_of_statuses);
         if (check->method)
@@ -132,7 +135,20 @@ void object_normalize(const ObjectType *type, void *object) {
                 respell(&((Page *) object)->time_zone, spelling_of_zone);
 }
 
-void document_normalize(Document *document) {
+static void split_targets(Document *document, GPtrArray *warnings) {
+        FOREACH (Check, check, document->checks) {
+                const char *warning = check_split_target(check);
+
+                if (warning && warnings)
+                        g_ptr_array_add(warnings,
+                                        diagnostic_new(0, 0, /* field= */ NULL,
+                                                        g_strdup_printf("check %s: %s", check->name ?: "",
+                                                                        warning)));
+        }
+}
+
+void document_normalize(Document *document, GPtrArray *warnings) {
+        split_targets(document, warnings);
         for (const DocumentList *list = document_lists; list < document_lists + DOCUMENT_N_LISTS; list++) {
                 const GPtrArray *objects = document_list_get(list, document);
 

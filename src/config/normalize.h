@@ -7,7 +7,7 @@
 #include "model/document.h"
 
 void object_normalize(const ObjectType *type, void *object);
-void document_normalize(Document *document);
+void document_normalize(Document *document, GPtrArray *warnings); /* of Diagnostic; may be NULL */
 
 /* In an alert with a preset, these fields get their values only from settings_take_own(). */
 void alert_normalize_times(Alert *alert);

@@ -6,6 +6,7 @@
 
 #include "base/limits.h"
 #include "base/text.h"
+#include "config/connection-string.h"
 #include "config/host.h"
 #include "config/validate.h"
 #include "model/dns.h"
@@ -148,6 +149,19 @@ static int validate_form(TargetForm form, const char *target, char **reterr_text
         return -EINVAL;
 }
 
+/* config/normalize.h has split each valid connection string of the check's own type. */
+static int refuse_connection_string(CheckKind type, const char *target, char **reterr_text) {
+        _cleanup_(connection_string_done) ConnectionString string = {};
+        const CheckKind kind = connection_string_kind(target);
+        const char *problem = "the connection string is not split; enter its host";
+
+        if (kind != type)
+                return refuse(reterr_text, "this is a connection string for a check of the type %s",
+                                check_kinds[kind].name);
+        (void) connection_string_split(target, &string, &problem);
+        return refuse(reterr_text, "%s", problem);
+}
+
 int target_validate(CheckKind type, const char *target, char **reterr_text) {
         TargetForm form;
         int r;
@@ -166,6 +180,13 @@ int target_validate(CheckKind type, const char *target, char **reterr_text) {
 
         if (type == CHECK_DNS && !text_is_host(target) && dns_name_is_valid(target))
                 return 0;
+        if (form != TARGET_COMMAND && connection_string_kind(target) >= 0)
+                return refuse_connection_string(type, target, reterr_text);
+        if (check_kinds[type].port > 0 && !is_host_and_port(target))
+                return refuse(reterr_text,
+                                "not a host, host:port or connection string; for example %s or "
+                                "[2001:db8::1]:%u",
+                                check_kinds[type].example.target, check_kinds[type].port);
         r = validate_form(form, target, reterr_text);
         return r < 0 ? r : validate_numbers(form, target, reterr_text);
 }

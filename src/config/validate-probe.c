@@ -10,6 +10,7 @@
 #include "base/text.h"
 #include "base/url-login.h"
 #include "config/condition.h"
+#include "config/connection-string.h"
 #include "config/host.h"
 #include "config/validate-dns.h"
 #include "config/validate-oauth.h"
@@ -109,6 +110,9 @@ static Diagnostic *validate_login(const Check *check) {
 }
 
 static Diagnostic *validate_database(const Check *check) {
+        if (connection_string_kind(check->name ?: "") >= 0)
+                return REFUSE("name",
+                                "a connection string is the target, and no name; enter a name such as db");
         /* Redis has a default user. */
         if (check->type != CHECK_REDIS && text_is_set(check->password) && !text_is_set(check->user))
                 return REFUSE("user", "missing; a password needs a user");

@@ -131,6 +131,46 @@ static bool risks_lockout(const Check *check) {
                may_be_mysql(check) && !strstr(check->description ?: "", "max_connect_errors");
 }
 
+/* NULL if a login would show nothing more. */
+static const char *unseen_without_login(CheckKind kind) {
+        switch (kind) {
+        case CHECK_POSTGRES:
+                return "it stays up if only reserved connections are left, if logins fail for a full disk, "
+                       "or if the "
+                       "server behind PgBouncer is dead";
+        case CHECK_MYSQL:
+                return "it stays up if only reserved connections are left, or in offline mode; the server "
+                       "also blocks "
+                       "a node after 100 timeouts";
+        case CHECK_REDIS:
+                return "if the server demands one, the check stays up while the server loads its data or "
+                       "cannot save";
+        default:
+                return NULL;
+        }
+}
+
+/* The other databases say only during the probe whether they have TLS. */
+static bool withholds_password(const Check *check) {
+        return check->type == CHECK_REDIS && text_is_set(check->password) && !check->tls &&
+               !text_is_set(check->ca) && !check->insecure;
+}
+
+static void survey_login(Survey *survey, const Check *check) {
+        const char *unseen = text_is_set(check->password) ? NULL : unseen_without_login(check->type);
+
+        if (unseen && survey_is_new(survey, WARNING_NO_LOGIN, check->id, /* detail= */ NULL))
+                warning_set_remedy(survey_report(survey, WARNING_NO_LOGIN, "check", check->name,
+                                                   "check %s has no password, so %s", check->name, unseen),
+                                /* remedy_consumed= */ NULL);
+        if (withholds_password(check) &&
+                        survey_is_new(survey, WARNING_WITHHELD_PASSWORD, check->id, /* detail= */ NULL))
+                survey_report(survey, WARNING_WITHHELD_PASSWORD, "check", check->name,
+                                "check %s connects without TLS, so its password is not sent, and it cannot "
+                                "be up",
+                                check->name);
+}
+
 static bool has_unclear_login(const char *url) {
         const UrlParts likely = url_split(url, LOGIN_LIKELY);
 
@@ -188,6 +228,7 @@ static void survey_settings(Survey *survey, const Check *check) {
         survey_hosts(survey, check);
         survey_near_misses(survey, check);
         survey_target(survey, check);
+        survey_login(survey, check);
         if (check->type == CHECK_BEAT) {
                 survey_beat(survey, check);
                 survey_beat_interval(survey, check);

@@ -83,9 +83,15 @@ static const KindInfo kinds[_WARNING_KIND_MAX] = {
                         .advice = "for every element of an array write [*], and for the key write \\*" },
         [WARNING_SEVERAL_HOSTS] = { .field = "nodes" },
         [WARNING_DATABASE_PORT] = { .field = "target",
-                        .advice = "use an exec check with check_mysql, or raise max_connect_errors "
+                        .advice = "use a check of the type mysql, or raise max_connect_errors "
                                   "on the server to 4294967295 and name that setting in "
                                   "--description" },
+        /* Without a field, a form does not open again for it. */
+        [WARNING_NO_LOGIN] = { .is_transient = true, .advice = "to log in, use --user and --password" },
+        [WARNING_WITHHELD_PASSWORD] = { .field = "insecure",
+                        .is_failure = true,
+                        .advice = "use --tls, or on a trusted network --insecure, and enter the password "
+                                  "again" },
         [WARNING_UNCLEAR_LOGIN] = { .field = "target",
                         .is_transient = true,
                         .advice = "if it ends a password, use --user and --password" },

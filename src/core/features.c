@@ -28,6 +28,7 @@ static const uint64_t feature_levels[_FEATURE_MAX] = {
         [FEATURE_RECEIVERS] = LEVEL_SEVENTH_RELEASE,
         [FEATURE_NEW_FACTS] = LEVEL_EIGHTH_RELEASE,
         [FEATURE_WORSE] = LEVEL_NINTH_RELEASE,
+        [FEATURE_DATABASES] = LEVEL_ELEVENTH_RELEASE,
 };
 
 static bool is_below(const Core *core, const char *node_id, uint64_t needed, bool with_unknown) {
@@ -83,6 +84,20 @@ const char *core_older_root_server(const Core *core) {
 
 const char *core_older_receiver(const Core *core) {
         return name_of_member_without(core, FEATURE_NEW_FACTS);
+}
+
+char **core_older_probers(const Core *core) {
+        g_autoptr(GStrvBuilder) ids = g_strv_builder_new();
+        Record *const *peers;
+        size_t n;
+
+        if (!name_of_member_without(core, FEATURE_DATABASES))
+                return NULL;
+        peers = value_slice(core->value, RECORD_PEER, &n);
+        for (size_t i = 0; i < n; i++)
+                if (feature_is_lacked_by(core, FEATURE_DATABASES, peers[i]->id))
+                        g_strv_builder_add(ids, peers[i]->id);
+        return g_strv_builder_end(ids);
 }
 
 const FailedTest *core_failed_test(const Core *core, const char *alert_id) {

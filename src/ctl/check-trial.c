@@ -11,6 +11,8 @@
 #include "ctl/json.h"
 #include "ctl/output.h"
 #include "ctl/votes.h"
+#include "model/kinds.h"
+#include "model/peer.h"
 #include "model/remedy.h"
 
 /* Tries what the command line would save, and shows the result. */
@@ -72,6 +74,21 @@ static void advise_on_beats(const Context *context, const char *name) {
         inform(context, "For a job on another host, run \"quctl check edit %s --new-token\".", word);
 }
 
+/* Scripts rely on HOST:PORT giving a tcp check, so the usual port of a database only causes this advice. */
+static void advise_on_type(const Context *context, const char *target) {
+        uint16_t port;
+
+        if (!is_for_people(context) || !g_str_equal(context->verb->kind, check_kinds[CHECK_TCP].name) ||
+                        address_split(target, /* ret_host= */ NULL, &port) < 0)
+                return;
+        for (const CheckKindInfo *kind = check_kinds; kind < check_kinds + _CHECK_KIND_MAX; kind++)
+                if (kind->port == port)
+                        inform(context,
+                                        "A tcp check sees only that the port is open. To see more failures, "
+                                        "use \"quctl check add %s\".",
+                                        kind->name);
+}
+
 ExitStatus check_add(Context *context, const Arguments *arguments) {
         const bool is_probed = flag_find(context->verb->flags, FLAG_DRY_RUN, /* letter= */ 0) &&
                                !arguments_bool(arguments, "disabled");
@@ -109,6 +126,7 @@ ExitStatus check_try_and_add(Context *context, const Arguments *arguments) {
                 return status;
 
         trial_warn(answer->trial);
+        advise_on_type(context, arguments_word(arguments, 1));
         if (answer->trial->state == CHECK_UP || arguments_bool(arguments, "yes"))
                 return change_add(context, arguments);
         if (!ask_possible() || !output_is_terminal() || !wants_text(context))

@@ -167,6 +167,14 @@ static ExitStatus add_document(ConfigFiles *files, const File *file, const Docum
 
 /* ---- reading ---- */
 
+static void normalize(Document *document, const char *label) {
+        g_autoptr(GPtrArray) warnings = diagnostic_list_new();
+
+        document_normalize(document, warnings);
+        FOREACH (const Diagnostic, warning, warnings)
+                warn("%s: %s", label, warning->text);
+}
+
 static void warn_of_comments(const Tree *tree, const char *label) {
         g_autoptr(GPtrArray) warnings = diagnostic_list_new();
 
@@ -210,7 +218,7 @@ static ExitStatus add_file(ConfigFiles *files, Context *context, const char *pat
                         files->emptied_by[i] = file->label;
         if (!diagnostic && yaml_decode(&document_type, file->tree, files->size, /* flags= */ 0,
                                            (void **) &document, &diagnostic) >= 0) {
-                document_normalize(document);
+                normalize(document, file->label);
                 if (files->now == 0 && list_length(document->maintenance) > 0)
                         status = read_clock(files, context);
                 return status == STATUS_DONE ? add_document(files, file, document) : status;

@@ -30,6 +30,7 @@ room_sources = files(
         'options.c',
         'output.c',
         'pager.c',
+        'pasted.c',
         'presets.c',
         'public-url.c',
         'repeated-add.c',

@@ -554,8 +554,10 @@ static void blank(char *text, size_t n) {
 static void blank_user_information(char *word) {
         const UrlParts url = url_split(word, LOGIN_POSSIBLE);
         const char *at = url.has_scheme ? url.login_end : url_split(word, LOGIN_LIKELY).login_end;
-        char *start = word + (url.authority - word);
+        char *start = word + (url.authority - word), *parameter = strstr(word, "password=");
 
+        if (parameter) /* of a connection string */
+                blank(parameter + strlen("password="), strlen(parameter + strlen("password=")));
         if (at && (url.has_scheme || memchr(start, ':', (size_t) (at - start))))
                 blank(start, (size_t) (at - start));
 }

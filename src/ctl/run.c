@@ -16,6 +16,7 @@
 #include "ctl/json.h"
 #include "ctl/output.h"
 #include "ctl/pager.h"
+#include "ctl/pasted.h"
 #include "ctl/presets.h"
 #include "ctl/repeated-add.h"
 #include "ctl/short-add.h"
@@ -251,10 +252,14 @@ static ExitStatus run_verb(Context *context, const Verb *verb, char *const *argv
         status = take_place(context, arguments);
         if (status == STATUS_DONE)
                 status = check_words(verb, arguments);
+        if (status == STATUS_DONE)
+                status = pasted_examine(verb, arguments);
         if (status != STATUS_DONE)
                 return status;
 
         (void) arguments_parse(typed, rest, /* stop_at_word= */ false, /* ret_used= */ NULL, &error);
+        pasted_split(verb, arguments);
+        pasted_split(verb, typed);
         short_add_name(verb, typed);
         context->typed = typed;
         status = complete_and_run(context, verb, arguments);

@@ -23,6 +23,8 @@ void trial_warn(const Trial *trial) {
 
         if (fact)
                 warn("%s; " TRIAL_REDIRECT_REMEDY, fact);
+        if (trial_distrusts_database(trial))
+                warn(TRIAL_DISTRUST_FACT "; " TRIAL_DISTRUST_REMEDY);
 }
 
 static bool is_new(const ExplainedVote *vote, usec_t max_age) {

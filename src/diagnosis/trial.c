@@ -9,6 +9,8 @@
 #include "base/limits.h"
 #include "base/secret.h"
 #include "base/text.h"
+#include "cluster/older-probers.h"
+#include "core/core.h"
 #include "model/from-phrase.h"
 #include "node/poll.h"
 #include "wire/codec.h"
@@ -69,15 +71,20 @@ static int compare_names(const void *a, const void *b) {
         return g_strcmp0((*(ExplainedVote *const *) a)->name, (*(ExplainedVote *const *) b)->name);
 }
 
-static void warn_of_redirect(Answer *answer) {
-        g_autofree char *fact = trial_redirect_warning(answer->trial);
-        _cleanup_(diagnostic_freep) Diagnostic *warning = NULL;
+static void add_warning(Answer *answer, const char *field, const char *fact, const char *advice) {
+        _cleanup_(diagnostic_freep) Diagnostic *warning =
+                        diagnostic_new_advised(field, fact, advice, /* remedy_consumed= */ NULL);
 
-        if (!fact)
-                return;
-        warning = diagnostic_new_advised(
-                        "body_match", fact, TRIAL_REDIRECT_REMEDY, /* remedy_consumed= */ NULL);
         g_ptr_array_add(answer->warnings, document_warning_of(warning));
+}
+
+static void warn_of_votes(Answer *answer) {
+        g_autofree char *redirect = trial_redirect_warning(answer->trial);
+
+        if (redirect)
+                add_warning(answer, "body_match", redirect, TRIAL_REDIRECT_REMEDY);
+        if (trial_distrusts_database(answer->trial))
+                add_warning(answer, "insecure", TRIAL_DISTRUST_FACT, TRIAL_DISTRUST_REMEDY);
 }
 
 static void reply_if_complete(Inquiry *inquiry) {
@@ -86,7 +93,7 @@ static void reply_if_complete(Inquiry *inquiry) {
 
         g_ptr_array_sort(inquiry->answer->trial->votes, compare_names);
         trial_conclude(inquiry->answer->trial);
-        warn_of_redirect(inquiry->answer);
+        warn_of_votes(inquiry->answer);
         call_answer_results(inquiry->call, TAKE_PTR(inquiry->answer));
         g_ptr_array_remove_fast(inquiry->trials->inquiries, inquiry);
 }
@@ -172,14 +179,17 @@ Value *trial_plan(const LocalNode *local, const ObjectType *type, const char *id
         return delta ? value_apply(local->value, delta) : NULL;
 }
 
-static Answer *begin_answer(const LocalNode *local, Value *planned) {
-        g_autoptr(GPtrArray) warnings = diagnostic_list_new();
+static Answer *begin_answer(const LocalNode *local, Value *planned, const Check *check) {
+        g_autoptr(GPtrArray) warnings = diagnostic_list_new(), checks = g_ptr_array_new();
+        g_auto(GStrv) older = core_older_probers(local->core);
         Answer *answer = answer_new();
 
         answer->trial = trial_new();
         answer->trial->votes = object_list_new(&explained_vote_type);
         answer->warnings = object_list_new(&document_warning_type);
         change_warn_committed(local->value, planned, local_time(local), warnings);
+        g_ptr_array_add(checks, (void *) check);
+        older_probers_warn(local->value, checks, older, warnings);
         FOREACH (const Diagnostic, warning, warnings)
                 g_ptr_array_add(answer->warnings, document_warning_of(warning));
         return answer;
@@ -208,7 +218,7 @@ void trials_try(Trials *trials, const char *id_or_name, const char *fields, Call
 
         inquiry = g_new(Inquiry, 1);
         *inquiry = (Inquiry){
-                .trials = trials, .call = call, .answer = begin_answer(trials->local, planned)
+                .trials = trials, .call = call, .answer = begin_answer(trials->local, planned, check)
         };
         g_ptr_array_add(trials->inquiries, inquiry);
         ask_voters(inquiry, check);

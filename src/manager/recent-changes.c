@@ -5,6 +5,7 @@
 #include "base/list.h"
 #include "base/short-list.h"
 #include "cluster/edited-fields.h"
+#include "cluster/older-probers.h"
 #include "cluster/side-effects.h"
 #include "config/newer.h"
 #include "model/remedy.h"
@@ -115,6 +116,13 @@ static void warn_of_older_sender(Entry *entry, const Value *value, const char *n
                         entry->warnings);
 }
 
+static void warn_of_older_probers(Entry *entry, const Value *value, const Core *core) {
+        g_auto(GStrv) older = core_older_probers(core);
+        g_autoptr(GPtrArray) checks = older ? value_in_order(value, RECORD_CHECK) : NULL;
+
+        older_probers_warn(entry->before, checks, older, entry->warnings);
+}
+
 /* Every release accepts such a URL, so it cannot have a gate. */
 static void warn_of_older_server(Entry *entry, const Value *value, const char *node) {
         g_autoptr(GPtrArray) pages = value_in_order(value, RECORD_PAGE);
@@ -183,6 +191,8 @@ void recent_changes_answered(RecentChanges *recent, const ChangeAnswer *answer, 
                         change_warn_committed(entry->before, value, now, entry->warnings);
                         if (older_sender)
                                 warn_of_older_sender(entry, value, older_sender);
+                        if (core)
+                                warn_of_older_probers(entry, value, core);
                         if (older_server)
                                 warn_of_older_server(entry, value, older_server);
                 }

@@ -75,6 +75,8 @@ void database_finish_with(Probe *probe, DatabaseAnswer answer, const Reason *cau
         reason.kind = votes[answer].kind;
         reason.text = reason.text ?: (char *) votes[answer].text;
         reason.hint = reason.hint ?: (char *) votes[answer].hint;
+        if (answer == DATABASE_REFUSES_LOGIN && !reason.field)
+                reason.field = (char *) "password";
         if (!expectations_may_quote(check))
                 reason.quote = NULL;
         probe_finish_with(probe, votes[answer].result, &reason);

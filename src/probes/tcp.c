@@ -15,7 +15,8 @@
 
 #define GREETING_WAIT_USEC (250 * USEC_PER_MSEC)
 #define LOCKOUT                                                                                             \
-        "MariaDB or MySQL blocks this host after 100 probes; raise max_connect_errors, or use check_mysql"
+        "MariaDB or MySQL blocks this host after 100 probes; use the type mysql, or raise "                 \
+        "max_connect_errors"
 
 typedef struct Tcp {
         Dial *dial;

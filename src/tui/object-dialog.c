@@ -61,6 +61,15 @@ static char *arguments(const ObjectDialog *self, bool is_trial) {
         return g_string_free(json, /* free_segment= */ FALSE);
 }
 
+static void split_target(const ObjectDialog *self) {
+        const char *warning = self->type == &check_type
+                                              ? object_form_split_target(self->base.form, self->kind)
+                                              : NULL;
+
+        if (warning)
+                form_set_remark(self->base.form, warning);
+}
+
 static void save(FormDialog *dialog) {
         ObjectDialog *self = (ObjectDialog *) dialog;
         _cleanup_(secret_freep) char *json = NULL;
@@ -77,6 +86,7 @@ static void save(FormDialog *dialog) {
                                 "Another user changed the same field. Save again to overwrite that change.");
                 return;
         }
+        split_target(self);
         problem = object_form_validate(dialog->form, self->type, self->kind, self->row, &name);
         if (problem) {
                 form_set_error(dialog->form, name, problem);
@@ -104,6 +114,7 @@ static void left(FormDialog *dialog, Input *input) {
         const char *name = NULL;
 
         input_set_error(input, NULL);
+        split_target(self);
         problem = object_form_validate(dialog->form, self->type, self->kind, self->row, &name);
         if (problem && g_strcmp0(name, input_name(input)) == 0)
                 input_set_error(input, problem);
@@ -192,6 +203,7 @@ static bool try_key(FormDialog *dialog, const Key *key) {
         if (key->kind != TYPED_CONTROL || key->character != 't' || form_is_busy(dialog->form))
                 return false;
 
+        split_target(self);
         problem = object_form_validate(dialog->form, self->type, self->kind, self->row, &name);
         if (problem) {
                 form_set_error(dialog->form, name, problem);

@@ -7,6 +7,7 @@
 #include "api/form-fields.h"
 #include "base/limits.h"
 #include "base/secret.h"
+#include "config/connection-string.h"
 #include "config/json-entries.h"
 #include "config/normalize.h"
 #include "config/secrets.h"
@@ -313,6 +314,28 @@ static void forget_object(const ObjectType *type, void *object) {
                         explicit_bzero(secret, strlen(secret));
         }
         (void) object_free(type, object);
+}
+
+static void type_into(const Form *form, const char *name, const char *text) {
+        if (text)
+                input_type(form_input(form, name), text);
+}
+
+const char *object_form_split_target(const Form *form, const char *kind) {
+        _cleanup_(connection_string_done) ConnectionString string = {};
+        const Input *target = form_input(form, "target");
+
+        if (!target ||
+                        connection_string_split(input_text(target), &string, /* reterr_problem= */ NULL) <
+                                        0 ||
+                        !g_str_equal(kind, check_kind_to_string(string.kind)))
+                return NULL;
+        type_into(form, "target", string.target);
+        type_into(form, "user", string.user);
+        type_into(form, "password", string.password);
+        type_into(form, "database", string.database);
+        type_into(form, "tls", string.tls ? "true" : NULL);
+        return string.warning;
 }
 
 /* ---- validating ---- */

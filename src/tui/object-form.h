@@ -25,3 +25,7 @@ bool object_form_rebase(Form *form, const ObjectType *type, const void *row);
  * frees the lines. */
 char **object_form_preview(const Form *form, const ObjectType *type, const char *kind, const void *row,
                 const char *node_id, usec_t now_realtime);
+
+/* Moves the parts of a connection string from the target of a check into their inputs. Returns the warning
+ * about a dropped part, or NULL. */
+const char *object_form_split_target(const Form *form, const char *kind);

@@ -200,6 +200,10 @@ static char *advice_for_blind_check(const NoticeItem *item) {
         const Reason *setting = find_fault(reasons, FAULT_SETTINGS);
         const char *own_trouble = find_fault(reasons, FAULT_NODE) ? advice_for_monitoring(item) : NULL;
 
+        if (reasons_find(reasons, REASON_PASSWORD_WITHHELD))
+                return g_strdup("use TLS, or on a trusted network let the check send its password unsafely");
+        if (reasons_find(reasons, REASON_HOST_BLOCKED))
+                return g_strdup("on the database's server, run: mysqladmin flush-hosts");
         if (setting)
                 return advice_for_settings(&check_type, setting);
         if (reasons_find(reasons, REASON_NODES_DISAGREE))

@@ -7,6 +7,7 @@ fuzz_targets = [
         ['calendar', files('fuzz-calendar.c'), pure_dep],
         ['change', files('fuzz-change.c'), pure_dep],
         ['codec', files('fuzz-codec.c'), pure_dep],
+        ['connection-string', files('fuzz-connection-string.c'), pure_dep],
         ['beat-key', files('fuzz-beat-key.c'), pure_dep],
         ['credential', files('fuzz-credential.c'), shell_dep],
         ['dictionary', files('fuzz-dictionary.c'), shell_dep],

@@ -9,6 +9,7 @@ import { showError } from "../ui/messages.js";
 import { button, callout, icon, item, toneOf } from "../ui/parts.js";
 import { resultText } from "../ui/words.js";
 import { showNewBeatUrl } from "./beat-url.js";
+import { followConnectionString } from "./connection-string.js";
 import { isSame } from "./control.js";
 import { copyOf, requireSecrets } from "./copy.js";
 import { openForm } from "./form.js";
@@ -46,6 +47,28 @@ function certificateHint(form, votes) {
 }
 
 /**
+ * The usual containers of databases have no certificate that can be verified.
+ * @param {Form} form
+ * @param {ExplainedVote[]} votes
+ */
+function insecureOffer(form, votes) {
+    const insecure = form.control("insecure");
+    if (!insecure || insecure.value || !votes.some(vote => vote.reason?.field === "insecure"))
+        return null;
+    const risk = form.control("password")?.isEmpty === false
+        ? "The password then travels unencrypted, or to a server that is not verified."
+        : "The server is then not verified.";
+
+    function allow() {
+        insecure?.input?.click();
+        form.dialog.querySelector("button.try")?.dispatchEvent(new MouseEvent("click"));
+    }
+
+    return callout("notice", `If you trust the network, choose "${insecure.field.label}". ${risk}`,
+        button("Allow it and try again", allow));
+}
+
+/**
  * @param {Form} form
  * @param {string} id empty for a new check
  * @param {Partial<CheckSettings>} values
@@ -54,8 +77,8 @@ async function tryCheck(form, id, values) {
     const [trial, warnings] = await change("configure", "TryCheck", id, values);
     const hint = surroundings.explainFailure?.(form.values().target ?? "", trial.votes);
     const verdict = callout(toneOf(trial.state), trial.text);
-    const hints = [hint && callout("notice", hint), certificateHint(form, trial.votes)];
-    form.showOutcome([verdict, hints, trial.votes.map(voteRow)], warnings);
+    const offer = insecureOffer(form, trial.votes) ?? certificateHint(form, trial.votes);
+    form.showOutcome([verdict, hint && callout("notice", hint), offer, trial.votes.map(voteRow)], warnings);
     return trial;
 }
 
@@ -89,6 +112,7 @@ async function openSaved(id) {
     }
 
     offerTrial(form, tryChanges);
+    followConnectionString(form, step => form.attempt(step));
     followHeadlines(form, "configure", () => {
         const fields = form.values(({ isChanged, field }) => isChanged && PUBLIC_FIELDS.includes(field.name));
         return isSame(fields, {}) ? null : { draft: { method: "EditCheck", targets: [id], fields } };

@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
-// The name of a new check follows its target, until the user sets it. Only the user changes the kind: under
-// "Monitor a URL", HOST:PORT is a URL, because a TCP check would stay up while that service answers with errors.
+// The name of a new check follows its target, until the user sets it. Only a connection string changes the kind:
+// under "Monitor a URL", HOST:PORT is a URL, because a TCP check would stay up while that service answers with errors.
 
 import { call } from "../host.js";
+import { followConnectionString } from "./connection-string.js";
 import { followKind } from "./object.js";
 
 /**
@@ -37,5 +38,6 @@ export function followTarget(form) {
         if (name === "type")
             enqueue(() => followKind(form, "Check"));
     });
+    followConnectionString(form, enqueue);
     return () => pending;
 }

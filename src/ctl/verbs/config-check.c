@@ -200,7 +200,7 @@ static int validate_text(
         if (r < 0)
                 return r;
 
-        document_normalize(document);
+        document_normalize(document, /* warnings= */ NULL);
         r = validate(context, document, is_backup, reterr);
         if (r < 0) {
                 yaml_locate_one(*reterr, text, size);

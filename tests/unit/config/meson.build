@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 unit_tests += [
+        ['config-connection-string', files('test-connection-string.c'), shell_dep],
         ['config-error-text', files('test-error-text.c'), pure_dep],
         ['config-warnings', files('test-warnings.c'), pure_dep],
         ['config-form-refusals', files('test-form-refusals.c'), pure_dep],

@@ -186,6 +186,7 @@ static void test_blank(void) {
                 const char *before, *after;
         } cases[] = {
                 { "quctl init --secret abc --port 1", "quctl init --secret *** --port 1" },
+                { "quctl check add mysql://db?password=abc", "quctl check add mysql://db?password=***" },
                 { "quctl join quptime_join_abc", "quctl join ****************" },
                 { "quctl init --secret=abc", "quctl init --secret=***" },
                 { "quctl x --password --host", "quctl x --password ******" },

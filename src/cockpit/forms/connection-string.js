@@ -1,0 +1,57 @@
+// SPDX-License-Identifier: LGPL-2.1-or-later
+// A pasted connection string moves from the target into its fields, so that its password is hidden.
+
+import { call } from "../host.js";
+import { sentenceOf } from "../ui/words.js";
+import { followKind } from "./object.js";
+
+/** @typedef {import("./form.js").Form} Form */
+
+/** As if the user had typed it. @param {Form} form @param {string} name @param {string} text */
+function enter(form, name, text) {
+    const control = form.control(name);
+    const source = control?.element.querySelector("select"); // of a secret
+    if (!control?.input || !text)
+        return;
+    if (source) {
+        source.value = "secret";
+        source.dispatchEvent(new Event("change"));
+    }
+    control.input.value = text;
+    control.input.dispatchEvent(new Event("input", { bubbles: true }));
+}
+
+/** @param {Form} form @param {string} text */
+async function split(form, text) {
+    const [type, target, user, password, database, hasTls, warning] = await call("SplitConnectionString", text);
+    if (!type || text !== form.control("target")?.input?.value)
+        return;
+    const choice = form.control("type")?.input;
+    if (choice && choice.value !== type) {
+        choice.value = type;
+        await followKind(form, "Check");
+    }
+    for (const [name, part] of Object.entries({ target, user, password, database }))
+        enter(form, name, part);
+    if (hasTls && !form.control("tls")?.value)
+        form.control("tls")?.input?.click();
+    form.control("target")?.showWarnings(warning ? [sentenceOf(warning)] : []);
+}
+
+/**
+ * Half of a typed string can be valid too, so only a paste or the end of the typing splits it.
+ * @param {Form} form
+ * @param {(step: () => Promise<void>) => unknown} run shows the error of the step
+ */
+export function followConnectionString(form, run) {
+    /** @param {Event} event */
+    function follow(event) {
+        const { name, value } = /** @type {HTMLInputElement} */ (event.target);
+        const isPasted = event instanceof InputEvent && event.inputType.startsWith("insertFrom");
+        if (name === "target" && (isPasted || event.type === "change"))
+            run(() => split(form, value));
+    }
+
+    form.dialog.addEventListener("input", follow);
+    form.dialog.addEventListener("change", follow);
+}

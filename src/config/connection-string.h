@@ -1,0 +1,27 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+/* Splits the connection string of a database or a broker, such as "postgres://monitor:secret@db/shop", into
+ * the fields of a check. No problem and no warning quotes any part of it, because that may be the
+ * password. */
+
+#include "model/check.h"
+
+typedef struct ConnectionString {
+        CheckKind kind;
+        char *target;                     /* HOST or HOST:PORT */
+        char *user, *password, *database; /* NULL if the string lacks it, or the kind cannot use it */
+        bool tls;                         /* only for a kind that has this field */
+        const char *warning;              /* about a part that is dropped, or NULL; static */
+} ConnectionString;
+void connection_string_done(ConnectionString *string);
+
+/* The kind that the start of the text names, even if the rest is invalid. -ENOMSG: it is no such string. */
+int connection_string_kind(const char *text);
+/* Returns -ENOMSG likewise, or -EINVAL and a static problem, such as "the connection string names no host".
+ * reterr_problem may be NULL. */
+int connection_string_split(const char *text, ConnectionString *ret, const char **reterr_problem);
+
+/* If the target is a valid string for the check's type, its parts replace the fields. Fields that it lacks
+ * stay. Returns its warning, or NULL. */
+const char *check_split_target(Check *check);
