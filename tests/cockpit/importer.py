@@ -20,9 +20,16 @@ def choose_file(page: CockpitPage, name: str, path: pathlib.Path) -> None:
 def preview_kuma(page: CockpitPage, path: pathlib.Path) -> None:
     page.click("Import")
     choose_file(page, "uptime-kuma", path)
-    choose_file(page, "wal", path.with_name("kuma.db-wal"))
+    if path.with_name("kuma.db-wal").exists():
+        choose_file(page, "wal", path.with_name("kuma.db-wal"))
     page.click("Preview")
     page.until("return scope.open && !input('source')")
+
+
+def toggle_pages(page: CockpitPage, title: str) -> None:
+    page.tab_to("scope.querySelector('#with-pages')")
+    page.press(" ")
+    page.sees(title, "dialog h2")
 
 
 def import_monitors(page: CockpitPage, url: str, n: int = 50) -> None:

@@ -14,7 +14,8 @@ from typing import Any
 
 from service import TOP, Service, ServicePage
 import harness
-from importer import CARD, choose_file, import_monitors, preview_kuma
+import kuma_site
+from importer import CARD, choose_file, import_monitors, preview_kuma, toggle_pages
 from importing import copy_of_running_kuma, folder
 
 MARKUP = "<img src=x><u>&amp;"
@@ -139,6 +140,32 @@ def test_all_probes_are_enabled_at_once() -> None:
     with visit() as (page, _):
         import_monitors(page, URL, 12)
         assert sum(name.startswith("site-") and not check["disabled"] for name, check in checks().items()) == 12
+
+
+def test_pages_come_only_by_the_box() -> None:
+    def page_names() -> list[str]:
+        return [each["name"] for each in json.loads(world.node.quctl("--json=short", "page", "list").stdout)]
+
+    with visit() as (page, place):
+        monitors = {key: kuma_site.MONITORS[key] for key in ("group", "eu", "postgres")}
+        path = kuma_site.write(place, monitors, [{"slug": "main", "groups": [("All", list(monitors))]}])
+        preview_kuma(page, path)
+        page.sees("has --insecure", "dialog")
+        toggle_pages(page, "Import 2 checks and 1 status page?")
+        page.sees('"main" is public at once', "dialog")
+        page.sees('loses "Backend"', "dialog")
+        toggle_pages(page, "Import 2 checks?")
+        page.click("Import")
+        page.click("Enable 2 probes")
+        page.sees("Enabled 2 checks")
+        assert "main" not in page_names()
+
+        preview_kuma(page, path)
+        toggle_pages(page, "Import 1 status page?")
+        page.click("Import")
+        page.sees("Added the status page main")
+        assert "main" in page_names()
+        world.node.quctl("page", "remove", "main")
 
 
 def paste(page: ServicePage, rows: str) -> None:

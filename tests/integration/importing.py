@@ -39,9 +39,9 @@ def copy_of_running_kuma(place: pathlib.Path, statements: str) -> pathlib.Path:
     return place / "kuma.db"
 
 
-def run(kind, path, **env):
-    done = subprocess.run([QUCTL.with_name("quptime-import"), kind, path], capture_output=True, encoding="utf-8",
-                          env={**os.environ, **env})
+def run(kind, path, *options, **env):
+    done = subprocess.run([QUCTL.with_name("quptime-import"), kind, path, *options], capture_output=True,
+                          encoding="utf-8", env={**os.environ, **env})
     assert "Traceback" not in done.stderr and "hunter" not in done.stderr, done.stderr
     return done
 

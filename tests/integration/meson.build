@@ -38,6 +38,7 @@ foreach t : [
         'replace',
         'import',
         'import_add',
+        'import_pages',
         'import_exporter',
         'verbs',
         'runner',
@@ -80,7 +81,7 @@ foreach t : [
 endforeach
 
 # The importer's quick tests. They start no daemon.
-foreach t : ['import_gatus', 'import_kuma', 'import_lists', 'import_meanings']
+foreach t : ['import_gatus', 'import_kuma', 'import_databases', 'import_lists', 'import_meanings']
         test(
                 t,
                 python,

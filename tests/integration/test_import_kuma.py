@@ -99,8 +99,7 @@ MONITORS = [
     ({"type": "system-service"}, None, "type unit"),
     ({"type": "docker"}, None, "not supported"),
     *(({"type": kind}, None, f'recipe "{recipe}"') for kind, recipe in (
-        ("postgres", "PostgreSQL"), ("mysql", "MariaDB"), ("redis", "Redis"), ("grpc-keyword", "gRPC"),
-        ("mongodb", "Other programs"), ("sqlserver", "Other programs"))),
+        ("grpc-keyword", "gRPC"), ("sqlserver", "Other programs"))),
     ({"url": "http://app:3000"}, {}, "Docker"),
 ]
 

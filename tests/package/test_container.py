@@ -23,8 +23,10 @@ from test_http import get
 
 sys.path.append(str(ROOT / "tests/cockpit"))
 import guards  # noqa: E402
+import importer  # noqa: E402
+import kuma_site  # noqa: E402
 import service_journey as journey  # noqa: E402
-from service import ServicePage  # noqa: E402
+from service import FirefoxServicePage, ServicePage  # noqa: E402
 
 NAMES = ("alpha", "bravo", "charlie")
 SECTIONS = ("Run a node", "The login", "Turn the login off", "Change the password", "Use the shell",
@@ -652,6 +654,32 @@ def test_an_import_and_a_mounted_file():
             "alerts: [{name: ops, type: smtp, smtp_host: 127.0.0.1, smtp_from: a@example.org, smtp_to: [b@example.org]}]\n")
         shell(commands("Apply a mounted file").replace("--dry-run", "--yes"), HAS_CHANGES)
         assert checks() == {"ssh"}
+
+
+def import_in_both_browsers(path, in_kuma):
+    for browser in ServicePage, FirefoxServicePage:
+        with started("Run a node"), browser(LOGIN_URL, generated_password()) as page:
+            page.log_in()
+            page.go("checks")
+            importer.preview_kuma(page, path)
+            importer.toggle_pages(page, "Import 498 checks and 2 status pages?")
+            for text in "is public at once", "has --insecure", *(f'loses "{name}"' for name in kuma_site.LOST):
+                page.sees(text, "dialog")
+            assert "hunter" not in page.run("return scope.textContent")
+            page.click("Import")
+            page.click("Enable 496 probes")
+            page.sees("Enabled 496 probes", "dialog")
+
+            listed = json.loads(quctl("quptime", "--json=short", "check", "list"))
+            assert len(listed) == 498
+            assert kuma_site.DATABASES.items() <= {(check["name"], check["type"]) for check in listed}
+            kuma_site.assert_same_pages(lambda file: get(f"http://127.0.0.1:9902{file}")[1], in_kuma)
+            assert len(json.loads(quctl("quptime", "--json=short", "page", "list"))) == len(in_kuma)
+
+
+def test_a_kuma_installation_arrives_whole():
+    with tempfile.TemporaryDirectory() as place:
+        import_in_both_browsers(kuma_site.write_all(pathlib.Path(place)), kuma_site.seen_in_kuma())
 
 
 def test_a_released_image_is_never_replaced_by_a_build():

@@ -76,7 +76,7 @@ def test_no_source_selects_a_booted_host_or_a_test_of_a_release():
 
 def test_the_page_the_importer_and_the_login_get_linters_and_quick_tests():
     python = {"flake8", "mypy", "words"}
-    importer = {"import_gatus", "import_kuma", "import_lists", "import_meanings"}
+    importer = {"import_gatus", "import_kuma", "import_databases", "import_lists", "import_meanings"}
     for name, linters, quick, slower in (
         ("src/cockpit/views/alerts.js", {"eslint", "tsc", "imports", "words"}, {"cockpit-lists"}, "cockpit-page"),
         ("src/cockpit/forms/upload.py", python, {"cockpit-lists", "cockpit-import"}, "cockpit-nodes"),

@@ -3,10 +3,12 @@
 
 import { ask } from "../access.js";
 import { announceEdit, call, run } from "../host.js";
+import { fieldsOf } from "../objects.js";
 import { el, update } from "../ui/dom.js";
 import { callout } from "../ui/parts.js";
-import { countText, sentenceOf } from "../ui/words.js";
+import { sentenceOf } from "../ui/words.js";
 import { openForm } from "./form.js";
+import { additionsText, announcePages, pagesBox } from "./import-pages.js";
 import { showImported } from "./imported.js";
 import { fileField, upload } from "./upload.js";
 
@@ -21,13 +23,21 @@ import { fileField, upload } from "./upload.js";
  * @property {(Named & {type: string, role: string})[]} checks
  * @property {string} configuration
  * @property {string} enabled_configuration
+ * @property {string[]} pages
+ * @property {string[]} published
+ * @property {string[]} offered_pages
+ */
+
+/**
+ * A plan, with the daemon's warnings about it. An import that offers status pages has a second one with them.
+ * @typedef {{plan: Plan, warnings: DocumentWarning[]}} Variant
  */
 
 const EXISTING = ".existing.yaml";
 const ADOPT = { adopt: true };
 // A file of Gatus can read environment variables.
-const PLAN = `cd "$1" && exec env -i PATH="$PATH" LC_ALL=C.UTF-8 timeout --verbose 600 \
-    quptime-import --json-plan ${EXISTING} -- "$2" "$3"`;
+const PLAN = `cd "$1" && shift && exec env -i PATH="$PATH" LC_ALL=C.UTF-8 timeout --verbose 600 \
+    quptime-import --json-plan ${EXISTING} "$@"`;
 
 /** @param {string} source @param {Field} field @returns {Field} */
 const onlyFor = (source, field) => ({ ...field, isShown: values => values.source === source });
@@ -57,9 +67,9 @@ const FIELDS = [
 /**
  * @param {Row} values the files have the names of their sources
  * @param {import("./form.js").Form} form
- * @returns {Promise<Plan | null>} null: the user has cancelled
+ * @returns {Promise<Plan[] | null>} without status pages, and perhaps with them; null: the user has cancelled
  */
-async function readPlan(values, form) {
+async function readPlans(values, form) {
     const { source, wal } = values;
     const isPasted = source === "urls";
     if (!values[source])
@@ -67,7 +77,8 @@ async function readPlan(values, form) {
 
     /** @type {File} */
     const file = isPasted ? new File([`${values.urls}\n`], "the list") : values[source];
-    const [existing] = await call("GetDocument");
+    const [[existing], [types]] = await Promise.all([call("GetDocument"), fieldsOf("Check", "")]);
+    const limits = types.choices?.includes("postgres") ? [] : ["--without-databases"];
     const uploaded = await upload(form,
         { [file.name]: file, ...wal && { [`${file.name}-wal`]: wal }, [EXISTING]: new Blob([existing]) });
     if (!uploaded)
@@ -76,7 +87,11 @@ async function readPlan(values, form) {
     update(form.outcome, el("p", {}, "Reading the checks…"));
     try {
         const format = isPasted ? "csv" : source;
-        return JSON.parse(await run(["sh", "-c", PLAN, "sh", uploaded.directory, format, file.name]));
+        /** @param {string[]} options @returns {Promise<Plan>} */
+        const planWith = async options => JSON.parse(
+            await run(["sh", "-c", PLAN, "sh", uploaded.directory, ...limits, ...options, "--", format, file.name]));
+        const plan = await planWith([]);
+        return plan.offered_pages.length > 0 ? [plan, await planWith(["--with-pages"])] : [plan];
     } catch (error) {
         if (form.dialog.open)
             throw new Error(`Nothing was imported: ${/** @type {Error} */ (error).message}`);
@@ -92,20 +107,24 @@ function section(title, lines, open) {
         el("ul", { class: "lines" }, lines.map(line => el("li", {}, line))));
 }
 
-/** @param {Plan} plan @param {DocumentWarning[]} warnings of the daemon */
-function preview(plan, warnings) {
+/** @param {Variant[]} variants @param {boolean} withPages */
+function preview(variants, withPages = false) {
+    const { plan, warnings } = variants[withPages ? 1 : 0];
+    const pages = pagesBox(variants[0].plan.offered_pages, withPages, isWanted => preview(variants, isWanted));
     const skipped = section("Skipped", plan.skipped, true);
-    if (plan.checks.length === 0) {
-        const intro = [callout("notice", plan.summary), skipped, section("Warnings", plan.warnings, true)];
+    if (plan.checks.length === 0 && plan.pages.length === 0) {
+        const intro = [callout("notice", plan.summary), pages, skipped, section("Warnings", plan.warnings, true)];
         openForm({ title: "Nothing to import", intro, verb: "Close" });
         return;
     }
 
     const names = plan.checks.map(({ name, type, role }) => `${name} (${type}${role === "paused" ? ", paused" : ""})`);
     const form = openForm({
-        title: `Import ${countText(plan.checks.length, "check")}?`,
+        title: `Import ${additionsText(plan)}?`,
         intro: [
             el("p", {}, plan.summary),
+            pages,
+            plan.published.map(line => callout("notice", line)),
             skipped,
             section("Notifications, once the checks are enabled", plan.notified, true),
             section("Warnings", [...warnings.map(({ fact }) => sentenceOf(fact)), ...plan.warnings], true),
@@ -115,7 +134,9 @@ function preview(plan, warnings) {
         verb: "Import",
         async submit() {
             await ask("configure", "ApplyDocument", plan.configuration, ADOPT).finally(announceEdit);
-            await showImported(plan.checks);
+            if (plan.checks.length > 0)
+                await showImported(plan.checks);
+            announcePages(plan.pages);
         },
     });
     form.dialog.querySelector("summary")?.focus(); // a second Enter must not skip the preview
@@ -124,17 +145,18 @@ function preview(plan, warnings) {
 export function importChecks() {
     openForm({
         title: "Import checks",
-        intro: el("p", {}, "An import only adds, and you see a preview first. " +
-            "History and status pages are not imported."),
+        intro: el("p", {}, "An import only adds, and you see a preview first. History is not imported."),
         fields: FIELDS,
         verb: "Preview",
         async submit(values, form) {
-            const plan = await readPlan(values, form);
-            if (!plan)
-                return;
-            const [, warnings] = await ask("configure", "CheckDocument", plan.enabled_configuration, ADOPT);
-            if (form.dialog.open)
-                preview(plan, warnings);
+            /** @type {Variant[]} */
+            const variants = [];
+            for (const plan of await readPlans(values, form) ?? []) {
+                const [, warnings] = await ask("configure", "CheckDocument", plan.enabled_configuration, ADOPT);
+                variants.push({ plan, warnings });
+            }
+            if (variants.length > 0 && form.dialog.open)
+                preview(variants);
         },
     });
 }

@@ -5,7 +5,9 @@ import json
 import pathlib
 import subprocess
 
+from . import databases, pages
 from .addition import Existing
+from .notices import listed
 from .plan import Plan, counted, quoted
 from .source import Unreadable
 from .validation import find_quctl
@@ -27,6 +29,15 @@ def read() -> Existing:
     return Existing(quctl("config", "show").stdout, pathlib.Path("cluster.yaml"))
 
 
+def knows_databases() -> bool:
+    try:
+        quctl("config", "diff", "--adopt", "-", text=databases.SAMPLE)
+    except Unreadable:
+        quctl("config", "diff", "--adopt", "-", text="checks: []\n")  # raises if the cause is another one
+        return False
+    return True
+
+
 def print_jobs(jobs: list[dict[str, str]]) -> None:
     print('Give each job its new URL, and then run "quctl check enable NAME". For a failure, append /fail.')
     advice = ""
@@ -44,9 +55,10 @@ def print_jobs(jobs: list[dict[str, str]]) -> None:
 def add(plan: Plan, is_dry_run: bool) -> None:
     for line in plan.skipped + plan.warnings + plan.notes:
         print(line, flush=True)
-    if not plan.checks:
-        raise Unreadable(plan.summary)
-    print("", plan.summary, *plan.notified, sep="\n", flush=True)
+    offer = [pages.offer_text(plan.offered_pages)] if plan.offered_pages else []
+    if not plan.checks and not plan.pages:
+        raise Unreadable("\n".join([plan.summary, *offer]))
+    print("", plan.summary, *plan.notified, *plan.published, *offer, sep="\n", flush=True)
 
     warnings = quctl("config", "diff", "--adopt", "-", text=plan.enabled_configuration).stderr
     print(warnings.replace("(standard input): ", ""), end="")
@@ -55,7 +67,8 @@ def add(plan: Plan, is_dry_run: bool) -> None:
         return
 
     quctl("config", "apply", "--adopt", "-", text=plan.configuration)
-    print(f"\nImported {counted(len(plan.checks), 'check')}.")
+    added = {"check": plan.checks, "status page": plan.pages}
+    print(f"\nImported {listed([counted(len(entries), noun) for noun, entries in added.items() if entries])}.")
     if n_probes := sum(check["role"] == "probe" for check in plan.checks):
         print(f'To start {counted(n_probes, "probe")}, run "quctl check enable --tags {plan.tag}".')
     if jobs := [check for check in plan.checks if check["role"] == "job"]:

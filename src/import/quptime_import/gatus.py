@@ -7,7 +7,7 @@ import pathlib
 import re
 from typing import Any
 
-from . import files, gatus_files, hosts
+from . import databases, files, gatus_files, hosts
 from .fields import Entry, duration, escaped, headers, tag, websocket, without_authorization
 from .gatus_alerts import Alerts
 from .gatus_conditions import Conditions
@@ -125,6 +125,7 @@ def add_endpoint(result: Result, source: Source, name: str, body: str, url: str,
         if 0 < conditions.limit_ms < interval * 1000:  # then a shorter timeout changes no verdict
             timeout = min(timeout, interval)
         conditions.finish(min(timeout, interval))
+        databases.note_better_type(result, check)
         names.append(result.add_check(name, {**check, **shared}, interval, timeout))
     if domain:
         names.append(result.add_check(f"{name} (domain)" if names else name, {**domain, **shared}, interval))

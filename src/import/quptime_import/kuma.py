@@ -9,7 +9,7 @@ import time
 import zoneinfo
 from typing import Any
 
-from . import alerts, kuma_checks, kuma_data
+from . import alerts, kuma_checks, kuma_data, kuma_pages
 from .fields import Entry, duration, mapped, tag
 from .kuma_data import Row
 from .notices import Rank
@@ -209,6 +209,7 @@ def convert(result: Result, path: pathlib.Path) -> None:
     monitors, proxies = ({row["id"]: row for row in rows} for rows in (data.monitors, data.proxies))
     alert_names: dict[str, str] = {}
     checks_below = collections.defaultdict(list)  # ID of a monitor or group -> names
+    checks: dict[int, Entry] = {}  # by the ID of the monitor
     for row in data.notifications:
         with result.converting(row.get("name")):
             alert_names[str(row["id"])] = result.add_alert(row["name"], convert_alert(result, row))
@@ -221,15 +222,18 @@ def convert(result: Result, path: pathlib.Path) -> None:
             check, interval, timeout = kuma_checks.convert(result, row, proxies)
             check.update(from_family(result, family, alert_names))
             name = result.add_check(row.get("name") or "", check, interval, timeout)
+            checks[row["id"]] = result.lists["checks"][-1]
             for member in family:
                 checks_below[member["id"]].append(name)
     list_containers(result, monitors)
     for window in data.windows or []:
         with result.converting(window.get("title")):
-            checks = dict.fromkeys(name for member in window["monitors"] for name in checks_below[member])
+            covered = dict.fromkeys(name for member in window["monitors"] for name in checks_below[member])
             for times in window_times(result, window):
-                result.add_window(window["title"], times, list(checks))
+                result.add_window(window["title"], times, list(covered))
     if data.windows is None:
         result.note("a backup has no maintenance windows; import kuma.db to get them")
-    if data.has_pages:
-        result.note_keys(["each status page"], Rank.SERVER)
+        result.note("a backup has no status pages; import kuma.db to get them", Rank.MINOR)
+    for page in data.pages:
+        with result.converting(page.get("slug")):
+            result.page_drafts.append(kuma_pages.draft_of(page, monitors, checks))

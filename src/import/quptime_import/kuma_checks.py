@@ -5,7 +5,7 @@ import json
 import re
 import urllib.parse
 
-from . import hosts
+from . import databases, hosts, kuma_databases
 from .fields import (Entry, address, comparison, dns_text, duration, expect_body, headers, host_header, json_comparison,
                      mapped, regex_of, split, websocket)
 from .kuma_data import Row
@@ -222,6 +222,8 @@ def convert_kind(result: Result, kind: str, monitor: Source, row: Row) -> Entry:
         return ntp(result, monitor)
     if kind == "push":
         return push(monitor, row)
+    if kind in databases.PORTS:
+        return kuma_databases.convert(result, kind, monitor, row)
     if kind == "docker":
         raise Skip('the type docker is not supported; watch its server with the finder "containers" of quptime-beat(1)')
     if kind == "system-service":
@@ -247,8 +249,10 @@ def convert(result: Result, row: Row, proxies: dict[int, Row]) -> tuple[Entry, f
     check: Entry = {**convert_kind(result, kind, monitor, row), "invert": monitor.flag("upside_down")}
     if check["type"] == "beat" and check["invert"]:
         raise Skip("upside down mode is not supported for push monitors")
-    # Each new monitor asks for this, but Kuma watches only public names.
-    if monitor.flag("domain_expiry_notification") and hosts.is_public(hosts.host_of(check.get("target", ""))):
+    databases.note_better_type(result, check)
+    # Each new monitor asks for this, but Kuma watches only public names, and none in a connection string.
+    has_domain = hosts.is_public(hosts.host_of(check.get("target", ""))) and kind not in kuma_databases.WITH_STRING
+    if monitor.flag("domain_expiry_notification") and has_domain:
         result.note("domain_expiry_notification is not carried over; add a check of the type domain", Rank.LOST)
     if check["type"] != "beat" and (after := result.limited("after", max(retry_time(row), 0), 0, AFTER_MAX)):
         check["after"] = duration(after)

@@ -25,7 +25,7 @@ class Data:
     notifications: list[Row]
     proxies: list[Row]
     windows: list[Row] | None = None  # each with "monitors"; None: a backup, which has none
-    has_pages: bool = False
+    pages: list[Row] = dataclasses.field(default_factory=list)  # see read_pages()
 
 
 def snake_case(row: Row) -> Row:
@@ -49,14 +49,14 @@ def read_tables(path: pathlib.Path) -> dict[str, list[Row]]:
     # Without a log, SQLite must not create one: the directory may be read-only.
     mode = "mode=ro" if path.with_name(f"{path.name}-wal").exists() else "immutable=1"
     wanted = ("monitor notification proxy tag setting status_page maintenance monitor_notification monitor_tag "
-              "monitor_maintenance").split()
+              "monitor_maintenance group monitor_group status_page_cname incident maintenance_status_page").split()
     try:
         with contextlib.closing(sqlite3.connect(f"{path.resolve().as_uri()}?{mode}", uri=True)) as db:
             db.row_factory = sqlite3.Row
             present = {row["name"] for row in db.execute("SELECT name FROM sqlite_master WHERE type = 'table'")}
             if "monitor" not in present:
                 raise Unreadable(f'{path} has no table "monitor", so it is not a database of Uptime Kuma.')
-            return {table: [dict(row) for row in db.execute(f"SELECT * FROM {table}")] if table in present else []
+            return {table: [dict(row) for row in db.execute(f"SELECT * FROM `{table}`")] if table in present else []
                     for table in wanted}
     except sqlite3.Error as error:
         raise Unreadable(f"Cannot read {path}: {error}.") from error
@@ -65,8 +65,25 @@ def read_tables(path: pathlib.Path) -> dict[str, list[Row]]:
 def grouped(rows: list[Row], column: str) -> dict[Any, list[Row]]:
     groups = collections.defaultdict(list)
     for row in rows:
-        groups[row[column]].append(row)
+        groups[row.get(column)].append(row)
     return groups
+
+
+def by_weight(rows: list[Row]) -> list[Row]:
+    return sorted(rows, key=lambda row: row.get("weight") or 0)
+
+
+def read_pages(tables: dict[str, list[Row]]) -> list[Row]:
+    """A page also gets "domains", "has_incident", "has_windows", and its public "groups" with their "entries"."""
+    groups, domains, incidents, windows = (grouped(tables[table], "status_page_id") for table in (
+        "group", "status_page_cname", "incident", "maintenance_status_page"))
+    entries = grouped(tables["monitor_group"], "group_id")
+    return [{**page,
+             "groups": [{**group, "entries": by_weight(entries[group["id"]])}
+                        for group in by_weight(groups[page["id"]]) if group.get("public") == 1],
+             "domains": [str(row["domain"]) for row in domains[page["id"]]],
+             "has_incident": any(row.get("pin") and row.get("active") for row in incidents[page["id"]]),
+             "has_windows": bool(windows[page["id"]])} for page in tables["status_page"]]
 
 
 def read_database(path: pathlib.Path) -> Data:
@@ -84,8 +101,7 @@ def read_database(path: pathlib.Path) -> Data:
         window["monitors"] = [row["monitor_id"] for row in members[window["id"]]]
         if window.get("timezone") in (None, "", "SAME_AS_SERVER"):
             window["timezone"] = zone
-    return Data(tables["monitor"], tables["notification"], tables["proxy"], tables["maintenance"],
-                bool(tables["status_page"]))
+    return Data(tables["monitor"], tables["notification"], tables["proxy"], tables["maintenance"], read_pages(tables))
 
 
 def read(path: pathlib.Path) -> Data:

@@ -12,13 +12,13 @@ import json
 import pathlib
 import sys
 
-from . import addition, blackbox, cluster, csv_list, files, gatus, intact, kuma, qu, upptime
+from . import addition, blackbox, cluster, csv_list, databases, files, gatus, intact, kuma, pages, qu, upptime
 from .notices import MALFORMED
 from .plan import plan_of
 from .result import Result
 from .review import review
 from .source import Skip, Unreadable
-from .validation import validate
+from .validation import knows_types, validate
 
 CONVERTERS = {"qu": qu.convert, "uptime-kuma": kuma.convert, "gatus": gatus.convert, "upptime": upptime.convert,
               "csv": csv_list.convert}
@@ -39,10 +39,23 @@ def parse_arguments() -> argparse.Namespace:
     parser.add_argument("--prometheus", metavar="FILE", type=pathlib.Path,
                         help="Read the targets of blackbox from this file (default: prometheus.yml beside FILE)")
     parser.add_argument("--dry-run", action="store_true", help="Only show what --add would do")
+    parser.add_argument("--with-pages", action="store_true",
+                        help="Also import the status pages of uptime-kuma, which are public at once")
+    parser.add_argument("--without-databases", action="store_true",
+                        help="Skip the monitors of databases and brokers, for a daemon that is too old for them")
     arguments = parser.parse_args()
+    if arguments.with_pages and arguments.format != "uptime-kuma":
+        parser.error("--with-pages needs the format uptime-kuma")
     if arguments.dry_run and not arguments.add:
         parser.error("--dry-run needs --add")
     return arguments
+
+
+def takes_databases(arguments: argparse.Namespace) -> bool:
+    """Both quctl and the daemon must know their types. After an upgrade, the old daemon may still be running."""
+    if arguments.without_databases or not knows_types(databases.SAMPLE):
+        return False
+    return not arguments.add or cluster.knows_databases()
 
 
 def convert(arguments: argparse.Namespace, existing: addition.Existing | None = None) -> Result:
@@ -59,10 +72,16 @@ def convert(arguments: argparse.Namespace, existing: addition.Existing | None = 
         raise Unreadable(f"Cannot convert {path}: {why}.") from why
     except (RecursionError, *MALFORMED) as error:
         raise Unreadable(f"{path} is not in the format {arguments.format}. See quptime-import(1).") from error
+    if databases.checks_of(result) and not takes_databases(arguments):
+        databases.skip_all(result)
     validate(result)
     if existing:
         addition.confine(result, existing)
     result.drop_needless_alerts()
+    if arguments.with_pages:
+        pages.add(result, existing)
+    else:
+        pages.offer(result, existing)
     review(result, is_from_cluster=arguments.format == "qu")
     return result
 
@@ -79,6 +98,10 @@ def write_file(arguments: argparse.Namespace) -> None:
         result.move_secrets(arguments.secrets)
     sys.stdout.buffer.write(result.text().encode())
     print("Converted checks: {}, alerts: {}, maintenance windows: {}.".format(*counts), file=sys.stderr)
+    if result.pages:
+        print(f"Converted status pages: {len(result.pages)}.", file=sys.stderr)
+    if result.offered_pages:
+        print(pages.offer_text(result.offered_pages), file=sys.stderr)
     if not arguments.secrets and result.secrets():
         print("The output contains secrets. To keep them out of Git, use --secrets DIR.", file=sys.stderr)
 

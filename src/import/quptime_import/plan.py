@@ -8,10 +8,11 @@ import dataclasses
 from .addition import JOBS_TAG, Existing
 from .fields import Entry
 from .notices import Rank, Subject, listed
+from .pages import published_lines
 from .result import Result
 from .validation import find_alerts
 
-NOUNS = {"checks": "check", "alerts": "alert", "maintenance": "maintenance window"}
+NOUNS = {"checks": "check", "alerts": "alert", "maintenance": "maintenance window", "pages": "status page"}
 NAMES_SHOWN = 5
 
 
@@ -28,6 +29,9 @@ class Plan:
     tag: str
     configuration: str
     enabled_configuration: str
+    pages: list[str]
+    published: list[str]
+    offered_pages: list[str]
 
 
 def counted(n: int, noun: str) -> str:
@@ -57,9 +61,9 @@ def notified_lines(result: Result, existing: Existing) -> list[str]:
 
 
 def summary_of(result: Result) -> str:
-    if result.lists["checks"]:
-        counts = [counted(len(entries), NOUNS[kind]) for kind, entries in result.lists.items() if entries]
-        return f"The import adds {listed(counts)}. The checks arrive disabled."
+    added = {**result.lists, "pages": result.pages}
+    if counts := [counted(len(entries), NOUNS[kind]) for kind, entries in added.items() if entries]:
+        return f"The import adds {listed(counts)}.{' The checks arrive disabled.' if added['checks'] else ''}"
     has_skipped = any(rank == Rank.SKIPPED for rank, _ in result.ranked_lines())
     return f"There is nothing to add, because {'each check was skipped' if has_skipped else 'the file has no check'}."
 
@@ -86,4 +90,6 @@ def plan_of(result: Result, existing: Existing) -> Plan:
                 notes=[line for rank, line in lines if rank > Rank.LOST],
                 summary=summary_of(result), notified=notified_lines(result, existing),
                 checks=checks, tag=tag, configuration=result.text(),
-                enabled_configuration=enabled_text(result, tag))
+                enabled_configuration=enabled_text(result, tag),
+                pages=[page["name"] for page in result.pages], published=published_lines(result),
+                offered_pages=result.offered_pages)

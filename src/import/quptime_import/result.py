@@ -15,6 +15,7 @@ import yaml  # type: ignore[import]
 from .fields import Entry, duration, status_ranges
 from .names import NAME_MAX_BYTES
 from .notices import Notices, Rank, Subject
+from .page_draft import PageDraft
 from .source import Skip, as_text, parse_duration
 
 # as in base/limits.h
@@ -35,6 +36,9 @@ class Result(Notices):
         self.is_addition = is_addition  # to a cluster, whose alerts may apply too
         self.directory = directory  # of the input
         self.lists: dict[str, list[Entry]] = {kind: [] for kind in ENTRIES_MAX}
+        self.page_drafts: list[PageDraft] = []
+        self.pages: list[Entry] = []  # only on request
+        self.offered_pages: list[str] = []  # the names of those that a request would add
         self.resolvers: list[str] = []
         self.variables: dict[str, str] = {}  # of the environment, which the input uses
         self.names: dict[str, dict[str, int]] = {kind: {} for kind in ENTRIES_MAX}  # name -> its last suffix
@@ -175,6 +179,8 @@ class Result(Notices):
 
     def text(self) -> str:
         document: Entry = dict(self.lists)
+        if self.pages:  # an empty list would remove the cluster's pages
+            document["pages"] = self.pages
         if self.resolvers:
             document["resolvers"] = self.resolvers
         return str(yaml.dump(json.loads(json.dumps(document)),  # without aliases

@@ -11,8 +11,10 @@ FLAGS = {**dict.fromkeys("true yes y on 1".split(), True), **dict.fromkeys("fals
 # Stands for an environment variable that is not set. The characters are for private use.
 UNSET = "\ue000{}\ue001"
 # The headings of the recipes in docs/plugins.md, each with how the names of its monitors and URL schemes begin.
-RECIPES = {"PostgreSQL": "postgres|pgsql", "MariaDB": "mysql|mariadb", "Redis": "redis|valkey", "gRPC": "grpc",
-           "Other programs": "mongo|sql ?server|mssql|oracle"}
+RECIPES = {"gRPC": "grpc", "Other programs": "sql ?server|mssql|oracle"}
+# Likewise for the types of checks that only the converter for Uptime Kuma writes.
+TYPES = {"postgres": "postgres|pgsql", "mysql": "mysql|mariadb", "redis": "redis|valkey", "mqtt": "mqtt",
+         "mongodb": "mongo"}
 
 
 class Skip(Exception):
@@ -20,7 +22,9 @@ class Skip(Exception):
 
 
 def unsupported(noun: str, kind: str) -> Skip:
-    """For a kind of monitor that no type of check replaces. noun: what the input calls its kinds."""
+    """For a kind of monitor that is not converted. noun: what the input calls its kinds."""
+    if ours := next((name for name, kinds in TYPES.items() if re.match(kinds, kind, re.IGNORECASE)), None):
+        return Skip(f"the {noun} {kind} is not converted; add a check of the type {ours}")
     recipe = next((name for name, kinds in RECIPES.items() if re.match(kinds, kind, re.IGNORECASE)), None)
     advice = f'; add an exec check by the recipe "{recipe}" in quptime-plugins(7)' if recipe else ""
     return Skip(f"the {noun} {kind} is not supported{advice}")

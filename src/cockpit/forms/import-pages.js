@@ -1,0 +1,41 @@
+// SPDX-License-Identifier: LGPL-2.1-or-later
+// The status pages in the preview of an import. They are public at once, so the user must ask for them.
+
+import { el } from "../ui/dom.js";
+import { showMessage } from "../ui/messages.js";
+import { countText } from "../ui/words.js";
+
+const BOX = "with-pages";
+
+/** @param {string[]} names */
+const pagesText = names => `the status ${names.length === 1 ? "page" : "pages"} ${names.join(", ")}`;
+
+/**
+ * @param {string[]} offered the names of the pages
+ * @param {boolean} checked
+ * @param {(isWanted: boolean) => void} showPreview replaces the dialog
+ */
+export function pagesBox(offered, checked, showPreview) {
+    function oninput() {
+        showPreview(!checked);
+        document.getElementById(BOX)?.focus();
+    }
+    return offered.length > 0 && el("div", { class: "field", "data-input": "bool" }, el("div", {},
+        el("input", { id: BOX, name: BOX, type: "checkbox", checked, oninput }),
+        el("label", { for: BOX }, `Also import and publish ${pagesText(offered)}`)));
+}
+
+/**
+ * "12 checks and 2 status pages"
+ * @param {{checks: unknown[], pages: unknown[]}} plan
+ */
+export function additionsText({ checks, pages }) {
+    const counts = [countText(checks.length, "check"), countText(pages.length, "status page")];
+    return counts.filter((_, index) => [checks, pages][index].length > 0).join(" and ");
+}
+
+/** @param {string[]} names of the pages that were imported */
+export function announcePages(names) {
+    if (names.length > 0)
+        showMessage(`Added ${pagesText(names)}.`);
+}

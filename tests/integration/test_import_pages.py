@@ -1,0 +1,167 @@
+# SPDX-License-Identifier: LGPL-2.1-or-later
+"""quptime-import --with-pages, with a real daemon: a page shows what Kuma's page showed, and nothing else."""
+
+import json
+import os
+import pathlib
+import re
+import subprocess
+
+import harness
+import kuma_site
+from harness import Cluster, main, wait_for
+from importing import folder, run
+from kuma_site import MONITORS, URL, groups_in, insert
+from test_http import get, served
+from test_import_add import entries, importer
+
+import yaml
+
+GUIDE = pathlib.Path(__file__).resolve().parents[2] / "docs/migrating.md"
+FEW = {key: MONITORS[key] for key in ("eu", "us", "job", "port", "postgres")}
+MAIN = {"slug": "main", "title": "Main", "groups": [("All", list(FEW))]}
+
+
+def add(node, path, *options, status=0):
+    output = importer(node, "uptime-kuma", path, "--add", *options, status=status)
+    assert "hunter" not in re.sub(r"/beat/\S+", "", output), output
+    return output
+
+
+def targets(node, page):
+    """What each service of the page really watches."""
+    checks = entries(node, "checks")
+    return [checks[name].get("target") for group in entries(node, "pages")[page]["groups"] for name in group["checks"]]
+
+
+def converted(monitors, pages, more=""):
+    with folder({}) as place:
+        done = run("uptime-kuma", kuma_site.write(place, monitors, pages, more), "--with-pages")
+    assert done.returncode == 0, done.stderr
+    return {page["name"]: page for page in yaml.safe_load(done.stdout).get("pages", [])}, done.stderr
+
+
+def test_a_whole_installation_arrives() -> None:
+    with Cluster(1) as cluster, folder({}) as place, served(node := cluster.up().nodes[0], public=True) as root:
+        path = kuma_site.write_all(place)
+        preview = add(node, path, "--with-pages", "--dry-run")
+        for text in ('"customers" is public at once, at /customers/. It shows 126 services', "and 2 status pages",
+                     'loses "Backend", and stays green', 'loses "ERP", and stays green', "without its footer",
+                     "Markdown", "not served at status.test"):
+            assert text in preview, (text, preview)
+        assert not entries(node, "pages")
+
+        assert "Imported 498 checks and 2 status pages." in add(node, path, "--with-pages")
+        kuma_site.assert_same_pages(lambda path: get(root + path)[1], kuma_site.seen_in_kuma())
+        assert targets(node, "customers")[:2] == [f"{URL}/us", f"{URL}/eu"]
+        assert get(f"{root}/", headers={"Host": "status.test"})[0] == 404
+        checks = entries(node, "checks")
+        assert {name: checks[name]["type"] for name in kuma_site.DATABASES} == kuma_site.DATABASES
+
+
+def test_pages_follow_in_a_second_import() -> None:
+    with Cluster(1) as cluster, folder({}) as place, served(node := cluster.up().nodes[0], public=True) as root:
+        path = kuma_site.write(place, FEW, [MAIN, {**MAIN, "slug": "taken"}])
+        node.quctl("check", "add", "http", "own", URL)
+        node.quctl("page", "add", "taken", "--checks", "own", "--url", "https://status.test/")
+        before = entries(node, "pages")
+        assert 'To import the status page "main" too, add --with-pages' in add(node, path)
+        assert "add --with-pages" in add(node, path, status=1) and entries(node, "pages") == before
+
+        node.quctl("check", "enable", "--tags", "import:1")
+        checks = entries(node, "checks")
+        output = add(node, path, "--with-pages")
+        assert "Imported 1 status page." in output and "bring their history" in output, output
+        assert '"taken": SKIPPED: a status page of this name exists' in output and "loses" not in output, output
+        assert entries(node, "checks") == checks and entries(node, "pages")["taken"] == before["taken"]
+        assert groups_in(get(f"{root}/main/")[1]) == [("All", ["Website", "Website", "Backup", "Replica", "Orders"])]
+        assert "--with-pages" not in add(node, path, status=1)
+
+
+def test_a_page_shows_no_wrong_namesake() -> None:
+    with Cluster(1) as cluster, folder({}) as place:
+        node = cluster.up().nodes[0]
+        node.quctl("check", "add", "beat", "Backup", "--every", "1d")
+        node.quctl("check", "add", "tcp", "Replica", "127.0.0.1:1", "--invert")
+        add(node, kuma_site.write(place, FEW, []))
+        node.quctl("check", "edit", "Orders", "--name", "orders-db")
+
+        # Without the first "Website", the second one gets the name that the first one's check has.
+        later = {key: FEW[key] for key in FEW if key != "eu"}
+        output = add(node, kuma_site.write(place, later, [{**MAIN, "groups": [("All", list(later))]}]), "--with-pages")
+        assert 'loses "Backup" and "Replica", and stays green during their outages: the existing' in output, output
+        page = entries(node, "pages")["main"]
+        assert page["groups"] == [{"name": "All", "checks": ["Website (2)", "orders-db"]}], page
+        assert [label["label"] for label in page["labels"]] == ["Website", "Orders"]
+        assert targets(node, "main")[0] == f"{URL}/us"
+
+
+def test_what_was_private_stays_private() -> None:
+    pages, said = converted(MONITORS, [
+        {**MAIN, "description": "Welcome.<!-- hunter -->", "groups": [("A", ["eu", "group"]), ("Hidden", ["us"])]},
+        {**MAIN, "slug": "draft", "published": 0}, {**MAIN, "slug": "locked", "password": "hunter"},
+        {**MAIN, "slug": "empty", "groups": [("A", ["group", "erp"])]},
+    ], "UPDATE `group` SET public = 0 WHERE name = 'Hidden';" + insert("monitor_group", monitor_id=99, group_id=1000))
+    assert pages == {"main": {"name": "main", "title": "Main", "description": "Welcome.",
+                              "groups": [{"name": "A", "checks": ["Website"]}]}}, pages
+    for name, why in ("draft", "is not published"), ("locked", "has a password"), ("empty", "would show no service"):
+        assert f'"{name}": SKIPPED: the status page {why}' in said, said
+
+
+def test_what_a_page_cannot_hold_is_named() -> None:
+    monitors = {**kuma_site.SITES, "long": {"name": "x" * 200, "url": URL}, "tab": {"name": " a\tb ", "url": URL}}
+    many = list(kuma_site.SITES)[:202]
+    pages, said = converted(monitors, [
+        {"slug": "metrics", "title": "é" * 200, "description": "a" * 3000,
+         "groups": [("A", ["long"]), ("A", ["tab", "long"]), ("", [20]), ("None", [])]},
+        {"slug": "large", "title": "Large", "groups": [("A", many)]},
+        *({"slug": f"p{n}", "title": "P", "groups": [("A", [20])]} for n in range(15))])
+    page = pages["metrics-page"]
+    assert [(group["name"], len(group["checks"])) for group in page["groups"]] == [("A", 1), ("A (2)", 1),
+                                                                                    ("Services", 1)]
+    assert page["title"] == "é" * 128 and "description" not in page and len(pages) == 16
+    assert len(pages["large"]["groups"][0]["checks"]) == 200
+    for text in ('loses "site-214" and "site-215"', "only in its first place", "description of the status page was",
+                 '"p14": SKIPPED: a cluster has at most 16', "removes the pages that the cluster has"):
+        assert text in said, (text, said)
+
+
+def test_a_file_has_no_pages_unless_asked() -> None:
+    with folder({"list": URL}) as place:
+        done = run("uptime-kuma", kuma_site.write(place, FEW, [MAIN]))
+        assert "pages" not in yaml.safe_load(done.stdout) and "add --with-pages" in done.stderr, done.stderr
+        assert run("csv", place / "list", "--with-pages").returncode == 2
+
+
+def test_an_older_daemon_gets_no_database() -> None:
+    with Cluster(1) as cluster, folder({}) as place:
+        node, path = cluster.up().nodes[0], kuma_site.write(place, FEW, [MAIN])
+        (place / "existing").write_text(node.quctl("config", "show").stdout)
+        plan = json.loads(importer(node, "uptime-kuma", path, "--json-plan", place / "existing", "--with-pages",
+                                   "--without-databases"))
+        assert '"Orders": SKIPPED: quptime on this host is too old' in plan["skipped"][0], plan
+        assert any('loses "Orders"' in line for line in plan["warnings"]) and "postgres" not in plan["configuration"]
+
+
+def test_caddy_redirects_the_old_addresses() -> None:
+    harness.need("caddy")
+    lines = re.search(r"# Redirect the old addresses\n.*?```text\n(.*?)```", GUIDE.read_text(), re.S)[1]
+    with Cluster(1) as cluster, folder({}) as place, served(node := cluster.up().nodes[0], public=True) as root:
+        add(node, kuma_site.write(place, FEW, [MAIN]), "--with-pages")
+        node.quctl("page", "add", "status", "--checks", "Replica", "--title", "Another")
+        site = f"http://127.0.0.1:{harness.free_port()}"
+        (place / "Caddyfile").write_text(f"{{\nadmin off\n}}\n{site} {{\nbind 127.0.0.1\n{lines}"
+                                         f"handle {{\nreverse_proxy {root}\n}}\n}}\n")
+        with subprocess.Popen(["caddy", "run"], cwd=place, env=os.environ | {"HOME": str(place)},
+                              stderr=subprocess.DEVNULL, preexec_fn=harness.die_with_parent) as caddy:
+            try:
+                wait_for("Caddy", lambda: get(f"{site}/main/")[0] == 200)
+                for old, text in (("main", "Main</title>"), ("main/", "Main</title>"), ("main/rss", "<feed"),
+                                  ("", "Another</title>"), ("feed.atom", "Another")):
+                    assert text in get(f"{site}/status/{old}")[1], old
+            finally:
+                caddy.kill()
+
+
+if __name__ == "__main__":
+    main(globals())
