@@ -464,6 +464,41 @@
     </method>
 
     <!--
+      EditChecks: Edits many checks in one change, which has one version. If one of them is missing or would become
+      invalid, nothing is changed, and the error names that check. The edit applies to the checks as the master has
+      them, so it keeps other edits, also of the tags. The request has:
+      - checks (as): their IDs or names, up to all checks of the cluster
+      - fields (a{sv}): disabled, interval or timeout, as for EditCheck()
+      - add_tag (s): a tag that each check gets
+      - remove_tags (as): at most 1024 tags that each check loses
+
+      While a node runs 1.6.0 or an earlier release, the call fails with Refused. Then call EditCheck() for each check.
+      Requires the polkit action org.quptime1.configure.
+    -->
+    <method name="EditChecks">
+      <arg type="a{sv}" name="request" direction="in"/>
+      <arg type="t" name="version" direction="out"/>
+    </method>
+
+    <!--
+      EnableChecks: Enables many checks in one change, and fails as EditChecks() does. The request has only checks (as).
+      A check may be enabled already. Requires the polkit action org.quptime1.pause.
+    -->
+    <method name="EnableChecks">
+      <arg type="a{sv}" name="request" direction="in"/>
+      <arg type="t" name="version" direction="out"/>
+    </method>
+
+    <!--
+      DisableChecks: Disables many checks in one change, and fails as EditChecks() does. The request has only
+      checks (as). A check may be disabled already. Requires the polkit action org.quptime1.pause.
+    -->
+    <method name="DisableChecks">
+      <arg type="a{sv}" name="request" direction="in"/>
+      <arg type="t" name="version" direction="out"/>
+    </method>
+
+    <!--
       TestCheck: Sends a test notification through every alert that applies to a check. Its title starts with
       "TEST". The state is "down", "recovered", "up", "unstable" or "stable". An empty state means "down".
       Each row of results has:

@@ -2,11 +2,13 @@
 #include "api/methods.h"
 
 #include <assert.h>
+#include <glib.h>
 #include <string.h>
 
 #include "base/names.h"
 
 #define CHANGES_OBJECT "s id_or_name", "t version"
+#define CHANGES_CHECKS "a{sv} request", "t version"
 #define FINDS_OBJECT "s id_or_name", "o path"
 
 /* clang-format off */
@@ -45,6 +47,9 @@ const Method methods[] = {
         { "RemoveCheck", CHANGES_OBJECT, BUS_ACTION_CONFIGURE, METHOD_ALTERS_PAGES },
         { "EnableCheck", CHANGES_OBJECT, BUS_ACTION_PAUSE, METHOD_ALTERS_PAGES },
         { "DisableCheck", CHANGES_OBJECT, BUS_ACTION_PAUSE, METHOD_ALTERS_PAGES },
+        { "EditChecks", CHANGES_CHECKS, BUS_ACTION_CONFIGURE, METHOD_MANY_CHECKS },
+        { "EnableChecks", CHANGES_CHECKS, BUS_ACTION_PAUSE, METHOD_MANY_CHECKS },
+        { "DisableChecks", CHANGES_CHECKS, BUS_ACTION_PAUSE, METHOD_MANY_CHECKS },
         { "TestCheck", "s id_or_name, s state", "aa{sv} results", BUS_ACTION_TEST, METHOD_SLOW },
         { "TryCheck", "s id_or_name, a{sv} fields", "a{sv} dry_run, aa{sv} warnings", BUS_ACTION_CONFIGURE,
           METHOD_SENSITIVE | METHOD_SLOW },
@@ -162,6 +167,15 @@ bool method_has_flag(const char *name, MethodFlags flag) {
         const Method *method = name ? method_find(name) : NULL;
 
         return method && (method->flags & flag) != 0;
+}
+
+const char *method_name_for_one(const char *name) {
+        g_autofree char *singular = NULL;
+
+        if (!method_has_flag(name, METHOD_MANY_CHECKS))
+                return name;
+        singular = g_strndup(name, strlen(name) - strlen("s"));
+        return method_find(singular)->name;
 }
 
 static const char *take_word(const char *p, const char *ends, char word[static ARGUMENT_TEXT_SIZE]) {

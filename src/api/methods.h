@@ -18,10 +18,11 @@ typedef enum MethodFlags {
         METHOD_JSON = 1 << 6,
         /* It has no effect at all, and a form calls it while the user types. Only refusals are logged. */
         METHOD_UNLOGGED = 1 << 7,
-        METHOD_PER_USER = 1 << 8,      /* It needs no action, but its answer depends on the calling user. */
-        METHOD_ALTERS_PAGES = 1 << 9,  /* It can alter the headline of a status page as a side effect. */
-        METHOD_EDITS = 1 << 10,        /* ListEditedFields() may have rows for its version. */
-        METHOD_LAST_WARNINGS = 1 << 11 /* It returns no version, so ListLastWarnings() has its warnings. */
+        METHOD_PER_USER = 1 << 8,       /* It needs no action, but its answer depends on the calling user. */
+        METHOD_ALTERS_PAGES = 1 << 9,   /* It can alter the headline of a status page as a side effect. */
+        METHOD_EDITS = 1 << 10,         /* ListEditedFields() may have rows for its version. */
+        METHOD_LAST_WARNINGS = 1 << 11, /* It returns no version, so ListLastWarnings() has its warnings. */
+        METHOD_MANY_CHECKS = 1 << 12    /* Its arguments may name every check. */
 } MethodFlags;
 
 #define BUS_METHOD_READ_JSON "ReadJson"
@@ -38,6 +39,9 @@ typedef struct Method {
 extern const Method methods[]; /* ends with one without a name */
 const Method *method_find(const char *name);
 bool method_has_flag(const char *name, MethodFlags flag); /* false if the name is NULL or unknown */
+/* Returns "DisableCheck" for "DisableChecks", and any other name as it is. Rules for polkit and filters of
+ * the journal that name the first method then apply to both. */
+const char *method_name_for_one(const char *name);
 
 typedef struct Signal {
         const char *name;

@@ -7,6 +7,7 @@
 #include <stdio.h>
 #include <unistd.h>
 
+#include "api/methods.h"
 #include "base/limits.h"
 #include "base/names.h"
 #include "bus/audit.h"
@@ -258,8 +259,8 @@ static int ask_polkit(AccessRequest *q) {
         r = connection_watch_name(q->connection, sender, on_caller_gone, q, &q->watch);
         if (r < 0)
                 return r;
-        return polkit_ask(q->connection->sd, sender, q->action, q->member, may_interact(q->message),
-                        on_decided, q, &q->polkit);
+        return polkit_ask(q->connection->sd, sender, q->action, method_name_for_one(q->member),
+                        may_interact(q->message), on_decided, q, &q->polkit);
 }
 
 static int on_caller_known(sd_bus_message *m, void *userdata, sd_bus_error *reterr) {
@@ -294,10 +295,11 @@ static int on_caller_known(sd_bus_message *m, void *userdata, sd_bus_error *rete
 }
 
 static int measure(sd_bus_message *message, size_t *ret, sd_bus_error *reterr) {
+        const bool names_checks = method_has_flag(sd_bus_message_get_member(message), METHOD_MANY_CHECKS);
         size_t size;
         int r;
 
-        r = message_measure(message, MESSAGE_PARTS_MAX, &size);
+        r = message_measure(message, MESSAGE_PARTS_MAX + (names_checks ? CHECKS_MAX : 0), &size);
         if (r == -E2BIG || (r >= 0 && size > POLKIT_BYTES_PER_USER))
                 return too_large(reterr);
         if (r < 0)

@@ -10,8 +10,13 @@
 #include "base/text.h"
 #include "bus/deprecated.h"
 #include "bus/internal.h"
+#include "cluster/checks-edit.h"
 #include "loop/journal.h"
 #include "wire/codec.h"
+
+/* A call on more checks gets only one entry. Each check has an entry about its change as well, and twice as
+ * many could use up the journal's rate limit for the daemon. */
+#define CHECKS_LISTED_MAX 256
 
 struct Audit {
         Bus *bus;
@@ -25,6 +30,7 @@ struct Audit {
         uint64_t version;   /* of the configuration, before the call */
         const char *change; /* what the member leaves open, or NULL */
         char *note;         /* the public text, or NULL */
+        char **checks;      /* the IDs or names of a call on many checks, or NULL */
         bool refused;       /* the manager was not asked */
         char *more;         /* a suffix about suppressed entries, or NULL */
 };
@@ -90,6 +96,18 @@ Audit *audit_new(Connection *connection, sd_bus_message *m, const char *member) 
         return a;
 }
 
+static void describe_checks(Audit *audit, const char *body) {
+        _cleanup_(checks_edit_freep) ChecksEdit *edit = NULL;
+        unsigned n;
+
+        if (codec_decode(&checks_edit_type, body, strlen(body), (void **) &edit, NULL) < 0 || !edit->checks)
+                return;
+        n = g_strv_length(edit->checks);
+        audit->name = g_strdup_printf("%u check%s", n, n == 1 ? "" : "s");
+        if (n <= CHECKS_LISTED_MAX)
+                audit->checks = TAKE_PTR(edit->checks);
+}
+
 void audit_describe(Audit *audit, const Change *change) {
         _cleanup_(status_note_freep) StatusNote *note = NULL;
         _cleanup_(beat_freep) Beat *beat = NULL;
@@ -97,6 +115,8 @@ void audit_describe(Audit *audit, const Change *change) {
 
         if (!audit)
                 return;
+        if (change->kind == CHANGE_EDIT_CHECKS)
+                describe_checks(audit, body);
         if (change->kind == CHANGE_BEAT &&
                         codec_decode(&beat_type, body, strlen(body), (void **) &beat, NULL) >= 0)
                 audit->change = beat->at == 0 ? "start" : beat->failed ? "failure" : "success";
@@ -121,6 +141,8 @@ static bool made_version(const Audit *a, const ManagerAnswer *answer) {
 }
 
 static void destroy(Audit *a) {
+        caller_unref(a->caller);
+        g_strfreev(a->checks);
         g_free(a->note);
         g_free(a->id);
         g_free(a->name);
@@ -163,6 +185,19 @@ static void write_entry(const Audit *a, const ManagerAnswer *answer) {
                         entry);
 }
 
+static void write_entry_of_each(const Audit *a, const ManagerAnswer *answer) {
+        for (char **check = a->checks; *check; check++) {
+                Audit one = *a;
+
+                one.member = method_name_for_one(a->member);
+                one.kind = RECORD_CHECK;
+                find_object(&one, *check);
+                write_entry(&one, answer);
+                g_free(one.id);
+                g_free(one.name);
+        }
+}
+
 void audit_answered(Audit *audit, const ManagerAnswer *answer) {
         assert(answer);
 
@@ -172,7 +207,10 @@ void audit_answered(Audit *audit, const ManagerAnswer *answer) {
                 audit->id = g_strdup(answer->id);
                 audit->name = masked(answer->name && *answer->name ? answer->name : answer->id);
         }
-        write_entry(audit, answer);
+        if (audit->checks && answer->outcome == CHANGE_DONE)
+                write_entry_of_each(audit, answer);
+        else
+                write_entry(audit, answer);
         destroy(audit);
 }
 

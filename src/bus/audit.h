@@ -11,7 +11,8 @@ typedef struct Audit Audit;
 
 /* Starts the entry of an authorized call. m is NULL unless the call is a method of the manager. */
 Audit *audit_new(Connection *connection, sd_bus_message *m, const char *member);
-/* Adds the kind of a beat, or what happens to a note and its text. NULL does nothing. */
+/* Adds the kind of a beat, the checks of an edit of many, or what happens to a note and its text. NULL does
+ * nothing. */
 void audit_describe(Audit *audit, const Change *change);
 /* Writes the entry; consumes the audit, NULL does nothing. */
 void audit_answered(Audit *audit, const ManagerAnswer *answer);

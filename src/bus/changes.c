@@ -18,9 +18,13 @@
 #include "bus/recent-errors.h"
 #include "bus/user-name.h"
 #include "cluster/beat-url.h"
+#include "cluster/checks-edit.h"
 #include "loop/journal.h"
 #include "model/findings.h"
 #include "wire/codec.h"
+
+#define ENABLED_JSON "{\"disabled\":false}"
+#define DISABLED_JSON "{\"disabled\":true}"
 
 static ChangeKind kind_for_page(ChangeKind kind) {
         if (kind == CHANGE_ADD)
@@ -91,11 +95,50 @@ int read_edit(const ChangeArguments *arguments, Change **ret, sd_bus_error *rete
 }
 
 int read_enable(const ChangeArguments *arguments, Change **ret, sd_bus_error *reterr) {
-        return read_fields(arguments, "{\"disabled\":false}", ret, reterr);
+        return read_fields(arguments, ENABLED_JSON, ret, reterr);
 }
 
 int read_disable(const ChangeArguments *arguments, Change **ret, sd_bus_error *reterr) {
-        return read_fields(arguments, "{\"disabled\":true}", ret, reterr);
+        return read_fields(arguments, DISABLED_JSON, ret, reterr);
+}
+
+int read_edit_checks(const ChangeArguments *a, Change **ret, sd_bus_error *reterr) {
+        _cleanup_(checks_edit_freep) ChecksEdit *edit = NULL;
+        int r;
+
+        r = bus_decode(a->connection->bus, &checks_edit_type, a->json, (void **) &edit, reterr);
+        if (r < 0)
+                return r;
+        *ret = new_change(a, CHANGE_EDIT_CHECKS);
+        (*ret)->body = g_strdup(a->json);
+        return 0;
+}
+
+/* A user who may only pause checks sets nothing else, because tags steer alerts, windows and pages. */
+static const Field selection_fields[] = {
+        FIELD(ChecksEdit, checks, FIELD_STRV, .max = CHECKS_MAX + PEERS_MAX),
+};
+const ObjectType check_selection_type = OBJECT_TYPE(ChecksEdit, "request", selection_fields);
+
+static int read_selection(const ChangeArguments *a, const char *fields, Change **ret, sd_bus_error *reterr) {
+        _cleanup_(checks_edit_freep) ChecksEdit *edit = NULL;
+        int r;
+
+        r = bus_decode(a->connection->bus, &check_selection_type, a->json, (void **) &edit, reterr);
+        if (r < 0)
+                return r;
+        edit->fields = g_strdup(fields);
+        *ret = new_change(a, CHANGE_EDIT_CHECKS);
+        (*ret)->body = codec_encode_text(&checks_edit_type, edit);
+        return 0;
+}
+
+int read_enable_checks(const ChangeArguments *arguments, Change **ret, sd_bus_error *reterr) {
+        return read_selection(arguments, ENABLED_JSON, ret, reterr);
+}
+
+int read_disable_checks(const ChangeArguments *arguments, Change **ret, sd_bus_error *reterr) {
+        return read_selection(arguments, DISABLED_JSON, ret, reterr);
 }
 
 int read_remove(const ChangeArguments *arguments, Change **ret, sd_bus_error *reterr) {

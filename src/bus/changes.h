@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* Converts the arguments of a method that changes one object to a Change. */
+/* Converts the arguments of a method that changes objects to a Change. */
 
 #include "bus/connection.h"
 
@@ -18,7 +18,9 @@ typedef struct ChangeArguments {
  * the caller made a mistake. */
 typedef int change_read_t(const ChangeArguments *arguments, Change **ret, sd_bus_error *reterr);
 change_read_t read_add, read_edit, read_remove, read_enable, read_disable;
+change_read_t read_edit_checks, read_enable_checks, read_disable_checks;
 change_read_t read_extend, read_end, read_acknowledge, read_unacknowledge;
 change_read_t read_beat, read_note;
 
+extern const ObjectType check_selection_type;     /* the dictionary of EnableChecks() and DisableChecks() */
 extern const ObjectType acknowledge_request_type; /* the dictionary of Acknowledge() and Unacknowledge() */

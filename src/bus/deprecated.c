@@ -4,6 +4,7 @@
 #include <errno.h>
 #include <string.h>
 
+#include "base/list.h"
 #include "base/names.h"
 #include "base/text.h"
 #include "bus/error.h"
@@ -161,33 +162,53 @@ static const struct {
                         LOGIND_PATH "/session" },
 };
 
-/* Each open question holds a reference. The last one writes the entry. */
-struct Caller {
-        GArray *fields; /* of JournalField; the values are owned */
+typedef struct CallerEntry {
         Event event;
+        GArray *fields; /* of JournalField; the values are owned */
         char *text;
+} CallerEntry;
+
+/* Each open question holds a reference. The last one writes the entries. */
+struct Caller {
+        char *answers[G_N_ELEMENTS(questions)];
+        GPtrArray *entries; /* of CallerEntry */
 };
+
+static void add_field(CallerEntry *entry, const char *name, const char *value) {
+        if (value)
+                g_array_append_vals(entry->fields, &(JournalField){ name, g_strdup(value) }, 1);
+}
+
+static void entry_free(void *data) {
+        CallerEntry *entry = data;
+
+        for (unsigned i = 0; i < entry->fields->len; i++)
+                g_free((char *) g_array_index(entry->fields, JournalField, i).value);
+        g_array_unref(entry->fields);
+        g_free(entry->text);
+        g_free(entry);
+}
 
 static void caller_finish(void *userdata) {
         Caller *caller = userdata;
 
-        journal_event(caller->event, &g_array_index(caller->fields, JournalField, 0), "%s", caller->text);
-        for (unsigned i = 0; i < caller->fields->len; i++)
-                g_free((char *) g_array_index(caller->fields, JournalField, i).value);
-        g_array_unref(caller->fields);
-        g_free(caller->text);
+        FOREACH (CallerEntry, entry, caller->entries) {
+                for (size_t i = 0; i < G_N_ELEMENTS(questions); i++)
+                        add_field(entry, questions[i].field, caller->answers[i]);
+                journal_event(entry->event, &g_array_index(entry->fields, JournalField, 0), "%s",
+                                entry->text);
+        }
+        g_ptr_array_unref(caller->entries);
+        for (size_t i = 0; i < G_N_ELEMENTS(questions); i++)
+                g_free(caller->answers[i]);
 }
 
-static void caller_unref(void *caller) {
+void caller_unref(void *caller) {
         g_rc_box_release_full(caller, caller_finish);
 }
 
-static void add_field(Caller *caller, const char *name, const char *value) {
-        if (value)
-                g_array_append_vals(caller->fields, &(JournalField){ name, g_strdup(value) }, 1);
-}
-
 static int on_answer(sd_bus_message *m, void *userdata, sd_bus_error *reterr) {
+        Caller *caller = userdata;
         const char *path;
 
         if (sd_bus_message_is_method_error(m, NULL) || sd_bus_message_read(m, "o", &path) <= 0)
@@ -196,8 +217,8 @@ static int on_answer(sd_bus_message *m, void *userdata, sd_bus_error *reterr) {
                 g_autofree char *found = NULL;
 
                 if (sd_bus_path_decode(path, questions[i].prefix, &found) > 0 &&
-                                strlen(found) <= DETAIL_MAX_BYTES)
-                        add_field(userdata, questions[i].field, found);
+                                strlen(found) <= DETAIL_MAX_BYTES && !caller->answers[i])
+                        caller->answers[i] = TAKE_PTR(found);
         }
         return 0;
 }
@@ -226,16 +247,19 @@ Caller *caller_look_up(Bus *bus, pid_t pid) {
         sd_bus *sd = bus->system;
         Caller *caller = g_rc_box_new0(Caller);
 
-        caller->fields = g_array_new(/* zero_terminated= */ TRUE, TRUE, sizeof(JournalField));
+        caller->entries = g_ptr_array_new_with_free_func(entry_free);
         for (size_t i = 0; sd && pid > 0 && i < G_N_ELEMENTS(questions); i++)
                 ask(caller, sd, i, pid);
         return caller;
 }
 
 void caller_log(Caller *caller, Event event, const JournalField *fields, const char *text) {
+        CallerEntry *entry = g_new(CallerEntry, 1);
+
+        entry->event = event;
+        entry->fields = g_array_new(/* zero_terminated= */ TRUE, TRUE, sizeof(JournalField));
+        entry->text = g_strdup(text);
         for (; fields->name; fields++)
-                add_field(caller, fields->name, fields->value);
-        caller->event = event;
-        caller->text = g_strdup(text);
-        caller_unref(caller);
+                add_field(entry, fields->name, fields->value);
+        g_ptr_array_add(caller->entries, entry);
 }

@@ -24,5 +24,7 @@ int deprecated_remove_trust(Bus *bus, const char *node_id, sd_bus_error *reterr)
 /* Asks systemd and logind for the unit and the session of a process. The daemon's sandbox hides /proc. */
 typedef struct Caller Caller;
 Caller *caller_look_up(Bus *bus, pid_t pid);
-/* Writes the entry with these two fields as soon as both have answered or timed out. Consumes the caller. */
+/* Adds an entry, which gets these two fields. */
 void caller_log(Caller *caller, Event event, const JournalField *fields, const char *text);
+/* Writes the entries as soon as both have answered or timed out. */
+void caller_unref(void *caller);

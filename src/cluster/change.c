@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "base/limits.h"
+#include "cluster/checks-edit.h"
 #include "cluster/plan.h"
 #include "model/failed-test.h"
 #include "model/preset.h"
@@ -13,7 +14,7 @@
 DEFINE_STRTAB(change_kind, ChangeKind, "add", "edit", "remove", "document", "promote", "withdraw", "records",
                 "acknowledge", "extend", "end", "beat", "invite", "uninvite", "secret", "key", "history",
                 "add-page", "edit-page", "remove-page", "document-with-pages", "note", "add-beat-key",
-                "replace-beat-key");
+                "replace-beat-key", "edit-checks");
 
 static const Field change_op_fields[] = {
         FIELD(ChangeOp, kind, FIELD_STRING, .max = NAME_MAX_BYTES, .flags = FIELD_REQUIRED),
@@ -117,6 +118,8 @@ static bool plan_kind(Plan *plan) {
                 if (g_strcmp0(plan->change->object_kind, document_type.name) == 0)
                         return plan_settings(plan);
                 return plan_edit(plan) && plan_survives_outage(plan);
+        case CHANGE_EDIT_CHECKS:
+                return plan_edit_checks(plan);
         case CHANGE_EDIT_PAGE:
                 return plan_edit(plan);
         case CHANGE_REMOVE:
@@ -203,6 +206,7 @@ Planning *planning_free(Planning *planning) {
         (void) delta_free(planning->plan.delta);
         (void) change_answer_free(planning->plan.answer);
         (void) document_free(planning->plan.document);
+        (void) checks_edit_free(planning->plan.checks_edit);
         g_free(planning);
         return NULL;
 }

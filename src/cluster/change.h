@@ -43,6 +43,7 @@ typedef enum ChangeKind {
         CHANGE_NOTE,             /* body: a StatusNote. The answer lists the pages that show it. */
         CHANGE_ADD_BEAT_KEY,     /* body: a BeatKey. If the cluster has one, that one stays. */
         CHANGE_REPLACE_BEAT_KEY, /* body: a BeatKey */
+        CHANGE_EDIT_CHECKS,      /* body: a ChecksEdit */
         _CHANGE_KIND_MAX
 } ChangeKind;
 DECLARE_STRTAB(change_kind, ChangeKind);

@@ -319,8 +319,7 @@ static bool peer_keeps_name(Plan *plan, const Peer *base, const Peer *peer) {
         return true;
 }
 
-static bool apply_edit(Plan *plan, const DocumentList *list, const void *base, void *object) {
-        plan_name_object(plan, list, base);
+bool plan_put_edited(Plan *plan, const DocumentList *list, const void *base, void *object) {
         if (!plan_differs(list->type, base, object))
                 return true;
 
@@ -335,6 +334,11 @@ static bool apply_edit(Plan *plan, const DocumentList *list, const void *base, v
                 replace_references(plan, (const char *[]){ document_list_label(list, base), NULL },
                                 document_list_label(list, object));
         return true;
+}
+
+static bool apply_edit(Plan *plan, const DocumentList *list, const void *base, void *object) {
+        plan_name_object(plan, list, base);
+        return plan_put_edited(plan, list, base, object);
 }
 
 static bool edit_as_planned(Plan *plan, const DocumentList *list, const void *base, void *consumed) {

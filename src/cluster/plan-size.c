@@ -41,7 +41,8 @@ static size_t text_size_of(const Value *value) {
 
 static bool may_grow(const Change *change) {
         return (change->kind == CHANGE_ADD || change->kind == CHANGE_EDIT ||
-                               change->kind == CHANGE_ADD_PAGE || change->kind == CHANGE_EDIT_PAGE) &&
+                               change->kind == CHANGE_EDIT_CHECKS || change->kind == CHANGE_ADD_PAGE ||
+                               change->kind == CHANGE_EDIT_PAGE) &&
                g_strcmp0(change->object_kind, peer_type.name) != 0;
 }
 

@@ -21,7 +21,8 @@ typedef struct Plan {
         /* A planner that sets has_more is called again. */
         bool has_more;
         unsigned n_steps;
-        Document *document; /* of plan_document(); owned */
+        Document *document;             /* of plan_document(); owned */
+        struct ChecksEdit *checks_edit; /* of plan_edit_checks(); owned */
 } Plan;
 
 /* Returns NULL if the value has no such object. */
@@ -57,6 +58,7 @@ bool plan_keeps_fixed(Plan *plan, const DocumentList *list, const void *now, con
 /* planners: false when refused */
 bool plan_add(Plan *plan);
 bool plan_edit(Plan *plan);
+bool plan_edit_checks(Plan *plan);
 bool plan_remove(Plan *plan);
 bool plan_document(Plan *plan);
 bool plan_window_end(Plan *plan); /* moves the end, for CHANGE_EXTEND and CHANGE_END */
@@ -80,6 +82,8 @@ bool plan_acknowledge(Plan *plan);
 bool plan_take_own(Plan *plan, const ObjectType *type, void *object, const void *base, bool reloads_preset);
 /* Restores the kept settings of an alert and binds it to its preset. Accepts any other object. */
 bool plan_bind(Plan *plan, const ObjectType *type, void *object, const void *base, bool reloads_preset);
+/* Judges the edited object, and puts a copy into the delta unless it equals its base. */
+bool plan_put_edited(Plan *plan, const DocumentList *list, const void *base, void *object);
 bool plan_is_valid(Plan *plan, const ObjectType *type, const void *object); /* by the rules of its fields */
 bool plan_dependencies(Plan *plan, const Check *check);
 bool plan_survives_outage(Plan *plan); /* config/outage-size.h */

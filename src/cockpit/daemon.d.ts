@@ -304,6 +304,10 @@ type CheckQuery = {
     also: string[];
 };
 
+type CheckSelection = {
+    checks: string[];
+};
+
 type CheckSettings = {
     id: string;
     name: string;
@@ -399,6 +403,13 @@ type CheckSettings = {
         | "on"
         | "off";
     revision: number;
+};
+
+type ChecksEdit = {
+    checks: string[];
+    fields: unknown;
+    add_tag: string;
+    remove_tags: string[];
 };
 
 type ClusterSettings = {
@@ -1248,6 +1259,9 @@ interface Methods {
     RemoveCheck(id_or_name: string): [version: number];
     EnableCheck(id_or_name: string): [version: number];
     DisableCheck(id_or_name: string): [version: number];
+    EditChecks(request: Partial<ChecksEdit>): [version: number];
+    EnableChecks(request: Partial<CheckSelection>): [version: number];
+    DisableChecks(request: Partial<CheckSelection>): [version: number];
     TestCheck(id_or_name: string, state: string): [results: TestResult[]];
     TryCheck(id_or_name: string, fields: Partial<CheckSettings>): [dry_run: Trial, warnings: DocumentWarning[]];
     ProbeCheck(id_or_name: string): [names: string[]];

@@ -8,8 +8,8 @@
 
 #include "consensus/guard.h"
 
-/* A whole configuration is planned in steps if it is large, or replaces a large one. Each tick takes one
- * step, because the leader must ping in between. */
+/* A whole configuration is planned in steps if it is large, or replaces a large one. So is each edit of
+ * many checks. Each tick takes one step, because the leader must ping in between. */
 #define LARGE_BYTES ((size_t) 256 * 1024)
 #define LARGE_RECORDS 2000
 #define STEP_PAUSE_USEC USEC_PER_MSEC
@@ -223,6 +223,8 @@ static bool needs_steps(const Queued *queued, const Value *value) {
 
         if (queued->base == value)
                 return !queued->is_planned;
+        if (change->kind == CHANGE_EDIT_CHECKS)
+                return true;
         if (change->kind != CHANGE_DOCUMENT && change->kind != CHANGE_DOCUMENT_WITH_PAGES)
                 return false;
         return value_n_records(value) >= LARGE_RECORDS ||

@@ -198,6 +198,12 @@ static bool is_brought(const ClosedGate *gate, const Value *value, const Delta *
         return false;
 }
 
+static const FieldGate edit_checks_gate = {
+        .level = LEVEL_ELEVENTH_RELEASE,
+        .what = "Many checks can be changed at once",
+        .instead = "Until then, change one check after the other.",
+};
+
 static ChangeAnswer *refuse(
                 const Core *core, const Change *change, const FieldGate *gate, const Peer *peer) {
         ChangeAnswer *answer = change_answer_new();
@@ -217,9 +223,18 @@ static ChangeAnswer *refuse(
 ChangeAnswer *features_refusal(const Core *core, const Change *change) {
         _cleanup_(change_answer_freep) ChangeAnswer *planned = NULL;
         _cleanup_(delta_freep) Delta *delta = NULL;
-        g_autoptr(GArray) gates = find_closed_gates(core, change);
+        g_autoptr(GArray) gates = NULL;
         uint64_t seed = 0;
 
+        if (change->kind == CHANGE_EDIT_CHECKS) {
+                /* If a member that was never connected is an older master, it refuses this kind itself. */
+                const Peer *older =
+                                find_member_below(core, edit_checks_gate.level, /* with_unknown= */ false);
+
+                return older ? refuse(core, change, &edit_checks_gate, older) : NULL;
+        }
+
+        gates = find_closed_gates(core, change);
         /* Planning is slow, and this node's value may be stale. So only the master judges other changes. */
         if (gates->len == 0)
                 return NULL;

@@ -60,6 +60,7 @@ static bool may_warn(const Change *change) {
         switch (change->kind) {
         case CHANGE_ADD:
         case CHANGE_EDIT:
+        case CHANGE_EDIT_CHECKS:
         case CHANGE_REMOVE:
         case CHANGE_ADD_PAGE:
         case CHANGE_EDIT_PAGE:

@@ -15,6 +15,7 @@
 #include "bus/changes.h"
 #include "bus/lists.h"
 #include "bus/methods.h"
+#include "cluster/checks-edit.h"
 #include "cluster/edited-fields.h"
 #include "cluster/public-checks.h"
 #include "ctl/beat-job.h"
@@ -51,7 +52,9 @@ static const Table tables[] = {
         { "CheckInfo", &check_info_type },
         { "CheckName", &check_name_type, .result = "check_names" },
         { "CheckQuery", &check_query_type, WORDS("QueryChecks") },
+        { "CheckSelection", &check_selection_type, WORDS("EnableChecks", "DisableChecks") },
         { "CheckSettings", &check_type, WORDS("AddCheck", "EditCheck", "TryCheck") },
+        { "ChecksEdit", &checks_edit_type, WORDS("EditChecks") },
         { "ClusterSettings", &document_type, WORDS("EditCluster") },
         { "DeliveryReport", &delivery_report_type },
         { "DocumentChange", &document_change_type },

@@ -2,6 +2,7 @@
 
 /* Operators who use windows, acknowledgements, dependencies and tags, disable things, and choose nodes. */
 
+#include "cluster/checks-edit.h"
 #include "sim.h"
 #include "wire/codec.h"
 
@@ -134,6 +135,31 @@ void on_call_act(Sim *sim) {
 
         if (!change)
                 return;
+        sim_say(sim, node, "has an operator who wants %s", change->body);
+        operators_submit(sim, node, change);
+}
+
+/* A check may be named twice, and may be gone when the master plans the change. */
+void on_call_edit_many(Sim *sim) {
+        SimNode *node = operators_someone(sim);
+        const Check *first = node ? operators_some_object(sim, node, RECORD_CHECK) : NULL;
+        _cleanup_(checks_edit_freep) ChecksEdit *request = checks_edit_new();
+        g_autoptr(GStrvBuilder) checks = g_strv_builder_new();
+        Change *change;
+
+        if (!first)
+                return;
+        g_strv_builder_add(checks, first->id);
+        for (uint64_t n = 1 + sim_random(sim, 3); n > 0; n--)
+                g_strv_builder_add(checks,
+                                ((const Check *) operators_some_object(sim, node, RECORD_CHECK))->id);
+        request->checks = g_strv_builder_end(checks);
+        request->fields = toggled(sim, first->disabled);
+        if (sim_chance(sim, 30))
+                request->add_tag = g_strdup("rack");
+
+        change = operators_change(sim, CHANGE_EDIT_CHECKS, "check");
+        change->body = codec_encode_text(&checks_edit_type, request);
         sim_say(sim, node, "has an operator who wants %s", change->body);
         operators_submit(sim, node, change);
 }

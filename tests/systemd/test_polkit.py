@@ -247,6 +247,37 @@ def test_beats_need_the_action_or_the_token():
     node.quctl("check", "remove", "backup")
 
 
+def test_many_checks_need_the_rights_of_one():
+    if WHY:
+        return WHY
+    shared = bed.shared()
+    shared.cluster()
+    node = shared.nodes[1]
+    _, bob, _ = people(node)
+    node.sh("useradd -m dora; cat >/etc/polkit-1/rules.d/61-test.rules; systemctl restart polkit", input="""
+        polkit.addRule(function(action, subject) {
+            if (action.id == "org.quptime1.pause" && subject.user == "dora" && action.lookup("member") != "EnableCheck")
+                return polkit.Result.YES;
+        });""")
+    dora = User(node, "dora")
+    for name in "one", "two":
+        node.quctl("check", "add", "beat", name, "--every=1d")
+    before = version(node)
+    request = ("a{sv}", 1, "checks", "as", 5000, *["one", "two"] * 2500)  # more values than another call may have
+    refused(bob.busctl("DisableChecks", *request, check=False))
+    refused(dora.busctl("EditChecks", *request, check=False))
+    refused(dora.busctl("EnableChecks", *request, check=False))
+    assert dora.busctl("DisableChecks", *request).stdout.split() == ["t", str(before + 1)]
+    entry = last_call(node, QUPTIME_MEMBER="DisableChecks")
+    assert entry["MESSAGE"].startswith(f"User {uid(dora)} called DisableChecks on 5000 checks: done"), entry
+
+    dora.quctl("check", "disable", "one", "two")
+    for name in "one", "two":
+        entry = last_call(node, QUPTIME_CHECK_NAME=name, QUPTIME_MEMBER="DisableCheck")
+        assert entry["QUPTIME_CALLER_UID"] == uid(dora), entry
+    node.quctl("check", "remove", "one", "two")
+
+
 # ---- who it was ----
 
 def last_call(node, **fields):

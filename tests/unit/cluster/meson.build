@@ -2,6 +2,7 @@
 unit_tests += [
         ['cluster-certificates', files('test-certificates.c'), pure_dep],
         ['cluster-change', files('test-change.c'), pure_dep],
+        ['cluster-many-checks', files('test-many-checks.c'), pure_dep],
         ['cluster-pages', files('test-pages.c'), pure_dep],
         ['cluster-periods', files('test-periods.c'), pure_dep],
         ['cluster-record', files('test-record.c'), pure_dep],
