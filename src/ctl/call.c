@@ -76,7 +76,7 @@ ExitStatus error_print(ClientError *error) {
 
 /* ---- calls ---- */
 
-static void print_results(const Context *context, const char *method, const Answer *answer) {
+void daemon_print_results(const Context *context, const char *method, const Answer *answer) {
         g_autoptr(GPtrArray) names = g_ptr_array_new_with_free_func(g_free);
         const char *results = method_find(method)->results;
         Argument result;
@@ -115,7 +115,7 @@ ExitStatus daemon_try(
                 if (!g_str_equal(method, "ApplyDocument")) /* see draft_apply() */
                         context->changed_version = (*ret)->version;
                 if (context->json != JSON_OFF && !context->new_token) /* see beat_token_print() */
-                        print_results(context, method, *ret);
+                        daemon_print_results(context, method, *ret);
                 return STATUS_DONE;
         }
         if (g_strcmp0(error.name, BUS_ERROR_EXISTS) == 0 && context->advise_on_existing)

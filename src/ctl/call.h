@@ -18,6 +18,7 @@ ExitStatus daemon_call(Context *context, const char *method, const char *json, A
 /* Like daemon_call(), but returns org.quptime1.Error.* in *reterr instead of printing it. */
 ExitStatus daemon_try(
                 Context *context, const char *method, const char *json, Answer **ret, ClientError *reterr);
+void daemon_print_results(const Context *context, const char *method, const Answer *answer); /* as JSON */
 ExitStatus daemon_node(Context *context, NodeInfo **ret); /* fails if the node is not initialized */
 /* The cluster's time. Without a connection or an answer it is this host's, and nothing is printed. */
 usec_t daemon_time(const Context *context);

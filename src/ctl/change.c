@@ -250,6 +250,12 @@ ExitStatus change_one(Context *context, const char *id, const char *label) {
         return status;
 }
 
+void change_confirm_one(const Context *context, const Answer *answer, const char *label) {
+        if (context->json != JSON_OFF)
+                daemon_print_results(context, context->verb->method, answer);
+        print_done(context, answer, label);
+}
+
 ExitStatus change_simply(Context *context, const Arguments *arguments) {
         return change_one(context, arguments_word(arguments, 0), arguments_word(arguments, 0));
 }

@@ -19,6 +19,8 @@ ExitStatus change_call(Context *context, GString *json_consumed, const Arguments
 
 /* Calls the verb's method for one object, and confirms that. */
 ExitStatus change_one(Context *context, const char *id, const char *label);
+/* Prints the same for an object that another call has changed. */
+void change_confirm_one(const Context *context, const Answer *answer, const char *label);
 /* Appends the kind and the arguments of a new object to an open JSON object. */
 void change_append_new(GString *json, const Verb *verb, const Arguments *arguments);
 /* For an edit: appends the fields that an emptied option takes with it. */

@@ -36,7 +36,7 @@ static ExitStatus add_named(CheckList *list, Context *context, const char *argum
                                 "checks.",
                                 id);
 
-        if (!row_find(list->named, &check_info_type, row_id(&check_info_type, check)))
+        if (g_hash_table_add(list->named_ids, g_strdup(check->check.id)))
                 g_ptr_array_add(list->named, check_info_copy(check));
         return STATUS_DONE;
 }
@@ -58,6 +58,7 @@ ExitStatus check_list_init(CheckList *list, Context *context, const Arguments *a
                 return STATUS_DONE;
 
         list->named = g_ptr_array_new_with_free_func(check_info_free_item);
+        list->named_ids = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
         for (size_t i = 0; i < arguments_n_words(arguments) && status == STATUS_DONE; i++)
                 status = add_named(list, context, arguments_word(arguments, i));
         return status;
@@ -65,6 +66,7 @@ ExitStatus check_list_init(CheckList *list, Context *context, const Arguments *a
 
 void check_list_done(CheckList *list) {
         g_clear_pointer(&list->named, g_ptr_array_unref);
+        g_clear_pointer(&list->named_ids, g_hash_table_unref);
         g_clear_pointer(&list->unseen, g_hash_table_unref);
 }
 
@@ -91,7 +93,7 @@ static bool is_selected(CheckList *list, const CheckInfo *check) {
         for (char **tag = check->check.tags; tag && *tag; tag++)
                 (void) g_hash_table_remove(list->unseen, *tag);
         return strv_overlap(list->tags, check->check.tags) ||
-               (list->named && row_find(list->named, &check_info_type, check->check.id));
+               (list->named && g_hash_table_contains(list->named_ids, check->check.id));
 }
 
 static void count_and_filter(CheckList *list, GPtrArray *checks) {

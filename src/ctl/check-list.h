@@ -25,6 +25,7 @@
 
 typedef struct CheckList {
         GPtrArray *named; /* of CheckInfo; NULL: none is named */
+        GHashTable *named_ids;
         /* borrowed from the arguments; NULL: none. Without both, all checks are selected. */
         char *const *tags;
         GHashTable *unseen; /* those of the tags that no check had so far */

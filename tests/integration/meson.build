@@ -47,6 +47,7 @@ foreach t : [
         'status_page',
         'resolving',
         'front_ends',
+        'many_checks',
         'http',
         'http_alone',
         'in_container',

@@ -201,5 +201,31 @@ def test_a_node_without_response_times_for_others():
         assert f"Node {old.name} runs an older version." in times(new, old.name)
 
 
+def test_many_checks_go_one_by_one():
+    def versions(at, verb):
+        """How many the two checks get."""
+        lines = wait_for("a change", lambda: at.quctl("check", verb, "--tags=shop").stdout).splitlines()
+        assert [line.split()[:3] for line in lines] == [[f"{verb}d", "check", name] for name in "ab"], lines
+        return len({line.split()[-1] for line in lines})
+
+    with Cluster(2) as cluster:
+        for node in cluster.nodes:
+            node.programs = released.programs("1.6.0")
+        first, second = cluster.up().nodes
+        for name in "server", "a", "b":
+            first.quctl("check", "add", "beat", name, "--every=1h", *["--tags=shop"] * (name != "server"))
+        older_lines = first.quctl("check", "disable", "a", "b").stdout
+        first.programs = None  # only quctl is new
+        assert versions(first, "enable") == 2
+        assert re.sub(r"\d+", "", first.quctl("check", "disable", "a", "b").stdout) == re.sub(r"\d+", "", older_lines)
+
+        restart(first, None)
+        await_agreement(first, second)
+        assert versions(first, "enable") == 2
+        restart(second, None)
+        await_agreement(first, second)
+        assert versions(first, "disable") == 1
+
+
 if __name__ == "__main__":
     main(globals())

@@ -1,12 +1,17 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-/* Enable, disable and remove checks, by name or by tag. Each check is a change of its own, but a mistyped
- * name or tag prevents all of them. */
+/* Enable, disable and remove checks, by name or by tag. A mistyped name or tag prevents all of the
+ * changes. */
 
+#include <errno.h>
+
+#include "base/names.h"
 #include "ctl/ask.h"
+#include "ctl/call.h"
 #include "ctl/change.h"
 #include "ctl/check-list.h"
 #include "ctl/document.h"
+#include "ctl/headlines.h"
 #include "ctl/output.h"
 
 /* A tag may select more than the user thinks. */
@@ -35,6 +40,42 @@ static ExitStatus change_each(Context *context, const GPtrArray *checks) {
         return STATUS_DONE;
 }
 
+static char *request_for(const GPtrArray *checks) {
+        g_autofree char **ids = g_new0(char *, checks->len + 1);
+        GString *json = g_string_new("{\"request\":{");
+
+        for (unsigned i = 0; i < checks->len; i++)
+                ids[i] = ((const Check *) checks->pdata[i])->id;
+        append_list(json, "checks", ids);
+        return g_string_free(g_string_append(json, "}}"), /* free_segment= */ FALSE);
+}
+
+/* After these errors, nothing has changed. Either the daemon or another node is too old, or one of the
+ * checks is at fault. Then the checks before it can still be changed. */
+static bool may_succeed_one_by_one(const ClientError *error) {
+        static const char *const names[] = { BUS_ERROR_REFUSED, BUS_ERROR_INVALID, BUS_ERROR_NOT_FOUND,
+                NULL };
+        const bool lacks_method = error->code == -EBADR;
+
+        return lacks_method || (error->name && g_strv_contains(names, error->name));
+}
+
+static ExitStatus switch_together(Context *context, const GPtrArray *checks) {
+        const char *method = context->verb == &verb_check_enable ? "EnableChecks" : "DisableChecks";
+        g_autofree char *json = request_for(checks);
+        _cleanup_(client_error_done) ClientError error = {};
+        _cleanup_(answer_freep) Answer *answer = NULL;
+
+        headlines_remember(context);
+        if (client_call(context->client, method, json, &answer, &error) < 0)
+                return may_succeed_one_by_one(&error) ? change_each(context, checks) : error_print(&error);
+
+        FOREACH (const Check, check, checks)
+                change_confirm_one(context, answer, check->name);
+        context->changed_version = answer->version;
+        return STATUS_DONE;
+}
+
 static ExitStatus change_selected(Context *context, const Arguments *arguments) {
         const bool has_tags = arguments_given(arguments, "tags");
         _cleanup_(check_list_done) CheckList list = {};
@@ -57,7 +98,9 @@ static ExitStatus change_selected(Context *context, const Arguments *arguments) 
 
         if (!is_confirmed(context, arguments, checks))
                 return fail(STATUS_FAILED, ABORTED_TEXT);
-        return change_each(context, checks);
+        if (context->verb == &verb_check_remove || checks->len < 2)
+                return change_each(context, checks);
+        return switch_together(context, checks);
 }
 
 static const Flag switch_flags[] = { CHECK_TAGS_FLAG, {} };

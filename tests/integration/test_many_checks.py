@@ -1,0 +1,82 @@
+# SPDX-License-Identifier: LGPL-2.1-or-later
+"""Enabling and disabling many checks is one change, with the output and the effects of single changes."""
+
+import json
+import subprocess
+
+from harness import Cluster, Webhook, main, wait_for
+
+
+def version(node):
+    return node.status()["version"]
+
+
+def disabled(node):
+    return {row["name"] for row in json.loads(node.quctl("--json=short", "check", "list").stdout) if row["disabled"]}
+
+
+def add_jobs(node, *names):
+    for name in names:
+        node.quctl("check", "add", "beat", name, "--every=1d", "--tags=shop")
+
+
+def test_a_line_for_each_check():
+    with Cluster(3) as cluster:
+        master, *_, node = cluster.up().nodes
+        add_jobs(node, "a", "b", "c")
+        node.quctl("check", "add", "beat", "other", "--every=1d", "--depends-on=a")
+        node.quctl("check", "disable", "b")
+        after = version(node) + 1
+
+        done = node.quctl("check", "disable", "--tags=shop")
+        assert done.stdout.splitlines() == [f"disabled check {name} — cluster version {after}" for name in "abc"]
+        assert done.stderr.count("check other depends on check a, which is disabled") == 1, done.stderr
+        wait_for("the master shows it", lambda: disabled(master) == {"a", "b", "c"})
+        for name in "abc":
+            wait_for("the call", lambda: f"called DisableCheck on {name}: done, version {after}" in node.text())
+        wait_for("the entry", lambda: f"Check c was changed: disabled: false -> true (version {after}" in master.text())
+
+        done = node.quctl("check", "enable", "a", "typo", "b", check=False)
+        assert (done.returncode, done.stdout, version(node)) == (1, "", after) and '"typo"' in done.stderr
+        for _ in "a change", "no change":
+            done = node.quctl("--json=short", "check", "enable", "c", "a")
+            assert [json.loads(line) for line in done.stdout.splitlines()] == 2 * [{"version": after + 1}]
+        assert disabled(node) == {"b"}
+
+
+def test_outages_end():
+    with Cluster(1) as cluster:
+        web = Webhook().start()
+        cluster.cleanup.callback(web.stop)
+        node = cluster.up().nodes[0]
+        node.quctl("alert", "add", "webhook", "ops", "--url", web.url, "--default")
+        add_jobs(node, "a", "b")
+        for name in "ab":
+            node.quctl("beat", name, "--fail")
+
+        def count(word):
+            return sum(word in request[2]["title"] for request in web.requests)
+
+        wait_for("both DOWN", lambda: count("DOWN") == 2)
+        node.quctl("check", "disable", "a", "b")
+        wait_for("both ends", lambda: count("UNWATCHED") == 2)
+        wait_for("the history", lambda: [bool(row["end"]) for row in json.loads(
+            node.quctl("--json=short", "history").stdout) if row["kind"] == "outage"] == [True, True])
+
+
+def test_pausing_edits_nothing():
+    with Cluster(1) as cluster:
+        node = cluster.up().nodes[0]
+        add_jobs(node, "a")
+        before = version(node)
+        for more in "add_tag s x", "remove_tags as 1 shop", "fields a{sv} 1 interval s 1h":
+            done = subprocess.run(
+                ["busctl", f"--address=unix:path={node.socket}", "call", "org.quptime1", "/org/quptime1",
+                 "org.quptime1.Manager", "DisableChecks", "a{sv}", "2", "checks", "as", "1", "a", *more.split()],
+                capture_output=True, text=True)
+            assert done.returncode != 0 and "field" in done.stderr, done.stderr
+        assert version(node) == before
+
+
+if __name__ == "__main__":
+    main(globals())
