@@ -97,6 +97,18 @@ test(
         env: {'QUPTIME_BUILD': meson.project_build_root(), 'QUPTIME_PATIENCE': patience},
 )
 
+# The changes of many checks, likewise.
+test(
+        'cockpit-selection',
+        python,
+        args: ['-B', files('test_selection.py')],
+        suite: ['integration', 'plain'],
+        protocol: 'tap',
+        timeout: 600,
+        depends: programs,
+        env: {'QUPTIME_BUILD': meson.project_build_root(), 'QUPTIME_PATIENCE': patience},
+)
+
 # The loading of forms and views, likewise.
 test(
         'cockpit-loading',

@@ -1,10 +1,9 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
 // After an import: a tag marks each check that was active in the old monitor, until a user decides about it.
 
-import { ask, isAdministrator } from "../access.js";
+import { isAdministrator } from "../access.js";
 import { isImportTag } from "../checks.js";
-import { QUCTL, announceEdit, list, run } from "../host.js";
-import { rowWithId } from "../objects.js";
+import { QUCTL, call, list, run } from "../host.js";
 import { el, update } from "../ui/dom.js";
 import { showError, showMessage } from "../ui/messages.js";
 import { callout } from "../ui/parts.js";
@@ -13,6 +12,7 @@ import { describeServing } from "./beat-url.js";
 import { copyable } from "./clipboard.js";
 import { openForm } from "./form.js";
 import { headlinesBlock, readHeadlinesOfChecks } from "./headlines.js";
+import { editChecks } from "./many-checks.js";
 import { confirmSwitch } from "./switch.js";
 
 /** @returns {Promise<string[]>} the tags by which alerts, windows and pages select their checks */
@@ -22,28 +22,19 @@ async function readSelectedTags() {
 }
 
 /**
- * Removes the tag, so that a check that is disabled later does not seem to wait again.
- * @param {Named} check
- * @param {Partial<CheckSettings>} fields what else to change
- * @param {string[]} keptTags
+ * A check loses its tag, so that it does not seem to wait again if it is disabled later.
+ * @returns {Promise<string[]>}
  */
-async function settle({ id }, fields = {}, keptTags = []) {
-    const present = rowWithId(await list("FindChecks", id), id).tags;
-    const tags = present.filter(tag => !isImportTag(tag) || keptTags.includes(tag));
-    await ask("configure", "EditCheck", id, { ...fields, tags });
+async function readImportTags() {
+    const [, counts] = await call("QueryChecks", { limit: 1 });
+    return counts.tags.filter(isImportTag);
 }
 
-/** @param {Named[]} checks @param {(nDone: number) => void} [onProgress] */
-async function enable(checks, onProgress) {
-    const selectedTags = await readSelectedTags();
-    try {
-        for (const [index, check] of checks.entries()) {
-            onProgress?.(index);
-            await settle(check, { disabled: false }, selectedTags);
-        }
-    } finally {
-        announceEdit();
-    }
+/** @param {Named[]} checks @param {import("./many-checks.js").OnChanged} [onChanged] */
+async function enable(checks, onChanged) {
+    const [tags, selectedTags] = await Promise.all([readImportTags(), readSelectedTags()]);
+    const unused = tags.filter(tag => !selectedTags.includes(tag));
+    await editChecks(checks, { fields: { disabled: false }, remove_tags: unused }, onChanged);
     showMessage(`Enabled ${checks.length === 1 ? checks[0].name : countText(checks.length, "check")}.`);
 }
 
@@ -56,11 +47,7 @@ export function keepDisabled(checks) {
         title: `Keep ${countText(checks.length, "check")} disabled?`,
         intro: el("p", {}, `quptime does not monitor ${namesText(checks)}. You can enable a check later, in the list.`),
         verb: "Keep disabled",
-        async submit() {
-            for (const check of checks)
-                await settle(check);
-            announceEdit();
-        },
+        submit: async () => editChecks(checks, { remove_tags: await readImportTags() }),
     });
 }
 
@@ -116,10 +103,18 @@ export async function showImported(checks) {
 
     /** The form stays open if it has URLs to copy. */
     async function enableProbes() {
-        await enable(probes, nDone => update(form.outcome, [
-            el("p", {}, "Enabling the probes. Keep this page open."),
-            el("progress", { value: nDone, max: probes.length, "aria-label": "Enabled probes" }),
-        ]));
+        let nDone = 0;
+        /** @param {Named[]} enabled */
+        function showProgress(enabled) {
+            nDone += enabled.length;
+            update(form.outcome, [
+                el("p", {}, "Enabling the probes. Keep this page open."),
+                el("progress", { value: nDone, max: probes.length, "aria-label": "Enabled probes" }),
+            ]);
+        }
+
+        showProgress([]);
+        await enable(probes, showProgress);
         update(form.outcome, callout("good", `Enabled ${countText(probes.length, "probe")}.`));
         form.mainButton.remove();
         form.cancelButton.focus();

@@ -73,5 +73,5 @@ const setUpJs = onDemand(() => import("./set-up.js"));
 export const initialize = setUpJs("initialize");
 
 const switchJs = onDemand(() => import("./switch.js"));
-export const confirmSwitch = switchJs("confirmSwitch");
 export const switchCheck = switchJs("switchCheck");
+export const switchSelected = switchJs("switchSelected");

@@ -9,12 +9,16 @@ import { callout } from "../ui/parts.js";
 import { countText, namesText } from "../ui/words.js";
 import { openForm } from "./form.js";
 import { headlinesBlock, readHeadlinesOfChecks } from "./headlines.js";
+import { changeOneByOne, editChecks } from "./many-checks.js";
 import { readNames } from "./names.js";
 import { servicesOf } from "./page-layout.js";
 
 /**
- * @typedef {(checks: Check[], verb: string, action: (check: Check) => Promise<unknown>) => Promise<void>} ChangeEach
+ * @typedef {(rest: Check[], onChanged: import("./many-checks.js").OnChanged) => Promise<void>} SelectionAction
+ * @typedef {(checks: Check[], verb: string, action: SelectionAction) => Promise<void>} ChangeSelected
  */
+
+const TIMES = ["interval", "timeout"];
 
 /** @param {string} field @param {string} text */
 const refusal = (field, text) => Object.assign(new Error(text), { field });
@@ -22,8 +26,8 @@ const refusal = (field, text) => Object.assign(new Error(text), { field });
 /** @param {CheckName[]} checks @param {CheckName[]} others */
 const without = (checks, others) => checks.filter(check => !others.some(other => other.id === check.id));
 
-/** @param {Check[]} checks @param {ChangeEach} changeEach */
-export async function addTag(checks, changeEach) {
+/** @param {Check[]} checks @param {ChangeSelected} changeSelected */
+export async function addTag(checks, changeSelected) {
     const [pages, before] = await Promise.all([list("ListPages"), readNames()]);
     const ids = new Set(checks.map(check => check.id));
     const form = openForm({
@@ -34,8 +38,7 @@ export async function addTag(checks, changeEach) {
         async submit({ tag }) {
             if (!tag)
                 throw refusal("tag", "enter a tag");
-            await changeEach(checks, "Tagged", check =>
-                change("configure", "EditCheck", check.id, { tags: [...new Set([...check.tags, tag])] }));
+            await changeSelected(checks, "Tagged", (rest, onChanged) => editChecks(rest, { add_tag: tag }, onChanged));
         },
     });
 
@@ -50,28 +53,38 @@ export async function addTag(checks, changeEach) {
     });
 }
 
-/** @param {Check[]} checks @param {ChangeEach} changeEach */
-export async function changeInterval(checks, changeEach) {
-    /** @type {Map<string, Field | undefined>} */
-    const fieldOfKind = new Map();
-    for (const kind of new Set(checks.map(check => check.type)))
-        fieldOfKind.set(kind, (await fieldsOf("Check", kind)).find(field => field.name === "interval"));
-    const probed = checks.filter(check => fieldOfKind.get(check.type));
-    const others = without(checks, probed);
-    const field = fieldOfKind.get(probed[0]?.type);
-    if (!field)
+/** @param {Check[]} checks @param {ChangeSelected} changeSelected */
+export async function changeInterval(checks, changeSelected) {
+    /** @type {Map<string, Field[]>} */
+    const timesOfKind = new Map();
+    for (const kind of new Set(checks.map(check => check.type))) {
+        const fields = await fieldsOf("Check", kind);
+        timesOfKind.set(kind, TIMES.flatMap(name => fields.filter(field => field.name === name)));
+    }
+
+    /** @param {Check} check */
+    const isProbed = check => timesOfKind.get(check.type)?.length === TIMES.length;
+    const probed = checks.filter(isProbed);
+    const others = checks.filter(check => !isProbed(check));
+    const times = timesOfKind.get(probed[0]?.type);
+    if (!times)
         throw new Error("These checks are not probed, so they have no interval.");
 
     openForm({
         title: `Change the interval of ${countText(probed.length, "check")}`,
-        intro: others.length > 0 && el("p", {}, `Not probed, and so left alone: ${namesText(others)}.`),
-        fields: [{ ...field, section: "", required: true }],
+        intro: [
+            el("p", {}, "The timeout must not be longer than the interval. If a field stays empty, " +
+                "each check keeps its value."),
+            others.length > 0 && el("p", {}, `Not probed, and so left alone: ${namesText(others)}.`),
+        ],
+        fields: times.map(field => ({ ...field, section: "", default: "" })),
         verb: "Save",
-        async submit({ interval }) {
-            if (!interval)
-                throw refusal("interval", "enter an interval");
-            await changeEach(probed, "Changed the interval of", check =>
-                change("configure", "EditCheck", check.id, { interval }));
+        async submit({ interval, timeout }) {
+            if (!interval && !timeout)
+                throw refusal("interval", "enter an interval or a timeout");
+            const fields = { ...interval && { interval }, ...timeout && { timeout } };
+            await changeSelected(probed, `Changed the ${Object.keys(fields).join(" and ")} of`,
+                (rest, onChanged) => editChecks(rest, { fields }, onChanged));
         },
     });
 }
@@ -85,8 +98,8 @@ export async function lossesOfPages(checks) {
     });
 }
 
-/** @param {Check[]} checks @param {ChangeEach} changeEach */
-export async function removeChecks(checks, changeEach) {
+/** @param {Check[]} checks @param {ChangeSelected} changeSelected */
+export async function removeChecks(checks, changeSelected) {
     const headlines = await readHeadlinesOfChecks("configure", "RemoveCheck", checks);
     const effects = [await lossesOfPages(checks), headlinesBlock(headlines)];
     openForm({
@@ -94,6 +107,7 @@ export async function removeChecks(checks, changeEach) {
         intro: [el("p", {}, `This ends the monitoring of ${namesText(checks)}. The settings are lost.`), effects],
         verb: "Remove",
         isDangerous: true,
-        submit: () => changeEach(checks, "Removed", check => change("configure", "RemoveCheck", check.id)),
+        submit: () => changeSelected(checks, "Removed", (rest, onChanged) =>
+            changeOneByOne(rest, check => change("configure", "RemoveCheck", check.id), onChanged)),
     });
 }

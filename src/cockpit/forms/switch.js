@@ -9,6 +9,7 @@ import { button } from "../ui/parts.js";
 import { namesText } from "../ui/words.js";
 import { openForm } from "./form.js";
 import { headlinesBlock, readHeadlinesOfChecks } from "./headlines.js";
+import { switchChecks } from "./many-checks.js";
 import { acknowledge } from "./on-call.js";
 
 /**
@@ -49,3 +50,11 @@ export const switchCheck = (check, verb) => confirmSwitch([check], verb, async (
     await change("pause", `${verb}Check`, check.id);
     showMessage(`${verb}d ${check.name}.`);
 });
+
+/**
+ * @param {Check[]} checks
+ * @param {"Enable" | "Disable"} verb
+ * @param {import("./selection.js").ChangeSelected} changeSelected
+ */
+export const switchSelected = (checks, verb, changeSelected) => confirmSwitch(checks, verb,
+    () => changeSelected(checks, `${verb}d`, (rest, onChanged) => switchChecks(rest, verb, onChanged)));

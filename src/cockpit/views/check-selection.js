@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
 // The checks that are ticked in the list, and what can be done with all of them.
 
-import { change, may } from "../access.js";
+import { may } from "../access.js";
 import { PAGE_SIZE, filterOptions, needsAcknowledgement, readSummary } from "../checks.js";
 import {
-    acknowledge, addTag, changeInterval, confirmSwitch, removeChecks, startMaintenance, writeNote,
+    acknowledge, addTag, changeInterval, removeChecks, startMaintenance, switchSelected, writeNote,
 } from "../forms/on-demand.js";
 import { redraw } from "../live.js";
 import { el } from "../ui/dom.js";
@@ -17,7 +17,7 @@ const selected = new Set();
 
 export const maySelect = () => may("on-call") || may("pause") || may("configure");
 
-/** @param {Check[]} checks @param {boolean} isSelected */
+/** @param {Named[]} checks @param {boolean} isSelected */
 function select(checks, isSelected) {
     for (const { id } of checks) {
         if (isSelected)
@@ -78,28 +78,18 @@ function clear() {
 }
 
 /**
- * One after the other. After an error, the checks that were not changed are still selected, and a second
- * attempt takes only those.
- * @param {Check[]} checks
- * @param {string} verb
- * @param {(check: Check) => Promise<unknown>} action
+ * After an error, the checks that were not changed are still selected, and a second attempt takes only those.
+ * @type {import("../forms/selection.js").ChangeSelected}
  */
-async function changeEach(checks, verb, action) {
-    for (const check of checks.filter(({ id }) => selected.has(id))) {
-        await action(check).catch((/** @type {Failure} */ { fact, message, field = "" }) => {
-            const place = field ? `the ${field} of ${check.name}` : check.name;
-            throw Object.assign(new Error(`Stopped at ${place}: ${fact || message}`), { field });
-        });
-        select([check], false);
-    }
+async function changeSelected(checks, verb, action) {
+    await action(checks.filter(({ id }) => selected.has(id)), changed => select(changed, false));
     showMessage(`${verb} ${countText(checks.length, "check")}.`);
 }
 
 /** @param {Check[]} checks @param {"Enable" | "Disable"} verb */
 function switchButton(checks, verb) {
     const others = checks.filter(check => (check.group === "disabled") === (verb === "Enable"));
-    const submit = () => changeEach(others, `${verb}d`, check => change("pause", `${verb}Check`, check.id));
-    return may("pause") && others.length > 0 && button(verb, () => confirmSwitch(others, verb, submit));
+    return may("pause") && others.length > 0 && button(verb, () => switchSelected(others, verb, changeSelected));
 }
 
 /** @param {Check[]} checks the selected ones */
@@ -114,9 +104,9 @@ export function selectionBar(checks) {
             switchButton(checks, "Disable"),
             switchButton(checks, "Enable"),
             may("configure") && [
-                button("Add a tag", () => addTag(checks, changeEach)),
-                button("Change the interval", () => changeInterval(checks, changeEach)),
-                button("Remove", () => removeChecks(checks, changeEach), "quiet danger"),
+                button("Add a tag", () => addTag(checks, changeSelected)),
+                button("Change the interval", () => changeInterval(checks, changeSelected)),
+                button("Remove", () => removeChecks(checks, changeSelected), "quiet danger"),
             ],
             button("Clear", clear, "quiet")));
 }

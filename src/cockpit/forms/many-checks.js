@@ -1,0 +1,74 @@
+// SPDX-License-Identifier: LGPL-2.1-or-later
+// Changes many checks in one change. While the daemon or another node is too old for that, it goes one by one.
+
+import { change } from "../access.js";
+import { list } from "../host.js";
+import { rowWithId } from "../objects.js";
+
+/**
+ * @typedef {(changed: Named[]) => void} OnChanged is called after each change
+ * @typedef {{fields?: Partial<CheckSettings>, add_tag?: string, remove_tags?: string[]}} Edit
+ */
+
+const TOO_OLD_ERRORS = ["org.quptime1.Error.Refused", "org.freedesktop.DBus.Error.UnknownMethod"];
+
+/** @param {string} name of the check at fault @param {Failure} failure */
+function stoppedAt(name, { fact, message, field = "" }) {
+    const place = field ? `the ${field} of ${name}` : name;
+    return Object.assign(new Error(`Stopped at ${place}: ${fact || message}`), { field });
+}
+
+/** @param {Named[]} checks @param {(check: Named) => Promise<unknown>} changeOne @param {OnChanged} onChanged */
+export async function changeOneByOne(checks, changeOne, onChanged) {
+    for (const check of checks) {
+        await changeOne(check).catch(error => {
+            throw stoppedAt(check.name, error);
+        });
+        onChanged([check]);
+    }
+}
+
+/**
+ * @param {Named[]} checks
+ * @param {(ids: string[]) => Promise<unknown>} changeAll
+ * @param {(check: Named) => Promise<unknown>} changeOne
+ * @param {OnChanged} onChanged
+ */
+async function changeTogether(checks, changeAll, changeOne, onChanged) {
+    try {
+        await changeAll(checks.map(check => check.id));
+        onChanged(checks);
+    } catch (error) {
+        const failure = /** @type {Failure} */ (error);
+        if (!TOO_OLD_ERRORS.includes(failure.name))
+            throw failure.remedy?.subject ? stoppedAt(failure.remedy.subject, failure) : failure;
+        await changeOneByOne(checks, changeOne, onChanged);
+    }
+}
+
+/** @param {Named[]} checks @param {"Enable" | "Disable"} verb @param {OnChanged} onChanged */
+export const switchChecks = (checks, verb, onChanged) => changeTogether(checks,
+    ids => change("pause", `${verb}Checks`, { checks: ids }),
+    check => change("pause", `${verb}Check`, check.id),
+    onChanged);
+
+/**
+ * EditCheck() replaces all tags. The revision makes it fail if another user has edited the check since it was read.
+ * @param {Named} check
+ * @param {Edit} edit
+ */
+async function editOne({ id }, { fields, add_tag: added, remove_tags: removed }) {
+    if (!added && !removed)
+        return change("configure", "EditCheck", id, { ...fields });
+
+    const { tags, revision } = rowWithId(await list("FindChecks", id), id);
+    const kept = tags.filter(tag => !removed?.includes(tag));
+    return change("configure", "EditCheck", id,
+        { ...fields, revision, tags: added && !kept.includes(added) ? [...kept, added] : kept });
+}
+
+/** @param {Named[]} checks @param {Edit} edit @param {OnChanged} onChanged */
+export const editChecks = (checks, edit, onChanged = () => {}) => changeTogether(checks,
+    ids => change("configure", "EditChecks", { ...edit, checks: ids }),
+    check => editOne(check, edit),
+    onChanged);
