@@ -146,6 +146,14 @@ BOUNDS: dict[str, dict[str, float]] = {
         "slowest query": 1.3,
         "slowest change": 1.3,
     },
+    "switch": {
+        "enable on the page against adding": 3,
+        "disable on the page against adding": 3,
+        "`enable --tags` against adding": 3,
+        "`disable --tags` against adding": 3,
+        "`enable` with names against adding": 3,
+        "new terms": 0,
+    },
     "visit": {  # against 1.6.0, which loads all its forms at once. Against a later release, each bound is about 1.1.
         "list on loopback": 1,
         "list over 100 ms": 0.6,

@@ -47,6 +47,8 @@ PARTS = {
                  "--checks 100 --minutes 0.5 --interval 5 --kill-every 30"),
     "stalls": Part("how long a command keeps the loop from other clients, with 10,000 checks and 1,000 long notes",
                    "stalls.py", "--checks 300 --notes 10 --rounds 2", one_core=True),
+    "switch": Part("enabling and disabling 5,000 checks, by quctl and on the page", "switch.py",
+                   "--checks 100 --rounds 1"),
     "visit": Part("the wait for the list of checks in a browser, on loopback and over a line of 100 ms", "visit.py",
                   "--checks 5 --rounds 1"),
 }
