@@ -58,7 +58,7 @@ def insert(table, **row):
 
 
 def write(place, monitors, pages, more=""):
-    """Writes kuma.db. A page's groups name keys of the monitors. Their rows run backwards, so only weights order them."""
+    """Writes kuma.db. Groups list keys of the monitors. Their rows run backwards, so only weights order them."""
     ids = {key: number for number, key in enumerate(monitors, 1)}
     lines = [insert("monitor", **{"id": ids[key], "type": "http", "interval": 3600, **monitor})
              for key, monitor in monitors.items()]

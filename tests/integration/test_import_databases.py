@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
-"""quptime-import: Kuma's databases and brokers keep their servers, logins and trust, or have a notice. No daemon runs."""
+"""quptime-import: Kuma's databases and brokers keep their servers, logins and trust, or have a notice."""
 
 import json
 import subprocess
@@ -68,7 +68,8 @@ MONITORS = [
     (database("rediss://a.test", ignoreTls=True), {"tls": True, "insecure": True}, INSECURE),
 
     (mqtt("a.test"), {"type": "mqtt", "target": "a.test:1884", "tls": None}, f"{LOSES} the wait for a message"),
-    (mqtt("mqtts://a.test", port=None, ignoreTls=True), {"target": "a.test:8883", "tls": True, "insecure": None}, LOSES),
+    (mqtt("mqtts://a.test", port=None, ignoreTls=True),
+     {"target": "a.test:8883", "tls": True, "insecure": None}, LOSES),
     (mqtt("a.test", mqttUsername="u", mqttPassword="hunter"), NO_LOGIN, "and the login"),
     (mqtt("mqtt://u:hunter@a.test"), {"target": "a.test:1884"}, "and the login"),
     (mqtt("wss://a.test"), None, "WebSocket"),

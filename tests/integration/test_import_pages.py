@@ -117,8 +117,7 @@ def test_what_a_page_cannot_hold_is_named() -> None:
         {"slug": "large", "title": "Large", "groups": [("A", many)]},
         *({"slug": f"p{n}", "title": "P", "groups": [("A", [20])]} for n in range(15))])
     page = pages["metrics-page"]
-    assert [(group["name"], len(group["checks"])) for group in page["groups"]] == [("A", 1), ("A (2)", 1),
-                                                                                    ("Services", 1)]
+    assert {group["name"]: len(group["checks"]) for group in page["groups"]} == {"A": 1, "A (2)": 1, "Services": 1}
     assert page["title"] == "é" * 128 and "description" not in page and len(pages) == 16
     assert len(pages["large"]["groups"][0]["checks"]) == 200
     for text in ('loses "site-214" and "site-215"', "only in its first place", "description of the status page was",

@@ -67,8 +67,8 @@ def add(plan: Plan, is_dry_run: bool) -> None:
         return
 
     quctl("config", "apply", "--adopt", "-", text=plan.configuration)
-    added = {"check": plan.checks, "status page": plan.pages}
-    print(f"\nImported {listed([counted(len(entries), noun) for noun, entries in added.items() if entries])}.")
+    added = {"check": len(plan.checks), "status page": len(plan.pages)}
+    print(f"\nImported {listed([counted(n, noun) for noun, n in added.items() if n > 0])}.")
     if n_probes := sum(check["role"] == "probe" for check in plan.checks):
         print(f'To start {counted(n_probes, "probe")}, run "quctl check enable --tags {plan.tag}".')
     if jobs := [check for check in plan.checks if check["role"] == "job"]:

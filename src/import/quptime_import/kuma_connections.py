@@ -149,6 +149,6 @@ def mongodb(text: str) -> Connection:
     accepts_any = flags & {"tlsinsecure", "tlsallowinvalidcertificates"} or options.get("sslvalidate") == "false"
     return Connection(url.host, url.port, url.user, url.password, uses_tls=uses_tls,
                       is_verified=uses_tls and not accepts_any, ignores_name="tlsallowinvalidhostnames" in flags,
-                      ca_file=options.get("tlscafile") or options.get("sslca", ""),
+                      ca_file=options.get("tlscafile", options.get("sslca", "")),
                       has_client_cert=uses_tls and bool(options.keys() & {"tlscertificatekeyfile", "sslcert"}),
                       finds_primary="replicaset" in options and "directconnection" not in flags)

@@ -49,12 +49,12 @@ def differences(page: Row, description: str) -> list[str]:
 
 def draft_of(page: Row, monitors: dict[int, Row], checks: dict[int, Entry]) -> PageDraft:
     """checks: by the IDs of the monitors that were converted"""
-    def service(monitor: Row) -> Service:
-        return Service(Source(monitor).text("name"), checks.get(monitor["id"]), monitor.get("type") == "group")
+    def services(group: Row) -> list[Service]:
+        shown = [monitors[entry["monitor_id"]] for entry in group["entries"] if entry["monitor_id"] in monitors]
+        return [Service(Source(monitor).text("name"), checks.get(monitor["id"]), monitor.get("type") == "group")
+                for monitor in shown]
 
-    groups = [(Source(group).text("name"),
-               [service(monitors[entry["monitor_id"]]) for entry in group["entries"] if entry["monitor_id"] in monitors])
-              for group in page["groups"]]
+    groups = [(Source(group).text("name"), services(group)) for group in page["groups"]]
     settings = Source(page)
     description = "\n".join(HTML_COMMENT.sub("", settings.text("description")).strip().splitlines())
     return PageDraft(settings.required("slug"), settings.text("title"), description, groups,

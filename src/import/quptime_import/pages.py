@@ -84,9 +84,9 @@ def page_of(result: Result, draft: PageDraft, namesakes: Namesakes) -> Entry:
         layout.add_group(name, services, namesakes)
     if not layout.groups:
         raise Skip("the status page would show no service")
-    for why, services in layout.losses.items():
-        result.note(f"the status page loses {listed(services)}, and stays green during "
-                    f"{'their outages' if services[1:] else 'its outage'}: {why}", Rank.LOST)
+    for why, labels in layout.losses.items():
+        result.note(f"the status page loses {listed(labels)}, and stays green during "
+                    f"{'their outages' if labels[1:] else 'its outage'}: {why}", Rank.LOST)
     if name_of(draft) != draft.name:
         result.note(f'the status page is named "{name_of(draft)}", because quptime-http uses its path', Rank.MINOR)
 
