@@ -104,6 +104,12 @@ def test_version_1_verifies_redis_despite_ignore_tls():
     expect(done, {"e0": (VERIFIED, None)})
 
 
+def test_a_database_takes_no_name_from_another_monitor():
+    monitors = [{**NEW, **database("redis://a.test"), "id": 1, "name": "shop"}, {**NEW, "id": 2, "name": "shop"}]
+    expect(convert("uptime-kuma", {"monitorList": monitors}),
+           {"shop": ({"type": "http"}, "renamed"), "shop (2)": ({"type": "redis"}, None)})
+
+
 def test_the_authorities_come_along():
     with folder({"kuma": json.dumps(backup([database(f"{POSTGRES}?sslrootcert=/app/data/ca.pem")]))}) as place:
         subprocess.run("openssl req -x509 -newkey ed25519 -nodes -subj /CN=ca -keyout key -out ca.pem".split(),

@@ -9,7 +9,7 @@ import time
 import zoneinfo
 from typing import Any
 
-from . import alerts, kuma_checks, kuma_data, kuma_pages
+from . import alerts, databases, kuma_checks, kuma_data, kuma_pages
 from .fields import Entry, duration, mapped, tag
 from .kuma_data import Row
 from .notices import Rank
@@ -213,7 +213,8 @@ def convert(result: Result, path: pathlib.Path) -> None:
     for row in data.notifications:
         with result.converting(row.get("name")):
             alert_names[str(row["id"])] = result.add_alert(row["name"], convert_alert(result, row))
-    for row in data.monitors:
+    # Releases that skipped databases gave a shared name to the other monitor. A second import must find it there.
+    for row in sorted(data.monitors, key=lambda row: str(row.get("type")) in databases.PORTS):
         with result.converting(row.get("name")):
             if row.get("type") == "group":
                 result.note_keys(Source({key: row.get(key) for key in ("upside_down", "maxretries")}).rest())
