@@ -20,9 +20,9 @@ export function pagesBox(offered, checked, showPreview) {
         showPreview(!checked);
         document.getElementById(BOX)?.focus();
     }
-    return offered.length > 0 && el("div", { class: "field", "data-input": "bool" }, el("div", {},
-        el("input", { id: BOX, name: BOX, type: "checkbox", checked, oninput }),
-        el("label", { for: BOX }, `Also import and publish ${pagesText(offered)}`)));
+    return offered.length > 0 && el("p", {}, el("label", {},
+        el("input", { id: BOX, type: "checkbox", checked, oninput }),
+        ` Also import and publish ${pagesText(offered)}`));
 }
 
 /**

@@ -124,7 +124,7 @@ function preview(variants, withPages = false) {
         intro: [
             el("p", {}, plan.summary),
             pages,
-            plan.published.map(line => callout("notice", line)),
+            el("div", { class: "stack" }, plan.published.map(line => callout("notice", line))),
             skipped,
             section("Notifications, once the checks are enabled", plan.notified, true),
             section("Warnings", [...warnings.map(({ fact }) => sentenceOf(fact)), ...plan.warnings], true),

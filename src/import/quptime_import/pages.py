@@ -78,15 +78,15 @@ class Layout:
             self.groups.append({"name": self.free_group_name(name), "checks": checks})
 
 
-def page_of(result: Result, draft: PageDraft, namesakes: Namesakes) -> Entry:
-    layout = Layout(result)
-    for name, services in draft.groups:
-        layout.add_group(name, services, namesakes)
+def loss_text(labels: list[str]) -> str:
+    return f"loses {listed(labels)}, and stays green during {'their outages' if labels[1:] else 'its outage'}"
+
+
+def page_of(result: Result, draft: PageDraft, layout: Layout) -> Entry:
     if not layout.groups:
         raise Skip("the status page would show no service")
     for why, labels in layout.losses.items():
-        result.note(f"the status page loses {listed(labels)}, and stays green during "
-                    f"{'their outages' if labels[1:] else 'its outage'}: {why}", Rank.LOST)
+        result.note(f"the status page {loss_text(labels)}: {why}", Rank.LOST)
     if name_of(draft) != draft.name:
         result.note(f'the status page is named "{name_of(draft)}", because quptime-http uses its path', Rank.MINOR)
 
@@ -125,19 +125,18 @@ def offer_text(names: list[str]) -> str:
             "too, add --with-pages. An imported page is public at once.")
 
 
-def published_lines(result: Result) -> list[str]:
-    new = {check["name"] for check in result.lists["checks"]}
-    lines = []
-    for page in result.pages:
-        shown = [name for group in page["groups"] for name in group["checks"]]
-        n_existing = len(set(shown) - new)
-        lines.append(f'The status page "{page["name"]}" is public at once, at /{page["name"]}/. '
-                     f"It shows {len(shown)} service{'s' if shown[1:] else ''}.")
-        if n_existing > 0:
-            lines[-1] += f" Checks that exist already, {n_existing} in all, bring their history."
-        if n_existing < len(shown):
-            lines[-1] += ' New checks show as "Paused" until you enable them.'
-    return lines
+def published_text(result: Result, name: str, layout: Layout) -> str:
+    shown = layout.labels.keys()
+    n_existing = len(shown - {check["name"] for check in result.lists["checks"]})
+    sentences = [f'The status page "{name}" is public at once, at /{name}/.',
+                 f"It shows {len(shown)} service{'s' if len(shown) > 1 else ''}."]
+    if lost := [label for labels in layout.losses.values() for label in labels]:
+        sentences.append(f"It {loss_text(lost)}.")
+    if n_existing > 0:
+        sentences.append(f"Checks that exist already, {n_existing} in all, bring their history.")
+    if n_existing < len(shown):
+        sentences.append('New checks show as "Paused" until you enable them.')
+    return " ".join(sentences)
 
 
 def add(result: Result, existing: Existing | None) -> None:
@@ -149,11 +148,15 @@ def add(result: Result, existing: Existing | None) -> None:
                 raise Skip(why)
             if len(result.pages) >= room:
                 raise Skip(f"a cluster has at most {PAGES_MAX} status pages")
-            page = page_of(result, draft, namesakes)
+            layout = Layout(result)
+            for name, services in draft.groups:
+                layout.add_group(name, services, namesakes)
+            page = page_of(result, draft, layout)
             validate(result, page)
             for text in draft.differences:
                 result.note(text)
             result.pages.append({**page, "id": str(uuid.uuid4())} if existing else page)
+            result.published.append(published_text(result, page["name"], layout))
     if result.pages and not existing:
         result.note('the status pages are public once you apply the file, and "quctl config apply --replace" removes '
                     "the pages that the cluster has", Rank.LOST)

@@ -8,7 +8,6 @@ import dataclasses
 from .addition import JOBS_TAG, Existing
 from .fields import Entry
 from .notices import Rank, Subject, listed
-from .pages import published_lines
 from .result import Result
 from .validation import find_alerts
 
@@ -91,5 +90,5 @@ def plan_of(result: Result, existing: Existing) -> Plan:
                 summary=summary_of(result), notified=notified_lines(result, existing),
                 checks=checks, tag=tag, configuration=result.text(),
                 enabled_configuration=enabled_text(result, tag),
-                pages=[page["name"] for page in result.pages], published=published_lines(result),
+                pages=[page["name"] for page in result.pages], published=result.published,
                 offered_pages=result.offered_pages)

@@ -38,6 +38,7 @@ class Result(Notices):
         self.lists: dict[str, list[Entry]] = {kind: [] for kind in ENTRIES_MAX}
         self.page_drafts: list[PageDraft] = []
         self.pages: list[Entry] = []  # only on request
+        self.published: list[str] = []  # for each of them, what an addition makes public
         self.offered_pages: list[str] = []  # the names of those that a request would add
         self.resolvers: list[str] = []
         self.variables: dict[str, str] = {}  # of the environment, which the input uses
