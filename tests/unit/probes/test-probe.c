@@ -4,6 +4,7 @@
 
 #include "base/limits.h"
 #include "fixture.h"
+#include "probes/context.h"
 
 #define ASKED 600
 #define FIRST (PROBES_YOUNG_COST_MAX / 8) /* of HTTPS */
@@ -90,10 +91,54 @@ static void test_skipped(void) {
         many_end(&many);
 }
 
+/* The last of these databases waits for a whole timeout, and still gets all of its own. A port check passes
+ * them, and the second probe of a check that waits is dropped. */
+static void test_programs_take_turns(void) {
+        enum { N = PROGRAMS_MAX + 1 };
+        const int listener = make_listener(AF_INET, SOCK_STREAM, ASKED);
+        g_autofree char *target = g_strdup_printf("127.0.0.1:%u", port_of(listener));
+        const Check port = make_check(CHECK_TCP, target);
+        Check database = make_check(CHECK_MYSQL, target);
+        Watched watched[N] = {}, second = {};
+        Fixture f;
+
+        fixture_open(&f, &(NetworkOptions){ .make_socket = count_socket });
+        f.context->has_login_program = true; /* a silent MySQL starts none */
+        n_sockets = 0;
+        database.timeout = 2 * PROBE_LATE_MAX_USEC;
+        for (unsigned i = 0; i < N; i++) {
+                Check *check = check_copy(&database);
+
+                g_free(check->id);
+                check->id = g_strdup_printf("db%u", i);
+                g_ptr_array_add(f.checks, check);
+                watched[i].probe = probe_start(
+                                f.context, check, /* round= */ 0, now_boottime(), watched_done, &watched[i]);
+        }
+        second.probe = probe_start(f.context, f.checks->pdata[N - 1], /* round= */ 0, now_boottime(),
+                        watched_done, &second);
+        run_until(f.event, &second.done);
+        g_assert_null(second.observation);
+        expect(&f, &port, OBSERVATION_OK, "");
+        g_assert_cmpuint(n_sockets, ==, PROGRAMS_MAX + 1);
+
+        for (unsigned i = 0; i < N; i++) {
+                run_until(f.event, &watched[i].done);
+                g_assert_cmpstr(watched[i].observation->detail, ==, "connected, but no reply");
+                g_assert_cmpint(watched[i].observation->result, ==, OBSERVATION_FAILED);
+                g_assert_cmpuint(watched[i].observation->total, >=, database.timeout);
+                watched_clear(&watched[i]);
+        }
+        g_assert_cmpuint(probe_context_n_late(f.context), ==, 0);
+        fixture_close(&f);
+        (void) close_fd(listener);
+}
+
 int main(int argc, char *argv[]) {
         g_test_init(&argc, &argv, NULL);
         g_test_add_func("/probe/bounded", test_bounded);
         g_test_add_func("/probe/rounds-first", test_rounds_first);
         g_test_add_func("/probe/skipped", test_skipped);
+        g_test_add_func("/probe/programs-take-turns", test_programs_take_turns);
         return g_test_run();
 }
