@@ -78,6 +78,23 @@ def test_pages_follow_in_a_second_import() -> None:
         assert "--with-pages" not in add(node, path, status=1)
 
 
+def test_each_kind_of_check_is_found_again() -> None:
+    """The daemon rewrites some values, and hides others."""
+    kinds = [{"url": "http://u:hunter@127.0.0.1:1/a b?c=%41", "method": "post"}, {"url": "HTTPS://Bücher.test"},
+             {"type": "keyword", "url": URL, "keyword": "true"}, {"type": "keyword", "url": URL, "keyword": '"a":1'},
+             {"type": "json-query", "url": URL, "json_path": "a.b", "expected_value": "x y"},
+             {"type": "dns", "hostname": "a.test", "conditions": '[{"operator": "contains", "value": "1"}]'},
+             {"type": "ping", "hostname": "::1", "upside_down": 1}, {"type": "smtp", "hostname": "a.test"},
+             {"type": "push", "interval": 86400, "maxretries": 1}, {"type": "websocket-upgrade", "url": "ws://a.test"}]
+    monitors = MONITORS | {n: {"name": f"e{n}", **kind} for n, kind in enumerate(kinds)}
+    shown = [key for key in monitors if key not in ("group", "erp")]
+    with Cluster(1) as cluster, folder({}) as place:
+        node, path = cluster.up().nodes[0], kuma_site.write(place, monitors, [{**MAIN, "groups": [("A", shown)]}])
+        add(node, path)
+        output = add(node, path, "--with-pages")
+        assert f"It shows {len(shown)} services." in output and "Imported 1 status page." in output, output
+
+
 def test_a_page_shows_no_wrong_namesake() -> None:
     with Cluster(1) as cluster, folder({}) as place:
         node = cluster.up().nodes[0]
