@@ -77,11 +77,11 @@ static bool may_need_tls(const Talk *talk) {
 }
 
 static void finish_misunderstood(Talk *talk, DatabaseAnswer answer) {
-        if (!may_need_tls(talk))
-                return database_finish(talk->probe, answer, /* cause= */ NULL, /* words= */ NULL);
-        probe_finish_with(talk->probe, OBSERVATION_FAILED,
-                        &(Reason){ .text = (char *) "connection closed without a reply",
-                                        .hint = (char *) "if the port needs TLS, use --tls" });
+        if (may_need_tls(talk))
+                database_finish_with(talk->probe, DATABASE_CLOSED,
+                                &(Reason){ .hint = (char *) "if the port needs TLS, use --tls" });
+        else
+                database_finish(talk->probe, answer, /* cause= */ NULL, /* words= */ NULL);
 }
 
 static void finish_answered(Talk *talk, const DialogueReply *reply) {

@@ -100,7 +100,8 @@ static Outcome play(Check check, Server server) {
         server.heard = g_string_new(NULL);
         server.listener = make_listener(AF_INET, SOCK_STREAM, 1);
         g_assert_cmpint(fcntl(server.listener, F_SETFL, 0), ==, 0);
-        check.target = target = g_strdup_printf("four.test:%u", port_of(server.listener));
+        target = g_strdup_printf("four.test:%u", port_of(server.listener));
+        check.target = target;
         thread = g_thread_new("server", server_run, &server);
 
         fixture_open(&f, NULL);
