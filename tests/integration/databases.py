@@ -150,8 +150,9 @@ class Monitor(contextlib.ExitStack):
         self.node = self.cluster.up().nodes[0]
         self.smtp = SmtpReceiver().start()
         self.callback(self.smtp.stop)
-        self.node.quctl("alert", "add", "smtp", "ops", "--default", "--host", self.smtp.address, "--port", self.smtp.port,
-                        "--starttls=false", "--from", "q@example.com", "--to", "ops@example.com")
+        self.node.quctl("alert", "add", "smtp", "ops", "--default", "--host", self.smtp.address,
+                        "--port", self.smtp.port, "--starttls=false",
+                        "--from", "q@example.com", "--to", "ops@example.com")
         self.push(self._expect_no_password)
 
     def _expect_no_password(self, error, *_):

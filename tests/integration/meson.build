@@ -30,6 +30,7 @@ foreach t : [
         'quote_body',
         'beat',
         'beat_tls',
+        'brokers',
         'channels',
         'alertmanager',
         'faults',
@@ -103,6 +104,17 @@ test(
         protocol: 'tap',
         timeout: 900,
         depends: programs,
+        env: {'QUPTIME_BUILD': meson.project_build_root(), 'QUPTIME_PATIENCE': patience},
+)
+
+test(
+        'broker_failures',
+        python,
+        args: ['-B', files('test_broker_failures.py')],
+        suite: ['integration', 'release', 'databases'],
+        protocol: 'tap',
+        timeout: 1800,
+        depends: [quptimed, quctl],
         env: {'QUPTIME_BUILD': meson.project_build_root(), 'QUPTIME_PATIENCE': patience},
 )
 
