@@ -18,7 +18,7 @@ from pathlib import Path
 from page import BLOCK, ITEM
 
 DOCS = Path(__file__).resolve().parents[1] / "docs"
-FIRST_PAGES = ["cockpit", "containers", "overview"]  # the others follow by their titles
+FIRST_PAGES = ["overview", "containers", "web-interface"]  # the others follow by their titles
 HEADING = re.compile(r"(#+) (.+)")
 SPAN = re.compile(r"`(?P<code>[^`]+)`|\*\*(?P<bold>.+?)\*\*|\[(?P<text>[^]]+)\]\((?P<target>[^)\s]+)\)"
                   r"|<(?P<address>https?://[^>\s]+)>")

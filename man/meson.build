@@ -79,6 +79,7 @@ foreach page, name : {
         'recovery': 'quptime-recovery',
         'reports': 'quptime-reports',
         'servers': 'quptime-servers',
+        'shell': 'quptime-shell',
         'status-page': 'quptime-status-page',
         'targets': 'quptime-targets',
         'troubleshooting': 'quptime-troubleshooting',

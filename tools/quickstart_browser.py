@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
-"""The browser client for the running demo. A login can run programs as this user, so it always needs the password."""
+"""The web interface for the running demo. A login can run programs as this user, so it always needs the password."""
 
 import os
 import secrets
@@ -16,10 +16,10 @@ def install_cockpit() -> None:
     if shutil.which("cockpit-bridge") and shutil.which("cockpit-ws", path="/usr/lib/cockpit:/usr/libexec"):
         return
     if not shutil.which("apt-get"):
-        sys.exit("The browser client needs Cockpit. Install cockpit-ws and cockpit-bridge, and try again.")
+        sys.exit("The web interface needs Cockpit. Install cockpit-ws and cockpit-bridge, and try again.")
     if not sys.stdin.isatty():
-        sys.exit('The browser client needs Cockpit. Install it with "tools/setup --browser", and try again.')
-    print("The browser client needs Cockpit.", flush=True)
+        sys.exit('The web interface needs Cockpit. Install it with "tools/setup --browser", and try again.')
+    print("The web interface needs Cockpit.", flush=True)
     if subprocess.run([TOP / "tools/setup", "--browser"]).returncode != 0:
         sys.exit(1)
 

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
-# One node with its web server and its browser client.
+# One node with its web server and its web interface.
 # Set the variables in the file .env beside this one. See docs/containers.md.
 x-confined: &confined
   image: ${QUPTIME_IMAGE:-localhost/quptime}

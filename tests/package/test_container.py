@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
-"""docs/containers.md and tools/package --container, with the engine of engines.py."""
+"""The Docker commands of the manual, and tools/package --container, with the engine of engines.py."""
 
 import contextlib
 import functools
@@ -29,9 +29,17 @@ import service_journey as journey  # noqa: E402
 from service import FirefoxServicePage, ServicePage  # noqa: E402
 
 NAMES = ("alpha", "bravo", "charlie")
-SECTIONS = ("Run a node", "The login", "Turn the login off", "Change the password", "Use the shell",
-            "Import from Uptime Kuma", "Apply a mounted file", "Back up", "Upgrade", "Try three nodes",
-            "Close the private ports", "Open it on your phone")
+# The sections that have commands for Docker. A section with several blocks is listed once for each.
+SECTIONS = {
+    "containers": ("Run a node", "The login", "Turn the login off", "Change the password", "Give the node its address",
+                   "Use the shell", "Import from Uptime Kuma", "Close the private ports"),
+    "container-reference": ("An address that is missing at boot", "Apply a mounted file", "Try three nodes"),
+    "operations": ("Back up with Docker", "Back up with Docker", "Rehearse a restore", "Upgrade with Docker"),
+    "recovery": ("Recover from a lost majority", "Restore a backup", "Restore a backup", "Reset a damaged node"),
+    "servers": ("Watch the disks and services of a server",),
+    "status-page": ("Publish the page as static files",),
+    "troubleshooting": ("Troubleshooting", "You cannot log in", "The service does not start"),
+}
 HAS_CHANGES = 5
 SERVICES = ("quptime", "quptime-web", "quptime-cockpit")
 LOGIN_URL = "http://localhost:9904"
@@ -53,16 +61,19 @@ def shell(script, status=0):
     return done.stdout
 
 
-def commands(section):
+def commands(section, number=0):
     """The tests run in packaging/container, and their base image is in no registry."""
-    with Page("docs/containers.md", "package test") as page:
-        script = {name: page.take(name, 1)[0].text for name in SECTIONS}[section]
+    name, = (name for name, sections in SECTIONS.items() if section in sections)
+    blocks = [block for block in Page(f"docs/{name}.md", "package test").left if "docker" in block.text or
+              name.startswith("container")]
+    assert sorted(block.section for block in blocks) == sorted(SECTIONS[name]), f"no test runs a block of {name}.md"
+    script = [block.text for block in blocks if block.section == section][number]
     return script.replace("cd packaging/container\n", "").replace(" --pull", "")
 
 
-def example(section):
-    """The file that a section of the guide shows."""
-    guide = (ROOT / "docs/containers.md").read_text()
+def example(section, page="containers"):
+    """The file that a section of the page shows."""
+    guide = (ROOT / f"docs/{page}.md").read_text()
     return re.search(rf"# {section}\n.*?```(?:yaml|text)\n(.*?)```", guide, re.S)[1]
 
 
@@ -80,7 +91,7 @@ def build_image():
 
 def upgrade():
     with uplink():
-        shell(commands("Upgrade"))
+        shell(commands("Upgrade with Docker"))
 
 
 def wait_for_quorum():
@@ -160,7 +171,7 @@ def test_a_node_with_its_web_server():
         wait_for("a beat after the restart", lambda: get(beat)[0] == 200, 60)
         replace_containers()
         wait_for("a beat in new containers", lambda: get(beat)[0] == 200, 60)
-        shell(commands("Back up").replace("~", str(WORK)))
+        shell(commands("Back up with Docker").replace("~", str(WORK)))
 
     with started("Run a node"):
         shell(f"docker exec -i quptime quctl restore --yes - <{WORK}/quptime.backup")
@@ -185,6 +196,66 @@ def test_an_outage_outlasts_the_containers():
         assert len(smtp.subjects("DOWN")) == len(smtp.subjects("RECOVERED")) == 1, smtp.subjects()
         assert (quctl("quptime", "fingerprint"), quctl("quptime", "config", "show")) == before
         assert "status 500" in quctl("quptime", "history", "website")
+
+
+def test_upkeep_and_troubleshooting():
+    with started("Run a node"), tempfile.TemporaryDirectory(dir=WORK) as folder:
+        def here(script):
+            """The host's files are in the folder, which is also the vault."""
+            for old, new in ("/etc/cron.daily/", f"{folder}/"), ("/etc/", f"{folder}/"), ("/root/", f"{folder}/"), \
+                    ("~", folder), ("scp ", "cp "), ("vault:", ""), ("ssh vault ", ""):
+                script = script.replace(old, new)
+            return shell(f"cd {folder}; export PATH={ROOT}/src/beat:$PATH\n{script}")
+
+        wait_for_login()
+        shell(commands("Use the shell").replace("https://example.com", harness.HttpTarget(WORLD).start().url))
+        here(commands("Back up with Docker", 1))
+        wait_for("the beat", lambda: succeeds("exec", "quptime", "quctl", "status", "quptime-backup"), 60, every=1)
+        assert len(list(pathlib.Path(folder).glob("quptime-*.backup"))) == 1
+        assert "website" in here(commands("Rehearse a restore")).partition("AVAILAB")[2]
+        quctl("quptime", "page", "add", "customers", "--checks", "website")
+        here(commands("Publish the page as static files"))
+        assert "website" in pathlib.Path(folder, "customers/index.html").read_text()
+
+        assert "checks" in shell(commands("Troubleshooting"))
+        assert "/login/password" in shell(commands("You cannot log in"))
+        pathlib.Path("compose.override.yaml").write_text(example("The journal shows too little", "troubleshooting"))
+        replace_containers()
+        assert output(ENGINE, "exec", "quptime", "printenv", "QUPTIME_LOG_LEVEL") == "debug"
+        shell("""docker stop quptime
+            docker run --rm --user 0 --volumes-from quptime localhost/quptime \
+                sh -c 'chown -R 0 /data; chmod -R go+r /data'""")
+        shell(commands("The service does not start"))
+        wait_for_quorum()
+
+        shell(commands("Give the node its address"))
+        assert "http://alpha.example.com:9902/" in quctl("quptime", "check", "urls", "backup")
+
+
+def test_recovery():
+    def answered(script):
+        return shell(script.replace("docker run --rm -it", "printf 'yes\\nalpha\\n' | docker run --rm -i"))
+
+    with started("Run a node"):
+        quctl("quptime", "check", "add", "beat", "backup", "--every=1d")
+        shell(commands("Back up with Docker").replace("~", str(WORK)))
+        shell("""docker run -d --name bravo --network container_default -e QUPTIME_NAME=bravo \
+                -e QUPTIME_ADVERTISE=bravo:9901 localhost/quptime
+            docker exec quptime quctl node edit alpha --advertise quptime:9901""")
+        wait_for("bravo", lambda: succeeds("exec", "bravo", "quctl", "status", "--check=quorum"), 60, every=0.5)
+        shell("docker exec bravo quctl join $(docker exec quptime quctl -q node invite); docker kill bravo")
+        wait_for("no quorum", lambda: not succeeds("exec", "quptime", "quctl", "status", "--check=quorum"))
+        assert re.fullmatch(r"version: \d+\n", shell("docker exec quptime grep ^version /data/cluster.yaml"))
+        answered(commands("Recover from a lost majority"))
+        wait_for_quorum()
+        assert checks() == {"backup"}
+
+        answered(commands("Reset a damaged node"))
+        wait_for_quorum()
+        assert not checks()
+        shell(commands("Restore a backup").replace("/root", str(WORK)), HAS_CHANGES)
+        shell(commands("Restore a backup", 1).replace("/root", str(WORK)))
+        assert checks() == {"backup"}
 
 
 def start_neighbour():
@@ -244,8 +315,7 @@ def on_a_copy_of_this_host(script):
 
 
 def test_the_dialog_leads_to_a_watched_host():
-    with Page("docs/servers.md", "package test") as manual:
-        documented = manual.take("From a container")[0].text
+    documented = commands("Watch the disks and services of a server")
     with started("Run a node"), ServicePage(LOGIN_URL, generated_password()) as page:
         page.log_in()
         quctl("quptime", "check", "add", "beat", "backup", "--every=1d")
@@ -388,7 +458,7 @@ def is_healthy():
 def test_only_a_daemon_that_hangs_is_unhealthy():
     with started("Run a node"):
         if ENGINE == "docker":
-            pathlib.Path("compose.override.yaml").write_text(example("Health and logs"))
+            pathlib.Path("compose.override.yaml").write_text(example("Health and logs", "container-reference"))
             replace_containers()
             assert output(ENGINE, "ps").count("health") == 1
         wait_for("health", is_healthy, 60, every=1)
@@ -471,7 +541,7 @@ def test_a_phone_on_a_further_address():
         assert "quptime-cockpit" not in running_containers()
         stack.callback(nonlocal_bind.write_text, nonlocal_bind.read_text())
         stack.callback(shell, "rm -f quptime-containers.conf")
-        shell(commands("Open it on your phone").replace("/etc/sysctl.d/", "./"))
+        shell(commands("An address that is missing at boot").replace("/etc/sysctl.d/", "./"))
         replace_containers()
         wait_for_quorum()
         password = generated_password()
@@ -534,7 +604,7 @@ def test_a_browser_in_india_gets_its_zone():
         journey.add_a_tested_alert(page, smtp)
         journey.publish_a_page(page)
         assert " IST" in smtp.mails[0].text, smtp.mails[0].text
-        shell(commands("Back up").replace("~", str(WORK)))
+        shell(commands("Back up with Docker").replace("~", str(WORK)))
 
     with started("Run a node"):
         shell(f"docker exec -i quptime quctl restore --yes - <{WORK}/quptime.backup")
@@ -591,7 +661,7 @@ def test_the_browser_service_is_confined():
 def test_a_secret_and_tls_through_caddy():
     password = "a password of my own"
     with started("Run a node"), contextlib.ExitStack() as stack:
-        pathlib.Path("compose.override.yaml").write_text(example("Change the password"))
+        pathlib.Path("compose.override.yaml").write_text(example("Choose your own password", "container-reference"))
         shell("""mkdir secrets; echo short >secrets/password
             echo QUPTIME_BROWSER_OPTIONS=--password-file=/run/secrets/password --for-tls-proxy >>.env""")
         replace_containers()

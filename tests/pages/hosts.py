@@ -126,15 +126,19 @@ class Hosts:
         nodes = [self.nodes[name] for name in names]
         wait_for(f"a healthy cluster of {names}", healthy, 60, every=0.3)
 
-    def outage_is_mailed(self):
-        """website fails and recovers, and both mails arrive. The alert ops loses its delay."""
-        self.alpha.quctl("alert", "edit", "ops", "--after", "")
+    def outage_is_mailed(self, meanwhile=None):
+        """website fails and recovers, and both mails arrive. The alert ops loses its delay.
+        meanwhile: runs after DOWN, for which the alert still has a short delay."""
+        self.alpha.quctl("alert", "edit", "ops", "--after", "2s" if meanwhile else "")
         self.alpha.quctl("check", "edit", "website", "--interval", "3s")
         self.bed.all_see("website", "up", [self.alpha])
         for status, word in ((500, "DOWN"), (200, "RECOVERED")):
             self.smtp.mails.clear()
             self.web.status = status
             wait_for(f"the mail {word}", lambda: any("website" in s for s in self.smtp.subjects(word)), 60)
+            if meanwhile and word == "DOWN":
+                meanwhile()
+        self.alpha.quctl("alert", "edit", "ops", "--after", "")
         self.alpha.quctl("check", "edit", "website", "--interval", "30s")
 
 

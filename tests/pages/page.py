@@ -16,7 +16,25 @@ PART = re.compile(r"^#+ (?P<heading>[^\n]+)"
                   r"|^(<!-- (?P<mark>not run|long test|package test|prints)(: [^\n]+)? -->\n)?"
                   r"```(?P<language>\w*)\n(?P<text>.*?)^```$",
                   re.M | re.S)
+# What differs from run to run in the output of a command, and its placeholder. The order matters.
+VARYING = [
+    (r"sha256//\S+", "PIN"),
+    (r"\b[0-9a-f]{8}[0-9a-f-]{24,28}\b", "ID"),
+    (r"\b(\w+\.example\.com|192\.0\.2\.\d+)(?=:990\d)", "ADDRESS"),
+    (r" \((master|this one|master, this one|this one, master)\)", ""),
+    (r"\b(alpha|bravo|charlie)\b(?!-)", "NODE"),
+    (r"(?<= )[.x]{3,}$", "PROBES"),
+    (r"\d+(\.\d+)?(µs|ms|s|m)\b( \d+s\b)?", "DURATION"),
+    (r"\d+", "N"),
+]
 HOSTS = {"every node": ["alpha", "bravo", "charlie"], "any node": ["bravo"]}
+
+
+def in_general(line):
+    line = " ".join(line.split())
+    for pattern, placeholder in VARYING:
+        line = re.sub(pattern, placeholder, line)
+    return line
 
 
 @dataclasses.dataclass
@@ -27,11 +45,10 @@ class Block:
     prints: str = ""
 
     def assert_prints(self, output):
-        """The shown lines occur in their order. "…" is any text, and figures and spacing may differ."""
-        lines = (" ".join(line.split()) for line in output.splitlines())
+        """The shown lines occur in their order. "…" is any text, and spacing and all of VARYING may differ."""
+        lines = map(in_general, output.splitlines())
         for shown in self.prints.splitlines():
-            pattern = re.escape(" ".join(shown.split()))
-            pattern = re.sub(r"\d+", r"\\d+", pattern).replace("…", ".*")
+            pattern = re.escape(in_general(shown)).replace("…", ".*")
             if shown.strip("… "):
                 assert any(re.fullmatch(pattern, line) for line in lines), f'"{shown}" is not in:\n{output}'
 

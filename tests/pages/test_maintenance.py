@@ -48,7 +48,7 @@ def test_maintenance():
         with Page("docs/reports.md") as page:
             node.quctl("check", "disable", "website")
             start = harness.wait_for("the end of the outage", ended_outage)
-            assert "reinstated the outage of website" in run(page, "Withdraw a false alarm")
+            assert "reinstated the outage of website" in run(outages, "Withdraw a false alarm")
             assert "TOTAL" in run(page, "Report the availability")
             run(page, "Send a report each week or month")
             assert smtp.subjects("REPORT")

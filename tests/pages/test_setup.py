@@ -6,7 +6,7 @@ import re
 import socket
 import subprocess
 
-from hosts import NAMES, bed, booted, harness, main, three_nodes, wait_for
+from hosts import NAMES, bed, booted, harness, main, on_terminal, three_nodes, wait_for
 from page import PAGES, ROOT, Page
 from walk import follow_the_readme
 
@@ -92,9 +92,23 @@ def enable_targets(hosts):
     wait_for("the target", lambda: hosts.alpha.systemctl("is-active", "quptime-up@website.target"), 120)
 
 
+def read_an_outage(hosts, page):
+    def why():
+        return hosts.bravo.run(*on_terminal(["quctl", "why", "website"])).stdout
+
+    def read():
+        wait_for("all votes and the mail", lambda: re.search(r"(?s)0 ok, 3 failing.*delivered", why()), 60)
+        hosts.run(page.take("Read the status"), status=6)
+        hosts.run(page.take("Ask why"))
+
+    hosts.alpha.quctl("check", "edit", "website", "--interval", "3s")  # this clears the recent probes
+    wait_for("good probes", lambda: len(re.findall(r"(?m)^\w+ +0/([2-9]|\d\d)", why())) == 3, 60, every=0.5)
+    hosts.outage_is_mailed(read)
+
+
 def test_readme_and_its_recipes():
-    with booted() as hosts, Page("docs/overview.md") as page:
-        # The overview begins with a set-up of its own.
+    with booted() as hosts, Page("docs/shell.md") as page:
+        # The page begins with a set-up of its own.
         hosts.run(as_installed())
         hosts.run(page.take("A first alert"), on="alpha")
         assert len(hosts.smtp.subjects("TEST")) == 1
@@ -103,7 +117,7 @@ def test_readme_and_its_recipes():
 
         hosts.run(as_installed())
         follow_the_readme(hosts, vault=hosts.charlie)
-        hosts.outage_is_mailed()
+        read_an_outage(hosts, page)
         add_checks_and_alerts(hosts)
 
         wait_for("all is well", lambda: hosts.bravo.sh("quctl status && quctl history website"), 60)
@@ -119,7 +133,7 @@ def test_readme_and_its_recipes():
             hosts.run([block for section in sections for block in Page(path).take(section)])
         enable_targets(hosts)
 
-        manuals = set(re.findall(r"((?:org\.)?qu[\w.-]+)\((\d)\)", (ROOT / page.path).read_text()))
+        manuals = set(re.findall(r"((?:org\.)?qu[\w.-]+)\((\d)\)", (ROOT / "docs/overview.md").read_text()))
         for name, section in manuals - {("quptime-http", "8"), ("quptime-applet", "1")}:  # these two are optional
             hosts.alpha.run("man", "-w", section, name)
 
@@ -194,7 +208,7 @@ def deploy_in_public(hosts, page):
 
 def deploy_in_a_container(hosts):
     """As PID 1, without root, with nothing in /run."""
-    with Page("docs/containers.md") as page:
+    with Page("docs/container-reference.md") as page:
         daemon, client = (block.text for block in page.take("Make your own image"))
     user = ("setpriv", "--reuid=4711", "--regid=4711", "--clear-groups", "sh", "-ec")
     hosts.alpha.sh("install -d -m 700 -o 4711 /data")

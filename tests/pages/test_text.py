@@ -76,7 +76,7 @@ def test_links_have_a_target():
 def test_the_pages_use_each_of_the_terms():
     terms = (ROOT / "docs/overview.md").read_text().partition("\n## Terms\n")[2].partition("\n## ")[0]
     text = " ".join(word for path in PAGES if path != "docs/overview.md" for word in (ROOT / path).read_text().lower().split())
-    unused = [term for term in re.findall(r"\*\*(.+?)\*\*", terms) if not re.search(rf"\b{term}", text)]
+    unused = [term for term in re.findall(r"\*\*(.+?)\*\*", terms) if not re.search(rf"\b{term.lower()}", text)]
     assert "**node**" in terms and not unused, unused
 
 

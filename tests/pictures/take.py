@@ -1,6 +1,6 @@
 #!/usr/bin/python3
 # SPDX-License-Identifier: LGPL-2.1-or-later
-"""Takes all pictures of the documentation, in about six minutes.
+"""Takes all pictures of the documentation, in about eight minutes.
 
     ninja -C build all tests/unit/page/render-page tests/applet/applet-fake-shell && tests/pictures/take.py docs
 
@@ -20,6 +20,7 @@ import types
 TESTS = pathlib.Path(__file__).resolve().parents[1]
 sys.path[1:1] = [str(TESTS / name) for name in ("integration", "systemd", "pages", "cockpit", "applet", "tui")]
 import company  # noqa: E402
+import first_tasks  # noqa: E402
 import status_page  # noqa: E402
 import terminal_svg  # noqa: E402
 from cockpit import CockpitPage  # noqa: E402
@@ -76,7 +77,8 @@ def take_all(folder):
         take_cockpit(node, folder / "cockpit.png")
         for name in ON_THE_NODE:
             take_on(node, folder / name)
-    for name in ("status-page.png", "cockpit.png", "applet.png"):
+    first_tasks.take(folder)  # last, because it leaves the network of this host
+    for name in ("status-page.png", "cockpit.png", "applet.png", *first_tasks.NAMES):
         subprocess.run(["pngquant", "--force", "--strip", "--nofs", "--ext", ".png", "128", folder / name], check=True)
 
 
