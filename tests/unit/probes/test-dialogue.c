@@ -43,7 +43,9 @@ static bool server_hear(Server *server) {
 static bool server_reply(Server *server) {
         const size_t step = server->drips ? 1 : server->size;
 
-        for (const char *at = server->reply; at < server->reply + server->size; at += step) {
+        for (size_t sent = 0; sent < server->size; sent += step) {
+                const char *at = server->reply + sent;
+
                 if ((server->session ? gnutls_record_send(server->session, at, step)
                                      : send(server->fd, at, step, MSG_NOSIGNAL)) < 0)
                         return false;
