@@ -22,6 +22,8 @@ typedef struct Connection {
         uid_t uid;         /* of the client, or of the last authorized caller */
         pid_t pid;         /* likewise; 0: not known */
         sd_event_source *greeting; /* until a private client has authenticated */
+        bool matches_manager;      /* a private client has a match for the manager's path alone */
+        bool matches_more;         /* it has any other match, or is a monitor */
         SignalQueue queue;
         unsigned holds_signals;     /* flags of SignalHold */
         bool flushing;              /* the last flush left signals in the queue */

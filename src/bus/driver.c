@@ -1,8 +1,9 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
 /* A minimal org.freedesktop.DBus for the private socket, because most clients expect a bus daemon. Each
- * client sees only itself and the daemon, ":1.0". Matches are ignored: every client receives all signals,
- * and its library filters them. */
+ * client sees only itself and the daemon, ":1.0". A client receives all signals, and its library
+ * filters them. But if all of its matches name the manager's path, it is spared the properties of other
+ * objects: for a change of 5,000 checks, reading those would keep Cockpit busy for seconds. */
 
 #include <string.h>
 #include <unistd.h>
@@ -55,6 +56,21 @@ static int method_hello(sd_bus_message *m, void *userdata, sd_bus_error *reterr)
 }
 
 static int method_nothing(sd_bus_message *m, void *userdata, sd_bus_error *reterr) {
+        return sd_bus_reply_method_return(m, NULL);
+}
+
+static int method_add_match(sd_bus_message *m, void *userdata, sd_bus_error *reterr) {
+        Connection *c = userdata;
+        const char *rule;
+        int r;
+
+        r = sd_bus_message_read(m, "s", &rule);
+        if (r < 0)
+                return r;
+        if (strstr(rule, ",path='" BUS_PATH "'"))
+                c->matches_manager = true;
+        else
+                c->matches_more = true;
         return sd_bus_reply_method_return(m, NULL);
 }
 
@@ -145,13 +161,15 @@ static int method_start_service(sd_bus_message *m, void *userdata, sd_bus_error 
 static int method_become_monitor(sd_bus_message *m, void *userdata, sd_bus_error *reterr) {
         _cleanup_(sd_bus_message_unrefp) sd_bus_message *lost = NULL;
         sd_bus *sd = sd_bus_message_get_bus(m);
+        Connection *c = userdata;
         char name[32];
         int r;
 
+        c->matches_more = true;
         r = sd_bus_reply_method_return(m, NULL);
         if (r < 0)
                 return r;
-        client_name(userdata, name);
+        client_name(c, name);
         r = sd_bus_message_new_signal(sd, &lost, BUS_PATH_DRIVER, BUS_NAME_DRIVER, "NameLost");
         if (r < 0)
                 return r;
@@ -167,7 +185,7 @@ static int method_become_monitor(sd_bus_message *m, void *userdata, sd_bus_error
 static const sd_bus_vtable driver_vtable[] = {
         SD_BUS_VTABLE_START(0),
         SD_BUS_METHOD("Hello", NULL, "s", method_hello, OPEN),
-        SD_BUS_METHOD("AddMatch", "s", NULL, method_nothing, OPEN),
+        SD_BUS_METHOD("AddMatch", "s", NULL, method_add_match, OPEN),
         SD_BUS_METHOD("RemoveMatch", "s", NULL, method_nothing, OPEN),
         SD_BUS_METHOD("GetNameOwner", "s", "s", method_get_name_owner, OPEN),
         SD_BUS_METHOD("NameHasOwner", "s", "b", method_name_has_owner, OPEN),

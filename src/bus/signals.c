@@ -21,9 +21,14 @@ static bool has_listeners(const Connection *connection) {
         return !connection->dead && (connection->private || connection->bus->is_ready);
 }
 
+/* Only the signals of the object manager come from the manager's path. */
+static bool wants(const Connection *connection, NoteKind note) {
+        return note == NOTE_ADDED || connection->matches_more || !connection->matches_manager;
+}
+
 static void add_note(Bus *bus, NoteKind note, RecordKind kind, const char *id) {
         for (unsigned i = 0; i < bus->connections->len; i++)
-                if (has_listeners(connection_at(bus, i)))
+                if (has_listeners(connection_at(bus, i)) && wants(connection_at(bus, i), note))
                         signal_queue_add_object(&connection_at(bus, i)->queue, note, kind, id);
 }
 

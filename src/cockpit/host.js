@@ -118,6 +118,7 @@ async function connect() {
         daemon?.close();
         daemon = openClient(name);
         daemonName = name;
+        surroundings.limitSignals?.(daemon);
         daemon.subscribe({ path: PATH, member: "PropertiesChanged" }, announceChange);
         daemon.subscribe({ path: PATH, member: "CheckStateChanged" }, announceChange);
     }

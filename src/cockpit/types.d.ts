@@ -218,6 +218,8 @@ interface Surroundings {
     hasGivenUp?(): boolean;
     /** The options of a channel of Cockpit that leads to the daemon of that name. */
     busOf(name: string): { bus: string, name?: string, address?: string };
+    /** Asks for no signals but those of the manager. */
+    limitSignals?(client: Pick<BusClient, "call">): void;
     quctl: string[];
 
     /** The options that give a connection or a program administrative access. */

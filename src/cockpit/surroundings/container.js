@@ -12,6 +12,15 @@ const UNRESOLVED = ["no-such-host", "lookup-failed", "resolver-fails", "resolver
 const NETWORK_GUIDE = 'See "Reach other containers and the host" in docs/containers.md.';
 
 /**
+ * Cockpit adds no match on a socket without a bus, and would then have to read a signal for each changed check.
+ * @param {Pick<BusClient, "call">} client
+ */
+function limitSignals(client) {
+    client.call("/org/freedesktop/DBus", "org.freedesktop.DBus", "AddMatch", ["type='signal',path='/org/quptime1'"],
+        { type: "s", timeout: PING_TIMEOUT_MS }).catch(() => {}); // the next call reports a lost connection
+}
+
+/**
  * Cockpit does not report that a socket was closed, so a ping finds that out. Each new connection gets a new number.
  * @param {() => BusClient} connect
  * @returns {Surroundings["findDaemon"]}
@@ -32,6 +41,7 @@ function daemonFinder(connect) {
 
     function open() {
         const client = connect();
+        limitSignals(client);
         client.addEventListener("close", () => discard(client));
         return client;
     }
@@ -84,6 +94,7 @@ export function inContainer({ socket, public_port: publicPort, version }) {
         },
         hasGivenUp: () => connection.hasGivenUp(),
         busOf: () => bus,
+        limitSignals,
         quctl: ["quctl"],
 
         asRoot: {},

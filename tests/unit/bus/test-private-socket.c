@@ -333,6 +333,41 @@ static void test_unread_signals(void) {
         assert_works(&w, w.address);
 }
 
+static void add_match(World *w, sd_bus *client, const char *rule) {
+        assert_done(world_call(w, client, BUS_PATH_DRIVER, BUS_NAME_DRIVER, "AddMatch", "s", rule));
+}
+
+static int count_signal_of_check(sd_bus_message *m, void *userdata, sd_bus_error *reterr) {
+        if (sd_bus_message_is_signal(m, /* interface= */ NULL, "PropertiesChanged") > 0)
+                *(unsigned *) userdata += g_str_has_prefix(sd_bus_message_get_path(m), BUS_PATH_CHECK);
+        return 0;
+}
+
+/* The daemon sends the signals about a change before its reply. */
+static void test_match_of_the_manager(void) {
+        _cleanup_(sd_bus_slot_unrefp) sd_bus_slot *filter = NULL;
+        unsigned n = 0;
+        sd_bus *client;
+        _world_ w;
+
+        world_up(&w, BUS_NONE);
+        client = world_client(&w, w.address);
+        assert_done(manager_call(&w, client, "AddCheck", "a{sv}", 3, "name", "s", "mail", "type", "s", "tcp",
+                        "target", "s", "192.0.2.1:25"));
+        g_assert_cmpint(sd_bus_add_filter(client, &filter, count_signal_of_check, &n), >=, 0);
+        assert_done(manager_call(&w, client, "DisableCheck", "s", "mail"));
+        g_assert_cmpuint(n, ==, 1);
+
+        add_match(&w, client, "type='signal',path='" BUS_PATH "'");
+        assert_done(manager_call(&w, client, "EnableCheck", "s", "mail"));
+        g_assert_cmpuint(n, ==, 1);
+
+        add_match(&w, client, "type='signal',path_namespace='" BUS_PATH "'");
+        assert_done(manager_call(&w, client, "DisableCheck", "s", "mail"));
+        g_assert_cmpuint(n, ==, 2);
+        (void) sd_bus_flush_close_unref(client);
+}
+
 /* The socket takes more only when most of its buffer is read, which takes this client many seconds. */
 static void test_slow_reader(void) {
         g_autofree char *detail = g_strnfill(DETAIL_MAX_BYTES, 'x');
@@ -622,6 +657,7 @@ int main(int argc, char *argv[]) {
         g_test_add_func("/bus/private-socket/connections-max", test_connections_max);
         g_test_add_func("/bus/private-socket/unread-answers", test_unread_answers);
         g_test_add_func("/bus/private-socket/unread-signals", test_unread_signals);
+        g_test_add_func("/bus/private-socket/match-of-the-manager", test_match_of_the_manager);
         g_test_add_func("/bus/private-socket/slow-reader", test_slow_reader);
         g_test_add_func("/bus/private-socket/unread-lists", test_unread_lists);
         g_test_add_func("/bus/private-socket/caller-gone", test_caller_gone);
