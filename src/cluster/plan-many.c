@@ -52,11 +52,12 @@ static void set_tags(const ChecksEdit *edit, Check *check) {
 
 /* The refusal of an edit does not say which check it is about. */
 static bool blame_check(Plan *plan, const Check *check) {
+        const char *name = check->name ?: check->id;
         g_autofree char *text = TAKE_PTR(plan->answer->text);
         g_autofree char *field = g_strdup(plan->answer->error->field);
 
-        plan->answer->text = g_strdup_printf("Check \"%s\": %s", check->name, text);
-        return plan_blame(plan, field, remedy_of(REMEDY_EDIT_CHECK, check->name));
+        plan->answer->text = g_strdup_printf("Check \"%s\": %s", name, text);
+        return plan_blame(plan, field, remedy_of(REMEDY_EDIT_CHECK, name));
 }
 
 static bool edit_check(Plan *plan, const char *id_or_name) {

@@ -9,6 +9,8 @@
 #include "display/words.h"
 #include "model/node-check.h"
 
+#define NAMES_ASKED_MAX 500 /* for more, one list of all checks is faster than a call for each */
+
 typedef struct JsonList {
         CheckList *list;
         Context *context;
@@ -16,6 +18,11 @@ typedef struct JsonList {
         const char *const *keys;
         bool started;
 } JsonList;
+
+static void keep_named(CheckList *list, const CheckInfo *check) {
+        if (g_hash_table_add(list->named_ids, g_strdup(check->check.id)))
+                g_ptr_array_add(list->named, check_info_copy(check));
+}
 
 static ExitStatus add_named(CheckList *list, Context *context, const char *argument) {
         g_autoptr(GPtrArray) found = NULL;
@@ -36,14 +43,33 @@ static ExitStatus add_named(CheckList *list, Context *context, const char *argum
                                 "checks.",
                                 id);
 
-        if (g_hash_table_add(list->named_ids, g_strdup(check->check.id)))
-                g_ptr_array_add(list->named, check_info_copy(check));
+        keep_named(list, check);
         return STATUS_DONE;
 }
 
-ExitStatus check_list_init(CheckList *list, Context *context, const Arguments *arguments) {
+static ExitStatus add_all_named(CheckList *list, Context *context, const Arguments *arguments) {
+        g_autoptr(GHashTable) known = g_hash_table_new(g_str_hash, g_str_equal);
+        g_autoptr(GPtrArray) all = NULL;
         ExitStatus status = STATUS_DONE;
 
+        if (arguments_n_words(arguments) > NAMES_ASKED_MAX)
+                status = daemon_list(context, "ListChecks", &all);
+        FOREACH (CheckInfo, check, all) {
+                (void) g_hash_table_insert(known, check->check.name ?: check->check.id, check);
+                (void) g_hash_table_insert(known, check->check.id, check);
+        }
+        for (size_t i = 0; i < arguments_n_words(arguments) && status == STATUS_DONE; i++) {
+                const CheckInfo *check = g_hash_table_lookup(known, arguments_word(arguments, i));
+
+                if (check)
+                        keep_named(list, check);
+                else
+                        status = add_named(list, context, arguments_word(arguments, i));
+        }
+        return status;
+}
+
+ExitStatus check_list_init(CheckList *list, Context *context, const Arguments *arguments) {
         *list = (CheckList){ .states = arguments_list(arguments, "state"),
                 .tags = arguments_list(arguments, "tags"),
                 .shows_tags = arguments_given(arguments, "show-tags") &&
@@ -59,9 +85,7 @@ ExitStatus check_list_init(CheckList *list, Context *context, const Arguments *a
 
         list->named = g_ptr_array_new_with_free_func(check_info_free_item);
         list->named_ids = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
-        for (size_t i = 0; i < arguments_n_words(arguments) && status == STATUS_DONE; i++)
-                status = add_named(list, context, arguments_word(arguments, i));
-        return status;
+        return add_all_named(list, context, arguments);
 }
 
 void check_list_done(CheckList *list) {

@@ -43,6 +43,10 @@ def test_a_line_for_each_check():
             assert [json.loads(line) for line in done.stdout.splitlines()] == 2 * [{"version": after + 1}]
         assert disabled(node) == {"b"}
 
+        many = ["c", "a"] * 300  # quctl looks for so many in a list of all checks
+        assert node.quctl("check", "disable", *many, "typo", check=False).returncode == 1
+        assert [line.split()[2] for line in node.quctl("check", "disable", *many).stdout.splitlines()] == ["c", "a"]
+
 
 def test_outages_end():
     with Cluster(1) as cluster:
