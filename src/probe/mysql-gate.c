@@ -22,7 +22,7 @@ typedef struct Method {
 
 static struct {
         const char *password;
-        bool has_asked, is_granted, lacked_method;
+        bool was_reached, has_asked, is_granted, lacked_method;
 } gate;
 
 void mysql_gate_hold(const char *password) {
@@ -33,8 +33,12 @@ void mysql_gate_ask(MYSQL *connection) {
         if (gate.has_asked)
                 return;
         gate.has_asked = true;
-        gate.is_granted = mysql_get_ssl_cipher(connection) ? daemon_trusts_tls(mysql_tls_session(connection))
+        gate.is_granted = mysql_get_ssl_cipher(connection) ? daemon_trusts_tls(mysql_tls_session())
                                                            : daemon_trusts_plain();
+}
+
+bool mysql_gate_was_reached(void) {
+        return gate.was_reached;
 }
 
 bool mysql_gate_lacked_method(MYSQL *connection) {
@@ -64,6 +68,7 @@ static void put_in_password(MYSQL *connection) {
 static int pass_gate(MYSQL_PLUGIN_VIO *vio, MYSQL *connection) {
         unsigned char *packet = NULL;
 
+        gate.was_reached = true;
         use_tls_if_offered(connection);
         /* This starts TLS and names the user. It fails if the server switches the method. */
         if (vio->read_packet(vio, &packet) >= 0)
@@ -84,6 +89,6 @@ bool mysql_gate_install(MYSQL *connection) {
                                                  .name = "quptime" },
                 .authenticate_user = pass_gate };
 
-        return mysql_client_register_plugin(connection, &method.plugin) &&
+        return mysql_tls_watch() && mysql_client_register_plugin(connection, &method.plugin) &&
                mysql_options(connection, MYSQL_DEFAULT_AUTH, method.plugin.name) == 0;
 }

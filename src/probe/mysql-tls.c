@@ -1,18 +1,17 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "probe/mysql-tls.h"
 
-#include <string.h>
+static const SSL *session;
 
-/* ma_pvio.h declares the session only with these two. */
-#define HAVE_TLS
-typedef unsigned char uchar;
-#include <ma_pvio.h>
+static void on_new_session(
+                void *parent, void *data, CRYPTO_EX_DATA *all, int index, long number, void *userdata) {
+        session = parent;
+}
 
-const SSL *mysql_tls_session(MYSQL *connection) {
-        const char *library = "";
+bool mysql_tls_watch(void) {
+        return SSL_get_ex_new_index(0, NULL, on_new_session, /* dup= */ NULL, /* free= */ NULL) >= 0;
+}
 
-        (void) mariadb_get_infov(connection, MARIADB_TLS_LIBRARY, &library);
-        if (strncmp(library, "OpenSSL", strlen("OpenSSL")) != 0)
-                return NULL;
-        return connection->net.pvio->ctls->ssl;
+const SSL *mysql_tls_session(void) {
+        return session;
 }

@@ -109,6 +109,8 @@ void mysql_probe(const Request *request) {
                 query();
         } else if (mysql_gate_lacked_method(connection))
                 daemon_tell_result(LOGIN_UNKNOWN_METHOD, "", "");
+        else if (mysql_errno(connection) == CR_SERVER_LOST && !mysql_gate_was_reached())
+                daemon_tell_result(LOGIN_OTHER_PROTOCOL, "", ""); /* the daemon has seen bytes arrive */
         else
                 tell_error(LOGIN_REFUSED);
         mysql_close(connection);

@@ -47,6 +47,7 @@ static const struct {
         { "XX", "user not found", LOGIN_WRONG_PASSWORD },
 
         { "", "No space left on device", LOGIN_DISK_FULL },
+        { "XX", "could not write init file", LOGIN_DISK_FULL }, /* which has no translation and no cause */
         { "080", "", LOGIN_POOLER_CUT_OFF },
         { "58", "", LOGIN_SERVER_ERROR },
         { "XX", "", LOGIN_SERVER_ERROR },

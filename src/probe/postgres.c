@@ -9,6 +9,8 @@
 #include "probe/given-socket.h"
 #include "probe/postgres-error.h"
 
+#define CLOSE_WAIT_MSEC 100
+
 typedef struct Attempt {
         PGconn *connection;
         bool must_ask;       /* the daemon has not seen the server yet */
@@ -71,8 +73,9 @@ static Progress log_in(Attempt *attempt) {
         return need == PGRES_POLLING_OK ? PROGRESS_LOGGED_IN : PROGRESS_FAILED;
 }
 
+/* With TLS, the server announces the end a moment before it closes. */
 static bool has_server_closed(void) {
-        return poll(&(struct pollfd){ LOGIN_SERVER_FD, POLLRDHUP }, 1, /* timeout= */ 0) > 0;
+        return poll(&(struct pollfd){ LOGIN_SERVER_FD, POLLRDHUP }, 1, CLOSE_WAIT_MSEC) > 0;
 }
 
 /* The login has failed, but libpq has no error of the server. */

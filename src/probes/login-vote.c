@@ -36,7 +36,7 @@ static const struct {
         [LOGIN_FULL] = { DATABASE_FULL },
         [LOGIN_STARTING] = { DATABASE_NOT_READY, "the server is starting or recovering" },
         [LOGIN_SHUTTING_DOWN] = { DATABASE_NOT_READY, "the server is shutting down" },
-        [LOGIN_DISK_FULL] = { DATABASE_NOT_READY, "the server's disk is full" },
+        [LOGIN_DISK_FULL] = { DATABASE_NOT_READY, "the server's disk is full or takes no writes" },
         [LOGIN_NO_RESOURCES] = { DATABASE_NOT_READY, "the server is out of memory or processes" },
         [LOGIN_OFFLINE] = { DATABASE_NOT_READY, "the server is in offline mode" },
         [LOGIN_POOLER_CUT_OFF] = { DATABASE_NOT_READY, "the pooler gets no connection to its server" },
