@@ -4,7 +4,7 @@
 import pathlib
 import re
 
-from . import csv_table, hosts, names
+from . import csv_line, csv_table, hosts, names
 from .fields import Entry, address, duration, expect_body, tag
 from .notices import Rank
 from .result import REDIRECTS, Result
@@ -64,7 +64,7 @@ def kind_of(result: Result, row: Source, target: str, port: str) -> str:
         if scheme.isdigit() or not (kind := word_of(scheme, TYPES)):
             raise unsupported("protocol", scheme)
         return kind
-    if not csv_table.likeness(target) and not port:
+    if not csv_line.likeness(target) and not port:
         raise Skip("the row has no URL")
     if "/" in target or "keyword" in row:
         return "http"
@@ -81,6 +81,8 @@ def http(result: Result, row: Source, kind: str, target: str, port: str) -> Entr
         target = f"{scheme}://{target}"
     if port not in ("", "80", "443"):
         target = re.sub(r"^(\w+://(?:[^/]*@)?(?:\[.*\]|[^/:?#]+))(?=[/?#]|$)", rf"\1:{port}", target)
+    if " " in target:
+        result.note('the URL has a blank, which became %20; if a name was meant, write it before the URL', Rank.LOST)
     check: Entry = {"type": "http", "target": target}
     result.expect_statuses(check, set(range(200, 400)) - REDIRECTS)
     keyword, written = row.text("keyword"), row.text("keyword_type")
@@ -125,6 +127,10 @@ def is_paused(result: Result, row: Source) -> bool:
 
 def values_of(table: csv_table.Table, cells: list[str]) -> dict[str, str]:
     values = {key: csv_table.cell_at(cells, index) for key, index in table.columns.items()}
+    if line := csv_line.parse(values["target"]):
+        has_name = bool(values.get("name"))
+        values |= {"target": line.target, "name": values["name"] if has_name else line.name,
+                   "unread": line.unread or (line.name if has_name else "")}
     return {key: value for key, value in values.items() if key == "name" or value.lower() not in EMPTY or
             (key == "keyword" and word_of(values.get("type", ""), TYPES) == "keyword")}
 
@@ -132,9 +138,9 @@ def values_of(table: csv_table.Table, cells: list[str]) -> dict[str, str]:
 def name_of(values: dict[str, str], line: int) -> tuple[str, str]:
     """For names.told_apart()."""
     name, target = " ".join(values.get("name", "").split()), values.get("target", "")
-    if name and csv_table.likeness(name) < 2:
+    if name and csv_line.likeness(name) < 2:
         return name, ""
-    if not name and not csv_table.likeness(target):
+    if not name and not csv_line.likeness(target):
         return f"line {line}", ""
     more = [values[key] for key in ("port", "keyword") if values.get(key)]
     kind = word_of(values.get("type", ""), TYPES)
@@ -145,12 +151,15 @@ def convert(result: Result, path: pathlib.Path) -> None:
     table = csv_table.read(result, path)
     is_robot = "type" in table.columns and any("friendly" in heading.lower() for heading in table.headings)
     interval_heading = table.headings[table.columns["interval"]] if "interval" in table.columns else ""
-    found = names.told_apart([name_of(values_of(table, cells), line) for line, cells in table.rows])
-    for (line, cells), name in zip(table.rows, found):
-        row = Source(values_of(table, cells))
+    all_values = [values_of(table, cells) for _, cells in table.rows]
+    found = names.told_apart([name_of(values, line) for (line, _), values in zip(table.rows, all_values)])
+    for (line, cells), values, name in zip(table.rows, all_values, found):
+        row = Source(values)
         with result.converting(name):
             if table.headings and any(cells[len(table.headings):]):
                 raise Skip(f"line {line} has more cells than the header; put a cell with a separator in quotes")
+            if row.text("unread"):
+                result.note("a second name or URL beside the URL is not carried over", Rank.LOST)
             interval = interval_of(result, row.text("interval"), interval_heading)
             check = {**probe(result, row, interval), "disabled": is_paused(result, row),
                      "tags": [tag(text) for text in re.split("[,;]", row.text("tags")) if text.strip()]}

@@ -7,7 +7,8 @@ import io
 import pathlib
 import re
 
-from . import files, hosts
+from . import csv_line, files
+from .csv_line import Line, likeness
 from .notices import Notices, Rank, listed
 from .source import Unreadable
 
@@ -15,9 +16,6 @@ SEPARATORS = "\t;,|"
 NO_SEPARATOR = "\x1f"
 HEADER_ROWS_MAX = 100
 HEADING_MAX = 100  # characters
-URL = re.compile(r"[a-z][a-z0-9]*://\S.*", re.I)
-NAME_AND_URL = re.compile(r"(.*?[^\s:]):?\s++(\w+://\S+)")
-HOST = re.compile(r"(([\w-]+\.)+[^\W\d][\w-]+\.?|\d+(\.\d+){3}|localhost|\[[\da-f:]+\])(:\d+)?(/\S*)?", re.I)
 # What a column means, by its heading in lower case, without spaces, signs and a part in parentheses.
 HEADINGS = {
     "keyword_type": "keywordtype|alertwhen",
@@ -68,11 +66,6 @@ def is_login(heading: str, headings: list[str]) -> bool:
         (bool(ACCOUNT_HEADING.fullmatch(heading)) and any(map(is_secret, headings)))
 
 
-def likeness(cell: str) -> int:
-    """How much the cell looks like a target."""
-    return 2 if URL.fullmatch(cell) else 1 if HOST.fullmatch(cell) or (":" in cell and hosts.ip_address(cell)) else 0
-
-
 def cell_at(cells: list[str], index: int) -> str:
     return cells[index] if index < len(cells) else ""
 
@@ -105,17 +98,31 @@ def header_score(cells: list[str]) -> int:
     if any(map(likeness, cells)):
         return 0
     meanings = set(filter(None, map(meaning, cells)))
-    return len(meanings) + (len(cells) > 1) if "target" in meanings else 0
+    # as in "url=https://example.com", but not in "URL (such as https://example.com)"
+    has_url = any(re.search(r"://\w", re.sub(r"\([^()]*\)", "", cell)) for cell in cells)
+    if "target" not in meanings or (has_url and len(meanings) == 1):
+        return 0
+    return len(meanings) + (len(cells) > 1)
+
+
+def typed_rows(notices: Notices, text: str, path: pathlib.Path) -> list[Row]:
+    """For a file without a header of several columns. Each of its lines may have another form."""
+    lines = dict(enumerate(map(csv_line.without_end_comment, text.split("\n")), 1))
+    has_cell_of_several_lines = any(line.count('"') % 2 for line in lines.values())
+    whole = {number: [clean(line)] for number, line in lines.items()
+             if not has_cell_of_several_lines and csv_line.is_one_cell(clean(line))}
+    others = "\n".join("" if number in whole else line for number, line in lines.items())
+    return sorted([*whole.items(), *split_rows(others, guess_separator(notices, others), path)])
 
 
 def guess_separator(notices: Notices, text: str) -> str:
-    """For a file without a header of several columns. A URL may itself contain a comma or a semicolon."""
+    """A URL may itself contain a comma or a semicolon."""
     lines = [line.strip() for line in re.sub(r'"[^"\n]*"', "x.x", text).split("\n")
              if re.search(r"\w\.\w|://", line) and not line.startswith("#")]
     urls = [line for line in lines if "://" in line] or lines
     for separator in sorted(SEPARATORS, key=lambda separator: -sum(separator in line for line in lines)):
         sign = re.escape(separator)
-        is_everywhere = all(re.match(rf"[^?]*{sign}", line) for line in lines)
+        is_everywhere = bool(lines) and all(re.match(rf"[^?]*{sign}", line) for line in lines)
         if is_everywhere or any(separator in line and not re.fullmatch(rf"\w+://[^/{sign}]+/\S*[^\s{sign}]", line)
                                 for line in urls):
             return separator
@@ -125,7 +132,12 @@ def guess_separator(notices: Notices, text: str) -> str:
 
 
 def best_column(rows: list[Row], indexes: list[int]) -> int:
-    return max(indexes, key=lambda index: sum(likeness(cell_at(cells, index)) for _, cells in rows))
+    """A cell with a URL among other words only breaks a tie."""
+    def score(index: int) -> tuple[int, int]:
+        column = [cell_at(cells, index) for _, cells in rows]
+        return sum(map(likeness, column)), sum("://" in cell for cell in column)
+
+    return max(indexes, key=score)
 
 
 def note_guessed_names(notices: Notices, column: str) -> None:
@@ -159,23 +171,68 @@ def with_header(notices: Notices, rows: list[Row], at: int) -> Table:
     return Table(rows, columns, headings)
 
 
-def without_header(notices: Notices, rows: list[Row], path: pathlib.Path) -> Table:
-    rows = [(line, list(found.groups()) if not cells[1:] and (found := NAME_AND_URL.fullmatch(cells[0])) else cells)
-            for line, cells in rows]
-    first = next((at for at, (_, cells) in enumerate(rows) if any(map(likeness, cells))), None)
-    if first is None:
+def parsed(cells: list[str]) -> Line | None:
+    """For a row that has only one cell, or only one with a URL and else empty ones."""
+    filled = [cell for cell in cells if cell]
+    return csv_line.parse(filled[0]) if len(filled) == 1 and (len(cells) == 1 or "://" in filled[0]) else None
+
+
+def without_title(notices: Notices, rows: list[Row], path: pathlib.Path) -> list[Row]:
+    def is_certain(cells: list[str]) -> bool:
+        line = parsed(cells)
+        return any(map(likeness, cells)) or bool(line and not line.may_be_title)
+
+    certain = next((at for at, (_, cells) in enumerate(rows) if is_certain(cells)), None)
+    doubtful = [at for at, (_, cells) in enumerate(rows[:certain]) if any(map(csv_line.parse, cells))]
+    if certain is None and not doubtful:
         raise Unreadable(f'{path} has no URLs, and no column with the heading "URL". See quptime-import(1).')
+    first = doubtful[0] if certain is None else certain
     if first:
         notices.note(f"the text above line {rows[first][0]} was read as a title", Rank.MINOR)
-    rows = rows[first:]
-    indexes = sorted({index for _, cells in rows for index, cell in enumerate(cells) if cell})
-    columns = {"target": best_column(rows, indexes)}
-    others = [index for index in indexes if index != columns["target"]]
+    if lost := [str(rows[at][0]) for at in doubtful if at < first]:
+        notices.note(f"line {listed(lost)} is not imported; if it is no title, write it as NAME=URL", Rank.LOST)
+    return rows[first:]
+
+
+def filled_columns(rows: list[Row]) -> list[int]:
+    return sorted({index for _, cells in rows for index, cell in enumerate(cells) if cell})
+
+
+def aligned(rows: list[Row]) -> list[Row]:
+    """If each row is at most a name and a URL, their order and their columns may differ from row to row."""
+    filled = [[cell for cell in cells if cell] for _, cells in rows]
+    places = {index for _, cells in rows for index, cell in enumerate(cells) if likeness(cell) == 2}
+    if len(places) < 2 or any(cells[2:] or [*map(likeness, cells)] == [2, 2] for cells in filled):
+        return rows
+    return [(line, sorted([*cells, ""][:2], key=likeness)) for (line, _), cells in zip(rows, filled)]
+
+
+def without_numbering(cells: dict[int, str]) -> dict[int, str]:
+    """As in "1 https://example.com". Like a column of numbers, these are no names."""
+    numbered = {line: found[1] for line, cell in cells.items() if (found := re.fullmatch(r"\d+:?\s+(\w+://.*)", cell))}
+    return numbered if len(numbered) == len(cells) else cells
+
+
+def without_header(notices: Notices, rows: list[Row], path: pathlib.Path) -> Table:
+    """A row of one cell has no say in the choice of the column of the targets. Its cell moves to that column."""
+    rows = without_title(notices, rows, path)
+    lone = {line: "".join(cells) for line, cells in rows if parsed(cells)}
+    table = aligned([row for row in rows if row[0] not in lone])
+    if any(csv_line.parse(cell) for _, cells in table for cell in cells):
+        target = best_column(table, filled_columns(table))
+    else:
+        target = 0
+    if not table:
+        lone = without_numbering(lone)
+    rows = sorted(table + [(line, [""] * target + [cell]) for line, cell in lone.items()])
+
+    columns = {"target": target}
+    others = [index for index in filled_columns(rows) if index != target]
     names = [index for index in others if not all(cell_at(cells, index).isdigit() for _, cells in rows) and
              not any(likeness(cell_at(cells, index)) == 2 for _, cells in rows)]
     if names:
         columns["name"] = names[0]
-        if names[0] > columns["target"]:
+        if names[0] > target:
             note_guessed_names(notices, f"column {names[0] + 1}")
     if unread := [f"column {index + 1}" for index in others if index not in columns.values()]:
         notices.note_keys(unread, Rank.LOST)
@@ -202,7 +259,7 @@ def read(notices: Notices, path: pathlib.Path) -> Table:
     scores = {separator: max((header_score(cells) for _, cells in split_rows(start, separator, path)), default=0)
               for separator in SEPARATORS}
     separator = max(scores, key=scores.__getitem__)
-    rows = split_rows(text, separator if scores[separator] > 1 else guess_separator(notices, text), path)
+    rows = split_rows(text, separator, path) if scores[separator] > 1 else typed_rows(notices, text, path)
     for line, cells in rows:
         if any(re.search(r"\n.*://", cell, re.S) for cell in cells):
             raise Unreadable(f"{path}:{line}: a cell has a URL in a further line. Close the quote above this line, or "
