@@ -6,6 +6,7 @@ import json
 import os
 import pathlib
 import shutil
+import signal
 import subprocess
 import sys
 import types
@@ -16,7 +17,7 @@ from service import TOP, Service, ServicePage
 import harness
 import kuma_site
 from importer import CARD, choose_file, import_monitors, preview_kuma, toggle_pages
-from importing import copy_of_running_kuma, folder
+from importing import GATUS_WITH_ALERT, copy_of_running_kuma, folder
 
 MARKUP = "<img src=x><u>&amp;"
 URL = "http://127.0.0.1:1"
@@ -59,9 +60,8 @@ def test_kuma_by_keyboard() -> None:
             page.tab_to("input(name)", name=name)
             choose_file(page, name, file)
         page.activate("Preview")
-        page.sees('"api": SKIPPED', "dialog details")
+        page.sees('"api": a check or node of this name', "dialog details")
         page.sees('"web" will notify the new alert "mail"', "dialog")
-        page.activate("New checks")
         shows_markup_as_text(page, "dialog")
         assert "hunter" not in page.run("return scope.textContent") and "web" not in checks()
 
@@ -99,6 +99,78 @@ def test_a_wrong_file_and_the_environment() -> None:
             page.fill(source=source)
             choose_file(page, source, path)
             page.click("Preview")
+            page.sees(text, "dialog")
+
+
+def test_the_example_of_the_form() -> None:
+    with visit() as (page, _):
+        page.click("Import")
+        page.fill(source="urls")
+        example = page.run("return input('urls').placeholder")
+        page.fill(urls=example)
+        page.click("Preview")
+        page.sees("Import 2 checks?", "dialog")
+        page.sees("Shop (http) https://shop.example.com", "dialog")
+        page.click("Import")  # they arrive disabled
+        page.click("Close")
+        imported = {check["target"]: name for name, check in checks().items() if ".example.com" in check["target"]}
+        assert set(imported) == {line.split()[-1] for line in example.splitlines()}, imported
+        world.node.quctl("check", "remove", *imported.values())
+
+
+def test_a_second_import_offers_to_attach_its_alert() -> None:
+    def preview(text: str) -> None:
+        (place / "config.yaml").write_text(text.replace("name: ", "name: g-").replace('g-"yes"', "g-yes"))
+        page.click("Import")
+        page.fill(source="gatus")
+        choose_file(page, "gatus", place / "config.yaml")
+        page.click("Preview")
+
+    def alerts() -> list[list[str]]:
+        return [checks()[name]["alert_ids"] for name in ("g-web", "g-yes", "g-quiet")]
+
+    with visit() as (page, place):
+        preview(GATUS_WITH_ALERT)
+        page.click("Import")
+        page.click("Close")
+        preview(GATUS_WITH_ALERT.replace("${HOOK}", URL))
+        page.sees('"slack" notifies no one yet', "dialog")
+        page.click("Import")
+        page.sees("Attach slack to 3 existing checks?", "dialog")
+        page.click("Not now")
+        assert alerts() == [[], [], []]
+
+        preview(GATUS_WITH_ALERT.replace("${HOOK}", URL))
+        page.click("Attach the alerts…")
+        world.node.quctl("alert", "add", "webhook", "theirs", "--url", URL)
+        world.node.quctl("check", "edit", "g-web", "--alerts", "theirs")
+        world.node.quctl("check", "remove", "g-db")
+        page.click("Attach")
+        page.sees("Attached slack to 2 checks")
+        assert alerts() == [["theirs", "slack"], ["slack"], []]
+        world.node.quctl("check", "remove", "g-web", "g-yes", "g-quiet")
+
+
+def importers() -> list[int]:
+    """Those that work on an upload of this test."""
+    found = []
+    for process in pathlib.Path("/proc").glob("[0-9]*"):
+        with contextlib.suppress(OSError):
+            is_ours = (process / "cwd").readlink().is_relative_to(world.spool.resolve())
+            if is_ours and (process / "comm").read_text() == "quptime-import\n":
+                found.append(int(process.name))
+    return found
+
+
+def test_a_killed_importer_says_why() -> None:
+    with visit() as (page, place):
+        (place / "list").write_text(f"{URL}\n" * 200000)
+        page.click("Import")
+        page.fill(source="csv")
+        choose_file(page, "csv", place / "list")
+        for number, text in (signal.SIGKILL, "memory limit"), (signal.SIGTERM, "killed with SIGTERM"):
+            page.click("Preview")
+            os.kill(harness.wait_for("the importer", importers)[0], number)
             page.sees(text, "dialog")
 
 

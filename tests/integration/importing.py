@@ -17,6 +17,14 @@ import yaml
 
 DATA = pathlib.Path(__file__).resolve().parents[1] / "data" / "import"
 NOT_REDIRECTS = "300,304-306,309-399"
+GATUS_WITH_ALERT = """\
+alerting: {slack: {webhook-url: "${HOOK}"}}
+endpoints:
+  - {name: web, url: "http://127.0.0.1:1/web", alerts: [{type: slack}]}
+  - {name: "yes", url: "http://127.0.0.1:1/yes", alerts: [{type: slack}]}
+  - {name: db, url: "tcp://127.0.0.1:1", alerts: [{type: slack}]}
+  - {name: quiet, url: "http://127.0.0.1:1/quiet"}
+"""
 
 
 @contextlib.contextmanager

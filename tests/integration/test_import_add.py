@@ -3,11 +3,13 @@
 
 import json
 import pathlib
+import shlex
+import shutil
 import subprocess
 from typing import Any
 
 from harness import QUCTL, Cluster, Node, main
-from importing import DATA, copy_of_running_kuma, folder
+from importing import DATA, GATUS_WITH_ALERT, copy_of_running_kuma, folder
 
 import yaml
 
@@ -22,8 +24,9 @@ endpoints:
 """
 
 
-def importer(node: Node, *arguments: str | pathlib.Path, status: int = 0) -> str:
-    done = subprocess.run([QUCTL.with_name("quptime-import"), *arguments], env=node.env(), encoding="utf-8",
+def importer(node: Node, *arguments: str | pathlib.Path, status: int = 0,
+             program: pathlib.Path = QUCTL.with_name("quptime-import"), **env: str) -> str:
+    done = subprocess.run([program, *arguments], env=node.env() | env, encoding="utf-8",
                           stdout=subprocess.PIPE, stderr=subprocess.STDOUT)
     assert done.returncode == status and "Traceback" not in done.stdout, done.stdout
     return done.stdout
@@ -90,6 +93,50 @@ def test_windows_alerts_and_resolvers_reach_only_new_checks() -> None:
         assert alerts["ops"]["type"] == "webhook" and not alerts["all"].get("default")
         assert entries(node, "checks")["a"]["alert_ids"] == ["ops", "all"]
         assert "127.0.0.9" not in node.quctl("config", "show").stdout
+
+
+def test_the_preview_shows_targets_without_secrets() -> None:
+    shown = {"https://ann:hunter@a.test/?page=2&api_key=hunter": "https://a.test/?page=2&api_key=…",
+             "https://b.test/push/hunter3dE9xQ7zK2pL8w?up=1": "https://b.test/push/…?up=1",
+             "https://c.test/${KEY}/x": "https://c.test/$KEY/x", "tcp://d.test:22": "d.test:22"}
+    endpoints = [{"name": f"e{i}", "url": url} for i, url in enumerate(shown)]
+    with Cluster(1) as cluster, folder({"gatus": json.dumps({"endpoints": endpoints})}) as place:
+        preview = importer(cluster.up().nodes[0], "gatus", place / "gatus", "--add", "--dry-run", KEY="hunter")
+    assert "hunter" not in preview and all(f") {target}\n" in preview for target in shown.values()), preview
+
+
+def test_a_second_import_adds_the_alert_and_offers_to_attach_it() -> None:
+    with Cluster(1) as cluster, folder({"my gatus": GATUS_WITH_ALERT}) as place:
+        node, source = cluster.up().nodes[0], ("gatus", place / "my gatus")
+        assert "HOOK is not set" in importer(node, *source, "--add")
+        node.quctl("alert", "add", "webhook", "ops", "--url", URL)
+        node.quctl("check", "edit", "web", "--alerts", "ops", "--bearer", "hunter")
+        before = entries(node, "checks")
+
+        output = importer(node, *source, "--add", HOOK=URL)
+        assert '"slack" notifies no one yet' in output and 'belongs to "web", "yes" and "db".' in output, output
+        assert "slack" in entries(node, "alerts") and entries(node, "checks") == before
+        _, *command = shlex.split(output.splitlines()[-1])
+        assert importer(node, *source, "--add", status=1, HOOK=URL).endswith(output.splitlines()[-1] + "\n")
+        assert "set them as for --add" in importer(node, *command, status=1)
+        importer(node, *command, "--dry-run", HOOK=URL)
+        assert entries(node, "checks") == before
+
+        # A colleague edits a check between the reading and the writing of the importer.
+        shutil.copy(QUCTL.with_name("quptime-import"), place)
+        (place / "quptime_import").symlink_to(DATA.parents[2] / "src/import/quptime_import")
+        (place / "quctl").write_text(f'#!/bin/sh\n[ "$2" != apply ] || {QUCTL.resolve()} check edit $EDIT >&2\n'
+                                     f'exec {QUCTL.resolve()} "$@"\n')
+        (place / "quctl").chmod(0o755)
+        node.quctl("check", "edit", "db", "--suppress-alerts", "slack")
+        importer(node, *command, status=1, program=place / "quptime-import", HOOK=URL, EDIT="yes --alerts ops")
+        importer(node, *command, program=place / "quptime-import", HOOK=URL, EDIT="web --interval 7m")
+        after = entries(node, "checks")
+        assert {name: check.get("alert_ids") for name, check in after.items()} == {
+            "web": ["ops", "slack"], "yes": ["ops", "slack"], "db": None, "quiet": None}, after
+        assert after["web"] == before["web"] | {"alert_ids": ["ops", "slack"], "interval": "7m0s"}, after
+        assert "hunter" in (node.dir / "cluster.yaml").read_text()
+        assert "attach" not in importer(node, *source, "--add", status=1, HOOK=URL)
 
 
 def test_a_name_that_is_taken_after_the_preview_is_refused() -> None:

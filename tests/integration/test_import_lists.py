@@ -139,6 +139,59 @@ def test_one_target_on_each_line():
     assert "line 4 has a URL" in about_the_file(done)
 
 
+TYPED = [  # a line, and the name and the target of its check
+    ("https://a.test", "a.test", "https://a.test"),
+    ("https://b.test/?ids=1,2&u=https://x.test/", "b.test", "https://b.test/?ids=1,2&u=https://x.test/"),
+    ("Shop #2 https://c.test/cart", "Shop #2", "https://c.test/cart"),
+    ("Smith, Inc.: https://d.test/a;b", "Smith, Inc.", "https://d.test/a;b"),
+    ("https://e.test:8443 Café", "Café", "https://e.test:8443"),
+    ("https://f.test/a/   - 日本, 東京 # since May", "日本, 東京", "https://f.test/a/"),
+    ("url=https://g.test/?a=b", "url", "https://g.test/?a=b"),
+    ('wiki = "https://h.test/link"', "wiki", "https://h.test/link"),
+    ("https://i.test/health # the shop; new, see https://x.test", "i.test/health", "https://i.test/health"),
+    ("https://j.test/#/app\t#old", "j.test", "https://j.test/#/app"),
+    ("- https://k.test", "k.test", "https://k.test"),
+    ("[Blog](https://l.test/)", "Blog", "https://l.test/"),
+    ("db=m.test:5432 # primary", "db", "m.test:5432"),
+    ("n.test/?next=https://x.test", "n.test", "https://n.test/?next=https://x.test"),
+]
+
+
+def checks_of(content):
+    done = convert("csv", content)
+    assert done.returncode == 0 and "SKIPPED" not in done.stderr, (content, done.stderr)
+    return [(check["name"], check["target"]) for check in yaml.safe_load(done.stdout)["checks"]]
+
+
+def test_each_line_may_have_its_own_form():
+    for rows, title in (TYPED, ""), (TYPED[::-1], "Sites of example.com\n"), (TYPED[6:], "URL\n"), (TYPED[6:8], ""):
+        text = title + "".join(f"{line}\n" for line, _, _ in rows)
+        for content in text, text.replace("\n", " \r\n").encode("utf-16"):
+            assert checks_of(content) == [row[1:] for row in rows], content
+
+
+def test_only_some_rows_have_a_name():
+    wanted = [("a.test", "https://a.test"), ("Shop #2", "https://b.test/x"), ("Blog", "https://c.test/")]
+    for content in ("https://a.test\nShop #2,https://b.test/x\nBlog,https://c.test/ # new, too\n",
+                    "https://a.test;\nhttps://b.test/x;Shop #2\nBlog;https://c.test/\n",
+                    "https://a.test\nShop #2\thttps://b.test/x\nBlog\t\thttps://c.test/\n",
+                    "https://a.test\nhttps://b.test/x,Shop #2\nBlog https://c.test/\n",
+                    "Name,URL\n,https://a.test\nShop #2,https://b.test/x # new\n,https://c.test/ Blog\n"):
+        assert checks_of(content) == wanted, content
+    assert checks_of("1 https://a.test\n2 https://b.test\n") == [(f"{x}.test", f"https://{x}.test") for x in "ab"]
+
+
+def test_doubtful_lines_get_a_warning():
+    done = convert("csv", "See https://x.test/ for more\nhttps://a.test/my file.pdf\nb https://b.test/?q=a b # c\n"
+                          "https://c.test https://x.test\nd https://d.test/ e\ne.test 22\n")
+    expect(done, {"a.test/my file.pdf": ({"target": "https://a.test/my%20file.pdf"}, "has a blank"),
+                  "b": ({"target": "https://b.test/?q=a%20b"}, "has a blank"),
+                  "c.test": ({"target": "https://c.test"}, "second name or URL"),
+                  "d": ({"target": "https://d.test/"}, "second name or URL"),
+                  "line 6": (None, "no URL")})
+    assert "line 1 is not imported" in about_the_file(done)
+
+
 def test_further_columns():
     done = convert("csv", "Name;URL;Interval (min);Active;Tags;Owner\na;https://a.test;1,5;no;x, y;ann\n"
                           "b;https://a.test;1.440;;;\nc;https://a.test;30 s;;;\nd;https://a.test;soon;;;\n")

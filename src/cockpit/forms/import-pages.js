@@ -26,12 +26,12 @@ export function pagesBox(offered, checked, showPreview) {
 }
 
 /**
- * "12 checks and 2 status pages"
- * @param {{checks: unknown[], pages: unknown[]}} plan
+ * "12 checks and 2 status pages". Alerts count only if they come without checks.
+ * @param {{checks: unknown[], alerts: unknown[], pages: unknown[]}} plan
  */
-export function additionsText({ checks, pages }) {
-    const counts = [countText(checks.length, "check"), countText(pages.length, "status page")];
-    return counts.filter((_, index) => [checks, pages][index].length > 0).join(" and ");
+export function additionsText({ checks, alerts, pages }) {
+    const counts = { check: checks.length, alert: checks.length > 0 ? 0 : alerts.length, "status page": pages.length };
+    return Object.entries(counts).filter(([, n]) => n > 0).map(([noun, n]) => countText(n, noun)).join(" and ");
 }
 
 /** @param {string[]} names of the pages that were imported */

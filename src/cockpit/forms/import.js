@@ -8,6 +8,7 @@ import { el, update } from "../ui/dom.js";
 import { callout } from "../ui/parts.js";
 import { sentenceOf } from "../ui/words.js";
 import { openForm } from "./form.js";
+import { offerAlerts } from "./import-alerts.js";
 import { additionsText, announcePages, pagesBox } from "./import-pages.js";
 import { showImported } from "./imported.js";
 import { fileField, upload } from "./upload.js";
@@ -15,12 +16,14 @@ import { fileField, upload } from "./upload.js";
 /**
  * The output of "quptime-import --json-plan". Its configurations have secrets, and are never shown.
  * @typedef {object} Plan
- * @property {string[]} skipped
+ * @property {string[]} skipped_without_mark
  * @property {string[]} warnings
  * @property {string[]} notes
  * @property {string} summary
  * @property {string[]} notified
- * @property {(Named & {type: string, role: string})[]} checks
+ * @property {(Named & {type: string, role: string, target: string})[]} checks
+ * @property {string[]} alerts
+ * @property {import("./import-alerts.js").Offer[]} unattached
  * @property {string} configuration
  * @property {string} enabled_configuration
  * @property {string[]} pages
@@ -35,8 +38,11 @@ import { fileField, upload } from "./upload.js";
 
 const EXISTING = ".existing.yaml";
 const ADOPT = { adopt: true };
+const PLAN_MINUTES = 10;
+const TIMED_OUT = 124; // the exit status of timeout(1)
+const CHECKS_UNFOLDED_MAX = 50;
 // A file of Gatus can read environment variables.
-const PLAN = `cd "$1" && shift && exec env -i PATH="$PATH" LC_ALL=C.UTF-8 timeout --verbose 600 \
+const PLAN = `cd "$1" && shift && exec env -i PATH="$PATH" LC_ALL=C.UTF-8 timeout ${PLAN_MINUTES}m \
     quptime-import --json-plan ${EXISTING} "$@"`;
 
 /** @param {string} source @param {Field} field @returns {Field} */
@@ -60,7 +66,7 @@ const FIELDS = [
     onlyFor("csv", fileField("csv", "File", "A table with the columns Name and URL, or the export of UptimeRobot.")),
     onlyFor("urls", {
         name: "urls", label: "URLs", input: "text", example: "https://www.example.com\nShop https://shop.example.com",
-        help: "Enter one URL on each line. A name may come before it.",
+        help: "Enter one URL on each line. A name may come before it, and a comment after a blank and #.",
     }),
 ];
 
@@ -93,8 +99,10 @@ async function readPlans(values, form) {
         const plan = await planWith([]);
         return plan.offered_pages.length > 0 ? [plan, await planWith(["--with-pages"])] : [plan];
     } catch (error) {
+        const { message, status } = /** @type {Error & {status?: number}} */ (error);
+        const why = status === TIMED_OUT ? `reading the file was stopped after ${PLAN_MINUTES} minutes` : message;
         if (form.dialog.open)
-            throw new Error(`Nothing was imported: ${/** @type {Error} */ (error).message}`);
+            throw new Error(`Nothing was imported: ${why || `the importer has ended with status ${status}`}`);
         return null;
     } finally {
         uploaded.discard();
@@ -107,33 +115,49 @@ function section(title, lines, open) {
         el("ul", { class: "lines" }, lines.map(line => el("li", {}, line))));
 }
 
+/** @param {Plan["checks"][0]} check */
+const lineOf = ({ name, type, role, target }) => `${name} (${type}${role === "paused" ? ", paused" : ""}) ${target}`;
+
+/** @param {Plan} plan @param {Content} details */
+function showNothingToImport(plan, details) {
+    const hasOffer = plan.unattached.length > 0;
+    openForm({
+        title: "Nothing to import",
+        intro: [callout("notice", plan.summary), details],
+        verb: hasOffer ? "Attach the alerts…" : "Close",
+        submit: hasOffer ? () => offerAlerts(plan.unattached) : undefined,
+    });
+}
+
 /** @param {Variant[]} variants @param {boolean} withPages */
 function preview(variants, withPages = false) {
     const { plan, warnings } = variants[withPages ? 1 : 0];
     const pages = pagesBox(variants[0].plan.offered_pages, withPages, isWanted => preview(variants, isWanted));
-    const skipped = section("Skipped", plan.skipped, true);
-    if (plan.checks.length === 0 && plan.pages.length === 0) {
-        const intro = [callout("notice", plan.summary), pages, skipped, section("Warnings", plan.warnings, true)];
-        openForm({ title: "Nothing to import", intro, verb: "Close" });
+    const skipped = section("Skipped", plan.skipped_without_mark, true);
+    const unattached = plan.unattached.map(({ text }) => callout("notice", text));
+    if (!additionsText(plan)) {
+        showNothingToImport(plan, [pages, unattached, skipped, section("Warnings", plan.warnings, true)]);
         return;
     }
 
-    const names = plan.checks.map(({ name, type, role }) => `${name} (${type}${role === "paused" ? ", paused" : ""})`);
     const form = openForm({
         title: `Import ${additionsText(plan)}?`,
         intro: [
             el("p", {}, plan.summary),
             pages,
-            el("div", { class: "stack" }, plan.published.map(line => callout("notice", line))),
+            el("div", { class: "stack" }, plan.published.map(line => callout("notice", line)), unattached),
+            plan.unattached.length > 0 && el("p", {}, "After the import, you can attach the alerts to these checks."),
             skipped,
             section("Notifications, once the checks are enabled", plan.notified, true),
             section("Warnings", [...warnings.map(({ fact }) => sentenceOf(fact)), ...plan.warnings], true),
+            section("New checks", plan.checks.map(lineOf), plan.checks.length <= CHECKS_UNFOLDED_MAX),
             section("Other differences", plan.notes, false),
-            section("New checks", names, false),
         ],
         verb: "Import",
         async submit() {
             await ask("configure", "ApplyDocument", plan.configuration, ADOPT).finally(announceEdit);
+            if (plan.unattached.length > 0)
+                await offerAlerts(plan.unattached);
             if (plan.checks.length > 0)
                 await showImported(plan.checks);
             announcePages(plan.pages);

@@ -25,6 +25,7 @@ class Existing:
     """What the cluster has, from the output of "quctl config show". Each value is a text."""
 
     def __init__(self, text: str, path: pathlib.Path) -> None:
+        self.text = text
         self.document = files.top_mapping(files.parse_yaml(text, path), path, "peers", "quptime")
 
     def entries(self, *kinds: str) -> list[Entry]:
@@ -97,14 +98,16 @@ def disable(check: Entry, probes_tag: str) -> None:
 
 
 def confine(result: Result, existing: Existing) -> None:
+    confine_default_alerts(result)
+    types = {check["name"]: check["type"] for check in existing.entries("checks")}
+    result.namesakes = [check for check in result.lists["checks"] if types.get(check["name"]) == check["type"]]
     skip_taken(result, "checks", existing.names("checks", "peers"), "a check or node of this name exists already")
     note_same_targets(result, existing)
     confine_windows(result, existing)
     drop_dangling_references(result)
-    confine_default_alerts(result)
     skip_taken(result, "alerts", existing.names("alerts"),
                "an alert of this name exists already, and new checks use that alert instead")
-    if not result.lists["checks"]:
+    if not result.lists["checks"] and not result.namesakes:
         result.lists["alerts"] = []
     if result.resolvers:
         result.resolvers = []

@@ -52,8 +52,14 @@ def port_of(row: Source) -> str:
     return text.lstrip("0")
 
 
+def scheme_of(target: str) -> str:
+    """A target without a scheme may have a URL in its query."""
+    found = re.match(r"([^/?]+)://", target)
+    return found[1].lower() if found else ""
+
+
 def kind_of(result: Result, row: Source, target: str, port: str) -> str:
-    written, scheme = row.text("type"), target.partition("://")[0].lower() if "://" in target else ""
+    written, scheme = row.text("type"), scheme_of(target)
     if kind := word_of(written, TYPES):
         return kind
     if written and scheme not in ("http", "https"):
@@ -75,14 +81,14 @@ def kind_of(result: Result, row: Source, target: str, port: str) -> str:
 
 
 def http(result: Result, row: Source, kind: str, target: str, port: str) -> Entry:
-    if "://" not in target:
+    if not scheme_of(target):
         scheme = "http" if port == "80" else "https"
         result.note(f"the URL has no scheme, so the check uses {scheme}://")
         target = f"{scheme}://{target}"
     if port not in ("", "80", "443"):
         target = re.sub(r"^(\w+://(?:[^/]*@)?(?:\[.*\]|[^/:?#]+))(?=[/?#]|$)", rf"\1:{port}", target)
     if " " in target:
-        result.note('the URL has a blank, which became %20; if a name was meant, write it before the URL', Rank.LOST)
+        result.note("the URL has a blank, which became %20; if a name was meant, write it before the URL", Rank.LOST)
     check: Entry = {"type": "http", "target": target}
     result.expect_statuses(check, set(range(200, 400)) - REDIRECTS)
     keyword, written = row.text("keyword"), row.text("keyword_type")

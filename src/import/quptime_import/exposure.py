@@ -6,8 +6,10 @@ from collections.abc import Iterator
 
 from .fields import Entry
 from .kuma_checks import NTP_REQUEST
+from .names import without_login
 from .notices import Rank, listed
 from .result import SECRETS, Result
+from .token_guess import looks_like_token
 
 KEY_IN_QUERY = re.compile(r"[?&][^=&?]*(key|token|secret|pass|passwd|password|pwd|auth|sig|signature)=[^&]", re.I)
 VALUE_MIN_LETTERS = 4  # a shorter value occurs by chance
@@ -16,6 +18,23 @@ VALUE_MIN_LETTERS = 4  # a shorter value occurs by chance
 def letters(text: str) -> str:
     """Without what the converters escape or rewrite, and without the login of a URL, which is hidden."""
     return re.sub(r"^\w+://([^/]*@)?|%20|\W", "", text)
+
+
+def without_secrets(target: str, variables: dict[str, str]) -> str:
+    """For a preview: without a login, the values of variables, keys in the query, and all that looks like a token."""
+    def parameter(found: re.Match[str]) -> str:
+        return f"{found[1]}…" if KEY_IN_QUERY.match(f"&{found[0][1:]}") else found[0]
+
+    shown = without_login(target)
+    for name, value in sorted(variables.items(), key=lambda variable: -len(variable[1])):
+        if len(letters(value)) >= VALUE_MIN_LETTERS:
+            shown = shown.replace(without_login(value).replace(" ", "%20") or value, f"${name}")
+    end_of_host = re.search(r"(?<![:/])[/?#]|$", shown)
+    assert end_of_host
+    host, rest = shown[:end_of_host.start()], shown[end_of_host.start():]
+    rest = re.sub(r"([?&;#][^=&?;#]*=)[^&#]*", parameter, rest)
+    rest = re.sub(r"[^/?&=#]+", lambda part: "…" if looks_like_token(part[0]) else part[0], rest)
+    return "".join(filter(str.isprintable, host + rest))
 
 
 def suspects(entry: Entry) -> Iterator[str]:

@@ -32,13 +32,15 @@ def parse_arguments() -> argparse.Namespace:
     output = parser.add_mutually_exclusive_group()
     output.add_argument("--add", action="store_true",
                         help="Add the checks to the cluster, disabled, and keep all that exists")
+    output.add_argument("--attach", metavar="ALERT", action="append",
+                        help="Attach this alert to the existing checks that have it in FILE; can be repeated")
     output.add_argument("--json-plan", metavar="FILE", type=pathlib.Path,
                         help='Print as JSON what --add would do; FILE is the output of "quctl config show"')
     output.add_argument("--secrets", metavar="DIR", type=pathlib.Path,
                         help="Write secrets to files in this new directory, and refer to them")
     parser.add_argument("--prometheus", metavar="FILE", type=pathlib.Path,
                         help="Read the targets of blackbox from this file (default: prometheus.yml beside FILE)")
-    parser.add_argument("--dry-run", action="store_true", help="Only show what --add would do")
+    parser.add_argument("--dry-run", action="store_true", help="Only show what --add or --attach would do")
     parser.add_argument("--with-pages", action="store_true",
                         help="Also import the status pages of uptime-kuma, which are public at once")
     parser.add_argument("--without-databases", action="store_true",
@@ -46,8 +48,8 @@ def parse_arguments() -> argparse.Namespace:
     arguments = parser.parse_args()
     if arguments.with_pages and arguments.format != "uptime-kuma":
         parser.error("--with-pages needs the format uptime-kuma")
-    if arguments.dry_run and not arguments.add:
-        parser.error("--dry-run needs --add")
+    if arguments.dry_run and not arguments.add and not arguments.attach:
+        parser.error("--dry-run needs --add or --attach")
     return arguments
 
 
@@ -106,10 +108,18 @@ def write_file(arguments: argparse.Namespace) -> None:
         print("The output contains secrets. To keep them out of Git, use --secrets DIR.", file=sys.stderr)
 
 
+def source_of(arguments: argparse.Namespace) -> list[str]:
+    prometheus = [f"--prometheus={arguments.prometheus.absolute()}"] if arguments.prometheus else []
+    return [*prometheus, arguments.format, str(arguments.file.absolute())]
+
+
 def run(arguments: argparse.Namespace) -> None:
     if arguments.add:
         existing = cluster.read()
-        cluster.add(plan_of(convert(arguments, existing), existing), arguments.dry_run)
+        cluster.add(plan_of(convert(arguments, existing), existing), arguments.dry_run, source_of(arguments))
+    elif arguments.attach:
+        existing = cluster.read()
+        cluster.attach(arguments.attach, convert(arguments, existing), existing, arguments.dry_run)
     elif arguments.json_plan:
         existing = addition.Existing(files.read_text(arguments.json_plan), arguments.json_plan)
         print(json.dumps(dataclasses.asdict(plan_of(convert(arguments, existing), existing))))
@@ -123,5 +133,7 @@ def main() -> None:
         run(parse_arguments())
     except Unreadable as error:
         sys.exit(str(error))
+    except MemoryError:
+        sys.exit("The import has reached the memory limit. Split the file.")
     except OSError as error:
         sys.exit(f"Cannot use {error.filename or 'the output'}: {error.strerror}.")

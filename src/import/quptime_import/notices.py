@@ -39,6 +39,10 @@ def listed(words: list[str]) -> str:
     return " and ".join(filter(None, (", ".join(words[:-1]), words[-1])))
 
 
+def quoted(name: str) -> str:
+    return "".join(filter(str.isprintable, str(Subject(name))))
+
+
 class Notices:
     def __init__(self) -> None:
         self.subject = self.whole_file = Subject(None)
@@ -57,7 +61,7 @@ class Notices:
             self.notes.setdefault((rank, key, True), {})[subject] = None
 
     def note_skipped(self, why: object) -> None:
-        self.note(f"SKIPPED: {why}", Rank.SKIPPED)
+        self.note(str(why), Rank.SKIPPED)
 
     @contextlib.contextmanager
     def about(self, subject: Subject) -> Iterator[None]:
@@ -74,7 +78,7 @@ class Notices:
     def converting(self, name: Any) -> contextlib.AbstractContextManager[None]:
         return self.about(Subject(str(name) if isinstance(name, str | int) else ""))
 
-    def ranked_lines(self) -> list[tuple[Rank, str]]:
+    def ranked_lines(self, skip_mark: str = "SKIPPED: ") -> list[tuple[Rank, str]]:
         lines = []
         keys: dict[tuple[Rank, str], list[str]] = {}
         for (rank, text, is_key), subjects in self.notes.items():
@@ -83,7 +87,7 @@ class Notices:
             if names and is_key:
                 keys.setdefault((rank, names), []).append(text)
             elif names:
-                lines.append((rank, f"{names}: {text}"))
+                lines.append((rank, f"{names}: {skip_mark if rank == Rank.SKIPPED else ''}{text}"))
         lines += [(rank, f"{names}: {listed(texts)} {'are' if texts[1:] else 'is'} not carried over")
                   for (rank, names), texts in keys.items()]
         return [(rank, "".join(filter(str.isprintable, line)))

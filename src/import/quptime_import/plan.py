@@ -6,8 +6,10 @@ import copy
 import dataclasses
 
 from .addition import JOBS_TAG, Existing
+from .attachment import Offer, offers
+from .exposure import without_secrets
 from .fields import Entry
-from .notices import Rank, Subject, listed
+from .notices import Rank, listed, quoted
 from .result import Result
 from .validation import find_alerts
 
@@ -31,14 +33,13 @@ class Plan:
     pages: list[str]
     published: list[str]
     offered_pages: list[str]
+    skipped_without_mark: list[str]
+    alerts: list[str]
+    unattached: list[Offer]
 
 
 def counted(n: int, noun: str) -> str:
     return f"{n} {noun}{'' if n == 1 else 's'}"
-
-
-def quoted(name: str) -> str:
-    return "".join(filter(str.isprintable, str(Subject(name))))
 
 
 def notified_lines(result: Result, existing: Existing) -> list[str]:
@@ -82,7 +83,8 @@ def enabled_text(result: Result, probes_tag: str) -> str:
 
 def plan_of(result: Result, existing: Existing) -> Plan:
     lines, tag = result.ranked_lines(), existing.unused_tag()
-    checks = [{"id": check["id"], "name": check["name"], "type": check["type"], "role": role_of(check, tag)}
+    checks = [{"id": check["id"], "name": check["name"], "type": check["type"], "role": role_of(check, tag),
+               "target": without_secrets(check.get("target", ""), result.variables)}
               for check in result.lists["checks"]]
     return Plan(skipped=[line for rank, line in lines if rank == Rank.SKIPPED],
                 warnings=[line for rank, line in lines if rank in (Rank.EXPOSED, Rank.LOST)],
@@ -91,4 +93,6 @@ def plan_of(result: Result, existing: Existing) -> Plan:
                 checks=checks, tag=tag, configuration=result.text(),
                 enabled_configuration=enabled_text(result, tag),
                 pages=[page["name"] for page in result.pages], published=result.published,
-                offered_pages=result.offered_pages)
+                offered_pages=result.offered_pages,
+                skipped_without_mark=[line for rank, line in result.ranked_lines("") if rank == Rank.SKIPPED],
+                alerts=[alert["name"] for alert in result.lists["alerts"]], unattached=offers(result, existing))

@@ -36,6 +36,7 @@ class Result(Notices):
         self.is_addition = is_addition  # to a cluster, whose alerts may apply too
         self.directory = directory  # of the input
         self.lists: dict[str, list[Entry]] = {kind: [] for kind in ENTRIES_MAX}
+        self.namesakes: list[Entry] = []  # the checks of the file that the cluster has already
         self.page_drafts: list[PageDraft] = []
         self.pages: list[Entry] = []  # only on request
         self.published: list[str] = []  # for each of them, what an addition makes public
@@ -153,9 +154,9 @@ class Result(Notices):
 
     def drop_needless_alerts(self) -> None:
         """Leaves out the alerts that apply to no check. But a file without checks is imported for its alerts."""
-        if not self.lists["checks"]:
+        if not self.lists["checks"] and not self.namesakes:
             return
-        used = {name for check in self.lists["checks"]
+        used = {name for check in self.lists["checks"] + self.namesakes
                 for name in check.get("alert_ids", []) + check.get("suppress_alert_ids", [])}
         used |= {alert["name"] for alert in self.lists["alerts"] if alert.get("default")}
         replaced = {original for (original, _), variant in self.variants.items() if variant in used}

@@ -6,6 +6,7 @@ import os
 import pathlib
 import re
 import shutil
+import signal
 import subprocess
 import sys
 from collections.abc import Sequence
@@ -33,6 +34,13 @@ def run(quctl: str, text: str, *options: str, pass_fds: Sequence[int] = ()) -> s
                           encoding="utf-8", errors="replace", check=False, pass_fds=pass_fds)
 
 
+def reason_of(done: subprocess.CompletedProcess[str]) -> str:
+    """Why quctl has failed. If it was killed, it could not say that itself."""
+    if done.returncode == -signal.SIGKILL:
+        return "quctl was killed with SIGKILL, most likely at the memory limit."
+    return f"quctl was killed: {signal.strsignal(-done.returncode)}." if done.returncode < 0 else done.stderr.strip()
+
+
 def as_line(kind: str, entry: Entry) -> str:
     """A configuration with only this entry, and so without references."""
     references = {field for _, field, _ in REFERENCES}
@@ -52,7 +60,7 @@ def find_problems(quctl: str, lines: list[str]) -> list[dict[str, str]]:
         done = run(quctl, "".join(lines[first:end]), "--lines")
         problems += map(json.loads, done.stdout.split("\n")[:-1])
         if len(problems) != end:
-            raise Unreadable(f"Cannot validate the result. {done.stderr.strip()}")
+            raise Unreadable(f"Cannot validate the result. {reason_of(done)}")
     return problems
 
 
@@ -124,7 +132,7 @@ def validate(result: Result) -> None:
     validate_entries(result, quctl)
     drop_dangling_references(result)
     if any(result.lists.values()) and (done := run(quctl, result.text())).returncode != 0:
-        raise Unreadable(f"The result is not valid. {done.stderr.strip()}")
+        raise Unreadable(f"The result is not valid. {reason_of(done)}")
 
 
 def find_alerts(result: Result, existing: list[Entry]) -> dict[str, list[str]]:
@@ -140,5 +148,5 @@ def find_alerts(result: Result, existing: list[Entry]) -> dict[str, list[str]]:
         print(json.dumps({"alerts": alerts}, ensure_ascii=False), file=file, flush=True)
         done = run(quctl, result.text(), "--alerts", f"/dev/fd/{file.fileno()}", pass_fds=[file.fileno()])
     if done.returncode != 0:
-        raise Unreadable(f"Cannot find the alerts of the new checks. {done.stderr.strip()}")
+        raise Unreadable(f"Cannot find the alerts of the new checks. {reason_of(done)}")
     return {check["name"]: check["alerts"] for check in json.loads(done.stdout)[-n_new:]}
