@@ -5,9 +5,10 @@
     html_manual.py OUTPUT [DEPFILE]
 
 It is one file, so that the browser's search covers the whole manual. The page jobs.md is at "#jobs", and its section
-"Encryption" at "#jobs/encryption". It reads the same Markdown as page.py, and leaves out the pictures.
+"Encryption" at "#jobs/encryption". It reads the same Markdown as page.py. The pictures are embedded.
 """
 
+import base64
 import html
 import os
 import re
@@ -22,6 +23,7 @@ FIRST_PAGES = ["overview", "containers", "web-interface"]  # the others follow b
 HEADING = re.compile(r"(#+) (.+)")
 SPAN = re.compile(r"`(?P<code>[^`]+)`|\*\*(?P<bold>.+?)\*\*|\[(?P<text>[^]]+)\]\((?P<target>[^)\s]+)\)"
                   r"|<(?P<address>https?://[^>\s]+)>")
+PICTURE = re.compile(r"!\[(?P<description>[^]]+)\]\((?P<file>[\w-]+\.png)\)")
 CELL_BORDER = re.compile(r"(?<!\\)\|")
 DOCUMENT = """<!DOCTYPE html>
 <html lang="en">
@@ -80,6 +82,9 @@ def block(page: Path, text: str) -> str:
         level = len(heading[1]) + 1
         anchor = re.sub(r"[^\w -]", "", heading[2].lower()).replace(" ", "-")
         return f'<h{level} id="{page.stem}/{anchor}">{inline(page, heading[2])}</h{level}>'
+    if picture := PICTURE.match(text):
+        data = base64.b64encode((DOCS / picture["file"]).read_bytes()).decode()
+        return f'<img alt="{html.escape(picture["description"])}" src="data:image/png;base64,{data}">'
     if text.startswith("|"):
         head, _, *lines = text.splitlines()
         rows = table_row(page, "th", head) + "".join(table_row(page, "td", line) for line in lines)
@@ -96,7 +101,7 @@ def blocks(page: Path) -> Iterator[str]:
     for found in BLOCK.finditer(page.read_text(encoding="utf-8")):
         if found["code"]:
             yield f"<pre>{html.escape(found['code'])}</pre>"
-        elif found["text"] and not found["text"].startswith("!["):
+        elif found["text"]:
             yield block(page, found["text"])
     yield "</section>"
 
@@ -112,7 +117,7 @@ def main(output: str, depfile: str = "") -> None:
     text = "\n".join(part for page in pages for part in blocks(page))
     Path(output).write_text(DOCUMENT.format(contents=contents, pages=text), encoding="utf-8")
     if depfile:
-        sources = " ".join(str(path).replace(" ", r"\ ") for path in [DOCS, *pages])
+        sources = " ".join(str(path).replace(" ", r"\ ") for path in [DOCS, *pages, *DOCS.glob("*.png")])
         Path(depfile).write_text(f"{output}: {sources}\n", encoding="utf-8")
 
 

@@ -196,6 +196,7 @@ def read_the_manual(page):
     page.send("Page.navigate", url=page.run("return document.querySelector('main a[target]').href"))
     page.until("return document.title == 'quptime manual' && document.readyState == 'complete'")
     assert page.run("return getComputedStyle(document.querySelector('header')).position") == "sticky"
+    assert page.run("return document.images.length > 5 && [...document.images].every(each => each.naturalWidth > 0)")
     places = page.run("return [...document.querySelectorAll('[id]')].map(each => each.id)")
     linked = page.run("return [...document.querySelectorAll('a[href^=\\'#\\']')].map(each => each.hash.slice(1))")
     for path in (TOP / "src/cockpit").rglob("*.js"):
