@@ -20,6 +20,7 @@ fuzz_targets = [
         ['http', files('fuzz-http.c'), shell_dep],
         ['icmp', files('fuzz-icmp.c'), shell_dep],
         ['join', files('fuzz-join.c'), shell_dep],
+        ['login', files('fuzz-login.c'), shell_dep],
         ['mail', files('fuzz-mail.c'), shell_dep],
         ['mark', files('fuzz-mark.c'), shell_dep],
         ['message', files('fuzz-message.c'), shell_dep],

@@ -105,10 +105,10 @@ class Server(contextlib.ExitStack):
 
 class Forwarder:
     """Like docker-proxy, it accepts each connection, and closes it if the server refuses. .accepted counts them.
-    It closes nothing else before one side has, so a leak shows at the server."""
+    It closes nothing else before one side has, so a leak shows at the server. The server sees `source` as its client."""
 
-    def __init__(self, server):
-        self.server_port = server.port
+    def __init__(self, server, source="127.0.0.1"):
+        self.server_port, self.source = server.port, source
         self.port = free_port()
         self.target = f"localhost:{self.port}"
         self.accepted = 0
@@ -130,7 +130,9 @@ class Forwarder:
                 threading.Thread(target=self._forward, args=(client,), daemon=True).start()
 
     def _forward(self, client):
-        with contextlib.suppress(OSError), client, socket.create_connection(("127.0.0.1", self.server_port)) as server:
+        with contextlib.suppress(OSError), client, socket.socket() as server:
+            server.bind((self.source, 0))
+            server.connect(("127.0.0.1", self.server_port))
             other = {client: server, server: client}
             while True:
                 for side in select.select(list(other), [], [])[0]:
@@ -202,8 +204,9 @@ class Monitor(contextlib.ExitStack):
             self.expect_outage("forwarded", server.stopped(), "closed", "shutting down")
             self.node.quctl("check", "remove", "forwarded")
 
-    def expect_no_leftovers(self, kind, server, *words, password=None, probes=1000):
-        """That many probes pass, and leave no connection at the server, and no socket or process at the daemon."""
+    def expect_no_leftovers(self, kind, server, *words, password=None, probes=1000, source="127.0.0.1", meanwhile=None):
+        """That many probes pass, and leave no connection at the server, and no socket or process at the daemon.
+        `meanwhile` must hold before the checks are removed."""
         process = pathlib.Path(f"/proc/{self.node.process.pid}")
 
         def held():
@@ -213,10 +216,11 @@ class Monitor(contextlib.ExitStack):
 
         before = wait_for("the daemon's descriptors", held)
         names = [f"many{number}" for number in range(50)]
-        with Forwarder(server) as forwarder:
+        with Forwarder(server, source) as forwarder:
             for name in names:
                 self._add([kind, name, forwarder.target, *words, *PACE], password)
             wait_for(f"{probes} probes", lambda: forwarder.accepted >= probes, 300)
+            assert not meanwhile or meanwhile()
             for name in names:
                 assert self.node.check_state(name)["state"] == "up" and not self.mails("DOWN", name), name
                 self.node.quctl("check", "remove", name)

@@ -37,6 +37,7 @@ QUPTIMED = BUILD / "src" / "quptimed"
 QUCTL = BUILD / "src" / "quctl"
 # A sanitized quctl takes five times as long to start. This one sets up clusters, and repeats commands that are polled.
 FAST_QUCTL = os.environ.get("QUPTIME_FAST_QUCTL") or QUCTL
+CLONE_NEWNS = 0x20000
 RUNS = collections.Counter()
 # how much longer everything may take than it should: for sanitizers and busy machines
 PATIENCE = float(os.environ.get("QUPTIME_PATIENCE", "1"))
@@ -128,6 +129,15 @@ def in_namespace(name):
         libc.setns(home, 0)
         os.close(there)
         os.close(home)
+
+
+def own_mounts():
+    """A mount namespace for this process and what it starts: its mounts go with it. None, or why not."""
+    libc = ctypes.CDLL(None, use_errno=True)
+    if libc.unshare(CLONE_NEWNS) != 0:
+        return f"cannot make a mount namespace: {os.strerror(ctypes.get_errno())}"
+    done = subprocess.run(["mount", "--make-rprivate", "/"], capture_output=True, text=True)
+    return done.stderr.strip() or None
 
 
 def die_with_parent():

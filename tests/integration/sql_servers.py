@@ -18,9 +18,9 @@ class SqlServer(Server):
 
     accounts = ""
 
-    def __init__(self, tls=True, address="127.0.0.1"):
+    def __init__(self, tls=True, address="127.0.0.1", slots=10):
         super().__init__()
-        self.tls, self.address = tls, address
+        self.tls, self.address, self.slots = tls, address, slots
 
     def __enter__(self):
         try:
@@ -64,13 +64,13 @@ class SqlServer(Server):
 
 class Postgres(SqlServer):
     stop_signal = signal.SIGINT
-    slots = 30
     accounts = f"CREATE USER monitor PASSWORD '{PASSWORD}'; CREATE DATABASE shop;"
 
     def install(self):
         need("/usr/lib/postgresql/*/bin/initdb")
         self.programs = max(glob.glob("/usr/lib/postgresql/*/bin"))
-        self.expect_success(f"{self.programs}/initdb", "--no-sync", "--no-locale", "--wal-segsize=1", "-U", "admin", "data")
+        self.expect_success(f"{self.programs}/initdb", "--no-sync", "--no-locale", "--wal-segsize=1",
+                            "-U", "admin", "data")
         self.files.write("data/pg_hba.conf", "local all admin trust\nhost all all all scram-sha-256\n")
 
     def command(self):
@@ -79,7 +79,8 @@ class Postgres(SqlServer):
                 "--ssl_cert_file=../server.crt", "--ssl_key_file=../server.key"]
 
     def client(self):
-        return [f"{self.programs}/psql", "-XqAt", "-v", "ON_ERROR_STOP=1", "-h", self.dir, "-p", self.port, "postgres", "admin"]
+        return [f"{self.programs}/psql", "-XqAt", "-v", "ON_ERROR_STOP=1", "-h", self.dir, "-p", self.port,
+                "postgres", "admin"]
 
     def kill(self):
         """Its other processes have groups of their own, and it owns shared memory."""
@@ -104,7 +105,8 @@ class Postgres(SqlServer):
 
     @contextlib.contextmanager
     def recovering(self):
-        """It waits for an archive of its log. Stop it first."""
+        """It waits for an archive of its log."""
+        self.stop()
         mark = self.files.write("data/standby.signal", "")
         self.start("--restore_command=sleep 600", wait=False)
         wait_for("the recovery", lambda: "starting up" in self.run(*self.client(), input="").stderr, 60)
@@ -142,7 +144,8 @@ class PostgresOnSmallDisk(Postgres):
 class PgBouncer(Server):
     """In front of a Postgres. It knows only the database "shop"."""
 
-    stop_signal = signal.SIGQUIT
+    # While its server is dead, it first keeps a query waiting, and later refuses it.
+    CAUSES = "logged in, but no reply to a query", "the pooler gets no connection to its server", "shutting down"
 
     def __init__(self, postgres, max_clients=100):
         super().__init__()
@@ -160,8 +163,8 @@ class PgBouncer(Server):
 
 
 class MariaDb(SqlServer):
-    slots = 30
-    accounts = f"CREATE USER monitor IDENTIFIED BY '{PASSWORD}'; CREATE DATABASE shop; GRANT SHOW VIEW ON shop.* TO monitor;"
+    accounts = f"""CREATE USER monitor IDENTIFIED BY '{PASSWORD}';
+                   CREATE DATABASE shop; GRANT SHOW VIEW ON shop.* TO monitor;"""
     small = ["--innodb-buffer-pool-size=8M", "--innodb-flush-method=nosync"]
 
     def install(self):
@@ -171,9 +174,10 @@ class MariaDb(SqlServer):
                             "--innodb-log-file-size=4M", *self.small)
 
     def options(self):
+        certificate = [f"--ssl-cert={self.dir}/server.crt", f"--ssl-key={self.dir}/server.key"]
         return ["--no-defaults", f"--datadir={self.dir}/data", f"--socket={self.dir}/socket", f"--port={self.port}",
                 f"--bind-address={self.address}", f"--max-connections={self.slots}", "--performance-schema=on",
-                *self.small, *([f"--ssl-cert={self.dir}/server.crt", f"--ssl-key={self.dir}/server.key"] if self.tls else [])]
+                *self.small, *(certificate if self.tls else [])]
 
     def command(self):
         return ["mariadbd", *self.options(), "--innodb-log-file-size=4M", *([] if self.tls else ["--skip-ssl"])]
@@ -184,8 +188,11 @@ class MariaDb(SqlServer):
     def connection_errors(self):
         """What counts towards max_connect_errors. The server counts nothing for 127.0.0.1, so use a Forwarder with
         another source."""
-        count, = self.sql("SELECT SUM(SUM_CONNECT_ERRORS + COUNT_HANDSHAKE_ERRORS) FROM performance_schema.host_cache;").split()
-        return int(count)
+        errors = "SUM(SUM_CONNECT_ERRORS + COUNT_HANDSHAKE_ERRORS)"
+        return int(self.sql(f"SELECT {errors} FROM performance_schema.host_cache;"))
+
+    def flush_hosts(self):
+        self.sql("FLUSH HOSTS;")
 
     def full(self):
         return self.sessions(self.slots + 1)
@@ -196,18 +203,45 @@ class MariaDb(SqlServer):
 
 class MySql(MariaDb):
     def install(self):
-        need(str(CONDA / "mysqld"))
         self.expect_success(CONDA / "mysqld", "--no-defaults", "--initialize-insecure", f"--datadir={self.dir}/data",
                             *self.small)
 
     def command(self):
-        return [CONDA / "mysqld", *self.options(), "--mysqlx=off", "--skip-log-bin", *([] if self.tls else ["--tls-version="])]
+        return [CONDA / "mysqld", *self.options(), "--mysqlx=off", "--skip-log-bin",
+                *([] if self.tls else ["--tls-version="])]
 
     def client(self):
         return super().client(CONDA / "mysql")
+
+    def flush_hosts(self):
+        self.expect_success(CONDA / "mysqladmin", "--no-defaults", "-u", "root", f"--socket={self.dir}/socket",
+                            "flush-hosts")
 
     @contextlib.contextmanager
     def offline(self):
         self.sql("SET GLOBAL offline_mode = ON;")
         yield
         self.sql("SET GLOBAL offline_mode = OFF;")
+
+
+def expect_trials(monitor, kind, target, common, rows):
+    """A row has more options, the password, and the beginning of the vote."""
+    for words, password, start in rows:
+        vote = monitor.trial(kind, target, *common, *words, password=password)
+        assert vote.startswith(start), (vote, start, words)
+
+
+def expect_harmless_probes(monitor, kind, server, target):
+    """Each way to probe a healthy server, but with a wrong password. The server must count none as an error."""
+    user = ["--user", "monitor"]
+    expect_trials(monitor, kind, target, [], [
+        ([*user, "--insecure"], PASSWORD, "ok: "),
+        ([], None, "ok: answers; no login was tried"),
+        *([
+            ([*user, "--ca", server.ca], PASSWORD, "ok: "),
+            (user, PASSWORD, "failed: TLS: certificate issuer is not trusted"),
+        ] if server.tls else [
+            (user, PASSWORD, "abstained: the connection has no TLS, so the password was not sent"),
+            (["--ca", server.ca], None, "failed: the server offers no TLS"),
+        ]),
+    ])

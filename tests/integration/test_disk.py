@@ -10,7 +10,6 @@ are played by disk-shim.c, preloaded into one daemon, which obeys a control file
 """
 
 import contextlib
-import ctypes
 import json
 import os
 import re
@@ -25,22 +24,10 @@ from harness import Cluster, HttpTarget, wait_for
 
 FAST = ("--interval", "1s", "--timeout", "1s")
 SHIM = harness.BUILD / "tests" / "integration" / "libdisk-shim.so"
-CLONE_NEWNS = 0x20000
 SAID = "Cannot write the database"
 HINT = "cannot write to disk: this node"
 WELL = "The database is writable again"
-
-
-def own_mounts():
-    """A mount namespace for this process and what it starts: its mounts go with it. None, or why not."""
-    libc = ctypes.CDLL(None, use_errno=True)
-    if libc.unshare(CLONE_NEWNS) != 0:
-        return f"cannot make a mount namespace: {os.strerror(ctypes.get_errno())}"
-    done = subprocess.run(["mount", "--make-rprivate", "/"], capture_output=True, text=True)
-    return done.stderr.strip() or None
-
-
-NO_MOUNTS = own_mounts()
+NO_MOUNTS = harness.own_mounts()
 
 
 class Disk:
