@@ -15,7 +15,7 @@ from .notices import Rank
 from .result import Result
 from .validation import drop_dangling_references
 
-# These mark the checks that were active in the old monitor. cockpit/forms/imported.js knows them too.
+# These mark the checks that were active in the old monitor. isImportTag() in cockpit/checks.js knows them too.
 PROBES_TAG = "import:{}"
 JOBS_TAG = "import:job"
 TOKEN_BYTES = 16
