@@ -9,6 +9,7 @@ quptime_probe = executable(
                 '../quptime-probe.c',
                 'daemon.c',
                 'given-socket.c',
+                'mysql-error.c',
                 'mysql-gate.c',
                 'mysql-methods.c',
                 'mysql-tls.c',

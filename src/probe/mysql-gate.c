@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "probe/daemon.h"
+#include "probe/mysql-error.h"
 #include "probe/mysql-methods.h"
 #include "probe/mysql-tls.h"
 
@@ -42,7 +43,8 @@ bool mysql_gate_was_reached(void) {
 }
 
 bool mysql_gate_lacked_method(MYSQL *connection) {
-        return gate.lacked_method || (!gate.has_asked && mysql_errno(connection) == ER_ACCESS_DENIED_ERROR);
+        return gate.lacked_method ||
+               (!gate.was_reached && mysql_errno(connection) == ER_ACCESS_DENIED_ERROR);
 }
 
 /* The option must not be set before the greeting. With it, the library hides the server's first error, such
@@ -67,16 +69,23 @@ static void put_in_password(MYSQL *connection) {
 
 static int pass_gate(MYSQL_PLUGIN_VIO *vio, MYSQL *connection) {
         unsigned char *packet = NULL;
+        bool is_switch;
 
         gate.was_reached = true;
         use_tls_if_offered(connection);
         /* This starts TLS and names the user. It fails if the server switches the method. */
         if (vio->read_packet(vio, &packet) >= 0)
                 return CR_OK_HANDSHAKE_COMPLETE;
-        if (!packet || packet[0] != SWITCH_METHOD)
+        is_switch = packet && packet[0] == SWITCH_METHOD;
+        if (!is_switch && mysql_error_is_of_library(mysql_errno(connection)))
                 return CR_ERROR;
 
+        /* Also if the server has refused the user, because a bad certificate outranks that. */
         mysql_gate_ask(connection);
+        if (!is_switch) {
+                gate.lacked_method = mysql_errno(connection) == ER_ACCESS_DENIED_ERROR;
+                return CR_ERROR;
+        }
         gate.lacked_method = !mysql_methods_have((const char *) packet + 1);
         if (gate.is_granted && !gate.lacked_method)
                 put_in_password(connection);

@@ -6,7 +6,8 @@
 #include <stdbool.h>
 
 /* The self-contained archive has them in the folder "converters" beside its C library. This sets
- * $GCONV_PATH, so call it before the first thread, and only in a process that starts no programs. */
+ * $GCONV_PATH, so call it before the first thread, and only in a process that passes its environment to no
+ * program. */
 void converters_use_bundled(void);
 
 /* A character set of the web that this host cannot convert, or NULL. */

@@ -117,6 +117,23 @@ def test_mysql_password_needs_trust():
     expect_password_needs_trust("mysql", MySqlMock)
 
 
+def test_mysql_is_verified_if_it_names_no_method():
+    def refuse(mock):
+        mock.begin()
+        mock.fail(1045, "Access denied")
+
+    def admit(mock):
+        mock.begin()
+        mock.accept()
+        mock.send(mock.OK)
+
+    with Prober() as prober:
+        other, ca = make_certificate(prober.base, "other.test")
+        for script in refuse, admit:
+            prober.expect("failed: TLS: ", "mysql", MySqlMock(script, other), "--ca", ca, password=None)
+        prober.expect(NO_METHOD, "mysql", MySqlMock(refuse, other), "--insecure")
+
+
 def test_postgres_causes():
     """The words of the server contain the password, so no reason may quote them."""
     def before_login(*error):
