@@ -8,6 +8,7 @@
 
 #include "base/uuid.h"
 #include "core/state.h"
+#include "wire/codec.h"
 #include "wire/scan.h"
 
 static const uint64_t feature_levels[_FEATURE_MAX] = {
@@ -220,6 +221,28 @@ static ChangeAnswer *refuse(
         return answer;
 }
 
+static bool is_about_database(const Value *value, const Change *change) {
+        _cleanup_(check_freep) Check *added = check_new();
+        const Check *edited;
+
+        if (!change->body || g_strcmp0(change->object_kind, check_type.name) != 0)
+                return false;
+        if (change->kind == CHANGE_EDIT) {
+                edited = value_check(value, change->target ?: "");
+                return edited && check_is_database(edited);
+        }
+        (void) codec_update(&check_type, change->body, strlen(change->body), added, /* ret_named= */ NULL,
+                        /* reterr_text= */ NULL);
+        return change->kind == CHANGE_ADD && check_is_database(added);
+}
+
+/* An older master cannot validate a type that it does not know. It would store any target of an edit, even
+ * an invalid connection string with its password. A valid change has Change.planned instead. */
+static bool needs_own_validation(const Core *core, const Change *change) {
+        return !change->planned && name_of_member_without(core, FEATURE_DATABASES) &&
+               is_about_database(core->value, change);
+}
+
 ChangeAnswer *features_refusal(const Core *core, const Change *change) {
         _cleanup_(change_answer_freep) ChangeAnswer *planned = NULL;
         _cleanup_(delta_freep) Delta *delta = NULL;
@@ -236,7 +259,7 @@ ChangeAnswer *features_refusal(const Core *core, const Change *change) {
 
         gates = find_closed_gates(core, change);
         /* Planning is slow, and this node's value may be stale. So only the master judges other changes. */
-        if (gates->len == 0)
+        if (gates->len == 0 && !needs_own_validation(core, change))
                 return NULL;
 
         change_plan(core->value, change, change->asked_at, change->origin, any_id, &seed, &delta, &planned);

@@ -249,8 +249,10 @@ static int dialogue_start(Probe *probe) {
                 .dialogue = dialogues[probe->check->type],
                 .fd = -EBADF,
                 .reply = g_string_new(NULL) };
-        if (address_split(probe->check->target, &talk->host, &port) < 0)
-                return -EINVAL;
+        if (address_split(probe->check->target, &talk->host, &port) < 0) { /* edited on an older node */
+                probe_finish(probe, OBSERVATION_ABSTAINED, "target is not HOST:PORT");
+                return 0;
+        }
         talk->dial = probe_dial(probe, talk->host, port, on_dialled, talk);
         return 0;
 }

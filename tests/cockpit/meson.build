@@ -145,6 +145,18 @@ test(
         env: {'QUPTIME_BUILD': meson.project_build_root(), 'QUPTIME_PATIENCE': patience},
 )
 
+# The form for a database, likewise.
+test(
+        'cockpit-databases',
+        python,
+        args: ['-B', files('test_databases.py')],
+        suite: ['integration', 'plain'],
+        protocol: 'tap',
+        timeout: 600,
+        depends: programs,
+        env: {'QUPTIME_BUILD': meson.project_build_root(), 'QUPTIME_PATIENCE': patience},
+)
+
 # The import and its upload, likewise.
 test(
         'cockpit-import',

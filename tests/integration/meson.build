@@ -35,6 +35,7 @@ foreach t : [
         'alertmanager',
         'faults',
         'credentials',
+        'database_clients',
         'config',
         'replace',
         'import',

@@ -381,5 +381,19 @@ def test_small_and_large():
             terminal.quit()
 
 
+def test_a_connection_string_is_split():
+    with Cluster(1) as cluster:
+        node = cluster.up().nodes[0]
+        with Terminal(node) as terminal:
+            terminal.wait("Checks (0)")
+            terminal.keys("2", "a", "p").wait("Add postgres check", "Send password unsafely")
+            terminal.type("orders").keys("Tab").paste(f"postgres://ann:{PASSWORD}@127.0.0.1:1/shop")
+            terminal.keys("Tab").gone("postgres://")
+            assert "ann" in terminal.line("User") and PASSWORD not in terminal.screen()
+            terminal.keys("C-s").wait("Added check orders")
+        seen(node, "check", "orders", target="127.0.0.1:1", user="ann", database="shop", insecure=False)
+        assert f"password: {PASSWORD}" in (node.dir / "cluster.yaml").read_text()
+
+
 if __name__ == "__main__":
     harness.main(globals())

@@ -13,6 +13,7 @@ import released
 import harness
 from desktop import Desktop
 from harness import Cluster, TcpTarget, wait_for
+from sql_servers import Postgres
 from test_http import get, served
 from tmux import Terminal
 
@@ -23,6 +24,7 @@ SETUP = (
     "check add tcp db 127.0.0.1:1 --interval 1s",
     "check add http shop http://127.0.0.1:1/ --interval 1s --depends-on db",
     "check add tcp moved 127.0.0.1:1 --interval 1s",
+    "check add postgres orders 127.0.0.1:1 --user monitor --password planted --database shop --interval 1s",
     f"check add beat dump --every 1d --token {TOKEN}",
     "check add beat server --for-server",
     "page add store --checks shop,cache,server",
@@ -37,6 +39,7 @@ READING = {
     "alert types": "webhook", "node list": "127.0.0.1", "maintenance list": "move", "page show store": "shop",
     "note list": "Slow", "why db": "away", "why server": FINDING, "why dump": "No space left", "history": FINDING,
     "report": "shop", "doctor": "away", "config show": "shop",
+    "check show orders": "postgres", "why sessions": "the password was not sent",
 }
 CHANGING = ("ack db", "unack db", "check edit shop --description Runbook", "check probe cache", "node invite")
 CLEANUP = contextlib.ExitStack()
@@ -56,14 +59,18 @@ def troubled_node():
     cluster = CLEANUP.enter_context(Cluster(2)).up()
     node = cluster.nodes[0]
     node.quctl("check", "add", "tcp", "cache", f"127.0.0.1:{TcpTarget().start().port}", "--interval", "1s")
+    postgres = CLEANUP.enter_context(Postgres(tls=False))
+    node.quctl("check", "add", "postgres", "sessions", f"postgres://monitor:planted@{postgres.target}",
+               "--interval", "1s")
     for command in SETUP:
         node.quctl(*shlex.split(command))
     released.report_findings(node, "server", 10)
-    for check in ("db", "shop", "moved", "dump", "server"):
+    for check in ("db", "shop", "moved", "orders", "dump", "server"):
         cluster.all_see(check, "down")
     wait_for("a pending message", lambda: any(
         alert["pending"] for alert in json.loads(node.quctl("--json=short", "alert", "list").stdout)))
     wait_for("the history", lambda: FINDING in node.quctl("history").stdout)
+    wait_for("a new kind of reason", lambda: "password-withheld" in node.quctl("--json=short", "check", "list").stdout)
     wait_for("a local problem", lambda: "few-nodes" in problem_kinds(node))
     return node
 
@@ -90,7 +97,7 @@ def check_quctl(version):
 
 def check_dashboard(version):
     with Terminal(troubled_node(), 160, 40, [released.programs(version) / "quctl", "tui"]) as terminal:
-        for key, text in (("2", FINDING), ("1", "127.0.0.1:"), ("3", "webhook")):
+        for key, text in (("2", FINDING), ("2", "orders"), ("1", "127.0.0.1:"), ("3", "webhook")):
             wait_for(f"{text} on the screen", lambda: text in terminal.keys(key).screen())
         terminal.quit()
 
@@ -99,7 +106,7 @@ def check_applet(version):
     node = troubled_node()
     with Desktop() as desktop:
         desktop.start(f"--address={node.socket}", program=released.programs(version) / "applet/quptime-applet")
-        wait_for("the outages", lambda: {"db", "dump", "server"} <= set(desktop.names()))
+        wait_for("the outages", lambda: {"db", "orders", "dump", "server"} <= set(desktop.names()))
         node.quctl("beat", "dump", "--fail", "--message", f"Seen by {version}")
         wait_for("the new reason", lambda: f"Seen by {version}" in desktop.shown())
         node.quctl("beat", "dump", "--fail", "--message", "No space left")
@@ -114,6 +121,7 @@ def check_http(version):
     node, program = troubled_node(), released.programs(version) / "http/quptime-http"
     with served(node, program=program) as address:
         assert_serves(address, 'name="server"')
+        assert_serves(address, 'name="orders"')
     with served(node, public=True, program=program) as root:
         assert_serves(f"{root}/store/", "Delays")
         assert_serves(f"{root}/beat/dump/{TOKEN}/3", "OK", b"No space left")

@@ -6,8 +6,10 @@ import json
 import re
 
 import released
+from databases import PASSWORD
 from harness import Cluster, Node, TcpTarget, main, wait_for
 from offers import MANAGER, busctl
+from sql_servers import Postgres
 from test_response_times import times
 from test_status_page import written
 
@@ -225,6 +227,73 @@ def test_many_checks_go_one_by_one():
         restart(second, None)
         await_agreement(first, second)
         assert versions(first, "disable") == 1
+
+
+def test_databases_with_1_6_0():
+    def stored(node):
+        text = (node.dir / "cluster.yaml").read_text()
+        return re.findall(r"(?m)^ +((?:type|password|database|tls|insecure): .*)", text)
+
+    def expect_kept():
+        await_agreement(*cluster.nodes)
+        for node in cluster.nodes:
+            wait_for("the checks", lambda: sorted(stored(node)) == sorted(expected))
+            for command in "config show", "check show orders", "why orders", "--json=short check list", "doctor":
+                done = node.quctl(*command.split(), check=False)
+                assert PASSWORD not in done.stdout + done.stderr + node.text(), done
+
+    with Cluster(3) as cluster, Postgres(tls=False) as postgres:
+        for node in cluster.nodes:
+            node.programs = released.programs("1.6.0")
+        first, second, last = cluster.up().nodes
+        first.quctl("check", "add", "beat", "server", "--every", "1h")
+        restart(first, None)
+        await_agreement(*cluster.nodes)
+        wait_for("an older master", lambda: first.status()["master"] in (second.node_id, last.node_id))
+
+        add = "check", "add", "postgres", "orders", f"postgres://monitor:{PASSWORD}@{postgres.target}/shop"
+        file = cluster.base / "broker.yaml"
+        file.write_text(first.quctl("config", "show").stdout.replace(
+            "\nchecks:\n", "\nchecks:\n  - {name: broker, type: mqtt, target: '127.0.0.1:1', tls: true}\n"))
+        for words in ((*add, "--dry-run"), (*add, "--insecure", "--interval", "1s"), ("config", "diff", file),
+                      ("config", "apply", file)):
+            said = first.quctl(*words, check=False).stderr
+            assert "older version, and cannot probe check" in said and second.name in said and last.name in said, said
+        assert "older" not in first.quctl("check", "add", "redis", "cache", "127.0.0.1:1", "--nodes", first.name).stderr
+        for words in ("add", "redis", "other"), ("edit", "cache", "--target"):
+            assert "several hosts" in first.quctl("check", *words, "redis://:pw@a,b", check=False).stderr
+        expected = ["type: beat", "type: postgres", f"password: {PASSWORD}", "database: shop", "insecure: true",
+                    "type: mqtt", "tls: true", "type: redis"]
+        expect_kept()
+        wait_for("the abstention", lambda: 'does not know the type "postgres"' in first.quctl(
+            "why", "orders", check=False).stdout)
+        assert first.check_state("orders")["state"] == "unknown"
+
+        last.quctl("check", "edit", "orders", "--tags", "old")
+        last.quctl("check", "edit", "cache", "--target", "localhost")  # it cannot add the port
+        wait_for("the abstention", lambda: "HOST:PORT" in first.quctl("why", "cache", check=False).stdout, 60)
+        first.quctl("check", "edit", "cache", "--target", "127.0.0.1:1")
+        await_agreement(*cluster.nodes)
+        assert last.quctl("check", "edit", "orders", "--target", "127.0.0.1:1", check=False).returncode == 1
+        file.write_text(last.quctl("config", "show").stdout.replace("- old", "- older"))
+        last.quctl("config", "apply", file)
+        backup = cluster.base / "backup"
+        last.quctl("backup", backup)
+        expect_kept()
+
+        restart(second, None)
+        cluster.all_see("orders", "up")
+        restart(last, None)
+        await_agreement(*cluster.nodes)
+        first.quctl("check", "remove", "orders")
+        first.quctl("restore", backup, "--yes")
+        expect_kept()
+        for version in "1.6.0", None:
+            for node in cluster.nodes:
+                restart(node, version)
+                expect_kept()
+        with postgres.stopped():
+            cluster.all_see("orders", "down")
 
 
 if __name__ == "__main__":

@@ -28,7 +28,8 @@ const SLOW_FIELDS = ["slower_than", "after"];
 /** @param {ExplainedVote} vote */
 function voteRow(vote) {
     const time = vote.total !== "0s" && vote.total.replace(/(\.\d)\d+/, "$1");
-    const facts = [resultText(vote.result), time, vote.address, vote.detail].filter(Boolean).join(" · ");
+    const detail = vote.reason?.field === "insecure" ? vote.reason.text : vote.detail; // a button replaces its advice
+    const facts = [resultText(vote.result), time, vote.address, detail].filter(Boolean).join(" · ");
     return item(vote.name, icon(toneOf(vote.result)), [el("b", {}, vote.name), ` ${facts}`]);
 }
 
@@ -53,18 +54,19 @@ function certificateHint(form, votes) {
  */
 function insecureOffer(form, votes) {
     const insecure = form.control("insecure");
-    if (!insecure || insecure.value || !votes.some(vote => vote.reason?.field === "insecure"))
+    const reason = votes.map(vote => vote.reason).find(each => each?.field === "insecure");
+    if (!insecure || insecure.value || !reason)
         return null;
-    const risk = form.control("password")?.isEmpty === false
-        ? "The password then travels unencrypted, or to a server that is not verified."
-        : "The server is then not verified.";
+    const cause = reason.kind === "password-withheld"
+        ? "Without TLS, the password would travel unencrypted."
+        : "The server cannot be verified, so it could be a false one.";
 
     function allow() {
         insecure?.input?.click();
         form.dialog.querySelector("button.try")?.dispatchEvent(new MouseEvent("click"));
     }
 
-    return callout("notice", `If you trust the network, choose "${insecure.field.label}". ${risk}`,
+    return callout("notice", `${cause} If you trust the network, choose "${insecure.field.label}".`,
         button("Allow it and try again", allow));
 }
 

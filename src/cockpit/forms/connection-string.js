@@ -6,8 +6,12 @@ import { sentenceOf } from "../ui/words.js";
 import { followKind } from "./object.js";
 
 /** @typedef {import("./form.js").Form} Form */
+/** @typedef {(step: () => Promise<void>) => unknown} Runner shows the error of the step */
 
-/** As if the user had typed it. @param {Form} form @param {string} name @param {string} text */
+/**
+ * As if the user had typed it.
+ * @param {Form} form @param {string} name @param {string} text
+ */
 function enter(form, name, text) {
     const control = form.control(name);
     const source = control?.element.querySelector("select"); // of a secret
@@ -21,8 +25,8 @@ function enter(form, name, text) {
     control.input.dispatchEvent(new Event("input", { bubbles: true }));
 }
 
-/** @param {Form} form @param {string} text */
-async function split(form, text) {
+/** @param {Form} form @param {string} text @param {Runner} run */
+async function split(form, text, run) {
     const [type, target, user, password, database, hasTls, warning] = await call("SplitConnectionString", text);
     if (!type || text !== form.control("target")?.input?.value)
         return;
@@ -35,13 +39,14 @@ async function split(form, text) {
         enter(form, name, part);
     if (hasTls && !form.control("tls")?.value)
         form.control("tls")?.input?.click();
-    form.control("target")?.showWarnings(warning ? [sentenceOf(warning)] : []);
+    if (warning) // after the steps that these inputs have caused, which would remove it
+        run(async () => form.control("target")?.showWarnings([sentenceOf(warning)]));
 }
 
 /**
  * Half of a typed string can be valid too, so only a paste or the end of the typing splits it.
  * @param {Form} form
- * @param {(step: () => Promise<void>) => unknown} run shows the error of the step
+ * @param {Runner} run
  */
 export function followConnectionString(form, run) {
     /** @param {Event} event */
@@ -49,7 +54,7 @@ export function followConnectionString(form, run) {
         const { name, value } = /** @type {HTMLInputElement} */ (event.target);
         const isPasted = event instanceof InputEvent && event.inputType.startsWith("insertFrom");
         if (name === "target" && (isPasted || event.type === "change"))
-            run(() => split(form, value));
+            run(() => split(form, value, run));
     }
 
     form.dialog.addEventListener("input", follow);

@@ -233,6 +233,12 @@ static void test_only_own_trouble_points_to_the_network(void) {
         assert_chat_has(" UTC\ncheck the monitoring nodes and their network\n");
         (void) begin_with(CHECK_HTTP, NOTICE_CANNOT_PROBE, &expired_secret);
         assert_chat_has(" UTC\nreview the setting \"Client secret\" of the check\n");
+        (void) begin_with(CHECK_REDIS, NOTICE_CANNOT_PROBE,
+                        &(Reason){ REASON_PASSWORD_WITHHELD, .text = "no TLS", .field = "insecure" });
+        assert_chat_has(" UTC\nuse TLS, or on a trusted network let the check send its password unsafely\n");
+        (void) begin_with(CHECK_MYSQL, NOTICE_CANNOT_PROBE,
+                        &(Reason){ REASON_HOST_BLOCKED, .text = "blocked" });
+        assert_chat_has(" UTC\non the database's server, run: mysqladmin flush-hosts\n");
         (void) begin_with(CHECK_HTTP, NOTICE_CANNOT_PROBE,
                         &(Reason){ REASON_NO_TOKEN, .text = "no OAuth token" });
         assert_chat_has(" UTC\nfor details, run: ");
