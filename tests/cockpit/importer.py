@@ -27,7 +27,7 @@ def preview_kuma(page: CockpitPage, path: pathlib.Path) -> None:
 
 
 def toggle_pages(page: CockpitPage, title: str) -> None:
-    page.tab_to("scope.querySelector('#with-pages')")
+    page.until("scope.querySelector('#with-pages').focus(); return true")
     page.press(" ")
     page.sees(title, "dialog h2")
 
