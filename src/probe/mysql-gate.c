@@ -67,8 +67,19 @@ static void put_in_password(MYSQL *connection) {
         connection->passwd = copy;
 }
 
+/* Without a password or without this plug-in, the library ends MariaDB's method parsec in a way that counts
+ * towards the block. If the first answer is not empty, the server only denies access. */
+static int decline_parsec(MYSQL_PLUGIN_VIO *vio) {
+        unsigned char *denial;
+
+        if (vio->write_packet(vio, (const unsigned char *) "-", 1) == 0)
+                (void) vio->read_packet(vio, &denial);
+        return CR_ERROR;
+}
+
 static int pass_gate(MYSQL_PLUGIN_VIO *vio, MYSQL *connection) {
         unsigned char *packet = NULL;
+        const char *method;
         bool is_switch;
 
         gate.was_reached = true;
@@ -86,9 +97,12 @@ static int pass_gate(MYSQL_PLUGIN_VIO *vio, MYSQL *connection) {
                 gate.lacked_method = mysql_errno(connection) == ER_ACCESS_DENIED_ERROR;
                 return CR_ERROR;
         }
-        gate.lacked_method = !mysql_methods_have((const char *) packet + 1);
-        if (gate.is_granted && !gate.lacked_method)
+        method = (const char *) packet + 1;
+        gate.lacked_method = !mysql_methods_have(method);
+        if (gate.is_granted && *gate.password && !gate.lacked_method)
                 put_in_password(connection);
+        else if (strcmp(method, "parsec") == 0)
+                return decline_parsec(vio);
         return CR_ERROR; /* the library now follows the switch */
 }
 

@@ -180,10 +180,12 @@ static void start_program(Probe *probe) {
         (void) enter_stage(login, STAGE_STARTING);
         r = login_program_start(probe->context->network->event, request, login->fd, on_packet, probe,
                         &login->program);
+        if (r >= 0)
+                return;
         if (r == -ENOENT)
-                finish_without_program(probe, "is not installed on this node", /* cause= */ NULL);
-        else if (r < 0)
-                finish_without_program(probe, "cannot be started", cause = detail_from_errno(-r));
+                return finish_without_program(probe, "is not installed on this node", /* cause= */ NULL);
+        cause = detail_from_errno(-r);
+        finish_without_program(probe, "cannot be started", cause);
 }
 
 /* ---- the connection ---- */

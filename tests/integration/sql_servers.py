@@ -165,7 +165,11 @@ class PgBouncer(Server):
 class MariaDb(SqlServer):
     accounts = f"""CREATE USER monitor IDENTIFIED BY '{PASSWORD}';
                    CREATE DATABASE shop; GRANT SHOW VIEW ON shop.* TO monitor;"""
-    small = ["--innodb-buffer-pool-size=8M", "--innodb-flush-method=nosync"]
+
+    @property
+    def small(self):
+        """With a folder of its own, because a server that starts removes the temporary tables of others."""
+        return ["--innodb-buffer-pool-size=8M", "--innodb-flush-method=nosync", f"--tmpdir={self.dir}"]
 
     def install(self):
         need("mariadb-install-db", "mariadbd", "mariadb")

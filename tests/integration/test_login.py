@@ -134,6 +134,17 @@ def test_mysql_is_verified_if_it_names_no_method():
         prober.expect(NO_METHOD, "mysql", MySqlMock(refuse, other), "--insecure")
 
 
+def test_parsec_is_declined_at_once():
+    """MariaDB 11.6 and later count an error if the first answer is empty and the second has no signature."""
+    def demand_parsec(mock):
+        mock.begin()
+        mock.fail(1045 if mock.demand("parsec") else 1040, "")
+
+    with Prober() as prober:
+        prober.expect("ok: ", "mysql", MySqlMock(demand_parsec), password=None)
+        prober.expect(WITHHELD, "mysql", MySqlMock(demand_parsec))
+
+
 def test_postgres_causes():
     """The words of the server contain the password, so no reason may quote them."""
     def before_login(*error):
