@@ -134,6 +134,17 @@ test(
 )
 
 test(
+        'frozen_databases',
+        python,
+        args: ['-B', files('test_frozen_databases.py')],
+        suite: ['integration', 'release', 'databases'],
+        protocol: 'tap',
+        timeout: 900,
+        depends: programs,
+        env: {'QUPTIME_BUILD': meson.project_build_root(), 'QUPTIME_PATIENCE': patience},
+)
+
+test(
         'slow_site',
         python,
         args: ['-B', files('test_slow_site.py')],

@@ -319,6 +319,12 @@ MUTANTS = {
         "core/probing.c", "if (throttle_add(core->throttle, check->id, round, due, now_usec))", "if (false)"),
     "a round does not wait for its probes": (
         "verdict/rounds.c", "verdict->probe_wait +", ""),
+    "a round does not wait for a program": (
+        "verdict/rounds.c", "return now_usec < latest &&", "return false && now_usec < latest &&"),
+    "databases that hang take all places": (
+        "schedule/program-queue.c", "queue->n_hanging_places < PROGRAMS_HANGING_MAX", "true"),
+    "a check queues one probe after another": (
+        "schedule/program-queue.c", "if (older && !ticket->is_for_round)", "if (false)"),
     "the wait for a server is not observed": (
         "verdict/blind.c", "awaits_first_votes(votes) ?", "false ?"),
     "a reminder needs no probe": (
