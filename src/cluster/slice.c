@@ -9,6 +9,7 @@
 #include <string.h>
 
 #include "base/list.h"
+#include "model/kinds.h"
 
 #define CHUNK_MAX 64 /* records */
 
@@ -69,6 +70,14 @@ static size_t count_tags(const Record *record) {
         return check_of(record)->tags ? g_strv_length(check_of(record)->tags) : 0;
 }
 
+static size_t count_program_seconds(const Record *record) {
+        const Check *check = record->object;
+
+        if (record->kind != RECORD_CHECK || !check_needs_program(check) || check->disabled)
+                return 0;
+        return (size_t) ((check_timeout(check) + USEC_PER_SEC - 1) / USEC_PER_SEC);
+}
+
 static size_t is_down(const Record *record) {
         return record->kind == RECORD_STATUS && ((const CheckStatus *) record->object)->state == CHECK_DOWN;
 }
@@ -81,6 +90,7 @@ static const ListRule index_rules[_VALUE_INDEX_MAX] = {
         [VALUE_DEPENDENTS] = { compare_ids, is_dependent },
         [VALUE_WITH_ALERTS] = { compare_ids, count_own_alerts },
         [VALUE_WITH_TAGS] = { compare_ids, count_tags },
+        [VALUE_WITH_PROGRAM] = { compare_ids, count_program_seconds },
         [VALUE_DOWN] = { compare_ids, is_down },
 };
 

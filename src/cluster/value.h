@@ -18,13 +18,14 @@ typedef uint64_t RecordKinds;
 /* The records of a kind that have some property. A value keeps these lists, so that finding them takes no
  * pass over all records. */
 typedef enum ValueIndex {
-        VALUE_NEWER,       /* of any kind: this version does not fully understand them */
-        VALUE_NEW_FACTS,   /* of any kind: with a FIELD_NEW_FACT */
-        VALUE_NODE_CHECKS, /* RECORD_CHECK: of type node */
-        VALUE_DEPENDENTS,  /* RECORD_CHECK: with depends_on */
-        VALUE_WITH_ALERTS, /* RECORD_CHECK: with alert_ids, each of which weighs 1 */
-        VALUE_WITH_TAGS,   /* RECORD_CHECK: with tags, each of which weighs 1 */
-        VALUE_DOWN,        /* RECORD_STATUS: down */
+        VALUE_NEWER,        /* of any kind: this version does not fully understand them */
+        VALUE_NEW_FACTS,    /* of any kind: with a FIELD_NEW_FACT */
+        VALUE_NODE_CHECKS,  /* RECORD_CHECK: of type node */
+        VALUE_DEPENDENTS,   /* RECORD_CHECK: with depends_on */
+        VALUE_WITH_ALERTS,  /* RECORD_CHECK: with alert_ids, each of which weighs 1 */
+        VALUE_WITH_TAGS,    /* RECORD_CHECK: with tags, each of which weighs 1 */
+        VALUE_WITH_PROGRAM, /* RECORD_CHECK: enabled, and needs one; weighs the seconds of its timeout */
+        VALUE_DOWN,         /* RECORD_STATUS: down */
         _VALUE_INDEX_MAX
 } ValueIndex;
 

@@ -46,6 +46,10 @@ const CheckKindInfo check_kinds[_CHECK_KIND_MAX] = {
 };
 DEFINE_STRTAB_OF(check_kind, CheckKind, check_kinds);
 
+bool check_needs_program(const Check *check) {
+        return check->type == CHECK_POSTGRES || check->type == CHECK_MYSQL;
+}
+
 const AlertKindInfo alert_kinds[_ALERT_KIND_MAX] = {
         [ALERT_SMTP] = { "smtp", "Send notifications by mail", "Mail" },
         [ALERT_COMMAND] = { "command", "Send notifications to a program", "Your own program" },

@@ -10,23 +10,11 @@ struct ProgramQueue {
         unsigned n_places, n_hanging_places; /* that are taken */
 };
 
-bool check_needs_program(const Check *check) {
-        return check->type == CHECK_POSTGRES || check->type == CHECK_MYSQL;
-}
-
 /* Three probes of each check may come first: the one that fails, and two rounds. For example, 80 checks with
  * a timeout of 10 s give 80 * 3 * 10 s / 28, which is 86 s. */
 usec_t program_queue_longest_wait(const Value *value) {
-        size_t n_checks;
-        Record *const *checks = value_slice(value, RECORD_CHECK, &n_checks);
-        usec_t timeouts = 0;
+        const usec_t timeouts = value_index_weight(value, RECORD_CHECK, VALUE_WITH_PROGRAM) * USEC_PER_SEC;
 
-        for (size_t i = 0; i < n_checks; i++) {
-                const Check *check = checks[i]->object;
-
-                if (check_needs_program(check) && !check->disabled)
-                        timeouts = usec_add(timeouts, check_timeout(check));
-        }
         return MIN(timeouts / PROGRAMS_HANGING_MAX * 3, PROGRAM_WAIT_MAX_USEC);
 }
 

@@ -34,7 +34,6 @@ typedef struct ProgramTicket {
         GList link;
 } ProgramTicket;
 
-bool check_needs_program(const Check *check);
 /* How long the probe of a round may wait if all these checks hang. It follows from the checks alone, so the
  * master can add it to its rounds. */
 usec_t program_queue_longest_wait(const Value *value);

@@ -123,7 +123,7 @@ struct Verdict {
         unsigned n_opened; /* rounds in the current span */
         usec_t span_ends;
         usec_t lateness;
-        usec_t probe_wait, program_wait;
+        usec_t probe_wait;
         uint64_t n_changes;
         uint64_t n_restarts;
         usec_t led_since;

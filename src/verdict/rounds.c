@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "base/limits.h"
+#include "model/kinds.h"
 #include "schedule/program-queue.h"
 #include "verdict/pace.h"
 
@@ -177,7 +178,7 @@ static void open_first_round(Verdict *verdict, CheckVotes *votes, usec_t now_use
 }
 
 static usec_t program_wait(const Verdict *verdict, const CheckVotes *votes) {
-        return check_needs_program(votes->check) ? verdict->program_wait : 0;
+        return check_needs_program(votes->check) ? program_queue_longest_wait(verdict->value) : 0;
 }
 
 /* Transition.lead. One node's old failure must not date the outage, so it reaches back no further than one

@@ -379,10 +379,6 @@ void verdict_set_probe_wait(Verdict *verdict, usec_t wait) {
         verdict->probe_wait = wait;
 }
 
-void verdict_set_program_wait(Verdict *verdict, usec_t wait) {
-        verdict->program_wait = wait;
-}
-
 usec_t verdict_probe_wait(const Verdict *verdict) {
         return verdict->probe_wait;
 }

@@ -81,8 +81,6 @@ void verdict_tick(Verdict *verdict, usec_t now_usec);
 void verdict_set_lateness(Verdict *verdict, usec_t lateness);
 /* Likewise: a voter may wait this long before it probes, see schedule/throttle.h. */
 void verdict_set_probe_wait(Verdict *verdict, usec_t wait);
-/* And this long for a place, if the check needs a program: see schedule/program-queue.h. */
-void verdict_set_program_wait(Verdict *verdict, usec_t wait);
 /* The new effects (VerdictEffect), in order. The caller frees the array. */
 GPtrArray *verdict_take_effects(Verdict *verdict);
 /* Master: the Certificate records to commit, or NULL. Repeats them every second until they are committed. */

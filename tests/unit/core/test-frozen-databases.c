@@ -4,6 +4,7 @@
  * real queue. With --verbose, the test prints the delays that docs/databases.md states. */
 
 #include "cluster.h"
+#include "model/kinds.h"
 #include "schedule/program-queue.h"
 
 #define N_FROZEN 80
@@ -24,6 +25,7 @@ static struct World {
         ProgramQueue *queues[3];
         GQueue logins;
         usec_t shop_probed[3], longest_pause; /* between two probes of "shop" by one node */
+        usec_t longest_wait;                  /* of these probes */
 } world;
 
 static ProgramQueue *queue_of(const Host *host) {
@@ -75,6 +77,7 @@ static bool answer(const Login *login) {
                 usec_t *probed = &world.shop_probed[login->host - cluster.hosts];
 
                 world.longest_pause = MAX(world.longest_pause, cluster.now - (*probed ?: cluster.now));
+                world.longest_wait = MAX(world.longest_wait, login->began - login->ticket.since);
                 *probed = cluster.now;
         }
         program_queue_note_duration(queue_of(login->host), check, observation.total);
@@ -171,10 +174,12 @@ static void freeze(unsigned n_nodes, const char *times, usec_t timeout, usec_t a
         g_assert_cmpint(cluster_state("shop"), ==, CHECK_UP);
 
         /* As without the eighty: an interval, and two rounds. */
+        world.longest_wait = 0;
         world.one = STOPPED;
         stopped = play_until_shop(CHECK_DOWN, 40 * SEC);
         world.one = HEALTHY;
         (void) play_until_shop(CHECK_UP, 40 * SEC);
+        g_assert_cmpuint(world.longest_wait, <=, STEP);
         /* Each of its two rounds may wait until a frozen database frees a place. */
         world.one = FROZEN;
         frozen = play_until_shop(CHECK_DOWN, 70 * SEC + 2 * timeout);
