@@ -178,6 +178,10 @@ def test_only_some_rows_have_a_name():
                     "https://a.test\nhttps://b.test/x,Shop #2\nBlog https://c.test/\n",
                     "Name,URL\n,https://a.test\nShop #2,https://b.test/x # new\n,https://c.test/ Blog\n"):
         assert checks_of(content) == wanted, content
+    for line, check in (("https://b.test/?ids=1,2\xa0# x, y", ("b.test", "https://b.test/?ids=1,2")),
+                        ("https://b.test/,Blog", ("Blog", "https://b.test/"))):
+        for first in "https://a.test", "a.test,https://a.test":
+            assert checks_of(f"{first}\n{line}\n") == [wanted[0], check], (first, line)
     assert checks_of("1 https://a.test\n2 https://b.test\n") == [(f"{x}.test", f"https://{x}.test") for x in "ab"]
 
 

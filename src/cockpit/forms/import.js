@@ -134,7 +134,7 @@ function preview(variants, withPages = false) {
     const { plan, warnings } = variants[withPages ? 1 : 0];
     const pages = pagesBox(variants[0].plan.offered_pages, withPages, isWanted => preview(variants, isWanted));
     const skipped = section("Skipped", plan.skipped_without_mark, true);
-    const unattached = plan.unattached.map(({ text }) => callout("notice", text));
+    const unattached = plan.unattached.map(({ text }) => callout("notice", `${text} The next step offers to attach it.`));
     if (!additionsText(plan)) {
         showNothingToImport(plan, [pages, unattached, skipped, section("Warnings", plan.warnings, true)]);
         return;
@@ -146,7 +146,6 @@ function preview(variants, withPages = false) {
             el("p", {}, plan.summary),
             pages,
             el("div", { class: "stack" }, plan.published.map(line => callout("notice", line)), unattached),
-            plan.unattached.length > 0 && el("p", {}, "After the import, you can attach the alerts to these checks."),
             skipped,
             section("Notifications, once the checks are enabled", plan.notified, true),
             section("Warnings", [...warnings.map(({ fact }) => sentenceOf(fact)), ...plan.warnings], true),

@@ -22,7 +22,7 @@ BULLET = re.compile(r"[-*+•–>]|\d+[.)]")
 SEPARATOR = re.compile("[\t,;|]")
 # A separator can be a part of a path or a query, but not of a host, and is hardly their last character.
 WHOLE_URL = re.compile(r"\w+://[^/\s,;|]+(/(\S*[^\s,;|])?)?( [^,;|]*)?")
-COMMENT = re.compile(r" #|\t#(?!\d)")
+COMMENT = re.compile(r"[^\S\t]#|\t#(?!\d)")
 COMMENT_AFTER_CELLS = re.compile(r"\s#\s\D")
 QUOTES = {'"': '"', "'": "'", "<": ">", "(": ")", "“": "”"}
 

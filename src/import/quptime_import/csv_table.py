@@ -16,6 +16,9 @@ SEPARATORS = "\t;,|"
 NO_SEPARATOR = "\x1f"
 HEADER_ROWS_MAX = 100
 HEADING_MAX = 100  # characters
+NAME_FIRST = re.compile(r"[^/,;|#]+[,;|] *\w+://")
+URL_WITH_QUERY = re.compile(r"\w+://[^\s?,;|]+\?\S*[^\s,;|]")
+NAME_AFTER_SLASH = re.compile(r"/,[^/=]+$")
 # What a column means, by its heading in lower case, without spaces, signs and a part in parentheses.
 HEADINGS = {
     "keyword_type": "keywordtype|alertwhen",
@@ -109,8 +112,14 @@ def typed_rows(notices: Notices, text: str, path: pathlib.Path) -> list[Row]:
     """For a file without a header of several columns. Each of its lines may have another form."""
     lines = dict(enumerate(map(csv_line.without_end_comment, text.split("\n")), 1))
     has_cell_of_several_lines = any(line.count('"') % 2 for line in lines.values())
+    has_names_first = any(map(NAME_FIRST.match, lines.values()))
+
+    def is_whole(line: str) -> bool:
+        """Beside "Shop,https://example.com", the line "https://example.org/?ids=1,2" has no name."""
+        return csv_line.is_one_cell(line) or bool(has_names_first and URL_WITH_QUERY.fullmatch(line))
+
     whole = {number: [clean(line)] for number, line in lines.items()
-             if not has_cell_of_several_lines and csv_line.is_one_cell(clean(line))}
+             if not has_cell_of_several_lines and is_whole(clean(line))}
     others = "\n".join("" if number in whole else line for number, line in lines.items())
     return sorted([*whole.items(), *split_rows(others, guess_separator(notices, others), path)])
 
@@ -123,8 +132,10 @@ def guess_separator(notices: Notices, text: str) -> str:
     for separator in sorted(SEPARATORS, key=lambda separator: -sum(separator in line for line in lines)):
         sign = re.escape(separator)
         is_everywhere = bool(lines) and all(re.match(rf"[^?]*{sign}", line) for line in lines)
-        if is_everywhere or any(separator in line and not re.fullmatch(rf"\w+://[^/{sign}]+/\S*[^\s{sign}]", line)
-                                for line in urls):
+        follows_slash = separator == "," and any(map(NAME_AFTER_SLASH.search, urls))
+        is_outside_of_url = any(separator in line and not re.fullmatch(rf"\w+://[^/{sign}]+/\S*[^\s{sign}]", line)
+                                for line in urls)
+        if is_everywhere or follows_slash or is_outside_of_url:
             return separator
     if any(re.search("[,;|]", line) for line in urls):
         notices.note("each line was read as one URL, also if it has a comma or semicolon; otherwise add a header")
