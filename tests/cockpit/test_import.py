@@ -168,7 +168,7 @@ def test_a_killed_importer_says_why() -> None:
         page.click("Import")
         page.fill(source="csv")
         choose_file(page, "csv", place / "list")
-        for number, text in (signal.SIGKILL, "memory limit"), (signal.SIGTERM, "killed with SIGTERM"):
+        for number, text in (signal.SIGKILL, "memory limit"), (signal.SIGTERM, "killed by signal TERM"):
             page.click("Preview")
             os.kill(harness.wait_for("the importer", importers)[0], number)
             page.sees(text, "dialog")

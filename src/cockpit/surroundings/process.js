@@ -2,6 +2,9 @@
 // Programs, through Cockpit's connection.
 
 const ENVIRONMENT = ["LC_ALL=C.UTF-8", "QUPTIME_NO_START=1"];
+/** @type {Record<number, string>} */
+const SIGNALS = { 1: "HUP", 2: "INT", 6: "ABRT", 9: "KILL", 11: "SEGV", 15: "TERM" };
+
 // Cockpit ends the connection at a frame of 128 KiB, and Firefox sends each message as one frame. Above 64 KiB,
 // Chromium may cut a message within a character, which ends the connection of Cockpit 287.
 const MESSAGE_MAX_BYTES = 60000;
@@ -29,13 +32,14 @@ export function startProcess(argv, options = {}) {
 }
 
 /**
- * A program that was killed could not say why.
+ * A program that was killed could not say why. Cockpit 287 names the signal, and Cockpit 337 negates its number.
  * @param {ProcessError} error
  */
-function reasonOf({ message, exit_signal: signal }) {
+function reasonOf({ message, exit_signal: name, exit_status: status }) {
+    const signal = name ?? (status && status < 0 ? SIGNALS[-status] ?? -status : null);
     if (signal === "KILL")
-        return "the program was killed with SIGKILL, most likely at the memory limit of its host or container";
-    return signal ? `the program was killed with SIG${signal}` : message.replace(/^error: /, "");
+        return "the program was killed by signal KILL, most likely at the memory limit of its host or container";
+    return signal ? `the program was killed by signal ${signal}` : message.replace(/^error: /, "");
 }
 
 /**
