@@ -134,7 +134,8 @@ function preview(variants, withPages = false) {
     const { plan, warnings } = variants[withPages ? 1 : 0];
     const pages = pagesBox(variants[0].plan.offered_pages, withPages, isWanted => preview(variants, isWanted));
     const skipped = section("Skipped", plan.skipped_without_mark, true);
-    const unattached = plan.unattached.map(({ text }) => callout("notice", `${text} The next step offers to attach it.`));
+    const unattached = plan.unattached
+        .map(({ text }) => callout("notice", `${text} The next step offers to attach it.`));
     if (!additionsText(plan)) {
         showNothingToImport(plan, [pages, unattached, skipped, section("Warnings", plan.warnings, true)]);
         return;
