@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "probe/mysql.h"
 
-#include <errmsg.h>
 #include <mysql.h>
 #include <stdio.h>
 
@@ -60,8 +59,6 @@ void mysql_probe(const Request *request) {
                 query();
         } else if (mysql_gate_lacked_method(connection))
                 daemon_tell_result(LOGIN_UNKNOWN_METHOD, "", "");
-        else if (mysql_errno(connection) == CR_SERVER_LOST && !mysql_gate_was_reached())
-                daemon_tell_result(LOGIN_OTHER_PROTOCOL, "", ""); /* the daemon has seen bytes arrive */
         else
                 tell_error(LOGIN_REFUSED);
         mysql_close(connection);

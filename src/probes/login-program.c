@@ -39,12 +39,18 @@ static char *find_program(void) {
 
 /* These return a positive errno, as posix_spawn() does. */
 static int arrange_descriptors(posix_spawn_file_actions_t *actions, int channel_fd, int server_fd) {
-        return posix_spawn_file_actions_adddup2(actions, channel_fd, LOGIN_CHANNEL_FD) ?:
-               (server_fd >= 0 ? posix_spawn_file_actions_adddup2(actions, server_fd, LOGIN_SERVER_FD)
-                               : posix_spawn_file_actions_addopen(actions, LOGIN_SERVER_FD, "/dev/null", O_RDWR, 0)) ?:
-               posix_spawn_file_actions_addopen(actions, STDOUT_FILENO, "/dev/null", O_WRONLY, 0) ?:
-               posix_spawn_file_actions_adddup2(actions, STDOUT_FILENO, STDERR_FILENO) ?:
-               posix_spawn_file_actions_addclosefrom_np(actions, LOGIN_SERVER_FD + 1);
+        int error = posix_spawn_file_actions_adddup2(actions, channel_fd, LOGIN_CHANNEL_FD);
+
+        if (error == 0)
+                error = posix_spawn_file_actions_addopen(actions, STDOUT_FILENO, "/dev/null", O_RDWR, 0);
+        if (error == 0)
+                error = posix_spawn_file_actions_adddup2(actions, STDOUT_FILENO, STDERR_FILENO);
+        if (error == 0) /* without a server, the program gets /dev/null there too */
+                error = posix_spawn_file_actions_adddup2(
+                                actions, server_fd >= 0 ? server_fd : STDOUT_FILENO, LOGIN_SERVER_FD);
+        if (error == 0)
+                error = posix_spawn_file_actions_addclosefrom_np(actions, LOGIN_SERVER_FD + 1);
+        return error;
 }
 
 static int unblock_signals(posix_spawnattr_t *attributes) {

@@ -193,16 +193,18 @@ static void start_program(Probe *probe) {
 static int on_greeting(sd_event_source *source, int fd, uint32_t events, void *userdata) {
         Probe *probe = userdata;
         Login *login = probe->work;
-        char byte;
-        const ssize_t n = recv(fd, &byte, 1, MSG_PEEK | MSG_DONTWAIT);
+        uint8_t length[3] = {}; /* of the first packet, little-endian */
+        const ssize_t n = recv(fd, length, sizeof length, MSG_PEEK | MSG_DONTWAIT);
 
         if (n < 0 && (errno == EAGAIN || errno == EINTR))
                 return 0;
         login->greeting = sd_event_source_disable_unref(login->greeting);
-        if (n > 0)
-                start_program(probe);
-        else
+        if (n <= 0)
                 database_finish(probe, DATABASE_CLOSED, /* cause= */ NULL, /* words= */ NULL);
+        else if (length[2] != 0) /* as in any text; libmariadb might wait for these megabytes */
+                database_finish(probe, DATABASE_OTHER_PROTOCOL, /* cause= */ NULL, /* words= */ NULL);
+        else
+                start_program(probe);
         return 0;
 }
 
