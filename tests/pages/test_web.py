@@ -47,7 +47,9 @@ def follow_the_pages(hosts, page):
     hosts.alpha.systemctl("disable", "--now", "caddy")
     hosts.alpha.systemctl("enable", "--now", "nginx")
     hosts.run(page.take("With nginx") + page.take("Send beats through the proxy"))
-    hosts.run(Page("docs/jobs.md").take("Monitor a cron job or a backup"), on="alpha")
+    enable, add = Page("docs/jobs.md").take("Monitor a cron job or a backup")
+    add.prints = ""  # the page shows the URLs of three nodes without a proxy
+    hosts.run([enable, add], on="alpha")
     printed = hosts.alpha.quctl("check", "edit", "db-backup", "--new-token").stdout
     return re.search(rf"curl .* https://{SITE}/beat/\S+", printed)[0]
 

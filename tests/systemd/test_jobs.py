@@ -68,7 +68,8 @@ def test_the_timer_of_borgmatic():
         add_job(node, host, "db-backup", "--every", "1d")
         host.sh("install -Dm 600 /dev/stdin /etc/borgmatic/config.yaml && borg init -e none /srv/repository",
                 input=BORGMATIC)
-        host.drop_in("borgmatic.service", re.search(r"\[Unit\]\n[^`]+", (bed.ROOT / "docs/jobs.md").read_text())[0])
+        host.drop_in("borgmatic.service",
+                     re.search(r"(?m)^\[Unit\]\n[^`]+", (bed.ROOT / "docs/jobs.md").read_text())[0])
         host.drop_in("borgmatic.service", "[Service]\nNice=0\n", name="busy")  # other tests would starve it
         host.drop_in("borgmatic.timer", "[Timer]\nOnCalendar=\nOnActiveSec=1\nAccuracySec=1\nRandomizedDelaySec=0\n"
                                         "Persistent=no\n")
