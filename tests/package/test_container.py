@@ -34,6 +34,7 @@ SECTIONS = {
     "containers": ("Run a node", "The login", "Turn the login off", "Change the password", "Give the node its address",
                    "Use the shell", "Import from Uptime Kuma", "Close the private ports"),
     "container-reference": ("An address that is missing at boot", "Apply a mounted file", "Try three nodes"),
+    "maintenance": ("In a script with Docker",),
     "operations": ("Back up with Docker", "Back up with Docker", "Rehearse a restore", "Upgrade with Docker"),
     "recovery": ("Recover from a lost majority", "Restore a backup", "Restore a backup", "Reset a damaged node"),
     "servers": ("Watch the disks and services of a server",),
@@ -256,6 +257,20 @@ def test_recovery():
         shell(commands("Restore a backup").replace("/root", str(WORK)), HAS_CHANGES)
         shell(commands("Restore a backup", 1).replace("/root", str(WORK)))
         assert checks() == {"backup"}
+
+
+def test_a_job_opens_its_own_window():
+    def run_job():
+        job = "docker exec quptime quctl maintenance list || :\nexit 7\n"
+        return shell(commands("In a script with Docker") + job, status=7)
+
+    with started("Run a node"):
+        quctl("quptime", "check", "add", "tcp", "website", f"{WORLD}:1")
+        assert re.search(r"(?m)^backup-\S+ +active .* website ", run_job())
+        assert "backup-" not in quctl("quptime", "maintenance", "list")
+        for verb in "pause", "unpause", "stop":
+            run(ENGINE, verb, "quptime")
+            assert ("backup-" in run_job()) == (verb == "unpause")
 
 
 def start_neighbour():

@@ -71,6 +71,16 @@ def blocks_of(path):
     return blocks
 
 
+def files_of(path, section):
+    """The blocks of a section that are no commands: what the user writes into files."""
+    heading, files = None, []
+    for part in PART.finditer((ROOT / path).read_text()):
+        heading = part["heading"] or heading
+        if heading == section and part["text"] and part["language"] != "sh":
+            files.append(part["text"])
+    return files
+
+
 class Page:
     """Hands out each block with this mark once. As a context manager, it fails if a block was left out."""
 

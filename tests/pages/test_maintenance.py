@@ -32,6 +32,7 @@ def test_maintenance():
             planned = run(page, "Planned work")
             assert "planned maintenance move from " in planned and "updated maintenance move from " in planned
             assert run(page, "Recurring windows").count(" 04:00:00 CE") == 3
+            page.take("In a shell script")  # test_job_window.py runs it
 
         notifications = Page("docs/notifications.md")  # test_setup.py runs all of it
         assert "updated alert ops" in run(notifications, "Reminders")
