@@ -289,6 +289,8 @@ CHECKS = [
     no(REFUSED, "check remove 'two words'", 'no check "two words"'),
 ]
 
+DATABASES = {"postgres": "--user u --password p", "mysql": "--user u --password p", "redis": "--password p",
+             "mqtt": "", "mongodb": ""}
 KINDS = [
     ok("check add tls mx 127.0.0.1:{closed} --starttls smtp", r"added check mx \(tls\) id=.*\n", err="no alert applies"),
     no(REFUSED, "check add tls x example.test:https", "host:port"),
@@ -314,7 +316,10 @@ KINDS = [
        err="no alert applies"),
     no(REFUSED, "check add domain x 'a b'", "not a domain"),
     *(no(REFUSED, f"check add exec x x --down-on {bad}", "1 to 255") for bad in ("0", "1,256", "4-3", "1,", "two")),
-    *(ok(f"-q check remove {name}") for name in ("mx", "cron", "disk", "backup", "ntp", "name")),
+    *(ok(f"check add {kind} {kind} 127.0.0.1:1 --insecure {login}", rf"added check {kind} \({kind}\) id=.*\n",
+         err="no alert applies") for kind, login in DATABASES.items()),
+    *(no(REFUSED, f"check add {kind} x 'a b'", "not a host") for kind in DATABASES),
+    *(ok(f"-q check remove {name}") for name in ("mx", "cron", "disk", "backup", "ntp", "name", *DATABASES)),
 ]
 
 PAGES = [
@@ -807,7 +812,7 @@ CONFIRMED = [
     *(("alpha", f"check add {kind} {kind} {target} --interval 1h", f"Added check {kind}.") for kind, target in (
         ("icmp", "127.0.0.1"), ("tls", "127.0.0.1:1"), ("dns", "example.test --resolver 127.0.0.1:1"),
         ("udp", "127.0.0.1:1 --send x"), ("unit", "x.service --nodes alpha"), ("exec", "check_x"),
-        ("domain", "example.org --rdap-server http://127.0.0.1:1/"))),
+        ("domain", "example.org --rdap-server http://127.0.0.1:1/"), *((kind, "127.0.0.1:1") for kind in DATABASES))),
     ("alpha", "check add beat job --every 1d", "Added check job."),
     ("alpha", "check add beat other --every 1d", 'After the job, run "quctl beat other".'),
     ("alpha", "beat job --start", "Reported the start of job."),
