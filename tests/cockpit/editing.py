@@ -148,7 +148,7 @@ class Editing:
         page.fill(tag="edge")
         page.sees("ordered will publish z-1, z-2, z-3, z-4, z-5, z-6, z-7.", ".outcome")
         page.submit("Add")
-        page.sees("notes of z-1, z-2, z-3, z-4, z-5, z-6, z-7.", "#warnings")
+        page.sees('notes of z-1 as "Hidden", z-2, z-3, z-4, z-5, z-6, z-7', "#warnings")
 
         self.select("x-", 7)
         assert page.text(".check .kind") == "TCP"
