@@ -151,6 +151,8 @@ type View = (cluster: Cluster, id: string) => Content | Promise<Content>;
 
 /** A row of ListFields(). Only the page's own forms have the last two inputs, or refer to tags. */
 interface Field extends Partial<FormField> {
+    /** What the empty box shows instead of the default. */
+    placeholder?: string;
     name: string;
     label: string;
     input: "line" | "duration" | "text" | "file" | "commas" | "lines" | "bool" | "choice" | "time" | "clock";

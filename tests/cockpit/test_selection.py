@@ -46,7 +46,7 @@ def shorten_the_interval(node: Node, page: ServicePage) -> None:
     page.fill(interval="30s")
     page.click("Save")
     page.sees("Stopped at the timeout of site-", "dialog")
-    page.submit("Save", timeout="10s")
+    page.submit("Save", timeout="10")
     assert {(checks(node)[name]["interval"], checks(node)[name]["timeout"]) for name in PROBES} == {("30s", "10s")}
     page.click("Clear")
 

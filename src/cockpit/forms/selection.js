@@ -77,7 +77,7 @@ export async function changeInterval(checks, changeSelected) {
                 "each check keeps its value."),
             others.length > 0 && el("p", {}, `Not probed, and so left alone: ${namesText(others)}.`),
         ],
-        fields: times.map(field => ({ ...field, section: "", default: "" })),
+        fields: times.map(field => ({ ...field, section: "", placeholder: "Unchanged" })),
         verb: "Save",
         async submit({ interval, timeout }) {
             if (!interval && !timeout)

@@ -14,7 +14,7 @@ const LONE_URL = /^\s*https?:\/\/\S+\s*$/;
 function textBox(field, text, attributes) {
     const hasLines = ["text", "lines", "file"].includes(field.input);
     const box = hasLines ? el("textarea", { ...attributes, rows: 3 }) : el("input", attributes);
-    box.placeholder = field.default || field.example || "";
+    box.placeholder = field.placeholder || field.default || field.example || "";
     box.value = text;
     return box;
 }
