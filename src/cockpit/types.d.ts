@@ -151,14 +151,14 @@ type View = (cluster: Cluster, id: string) => Content | Promise<Content>;
 
 /** A row of ListFields(). Only the page's own forms have the last two inputs, or refer to tags. */
 interface Field extends Partial<FormField> {
-    /** What the empty box shows instead of the default. */
-    placeholder?: string;
     name: string;
     label: string;
     input: "line" | "duration" | "text" | "file" | "commas" | "lines" | "bool" | "choice" | "time" | "clock";
     refers_to?: "" | "alerts" | "checks" | "nodes" | "tags";
     // The rest is the page's own.
     isUnfolded?: boolean;
+    /** What the empty box shows instead of the default. */
+    placeholder?: string;
     /** The original of this copy has a secret here. */
     lacksCopiedSecret?: boolean;
     isShown?: (values: Row) => boolean;
