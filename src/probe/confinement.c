@@ -15,7 +15,7 @@
 static const char *const allowed_calls[] = {
         /* descriptors */
         "close", "dup", "getpeername", "getsockname", "getsockopt", "poll", "ppoll", "ppoll_time64", "read",
-        "recv", "recvfrom", "send", "sendto", "setsockopt", "shutdown", "write",
+        "recv", "recvfrom", "send", "setsockopt", "shutdown", "write",
         /* memory */
         "brk", "madvise", "mmap", "mmap2", "mremap", "munmap",
         /* the process itself */
@@ -33,7 +33,8 @@ void confinement_begin(void) {
 }
 
 static int add_rules(scmp_filter_ctx filter) {
-        int r = 0;
+        /* That is send(). With an address and MSG_FASTOPEN, it would connect the server's socket anew. */
+        int r = seccomp_rule_add(filter, SCMP_ACT_ALLOW, SCMP_SYS(sendto), 1, SCMP_A4(SCMP_CMP_EQ, 0));
 
         for (size_t i = 0; i < sizeof allowed_calls / sizeof *allowed_calls && r >= 0; i++)
                 r = seccomp_rule_add(

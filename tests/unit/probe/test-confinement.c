@@ -42,6 +42,11 @@ static bool connect_socket(void) {
         return connect(unconnected, (struct sockaddr *) &listener, listener_size) == 0;
 }
 
+/* With MSG_FASTOPEN, this call would also connect a TCP socket that the server has reset. */
+static bool send_to_address(void) {
+        return sendto(unconnected, "x", 1, 0, (struct sockaddr *) &listener, listener_size) == 1;
+}
+
 static bool start_program(void) {
         return execl("/bin/true", "true", NULL) == 0;
 }
@@ -123,6 +128,7 @@ int main(int argc, char **argv) {
         g_test_add_data_func("/probe/confinement/see-file", see_file, test_refused);
         g_test_add_data_func("/probe/confinement/open-socket", open_socket, test_refused);
         g_test_add_data_func("/probe/confinement/connect-socket", connect_socket, test_refused);
+        g_test_add_data_func("/probe/confinement/send-to-address", send_to_address, test_refused);
         g_test_add_data_func("/probe/confinement/start-program", start_program, test_refused);
         g_test_add_data_func("/probe/confinement/start-process", start_process, test_refused);
         g_test_add_data_func("/probe/confinement/send-signal", send_signal, test_refused);
