@@ -13,6 +13,7 @@ static const struct {
         { 1037, LOGIN_NO_RESOURCES },
         { 1040, LOGIN_FULL },
         { 1041, LOGIN_NO_RESOURCES },
+        { 1042, LOGIN_HOST_DENIED }, /* it cannot look up the node's name */
         { 1044, LOGIN_DATABASE_DENIED },
         { 1045, LOGIN_WRONG_PASSWORD },
         { 1047, LOGIN_NOT_READY }, /* a node of Galera that is cut off */

@@ -38,6 +38,10 @@ void mysql_gate_ask(MYSQL *connection) {
                                                            : daemon_trusts_plain();
 }
 
+bool mysql_gate_was_reached(void) {
+        return gate.was_reached;
+}
+
 bool mysql_gate_lacked_method(MYSQL *connection) {
         return gate.lacked_method ||
                (!gate.was_reached && mysql_errno(connection) == ER_ACCESS_DENIED_ERROR);

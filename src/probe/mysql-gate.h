@@ -18,5 +18,6 @@ bool mysql_gate_install(MYSQL *connection);
 void mysql_gate_hold(const char *password); /* borrowed */
 /* Shows the server to the daemon, unless the gate has done so. A server may accept a user at once. */
 void mysql_gate_ask(MYSQL *connection);
+bool mysql_gate_was_reached(void); /* the library has understood the server's greeting */
 /* The server has named a method that mysql-methods.h lacks, or has denied access without naming any. */
 bool mysql_gate_lacked_method(MYSQL *connection);

@@ -59,7 +59,9 @@ void mysql_probe(const Request *request) {
                 query();
         } else if (mysql_gate_lacked_method(connection))
                 daemon_tell_result(LOGIN_UNKNOWN_METHOD, "", "");
-        else
+        else if (mysql_gate_was_reached())
                 tell_error(LOGIN_REFUSED);
+        else /* An error in place of the greeting comes before the user is named, so all clients get it. */
+                tell_error(LOGIN_SERVER_ERROR);
         mysql_close(connection);
 }

@@ -191,6 +191,7 @@ def test_mysql_causes():
         for mock, start in (
             (at_once(1040), "failed: the server has too many connections"),
             (at_once(1130), "abstained: the server allows no login from this node"),
+            (at_once(1105), "failed: the server reports a failure (error 1105)"),
             (at_login(1045), "abstained: the server refuses the user or the password"),
             (at_login(1049), "abstained: the server has no such database"),
             (at_login(1226), "abstained: the account has reached a limit"),
@@ -201,6 +202,8 @@ def test_mysql_causes():
         ):
             prober.expect(start, "mysql", mock, "--insecure")
         prober.expect("failed: the server has too many connections", "mysql", at_once(1040))
+        prober.expect("failed: the server reports a failure", "mysql", MySqlMock(lambda mock: mock.fail(1105, "")),
+                      password=None)
         assert "flush-hosts" in prober.expect("abstained: the server has blocked this node", "mysql", at_once(1129))
 
 
