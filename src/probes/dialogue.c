@@ -44,10 +44,18 @@ static bool uses_tls(const Check *check) {
         return check->tls || text_is_set(check->ca);
 }
 
-/* A server takes the hello of TLS for a bad request. It complains, closes, or waits for the rest. */
-static const char *hint_of_plain_port(const Check *check) {
+static const char *hint_of_other_port(const Check *check) {
+        if (!uses_tls(check))
+                return "if the port needs TLS, use --tls";
         return text_is_set(check->ca) ? "if the port has no TLS, use neither --tls nor --ca"
                                       : "if the port has no TLS, do not use --tls";
+}
+
+/* A server that disagrees about TLS may close or wait without a word. But so does one that is full, frozen,
+ * or dead behind a forwarder, and its DOWN must not advise a change of the check. So only a trial
+ * guesses. */
+static const char *hint_of_silence(const Probe *probe) {
+        return probe->is_trial ? hint_of_other_port(probe->check) : NULL;
 }
 
 /* The request fits into the buffer of a new socket. Returns an error of GnuTLS. Without TLS, an error is
@@ -72,16 +80,16 @@ static void finish_broken_tls(Talk *talk, int error) {
 }
 
 /* A port for TLS closes a plain connection, perhaps after an alert (RFC 8446 section 5.1). */
-static bool may_need_tls(const Talk *talk) {
-        return !talk->tls.session && (talk->reply->len == 0 || g_str_has_prefix(talk->reply->str, "\x15\3"));
-}
-
 static void finish_misunderstood(Talk *talk, DatabaseAnswer answer) {
-        if (may_need_tls(talk))
-                database_finish_with(talk->probe, DATABASE_CLOSED,
-                                &(Reason){ .hint = (char *) "if the port needs TLS, use --tls" });
-        else
-                database_finish(talk->probe, answer, /* cause= */ NULL, /* words= */ NULL);
+        const bool is_plain = !talk->tls.session;
+        const char *hint = NULL;
+
+        if (is_plain && g_str_has_prefix(talk->reply->str, "\x15\3")) {
+                answer = DATABASE_CLOSED;
+                hint = hint_of_other_port(talk->probe->check);
+        } else if (is_plain && talk->reply->len == 0)
+                hint = hint_of_silence(talk->probe);
+        database_finish_with(talk->probe, answer, &(Reason){ .hint = (char *) hint });
 }
 
 static void finish_answered(Talk *talk, const DialogueReply *reply) {
@@ -166,9 +174,13 @@ static void reply_continue(Talk *talk) {
 /* ---- TLS ---- */
 
 static void handshake_fail(Talk *talk, const TlsFault *fault) {
-        const bool may_be_plain = fault->cause == TLS_NOT_TLS || talk->tls.n_read == 0;
+        const char *hint = NULL;
 
-        tls_client_fail(&talk->tls, fault, may_be_plain ? hint_of_plain_port(talk->probe->check) : NULL);
+        if (fault->cause == TLS_NOT_TLS)
+                hint = hint_of_other_port(talk->probe->check);
+        else if (talk->tls.n_read == 0)
+                hint = hint_of_silence(talk->probe);
+        tls_client_fail(&talk->tls, fault, hint);
 }
 
 static void handshake_continue(Talk *talk) {
@@ -201,7 +213,7 @@ static void handshake_begin(Talk *talk) {
 static void handshake_expire(Talk *talk) {
         g_autofree char *limit = usec_to_duration(talk->probe->timeout);
         g_autofree char *text = g_strdup_printf("TLS: timeout after %s", limit);
-        const char *hint = talk->tls.n_read == 0 ? hint_of_plain_port(talk->probe->check) : NULL;
+        const char *hint = talk->tls.n_read == 0 ? hint_of_silence(talk->probe) : NULL;
 
         probe_finish_with(talk->probe, OBSERVATION_FAILED,
                         &(Reason){ .kind = REASON_TIMEOUT, .text = text, .hint = (char *) hint });

@@ -5,6 +5,7 @@ import contextlib
 import json
 import os
 import pathlib
+import re
 import select
 import signal
 import socket
@@ -183,12 +184,13 @@ class Monitor(contextlib.ExitStack):
         return [mail for mail in list(self.smtp.mails) if f" {verb} {name} " in f" {mail.subject} ".replace(":", " ")]
 
     def expect_outage(self, name, failure, *causes):
-        """`failure` is a context manager, such as server.frozen(). DOWN must name one of the causes, and RECOVERED
-        must follow after the failure."""
+        """`failure` is a context manager, such as server.frozen(). DOWN must name one of the causes and advise no
+        option, and RECOVERED must follow after the failure."""
         before = len(self.mails("DOWN", name))
         with failure:
             down = wait_for(f"DOWN for {name}", lambda: self.mails("DOWN", name)[before:], 40)[0]
             assert any(cause in down.text for cause in causes), down.text
+            assert not re.search("--(tls|ca|insecure)", down.text), down.text
             assert len(self.mails("RECOVERED", name)) == before, self.smtp.subjects()
         wait_for(f"RECOVERED for {name}", lambda: self.mails("RECOVERED", name)[before:], 40)
 

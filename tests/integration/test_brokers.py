@@ -3,7 +3,7 @@
 
 import harness
 from broker_servers import Mosquitto, Redis
-from databases import PASSWORD, Monitor
+from databases import PASSWORD, Forwarder, Monitor
 
 NO_LOGIN = "ok: answers; no login was tried"
 
@@ -42,8 +42,9 @@ def test_mosquitto():
         assert monitor.trial("mqtt", broker.closed_target) == NO_LOGIN
         expect_hints(monitor, "mqtt", broker.target, broker.tls_target)
 
-        monitor.add("mqtt", "broker", broker.target)
-        monitor.expect_outage("broker", broker.stopped(), "connection refused", "closed")
+        with Forwarder(broker) as forwarder:
+            monitor.add("mqtt", "broker", forwarder.target)
+            monitor.expect_outage("broker", broker.stopped(), "closed")
 
 
 if __name__ == "__main__":
