@@ -223,6 +223,8 @@ static Diagnostic *validate_client(const Check *check) {
                 return REFUSE("client_key", "not a usable key; use the PEM format, without a passphrase");
         if (text_is_set(key) && g_ascii_strncasecmp(check->target ?: "", "http://", strlen("http://")) == 0)
                 return REFUSE("client_cert", "needs TLS; use a URL that begins with https://");
+        if (text_is_set(key) && check_is_database(check) && !check->tls && !text_is_set(check->ca))
+                return REFUSE("client_cert", "needs TLS; turn it on, or name a CA");
         return NULL;
 }
 

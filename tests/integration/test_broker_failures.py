@@ -44,9 +44,6 @@ def test_redis_with_tls():
         monitor.expect_outage("cache", redis.frozen(), "timeout", "no reply")
         monitor.expect_outage("cache", redis.full(), "closed")
         monitor.expect_outage("cache", redis.unable_to_save(), "the server cannot save its data")
-        with redis.client() as run:
-            run("CONFIG SET tls-auth-clients yes")
-        assert "client certificate" in monitor.trial("redis", redis.tls_target, "--ca", redis.ca)
 
 
 def test_mosquitto():

@@ -27,6 +27,13 @@ def test_redis():
         assert "certificate" in vote(redis.tls_target, "--tls")
         expect_hints(monitor, "redis", redis.target, redis.tls_target)
 
+        with redis.client() as run:
+            run("CONFIG SET tls-auth-clients yes")  # its default
+        redis.files.issue("client")
+        identity = "--client-cert", redis.dir / "client.crt", "--client-key", redis.dir / "client.key"
+        assert "client certificate" in vote(redis.tls_target, "--ca", redis.ca)
+        assert vote(redis.tls_target, "--ca", redis.ca, *identity) == "ok: "
+
         monitor.add("redis", "cache", redis.target, "--insecure", password=PASSWORD)
         monitor.expect_outage("cache", redis.full(), "the server has too many connections")
 

@@ -408,6 +408,7 @@ static void test_probe_settings(void) {
                 { HTTP "client_cert: '-----BEGIN CERTIFICATE----- PRIVATE KEY hush'", "client_cert" },
                 { HTTP CERT "client_key: ''", "client_key" },
                 { HTTP CERT "client_key: hush", "client_key" },
+                { "type: mqtt, target: 'h:1', " CERT "client_key: 'PRIVATE KEY-----'", "client_cert" },
                 { HTTP "slower_than: 10s", "slower_than" },
                 { HTTP "ip: 5", "ip" },
                 { HTTP "resolvers: ['ns.test:0']", "resolvers" },
