@@ -6,11 +6,12 @@
  * A healthy database needs its place for a moment, but a frozen one keeps it for the whole timeout. So the
  * queue remembers which checks hang, and follows three rules:
  *
- * - Checks that hang come after all others, and never get the last four places. So 80 frozen databases do
- * not delay a healthy one, once each has been probed. Among them, the newest round is first, so that a
- * second round soon follows the first one. - Among the other checks, the one whose interval ends first is
- * first, so that their votes stay fresh. - An ordinary probe is dropped while another probe of its check
- * waits or runs. Otherwise the queue would grow for as long as the outage lasts. */
+ * - Checks that hang come after all others, and never get the last four places. So 80 frozen databases
+ *   do not delay a healthy one, once each has been probed. Among them, the newest round is first, so
+ *   that a second round soon follows the first one.
+ * - Among the other checks, the one whose interval ends first is first, so that their votes stay fresh.
+ * - An ordinary probe is dropped while another probe of its check waits or runs. Otherwise the queue
+ *   would grow for as long as the outage lasts. */
 
 #include "cluster/value.h"
 
