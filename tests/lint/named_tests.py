@@ -5,7 +5,7 @@
     named_tests.py ROOT
 
 In docs/*.md `/room/noun/case` is a case of the unit tests and `test_file.py:test_function` one of the suites that
-run real daemons. docs/development/faults.md has a row for each of the 54 faults, in order.
+run real daemons. docs/development/faults.md has a row for each of the 53 faults, in order.
 """
 
 import os
@@ -14,8 +14,8 @@ import sys
 
 from rooms import report
 
-FAULTS = 54
-PLACES = "var|etc|run|usr|proc|sys|dev|tmp|org|home|lib|data"  # `/var/lib/…` in a page is a place, not a test
+FAULTS = 53
+PLACES = "var|etc|run|usr|proc|sys|dev|tmp|org|home|lib|data|app"  # `/var/lib/…` in a page is a place, not a test
 
 
 def read(*parts):
