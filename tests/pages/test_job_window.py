@@ -17,7 +17,8 @@ while [ -e /srv/job/hold ]; do sleep 0.1; done
 echo done
 exit $(cat /srv/job/status)
 """
-SERVICE = "[Service]\nType=oneshot\nUser=nobody\nPrivateNetwork=yes\nExecStart=/srv/job/job\n"
+# The time limit is the least that the page allows.
+SERVICE = "[Service]\nType=oneshot\nUser=nobody\nPrivateNetwork=yes\nTimeoutSec=30\nExecStart=/srv/job/job\n"
 
 
 def names(windows):
