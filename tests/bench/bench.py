@@ -80,9 +80,9 @@ def cpu_seconds(pid):
     return time.clock_gettime(clock.value)
 
 
-def memory_mib(pid, field="VmHWM"):
-    """A field of /proc/PID/status. The default is the peak of the resident memory. 0: the process is ending."""
-    found = re.search(rf"{field}:\s+(\d+)", pathlib.Path(f"/proc/{pid}/status").read_text())
+def memory_mib(pid, field="VmHWM", file="status"):
+    """A field of a file in /proc/PID. The default is the peak of the resident memory. 0: the process is ending."""
+    found = re.search(rf"{field}:\s+(\d+)", pathlib.Path(f"/proc/{pid}/{file}").read_text())
     return int(found[1]) / 1024 if found else 0
 
 

@@ -94,6 +94,13 @@ BOUNDS: dict[str, dict[str, float]] = {
         "median failover against `election_timeout`": 1.25,
         "slowest failover against `election_timeout`": 3,
     },
+    "databases": {
+        "`postgres` in the program against `psql`": 1,
+        "`mysql` in the program against `mariadb`": 1,
+        "memory of a program for `postgres`": 3,
+        "memory of a program for `mysql`": 3,
+        "failed probes": 0,
+    },
     "detection": {
         "slowest refusal against the promise": 1,
         "slowest black hole against the promise": 1,

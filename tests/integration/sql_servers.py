@@ -95,6 +95,10 @@ class Postgres(SqlServer):
     def full_but_for_administrator(self):
         return self.sessions(self.slots - int(self.sql("SHOW superuser_reserved_connections;")))
 
+    def delay_logins(self, seconds):
+        """The client waits after its password."""
+        self.sql(f"ALTER SYSTEM SET post_auth_delay = {seconds}; SELECT pg_reload_conf();")
+
     @contextlib.contextmanager
     def shutting_down(self):
         with self.sessions(1):
@@ -203,6 +207,10 @@ class MariaDb(SqlServer):
 
     def full_but_for_administrator(self):
         return self.sessions(self.slots)
+
+    def delay_logins(self, seconds):
+        """MariaDB ends this sleep after five seconds."""
+        self.sql(f"SET GLOBAL init_connect = 'DO SLEEP({seconds})';")
 
 
 class MySql(MariaDb):
