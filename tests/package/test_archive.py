@@ -3,12 +3,16 @@
 
 import contextlib
 import json
+import os
 import pathlib
+import re
 import shutil
 from collections.abc import Iterator
 
 from packages import (DEBIAN_ROOT, MAIL, NEW, OLD, ROOT, WORK, WORLD, bare_system, bed, booted, build, form_cluster,
                       harness, install, output, ports, run, serve, signing_keys, wait_for)
+from sql_servers import MariaDb
+from test_logins import PASSWORD, databases_on, expect_verified_logins, login_options
 from tls_servers import Servers
 
 HOME = "/usr/local/lib/quptime"
@@ -194,6 +198,30 @@ def test_in_a_cluster_on_debian_13():
 def single_host(suite: str) -> Iterator[bed.Node]:
     with bed.Bed(1, TESTBED_LAYER="", TESTBED_BASE=host_system(suite), TESTBED_DISK="2G") as hosts:
         yield hosts.nodes[0]
+
+
+def test_logins_to_databases():
+    """Neither host has libpq or libmariadb."""
+    for suite in ("bullseye", "trixie"):
+        with single_host(suite) as node:
+            node.sh(f"{installer(NEW)} --archive", timeout=300)
+            node.init()
+            with databases_on(node) as servers:
+                expect_verified_logins(node, servers)
+                expect_own_login_plugins(node, servers["mysql"])
+
+
+def expect_own_login_plugins(node: bed.Node, server: MariaDb) -> None:
+    def libraries_with_plugins() -> set[str] | None:
+        maps = node.sh(f"for pid in $(cat /proc/{node.pid()}/task/*/children); do cat /proc/$pid/maps; done")
+        paths = set(re.findall(r"/\S+\.so\S*", maps))
+        return paths if {"caching_sha2_password.so", "client_ed25519.so"} <= set(map(os.path.basename, paths)) else None
+
+    server.delay_logins(4)
+    node.quctl("check", "add", "mysql", "slow", server.target, *login_options("mysql"), "--interval", "5s",
+               input=PASSWORD)
+    libraries = wait_for("a program with its plug-ins", libraries_with_plugins, 20, every=1)
+    assert all(path.startswith(f"{HOME}/runtime-") for path in libraries), libraries
 
 
 def test_a_bad_release_changes_nothing():

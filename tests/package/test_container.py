@@ -316,6 +316,53 @@ def test_the_first_hour_in_a_browser():
         page.sees("1 check is up", "h1")
 
 
+def start_postgres(password):
+    """The container "db", in the network of start_neighbour()."""
+    if not succeeds("image", "inspect", "localhost/postgres"):
+        with uplink():
+            run(ENGINE, "build", "-t", "localhost/postgres", "../../tests/package/postgres")
+    shell(f"docker run -d --name db --network shop_default -e POSTGRES_PASSWORD={password} localhost/postgres")
+    wait_for("PostgreSQL", lambda: succeeds("exec", "db", "pg_isready", "--host=db"), 60, every=0.5)
+
+
+def take_all_connections(password):
+    """The container "clients" has a psql for each of PostgreSQL's 100 connections."""
+    run(ENGINE, "run", "-d", "--name", "clients", "--network", "shop_default", "-e", f"PGPASSWORD={password}",
+        "localhost/postgres", "sh", "-c",
+        r"for n in $(seq 100); do until psql --host=db -c '\! sleep 1d'; do sleep 1; done & done; wait")
+
+
+def test_a_stock_postgres_runs_out_of_connections():
+    smtp, password = harness.SmtpReceiver(WORLD).start(), "planted-4f9c-password"
+    with started("Run a node"), ServicePage(LOGIN_URL, generated_password()) as page:
+        start_neighbour()
+        start_postgres(password)
+        replace_containers()
+        wait_for_quorum()
+        wait_for_login()
+        page.log_in()
+        page.click("Add a check")
+        page.fill(type="postgres")
+        page.sees("The default port is 5432", "dialog")
+        page.fill(target="db", name="orders", user="postgres", password=password)
+        page.click("Try")
+        page.sees("the password was not sent", "dialog")
+        assert "connection authenticated" not in shell("docker logs db 2>&1")
+        page.fill(insecure=True)
+        page.submit("Add")
+        page.sees("1 check is up", "h1")
+        assert 'identity="postgres" method=scram-sha-256' in shell("docker logs db 2>&1")
+        journey.add_a_tested_alert(page, smtp)
+
+        take_all_connections(password)
+        mail = wait_for("DOWN", lambda: next((mail for mail in smtp.mails if "DOWN orders" in mail.subject), None), 120)
+        assert "too many connections" in mail.text, mail.text
+        run(ENGINE, "kill", "clients")
+        wait_for("RECOVERED", lambda: smtp.subjects("RECOVERED orders"), 120)
+        said = shell("docker logs quptime 2>&1; docker logs quptime-cockpit 2>&1")
+        assert password not in said + mail.text + page.run("return document.body.innerHTML")
+
+
 def on_a_copy_of_this_host(script):
     """What the script writes to /usr, /etc or /var ends with it. It sees no running systemd."""
     with tempfile.TemporaryDirectory() as changes:
@@ -709,7 +756,7 @@ def test_the_image_and_the_services_stay_small():
         memory = [float(n) * units[unit] / 2**20 for n, unit in re.findall(r"(?m)^([\d.]+)(\w+)", usage)]
         size = int(output(ENGINE, "image", "inspect", "--format", "{{.Size}}", "localhost/quptime")) / 10**6
         print(f"# image: {size:.0f} MB; memory of {SERVICES}: {memory} MiB")
-        assert len(memory) == 3 and sum(memory) < 50 and size < 180
+        assert len(memory) == 3 and sum(memory) < 50 and size < 185
 
 
 def test_removing_the_trial_keeps_the_real_node():

@@ -66,6 +66,11 @@ class Node:
         self.address = f"192.0.2.{number}"
         self.node_id = None
 
+    @property
+    def network(self):
+        """For harness.in_namespace(), until the node is switched off."""
+        return self.bed.world.replace("/ns/net", f"/root/run/netns/{self.name}")
+
     # ---- running things ----
 
     def run(self, *command, check=True, input=None, timeout=60):
