@@ -114,8 +114,9 @@ def test_a_page_shows_no_wrong_namesake() -> None:
 
 
 def test_what_was_private_stays_private() -> None:
+    unseen = "<!-- hunter --><SCRIPT src=a>hunter</script><style>\n.hunter {}</style>\n\n[//]: # (hunter)"
     pages, said = converted(MONITORS, [
-        {**MAIN, "description": "Welcome.<!-- hunter -->", "groups": [("A", ["eu", "group"]), ("Hidden", ["us"])]},
+        {**MAIN, "description": f"Welcome.{unseen}", "groups": [("A", ["eu", "group"]), ("Hidden", ["us"])]},
         {**MAIN, "slug": "draft", "published": 0}, {**MAIN, "slug": "locked", "password": "hunter"},
         {**MAIN, "slug": "empty", "groups": [("A", ["group", "erp"])]},
     ], "UPDATE `group` SET public = 0 WHERE name = 'Hidden';" + insert("monitor_group", monitor_id=99, group_id=1000))

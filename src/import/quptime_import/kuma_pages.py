@@ -11,7 +11,9 @@ from .source import Source
 
 # Emphasis, code, a link, a tag of HTML, or a heading. A page shows lists and bare URLs well enough.
 MARKUP = re.compile(r"\*\S[^*\n]*\*|\b_[^_\n]+_\b|`|\]\(|</?[a-z][^<>\n]*>|^#+ ", re.I | re.M)
-HTML_COMMENT = re.compile(r"<!--.*?(-->|\Z)", re.S)
+# What visitors never saw: a comment in HTML, a script, a style sheet, and a comment in Markdown, "[//]: # (text)".
+UNSEEN = re.compile(r"<!--.*?(-->|\Z)|<(script|style)\b.*?(</\2\s*>|\Z)|^\[[^]\n]{1,99}\]: *(#|<>) [^\n]*",
+                    re.S | re.I | re.M)
 DEFAULT_STYLE = re.compile(r"\s*(body\s*\{\s*\}\s*)?")  # Kuma's editor stores this
 DEFAULT_ICON = "/icon.svg"
 
@@ -56,6 +58,6 @@ def draft_of(page: Row, monitors: dict[int, Row], checks: dict[int, Entry]) -> P
 
     groups = [(Source(group).text("name"), services(group)) for group in page["groups"]]
     settings = Source(page)
-    description = "\n".join(HTML_COMMENT.sub("", settings.text("description")).strip().splitlines())
+    description = "\n".join(UNSEEN.sub("", settings.text("description")).strip().splitlines())
     return PageDraft(settings.required("slug"), settings.text("title"), description, groups,
                      differences(page, description), why_private(page))
