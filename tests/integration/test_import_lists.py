@@ -154,6 +154,13 @@ TYPED = [  # a line, and the name and the target of its check
     ("[Blog](https://l.test/)", "Blog", "https://l.test/"),
     ("db=m.test:5432 # primary", "db", "m.test:5432"),
     ("n.test/?next=https://x.test", "n.test", "https://n.test/?next=https://x.test"),
+    ("o.test # see https://x.test/, or ask", "o.test", "https://o.test"),
+    ("- p.test", "p.test", "https://p.test"),
+    ("Mail: q.test", "Mail", "https://q.test"),
+    ("12. [News](https://r.test/a)", "News", "https://r.test/a"),
+    ('"My shop": "https://s.test/a",', "My shop", "https://s.test/a"),
+    ("`https://t.test/a`", "t.test/a", "https://t.test/a"),
+    ("https://u.test:8443 ann@x.test", "ann@x.test", "https://u.test:8443"),
 ]
 
 
@@ -176,6 +183,7 @@ def test_only_some_rows_have_a_name():
                     "https://a.test;\nhttps://b.test/x;Shop #2\nBlog;https://c.test/\n",
                     "https://a.test\nShop #2\thttps://b.test/x\nBlog\t\thttps://c.test/\n",
                     "https://a.test\nhttps://b.test/x,Shop #2\nBlog https://c.test/\n",
+                    "Name,URL\nhttps://a.test\nShop #2,https://b.test/x\nBlog https://c.test/,\n",
                     "Name,URL\n,https://a.test\nShop #2,https://b.test/x # new\n,https://c.test/ Blog\n"):
         assert checks_of(content) == wanted, content
     for line, check in (("https://b.test/?ids=1,2\xa0# x, y", ("b.test", "https://b.test/?ids=1,2")),
@@ -183,6 +191,27 @@ def test_only_some_rows_have_a_name():
         for first in "https://a.test", "a.test,https://a.test":
             assert checks_of(f"{first}\n{line}\n") == [wanted[0], check], (first, line)
     assert checks_of("1 https://a.test\n2 https://b.test\n") == [(f"{x}.test", f"https://{x}.test") for x in "ab"]
+
+
+def test_no_line_is_lost_to_a_heading():
+    first = {"https://a.test": "a.test", "Shop https://a.test": "Shop", "NAS 10.0.0.1": "NAS", "a.test:22 SSH": "SSH"}
+    for line, name in first.items():
+        assert names_of("csv", f"{line}\nhttps://b.test\n") == [name, "b.test"], line
+        assert names_of("csv", f"{line}\n\nServer:\nhttps://b.test\n") == [name, "b.test"], line
+        assert "line 1 has a URL, but is above" in about_the_file(convert("csv", f"{line}\nURL\nhttps://b.test\n"))
+
+
+def test_no_part_of_a_password_becomes_a_name():
+    for sign in " ", ",", ";", "|", ", ":
+        url = f"https://ann:hunter{sign}hunter@a.test/"
+        for line, name in (url, "a.test"), (f"Shop {url}", "Shop"), (f"{url} Shop # new", "Shop"):
+            for first in "", "b,https://b.test\n":
+                assert checks_of(f"{first}{line}\n")[-1] == (name, url.replace(" ", "%20")), (first, line)
+    done = convert("csv", "https://a.test/ ann Password: hunter\nann:hunter@b.test/?next=https://x.test\n"
+                          "https://ann:hunter #1@c.test/\n")
+    assert "hunter" not in done.stdout, done.stdout
+    expect(done, {"a.test": ({"target": "https://a.test/"}, "not carried over"), "line 2": (None, "no URL"),
+                  "c.test": (None, "target")})
 
 
 def test_doubtful_lines_get_a_warning():

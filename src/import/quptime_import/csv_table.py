@@ -156,15 +156,24 @@ def note_guessed_names(notices: Notices, column: str) -> None:
                  Rank.MINOR)
 
 
+def lone_url_at(index: int, cells: list[str]) -> list[str]:
+    """A line that was typed below a table may lack the separators before its URL."""
+    is_lone_url = not any(cells[1:]) and "://" in cells[0] and is_certain(cells)
+    return [""] * index + cells[:1] if is_lone_url else cells
+
+
 def with_header(notices: Notices, rows: list[Row], at: int) -> Table:
     headings = rows[at][1]
-    if above := [str(line) for line, cells in rows[:at] if any(likeness(cell) == 2 for cell in cells)]:
+    if above := [str(line) for line, cells in rows[:at]
+                 if any(likeness(cell) == 2 for cell in cells) or (not headings[1:] and is_certain(cells))]:
         notices.note_skipped(f"line {listed(above)} has a URL, but is above the header")
     rows = [row for row in rows[at + 1:] if row[1] != headings]
     meanings = [meaning(heading) for heading in headings]
     columns = {key: meanings.index(key) for key in meanings if key}
     candidates = [index for index, key in enumerate(meanings) if key == "target"]
     columns["target"] = best_column(rows, candidates)
+    if len(headings) == 2:  # below a wider table, such a line is rather a footer
+        rows = [(line, lone_url_at(columns["target"], cells)) for line, cells in rows]
     # as in "Site, URL" or "Customer, URL"
     others = [index for index in candidates + [index for index, key in enumerate(meanings) if not key]
               if index != columns["target"] and headings[index] and
@@ -188,11 +197,13 @@ def parsed(cells: list[str]) -> Line | None:
     return csv_line.parse(filled[0]) if len(filled) == 1 and (len(cells) == 1 or "://" in filled[0]) else None
 
 
-def without_title(notices: Notices, rows: list[Row], path: pathlib.Path) -> list[Row]:
-    def is_certain(cells: list[str]) -> bool:
-        line = parsed(cells)
-        return any(map(likeness, cells)) or bool(line and not line.may_be_title)
+def is_certain(cells: list[str]) -> bool:
+    """Whether the row has a target, and is no title."""
+    line = parsed(cells)
+    return any(map(likeness, cells)) or bool(line and not line.may_be_title)
 
+
+def without_title(notices: Notices, rows: list[Row], path: pathlib.Path) -> list[Row]:
     certain = next((at for at, (_, cells) in enumerate(rows) if is_certain(cells)), None)
     doubtful = [at for at, (_, cells) in enumerate(rows[:certain]) if any(map(csv_line.parse, cells))]
     if certain is None and not doubtful:
@@ -264,6 +275,17 @@ def read_text(notices: Notices, path: pathlib.Path) -> str:
     return re.sub(r"\A\"?sep=.\"?$", "", re.sub(r"\r+\n?", "\n", text).rstrip("\x1a"), flags=re.M)
 
 
+def header_index(rows: list[Row]) -> int | None:
+    """Below a target, a word such as "Servers" only begins the next section of a list."""
+    scores = [header_score(cells) for _, cells in rows[:HEADER_ROWS_MAX]]
+    if not any(scores):
+        return None
+    at = scores.index(max(scores))
+    word, *others = rows[at][1]
+    is_section = not others and word.lower() != "url" and any(is_certain(cells) for _, cells in rows[:at])
+    return None if is_section else at
+
+
 def read(notices: Notices, path: pathlib.Path) -> Table:
     text = read_text(notices, path)
     start = "\n".join(text.split("\n", HEADER_ROWS_MAX)[:HEADER_ROWS_MAX])
@@ -276,7 +298,5 @@ def read(notices: Notices, path: pathlib.Path) -> Table:
             raise Unreadable(f"{path}:{line}: a cell has a URL in a further line. Close the quote above this line, or "
                              "give each URL a row.")
     rows = without_comments(notices, rows)
-    row_scores = [header_score(cells) for _, cells in rows[:HEADER_ROWS_MAX]]
-    if any(row_scores):
-        return with_header(notices, rows, row_scores.index(max(row_scores)))
-    return without_header(notices, rows, path)
+    at = header_index(rows)
+    return without_header(notices, rows, path) if at is None else with_header(notices, rows, at)

@@ -11,7 +11,7 @@ from .notices import Rank, listed
 from .result import SECRETS, Result
 from .token_guess import looks_like_token
 
-KEY_IN_QUERY = re.compile(r"[?&][^=&?]*(key|token|secret|pass|passwd|password|pwd|auth|sig|signature)=[^&]", re.I)
+KEY_IN_QUERY = re.compile(r"[?&][^=&?]*(key|token|secret|pass|passwd|password|pwd?|auth|sig|signature)=[^&]", re.I)
 VALUE_MIN_LETTERS = 4  # a shorter value occurs by chance
 
 
