@@ -4,11 +4,12 @@
 import bed
 import test_cron_lines
 import test_findings
+import test_logins
 import test_programs
 import test_targets
 import test_units
 
 if __name__ == "__main__":
     bed.harness.need("apprise", "/usr/lib/nagios/plugins/check_curl")
-    bed.main_of({**vars(test_cron_lines), **vars(test_findings),
+    bed.main_of({**vars(test_cron_lines), **vars(test_findings), **vars(test_logins),
                  **vars(test_programs), **vars(test_units), **vars(test_targets)})
