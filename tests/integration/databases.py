@@ -106,7 +106,7 @@ class Server(contextlib.ExitStack):
 
 class Forwarder:
     """Like docker-proxy, it accepts each connection, and closes it if the server refuses. .accepted counts them.
-    It closes nothing else before one side has, so a leak shows at the server. The server sees `source` as its client."""
+    It closes nothing else before one side has, so a leak shows at the server, which sees `source` as its client."""
 
     def __init__(self, server, source="127.0.0.1"):
         self.server_port, self.source = server.port, source

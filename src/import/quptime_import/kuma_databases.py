@@ -75,7 +75,7 @@ def security(result: Result, kind: str, connection: Connection) -> Entry:
     password = connection.password if kind in WITH_LOGIN else ""
     tls = connection.uses_tls and kind not in WITH_SQL
     if connection.has_client_cert:
-        return without_login(result, kind, "a client certificate is not supported", "")
+        return without_login(result, kind, "a client certificate is not imported", "")
     if not connection.is_verified:
         if password:
             result.note("Kuma did not verify this server, so the check has --insecure and sends its password without "
