@@ -25,13 +25,7 @@ services:
     # host.docker.internal is left to compose.override.yaml, because Podman 4.3 refuses "host-gateway".
     sysctls:
       - net.ipv4.ping_group_range=9901 9901 # for ICMP checks
-    # It asks only whether the daemon answers. An outage or a lost quorum must never make a tool restart the node.
-    # The exit status 1 is the answer of a node that is in no cluster yet.
-    healthcheck:
-      test: timeout 8 quctl fingerprint || test $$? = 1
-      interval: 10s
-      retries: 3
-      start_period: 2m
+    # The health check is in the image, because podman-compose could not merge that of an override into one here.
     ports: ['9901:9901']
     volumes: ['data:/data', 'socket:/run/quptime-web', 'spool:/var/tmp']
 

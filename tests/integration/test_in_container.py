@@ -93,5 +93,12 @@ def test_the_compose_files_leave_an_installation_as_it_is() -> None:
         assert not set(other.get("networks", ["default"])) & set(cockpit["networks"])
 
 
+def test_an_override_can_bring_any_health_check() -> None:
+    """podman-compose merges no list with a string, and joins two lists into one command."""
+    for name in "compose.yaml", "podman-compose.yaml":
+        services = yaml.safe_load((FOLDER / name).read_text())["services"]
+        assert not any("healthcheck" in service for service in services.values()), name
+
+
 if __name__ == "__main__":
     harness.main(globals())

@@ -14,8 +14,6 @@ import sys
 import tempfile
 from unittest import mock
 
-import yaml
-
 from engines import ENGINE, VARIANT, for_this_engine, remove_containers, running, succeeds, uplink
 from packages import LAST_RELEASE, MAIL, ROOT, WORK, WORLD, apt, booted, checkout, harness, output, run, wait_for
 from page import Page
@@ -511,29 +509,28 @@ def test_backups_and_uploads_stay_on_disk():
         assert not succeeds("exec", "quptime", "touch", "/new")
 
 
-def is_healthy():
+def is_healthy(name="quptime"):
     if ENGINE == "podman":  # its timers need systemd
-        return succeeds("healthcheck", "run", "quptime")
-    return "(healthy)" in output(ENGINE, "ps", "--filter", "name=^quptime$")
+        return succeeds("healthcheck", "run", name)
+    return "(healthy)" in output(ENGINE, "ps", "--filter", f"name=^{name}$")
 
 
 def test_only_a_daemon_that_hangs_is_unhealthy():
     with started("Run a node"):
-        if ENGINE == "docker":
-            pathlib.Path("compose.override.yaml").write_text(example("Health and logs", "container-reference"))
-            replace_containers()
-            assert output(ENGINE, "ps").count("health") == 1
+        section = "Health and logs" if ENGINE == "docker" else "A health check with Podman"
+        pathlib.Path("compose.override.yaml").write_text(example(section, "container-reference"))
+        replace_containers()
         wait_for("health", is_healthy, 60, every=1)
         run(ENGINE, "kill", "--signal", "STOP", "quptime")
         wait_for("the verdict", lambda: not is_healthy(), 70, every=1)
+        assert ENGINE != "docker" or is_healthy("quptime-web")
         run(ENGINE, "kill", "--signal", "CONT", "quptime")
         wait_for("health", is_healthy, 60, every=1)
 
         shell("""docker run -d --name bravo --network container_default localhost/quptime
             docker exec quptime quctl node edit alpha --advertise quptime:9901""")
         wait_for("bravo", lambda: succeeds("exec", "bravo", "test", "-S", "/data/quptime.sock"))
-        node = yaml.safe_load(pathlib.Path("compose.yaml").read_text())["services"]["node"]
-        test = node["healthcheck"]["test"].replace("$$", "$")
+        test = re.search(r"HEALTHCHECK .*\n +CMD (.*)", pathlib.Path("Containerfile").read_text())[1]
         run(ENGINE, "exec", "bravo", "sh", "-c", test)  # it is in no cluster
         shell("docker exec quptime quctl -q node invite | docker exec -i bravo quctl join - --name bravo "
               "--advertise bravo:9901; docker kill bravo")
