@@ -14,10 +14,6 @@
 #include "loop/journal.h"
 #include "wire/codec.h"
 
-/* A call on more checks gets only one entry. Each check has an entry about its change as well, and twice as
- * many could use up the journal's rate limit for the daemon. */
-#define CHECKS_LISTED_MAX 256
-
 struct Audit {
         Bus *bus;
         uid_t uid;
@@ -104,8 +100,7 @@ static void describe_checks(Audit *audit, const char *body) {
                 return;
         n = g_strv_length(edit->checks);
         audit->name = g_strdup_printf("%u check%s", n, n == 1 ? "" : "s");
-        if (n <= CHECKS_LISTED_MAX)
-                audit->checks = TAKE_PTR(edit->checks);
+        audit->checks = TAKE_PTR(edit->checks);
 }
 
 void audit_describe(Audit *audit, const Change *change) {
@@ -274,7 +269,8 @@ void audit_rejected(Connection *connection, sd_bus_message *m, const char *membe
 void audit_refused(Bus *bus, uid_t uid, const char *member, const char *action) {
         g_autofree char *uid_text = NULL, *more = NULL;
 
-        if (uid != (uid_t) -1) /* the caller may have disconnected before the lookup */
+        member = method_name_for_one(member); /* as polkit was asked */
+        if (uid != (uid_t) -1)                /* the caller may have disconnected before the lookup */
                 uid_text = g_strdup_printf("%u", (unsigned) uid);
         if (!count_refusal(bus, uid, &more))
                 return;

@@ -2,6 +2,7 @@
 """Enabling and disabling many checks is one change, with the output and the effects of single changes."""
 
 import json
+import re
 import subprocess
 
 from harness import Cluster, Webhook, main, wait_for
@@ -46,6 +47,18 @@ def test_a_line_for_each_check():
         many = ["c", "a"] * 300  # quctl looks for so many in a list of all checks
         assert node.quctl("check", "disable", *many, "typo", check=False).returncode == 1
         assert [line.split()[2] for line in node.quctl("check", "disable", *many).stdout.splitlines()] == ["c", "a"]
+
+
+def test_the_journal_names_each_of_hundreds():
+    with Cluster(1) as cluster:
+        node, path = cluster.up().nodes[0], cluster.base / "jobs.yaml"
+        names = [f"job{number}" for number in range(300)]
+        path.write_text(json.dumps({"checks": [
+            {"name": name, "type": "tcp", "target": "127.0.0.1:1", "disabled": True} for name in names]}))
+        node.quctl("config", "apply", "--adopt", path)
+        node.quctl("check", "disable", *names)
+        wait_for("the calls", lambda: sorted(re.findall(r"called DisableCheck on (\w+): done", node.text())) ==
+                 sorted(names))
 
 
 def test_outages_end():

@@ -268,8 +268,9 @@ def test_many_checks_need_the_rights_of_one():
     refused(dora.busctl("EditChecks", *request, check=False))
     refused(dora.busctl("EnableChecks", *request, check=False))
     assert dora.busctl("DisableChecks", *request).stdout.split() == ["t", str(before + 1)]
-    entry = last_call(node, QUPTIME_MEMBER="DisableChecks")
-    assert entry["MESSAGE"].startswith(f"User {uid(dora)} called DisableChecks on 5000 checks: done"), entry
+    entry = last_call(node, QUPTIME_CHECK_NAME="two", QUPTIME_MEMBER="DisableCheck")
+    assert entry["MESSAGE"].startswith(f"User {uid(dora)} called DisableCheck on two: done"), entry
+    wait_for("the refusal", lambda: entries(node, MESSAGE_ID=REFUSED, QUPTIME_MEMBER="EnableCheck"))
 
     dora.quctl("check", "disable", "one", "two")
     for name in "one", "two":
