@@ -62,9 +62,11 @@ char *hold_text(const HoldInfo *hold, usec_t now_realtime) {
         return g_string_free(text, /* free_segment= */ FALSE);
 }
 
-char *hold_phrase(const HoldInfo *hold, usec_t now_realtime) {
+static char *phrase_of(const HoldInfo *hold, usec_t now_realtime, bool for_people) {
         const usec_t left = usec_sub(hold->until, now_realtime);
         const usec_t unit = left < USEC_PER_MINUTE ? USEC_PER_SEC : USEC_PER_MINUTE;
+        /* The daemon gives a reason only for a further failure, if the alert has its DOWN. */
+        const bool is_further = text_is_set(hold->reason);
         g_autofree char *span = duration_text(left / unit * unit), *until = NULL;
 
         if (left == 0)
@@ -77,16 +79,26 @@ char *hold_phrase(const HoldInfo *hold, usec_t now_realtime) {
         case HOLD_RECOVERING:
                 return g_strconcat("RECOVERED due in ", span, NULL);
         case HOLD_WAITING:
-                return text_is_set(hold->name) ? g_strconcat("message in ", span, NULL)
-                                               : hold_text(hold, now_realtime);
+                if (!text_is_set(hold->name))
+                        return hold_text(hold, now_realtime);
+                return g_strconcat(for_people ? "message in " : "DOWN due in ", span, NULL);
         case HOLD_ESCALATING:
-                /* The daemon gives a reason only for a further failure, if the alert has its DOWN. */
-                return g_strdup_printf("%s to %s in %s",
-                                text_is_set(hold->reason) ? "further message" : "message", hold->name ?: "",
-                                span);
+                if (for_people)
+                        return g_strdup_printf("%s to %s in %s", is_further ? "further message" : "message",
+                                        hold->name ?: "", span);
+                return g_strdup_printf("%s to %s due in %s", is_further ? "STILL DOWN" : "DOWN",
+                                hold->name ?: "", span);
         default:
                 return hold_text(hold, now_realtime);
         }
+}
+
+char *hold_phrase(const HoldInfo *hold, usec_t now_realtime) {
+        return phrase_of(hold, now_realtime, /* for_people= */ true);
+}
+
+char *hold_phrase_for_scripts(const HoldInfo *hold, usec_t now_realtime) {
+        return phrase_of(hold, now_realtime, /* for_people= */ false);
 }
 
 char *holds_text(const GPtrArray *holds, usec_t now_realtime) {

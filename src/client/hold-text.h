@@ -14,6 +14,8 @@ char *duration_text(usec_t usec);
 char *hold_text(const HoldInfo *hold, usec_t now_realtime);
 /* For people: "message in 44s" */
 char *hold_phrase(const HoldInfo *hold, usec_t now_realtime);
+/* The same for scripts, which read it in --summary: "DOWN due in 44s" */
+char *hold_phrase_for_scripts(const HoldInfo *hold, usec_t now_realtime);
 /* To follow a state: " (maintenance until 04:00, behind router)", or "". */
 char *holds_text(const GPtrArray *holds, usec_t now_realtime);
 /* People get the word in the subject of the message, "STILL DOWN". Scripts keep "REMINDER". */

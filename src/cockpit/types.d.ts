@@ -37,7 +37,7 @@ interface Check extends CheckName, Pick<CheckInfo, "type" | "beat_source" | "lat
     word: string;
     text: string;
     screen_reason: string;
-    held: string;
+    screen_held: string;
     response: string;
     severity: string;
     fact: string;

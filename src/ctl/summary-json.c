@@ -106,7 +106,8 @@ static void append_check(GString *json, const CheckInfo *check, const SummarySty
         append_taken(json, "text", check_phrase(check, now));
         append_taken(json, "reason", check_bare_reason(check, now, /* for_people= */ false));
         append_taken(json, "screen_reason", check_reason(check, now));
-        append_taken(json, "held", check_holds_phrase(check, now));
+        append_taken(json, "held", check_holds_phrase_for_scripts(check, now));
+        append_taken(json, "screen_held", check_holds_phrase(check, now));
         append_taken(json, "response",
                         check->response_time > 0 ? text_response_time(check->response_time) : NULL);
         append_worst_problem(json, check, reading);

@@ -60,7 +60,8 @@ static void add_check(Table *table, const CheckInfo *check, const SummaryStyle *
         g_autofree char *age = check_is_unstable(check) ? unstable_length(since, check->unstable_until, now)
                                                         : text_age(usec_sub(now, since));
         g_autofree char *detail = detail_of(check, style, now);
-        g_autofree char *holds = check_holds_phrase(check, now);
+        g_autofree char *holds = style->for_scripts ? check_holds_phrase_for_scripts(check, now)
+                                                    : check_holds_phrase(check, now);
         g_autofree char *tags = check->check.tags ? g_strjoinv(", ", check->check.tags) : NULL;
 
         table_add(table, check->check.name);

@@ -114,18 +114,27 @@ char *check_reason(const CheckInfo *check, usec_t now_realtime) {
         return has_outvoted_failure(check) ? check_outvoted_reason(check, reason) : TAKE_PTR(reason);
 }
 
-char *check_holds_phrase(const CheckInfo *check, usec_t now_realtime) {
+static char *join_holds(
+                const CheckInfo *check, usec_t now_realtime, char *(*word)(const HoldInfo *, usec_t)) {
         const GPtrArray *holds = check->check.disabled ? NULL : check->holds;
         GString *all = g_string_new(NULL);
 
         FOREACH (const HoldInfo, hold, holds) {
-                g_autofree char *phrase = hold_phrase(hold, now_realtime);
+                g_autofree char *phrase = word(hold, now_realtime);
 
                 g_string_append_printf(all, "%s%s", all->len > 0 ? ", " : "", phrase);
                 if (hold_is_forecast(hold) && text_is_set(hold->reason))
                         g_string_append_printf(all, " (%s)", hold->reason);
         }
         return g_string_free(all, /* free_segment= */ FALSE);
+}
+
+char *check_holds_phrase(const CheckInfo *check, usec_t now_realtime) {
+        return join_holds(check, now_realtime, hold_phrase);
+}
+
+char *check_holds_phrase_for_scripts(const CheckInfo *check, usec_t now_realtime) {
+        return join_holds(check, now_realtime, hold_phrase_for_scripts);
 }
 
 /* ---- nodes ---- */

@@ -26,6 +26,7 @@ char *check_bare_reason(const CheckInfo *check, usec_t now_realtime, bool for_pe
 char *check_outvoted_reason(const CheckInfo *check, const char *reason); /* "2 of 3 nodes ok; timeout" */
 /* "acknowledged by ann until 07:10, behind gateway", or "" */
 char *check_holds_phrase(const CheckInfo *check, usec_t now_realtime);
+char *check_holds_phrase_for_scripts(const CheckInfo *check, usec_t now_realtime);
 
 /* "master", "offline for 2m", "not counted", "joining", or "" */
 char *peer_phrase(const PeerInfo *peer, const NodeInfo *node, usec_t now_realtime);

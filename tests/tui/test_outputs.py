@@ -35,6 +35,9 @@ def test_the_answer_comes_first():
                                  'nightly -> run "quctl check edit nightly --alerts ops" '
                                  "CHECK STATE FOR DETAIL shop down "), status
         assert "status 503 Service Unavailable message in 5" in status and status.endswith("ended with 6"), status
+        assert "DOWN due in 5" in node.quctl("status", "--summary", check=False).stdout  # scripts keep their words
+        row = json.loads(node.quctl("--json=short", "status", "--summary", check=False).stdout)["checks"][0]
+        assert row["held"].startswith("DOWN due in 5") and row["screen_held"].startswith("message in 5"), row
         assert shown(node, "status", "--state=up").startswith("shop is down.")
         assert shown(node, "why", "shop").startswith("shop has been down for ")
         assert f"shop http down {web.url}" in shown(node, "check", "list")

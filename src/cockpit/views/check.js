@@ -125,7 +125,7 @@ function facts(page, why, card) {
     return el("dl", {},
         isLeftToCard(explanation, card) && witnesses(page),
         alertFacts(why, card),
-        entry("On hold", holds.length > 0 ? [[check.held, ...reasons].join(": ")] : []),
+        entry("On hold", holds.length > 0 ? [[check.screen_held, ...reasons].join(": ")] : []),
         entry("When slow", second ? [el("a", { href: addressOfCheck(second.id) }, second.name)] : []),
         entry("Runbook", hasRunbook ? [withLinks(explanation.description)] : []));
 }

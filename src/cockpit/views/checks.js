@@ -156,7 +156,7 @@ function row(check, cluster, cards) {
         el("div", { class: "state" },
             el("p", {},
                 el("span", { class: tone }, check.text),
-                check.held && el("span", { class: "small dim" }, ` · ${check.held}`)),
+                check.screen_held && el("span", { class: "small dim" }, ` · ${check.screen_held}`)),
             findings,
             el("p", { class: check.fact ? "small" : "small dim" },
                 factsOf(findings ? { ...check, screen_reason: "" } : check, problems))),

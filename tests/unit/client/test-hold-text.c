@@ -41,10 +41,14 @@ static void test_phrases_name_the_message(void) {
                 .reason = "further failure" };
         g_autofree char *first_text = hold_phrase(&first, NOON), *later_text = hold_phrase(&later, NOON);
         g_autofree char *further_text = hold_phrase(&further, NOON);
+        g_autofree char *later_for_scripts = hold_phrase_for_scripts(&later, NOON);
+        g_autofree char *further_for_scripts = hold_phrase_for_scripts(&further, NOON);
 
         g_assert_cmpstr(first_text, ==, "message in 44s");
         g_assert_cmpstr(later_text, ==, "message to sms in 9m");
         g_assert_cmpstr(further_text, ==, "further message to ops in 1m");
+        g_assert_cmpstr(later_for_scripts, ==, "DOWN to sms due in 9m");
+        g_assert_cmpstr(further_for_scripts, ==, "STILL DOWN to ops due in 1m");
 }
 
 static void test_durations(void) {
