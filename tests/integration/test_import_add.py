@@ -54,6 +54,7 @@ def test_kuma_arrives_disabled_and_only_once() -> None:
         assert "page public now publishes" in preview and "applies to no check" not in preview, preview
         assert "hunter" not in preview and entries(node, "checks") == before
 
+        assert importer(node, "uptime-kuma", path, "--a", "--d") == preview  # abbreviations that 1.6.0 accepted
         output = importer(node, "uptime-kuma", path, "--add")
         checks = entries(node, "checks")
         assert checks["api"] == before["api"] and all(check["disabled"] for check in checks.values())

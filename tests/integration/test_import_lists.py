@@ -190,6 +190,7 @@ def test_only_some_rows_have_a_name():
                         ("https://b.test/,Blog", ("Blog", "https://b.test/"))):
         for first in "https://a.test", "a.test,https://a.test":
             assert checks_of(f"{first}\n{line}\n") == [wanted[0], check], (first, line)
+    assert checks_of("https://a.test/,Shop\nhttps://b.test/?ids=1,2\n")[1] == ("b.test", "https://b.test/?ids=1,2")
     assert checks_of("1 https://a.test\n2 https://b.test\n") == [(f"{x}.test", f"https://{x}.test") for x in "ab"]
 
 

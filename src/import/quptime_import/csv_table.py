@@ -129,10 +129,12 @@ def guess_separator(notices: Notices, text: str) -> str:
     lines = [line.strip() for line in re.sub(r'"[^"\n]*"', "x.x", text).split("\n")
              if re.search(r"\w\.\w|://", line) and not line.startswith("#")]
     urls = [line for line in lines if "://" in line] or lines
+    # A name after a slash is only a guess, and must not cut a URL such as "https://example.com/?ids=1,2".
+    has_comma_in_query = any("," in line and URL_WITH_QUERY.fullmatch(line) for line in urls)
     for separator in sorted(SEPARATORS, key=lambda separator: -sum(separator in line for line in lines)):
         sign = re.escape(separator)
         is_everywhere = bool(lines) and all(re.match(rf"[^?]*{sign}", line) for line in lines)
-        follows_slash = separator == "," and any(map(NAME_AFTER_SLASH.search, urls))
+        follows_slash = separator == "," and not has_comma_in_query and any(map(NAME_AFTER_SLASH.search, urls))
         is_outside_of_url = any(separator in line and not re.fullmatch(rf"\w+://[^/{sign}]+/\S*[^\s{sign}]", line)
                                 for line in urls)
         if is_everywhere or follows_slash or is_outside_of_url:

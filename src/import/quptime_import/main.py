@@ -32,6 +32,8 @@ def parse_arguments() -> argparse.Namespace:
     output = parser.add_mutually_exclusive_group()
     output.add_argument("--add", action="store_true",
                         help="Add the checks to the cluster, disabled, and keep all that exists")
+    # Before --attach existed, this was an abbreviation of --add.
+    output.add_argument("--a", dest="add", action="store_true", help=argparse.SUPPRESS)
     output.add_argument("--attach", metavar="ALERT", action="append",
                         help="Attach this alert to the existing checks that have it in FILE; can be repeated")
     output.add_argument("--json-plan", metavar="FILE", type=pathlib.Path,
