@@ -5,6 +5,7 @@ roff_pages = [
         'quptime-beat.1',
         'quptime-import.1',
         'quptime-journal.7',
+        'quptime-probe.8',
         'quptime-runner.8',
         'quptime-templates.7',
         'quptime.service.8',
