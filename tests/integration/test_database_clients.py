@@ -79,6 +79,9 @@ def test_a_connection_string_is_split():
         assert "no name" in refusal(node, "check", "add", "postgres", url, "localhost")
         assert "type postgres" in refusal(node, "check", "add", "mysql", "db", url)
         assert "several hosts" in refusal(node, "check", "add", url.replace(CLOSED, "a,b"))
+        for words in ([CLOSED, "--database", url], [CLOSED, "--user", url],
+                      [f"postgres://{CLOSED}/shop;Password=pw"], [f"postgres://{CLOSED}?user=ann;password=pw"]):
+            assert "enter only the name" in refusal(node, "check", "add", "postgres", "db", *words)
 
         node.quctl("check", "add", "redis", "cache", CLOSED, "--password", "old", "--insecure")
         assert "enter the secret again" in refusal(node, "check", "edit", "cache", "--target", f"rediss://{CLOSED}")
