@@ -18,7 +18,9 @@
 static const FormWords check_words[] = {
         { "name", "Name", NULL, "Messages and lists use this name" },
         { "target", "Target" },
-        { "user", "User", NULL, "An account without privileges is enough", LOGINS },
+        { "user", "User", NULL,
+                        "Use an account without privileges. An administrator may get in while others cannot",
+                        LOGINS },
         { "password", "Password", NULL, "Without a login, some failures remain unseen", LOGINS },
         { "database", "Database" },
         { "tls", "Connect with TLS", NULL, "For a port that begins with TLS" },

@@ -24,6 +24,15 @@ def paste(page, text):
         return true;""", text=text)
 
 
+def try_a_mistake(page, name, wrong, cause):
+    right = page.value(name)
+    page.fill(**{name: wrong})
+    page.click("Try")
+    page.sees(cause, ".outcome")
+    assert "would miss outages" in page.text(".outcome") and "--" not in page.text(".outcome"), page.text(".outcome")
+    page.fill(**{name: right})
+
+
 def paste_and_allow(node, page, postgres):
     page.activate("Add a check")
     paste(page, f"postgres://monitor:{PASSWORD}@{postgres.target}/shop")
@@ -31,12 +40,15 @@ def paste_and_allow(node, page, postgres):
     assert not page.differences({"target": postgres.target, "name": postgres.target, "user": "monitor",
                                  "password": PASSWORD, "insecure": False})
     assert page.run("return input('password').type == 'password' && input('password').checkVisibility()")
+    page.sees("An administrator may get in", "dialog")
     page.type_into("name", "orders")
     page.activate("Add")
     page.sees("the password was not sent", ".outcome")
     assert "--" not in page.text(".outcome"), page.text(".outcome")
     page.click("Allow it and try again")
     page.sees("The probe succeeded", ".outcome")
+    try_a_mistake(page, "password", "wrong", "refuses the user or the password")
+    try_a_mistake(page, "database", "shoq", "no such database")
     finish(page, "Add")
     assert settings(node, "orders")["insecure"]
 

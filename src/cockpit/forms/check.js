@@ -33,6 +33,12 @@ function voteRow(vote) {
     return item(vote.name, icon(toneOf(vote.result)), [el("b", {}, vote.name), ` ${facts}`]);
 }
 
+/** @param {Trial} trial */
+function verdictOf({ state, text, votes }) {
+    const isUnprobed = votes.length > 0 && votes.every(vote => vote.result === "abstained");
+    return callout(toneOf(state), isUnprobed ? "The probe has no result, so this check would miss outages." : text);
+}
+
 /**
  * The two settings that can accept a certificate are folded away.
  * @param {Form} form
@@ -78,7 +84,7 @@ function insecureOffer(form, votes) {
 async function tryCheck(form, id, values) {
     const [trial, warnings] = await change("configure", "TryCheck", id, values);
     const hint = surroundings.explainFailure?.(form.values().target ?? "", trial.votes);
-    const verdict = callout(toneOf(trial.state), trial.text);
+    const verdict = verdictOf(trial);
     const offer = insecureOffer(form, trial.votes) ?? certificateHint(form, trial.votes);
     form.showOutcome([verdict, hint && callout("notice", hint), offer, trial.votes.map(voteRow)], warnings);
     return trial;
