@@ -146,7 +146,7 @@ static void trim_heap_regularly(Loop *loop) {
 }
 
 /* Each probe needs a descriptor. The usual soft limit of 1024 only protects programs that call select().
- * The daemon and its libraries use poll and epoll, and it starts no other program. */
+ * The daemon, quptime-probe and their libraries use poll and epoll. */
 static void raise_descriptor_limit(void) {
         struct rlimit limit;
 
