@@ -11,6 +11,7 @@
 #include "config/own-host.h"
 #include "config/warnings-survey.h"
 #include "model/beat.h"
+#include "model/kinds.h"
 #include "wire/json-path.h"
 
 #define BEAT_HORIZON_USEC (5 * 366 * USEC_PER_DAY) /* a job may run on leap days only */
@@ -156,12 +157,27 @@ static bool withholds_password(const Check *check) {
                !text_is_set(check->ca) && !check->insecure;
 }
 
+/* A guess: these are the administrators that the servers and their images create. */
+static bool logs_in_as_administrator(const Check *check) {
+        const char *administrator = check->type == CHECK_POSTGRES ? "postgres" : "root";
+
+        return check_needs_program(check) && text_is_set(check->password) &&
+               g_strcmp0(check->user, administrator) == 0;
+}
+
 static void survey_login(Survey *survey, const Check *check) {
         const char *unseen = text_is_set(check->password) ? NULL : unseen_without_login(check->type);
 
         if (unseen && survey_is_new(survey, WARNING_NO_LOGIN, check->id, /* detail= */ NULL))
                 warning_set_remedy(survey_report(survey, WARNING_NO_LOGIN, "check", check->name,
                                                    "check %s has no password, so %s", check->name, unseen),
+                                /* remedy_consumed= */ NULL);
+        if (logs_in_as_administrator(check) &&
+                        survey_is_new(survey, WARNING_ADMINISTRATOR, check->id, /* detail= */ NULL))
+                warning_set_remedy(survey_report(survey, WARNING_ADMINISTRATOR, "check", check->name,
+                                                   "check %s logs in as %s, so it stays up if only the "
+                                                   "connections for administrators are left",
+                                                   check->name, check->user),
                                 /* remedy_consumed= */ NULL);
         if (withholds_password(check) &&
                         survey_is_new(survey, WARNING_WITHHELD_PASSWORD, check->id, /* detail= */ NULL))

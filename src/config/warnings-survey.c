@@ -88,6 +88,8 @@ static const KindInfo kinds[_WARNING_KIND_MAX] = {
                                   "--description" },
         /* Without a field, a form does not open again for it. */
         [WARNING_NO_LOGIN] = { .is_transient = true, .advice = "to log in, use --user and --password" },
+        [WARNING_ADMINISTRATOR] = { .is_transient = true,
+                        .advice = "give the check an account without privileges" },
         [WARNING_WITHHELD_PASSWORD] = { .field = "insecure",
                         .is_failure = true,
                         .advice = "use --tls, or on a trusted network --insecure, and enter the password "

@@ -121,6 +121,9 @@ def test_warnings():
         assert "100 timeouts" in node.quctl("check", "add", "mysql", "blog", CLOSED).stderr
         assert "PgBouncer" in node.quctl("check", "add", "postgres", "db", CLOSED, "--dry-run", check=False).stderr
         assert "is not sent" in node.quctl("check", "add", "redis", "cache", CLOSED, "--password", "pw").stderr
+        for kind, user in ("postgres", "postgres"), ("mysql", "root"), ("postgres", "monitor"):
+            added = node.quctl("check", "add", kind, user, CLOSED, "--user", user, "--password", "pw")
+            assert ("connections for administrators" in added.stderr) == (user != "monitor"), added
         doctor = node.quctl("doctor", check=False).stdout
         assert "is not sent" in doctor and "100 timeouts" not in doctor, doctor
         node.quctl("check", "edit", "cache", "--tls", "--password", "pw")
