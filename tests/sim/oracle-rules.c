@@ -264,7 +264,9 @@ static const char *against_down(Sim *sim, const Moment *at, const Outage *outage
                         check->type != CHECK_NODE && !outage->reopened &&
                         oracle_last_round(sim, check->id) < outage->committed_at)
                 return "it was held back, and no round has confirmed it";
-        if (pair->waited_at > oracle_last_round(sim, check->id) + ROUND_USEC && sim->skew == 0 &&
+        /* An edit that adds a delay may be committed between the making of a DOWN and its commit. */
+        if (pair->waited_at > oracle_last_round(sim, check->id) + ROUND_USEC &&
+                        WALL_USEC + pair->waited_at <= at->now && sim->skew == 0 &&
                         check->type != CHECK_NODE && !voters_were_some(sim, outage, check))
                 return "it has waited, and no round has confirmed it";
         return moment_hold(at, check, alert, outage->since);
