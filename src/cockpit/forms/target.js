@@ -20,8 +20,11 @@ export function followTarget(form) {
             return;
         const [, name] = await call("SuggestCheck", target.trim());
         const input = form.control("name")?.input;
-        if (input && name && !isNamedByUser)
-            input.value = name;
+        if (!input || !name || isNamedByUser)
+            return;
+        input.value = name;
+        if (input === document.activeElement && input instanceof HTMLInputElement) // typing replaces it, as after Tab
+            input.select();
     }
 
     /** @param {() => Promise<void>} step */
