@@ -330,7 +330,9 @@ def test_a_server_gets_the_lines_that_quctl_prints():
     page.go("checks/web1")
     page.sees("web1 has a problem", "main")
     page.sees("a.service: failed", ".incident")
-    page.click("Examine or ignore the findings")
+    # If shop has failed within the last two minutes, the card is about both, and the findings are not folded.
+    if "shop" not in page.text(".incident"):
+        page.click("Examine or ignore the findings")
     page.sees("/var is full (since ", ".findings.report")
     page.sees("Last report")
     quctl("check", "remove", "web1")

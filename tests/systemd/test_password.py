@@ -18,6 +18,7 @@ from test_polkit import CALLED, MANAGER, REFUSED, User, entries, uid, version
 WHY = bed.available()
 PASSWORD = "open sesame 17"
 ASKED = "Password: "
+LAST_LINE = "The script has ended."
 USER_NUMBERS = itertools.count(1)
 
 
@@ -28,6 +29,8 @@ class Terminal:
         node = user.node
         self.fd, theirs = pty.openpty()
         self.text = ""
+        # systemd-run drops the output that it has not read when the session ends. So the session waits for ends().
+        script += f"; status=$?; echo {LAST_LINE}; read -r line; exit $status"
         self.process = subprocess.Popen(
             [str(bed.TESTBED), "exec", node.name, "systemd-run", "--quiet", "--pty", "--wait", "--collect",
              "-p", "PAMName=login", "-p", f"User={user.name}", "sh", "-c", script],
@@ -54,6 +57,8 @@ class Terminal:
 
     def ends(self):
         """What it exits with, once the session is over."""
+        self.shows(LAST_LINE)
+        self.types("\n")
         code = self.process.wait(timeout=60 * bed.PATIENCE)
         self.reader.join(10)
         os.close(self.fd)
