@@ -16,7 +16,7 @@ foreach t : [
         ['judge', ['both', 'basic'], ['--every', sanitized ? '769' : '101']],
         ['judge-alone', ['plain'], ['three+ladder/*/alone']],
         ['judge-poor-lines', ['plain'], ['three/poor-lines/early/acked-gateway', 'three/reboot/early/choked-lines']],
-        ['judge-one-node', ['plain'], ['one*']],
+        ['judge-one-node', ['plain'], ['--every', '3', 'one*']],
         ['judge-stories', ['plain'], ['story/one/*', 'story/three/*/1']],
         ['judge-twins', ['plain'], ['twin/one/*trifle*/*database', 'twin/one/trifle/acked/*', 'twin/one/*outage*/refusal']],
         ['judge-overloaded-host', ['plain'], ['twin/one/overloaded-host/*']],

@@ -74,7 +74,7 @@ test(
         'sim-scenes',
         python,
         args: ['-B', files('test_scenes.py')],
-        suite: ['sim', 'plain'],
+        suite: ['sim', 'release'],
         protocol: 'tap',
         timeout: 900,
         depends: quptime_sim,
