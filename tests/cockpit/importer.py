@@ -60,6 +60,10 @@ def import_long_list(page: CockpitPage, n: int) -> list[str]:
 
 def check_rights(page: CockpitPage, node: Any, url: str) -> None:
     """On a booted host, where the operator is logged in. The reader is logged in afterwards."""
+    def count_imports() -> int:
+        return node.log(200, f"QUPTIME_CALLER_UID={node.sh('id -u ann')}").count("called ApplyDocument")
+
+    before = count_imports()
     page.click("Import")
     page.fill(source="urls", urls=f"Name,URL,Type,Interval\npasted,{url},,\npasted-job,,heartbeat,1d")
     page.click("Preview")
@@ -71,11 +75,11 @@ def check_rights(page: CockpitPage, node: Any, url: str) -> None:
     page.sees("Enabled 1 probe", "dialog")
     page.click("Close")
     page.sees("New URL", CARD)
-    assert "ApplyDocument" in node.log(20, f"QUPTIME_CALLER_UID={node.sh('id -u ann')}")
+    assert count_imports() == before + 1
     wait_for("the removal of the upload", lambda: "quptime-upload-" not in node.sh("ls /var/tmp /tmp"))
 
     names = import_long_list(page, 700)
-    assert node.log(20, f"QUPTIME_CALLER_UID={node.sh('id -u ann')}").count("ApplyDocument") == 2
+    assert count_imports() == before + 2
     node.quctl("check", "remove", *names)
 
     page.log_in("reader1")
