@@ -26,7 +26,7 @@ SETUP = (
     "check add tcp moved 127.0.0.1:1 --interval 1s",
     "check add postgres orders 127.0.0.1:1 --user monitor --password planted --database shop --interval 1s",
     f"check add beat dump --every 1d --token {TOKEN}",
-    "check add beat server --for-server",
+    "check add beat server --for-server --every 1d",  # it must not get late while the releases are built
     "page add store --checks shop,cache,server",
     "maintenance start moved --for 1h --name move",
     "note add Slow shop --title Delays --impact minor",
