@@ -631,7 +631,8 @@ def test_a_phone_on_a_further_address():
 
 def test_a_link_at_night_needs_two_taps():
     smtp = harness.SmtpReceiver(WORLD, 25).start()
-    with started("Run a node"), ServicePage(LOGIN_URL, generated_password()) as page:
+    with contextlib.ExitStack() as cleanup, started("Run a node"), ServicePage(LOGIN_URL, generated_password()) as page:
+        cleanup.callback(smtp.stop)  # a later case needs its port
         page.log_in(size=(390, 800), stay=True)
         page.send("Page.navigate", url="about:blank")
         page.send("Network.clearBrowserCookies")  # as closing the browser does
