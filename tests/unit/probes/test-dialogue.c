@@ -296,7 +296,8 @@ static void expect_hello(const char *elements, size_t size, ObservationResult re
         g_autoptr(GString) reply = g_string_new(NULL);
 
         append_le32(reply, 21 + 4 + size + 1);
-        g_string_append_len(reply, BYTES("\7\0\0\0\1\0\0\0\xdd\7\0\0\0\0\0\0\0"));
+        /* In parentheses, because a newer GLib has a macro of this name, and BYTES() gives two arguments. */
+        (g_string_append_len)(reply, BYTES("\7\0\0\0\1\0\0\0\xdd\7\0\0\0\0\0\0\0"));
         append_le32(reply, 4 + size + 1);
         g_string_append_len(reply, elements, (gssize) size);
         g_string_append_c(reply, 0);
