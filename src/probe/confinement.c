@@ -33,7 +33,7 @@ void confinement_begin(void) {
 }
 
 static int add_rules(scmp_filter_ctx filter) {
-        /* That is send(). With an address and MSG_FASTOPEN, it would connect the server's socket anew. */
+        /* That is send(). With an address and MSG_FASTOPEN, it would connect the server's socket again. */
         int r = seccomp_rule_add(filter, SCMP_ACT_ALLOW, SCMP_SYS(sendto), 1, SCMP_A4(SCMP_CMP_EQ, 0));
 
         for (size_t i = 0; i < sizeof allowed_calls / sizeof *allowed_calls && r >= 0; i++)

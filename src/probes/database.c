@@ -67,7 +67,7 @@ void database_finish_with(Probe *probe, DatabaseAnswer answer, const Reason *cau
 
         if (answer != DATABASE_CLOSED)
                 probe_note_rejection(probe);
-        /* A server that turns a stranger away is alive, and a check without a password asks no more. */
+        /* Without a password, the check only asks whether the server answers, and a refusal does. */
         if (answer == DATABASE_REFUSES_LOGIN && !text_is_set(check->password))
                 return probe_finish(probe, OBSERVATION_OK, "answers; no login was tried");
         probe->spares_target = answer == DATABASE_REFUSES_LOGIN;

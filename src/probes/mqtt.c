@@ -26,7 +26,7 @@ static void mqtt_write(const DialogueRequest *request, GString *out) {
 }
 
 /* Its bytes are the type, the size of the rest, flags, and the return code. A broker that has only MQTT 5
- * may refuse in its own format, which goes on after the code. */
+ * may refuse in its own format, which continues after the code. */
 static bool may_be_connack(const uint8_t *bytes, size_t size) {
         return (size < 1 || bytes[0] == CONNACK) && (size < 2 || (bytes[1] >= 2 && bytes[1] < 0x80)) &&
                (size < 3 || bytes[2] <= SESSION_PRESENT);
