@@ -47,7 +47,7 @@ static void add_tls_port(Check *check) {
 }
 
 static void add_database_port(Check *check) {
-        const bool is_mqtt_with_tls = check->type == CHECK_MQTT && (check->tls || text_is_set(check->ca));
+        const bool is_mqtt_with_tls = check->type == CHECK_MQTT && check_begins_with_tls(check);
         char *address;
 
         if (!check->target || !check_is_database(check))

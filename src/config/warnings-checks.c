@@ -153,8 +153,8 @@ static const char *unseen_without_login(CheckKind kind) {
 
 /* The other databases say only during the probe whether they have TLS. */
 static bool withholds_password(const Check *check) {
-        return check->type == CHECK_REDIS && text_is_set(check->password) && !check->tls &&
-               !text_is_set(check->ca) && !check->insecure;
+        return check->type == CHECK_REDIS && text_is_set(check->password) && !check_begins_with_tls(check) &&
+               !check->insecure;
 }
 
 /* A guess: these are the administrators that the servers and their images create. */

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "model/kinds.h"
 
+#include "base/text.h"
+
 const CheckKindInfo check_kinds[_CHECK_KIND_MAX] = {
         [CHECK_NODE] = { "node", NULL, TARGET_ADDRESS,
                         { "alpha", "alpha.example.com:9901", "node does not respond", "node responds" } },
@@ -45,6 +47,10 @@ const CheckKindInfo check_kinds[_CHECK_KIND_MAX] = {
                         .port = 27017 },
 };
 DEFINE_STRTAB_OF(check_kind, CheckKind, check_kinds);
+
+bool check_begins_with_tls(const Check *check) {
+        return check->tls || text_is_set(check->ca);
+}
 
 bool check_needs_program(const Check *check) {
         return check->type == CHECK_POSTGRES || check->type == CHECK_MYSQL;

@@ -32,6 +32,9 @@ typedef struct CheckKindInfo {
         uint16_t port; /* of a database or a broker, if the target names none */
 } CheckKindInfo;
 extern const CheckKindInfo check_kinds[_CHECK_KIND_MAX];
+/* Redis, MQTT and MongoDB have a port of their own for TLS, and cannot offer it. Trusted CAs can only mean
+ * that port. */
+bool check_begins_with_tls(const Check *check);
 bool check_needs_program(const Check *check); /* each of its probes starts quptime-probe */
 
 #define ANY_PRESET "TYPE" /* in place of a name, as in "quctl alert add TYPE" */

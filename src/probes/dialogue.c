@@ -5,12 +5,14 @@
 
 #include "probes/dialogue.h"
 
+#include <assert.h>
 #include <errno.h>
 #include <sys/epoll.h>
 #include <sys/socket.h>
 
 #include "base/limits.h"
 #include "base/text.h"
+#include "model/kinds.h"
 #include "model/peer.h"
 #include "net/clock.h"
 #include "probes/context.h"
@@ -38,14 +40,8 @@ typedef struct Talk {
         GString *reply;
 } Talk;
 
-/* These servers have a port of their own for TLS, and cannot offer it. Trusted CAs can only mean that
- * port. */
-static bool uses_tls(const Check *check) {
-        return check->tls || text_is_set(check->ca);
-}
-
 static const char *hint_of_other_port(const Check *check) {
-        if (!uses_tls(check))
+        if (!check_begins_with_tls(check))
                 return "if the port needs TLS, use --tls";
         return text_is_set(check->ca) ? "if the port has no TLS, use neither --tls nor --ca"
                                       : "if the port has no TLS, do not use --tls";
@@ -247,7 +243,7 @@ static void on_dialled(void *userdata, const DialOutcome *outcome) {
                         0)
                 return probe_finish(probe, OBSERVATION_ABSTAINED, "out of memory");
         (void) sd_event_source_set_enabled(talk->io, SD_EVENT_ONESHOT);
-        if (uses_tls(probe->check))
+        if (check_begins_with_tls(probe->check))
                 handshake_begin(talk);
         else
                 request_send(talk, /* peer= */ NULL);
@@ -256,6 +252,8 @@ static void on_dialled(void *userdata, const DialOutcome *outcome) {
 static int dialogue_start(Probe *probe) {
         Talk *talk = probe->work = g_new(Talk, 1);
         uint16_t port;
+
+        assert(dialogues[probe->check->type]);
 
         *talk = (Talk){ .probe = probe,
                 .dialogue = dialogues[probe->check->type],
@@ -296,7 +294,7 @@ static void dialogue_cancel(Probe *probe) {
 }
 
 static unsigned dialogue_cost(const Check *check) {
-        return uses_tls(check) ? PROBE_COST_TLS : 1;
+        return check_begins_with_tls(check) ? PROBE_COST_TLS : 1;
 }
 
 const ProbeVTable dialogue_probe = {
