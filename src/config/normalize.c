@@ -26,6 +26,13 @@ static void respell(char **text, char *(*spelling)(const char *text)) {
 
 /* ---- checks ---- */
 
+static void add_port(Check *check, uint16_t port) {
+        char *address = host_with_port(check->target, port);
+
+        if (address)
+                replace(&check->target, address);
+}
+
 /* A TLS server has a usual port. Other targets do not. */
 static void add_tls_port(Check *check) {
         static const uint16_t ports[_STARTTLS_MAX] = {
@@ -36,26 +43,19 @@ static void add_tls_port(Check *check) {
                 [STARTTLS_LDAP] = 389,
                 [STARTTLS_POSTGRES] = 5432,
         };
-        char *address;
 
         if (check->type != CHECK_TLS || !check->target || check->newer_starttls ||
                         ports[check->starttls] == 0)
                 return;
-        address = host_with_port(check->target, ports[check->starttls]);
-        if (address)
-                replace(&check->target, address);
+        add_port(check, ports[check->starttls]);
 }
 
 static void add_database_port(Check *check) {
         const bool is_mqtt_with_tls = check->type == CHECK_MQTT && check_begins_with_tls(check);
-        char *address;
 
         if (!check->target || !check_is_database(check))
                 return;
-        address = host_with_port(
-                        check->target, is_mqtt_with_tls ? PORT_MQTT_TLS : check_kinds[check->type].port);
-        if (address)
-                replace(&check->target, address);
+        add_port(check, is_mqtt_with_tls ? PORT_MQTT_TLS : check_kinds[check->type].port);
 }
 
 /* Releases reject these, so trimming changes no value that they have stored. */
