@@ -242,7 +242,7 @@ def test_why_and_tests():
         # narrow: what does not fit goes on below, and nothing is cut; once for each vote, once for the flip and the incident
         terminal.resize(60, 80)
         wait_until("all details", lambda: terminal.screen().count("refused") >= 5)
-        terminal.resize(80, 24).keys("Escape").gone("check db ─")
+        terminal.resize(80, 24).wait("check db ─").keys("Escape").gone("check db ─")
         terminal.keys("Down", "Enter").wait("─ check homepage ─", "RESPONSE TIMES  mean ", "█ now").keys("Escape", "Up")
         on_row(terminal, "db")
 
@@ -344,7 +344,7 @@ def test_a_daemon_that_waits_for_init():
         with Terminal(node) as terminal:
             terminal.wait('Run "quctl init" or "quctl join" first')
             node.init(cluster.secret)
-            terminal.gone("the daemon waits").keys("1").wait("this node", "● live")
+            terminal.gone('Run "quctl init"').keys("1").wait("this node", "● live")
             terminal.keys("q").wait("ended with 0")
 
 

@@ -92,7 +92,7 @@ class Terminal:
         return wait_until(f"{texts} on the screen", seen)
 
     def gone(self, text):
-        """This does not stand there any more."""
+        """This does not stand there any more. Wait for it first: a text that is not drawn yet is also gone."""
         return wait_until(f"{text!r} gone from the screen", lambda: text not in self.screen())
 
     def line(self, part):
