@@ -619,6 +619,11 @@ void request_set_header(Request *request, const char *name, const char *value) {
 static void set_response(Request *request, unsigned status, const char *content_type, GBytes *body) {
         leave_queue(request);
         soup_server_message_set_status(request->message, status, /* reason_phrase= */ NULL);
+        /* libsoup would add "Content-Length: 0", which says that the unchanged file is empty (RFC 9110
+         * section 8.6). */
+        if (status == SOUP_STATUS_NOT_MODIFIED)
+                soup_message_headers_set_encoding(soup_server_message_get_response_headers(request->message),
+                                SOUP_ENCODING_NONE);
         if (!body)
                 return;
         request_set_header(request, "Content-Type", content_type);

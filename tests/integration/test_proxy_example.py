@@ -54,7 +54,9 @@ def test_nginx():
 
         def is_not_modified():
             etag = re.search(r"^ETag: (.*)", curl("/"), re.M)[1]
-            return curl("/", "--header", f"If-None-Match: {etag}").startswith("HTTP/1.1 304 ")
+            answer = curl("/", "--header", f"If-None-Match: {etag}")
+            assert "Content-Length: 0" not in answer, answer
+            return answer.startswith("HTTP/1.1 304 ")
 
         with served(node, public=True) as root:
             start_nginx(servers, root)
