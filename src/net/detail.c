@@ -66,11 +66,17 @@ char *detail_clean_printf(const char *format, ...) {
         return detail_clean(text, strlen(text));
 }
 
-char *detail_from_errno(int error) {
-        const char *text = g_strerror(error);
+char *detail_from_sentence(const char *sentence) {
+        char *text = g_strdup(sentence);
 
+        if (g_str_has_suffix(text, "."))
+                text[strlen(text) - 1] = 0;
         /* "Connection refused" but "I/O error" */
         if (g_ascii_isupper(text[0]) && !g_ascii_isupper(text[1]) && text[1] != '/')
-                return g_strdup_printf("%c%s", g_ascii_tolower(text[0]), text + 1);
-        return g_strdup(text);
+                text[0] = g_ascii_tolower(text[0]);
+        return text;
+}
+
+char *detail_from_errno(int error) {
+        return detail_from_sentence(g_strerror(error));
 }

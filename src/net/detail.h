@@ -10,5 +10,7 @@
 char *detail_clean(const char *text, size_t n);
 char *detail_clean_printf(const char *format, ...) __attribute__((format(printf, 1, 2)));
 
+/* A library's message as part of a line: "Base64 decoding error." gives "base64 decoding error". */
+char *detail_from_sentence(const char *sentence);
 /* strerror() in lower case: "connection refused" */
 char *detail_from_errno(int error);

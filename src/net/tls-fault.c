@@ -3,7 +3,8 @@
 
 #include <glib.h>
 #include <gnutls/gnutls.h>
-#include <string.h>
+
+#include "net/detail.h"
 
 bool tls_fault_is_own_limit(const TlsFault *fault, bool insecure) {
         return fault->cause >= TLS_COSTLY_KEY || (insecure && fault->cause == TLS_MALFORMED_CERTIFICATE);
@@ -77,12 +78,8 @@ static const char *cause_meaning(const TlsFault *fault) {
 }
 
 static char *in_brackets(const char *meaning, const char *label, const char *phrase) {
-        g_autofree char *text = g_strdup(phrase);
+        g_autofree char *text = detail_from_sentence(phrase);
 
-        if (g_str_has_suffix(text, "."))
-                text[strlen(text) - 1] = 0;
-        if (g_ascii_isupper(text[0]) && !g_ascii_isupper(text[1]))
-                text[0] = g_ascii_tolower(text[0]);
         return g_strdup_printf("%s (%s%s)", meaning, label, text);
 }
 

@@ -13,7 +13,6 @@
 #include "base/limits.h"
 #include "base/text.h"
 #include "model/kinds.h"
-#include "model/peer.h"
 #include "net/clock.h"
 #include "probes/context.h"
 #include "probes/database.h"
@@ -194,18 +193,6 @@ static void handshake_continue(Talk *talk) {
         request_send(talk, &peer);
 }
 
-static void handshake_begin(Talk *talk) {
-        g_autofree char *detail = NULL;
-        const char *phase;
-        int r;
-
-        r = tls_client_open(&talk->tls, talk->probe, talk->fd, talk->host, &phase);
-        if (r >= 0)
-                return handshake_continue(talk);
-        detail = g_strdup_printf("%s: %s", phase, gnutls_strerror(r));
-        probe_finish(talk->probe, OBSERVATION_ABSTAINED, detail);
-}
-
 static void handshake_expire(Talk *talk) {
         g_autofree char *limit = usec_to_duration(talk->probe->timeout);
         g_autofree char *text = g_strdup_printf("TLS: timeout after %s", limit);
@@ -243,10 +230,10 @@ static void on_dialled(void *userdata, const DialOutcome *outcome) {
                         0)
                 return probe_finish(probe, OBSERVATION_ABSTAINED, "out of memory");
         (void) sd_event_source_set_enabled(talk->io, SD_EVENT_ONESHOT);
-        if (check_begins_with_tls(probe->check))
-                handshake_begin(talk);
-        else
+        if (!check_begins_with_tls(probe->check))
                 request_send(talk, /* peer= */ NULL);
+        else if (tls_client_open(&talk->tls, probe, talk->fd, talk->host))
+                handshake_continue(talk);
 }
 
 static int dialogue_start(Probe *probe) {
@@ -259,11 +246,8 @@ static int dialogue_start(Probe *probe) {
                 .dialogue = dialogues[probe->check->type],
                 .fd = -EBADF,
                 .reply = g_string_new(NULL) };
-        if (address_split(probe->check->target, &talk->host, &port) < 0) { /* edited on an older node */
-                probe_finish(probe, OBSERVATION_ABSTAINED, "target is not HOST:PORT");
-                return 0;
-        }
-        talk->dial = probe_dial(probe, talk->host, port, on_dialled, talk);
+        if (probe_split_target(probe, &talk->host, &port))
+                talk->dial = probe_dial(probe, talk->host, port, on_dialled, talk);
         return 0;
 }
 

@@ -7,7 +7,6 @@
 #include <sys/socket.h>
 
 #include "base/text.h"
-#include "model/peer.h"
 #include "net/clock.h"
 #include "net/detail.h"
 #include "probes/context.h"
@@ -240,11 +239,8 @@ static int login_start(Probe *probe) {
         Login *login = probe->work = g_new0(Login, 1);
 
         login->fd = -1;
-        if (address_split(probe->check->target, &login->host, &login->port) <
-                        0) { /* edited on an older node */
-                probe_finish(probe, OBSERVATION_ABSTAINED, "target is not HOST:PORT");
+        if (!probe_split_target(probe, &login->host, &login->port))
                 return 0;
-        }
         /* MySQL blocks a host that connects and leaves 100 times. So a program that has not worked yet, or
          * has failed last, first rehearses its start without a connection. */
         if (probe->context->has_login_program)

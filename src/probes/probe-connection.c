@@ -4,6 +4,7 @@
 
 #include <sys/socket.h>
 
+#include "model/peer.h"
 #include "net/authorities.h"
 #include "net/clock.h"
 #include "probes/context.h"
@@ -47,6 +48,13 @@ DialOptions probe_dial_options(Probe *probe) {
         options.resolved_userdata = probe;
         options.family = probe->check->ip == 4 ? AF_INET : probe->check->ip == 6 ? AF_INET6 : AF_UNSPEC;
         return options;
+}
+
+bool probe_split_target(Probe *probe, char **ret_host, uint16_t *ret_port) {
+        if (address_split(probe->check->target, ret_host, ret_port) >= 0)
+                return true;
+        probe_finish(probe, OBSERVATION_ABSTAINED, "target is not HOST:PORT");
+        return false;
 }
 
 Dial *probe_dial(Probe *probe, const char *host, uint16_t port, dial_done_t done, void *userdata) {

@@ -8,7 +8,6 @@
 
 #include "base/limits.h"
 #include "base/text.h"
-#include "model/peer.h"
 #include "net/clock.h"
 #include "net/detail.h"
 #include "probes/context.h"
@@ -145,9 +144,7 @@ static int tcp_start(Probe *probe) {
         tcp->match = text_unescape(probe->check->match ?: "", &tcp->match_size);
         if (!tcp->send || !tcp->match)
                 return -EINVAL;
-        if (address_split(probe->check->target, &host, &port) < 0)
-                probe_finish(probe, OBSERVATION_ABSTAINED, "target is not HOST:PORT");
-        else
+        if (probe_split_target(probe, &host, &port))
                 tcp->dial = probe_dial(probe, host, port, on_dialled, probe);
         return 0;
 }

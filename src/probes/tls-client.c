@@ -9,6 +9,7 @@
 
 #include "base/text.h"
 #include "net/clock.h"
+#include "net/detail.h"
 #include "probes/context.h"
 
 /* GnuTLS limits each message, but not the number of records that it comes in. */
@@ -55,25 +56,32 @@ static int make_session(TlsClient *client, const char *name) {
         return 0;
 }
 
-int tls_client_open(TlsClient *client, Probe *probe, int fd, const char *name, const char **reterr_phase) {
+static void abstain(Probe *probe, const char *phase, int error) {
+        g_autofree char *cause = detail_from_sentence(gnutls_strerror(error));
+        g_autofree char *detail = g_strdup_printf("%s: %s", phase, cause);
+
+        probe_finish(probe, OBSERVATION_ABSTAINED, detail);
+}
+
+bool tls_client_open(TlsClient *client, Probe *probe, int fd, const char *name) {
         int r;
 
         *client = (TlsClient){ .probe = probe, .fd = fd };
         r = make_credentials(client);
         if (r < 0) {
-                *reterr_phase = "cannot use the client certificate";
-                return r;
+                abstain(probe, "cannot use the client certificate", r);
+                return false;
         }
         r = make_session(client, name);
         if (r < 0) {
-                *reterr_phase = "cannot start TLS";
-                return r;
+                abstain(probe, "cannot start TLS", r);
+                return false;
         }
 
         /* GnuTLS sends the records of a flight one by one. */
         (void) setsockopt(fd, IPPROTO_TCP, TCP_NODELAY, &(int){ 1 }, sizeof(int));
         client->began_usec = now_boottime();
-        return 0;
+        return true;
 }
 
 void tls_client_done(TlsClient *client) {

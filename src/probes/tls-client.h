@@ -18,8 +18,8 @@ typedef struct TlsClient {
 } TlsClient;
 
 /* name: the one to ask the server for. The client must stay at its address.
- * An error is one of GnuTLS, and this node's own. reterr_phase: what has failed, static. */
-int tls_client_open(TlsClient *client, Probe *probe, int fd, const char *name, const char **reterr_phase);
+ * False: it has ended the probe with an abstention, because the error is this node's own. */
+bool tls_client_open(TlsClient *client, Probe *probe, int fd, const char *name);
 void tls_client_done(TlsClient *client); /* accepts a zeroed one */
 
 /* Continues the handshake. 1: it is complete, and its time is recorded. 0: call again when `io` is ready.

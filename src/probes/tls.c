@@ -3,12 +3,11 @@
 /* Completes a TLS handshake, after STARTTLS if the check says so, and verifies the certificate. */
 
 #include <errno.h>
-#include <string.h>
 #include <sys/epoll.h>
 #include <sys/socket.h>
 
 #include "base/text.h"
-#include "model/peer.h"
+#include "net/detail.h"
 #include "probes/context.h"
 #include "probes/starttls.h"
 #include "probes/tls-client.h"
@@ -27,20 +26,11 @@ typedef struct TlsProbe {
 } TlsProbe;
 
 /* Frees tls. */
-static void tls_finish_as(TlsProbe *tls, ObservationResult result, ReasonKind kind, const char *phase,
-                const char *reason) {
-        g_autofree char *detail = g_strdup_printf("%s: %s", phase, reason);
-        char *sentence = detail + strlen(detail) - strlen(reason);
-
-        if (g_ascii_isupper(sentence[0]) && !g_ascii_isupper(sentence[1]))
-                sentence[0] = g_ascii_tolower(sentence[0]);
-        if (g_str_has_suffix(sentence, "."))
-                sentence[strlen(sentence) - 1] = 0;
-        probe_finish_as(tls->probe, result, kind, detail);
-}
-
 static void tls_finish(TlsProbe *tls, ObservationResult result, const char *phase, const char *reason) {
-        tls_finish_as(tls, result, REASON_OTHER, phase, reason);
+        g_autofree char *clause = detail_from_sentence(reason);
+        g_autofree char *detail = g_strdup_printf("%s: %s", phase, clause);
+
+        probe_finish(tls->probe, result, detail);
 }
 
 /* ---- the handshake ---- */
@@ -76,13 +66,8 @@ static void handshake_continue(TlsProbe *tls) {
 }
 
 static void handshake_begin(TlsProbe *tls) {
-        const char *phase;
-        int r;
-
-        r = tls_client_open(&tls->client, tls->probe, tls->fd, tls->name, &phase);
-        if (r < 0)
-                return tls_finish(tls, OBSERVATION_ABSTAINED, phase, gnutls_strerror(r));
-        handshake_continue(tls);
+        if (tls_client_open(&tls->client, tls->probe, tls->fd, tls->name))
+                handshake_continue(tls);
 }
 
 /* ---- STARTTLS ---- */
@@ -159,8 +144,8 @@ static int tls_start(Probe *probe) {
         TlsProbe *tls;
         uint16_t port;
 
-        if (address_split(check->target, &host, &port) < 0)
-                return -EINVAL;
+        if (!probe_split_target(probe, &host, &port))
+                return 0;
 
         probe->work = tls = g_new(TlsProbe, 1);
         *tls = (TlsProbe){ .probe = probe, .fd = -EBADF, .reply = g_string_new(NULL) };
@@ -172,12 +157,12 @@ static int tls_start(Probe *probe) {
 static void tls_expired(Probe *probe) {
         TlsProbe *tls = probe->work;
         g_autofree char *limit = usec_to_duration(probe->timeout);
-        g_autofree char *reason = g_strdup_printf("timeout after %s", limit);
+        g_autofree char *detail = g_strdup_printf(
+                        "%s: timeout after %s", tls->client.session ? "TLS" : "STARTTLS", limit);
 
         if (tls->dial)
                 return dial_expire(tls->dial, on_dialled);
-        tls_finish_as(tls, OBSERVATION_FAILED, REASON_TIMEOUT, tls->client.session ? "TLS" : "STARTTLS",
-                        reason);
+        probe_finish_as(probe, OBSERVATION_FAILED, REASON_TIMEOUT, detail);
 }
 
 static void tls_cancel(Probe *probe) {

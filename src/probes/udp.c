@@ -8,7 +8,6 @@
 
 #include "base/limits.h"
 #include "base/text.h"
-#include "model/peer.h"
 #include "net/clock.h"
 #include "net/detail.h"
 #include "probes/context.h"
@@ -200,8 +199,10 @@ static int udp_start(Probe *probe) {
 
         udp->send = text_unescape(probe->check->send ?: "", &udp->send_size);
         udp->match = text_unescape(probe->check->match ?: "", &udp->match_size);
-        if (!udp->send || !udp->match || address_split(probe->check->target, &host, &port) < 0)
+        if (!udp->send || !udp->match)
                 return -EINVAL;
+        if (!probe_split_target(probe, &host, &port))
+                return 0;
         udp->resolve = resolve_start_in(
                         options.resolver, options.family, host, port, probe->patience, on_resolved, probe);
         return 0;
