@@ -197,6 +197,13 @@ def test_expiry_names_the_target_of_a_redirect():
         node = cluster.up().nodes[0]
         node.quctl("alert", "add", "smtp", "ops", "--default", "--host", smtp.address, "--port", smtp.port,
                    "--starttls=false", "--from", "quptime@example.com", "--to", "ops@example.com")
+        node.quctl("alert", "add", "smtp", "own", "--default", "--host", smtp.address, "--port", smtp.port,
+                   "--starttls=false", "--from", "quptime@example.com", "--to", "own@example.com",
+                   "--subject", "{{.Check.Name}}: {{.Event}}", "--body", "{{.Event}}{{if .Note}} ({{.Note}}){{end}}")
+
+        def templated(name):
+            return wait_for(f"the template for {name}", lambda: [
+                mail.text for mail in smtp.mails if mail.subject == f"{name}: expiring"])[0].strip()
 
         def warning_of(name):
             node.quctl("check", "add", "http", name, f"https://{host[name]}/", "--ca", servers.ca)
@@ -215,6 +222,8 @@ def test_expiry_names_the_target_of_a_redirect():
         assert f'CA certificate "short CA" of the redirect target {host["below"]} ends in' in text, text
         assert "newer certificate chain" in text and text.count("short CA") == 1, text
         assert "redirect" not in warning_of("near") + node.quctl("check", "list", "near").stdout
+        assert templated("far") == f"expiring (certificate of the redirect target {host['soon']})"
+        assert templated("near") == "expiring"
 
 
 def test_client_certificate():
