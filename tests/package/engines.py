@@ -15,6 +15,7 @@ from packages import DEBIAN_ROOT, WORK, WORLD, output, run, wait_for
 
 VARIANT = os.environ["QUPTIME_ENGINE"]
 ENGINE = VARIANT.partition("-")[0]
+os.environ["QUPTIME_ENGINE"] = ENGINE  # tools/package takes it for the name of a program
 CLONE_NEWNS, CLONE_NEWNET = 0x20000, 0x40000000
 BASES = {"trixie": "docker.io/library/debian:13-slim", "bookworm": "docker.io/library/debian:bookworm"}
 # As in Debian's images, there is no sources.list.
