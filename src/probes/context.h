@@ -132,6 +132,8 @@ DialOptions probe_dial_options(Probe *probe);
 /* Records the dial's timings and address. */
 void probe_note_dial(Probe *probe, const DialOutcome *outcome);
 ObservationResult probe_result_of_dial(DialResult result);
+/* The detail is "PHASE: CAUSE". cause may be a library's sentence. */
+void probe_finish_in_phase(Probe *probe, ObservationResult result, const char *phase, const char *cause);
 void probe_finish_undialled(Probe *probe, const DialOutcome *outcome);
 void probe_finish_wrong_reply(Probe *probe, const char *start); /* of the reply, cleaned */
 void probe_finish_unresolved(Probe *probe, const ResolveAnswer *answer);

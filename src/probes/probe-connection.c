@@ -7,6 +7,7 @@
 #include "model/peer.h"
 #include "net/authorities.h"
 #include "net/clock.h"
+#include "net/detail.h"
 #include "probes/context.h"
 #include "probes/server-facts.h"
 
@@ -90,6 +91,13 @@ ObservationResult probe_result_of_dial(DialResult result) {
                 [DIAL_UNABLE] = OBSERVATION_ABSTAINED,
         };
         return results[result];
+}
+
+void probe_finish_in_phase(Probe *probe, ObservationResult result, const char *phase, const char *cause) {
+        g_autofree char *clause = detail_from_sentence(cause);
+        g_autofree char *detail = g_strdup_printf("%s: %s", phase, clause);
+
+        probe_finish(probe, result, detail);
 }
 
 void probe_finish_undialled(Probe *probe, const DialOutcome *outcome) {

@@ -9,7 +9,6 @@
 
 #include "base/text.h"
 #include "net/clock.h"
-#include "net/detail.h"
 #include "probes/context.h"
 
 /* GnuTLS limits each message, but not the number of records that it comes in. */
@@ -56,25 +55,19 @@ static int make_session(TlsClient *client, const char *name) {
         return 0;
 }
 
-static void abstain(Probe *probe, const char *phase, int error) {
-        g_autofree char *cause = detail_from_sentence(gnutls_strerror(error));
-        g_autofree char *detail = g_strdup_printf("%s: %s", phase, cause);
-
-        probe_finish(probe, OBSERVATION_ABSTAINED, detail);
-}
-
 bool tls_client_open(TlsClient *client, Probe *probe, int fd, const char *name) {
         int r;
 
         *client = (TlsClient){ .probe = probe, .fd = fd };
         r = make_credentials(client);
         if (r < 0) {
-                abstain(probe, "cannot use the client certificate", r);
+                probe_finish_in_phase(probe, OBSERVATION_ABSTAINED, "cannot use the client certificate",
+                                gnutls_strerror(r));
                 return false;
         }
         r = make_session(client, name);
         if (r < 0) {
-                abstain(probe, "cannot start TLS", r);
+                probe_finish_in_phase(probe, OBSERVATION_ABSTAINED, "cannot start TLS", gnutls_strerror(r));
                 return false;
         }
 

@@ -7,7 +7,6 @@
 #include <sys/socket.h>
 
 #include "base/text.h"
-#include "net/detail.h"
 #include "probes/context.h"
 #include "probes/starttls.h"
 #include "probes/tls-client.h"
@@ -24,14 +23,6 @@ typedef struct TlsProbe {
 
         TlsClient client;
 } TlsProbe;
-
-/* Frees tls. */
-static void tls_finish(TlsProbe *tls, ObservationResult result, const char *phase, const char *reason) {
-        g_autofree char *clause = detail_from_sentence(reason);
-        g_autofree char *detail = g_strdup_printf("%s: %s", phase, clause);
-
-        probe_finish(tls->probe, result, detail);
-}
 
 /* ---- the handshake ---- */
 
@@ -79,7 +70,7 @@ static void step_begin(TlsProbe *tls, const StarttlsStep *step) {
         if (!step->read)
                 handshake_begin(tls);
         else if (step->size > 0 && send(tls->fd, step->request, step->size, MSG_NOSIGNAL) < 0)
-                tls_finish(tls, OBSERVATION_FAILED, "STARTTLS", g_strerror(errno));
+                probe_finish_in_phase(tls->probe, OBSERVATION_FAILED, "STARTTLS", g_strerror(errno));
 }
 
 static void step_continue(TlsProbe *tls) {
@@ -90,7 +81,7 @@ static void step_continue(TlsProbe *tls) {
         if (n < 0 && (errno == EAGAIN || errno == EINTR))
                 return;
         if (n <= 0)
-                return tls_finish(tls, OBSERVATION_FAILED, "STARTTLS",
+                return probe_finish_in_phase(tls->probe, OBSERVATION_FAILED, "STARTTLS",
                                 n < 0 ? g_strerror(errno) : "connection closed");
 
         g_string_append_len(tls->reply, bytes, n);
@@ -133,7 +124,8 @@ static void on_dialled(void *userdata, const DialOutcome *outcome) {
         tls->fd = TAKE_FD(*outcome->fd);
         r = sd_event_add_io(probe->context->network->event, &tls->io, tls->fd, EPOLLIN, on_ready, tls);
         if (r < 0)
-                return tls_finish(tls, OBSERVATION_ABSTAINED, "cannot start TLS", g_strerror(-r));
+                return probe_finish_in_phase(
+                                probe, OBSERVATION_ABSTAINED, "cannot start TLS", g_strerror(-r));
         (void) sd_event_source_set_enabled(tls->io, SD_EVENT_ONESHOT);
         step_begin(tls, starttls_first_step(probe->check->starttls));
 }
