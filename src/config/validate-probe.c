@@ -17,6 +17,7 @@
 #include "config/validate.h"
 #include "model/credential.h"
 #include "model/dns.h"
+#include "model/kinds.h"
 #include "model/proxy.h"
 #include "wire/json-path.h"
 
@@ -232,7 +233,7 @@ static Diagnostic *validate_client(const Check *check) {
                 return REFUSE("client_key", "not a usable key; use the PEM format, without a passphrase");
         if (text_is_set(key) && g_ascii_strncasecmp(check->target ?: "", "http://", strlen("http://")) == 0)
                 return REFUSE("client_cert", "needs TLS; use a URL that begins with https://");
-        if (text_is_set(key) && check_is_database(check) && !check->tls && !text_is_set(check->ca))
+        if (text_is_set(key) && check_is_database(check) && !check_begins_with_tls(check))
                 return REFUSE("client_cert", "needs TLS; turn it on, or name a CA");
         return NULL;
 }
