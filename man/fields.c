@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-/* Fills a manual with the fields of the tables in src/model/, and prints it: fields VERSION TEMPLATE
+/* Fills a manual with the fields of the tables in src/rules/model/, and prints it: fields VERSION TEMPLATE
  *
  *     @fields=check      lists every field of that table, with its type, default and limit
  *     @field=interval    the lines below describe this field; without them its help text is used

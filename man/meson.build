@@ -40,7 +40,7 @@ interfaces_manual = custom_target(
         install_dir: get_option('mandir') / 'man5',
 )
 
-# The lists of fields come from the tables in src/model/. A cross build needs an exe_wrapper for that.
+# The lists of fields come from the tables in src/rules/model/. A cross build needs an exe_wrapper for that.
 yaml_manuals = []
 if meson.can_run_host_binaries()
         manual_fields = executable('fields', 'fields.c', dependencies: pure_dep)

@@ -34,7 +34,7 @@ test_ignore_file() {
         fi
 }
 
-# findings_remedies() in src/model/findings.c tells the same kinds apart for a notification.
+# findings_remedies() in src/rules/model/findings.c tells the same kinds apart for a notification.
 advise_on_skipping() { # FINDING
         case $1 in
         'systemd does not answer' | 'units cannot be checked' | 'file systems cannot be checked' | 'finders cannot be checked')

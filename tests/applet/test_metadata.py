@@ -7,7 +7,7 @@ import subprocess
 
 from desktop import ID, harness
 
-DATA = pathlib.Path(__file__).resolve().parents[2] / "src/applet/data"
+DATA = pathlib.Path(__file__).resolve().parents[2] / "src/clients/applet/data"
 
 
 def findings(*command):
@@ -23,7 +23,7 @@ def test_desktop_entry():
 
 
 def test_appstream():
-    metadata = harness.BUILD / f"src/applet/data/{ID}.metainfo.xml"
+    metadata = harness.BUILD / f"src/clients/applet/data/{ID}.metainfo.xml"
     if not metadata.exists():
         return "needs the package libadwaita-1-dev"
     said = findings("appstreamcli", "validate", "--no-net", "--no-color", metadata)

@@ -37,7 +37,7 @@ def database(node: harness.Node) -> pathlib.Path:
 
 
 def add_response_times(node: harness.Node, months: int) -> None:
-    """As if each check were probed every 30 s, and took 100 ms. src/archive/response-block.h has the format."""
+    """As if each check were probed every 30 s, and took 100 ms. src/daemon/archive/response-block.h has the format."""
     node.stop()
     n_days = DAYS_KEPT * months // 24
     with contextlib.closing(sqlite3.connect(database(node))) as db, db:

@@ -60,7 +60,7 @@ def prepare(options: argparse.Namespace) -> dict[str, str]:
     further = {"large": [PARTS["large"].command], "render": ["tests/bench/render"]}
     targets = builds.HELPERS + further.get(options.part, [])
     if "QUPTIME_BUILD" not in os.environ:
-        targets += [*builds.PROGRAMS, "src/http/quptime-http"]
+        targets += [*builds.PROGRAMS, "src/clients/http/quptime-http"]
         if options.part == "look":  # installs the build on booted hosts
             targets.append("all")
     builds.make(builds.ROOT, builds.OWN, targets)

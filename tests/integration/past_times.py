@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
-"""Gives a stopped node the response times of a long past. src/archive/response-block.h has the format."""
+"""Gives a stopped node the response times of a long past. src/daemon/archive/response-block.h has the format."""
 
 import contextlib
 import sqlite3

@@ -14,7 +14,7 @@ import tempfile
 import harness
 from harness import Cluster, Failure, QUCTL, wait_for
 
-SOURCES = pathlib.Path(__file__).resolve().parents[2] / "src/ctl/completion"
+SOURCES = pathlib.Path(__file__).resolve().parents[2] / "src/clients/ctl/completion"
 PLAIN = ("--interval", "1h")
 # names that shells would split, expand, or take for something else
 NAMES = ["web server", "it's \"odd\"", "$HOME `id` *?", "co:lon=x", "a\\b;c|d&", "Zürich 東京 🚀", "~tilde", "(x) {a,b} #!",

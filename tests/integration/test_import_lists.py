@@ -274,7 +274,7 @@ def test_generated_tokens_are_hidden():
     """tests/unit/base/test-token-guess.c measures the same for "quctl check add"."""
     source = DATA.parents[2] / "src"
     guess = runpy.run_path(source / "import/quptime_import/token_guess.py")
-    twin = (source / "base/token-guess.c").read_text()
+    twin = (source / "rules/base/token-guess.c").read_text()
     assert "".join(re.findall('"([a-z ]+ )"', twin)) == guess["COMMON_WORDS"]
     table = re.findall('"([0-9 ]{26,})"', twin)
     assert table == [guess["FIRST_LETTER_BITS"], *guess["LETTER_BITS"].values()]

@@ -13,7 +13,7 @@ from rooms import report, walk
 
 XML = os.path.join("dbus", "org.quptime1.Manager.xml")
 TABLE = os.path.join("src", "api", "methods.c")
-NAMES = os.path.join("src", "base", "names.h")
+NAMES = os.path.join("src", "rules", "base", "names.h")
 PAGE = os.path.join("docs", "dbus.md")
 
 
@@ -46,8 +46,8 @@ def gates_of(root):
 
 def verbs_of(root):
     found = set()
-    for path in walk(os.path.join(root, "src", "ctl"), [".c"]):
-        found.update(re.findall(r'const Verb verb_\w+ = \{\s*\.name = "([^"]+)"', read(root, "src", "ctl", path)))
+    for path in walk(os.path.join(root, "src", "clients", "ctl"), [".c"]):
+        found.update(re.findall(r'const Verb verb_\w+ = \{\s*\.name = "([^"]+)"', read(root, "src", "clients", "ctl", path)))
     return found
 
 

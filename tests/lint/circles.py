@@ -14,8 +14,8 @@ from rooms import report
 
 CIRCLE_MAX = 11
 MANAGER_FILES_MAX = 35
-# An interpreter is recursive by nature. Meson names the object of src/A/B.c A_B.c.o.
-EXEMPT = "template_"
+# An interpreter is recursive by nature. Meson names the object of src/A/B/C.c A_B_C.c.o.
+EXEMPT = "rules_template_"
 
 
 def read_graph(libraries):
@@ -58,9 +58,9 @@ def main():
         for circle in sorted(find_circles(graph))
         if len(circle) > CIRCLE_MAX and not all(member.startswith(EXEMPT) for member in circle)
     ]
-    n_files = len(os.listdir(os.path.join(sys.argv[1], "src", "manager")))
+    n_files = len(os.listdir(os.path.join(sys.argv[1], "src", "daemon", "manager")))
     if n_files > MANAGER_FILES_MAX:
-        complaints.append(f"src/manager/ has {n_files} files, more than {MANAGER_FILES_MAX}.")
+        complaints.append(f"src/daemon/manager/ has {n_files} files, more than {MANAGER_FILES_MAX}.")
     return report(complaints, f"circles of {len(graph)} object files", len(graph))
 
 

@@ -11,17 +11,21 @@ import os
 import re
 import sys
 
-from rooms import CLIENT_ROOMS, read_rooms, report, walk
+from rooms import find_included, group_of, read_rooms, report, room_of, walk
 
 INCLUDE = re.compile(r'^\s*#\s*include\s+"([^"]+)"')
 
 # Clients also use the pure rooms that read the configuration and render messages, but none of these.
-DECIDING_ROOMS = ["consensus", "schedule", "verdict", "core"]
-ONLY = {"applet": ["applet", "base", "model", "problems", "client", "api", "display"]}
+DECIDING_ROOMS = ["rules/consensus", "rules/schedule", "rules/verdict", "rules/core"]
+ONLY = {
+    "clients/applet": [
+        "clients/applet", "rules/base", "rules/model", "rules/problems", "clients/client", "api", "clients/display"
+    ]
+}
 
 
-def is_of_daemon(room, order):
-    return room in DECIDING_ROOMS or order.index("api") < order.index(room) < order.index("runner")
+def is_of_daemon(room):
+    return room in DECIDING_ROOMS or group_of(room) in ("io", "daemon")
 
 
 def read_includes(source, path):
@@ -32,20 +36,17 @@ def read_includes(source, path):
                 yield number, match.group(1)
 
 
-def room_of(path):
-    return path.split("/")[0] if "/" in path else None
-
-
 def check_order(source, files, order):
     for path in files:
         room = room_of(path)
         if room is not None and room not in order:
             yield f"src/{path}:1: the room {room}/ is not in the list of rooms"
             continue
-        for number, target in read_includes(source, path):
-            at = f"src/{path}:{number}: includes {target}"
-            if not os.path.exists(os.path.join(source, target)):
-                yield f"{at}, which is no path from src/"
+        for number, name in read_includes(source, path):
+            at = f"src/{path}:{number}: includes {name}"
+            target = find_included(source, name)
+            if target is None:
+                yield f"{at}, which is no path from a room"
             elif room is None:
                 continue  # the mains, where everything meets
             elif room_of(target) is None:
@@ -54,12 +55,13 @@ def check_order(source, files, order):
                 yield f"{at}, but {room_of(target)}/ comes after {room}/"
             elif room_of(target) not in ONLY.get(room, order):
                 yield f"{at}, but {room}/ may include only {' and '.join(ONLY[room])}"
-            elif room in CLIENT_ROOMS and is_of_daemon(room_of(target), order):
+            elif group_of(room) == "clients" and is_of_daemon(room_of(target)):
                 yield f"{at}, but the client reaches the daemon over the bus only"
 
 
 def check_cycles(source, files):
-    graph = {path: [t for _, t in read_includes(source, path)] for path in files if path.endswith(".h")}
+    headers = [path for path in files if path.endswith(".h")]
+    graph = {path: [find_included(source, name) for _, name in read_includes(source, path)] for path in headers}
     done, trail = set(), []
 
     def visit(path):
@@ -81,9 +83,9 @@ def check_cycles(source, files):
 def main():
     root = sys.argv[1]
     source = os.path.join(root, "src")
-    pure, rest = read_rooms(sys.argv[2] if len(sys.argv) > 2 else os.path.join(source, "meson.build"))
+    order = read_rooms(sys.argv[2] if len(sys.argv) > 2 else os.path.join(source, "meson.build"))
     files = walk(source, [".c", ".h"])
-    complaints = [*check_order(source, files, pure + rest), *check_cycles(source, files)]
+    complaints = [*check_order(source, files, order), *check_cycles(source, files)]
     return report(complaints, f"includes of {len(files)} files", len(files))
 
 

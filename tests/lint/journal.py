@@ -11,10 +11,10 @@ import sys
 
 from rooms import report
 
-TABLE = os.path.join("src", "loop", "journal.c")
+TABLE = os.path.join("src", "daemon", "loop", "journal.c")
 CATALOG = os.path.join("units", "quptime.catalog")
 MANUAL = os.path.join("man", "quptime-journal.7")
-NAMES = os.path.join("src", "base", "names.h")
+NAMES = os.path.join("src", "rules", "base", "names.h")
 
 
 def read(*parts):

@@ -29,7 +29,7 @@ from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
 import tidy
-from rooms import report, walk
+from rooms import include_folders, report, walk
 
 PROJECT = os.path.normpath(os.path.join(os.path.dirname(os.path.abspath(__file__)), "..", ".."))
 OLD_FILES = "tests/lint/old-files.txt"
@@ -140,13 +140,14 @@ def tidy_groups(root, files):
 def run_clang_tidy(root, files, build):
     database = tidy.read_database(build)
     passes = tidy.Passes(root, build, database, settings=[f"{PROJECT}/.clang-tidy", __file__, tidy.__file__])
+    includes = [f"--extra-arg=-I{folder}" for folder in include_folders(os.path.abspath(f"{root}/src"))]
     unchecked = [path for path in files if not passes.has(path)]
 
     def check(group):
         # A header is checked as a file of its own, and never through a file that includes it: old ones stay exempt.
         # Compiler warnings are the matter of the build. The options that a header borrows may lack src/.
         complaint = complaint_of(root, ["clang-tidy", f"--config-file={PROJECT}/.clang-tidy", "-p", folder, "--quiet",
-                                        "--extra-arg=-w", f"--extra-arg=-I{os.path.abspath(root)}/src", *group])
+                                        "--extra-arg=-w", *includes, *group])
         if not complaint:
             for path in group:
                 passes.add(path)

@@ -11,8 +11,8 @@ import sys
 
 from rooms import report, walk
 
-HEADER = "src/model/phrases.h"
-DOOR = ("src/model/from-phrase.c", "src/model/to-phrase.c")
+HEADER = "src/rules/model/phrases.h"
+DOOR = ("src/rules/model/from-phrase.c", "src/rules/model/to-phrase.c")
 # Remove a name together with its phrase. Never add one.
 RELEASED = """
     HTTP_STATUS JOB_FAILED NO_BEAT JOB_RUNS NODE_SILENT NODE_UNCOUNTED NODE_REBOOTS BAD_DISK EXCERPT DISAGREE
@@ -42,7 +42,7 @@ def find_new_phrases(root):
 def find_undocumented_kinds(root):
     section = read(root, "man/quctl-json.7").partition(".SH REASONS")[2].replace("\\-", "-")
     documented = re.findall(r"[a-z-]+", " ".join(re.findall(r"(?m)^\.TP\n(.*)", section)))
-    for name in re.findall(r'X\(REASON_\w+, "([^"]+)"', read(root, "src/model/reason.h")):
+    for name in re.findall(r'X\(REASON_\w+, "([^"]+)"', read(root, "src/rules/model/reason.h")):
         if name not in documented:
             yield f"man/quctl-json.7: REASONS lacks the kind {name}"
 

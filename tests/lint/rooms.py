@@ -4,21 +4,45 @@
 import os
 import re
 
-CLIENT_ROOMS = ["client", "display", "ctl", "tui", "http", "applet"]
+GROUPS = ["rules", "io", "daemon", "clients"]
 
 
 def read_rooms(meson_build):
-    """Returns (pure rooms, other rooms), each in order."""
+    """The path of each room below src/, such as "rules/base", in order."""
     with open(meson_build, encoding="utf-8") as f:
         text = f.read()
 
-    def names(variable):
-        match = re.search(rf"^{variable} = \[([^]]*)\]", text, re.MULTILINE)
-        if not match:
-            raise SystemExit(f"{meson_build}: no list {variable}")
-        return re.findall(r"'([^']+)'", match.group(1))
+    def rooms_in(group):
+        lists = re.findall(rf"^{group}_(?:rooms|programs) = \[([^]]*)\]", text, re.MULTILINE)
+        if not lists:
+            raise SystemExit(f"{meson_build}: no list {group}_rooms")
+        return [f"{group}/{name}" for name in re.findall(r"'([^']+)'", "".join(lists))]
 
-    return names("pure_rooms"), names("api_rooms") + names("shell_rooms") + ["runner", "sql-client"] + CLIENT_ROOMS
+    return [*rooms_in("rules"), "api", *rooms_in("io"), *rooms_in("daemon"), *rooms_in("clients")]
+
+
+def group_of(path):
+    """Of a path below src/. None if it is in no group, as api/ is."""
+    first = path.split("/")[0]
+    return first if first in GROUPS else None
+
+
+def room_of(path):
+    """Of a file below src/: "rules/base" for rules/base/text.c, and None for quctl.c."""
+    return "/".join(path.split("/")[:-1][: 2 if group_of(path) else 1]) or None
+
+
+def include_folders(source):
+    """Where the compiler looks for a header."""
+    return [source, *(os.path.join(source, group) for group in GROUPS)]
+
+
+def find_included(source, name):
+    """The path below src/ that `#include "name"` means, or None. A name has a room, but no group."""
+    if group_of(name) or ".." in name:
+        return None
+    paths = (os.path.join(folder, name) for folder in include_folders(source))
+    return next((os.path.relpath(path, source) for path in paths if os.path.exists(path)), None)
 
 
 def holds_sources(root, path, hidden):

@@ -134,23 +134,27 @@ CC = sys.argv[1:]
 PURITY = os.path.join(BAD, "purity", "src")
 TESTS = {
     "a header of a later room": in_tree(
-        "includes.py", "room-order", "src/base/low.h:3", "verdict/ comes after base/", args=[ORDER]
+        "includes.py", "room-order", "src/rules/base/low.h:3", "rules/verdict/ comes after rules/base/", args=[ORDER]
     ),
-    "a path that is not from src/": in_tree(
-        "includes.py", "room-order", "src/base/low.h:4", "no path from src/", args=[ORDER]
+    "a path that is not from a room": in_tree(
+        "includes.py", "room-order", "src/rules/base/low.h:4", "no path from a room", args=[ORDER]
     ),
     "a room that nobody knows": in_tree(
         "includes.py", "room-order", "utils/ is not in the list of rooms", args=[ORDER]
     ),
-    "headers in a circle": in_tree("includes.py", "cycle", "model/a.h -> model/b.h -> model/a.h", args=[ORDER]),
+    "headers in a circle": in_tree(
+        "includes.py", "cycle",
+        "rules/model/a.h -> rules/model/b.h -> rules/model/a.h", args=[ORDER]
+    ),
     "a client that reaches into the daemon": in_tree(
-        "includes.py", "client", "src/ctl/verb.c:2", "over the bus only", args=[ORDER]
+        "includes.py", "client", "src/clients/ctl/verb.c:2", "over the bus only", args=[ORDER]
     ),
     "an applet that uses code for terminals": in_tree(
-        "includes.py", "applet", "src/applet/window.c:3", "only applet and base and model and problems", args=[ORDER]
+        "includes.py", "applet", "src/clients/applet/window.c:3", "only clients/applet and rules/base and rules/model",
+        args=[ORDER]
     ),
     "code that searches a sentence": in_tree(
-        "phrases.py", "phrases", "src/wording/reader.c:2: only", "PHRASE_ON_FIRE is new", "lacks the kind on-fire",
+        "phrases.py", "phrases", "src/rules/wording/reader.c:2: only", "PHRASE_ON_FIRE is new", "lacks the kind on-fire",
         ": 3 complaints"
     ),
     "a file without licence": in_tree("spdx.py", "spdx", "src/nameless.c:1: no line"),

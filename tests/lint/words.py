@@ -21,7 +21,7 @@ EXCEPTIONS = "tests/lint/words-exceptions.txt"
 # Each pattern must match a file, so that a part cannot move out of sight.
 TEXTS = [
     r"README\.md|docs/[^/]+\.md",
-    r"(man|dbus|units|polkit|src/applet/data)/.+(?<!\.py)",
+    r"(man|dbus|units|polkit|src/clients/applet/data)/.+(?<!\.py)",
     r"src/.+\.[ch]",
     r"src/cockpit/(.+\.(js|py|html|css)|manifest\.json)",
     r"src/import/(.+\.py|quptime-import)",

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
 /* Election with commit: promises 1 (one leader in a term) and 2 (nothing acknowledged is lost, in order).
- * src/consensus/election.c, replication.c, storage.c; the voters are fixed here.
+ * src/rules/consensus/election.c, replication.c, storage.c; the voters are fixed here.
  *
  * Wider than the code: anyone may stand at any time (no time-outs, no trial vote, no silence), a leader may
  * step down at any time, and what is offered is always understood (no deltas). What holds here needs none of

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
 /* The lease: no two act at one instant, with clocks that run 10 % apart, with E raised and lowered on the
- * way, with restarts and with the lead handed over. src/consensus/lease.c, election.c
+ * way, with restarts and with the lead handed over. src/rules/consensus/lease.c, election.c
  * (is_silent(), has_just_started(), election_handed_over()), membership.c (hand_over()), replication.c
  * (short_at).
  *

@@ -2,7 +2,7 @@
 
 /* Membership: the voters are part of the value, so elections and commits count those of the value that a
  * node has accepted (not committed), and two nodes may count differently. Promises 1 and 2 all the same, and
- * a removed node never leads. src/consensus/membership.c, batch.c, plan-peer.c, and all that
+ * a removed node never leads. src/rules/consensus/membership.c, batch.c, plan-peer.c, and all that
  * election.pml stands for; names of values, network and disks are as there.
  *
  * Wider than the code: besides what election.pml leaves out, nobody is ever told that it was removed, and a

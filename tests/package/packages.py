@@ -44,7 +44,7 @@ def checkout():
 
 
 def remove_field(source):
-    for name, pattern, count in (("src/model/check.c", rf" *FIELD\(Check, {NEW_FIELD},.*?\),\n(?= *FIELD|}})", {1}),
+    for name, pattern, count in (("src/rules/model/check.c", rf" *FIELD\(Check, {NEW_FIELD},.*?\),\n(?= *FIELD|}})", {1}),
                                  ("man/quptime-cluster.yaml.5.in", rf"@field={NEW_FIELD}\n.*?(?=^@)", {0, 1})):
         text, n = re.subn(pattern, "", (source / name).read_text(), flags=re.S | re.M)
         assert n in count, name

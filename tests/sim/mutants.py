@@ -17,6 +17,9 @@ import sys
 from pathlib import Path
 
 SEEDS_FEW = 24
+sys.path.append(os.path.join(os.path.dirname(os.path.abspath(__file__)), "..", "lint"))
+from rooms import find_included, include_folders  # noqa: E402
+
 SEEDS_MAX = int(os.environ.get("SEEDS_MAX", 1000))
 UNIT_CPU_SECONDS = 60  # ends a mutant that loops
 SIMULATOR = "tests/sim/quptime-sim"
@@ -1066,11 +1069,15 @@ def pattern(text):
     return r"(?:\s|/\*(?:[^*]|\*(?!/))*\*/)*".join(re.escape(word) for word in re.findall(r"\w+|[^\w\s]", text))
 
 
+def read_source(source, file):
+    return (source / "src" / find_included(source / "src", file)).read_text()
+
+
 def mutate(source, name):
-    """The changed files: path below src/ -> text."""
+    """The changed files: path from the room -> text."""
     texts, steps = {}, MUTANTS[name]
     for file, old, new in zip(steps[::3], steps[1::3], steps[2::3]):
-        texts[file], count = re.subn(pattern(old), lambda _: new, texts.get(file) or (source / "src" / file).read_text())
+        texts[file], count = re.subn(pattern(old), lambda _: new, texts.get(file) or read_source(source, file))
         if count == 0:
             raise SystemExit(f"{name}: its text is no longer in {file}")
     return texts
@@ -1100,7 +1107,8 @@ class Build:
         for made, text in zip(self.objects, texts.values()):
             made.with_suffix(".c").write_text(text)
             subprocess.run([*os.environ.get("CC", "cc").split(), "-w", "-std=gnu17", "-D_GNU_SOURCE", *self.flags,
-                            f"-I{self.source}/src", "-c", made.with_suffix(".c"), "-o", made], check=True)
+                            *(f"-I{folder}" for folder in include_folders(self.source / "src")),
+                            "-c", made.with_suffix(".c"), "-o", made], check=True)
 
     def mutant(self, program):
         self.original(program)

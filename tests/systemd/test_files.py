@@ -14,7 +14,7 @@ import xml.etree.ElementTree
 import bed
 from bed import harness
 
-NAMES = (bed.ROOT / "src" / "base" / "names.h").read_text()
+NAMES = (bed.ROOT / "src" / "rules" / "base" / "names.h").read_text()
 
 
 def name(macro):

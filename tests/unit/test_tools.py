@@ -44,10 +44,10 @@ def run_file(text, *cases):
 
 
 def test_names_of_tests_files_and_folders():
-    for name in "store-file", "src/store/file.c", "tests/unit/store/test-file.c", "/store/file/replace":
+    for name in "store-file", "src/io/store/file.c", "tests/unit/store/test-file.c", "/store/file/replace":
         assert selected(name) == {"store-file"}, name
     folder = {test.name for test in ALL if test.name.startswith("store-")}
-    for name in "store", "unit/store", "tests/unit/store/", "src/store":
+    for name in "store", "unit/store", "tests/unit/store/", "src/io/store":
         assert selected(name) == folder, name
     assert selected("test_nginx_as_target") == {"main_job"}
     assert selected("tests/systemd/test_polkit.py") == {"systemd-bus"} and "import_kuma" in selected("src/import")
@@ -57,9 +57,9 @@ def test_names_of_tests_files_and_folders():
 def test_a_source_selects_the_tests_that_exercise_it():
     assert {"beat-disks", "beat-script"} <= selected("src/beat/fstab.sh")
     assert "beat-finders" in selected("src/beat/finders/containers")
-    for name in "src/alerts/worse.c", "src/alerts/notifier.c", "src/alerts":
+    for name in "src/rules/alerts/worse.c", "src/rules/alerts/notifier.c", "src/rules/alerts":
         assert {"core-further", "core-findings", "core-servers"} <= selected(name), name
-    assert selected("src/runner") == {"runner"}
+    assert selected("src/daemon/runner") == {"runner"}
 
 
 def test_each_row_of_the_tables_has_a_source_and_its_tests():
@@ -71,7 +71,7 @@ def test_each_row_of_the_tables_has_a_source_and_its_tests():
 
 
 def test_no_source_selects_a_booted_host_or_a_test_of_a_release():
-    tests = [test for path in (TOP / "src").glob("*/") for test in named.own_tests(ALL, path)]
+    tests = [test for path in (TOP / "src").rglob("*/") for test in named.own_tests(ALL, path)]
     tests += [test for names in named.ALSO_TESTED_BY.values() for name in names for test, _ in named.select(ALL, name)]
     assert [test.name for test in tests if {"systemd", "release", "bench"} & set(test.suites)] == []
 
@@ -93,7 +93,7 @@ def test_the_page_the_importer_and_the_login_get_linters_and_quick_tests():
         assert selected(name) == quick, name
         offered = " ".join(named.notes(ALL, sources, {test for test in ALL if test.name in quick})).split()
         assert slower in offered and quick.isdisjoint(offered), (name, offered)
-    assert named.lints_of(named.sources_among(ALL, ["src/store/file.c", "import", "tests/cockpit"])) == []
+    assert named.lints_of(named.sources_among(ALL, ["src/io/store/file.c", "import", "tests/cockpit"])) == []
 
 
 def test_a_missing_browser_is_named_with_its_command():
@@ -116,7 +116,7 @@ def test_a_stale_script_is_refused():
 
 
 def test_a_name_that_matches_nothing_is_an_error():
-    for name in ("", "store-fil", "src/store/fil.c", "docs", "test_nginx_as", "/store/fil", "lint-words:one",
+    for name in ("", "store-fil", "src/io/store/fil.c", "docs", "test_nginx_as", "/store/fil", "lint-words:one",
                  "store-file:/store/file/replac", "ctl-quctl:test_nothing"):
         assert arguments(name) is None, name
     assert arguments("store-file:/store/file/replace") == [["-p", "/store/file/replace"]]

@@ -3,8 +3,8 @@
 next_sources = []
 next_ctl_sources = []
 foreach name : [
-        'model/alert', 'model/check', 'model/document', 'model/kinds', 'model/notice', 'cluster/record',
-        'api/suggestion', 'ctl/short-add',
+        'rules/model/alert', 'rules/model/check', 'rules/model/document', 'rules/model/kinds', 'rules/model/notice',
+        'rules/cluster/record', 'api/suggestion', 'clients/ctl/short-add',
 ]
         renamed = custom_target(
                 output: name.underscorify() + '.c',
@@ -12,7 +12,7 @@ foreach name : [
                 command: ['sed', '-E', '-f', '@INPUT@'],
                 capture: true,
         )
-        if name.startswith('ctl/')
+        if name.startswith('clients/')
                 next_ctl_sources += renamed
         else
                 next_sources += renamed

@@ -15,14 +15,14 @@ KINDS = {dict: "object", list: "list", str: "string", bool: "boolean", int: "num
 
 # What to find in which files of the source tree.
 NAMES = {
-    "journal-field": ("src/base/names.h", r'#define JOURNAL_\w+ "(QUPTIME_\w+)"'),
-    "message-id": ("src/loop/journal.c", r'"([0-9a-f]{32})"'),
-    "environment": ("src/base/names.h", r'#define ENV_\w+ "(\w+[^_])"'),
-    "dbus-error": ("src/base/names.h", r'#define BUS_ERROR_\w+ .*"([\w.]+)"'),
+    "journal-field": ("src/**/base/names.h", r'#define JOURNAL_\w+ "(QUPTIME_\w+)"'),
+    "message-id": ("src/**/loop/journal.c", r'"([0-9a-f]{32})"'),
+    "environment": ("src/**/base/names.h", r'#define ENV_\w+ "(\w+[^_])"'),
+    "dbus-error": ("src/**/base/names.h", r'#define BUS_ERROR_\w+ .*"([\w.]+)"'),
     "polkit-action": ("polkit/*.policy", r'<action id="(.*?)"'),
-    "metric": ("src/http/*.c", r'"(quptime_\w+)"'),
-    "route": ("src/http/*.c", r'"(/[a-z]+/?)"'),
-    "template-name": ("src/template/*.c", r'"([A-Z][a-zA-Z]+)"'),
+    "metric": ("src/**/http/*.c", r'"(quptime_\w+)"'),
+    "route": ("src/**/http/*.c", r'"(/[a-z]+/?)"'),
+    "template-name": ("src/**/template/*.c", r'"([A-Z][a-zA-Z]+)"'),
 }
 
 

@@ -162,7 +162,7 @@ def test_the_formats_have_every_message():
         return {name for path in HERE.parents[1].glob(files) for name in re.findall(pattern, path.read_text())}
 
     methods = find(r'#define ((?:CONSENSUS_)?METHOD_\w+) +"', "src/**/*.[ch]")
-    types = find(r"const ObjectType (\w+) =", "src/*/messages.c") - find(r"\.object = &(\w+)", "src/*/messages.c")
+    types = find(r"const ObjectType (\w+) =", "src/*/*/messages.c") - find(r"\.object = &(\w+)", "src/*/*/messages.c")
     assert methods and types
     missing = (methods | types) - find(r"\w+", "tests/message-types*.h")
     assert not missing, f"add {missing} to tests/message-types.h"

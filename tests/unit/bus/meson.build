@@ -2,7 +2,7 @@
 # The bus with a fake manager: the room's own files, without those of the manager's room.
 bus_test_library = static_library(
         'bus-test',
-        files('broker.c', 'fake-manager.c', 'harness.c', '../../../src/store/access.c'),
+        files('broker.c', 'fake-manager.c', 'harness.c', '../../../src/io/store/access.c'),
         objects: libquptime_shell.extract_objects(bus_sources),
         include_directories: src_inc,
         dependencies: pure_deps + [gio, libsystemd],

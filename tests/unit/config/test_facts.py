@@ -49,7 +49,7 @@ def main():
 
     print(f"1..{len(FILES)}")
     for number, pattern in enumerate(FILES, 1):
-        paths = list(SOURCES.glob(pattern))
+        paths = list(SOURCES.glob(f"*/{pattern}"))
         found = [f"{path.name}: {text}" for path in paths for text in shell_facts(path.read_text())]
         print("ok" if paths and not found else "not ok", number, pattern)
         for line in found:

@@ -221,11 +221,11 @@ def test_manual_is_the_table(table):
 def test_manual_has_every_variable(table):
     """Of the environment: each that the client's sources ask for."""
     root = os.path.dirname(os.path.dirname(os.path.abspath(MANUAL)))
-    with open(os.path.join(root, "src", "base", "names.h"), encoding="utf-8") as f:
+    with open(os.path.join(root, "src", "rules", "base", "names.h"), encoding="utf-8") as f:
         names = dict(re.findall(r'#define (ENV_\w+) "(\w+)"', f.read()))
     asked = set()
     for room in ("ctl", "display", "tui"):
-        for file in sorted(pathlib.Path(root, "src", room).rglob("*.c")):
+        for file in sorted(pathlib.Path(root, "src", "clients", room).rglob("*.c")):
             with open(file, encoding="utf-8") as f:
                 asked |= set(re.findall(r'\b(?:getenv|environment)\("?([A-Z_]+)"?\)', f.read()))
     text = open(MANUAL, encoding="utf-8").read()

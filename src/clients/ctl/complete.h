@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* Shell completion, generated from the table of verbs. The scripts in src/ctl/completion/ run "quctl
+/* Shell completion, generated from the table of verbs. The scripts in src/clients/ctl/completion/ run "quctl
  * --complete SHELL".
  *
  * QUPTIME_COMPLETE_LINE contains the command up to the cursor. It is not an argument, because it may contain

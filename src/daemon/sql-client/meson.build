@@ -6,7 +6,7 @@ quptime_probe = executable(
         'quptime-probe',
         probe_confinement,
         files(
-                '../quptime-probe.c',
+                '../../quptime-probe.c',
                 'daemon.c',
                 'given-socket.c',
                 'mysql-error.c',

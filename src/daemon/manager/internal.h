@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* The Manager and the parts that it owns. Private to src/manager/. */
+/* The Manager and the parts that it owns. Private to src/daemon/manager/. */
 
 #include "diagnosis/alert-trial.h"
 #include "diagnosis/diagnosis.h"

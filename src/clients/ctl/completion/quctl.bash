@@ -1,7 +1,7 @@
 # bash(1) completion for quctl(1)
 # SPDX-License-Identifier: LGPL-2.1-or-later
 #
-# quctl generates each candidate (src/ctl/complete.h), and quotes it.
+# quctl generates each candidate (src/clients/ctl/complete.h), and quotes it.
 
 _quctl() {
         local line partial prefix name

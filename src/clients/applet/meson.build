@@ -40,7 +40,7 @@ if adwaita.found()
                 'wake.c',
                 'widgets.c',
                 'window.c',
-                '../quptime-applet.c',
+                '../../quptime-applet.c',
                 applet_resources,
                 dependencies: [applet_dep, adwaita],
                 # Use exactly the API of Debian 12, without deprecation warnings from newer versions.

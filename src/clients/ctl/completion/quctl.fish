@@ -1,7 +1,7 @@
 # fish(1) completion for quctl(1)
 # SPDX-License-Identifier: LGPL-2.1-or-later
 #
-# quctl generates each candidate (src/ctl/complete.h); fish quotes it.
+# quctl generates each candidate (src/clients/ctl/complete.h); fish quotes it.
 
 function __quctl_complete
     set -lx QUPTIME_COMPLETE_LINE (commandline -cp | string collect)

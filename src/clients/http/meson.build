@@ -29,12 +29,12 @@ if libsoup_server.found()
                 dependencies: pure_deps + [gio, gnutls, libsystemd, libsoup_server],
         )
         http_dep = declare_dependency(link_with: libquptime_http, dependencies: [ctl_dep, gio, gnutls, libsoup_server])
-        quptime_http = executable('quptime-http', '../quptime-http.c', dependencies: http_dep, install: true)
+        quptime_http = executable('quptime-http', '../../quptime-http.c', dependencies: http_dep, install: true)
         install_data(
-                '../../docs/examples/grafana-dashboard.json',
-                '../../docs/examples/nginx.conf',
-                '../../docs/examples/prometheus-rules.yml',
-                '../../docs/examples/quptime.caddy',
+                '../../../docs/examples/grafana-dashboard.json',
+                '../../../docs/examples/nginx.conf',
+                '../../../docs/examples/prometheus-rules.yml',
+                '../../../docs/examples/quptime.caddy',
                 install_dir: get_option('datadir') / 'doc/quptime-http/examples',
         )
 endif

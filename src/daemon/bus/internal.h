@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* The Bus and its connections. Private to src/bus/. */
+/* The Bus and its connections. Private to src/daemon/bus/. */
 
 #include <systemd/sd-bus.h>
 
