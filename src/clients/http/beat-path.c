@@ -61,7 +61,7 @@ static int parse_signal(const char *word, BeatPath *path) {
 int beat_path_parse(const char *text, BeatPath *ret) {
         g_auto(GStrv) segments = g_strsplit(text, "/", /* max_tokens= */ 5);
         unsigned n = g_strv_length(segments);
-        BeatPath path = { .daemon_level = LEVEL_OWN };
+        BeatPath path = {};
 
         if (n > 0 && !*segments[n - 1]) /* some clients append a slash */
                 n--;
@@ -214,7 +214,6 @@ static void append_all_findings(GString *json, const char *text) {
 char *beat_path_arguments(const BeatPath *path, const char *body, size_t body_size) {
         g_autofree char *valid = output_text_decode(body, body_size);
         const char *text = *valid ? valid : path->message;
-        const bool takes_details = path->daemon_level >= LEVEL_SEVENTH_RELEASE;
         g_autofree char *message = message_of(path, text);
         g_autofree char *status = exit_status_to_phrase(path->exit_status);
         /* The bus has no negative numbers. So such a status of Windows is sent as its 32 bits, unless the
@@ -228,15 +227,14 @@ char *beat_path_arguments(const BeatPath *path, const char *body, size_t body_si
         g_string_append_printf(json, ",\"options\":{\"start\":%s,\"fail\":%s,\"message\":",
                         path->start ? "true" : "false", path->fail ? "true" : "false");
         codec_append_text(json, message);
-        if (path->log) /* an older daemon rejects the option, even if it is false */
+        if (path->log)
                 g_string_append(json, ",\"log\":true");
-        if (path->exit_status != 0 && !is_in_message && takes_details)
+        if (path->exit_status != 0 && !is_in_message)
                 g_string_append_printf(json, ",\"exit_status\":%" PRIu32, (uint32_t) path->exit_status);
-        if (path->findings && takes_details)
+        if (path->findings)
                 g_string_append(json, ",\"findings\":true");
-        if (takes_details)
-                g_string_append(json, ",\"http\":true");
-        if (path->findings && path->fail && path->daemon_level >= LEVEL_EIGHTH_RELEASE)
+        g_string_append(json, ",\"http\":true");
+        if (path->findings && path->fail)
                 append_all_findings(json, text);
         if (path->run) {
                 g_string_append(json, ",\"run\":");

@@ -10,7 +10,6 @@
 #include "http/beat-path.h"
 #include "model/beat.h"
 #include "model/findings.h"
-#include "model/level.h"
 #include "model/peer.h"
 
 /* The other calls are for each page, for their list, and for the state of the node. */
@@ -41,7 +40,6 @@ typedef struct BeatCall {
         HttpBeats *beats;
         char *check;   /* as in the path */
         GQueue caller; /* the Request; empty if it was dropped */
-        unsigned daemon_level;
 } BeatCall;
 
 static void call_free(void *p) {
@@ -123,7 +121,6 @@ static bool may_call(const HttpBeats *beats, const Request *request) {
         return n < CALLS_PER_CHECK_MAX;
 }
 
-static void start_call(HttpBeats *beats, Request *request, unsigned daemon_level);
 static void start_calls(HttpBeats *beats);
 
 static void end_call(BeatCall *call) {
@@ -133,7 +130,7 @@ static void end_call(BeatCall *call) {
         start_calls(beats);
 }
 
-/* The beat is saved, so it succeeds also without the list, which an older daemon lacks. */
+/* The beat is saved, so it succeeds also without the list. */
 static void on_route(void *userdata, const ClientError *error, const Answer *answer) {
         BeatCall *call = userdata;
         Request *request = g_queue_peek_head(&call->caller);
@@ -157,9 +154,6 @@ static void on_answer(void *userdata, const ClientError *error, const Answer *an
         }
         if (request && is_refusal(error))
                 refuse(beats, request);
-        else if (request && call->daemon_level > LEVEL_SIXTH_RELEASE &&
-                        g_strcmp0(error->name, BUS_ERROR_INVALID) == 0)
-                start_call(beats, request, call->daemon_level - 1);
         else if (request)
                 respond_unavailable(request);
         end_call(call);
@@ -172,7 +166,7 @@ static const char *message_parameter(const Request *request) {
         return message ?: request_parameter(request, "message");
 }
 
-static void start_call(HttpBeats *beats, Request *request, unsigned daemon_level) {
+static void start_call(HttpBeats *beats, Request *request) {
         _cleanup_(beat_path_done) BeatPath path = {};
         _cleanup_(secret_freep) char *arguments = NULL;
         const char *text = after_prefix(request), *body;
@@ -190,10 +184,8 @@ static void start_call(HttpBeats *beats, Request *request, unsigned daemon_level
         beat_path_take_query(&path, &query);
         body = path.findings ? request_body_start(request, &size) : request_body(request, &size);
         beat_path_take_body(&path, body, size);
-        path.daemon_level = daemon_level;
         arguments = beat_path_arguments(&path, body, size);
 
-        call->daemon_level = daemon_level;
         call->beats = beats;
         call->check = g_strndup(text, strcspn(text, "/") + 1);
         g_ptr_array_add(beats->calls, call);
@@ -206,7 +198,7 @@ static void start_calls(HttpBeats *beats) {
         for (GList *link = beats->waiting.head, *next; link && beats->calls->len < CALLS_MAX; link = next) {
                 next = link->next;
                 if (may_call(beats, link->data))
-                        start_call(beats, link->data, LEVEL_OWN);
+                        start_call(beats, link->data);
         }
 }
 
@@ -233,7 +225,7 @@ void http_beats_serve(HttpBeats *beats, Request *request) {
         }
 }
 
-/* An older daemon rejects the call, and needs none. */
+/* Beats are served also if the call fails. */
 static void on_announced(void *userdata, const ClientError *error, const Answer *answer) {
 }
 
