@@ -26,7 +26,7 @@ def processes_that_use(folder):
 
 def test_the_demo_is_managed_in_a_browser():
     def quickstart(*words, status=0):
-        done = subprocess.run([sys.executable, "-B", TOP / "tools/quickstart.py", *words], stdin=subprocess.DEVNULL,
+        done = subprocess.run([sys.executable, "-B", TOP / "tools/lib/quickstart.py", *words], stdin=subprocess.DEVNULL,
                               env=os.environ | {"TMPDIR": folder}, capture_output=True, text=True)
         assert done.returncode == status, done
         return done.stdout + done.stderr

@@ -59,7 +59,8 @@ def test_the_demo_tells_its_story_briefly():
     if not (harness.BUILD / "src/http/quptime-http").exists():
         return "needs the package libsoup-3.0-dev"
     SmtpReceiver().start().stop()  # skips without its library
-    done = subprocess.run([sys.executable, "-B", TOP / "tools/quickstart.py", "--once"], capture_output=True, text=True)
+    done = subprocess.run([sys.executable, "-B", TOP / "tools/lib/quickstart.py", "--once"],
+                          capture_output=True, text=True)
     assert done.returncode == 0, done.stdout + done.stderr
     story = ("three nodes", "Subject: DOWN homepage", "connection refused\n", "is the new master", "are made up",
              "is marked unstable", "/demo/ shows", "shows why web1 and backup are down")

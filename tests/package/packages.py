@@ -19,7 +19,7 @@ import bed  # noqa: E402
 from bed import WORLD, harness, wait_for  # noqa: E402,F401
 
 WORK = pathlib.Path(os.environ["QUPTIME_WORK"])
-DEBIAN_ROOT = ROOT / "tools" / "debian-root"
+DEBIAN_ROOT = ROOT / "tools" / "lib" / "debian-root"
 OLD, NEW = "9.0.1", "9.0.2"
 LAST_RELEASE = "dc82bc2b"
 NEW_FIELD = "server_name"

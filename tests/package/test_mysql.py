@@ -148,7 +148,7 @@ def test_a_build_beside_the_headers_of_mysql() -> None:
             apt-get -qq install /opt/libmysqlclient-dev.deb
             mysql_server 'Conflicts: mariadb-common'
             tools/setup --quickstart
-            tools/build src/daemon/sql-client/quptime-probe
+            tools/lib/build src/daemon/sql-client/quptime-probe
             ldd build/src/sql-client/quptime-probe | grep 'libmariadb.so.3 => /build/build/'
             build/src/sql-client/quptime-probe --version
             mysql_has_its_settings""")

@@ -61,7 +61,8 @@ def machine():
     harness.need("apt-ftparchive")
     with bed.Bed(1) as one:
         node = one.nodes[0]
-        for tool in "install-packages", "patient-apt", "progress":
+        node.sh("mkdir -p /opt/lib")
+        for tool in "install-packages", "lib/patient-apt", "lib/progress":
             node.sh(f"cat >/opt/{tool}; chmod +x /opt/{tool}", input=(bed.ROOT / "tools" / tool).read_text())
         node.sh("rm -rf /etc/apt/sources.list.d/* /usr/sbin/policy-rc.d;"
                 "echo 'deb [trusted=yes] file:/repository ./' >/etc/apt/sources.list")

@@ -5,7 +5,7 @@ import pathlib
 import sys
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
-sys.path[:0] = [str(ROOT / "tools"), str(ROOT / "tests" / "integration")]
+sys.path[:0] = [str(ROOT / "tools" / "lib"), str(ROOT / "tests" / "integration")]
 import harness  # noqa: E402
 import quickstart  # noqa: E402
 

@@ -191,14 +191,14 @@ def test_a_missing_program_is_a_skip_that_names_its_package():
 
 def test_progress_shows_the_log_only_after_a_failure():
     for status, log in (0, ""), (3, "the cause\n"):
-        done = subprocess.run([TOP / "tools/progress", "Step", "sh", "-c", f"echo the cause; exit {status}"],
+        done = subprocess.run([TOP / "tools/lib/progress", "Step", "sh", "-c", f"echo the cause; exit {status}"],
                               capture_output=True, text=True)
         assert (done.returncode, done.stdout.count("\n"), done.stderr) == (status, 1, log), done
 
 
 def test_tally_counts_failed_steps_and_names_the_slowest_tests():
     def tally(*more):
-        done = subprocess.run([TOP / "tools/tally", "--steps", steps, *more, log], capture_output=True, text=True)
+        done = subprocess.run([TOP / "tools/lib/tally", "--steps", steps, *more, log], capture_output=True, text=True)
         return done.returncode, done.stdout.splitlines()
 
     with tempfile.TemporaryDirectory() as folder:

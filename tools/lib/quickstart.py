@@ -18,7 +18,7 @@ import tempfile
 import time
 import urllib.parse
 
-TOP = pathlib.Path(__file__).resolve().parents[1]
+TOP = pathlib.Path(__file__).resolve().parents[2]
 sys.path.insert(0, str(TOP / "tests" / "integration"))
 import harness  # noqa: E402
 import quickstart_browser as browser  # noqa: E402
