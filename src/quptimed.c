@@ -21,7 +21,6 @@
 
 #include "api/container.h"
 #include "api/paths.h"
-#include "api/random.h"
 #include "base/loglevel.h"
 #include "base/names.h"
 #include "bus/bus.h"
@@ -539,26 +538,11 @@ static int recover(bool force) {
         return EXIT_SUCCESS;
 }
 
-/* Keys, IDs and timers need random bytes, and could not report their lack. Returns an exit code. */
-static int require_random_bytes(void) {
-        g_autofree char *text = NULL;
-        uint8_t byte;
-        const int r = random_bytes(&byte, sizeof byte);
-
-        if (r >= 0)
-                return EXIT_SUCCESS;
-        text = g_strdup_printf(NO_RANDOM_BYTES " Give the daemon access to one of them.", g_strerror(-r));
-        return refuse(text, r);
-}
-
 int main(int argc, char **argv) {
         Arguments arguments = { 0 };
         int code;
 
         if (parse(argc, argv, &arguments, &code) <= 0)
-                return code;
-        code = require_random_bytes();
-        if (code != EXIT_SUCCESS)
                 return code;
         keep_secrets();
         limit_heap();

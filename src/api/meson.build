@@ -8,7 +8,6 @@ room_sources = files(
         'measurements.c',
         'methods.c',
         'paths.c',
-        'random.c',
         'rows.c',
         'suggestion.c',
         'trial.c',

@@ -3,11 +3,11 @@
 
 #include <errno.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "api/container.h"
 #include "api/form-fields.h"
-#include "api/random.h"
 #include "base/names.h"
 #include "base/text.h"
 #include "client/units.h"
@@ -95,7 +95,6 @@ static void prepare_for_server(Context *context, const Arguments *arguments, GSt
 ExitStatus beat_token_generate(Context *context, const Arguments *arguments, GString *json) {
         uint8_t bytes[TOKEN_BYTES];
         GString *token;
-        int r;
 
         if (!beat_token_is_wanted(context->verb->flags, arguments))
                 return STATUS_DONE;
@@ -103,10 +102,8 @@ ExitStatus beat_token_generate(Context *context, const Arguments *arguments, GSt
                 return fail(STATUS_USAGE, "--%s cannot be combined with --token or --token-file.",
                                 arguments_bool(arguments, FLAG_NEW_TOKEN) ? FLAG_NEW_TOKEN
                                                                           : FLAG_FOR_SERVER);
-        r = random_bytes(bytes, sizeof bytes);
-        if (r < 0)
-                return fail(STATUS_FAILED, "Cannot generate a token. " NO_RANDOM_BYTES, g_strerror(-r));
 
+        arc4random_buf(bytes, sizeof bytes);
         token = g_string_sized_new(2 * TOKEN_BYTES);
         for (size_t i = 0; i < sizeof bytes; i++)
                 g_string_append_printf(token, "%02x", bytes[i]);

@@ -2,7 +2,6 @@
 room_sources = files(
         'journal.c',
         'loop.c',
-        'random.c',
         'socket-activation.c',
         'timer.c',
         'timing.c',

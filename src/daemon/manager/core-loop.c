@@ -3,6 +3,7 @@
 
 #include <assert.h>
 #include <errno.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "base/names.h"
@@ -15,7 +16,6 @@
 #include "effects/targets.h"
 #include "effects/watched-file.h"
 #include "loop/journal.h"
-#include "loop/random.h"
 #include "loop/timing.h"
 #include "manager/internal.h"
 #include "manager/peers.h"
@@ -261,16 +261,18 @@ void core_loop_defer(Manager *m) {
 
 void core_loop_start(Manager *m, Store *store, const Durable *durable) {
         g_autofree char *kept = NULL, *watched = NULL, *levels = NULL;
+        uint64_t seed;
 
         assert(m);
         assert(!m->local.core);
 
+        arc4random_buf(&seed, sizeof(seed));
         m->local.store = store;
         kept = quorum_file_open(&m->local);
         watched = watched_file_take(&m->local);
         levels = levels_file_read(&m->local);
         m->local.core = core_new(&(CoreSetup){ .node_id = local_node_id(&m->local),
-                                                 .seed = random_uint64(),
+                                                 .seed = seed,
                                                  .incarnation = m->incarnation,
                                                  .cluster_timing = &timing()->cluster,
                                                  .verdict_timing = &timing()->verdict,

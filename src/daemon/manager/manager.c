@@ -4,6 +4,7 @@
 #include <assert.h>
 #include <errno.h>
 #include <fcntl.h>
+#include <stdlib.h>
 
 #include "api/container.h"
 #include "base/names.h"
@@ -13,7 +14,6 @@
 #include "effects/prober.h"
 #include "effects/targets.h"
 #include "loop/journal.h"
-#include "loop/random.h"
 #include "loop/socket-activation.h"
 #include "manager/core-loop.h"
 #include "manager/internal.h"
@@ -222,7 +222,8 @@ int manager_new(Loop *loop, const ManagerOptions *options, Manager **ret, char *
         m->local.event = loop_event(loop);
         m->local.value = value_new_empty();
         m->local.calls = calls_new(m->local.event);
-        m->incarnation = (random_uint64() >> 1) | 1; /* 1..INT64_MAX */
+        arc4random_buf(&m->incarnation, sizeof(m->incarnation));
+        m->incarnation = (m->incarnation >> 1) | 1; /* 1..INT64_MAX */
         m->diagnosis = diagnosis_new(&m->local);
         m->adoptions = adoptions_new(&m->local, &m->lifecycle);
         manager_set_hooks(m);

@@ -8,10 +8,10 @@
 #include <netinet/icmp6.h>
 #include <netinet/ip.h>
 #include <stdbool.h>
+#include <stdlib.h>
 #include <string.h>
 #include <sys/epoll.h>
 
-#include "api/random.h"
 #include "base/limits.h"
 #include "net/clock.h"
 #include "net/detail.h"
@@ -20,7 +20,7 @@
 
 #define BATCH 64                     /* messages of one system call, and of one turn */
 #define RECEIVE_BUFFER (1024 * 1024) /* a tick's answers come in one burst */
-#define TOKENS_AT_ONCE 32            /* random_bytes() gives up to 256 bytes */
+#define TOKENS_AT_ONCE 32            /* each draw is a system call */
 #define PACKET_MAX 512               /* an answer of ours is far smaller */
 /* lower than resolver and probes, so that their requests are batched */
 #define FLUSH_PRIORITY (SD_EVENT_PRIORITY_NORMAL + 5)
@@ -242,8 +242,7 @@ static int on_ready(sd_event_source *source, int fd, uint32_t events, void *user
 
 static uint64_t random_token(IcmpSockets *sockets) {
         if (sockets->n_tokens == 0) {
-                if (random_bytes(sockets->tokens, sizeof(sockets->tokens)) < 0)
-                        return now_boottime();
+                arc4random_buf(sockets->tokens, sizeof(sockets->tokens));
                 sockets->n_tokens = TOKENS_AT_ONCE;
         }
         return sockets->tokens[--sockets->n_tokens];
