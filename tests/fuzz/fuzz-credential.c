@@ -6,7 +6,6 @@
 #include <sys/mman.h>
 #include <unistd.h>
 
-#include "base/file-text.h"
 #include "base/limits.h"
 #include "model/credential.h"
 #include "promise.h"
@@ -40,9 +39,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size) {
                 PROMISE(!secret && (r == -EBADMSG || r == -EFBIG));
                 promise_clean(sentence, SENTENCE_MAX);
                 if (r == -EFBIG)
-                        PROMISE(size > (file_text_is_utf16((const char *) data, size)
-                                                                       ? SECRET_FIELD_MAX_BYTES / 2
-                                                                       : SECRET_FIELD_MAX_BYTES));
+                        PROMISE(size > SECRET_FIELD_MAX_BYTES);
                 return 0;
         }
         PROMISE(!sentence);
@@ -51,8 +48,6 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size) {
         for (const char *p = secret; *p; p = g_utf8_next_char(p))
                 PROMISE(!g_unichar_iscntrl(g_utf8_get_char(p)));
         PROMISE(*secret);
-        if (file_text_is_utf16((const char *) data, size))
-                return 0;
         at = memmem(data, size, secret, strlen(secret));
         PROMISE(at);
         for (const uint8_t *p = data; p < data + size; p++)

@@ -52,6 +52,15 @@ def test_a_mistake_is_named_and_nothing_is_written():
             assert not (node.dir / "node.yaml").exists() and Cluster.secret not in node.text()
 
 
+def test_a_secret_file_in_another_encoding():
+    with Cluster(1) as cluster:
+        node, file = cluster.nodes[0], cluster.base / "secret"
+        file.write_text(Cluster.secret, "utf-16")
+        node.start(wait=False, **settings(node, CLUSTER_SECRET_FILE=file))
+        assert node.process.wait(20 * harness.PATIENCE) == 78
+        assert "Save it as UTF-8." in node.text().splitlines()[-1]
+
+
 def test_invalid_tls_priorities_of_the_host_are_named():
     with Cluster(1) as cluster:
         node = cluster.nodes[0]

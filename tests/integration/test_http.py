@@ -274,9 +274,9 @@ def test_beats():
             wait_for("a status of Windows", lambda: shown()["detail"] == "the job failed: " + text)
         assert get(url + "/0", ("a" + "ä" * 100000).encode()) == (200, "OK")
         assert shown()["beat_message"] == "a" + "ä" * 199
-        for encoding in ("utf-16", "latin-1"):
+        for encoding, text in ("utf-8-sig", "Größe"), ("latin-1", "Gr\ufffd\ufffde"):
             assert get(url, f"\x1b[32mGröße\x1b[0m {encoding}".encode(encoding)) == (200, "OK")
-            assert shown()["beat_message"] == f"Größe {encoding}"
+            assert shown()["beat_message"] == f"{text} {encoding}"
 
         edited = json.loads(node.quctl("--json=short", "check", "edit", name, "--new-token").stdout)
         new = edited["token"]

@@ -103,6 +103,9 @@ def test_the_files_decide():
         r.apply(0, paths=["export"])
 
         (r.path / "token").write_bytes("hunter3\r\n\r\n".encode("utf-16"))
+        refused = r.node.quctl("check", "edit", "web", "--bearer-file", r.path / "token", check=False)
+        assert refused.returncode == 1 and "Save it as UTF-8." in refused.stderr, refused
+        (r.path / "token").write_bytes(b"hunter3\r\n\r\n")
         r.apply(0)
         (r.path / "token").write_bytes("\nhunter3\r\n\r\n".encode("utf-8-sig"))
         r.node.quctl("check", "edit", "web", "--bearer-file", r.path / "token", "--follow", "true")

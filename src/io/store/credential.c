@@ -19,13 +19,10 @@ static int refuse(int r, const char *name, const char *why, char **reterr_text) 
 
 /* Takes the value from the bytes of the file. Returns the problem, or NULL. */
 static const char *decode(const char *bytes, size_t size, const char *controls, char **ret) {
-        const char *not_text = *controls ? "is not plain UTF-8 text" : "is not a single line of UTF-8 text";
         _cleanup_(secret_freep) char *text = NULL;
 
-        if (!file_text_is_utf16(bytes, size) && memchr(bytes, 0, size))
-                return "contains a zero byte";
-        if (file_text_decode(bytes, size, &text) < 0)
-                return not_text;
+        if (memchr(bytes, 0, size) || file_text_decode(bytes, size, &text) < 0)
+                return "is not UTF-8 text; save it as UTF-8";
 
         if (strchr(controls, '\r')) /* a body or a key */
                 file_text_chomp(text);
@@ -34,7 +31,7 @@ static const char *decode(const char *bytes, size_t size, const char *controls, 
         if (!*text)
                 return "is empty";
         if (text_has_control(text, controls))
-                return not_text;
+                return *controls ? "is not plain UTF-8 text" : "is not a single line of UTF-8 text";
         *ret = TAKE_PTR(text);
         return NULL;
 }

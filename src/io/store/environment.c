@@ -78,10 +78,9 @@ static int read_text(const char *path, char **ret) {
         if (r < 0)
                 return r;
 
-        if (file_text_decode(bytes, size, ret) < 0)
-                *ret = g_strdup(""); /* refused like an empty file */
+        r = file_text_decode(bytes, size, ret);
         explicit_bzero(bytes, size);
-        return 0;
+        return r;
 }
 
 int environment_cluster_secret(char **ret, char **reterr_text) {
@@ -93,6 +92,10 @@ int environment_cluster_secret(char **ret, char **reterr_text) {
                 return FAIL(-EINVAL, reterr_text,
                                 "Set only one of " ENV_CLUSTER_SECRET " and " ENV_CLUSTER_SECRET_FILE ".");
         r = path ? read_text(path, &secret) : 0;
+        if (r == -EBADMSG)
+                return FAIL(-EINVAL, reterr_text,
+                                "The file in " ENV_CLUSTER_SECRET_FILE
+                                " is not UTF-8 text. Save it as UTF-8.");
         if (r < 0) /* without the path, which may be the secret in the wrong variable */
                 return FAIL(r, reterr_text, "Cannot read the file in " ENV_CLUSTER_SECRET_FILE ": %s.",
                                 g_strerror(-r));

@@ -3,42 +3,12 @@
 
 #include <errno.h>
 #include <glib.h>
-#include <stdint.h>
 #include <string.h>
 
 #define UTF8_MARK "\xEF\xBB\xBF"
 #define BLANKS " \t\r\n"
 
-bool file_text_is_utf16(const char *bytes, size_t size) {
-        return size > 2 && (memcmp(bytes, "\xFF\xFE", 2) == 0 || memcmp(bytes, "\xFE\xFF", 2) == 0);
-}
-
-static int decode_utf16(const uint8_t *bytes, size_t size, char **ret) {
-        const size_t n = size / 2 - 1, high = bytes[0] == 0xFE ? 0 : 1;
-        g_autofree gunichar2 *units = g_new0(gunichar2, n + 1);
-        bool is_text = size % 2 == 0;
-        char *text = NULL;
-
-        for (size_t i = 0; i < n; i++) {
-                const uint8_t *unit = bytes + 2 * (i + 1);
-
-                units[i] = (gunichar2) (unit[high] << 8 | unit[1 - high]);
-                if (units[i] == 0)
-                        is_text = false;
-        }
-        if (is_text)
-                text = g_utf16_to_utf8(units, (glong) n, NULL, NULL, NULL);
-        explicit_bzero(units, n * sizeof(*units)); /* it may be a secret */
-        if (!text)
-                return -EBADMSG;
-        *ret = text;
-        return 0;
-}
-
 int file_text_decode(const char *bytes, size_t size, char **ret) {
-        if (file_text_is_utf16(bytes, size))
-                return decode_utf16((const uint8_t *) bytes, size, ret);
-
         while (size >= strlen(UTF8_MARK) && memcmp(bytes, UTF8_MARK, strlen(UTF8_MARK)) == 0) {
                 bytes += strlen(UTF8_MARK);
                 size -= strlen(UTF8_MARK);

@@ -1,18 +1,15 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* The text of a file, whichever editor or shell has saved it. */
+/* The text of a file in UTF-8, without what editors and shells add around it. */
 
-#include <stdbool.h>
 #include <stddef.h>
 
-/* The size of a file that may hold a value of this many bytes: as UTF-16, with some blank lines. */
+/* The size of a file that may hold a value of this many bytes: with CR LF and some blank lines. */
 #define FILE_TEXT_MAX_BYTES(value_bytes) (2 * (value_bytes) + 256)
 
-bool file_text_is_utf16(const char *bytes, size_t size); /* by its byte order mark */
-
-/* Removes a byte order mark, and converts UTF-16. Returns -EBADMSG if the result is not UTF-8 or has a zero
- * byte. The caller frees the result. */
+/* Removes a byte order mark. Returns -EBADMSG if the bytes are not UTF-8 or have a zero byte. The caller
+ * frees the result. */
 int file_text_decode(const char *bytes, size_t size, char **ret);
 
 /* For a password, token or header: removes the blank lines around the value and its last line end, and

@@ -5,6 +5,6 @@
 
 #include <stddef.h>
 
-/* Converts UTF-16, repairs other bytes as in base/western.h, and drops escape sequences such as colours.
- * Returns UTF-8, which may still have control characters. The caller frees it. */
+/* Replaces NUL and each byte that is not UTF-8 with U+FFFD. Drops byte order marks, and escape sequences
+ * such as colours. The result may still have control characters. The caller frees it. */
 char *output_text_decode(const char *bytes, size_t size);

@@ -6,7 +6,6 @@
 #include <string.h>
 #include <yaml.h>
 
-#include "base/file-text.h"
 #include "base/limits.h"
 #include "base/text.h"
 #include "config/yaml-anchors.h"
@@ -316,7 +315,8 @@ static int check_encoding(Reader *reader) {
                 return refuse(reader, &mark, "Unicode noncharacters are not allowed");
         }
         mark = mark_at(reader->text, (size_t) (end - reader->text));
-        return refuse(reader, &mark, *end ? "this byte is not UTF-8" : "a NUL character is not allowed");
+        return refuse(reader, &mark, "%s; save the file as UTF-8",
+                        *end ? "this byte is not UTF-8" : "a NUL character is not allowed");
 }
 
 int tree_parse(const char *text, size_t size, Tree **ret, Diagnostic **reterr) {
@@ -335,8 +335,6 @@ int tree_parse(const char *text, size_t size, Tree **ret, Diagnostic **reterr) {
         if (size > DOCUMENT_MAX_BYTES)
                 return refuse(&reader, &start, "the text is larger than %d bytes", DOCUMENT_MAX_BYTES);
 
-        if (file_text_is_utf16(text, size))
-                return refuse(&reader, &start, "the file is saved as UTF-16; save it as UTF-8");
         if (size >= 3 && memcmp(text, "\xEF\xBB\xBF", 3) == 0) { /* skip the byte order mark */
                 reader.text += 3;
                 reader.size -= 3;

@@ -158,7 +158,7 @@ static void test_mistakes(void) {
                 { WINDOW "schedule: 0 3 * * 0", "use \"0 3 * * 0 UTC\"" },
                 { "\xFF\xFE"
                   "c",
-                                "UTF-16" },
+                                "save the file as UTF-8" },
         };
 
         for (size_t i = 0; i < G_N_ELEMENTS(cases); i++)

@@ -149,7 +149,7 @@ static void test_refused_syntax(void) {
         assert_refused("[a]: 1\n", "f:1:1: a key must be a string, not a list or a mapping; if the value is "
                                    "text, put it in quotes");
         assert_refused("a: \"x\\0y\"\n", "f:1:4: a NUL character (\\0) is not allowed");
-        assert_refused("ä: \xFF\n", "f:1:4: this byte is not UTF-8");
+        assert_refused("ä: \xFF\n", "f:1:4: this byte is not UTF-8; save the file as UTF-8");
         assert_refused("a: [\n",
                         "f:2:1: not valid YAML: did not find expected node content while parsing a flow "
                         "node");
@@ -171,7 +171,7 @@ static void test_refused_nul(void) {
         void *object = NULL;
 
         g_assert_cmpint(yaml_parse(&document_type, "a\0b", 3, 0, &object, &diagnostic), ==, -EBADMSG);
-        g_assert_cmpstr(diagnostic->text, ==, "a NUL character is not allowed");
+        g_assert_cmpstr(diagnostic->text, ==, "a NUL character is not allowed; save the file as UTF-8");
 }
 
 static void test_refused_noncharacters(void) {

@@ -335,12 +335,9 @@ static void test_output(void) {
         assert_output("\033]8;;http://example.org\033\\a\033]8;;\ab\033]0;title\nc\033", "ab\nc");
         assert_output("Gr\xf6\xdf"
                       "e \x80, Größe",
-                        "Größe €, Größe");
+                        "Gr\uFFFD\uFFFDe \uFFFD, Größe");
         assert_output("\xef\xbb\xbfok", "ok");
-        assert_output("\xff\xfeo\0\xe4\0\033\0[\0m\0\x3d\xd8\x00\xde\x3d\xd8!\0x", "oä😀\xef\xbf\xbd!");
-        assert_output("\xfe\xff\0o\0k", "ok");
-        assert_output("o\0k\0", "ok");
-        assert_output("\xff\xfeokay", "okay"); /* from a shell */
+        assert_output("\xff\xfeo\0k\0", "\uFFFD\uFFFDo\uFFFDk\uFFFD"); /* UTF-16 */
         assert_output("a\0bc", "a\xef\xbf\xbd"
                                "bc");
         assert_output("", "");

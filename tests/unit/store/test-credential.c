@@ -45,12 +45,6 @@ static void test_line_end(void) {
         assert_read("blank", "hush");
         put("notepad", "\xEF\xBB\xBFhush\r\n\r\n", -1);
         assert_read("notepad", "hush");
-        put("powershell", "\xFF\xFEh\0\xE4\0\r\0\n\0", 10);
-        assert_read("powershell", "hä");
-        put("big-endian", "\xFE\xFF\0h\xD8\x3D\xDE\0", 8);
-        assert_read("big-endian", "h\xF0\x9F\x98\x80");
-        put("half", "\xFF\xFEh\0\x3D\xD8", 6);
-        assert_refused("half", -EBADMSG, "the credential \"half\" is not a single line of UTF-8 text");
         put("two", "hush\nhush\n", -1);
         assert_refused("two", -EBADMSG, "the credential \"two\" is not a single line of UTF-8 text");
 }
@@ -72,9 +66,11 @@ static void test_refused(void) {
         put("empty", "\n", -1);
         assert_refused("empty", -EBADMSG, "the credential \"empty\" is empty");
         put("zero", "hush\0x", 6);
-        assert_refused("zero", -EBADMSG, "the credential \"zero\" contains a zero byte");
+        assert_refused("zero", -EBADMSG, "the credential \"zero\" is not UTF-8 text; save it as UTF-8");
         put("latin", "hush\xe4", -1);
-        assert_refused("latin", -EBADMSG, "the credential \"latin\" is not a single line of UTF-8 text");
+        assert_refused("latin", -EBADMSG, "the credential \"latin\" is not UTF-8 text; save it as UTF-8");
+        put("utf-16", "\xFF\xFEh\0\xE4\0\r\0\n\0", 10);
+        assert_refused("utf-16", -EBADMSG, "the credential \"utf-16\" is not UTF-8 text; save it as UTF-8");
         assert_refused("../none", -EINVAL, "the credential \"?\" has an invalid name");
         assert_refused("..", -EINVAL, "the credential \"?\" has an invalid name");
         g_assert_cmpint(credential_read(NULL, "none", &secret, NULL), ==, -ENOENT);
