@@ -5,7 +5,8 @@
 #include <gnutls/gnutls.h>
 #include <string.h>
 
-/* GLib knows only the rules of 2003, by which straße.example is strasse.example: another domain. */
+/* GnuTLS goes first, because GLib drops the joiners of Persian and Sinhala names. That gives another
+ * domain. */
 static char *label_to_ascii(const char *label) {
         gnutls_datum_t mapped = {};
         char *ascii;

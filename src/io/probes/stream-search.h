@@ -2,7 +2,9 @@
 #pragma once
 
 /* Looks for a text in a stream that comes in pieces, without keeping the stream: the automaton of Knuth,
- * Morris and Pratt. */
+ * Morris and Pratt. Its time does not depend on the size of the pieces, which the server chooses. memmem()
+ * would search the end of the earlier pieces again for each new one. With pieces of one byte and a text of
+ * 4,096 bytes, that takes 10 s per MiB instead of 5 ms. */
 
 #include <stdbool.h>
 #include <stddef.h>
