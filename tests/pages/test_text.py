@@ -124,7 +124,8 @@ def test_links_have_a_target():
                 for part in PART.finditer(path.read_text()) if part["heading"]]
 
     broken = []
-    for path in [*ROOT.glob("*.md"), *(ROOT / "docs").rglob("*.md"), *(ROOT / "src").rglob("README.md")]:
+    for path in [*ROOT.glob("*.md"), *(ROOT / "docs").rglob("*.md"), *(ROOT / "src").rglob("README.md"),
+                 *ROOT.glob("t*/README.md"), *ROOT.glob("tests/*/README.md")]:
         for name, anchor in re.findall(r"\]\((?!https?:)([^)#]*)#?([^)]*)\)", path.read_text()):
             target = path.parent / (name or path.name)
             if not target.exists() or (anchor and anchor not in anchors(target)):
