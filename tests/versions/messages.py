@@ -7,7 +7,7 @@ import time
 
 from harness import BUILD, Cluster, SmtpReceiver, Webhook, wait_for
 from offers import members
-from tour import FEATURES, add_failed_server_and_job, run
+from tour import FEATURES, FORMER_VALUES, add_failed_server_and_job, run
 
 TAP = BUILD / "tests" / "versions" / "tap.so"
 
@@ -40,6 +40,12 @@ def records_in(message):
     return [(record["kind"], record["body"]) for record in records if record.get("body")]
 
 
+def document_in(message):
+    """The JSON text of the whole configuration that a follower sends to the master, or None."""
+    change = message.get("params", {}).get("change", {})
+    return change["body"] if change.get("kind") == "document" else None
+
+
 def distinct(messages):
     """Leaves out each message that has no new member, and no new kind of change."""
     seen = set()
@@ -48,6 +54,8 @@ def distinct(messages):
         names = set(members(method + message.get("params", {}).get("change", {}).get("kind", ""), message))
         for kind, body in records_in(message):
             names.update(members(kind, json.loads(body)))
+        if document := document_in(message):
+            names.update(members("document", json.loads(document)))
         if not names <= seen:
             yield f"{method} {text}\n"
         seen |= names
@@ -79,6 +87,10 @@ def play(cluster):
             "cluster edit --heartbeat-url http://127.0.0.1:1/", *FEATURES, "why shop", "alert test chat",
             "check test shop", "check edit shop --probes 1", "check remove typo"):
         run(invited, command)
+    for command in FORMER_VALUES:
+        run(invited, command, PHONE=hook.port)
+    invited.quctl("alert", "add", "alertmanager", "manager", "--url", hook.url, "--default")
+    invited.quctl("config", "apply", "-", input=invited.quctl("config", "show").stdout.replace("Runbook", "Manual"))
     add_failed_server_and_job(invited)
     invited.quctl("doctor", check=False)
 

@@ -1,9 +1,10 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
-"""record.py SOURCE NAME: records the release that is built in SOURCE/build, as tests/versions/NAME/.
+"""record.py SOURCE NAME SECOND: records the release that is built in SOURCE/build, as tests/versions/NAME/.
 
-Run it with tests/alone. The release must be 1.7.0 or later. docs/development/compatibility.md lists the files."""
+Run it with tests/alone. SECOND/build has the second release. docs/development/compatibility.md lists the files."""
 
 import contextlib
+import hashlib
 import json
 import pathlib
 import re
@@ -18,8 +19,8 @@ from harness import Cluster, SmtpReceiver, TcpTarget, Webhook, free_port, wait_f
 from messages import messages  # noqa: E402
 from offers import offers  # noqa: E402
 from pipes import transcript  # noqa: E402
-from tour import (DATABASES, FEATURES, FINDINGS, add_failed_server_and_job, output, report_failure,  # noqa: E402
-                  run, younger_offers)
+from tour import (DATABASES, FEATURES, FINDINGS, FORMER_VALUES, add_failed_server_and_job, output,  # noqa: E402
+                  report_failure, run, younger_offers)
 
 FILES = "node.yaml", "cluster.yaml", "trust.yaml", "register.mark", "keys/private.pem", "keys/cert.pem"
 
@@ -41,6 +42,46 @@ def deliveries(node, check):
 def add_check(node, name, target, alerts, state):
     node.quctl("check", "add", "http" if "/" in target else "tcp", name, target, "--interval", "1s", "--alerts", alerts)
     wait_for(f"{name} is {state}", lambda: node.check_state(name)["state"] == state)
+
+
+def restart(node, programs):
+    node.stop()
+    node.programs = programs
+    node.start()
+    wait_for("a master", lambda: node.status()["master"])
+
+
+def pass_through(second, node, folder):
+    """The second release knows none of FORMER_VALUES. It writes them as unknown fields, and keeps stale ones."""
+    programs = node.programs
+    node.quctl("check", "add", "dns", "stale", "example.test", "--record", "HTTPS", "--resolver", "127.0.0.1:1")
+    node.quctl("check", "disable", "stale")
+    node.quctl("check", "add", "beat", "stale-cron", "--schedule", "0 3 1 * * UTC")
+    restart(node, second)
+    node.quctl("check", "edit", "stale", "--record", "MX")
+    node.quctl("check", "edit", "stale-cron", "--schedule", "*-01-01 05:00 UTC")
+    path = node.dir / "cluster.yaml"
+    wait_for("the file", lambda: "*-01-01 05:00" in path.read_text())
+    configuration = path.read_text()
+    restart(node, programs)
+
+    # That release has no backups. So its file goes into one without a checksum, as 1.0.0 wrote them.
+    node.quctl("backup", node.dir / "backup")
+    first_line, history = (node.dir / "backup").read_text().split("\n", 1)
+    head = json.loads(first_line) | {"configuration": configuration}
+    head["sha256"] = hashlib.sha256(configuration.encode()).hexdigest()
+    del head["checksum"]
+    (folder / "backup-with-unknown-fields.txt").write_text(json.dumps(head, separators=(",", ":")) + "\n" + history)
+
+
+def open_incident_in_alertmanager(node, folder):
+    """Its labels are those of its start, although the alert has changed since."""
+    receiver = Webhook().start()
+    node.quctl("alert", "add", "alertmanager", "manager", "--url", receiver.url, "--severity", "first")
+    add_check(node, "paged", f"127.0.0.1:{free_port()}", "manager,phone", "down")
+    wait_for("both DOWNs", lambda: {d["result"] for d in deliveries(node, "paged") if d["attempts"]} > {"delivered"})
+    node.quctl("alert", "edit", "manager", "--severity", "second")
+    (folder / "labels.txt").write_text(json.dumps(receiver.requests[0][2]["alerts"][0]["labels"]) + "\n")
 
 
 def fill(node):
@@ -120,18 +161,24 @@ def dump(path):
         return "".join(f"{readable(line)}\n" for line in [*pragmas, *db.iterdump()])
 
 
-def offered_by_others(folder):
-    paths = [path for path in HERE.glob("*/offers.txt") if path.parent != folder]
-    return {line for path in paths for line in path.read_text().splitlines()}
+def promised_options():
+    """Help leaves out the other names of an option, so each recording takes them over from the one before."""
+    return {line for path in HERE.glob("*/offers.txt") for line in path.read_text().splitlines()
+            if line.startswith("option quctl ")}
 
 
-def record(source, folder):
+def record(source, folder, second):
     programs = source / "build" / "src"
     (folder / "keys").mkdir(parents=True, exist_ok=True)
     with one_node(programs) as node:
         offered = offers(node, programs, source, SmtpReceiver().start().port) | younger_offers(programs)
-        (folder / "offers.txt").write_text("".join(f"{line}\n" for line in sorted(offered - offered_by_others(folder))))
+        offered |= promised_options()
+        (folder / "offers.txt").write_text("".join(f"{line}\n" for line in sorted(offered)))
     with one_node(programs) as node:
+        for command in FORMER_VALUES:
+            run(node, command, PHONE=free_port())
+        pass_through(second / "build" / "src", node, folder)
+        open_incident_in_alertmanager(node, folder)
         fill(node)
         record_history(node, folder)
         node.stop()
@@ -148,4 +195,4 @@ def record(source, folder):
 
 
 if __name__ == "__main__":
-    record(pathlib.Path(sys.argv[1]).resolve(), HERE / sys.argv[2])
+    record(pathlib.Path(sys.argv[1]).resolve(), HERE / sys.argv[2], pathlib.Path(sys.argv[3]).resolve())

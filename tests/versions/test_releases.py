@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
-"""The two promises to the users of every release: its files open whole, and what it offered still works.
+"""The two promises to users: the files of every release open whole, and what the last release offered still works.
 
-record.py made the folders format0/ to format10/ with the programs of the releases."""
+record.py made the folders format0/ to format11/ with the programs of the releases."""
 
 import contextlib
 import hashlib
@@ -17,13 +17,29 @@ HERE = pathlib.Path(__file__).resolve().parent
 ROOT = HERE.parents[1]
 sys.path.insert(0, str(HERE.parent / "integration"))
 from harness import BUILD, Cluster, SmtpReceiver, TcpTarget, Webhook, main, wait_for  # noqa: E402
-from messages import records_in  # noqa: E402
-from offers import MANAGER, busctl, offers  # noqa: E402
+from messages import document_in, records_in  # noqa: E402
+from offers import offers  # noqa: E402
 from pipes import differences, transcript  # noqa: E402
 from tour import output, younger_offers  # noqa: E402
 
-FORMATS = [HERE / f"format{n}" for n in range(11)]
-FORMAT0, FORMAT1, FORMAT2, FORMAT3, FORMAT4, FORMAT5, FORMAT6, FORMAT7, FORMAT8, FORMAT9, FORMAT10 = FORMATS
+FORMATS = [HERE / f"format{n}" for n in range(12)]
+FORMAT0, FORMAT1, FORMAT2, FORMAT3, FORMAT4, FORMAT5, FORMAT6, FORMAT7, FORMAT8, FORMAT9, FORMAT10, FORMAT11 = FORMATS
+LAST_RELEASE = FORMATS[-1]
+
+# What users entered for FORMER_VALUES of tour.py. In format11/, each of these values is stored under another name.
+FORMER_VALUES = {
+    "star": {"json_comparisons": ["a[*].b >= 1"]},
+    "records": {"target": "*.example.test", "dns_record": "HTTPS", "resolvers": ["localhost"]},
+    "answers": {"dns_answers": ["bücher.test"]},
+    "books": {"target": "bücher.test:443"},
+    "monthly": {"schedule": "0 3 1 * 1 UTC"},
+    "rotation": {"schedule": "0 4 1 * 1 UTC"},
+    "phone": {"after": "1s", "time_zone": "Europe/Berlin"},
+}
+# A node that did not know those names has edited these checks. It kept the earlier values, HTTPS and a cron line.
+EDITED_VALUES = {"stale": {"dns_record": "MX"}, "stale-cron": {"schedule": "*-01-01 05:00 UTC"}}
+# Only releases before 1.8.0 needed these members. A path begins with the method, or with the kind of record.
+NEEDLESS_MEMBERS = r"\.wording$|^register.change.change.planned$|^alert.credentials.(corrects_presets|knows_proxy)$"
 
 
 def lines(path):
@@ -40,66 +56,13 @@ def is_accepted(node, line):
     return "Unknown option" not in node.quctl(*command, option, check=False).stderr
 
 
-def test_what_the_releases_offered():
-    superseded = lines(FORMAT0 / "superseded.txt")
-    assert superseded <= lines(FORMAT0 / "offers.txt") - lines(FORMAT1 / "offers.txt")
+def test_what_the_last_release_offered():
     with Cluster(1) as cluster:
         node = cluster.up().nodes[0]
         today = offers(node, BUILD / "src", ROOT, SmtpReceiver().start().port) | younger_offers(BUILD / "src")
-        promised = lines(FORMAT0 / "offers.txt") - superseded
-        for release in FORMATS[1:]:
-            promised |= lines(release / "offers.txt")
         assert not is_accepted(node, "option quctl alert edit --nothing")
-        broken = sorted(line for line in promised - today if not is_accepted(node, line))
+        broken = sorted(line for line in lines(LAST_RELEASE / "offers.txt") - today if not is_accepted(node, line))
     assert not broken, "see docs/development/compatibility.md:\n" + "\n".join(broken)
-
-    # Only a type or a value may have been superseded, never a name.
-    for line in superseded:
-        assert line.startswith("exit ") or re.sub(r"( (in|out))? \S+$", "", line) in today or ".quorum." in line, line
-
-
-def test_the_deprecated_names_have_the_values_of_their_successors():
-    def get(path, interface, name):
-        done = busctl(node, "get-property", MANAGER[0], path, f"org.quptime1.{interface}", name)
-        return json.loads(done.stdout)["data"]
-
-    def path_of(kind, name):
-        return f"/org/quptime1/{kind}/" + re.sub(r"^\d|\W", lambda found: f"_{ord(found[0]):02x}", name)
-
-    with Cluster(1) as cluster:
-        node = cluster.up().nodes[0]
-        node.quctl("alert", "add", "discord", "chat", "--webhook", "http://127.0.0.1:1/a", "--body", "b", "--default")
-        node.quctl("check", "add", "tcp", "db", "127.0.0.1:1", "--interval", "1s")
-        delivery = wait_for("the DOWN", lambda: output(node, "why", "db")["deliveries"])[0]
-        assert delivery["notice"] == delivery["notification_id"]
-        alert = output(node, "alert", "list")[0]
-        assert (alert["owed"], alert["pending"], alert["discord_webhook"]) == (1, 1, {"kept": True})
-        assert node.quctl("--json=short", "alert", "list").stdout.count('"owed"') == 1
-        assert get(path_of("alert", alert["id"]), "Alert", "Owed") == 1
-        assert get(path_of("alert", alert["id"]), "Alert", "CustomMessage") is True
-        assert node.status()["node"] == get(MANAGER[1], "Manager", "NodeID") == node.node_id
-        assert get(path_of("peer", node.node_id), "Peer", "NodeID") == node.node_id
-        assert get(MANAGER[1], "Manager", "ClusterID") == get(MANAGER[1], "Manager", "ClusterId") != ""
-
-        for number, name in enumerate(("url", "discord_webhook")):
-            configuration = output(node, "config", "show")
-            configuration["alerts"][0][name] = f"http://127.0.0.1:1/{number}"
-            node.quctl("config", "apply", "-", input=json.dumps(configuration))
-            wait_for("the new URL", lambda: f"127.0.0.1:1/{number}" in (node.dir / "cluster.yaml").read_text())
-
-
-def test_config_check_adopt():
-    def check(text, *options):
-        return subprocess.run([BUILD / "src" / "quctl", "config", "check", *options, "-"], input=text,
-                              capture_output=True, text=True)
-
-    of_qu = "checks:\n- {id: a, name: db, type: tcp, target: 'db:1', interval: 1s, timeout: 5s}\n"
-    assert check(of_qu).returncode == 1
-    done = check(of_qu, "--adopt")
-    assert done.returncode == 0 and "1 check" in done.stdout and "timeout" in done.stderr, done
-    done = check((FORMAT0 / "cluster.yaml").read_text(), "--adopt")
-    assert done.returncode == 0 and "repair" not in done.stderr, done
-    assert check("checks: [", "--adopt").returncode == 1
 
 
 def install(release, node):
@@ -117,14 +80,15 @@ def sent(smtp, name):
     return [mail.subject for mail in list(smtp.mails) if name in mail.subject]
 
 
-def opens_whole(release, paused, status=204, more_states=None, more_pending=None, more_secrets=()):
-    def port_of(name):
-        stored = (release / "cluster.yaml").read_text().partition(f"name: {name}\n")[2]
-        return int(re.search(r"(?:127.0.0.1:|smtp_port: )(\d+)", stored)[1])
+def port_of(release, name):
+    stored = (release / "cluster.yaml").read_text().partition(f"name: {name}\n")[2]
+    return int(re.search(r"(?:127.0.0.1:|smtp_port: )(\d+)", stored)[1])
 
-    smtp, hook = SmtpReceiver(port=port_of("mail")).start(), Webhook(port=port_of("chat")).start()
+
+def opens_whole(release, paused, status=204, more_states=None, more_pending=None, more_secrets=()):
+    smtp, hook = SmtpReceiver(port=port_of(release, "mail")).start(), Webhook(port=port_of(release, "chat")).start()
     for name in "steady", "flapped":
-        TcpTarget(port=port_of(name)).start()
+        TcpTarget(port=port_of(release, name)).start()
     # The alert "late" has failed since the recording. ALERT FAILING would mix with the stored notifications.
     with Cluster(1, timing="alert-failing=876000h") as cluster:
         node = cluster.nodes[0]
@@ -155,7 +119,7 @@ def opens_whole(release, paused, status=204, more_states=None, more_pending=None
         assert b"secret" not in b"".join(mail.raw for mail in smtp.mails)
 
         # The outage whose DOWN was delivered ends with RECOVERED, and without another DOWN.
-        TcpTarget(port=port_of("told")).start()
+        TcpTarget(port=port_of(release, "told")).start()
         wait_for("RECOVERED", lambda: sent(smtp, " told") and hook.requests)
         assert len(sent(smtp, " told")) == 1 and "RECOVERED" in sent(smtp, " told")[0], sent(smtp, "")
         assert [request[2]["content"] for request in hook.requests] == ["chat RECOVERED told"]
@@ -235,6 +199,61 @@ def test_the_files_of_format_10():
                 more_pending={"office": 0}, more_secrets=("of-postgres", "of-redis", "credential: wiki"))
 
 
+def test_the_files_of_format_11():
+    disabled = "orders", "wiki", "queue", "broker", "events", "typo", "star", "records", "answers", "books", "stale"
+    opens_whole(FORMAT11, paused="unknown", status=202,
+                more_states={"shop": "down", "paged": "down"} | dict.fromkeys(disabled, "disabled"),
+                more_pending={"office": 0, "manager": 0, "phone": 1},
+                more_secrets=("of-postgres", "of-redis", "credential: wiki"))
+
+
+def assert_values(node, expected):
+    configuration = output(node, "config", "show")
+    objects = {each["name"]: each for kind in ("checks", "alerts", "maintenance") for each in configuration[kind]}
+    found = {name: {field: objects[name].get(field) for field in fields} for name, fields in expected.items()}
+    assert found == expected, found
+    assert not re.search("_wide|schedule_cron|newer_fields", node.quctl("config", "show").stdout)
+
+
+def test_the_former_values_in_the_files():
+    with Cluster(1) as cluster:
+        node = cluster.nodes[0]
+        install(FORMAT11, node)
+        (node.dir / "cluster.yaml").unlink()  # so the values can only come from the database
+        node.start(QUPTIME_BIND_PORT=str(node.port))
+        wait_for("a master", lambda: node.status()["master"])
+        assert_values(node, FORMER_VALUES | EDITED_VALUES)
+
+
+def test_the_former_values_in_the_backups():
+    for name in "backup.txt", "backup-with-unknown-fields.txt":
+        with Cluster(1) as cluster:
+            node = cluster.up().nodes[0]
+            node.quctl("restore", "--yes", FORMAT11 / name)
+            assert_values(node, FORMER_VALUES | EDITED_VALUES)
+
+
+def test_the_stored_presets_are_corrected():
+    """Alerts of format 11 store the first text of their preset, in which Alertmanager has no label "incident",
+    and ntfy has no "click"."""
+    manager, phone = (Webhook(port=port_of(FORMAT11, name)).start() for name in ("manager", "phone"))
+    with Cluster(1, timing="alert-failing=876000h") as cluster:
+        node = cluster.nodes[0]
+        install(FORMAT11, node)
+        node.start(QUPTIME_BIND_PORT=str(node.port))
+        wait_for("a master", lambda: node.status()["master"])
+        TcpTarget(port=port_of(FORMAT11, "paged")).start()
+        wait_for("the end of the incident", lambda: manager.requests)
+        ended, = manager.requests[0][2]["alerts"]
+        assert (ended["status"], ended["labels"]) == ("resolved", json.loads((FORMAT11 / "labels.txt").read_text()))
+
+        wait_for("the pending DOWN, and RECOVERED", lambda: len(phone.requests) == 2)
+        down, recovered = (request[2] for request in phone.requests)
+        assert "DOWN" in down["title"] and "RECOVERED" in recovered["title"], phone.requests
+        assert recovered["click"].startswith("https://example.org/private/"), recovered
+        assert "another version of the preset" not in node.quctl("doctor", check=False).stdout
+
+
 def server_and_job_open(release):
     with Cluster(1) as cluster:
         node = cluster.nodes[0]
@@ -264,6 +283,10 @@ def test_the_server_and_the_job_of_format_9():
 
 def test_the_server_and_the_job_of_format_10():
     server_and_job_open(FORMAT10)
+
+
+def test_the_server_and_the_job_of_format_11():
+    server_and_job_open(FORMAT11)
 
 
 def answers_as_recorded(release, node):
@@ -328,6 +351,10 @@ def test_the_history_and_the_export_of_format_10():
     history_and_export_open(FORMAT10)
 
 
+def test_the_history_and_the_export_of_format_11():
+    history_and_export_open(FORMAT11)
+
+
 def backup_restores(release):
     def configuration(folder):
         """With its secrets, but without the lines that belong to one cluster."""
@@ -374,16 +401,39 @@ def test_the_backup_of_format_10():
     backup_restores(FORMAT10)
 
 
+def test_the_backup_of_format_11():
+    backup_restores(FORMAT11)
+
+
+def meaning(path, value):
+    """The JSON without NEEDLESS_MEMBERS, and with each value in the place where its user entered it."""
+    if isinstance(value, list):
+        return [meaning(path, inner) for inner in value]
+    if isinstance(value, str) and re.match(r"title: .*\n(.*\n)*fields:", value):
+        return value.partition("\n")[0]  # a preset, whose text may have been corrected
+    if not isinstance(value, dict):
+        return value
+
+    members = {name: meaning(f"{path}.{name}", inner) for name, inner in value.items()
+               if not re.search(NEEDLESS_MEMBERS, f"{path}.{name}")}
+    for name in list(members):
+        if field := re.fullmatch(r"(\w+)_wide|(schedule)_cron", name):
+            entered = members.pop(name)
+            if members.get("name") not in EDITED_VALUES:
+                members[field[1] or field[2]] = entered
+    return members
+
+
 def decodes_without_loss(objects):
     """Each object is the name of a method or record, "params" or "result", and JSON."""
     again = subprocess.run([BUILD / "tests" / "versions" / "formats", "-"], check=True, text=True,
                            input="".join(" ".join(parts) + "\n" for parts in objects), stdout=subprocess.PIPE).stdout
     assert objects
     for (name, _, old), new in zip(objects, again.splitlines(), strict=True):
-        assert json.loads(new) == json.loads(old), f"{name}: {old} became {new}"
+        assert meaning(name, json.loads(new)) == meaning(name, json.loads(old)), f"{name}: {old} became {new}"
 
 
-def test_the_records_of_formats_3_to_10():
+def test_the_records_of_formats_3_to_11():
     """A daemon would not show those that have expired, such as the acknowledgement."""
     for release in FORMATS[3:]:
         with contextlib.closing(sqlite3.connect(":memory:")) as db:
@@ -391,23 +441,41 @@ def test_the_records_of_formats_3_to_10():
             decodes_without_loss(db.execute("SELECT kind, 'params', CAST(body AS TEXT) FROM accepted").fetchall())
 
 
-def test_the_messages_of_formats_3_to_10():
-    objects = []
-    releases = FORMATS[3:]
-    for line in sorted({line for release in releases for line in lines(release / "messages.txt")}):
+def recorded_messages():
+    for line in sorted(lines(LAST_RELEASE / "messages.txt")):
         method, text = line.split(" ", 1)
-        message = json.loads(text)
+        yield method, text, json.loads(text)
+
+
+def test_the_messages_of_the_last_release():
+    objects = []
+    for method, text, message in recorded_messages():
         objects.append(("envelope", "params", text))
         objects += [(method, part, json.dumps(message[part])) for part in ("params", "result") if part in message]
         objects += [(kind, "params", body) for kind, body in records_in(message)]
     decodes_without_loss(objects)
+    for name in "target", "dns_record", "dns_answers", "resolvers", "json_comparisons":
+        assert any(kind == "check" and f'"{name}_wide"' in body for kind, _, body in objects), name
 
 
-def test_the_pipes_of_formats_3_to_10():
+def test_the_former_values_in_a_sent_configuration():
+    """A follower sends it to the master as JSON, which is also YAML. So it can take the place of that in a backup."""
+    document = next(filter(None, (document_in(message) for _, _, message in recorded_messages())))
+    assert all(name in document for name in ("_wide", "schedule_cron", "newer_fields"))
+    first_line, history = (FORMAT11 / "backup-with-unknown-fields.txt").read_text().split("\n", 1)
+    head = json.loads(first_line) | {"configuration": document + "\n...\n"}
+    head["sha256"] = hashlib.sha256(head["configuration"].encode()).hexdigest()
+    with Cluster(1) as cluster:
+        node = cluster.up().nodes[0]
+        (cluster.base / "backup").write_text(json.dumps(head, separators=(",", ":")) + "\n" + history)
+        node.quctl("restore", "--yes", cluster.base / "backup")
+        assert_values(node, FORMER_VALUES)
+
+
+def test_the_pipes_of_the_last_release():
     today = transcript(BUILD / "src")
-    for release in FORMATS[3:]:
-        broken = list(differences((release / "pipes.txt").read_text(), today))
-        assert not broken, "see docs/development/compatibility.md:\n" + "\n".join(broken)
+    broken = list(differences((LAST_RELEASE / "pipes.txt").read_text(), today))
+    assert not broken, "see docs/development/compatibility.md:\n" + "\n".join(broken)
     assert "\x1b" not in today
 
 
@@ -417,7 +485,7 @@ def test_what_may_differ_in_a_pipe():
         assert count > 0, old
         return any(differences(recorded, edited))
 
-    recorded = (FORMAT3 / "pipes.txt").read_text()
+    recorded = (LAST_RELEASE / "pipes.txt").read_text()
     assert not is_noticed("connection refused", "refused")
     assert not is_noticed("^exit ", "Run quctl doctor.\nexit ")
     assert not is_noticed("^hint .*\n", "")

@@ -87,6 +87,17 @@ DATABASES = (
 READING_DATABASES = (
     "check show orders", "check show queue", "check list --tags data", "restore --dry-run --summary saved",
 )
+# 1.8.0 stores and sends these values under other names. The stored files and the messages have them.
+FORMER_VALUES = (
+    "check add http star http://127.0.0.1:1/ --json 'a[*].b >= 1' --interval 1h",
+    "check add dns records *.example.test --record HTTPS --resolver localhost --interval 1h",
+    "check add dns answers example.test --record CNAME --answer bücher.test --resolver 127.0.0.1:1 --interval 1h",
+    "check add tcp books bücher.test:443 --interval 1h",
+    *(f"check disable {name}" for name in ("star", "records", "answers", "books")),
+    "check add beat monthly --schedule '0 3 1 * 1 UTC'",
+    "maintenance add rotation monthly --schedule '0 4 1 * 1 UTC' --for 1m",
+    "alert add ntfy phone --server http://127.0.0.1:$PHONE --topic outages --after 1s --time-zone Europe/Berlin",
+)
 CALLS = (
     "ListPeers", "ListChecks tt 0 0", "FindChecks s shop", "ListProbes tt 0 0", "GetCounters", "ListAlerts",
     "ListAlertTypes", "ExplainCheck s shop", "ExplainCheck s job", "ListWindows", "ListPages", "GetPage s store",
