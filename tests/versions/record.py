@@ -1,10 +1,9 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
-"""record.py SOURCE NAME SECOND: records the release that is built in SOURCE/build, as tests/versions/NAME/.
+"""record.py SOURCE NAME: records the release that is built in SOURCE/build, as tests/versions/NAME/.
 
-Run it with tests/alone. SECOND/build has the second release. docs/development/compatibility.md lists the files."""
+Run it with tests/alone. docs/development/compatibility.md lists the files."""
 
 import contextlib
-import hashlib
 import json
 import pathlib
 import re
@@ -42,36 +41,6 @@ def deliveries(node, check):
 def add_check(node, name, target, alerts, state):
     node.quctl("check", "add", "http" if "/" in target else "tcp", name, target, "--interval", "1s", "--alerts", alerts)
     wait_for(f"{name} is {state}", lambda: node.check_state(name)["state"] == state)
-
-
-def restart(node, programs):
-    node.stop()
-    node.programs = programs
-    node.start()
-    wait_for("a master", lambda: node.status()["master"])
-
-
-def pass_through(second, node, folder):
-    """The second release knows none of FORMER_VALUES. It writes them as unknown fields, and keeps stale ones."""
-    programs = node.programs
-    node.quctl("check", "add", "dns", "stale", "example.test", "--record", "HTTPS", "--resolver", "127.0.0.1:1")
-    node.quctl("check", "disable", "stale")
-    node.quctl("check", "add", "beat", "stale-cron", "--schedule", "0 3 1 * * UTC")
-    restart(node, second)
-    node.quctl("check", "edit", "stale", "--record", "MX")
-    node.quctl("check", "edit", "stale-cron", "--schedule", "*-01-01 05:00 UTC")
-    path = node.dir / "cluster.yaml"
-    wait_for("the file", lambda: "*-01-01 05:00" in path.read_text())
-    configuration = path.read_text()
-    restart(node, programs)
-
-    # That release has no backups. So its file goes into one without a checksum, as 1.0.0 wrote them.
-    node.quctl("backup", node.dir / "backup")
-    first_line, history = (node.dir / "backup").read_text().split("\n", 1)
-    head = json.loads(first_line) | {"configuration": configuration}
-    head["sha256"] = hashlib.sha256(configuration.encode()).hexdigest()
-    del head["checksum"]
-    (folder / "backup-with-unknown-fields.txt").write_text(json.dumps(head, separators=(",", ":")) + "\n" + history)
 
 
 def open_incident_in_alertmanager(node, folder):
@@ -167,7 +136,7 @@ def promised_options():
             if line.startswith("option quctl ")}
 
 
-def record(source, folder, second):
+def record(source, folder):
     programs = source / "build" / "src"
     (folder / "keys").mkdir(parents=True, exist_ok=True)
     with one_node(programs) as node:
@@ -177,7 +146,6 @@ def record(source, folder, second):
     with one_node(programs) as node:
         for command in FORMER_VALUES:
             run(node, command, PHONE=free_port())
-        pass_through(second / "build" / "src", node, folder)
         open_incident_in_alertmanager(node, folder)
         fill(node)
         record_history(node, folder)
@@ -195,4 +163,4 @@ def record(source, folder, second):
 
 
 if __name__ == "__main__":
-    record(pathlib.Path(sys.argv[1]).resolve(), HERE / sys.argv[2], pathlib.Path(sys.argv[3]).resolve())
+    record(pathlib.Path(sys.argv[1]).resolve(), HERE / sys.argv[2])
