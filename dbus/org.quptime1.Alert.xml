@@ -124,16 +124,5 @@
 
     <!-- RetryAt: The time of the next attempt to send a notification that has failed, or empty. -->
     <property name="RetryAt" type="s" access="read"/>
-
-    <!-- CustomMessage: Deprecated. Whether the alert has a subject or body template. -->
-    <property name="CustomMessage" type="b" access="read">
-      <annotation name="org.freedesktop.DBus.Deprecated" value="true"/>
-    </property>
-
-    <!-- Owed: Deprecated. The same as Pending. -->
-    <property name="Owed" type="u" access="read">
-      <annotation name="org.freedesktop.DBus.Deprecated" value="true"/>
-      <annotation name="org.freedesktop.DBus.Property.EmitsChangedSignal" value="false"/>
-    </property>
   </interface>
 </node>

@@ -1683,52 +1683,5 @@
     <property name="Time" type="s" access="read">
       <annotation name="org.freedesktop.DBus.Property.EmitsChangedSignal" value="false"/>
     </property>
-
-    <!--
-      RemoveTrust: Deprecated. A node trusts exactly the nodes of its cluster, so use RemoveNode(). Fails with Refused
-      for such a node, and with NotFound for any other. Requires the polkit action org.quptime1.manage-trust.
-    -->
-    <method name="RemoveTrust">
-      <arg type="s" name="node_id" direction="in"/>
-      <annotation name="org.freedesktop.DBus.Deprecated" value="true"/>
-    </method>
-
-    <!-- CheckTransition: Deprecated. Follows each CheckStateChanged, with the time in microseconds since the epoch. -->
-    <signal name="CheckTransition">
-      <arg type="s" name="check_id"/>
-      <arg type="s" name="name"/>
-      <arg type="s" name="from"/>
-      <arg type="s" name="to"/>
-      <arg type="t" name="when"/>
-      <arg type="s" name="detail"/>
-      <annotation name="org.freedesktop.DBus.Deprecated" value="true"/>
-    </signal>
-
-    <!--
-      Delivery: Deprecated. Follows each AlertDelivered, with "owed" for "pending" and "gave-up" for "expired". It is
-      the same attempt, so subscribe to only one of the two.
-    -->
-    <signal name="Delivery">
-      <arg type="s" name="notice_id"/>
-      <arg type="s" name="alert"/>
-      <arg type="s" name="check"/>
-      <arg type="s" name="event"/>
-      <arg type="s" name="recipient"/>
-      <arg type="s" name="result"/>
-      <arg type="s" name="answer"/>
-      <annotation name="org.freedesktop.DBus.Deprecated" value="true"/>
-    </signal>
-
-    <!-- NodeID: Deprecated. The same as NodeId. -->
-    <property name="NodeID" type="s" access="read">
-      <annotation name="org.gtk.GDBus.C.Name" value="DeprecatedNodeId"/>
-      <annotation name="org.freedesktop.DBus.Deprecated" value="true"/>
-    </property>
-
-    <!-- ClusterID: Deprecated. The same as ClusterId. -->
-    <property name="ClusterID" type="s" access="read">
-      <annotation name="org.gtk.GDBus.C.Name" value="DeprecatedClusterId"/>
-      <annotation name="org.freedesktop.DBus.Deprecated" value="true"/>
-    </property>
   </interface>
 </node>

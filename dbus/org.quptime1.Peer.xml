@@ -46,12 +46,5 @@
 
     <!-- Remedy: The fix for the problem, or empty. -->
     <property name="Remedy" type="s" access="read"/>
-
-    <!-- NodeID: Deprecated. The same as NodeId. -->
-    <property name="NodeID" type="s" access="read">
-      <annotation name="org.gtk.GDBus.C.Name" value="DeprecatedNodeId"/>
-      <annotation name="org.freedesktop.DBus.Deprecated" value="true"/>
-      <annotation name="org.freedesktop.DBus.Property.EmitsChangedSignal" value="const"/>
-    </property>
   </interface>
 </node>

@@ -23,7 +23,7 @@ from test_http import HTTP, get, served
 from gi.repository import Gio, GLib
 
 NAME, PATH = "org.quptime1", "/org/quptime1"
-SILENT = {"Ok", "Performance", "ResponseTime", "LastSeen", "Pending", "Owed", "Time", "UnstableDetail", "Dissent",
+SILENT = {"Ok", "Performance", "ResponseTime", "LastSeen", "Pending", "Time", "UnstableDetail", "Dissent",
           "RecentProbes", "RecentFailed", "Outage"}
 
 

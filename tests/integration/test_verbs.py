@@ -36,7 +36,7 @@ LISTS = {"status", "why", "node list", "check list", "alert list", "trust list",
          "doctor"}
 CHECK_KEYS = ["id", "name", "type", "target", "state", "ok", "total", "alerts", "detail", "holds", "instability",
               "unstable_detail", "dissent", "reasons", "late_since"]
-STATUS_KEYS = ["node_id", "term", "master", "quorum", "quorum_live", "quorum_need", "version", "node", "peers", "alerts",
+STATUS_KEYS = ["node_id", "term", "master", "quorum", "quorum_live", "quorum_need", "version", "peers", "alerts",
                "checks"]
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 # the settings from their table, and the properties on the bus
@@ -48,7 +48,7 @@ ALL_CHECK_KEYS = CHECK_SETTINGS | {re.sub(r"\B([A-Z])", r"_\1", name).lower() fo
 ALERT_KEYS = ["id", "name", "type", "default", "disabled", "smtp_host", "smtp_port", "smtp_user", "smtp_password",
               "smtp_from", "smtp_to", "smtp_starttls", "senders", "subject_template", "body_template",
               "smtp_from_name", "pending", "lacking", "failing_since", "answer", "endpoint", "revision", "remind", "command",
-              "owed", "discord_webhook", "proxy", "tags", "after", "hours", "hours_for", "time_zone", "ca", "smtp_implicit_tls",
+              "proxy", "tags", "after", "hours", "hours_for", "time_zone", "ca", "smtp_implicit_tls",
               "oauth_url", "oauth_client", "oauth_scope", "oauth_secret", "failed_test", "reason", "retry_at",
               "report"]
 

@@ -2,7 +2,6 @@
 """What `meson install` installs, on a node that has just booted with it."""
 
 import contextlib
-import json
 import re
 
 import bed
@@ -68,16 +67,6 @@ def test_the_files_and_the_user_of_the_first_release():
         assert node.check_state("untold")["state"] == "down"
         assert node.sh("find /etc/quptime /var/lib/quptime* ! -user _quptime; userdel quptime") == ""
         assert node.sh("find /etc/quptime /var/lib/qu* -name register.mark") == "/var/lib/quptime-mark/register.mark"
-
-        # the deprecated fields of the journal
-        wait_for("a master", lambda: node.status()["master"])
-
-        def names_the_unit():  # the daemon asks systemd for it, and a busy one may answer after quctl has ended
-            node.sh("systemd-run -q --wait --collect --unit deploy sh -c 'quctl alert edit late --port 2 && sleep 1'")
-            return "EditAlert" in node.log(9, "QUPTIME_CALLER_UNIT=deploy.service")
-        wait_for("the caller's unit", names_the_unit)
-        entry = wait_for("a delivery", lambda: json.loads(node.sh("journalctl -o json -n 1 QUPTIME_EVENT=DOWN")))
-        assert entry["QUPTIME_NOTICE"] == entry["QUPTIME_NOTIFICATION"], entry
 
 
 def test_systemd_analyze_has_nothing_to_say():

@@ -6,7 +6,6 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "ctl/deprecated.h"
 #include "display/text.h"
 #include "model/info.h"
 #include "model/setting.h"
@@ -70,8 +69,6 @@ void json_append_object(
                 else
                         append_value(json, field, object);
         }
-        if (!names)
-                deprecated_append_members(json, type, object);
         g_string_append_c(json, '}');
 }
 

@@ -15,7 +15,6 @@ room_sources = files(
         'complete.c',
         'config-files.c',
         'confirm.c',
-        'deprecated.c',
         'document.c',
         'edited.c',
         'editor.c',

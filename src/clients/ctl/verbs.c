@@ -4,7 +4,6 @@
 #include <assert.h>
 #include <string.h>
 
-#include "ctl/deprecated.h"
 #include "ctl/fields.h"
 #include "model/document.h"
 #include "model/form-words.h"

@@ -8,7 +8,6 @@
 #include "base/limits.h"
 #include "base/names.h"
 #include "base/text.h"
-#include "bus/deprecated.h"
 #include "bus/internal.h"
 #include "cluster/checks-edit.h"
 #include "loop/journal.h"
@@ -18,7 +17,6 @@ struct Audit {
         Bus *bus;
         uid_t uid;
         pid_t pid; /* 0: not known */
-        Caller *caller;
         const char *member;
         RecordKind kind; /* of the affected object, or _RECORD_KIND_MAX */
         char *id;
@@ -83,7 +81,6 @@ Audit *audit_new(Connection *connection, sd_bus_message *m, const char *member) 
         *a = (Audit){ .bus = connection->bus,
                 .uid = connection->uid,
                 .pid = connection->pid,
-                .caller = caller_look_up(connection->bus, connection->pid),
                 .member = member,
                 .version = status.version,
                 .kind = kind_of(member) };
@@ -136,7 +133,6 @@ static bool made_version(const Audit *a, const ManagerAnswer *answer) {
 }
 
 static void destroy(Audit *a) {
-        caller_unref(a->caller);
         g_strfreev(a->checks);
         g_free(a->note);
         g_free(a->id);
@@ -167,7 +163,7 @@ static void write_entry(const Audit *a, const ManagerAnswer *answer) {
         ManagerStatus status;
 
         manager_status(a->bus->manager, &status);
-        caller_log(a->caller, a->refused ? EVENT_CHANGE_REFUSED : EVENT_CALL,
+        journal_event(a->refused ? EVENT_CHANGE_REFUSED : EVENT_CALL,
                         JOURNAL_FIELDS({ JOURNAL_CALLER_UID, uid }, { JOURNAL_CALLER_PID, pid },
                                         { JOURNAL_MEMBER, a->member }, { JOURNAL_OUTCOME, outcome },
                                         { JOURNAL_CHECK, is_check ? a->id : NULL },
@@ -177,7 +173,7 @@ static void write_entry(const Audit *a, const ManagerAnswer *answer) {
                                         { JOURNAL_VERSION, version }, { JOURNAL_CHANGE, a->change },
                                         { JOURNAL_ORIGIN, *status.node_id ? status.node_id : NULL },
                                         { JOURNAL_DETAIL, text }),
-                        entry);
+                        "%s", entry);
 }
 
 static void write_entry_of_each(const Audit *a, const ManagerAnswer *answer) {

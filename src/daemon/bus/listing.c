@@ -12,8 +12,7 @@
 #include "bus/message-size.h"
 #include "bus/objects.h"
 
-#define OBJECT_BYTES 32                        /* of the lengths and the padding around an object */
-#define DEPRECATED_BYTES (NAME_MAX_BYTES + 32) /* of a property that has no field */
+#define OBJECT_BYTES 32 /* of the lengths and the padding around an object */
 
 typedef struct Listing {
         Bus *bus;
@@ -48,10 +47,7 @@ static int append_property(sd_bus_message *reply, const sd_bus_vtable *row, Show
         if (r < 0)
                 return r;
 
-        if (row->flags & SD_BUS_VTABLE_DEPRECATED)
-                *size += DEPRECATED_BYTES;
-        else
-                *size += message_entry_size(&shown->type->fields[shown->position], shown->object);
+        *size += message_entry_size(&shown->type->fields[shown->position], shown->object);
         return message_close_entry(reply);
 }
 

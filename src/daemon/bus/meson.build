@@ -8,7 +8,6 @@ bus_sources = files(
         'call.c',
         'changes.c',
         'connection.c',
-        'deprecated.c',
         'driver.c',
         'error.c',
         'health-watch.c',

@@ -16,7 +16,6 @@
 #include "bus/beat-servers.h"
 #include "bus/call.h"
 #include "bus/changes.h"
-#include "bus/deprecated.h"
 #include "bus/error.h"
 #include "bus/internal.h"
 #include "bus/lists.h"
@@ -438,10 +437,6 @@ static int get_path(const Request *request, sd_bus_error *reterr) {
         return find_path(request, verb_find(request->method)->type, reterr);
 }
 
-static int remove_trust(const Request *request, sd_bus_error *reterr) {
-        return deprecated_remove_trust(request->connection->bus, request->id, reterr);
-}
-
 static int suggest_check(const Request *request, sd_bus_error *reterr) {
         g_autofree char *name = NULL;
 
@@ -597,7 +592,6 @@ static const Verb verbs[] = {
         { "RotateSecret", call_manager, .question = ASK_ROTATE_SECRET },
         { "ResetNode", call_manager, .question = ASK_RESET_NODE },
         { "Diagnose", call_manager, .question = ASK_DIAGNOSE },
-        { "RemoveTrust", remove_trust },
 };
 
 static const Verb *verb_find(const Method *method) {
@@ -673,8 +667,7 @@ void add_methods(GArray *vtable) {
                 GString *arguments = g_string_new(NULL), *results = g_string_new(NULL),
                         *names = g_string_new(NULL);
                 uint64_t flags = SD_BUS_VTABLE_UNPRIVILEGED | /* access_check() decides */
-                                 (method->flags & METHOD_SENSITIVE ? SD_BUS_VTABLE_SENSITIVE : 0) |
-                                 (method->flags & METHOD_DEPRECATED ? SD_BUS_VTABLE_DEPRECATED : 0);
+                                 (method->flags & METHOD_SENSITIVE ? SD_BUS_VTABLE_SENSITIVE : 0);
                 sd_bus_vtable row;
 
                 (void) verb_find(method);

@@ -4,7 +4,6 @@
 #include <assert.h>
 
 #include "base/names.h"
-#include "bus/deprecated.h"
 #include "bus/internal.h"
 #include "bus/methods.h"
 
@@ -105,7 +104,6 @@ const sd_bus_vtable *bus_vtable(RecordKind kind) {
                 if (kind == RECORD_META)
                         add_methods(vtable);
                 add_properties(vtable, kind == RECORD_META ? &node_info_type : kinds[kind].type);
-                deprecated_add_members(vtable, kind);
                 g_array_append_val(vtable, end);
         }
         return (const sd_bus_vtable *) vtable->data;
@@ -127,7 +125,6 @@ int bus_register_objects(Connection *connection, sd_bus *sd) {
         assert(connection);
         assert(sd);
 
-        message_set_more_keys(deprecated_append_keys);
         r = sd_bus_add_object_vtable(
                         sd, NULL, BUS_PATH, BUS_INTERFACE_MANAGER, bus_vtable(RECORD_META), connection);
         for (RecordKind kind = 0; r >= 0 && kind < _RECORD_KIND_MAX; kind++)

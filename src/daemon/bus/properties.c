@@ -12,7 +12,6 @@
 #include "base/text.h"
 #include "base/url-login.h"
 #include "bus/beat-servers.h"
-#include "bus/deprecated.h"
 #include "bus/internal.h"
 #include "cluster/periods.h"
 #include "config/json-entries.h"
@@ -457,9 +456,6 @@ int node_properties_emit(sd_bus *sd, uint32_t changed) {
         for (size_t i = 0; i < node_info_type.n_fields; i++)
                 if (changed & UINT32_C(1) << i)
                         g_ptr_array_add(names, property_name(&node_info_type.fields[i]));
-        for (unsigned i = names->len; i-- > 0;)
-                if (deprecated_node_property(names->pdata[i]))
-                        g_ptr_array_add(names, g_strdup(deprecated_node_property(names->pdata[i])));
         g_ptr_array_add(names, NULL);
         return sd_bus_emit_properties_changed_strv(
                         sd, BUS_PATH, BUS_INTERFACE_MANAGER, (char **) names->pdata);

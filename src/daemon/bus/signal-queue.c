@@ -5,7 +5,6 @@
 #include <errno.h>
 
 #include "base/names.h"
-#include "bus/deprecated.h"
 #include "bus/objects.h"
 
 typedef struct Note {
@@ -177,9 +176,7 @@ static int send_signal(const Note *note, sd_bus *sd) {
         r = sd_bus_message_new_signal(sd, &m, BUS_PATH, BUS_INTERFACE_MANAGER, note->signal);
         for (char **argument = note->arguments; r >= 0 && *argument; argument++)
                 r = sd_bus_message_append_basic(m, 's', *argument);
-        if (r >= 0)
-                r = sd_bus_send(sd, m, NULL);
-        return r < 0 ? r : deprecated_emit_signal(sd, note->signal, note->arguments);
+        return r < 0 ? r : sd_bus_send(sd, m, NULL);
 }
 
 static int note_send(const Note *note, sd_bus *sd) {

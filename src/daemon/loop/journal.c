@@ -124,13 +124,9 @@ static void write_journal(
         g_ptr_array_add(lines, g_strdup("SYSLOG_IDENTIFIER=quptimed"));
         if (message_id)
                 g_ptr_array_add(lines, g_strdup_printf("MESSAGE_ID=%s", message_id));
-        for (size_t i = 0; fields && fields[i].name && i < FIELDS_MAX; i++) {
-                if (!fields[i].value)
-                        continue;
-                g_ptr_array_add(lines, g_strdup_printf("%s=%s", fields[i].name, fields[i].value));
-                if (strcmp(fields[i].name, JOURNAL_NOTIFICATION) == 0)
-                        g_ptr_array_add(lines, g_strdup_printf(JOURNAL_NOTICE "=%s", fields[i].value));
-        }
+        for (size_t i = 0; fields && fields[i].name && i < FIELDS_MAX; i++)
+                if (fields[i].value)
+                        g_ptr_array_add(lines, g_strdup_printf("%s=%s", fields[i].name, fields[i].value));
 
         for (unsigned i = 0; i < lines->len; i++) {
                 char *line = g_ptr_array_index(lines, i);

@@ -156,8 +156,5 @@
 #define JOURNAL_DETAIL "QUPTIME_DETAIL"
 #define JOURNAL_CALLER_UID "QUPTIME_CALLER_UID"
 #define JOURNAL_CALLER_PID "QUPTIME_CALLER_PID"
-#define JOURNAL_CALLER_UNIT "QUPTIME_CALLER_UNIT"       /* deprecated */
-#define JOURNAL_CALLER_SESSION "QUPTIME_CALLER_SESSION" /* deprecated */
-#define JOURNAL_NOTICE "QUPTIME_NOTICE"                 /* deprecated: a copy of JOURNAL_NOTIFICATION */
-#define JOURNAL_MEMBER "QUPTIME_MEMBER"                 /* of the bus interface, as called */
-#define JOURNAL_OUTCOME "QUPTIME_OUTCOME"               /* done, invalid, conflict … */
+#define JOURNAL_MEMBER "QUPTIME_MEMBER"   /* of the bus interface, as called */
+#define JOURNAL_OUTCOME "QUPTIME_OUTCOME" /* done, invalid, conflict … */

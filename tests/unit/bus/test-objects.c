@@ -656,33 +656,6 @@ static void test_events(void) {
         ear_done(&deliveries);
 }
 
-static void test_deprecated_events(void) {
-        _cleanup_(sd_bus_unrefp) sd_bus *client = NULL;
-        _cleanup_(notice_freep) Notice *notice = fake_notice("n-1", DELIVERY_GAVE_UP);
-        _cleanup_(check_freep) Check *check = fake_check("c-1", "homepage");
-        g_autofree char *first = NULL, *second = NULL;
-        Ear transitions, deliveries;
-        _world_ w;
-
-        world_up(&w, BUS_NONE);
-        client = world_client(&w, w.address);
-        ear_open(&transitions, client, BUS_INTERFACE_MANAGER, "CheckTransition");
-        ear_open(&deliveries, client, BUS_INTERFACE_MANAGER, "Delivery");
-        assert_property(&w, client, BUS_PATH, BUS_INTERFACE_MANAGER, "Term", " 3");
-
-        w.manager->observer->transition(w.manager->observer_userdata,
-                        &(Transition){ .check = check, .from = CHECK_UP, .to = CHECK_DOWN, .when = 99 });
-        w.manager->observer->delivery(w.manager->observer_userdata, notice, notice_first(notice),
-                        g_ptr_array_index(notice->recipients, 0));
-        WORLD_UNTIL(&w, transitions.n == 1 && deliveries.n == 1);
-        first = read_all(transitions.m);
-        g_assert_cmpstr(first, ==, "c-1 homepage up down 99  ");
-        second = read_all(deliveries.m);
-        g_assert_cmpstr(second, ==, "n-1 pager homepage DOWN ops@example.test gave-up  ");
-        ear_done(&transitions);
-        ear_done(&deliveries);
-}
-
 /* a change is announced before its caller hears that it is done */
 static void test_announced_first(void) {
         _cleanup_(sd_bus_unrefp) sd_bus *client = NULL;
@@ -860,7 +833,6 @@ int main(int argc, char *argv[]) {
         g_test_add_func("/bus/objects/properties-changed", test_properties_changed);
         g_test_add_func("/bus/objects/effective-alerts-changed", test_effective_alerts_changed);
         g_test_add_func("/bus/objects/events", test_events);
-        g_test_add_func("/bus/objects/deprecated-events", test_deprecated_events);
         g_test_add_func("/bus/objects/announced-first", test_announced_first);
         g_test_add_func("/bus/objects/many", test_many);
         g_test_add_func("/bus/objects/many-alerts-changed", test_many_alerts_changed);

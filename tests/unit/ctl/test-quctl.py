@@ -214,7 +214,6 @@ Not healthy: 1 node is not live, 1 check is down, 1 alert is failing.
                 json.loads(text),
                 {
                     "node_id": SELF,
-                    "node": SELF,
                     "term": 2,
                     "master": SELF,
                     "quorum": True,
@@ -2021,7 +2020,7 @@ class ExitStatus(Case):
         "maintenance end x": "EndWindow",
         "maintenance remove x": "RemoveWindow",
         "trust list": "ListTrust",
-        "trust remove x": "RemoveTrust",
+        "trust remove x": "ListPeers",
         "join x": "Join",
         "node token": "MakeNodeToken",
         "node invite": "InviteNode",

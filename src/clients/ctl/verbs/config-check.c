@@ -22,7 +22,6 @@
 #include "ctl/applying-alerts.h"
 #include "ctl/ask.h"
 #include "ctl/config-files.h"
-#include "ctl/deprecated.h"
 #include "ctl/json.h"
 #include "ctl/output.h"
 #include "ctl/presets.h"
@@ -138,14 +137,12 @@ static GPtrArray *presets_for(Context *context, const Document *document) {
         return NULL;
 }
 
-/* A backup is stored data, so it may have settings that are rejected when they are new. */
-static int validate(Context *context, Document *document, bool is_backup, Diagnostic **reterr) {
+static int validate(Context *context, Document *document, Diagnostic **reterr) {
         g_autoptr(GPtrArray) presets = presets_for(context, document);
         int r;
 
         document_fill_ids(document, /* base= */ NULL, next_id, NULL);
-        if (!is_backup)
-                json_entries_sort_all(document, /* base= */ NULL);
+        json_entries_sort_all(document, /* base= */ NULL);
         assume_kept(document);
         r = document_bind(document, /* before= */ NULL, presets, reterr);
         if (r < 0)
@@ -156,8 +153,6 @@ static int validate(Context *context, Document *document, bool is_backup, Diagno
         r = beat_schedules_validate(document, /* base= */ NULL, (usec_t) g_get_real_time(), reterr);
         if (r < 0)
                 return r;
-        if (is_backup)
-                return check_templates(document, reterr);
         r = checks_validate_possible(document, /* base= */ NULL, reterr);
         if (r < 0)
                 return r;
@@ -184,10 +179,9 @@ static ExitStatus report_valid(
         return STATUS_DONE;
 }
 
-/* ---- --adopt ---- */
+/* ---- --lines ---- */
 
-static int validate_text(
-                Context *context, const char *text, bool is_backup, Document **ret, Diagnostic **reterr) {
+static int validate_text(Context *context, const char *text, Document **ret, Diagnostic **reterr) {
         _cleanup_(document_freep) Document *document = NULL;
         _cleanup_(tree_freep) Tree *tree = NULL;
         const size_t size = strlen(text);
@@ -201,7 +195,7 @@ static int validate_text(
                 return r;
 
         document_normalize(document, /* warnings= */ NULL);
-        r = validate(context, document, is_backup, reterr);
+        r = validate(context, document, reterr);
         if (r < 0) {
                 yaml_locate_one(*reterr, text, size);
                 return r;
@@ -209,31 +203,6 @@ static int validate_text(
         *ret = TAKE_PTR(document);
         return 0;
 }
-
-static ExitStatus check_for_adoption(Context *context, const char *path, const char *label) {
-        g_autoptr(GPtrArray) warnings = diagnostic_list_new();
-        _cleanup_(diagnostic_freep) Diagnostic *diagnostic = NULL;
-        _cleanup_(document_freep) Document *document = NULL;
-        _cleanup_(secret_freep) char *text = NULL;
-        g_autofree char *problem = NULL;
-        int r;
-
-        r = read_value(context, path, (size_t) DOCUMENT_MAX_BYTES, &text);
-        if (r < 0)
-                return read_value_fail(r, label, (size_t) DOCUMENT_MAX_BYTES);
-
-        r = validate_text(context, text, /* is_backup= */ true, &document, &diagnostic);
-        if (r < 0 && deprecated_adopt(&text) == STATUS_DONE) {
-                diagnostic = diagnostic_free(diagnostic);
-                r = validate_text(context, text, /* is_backup= */ true, &document, &diagnostic);
-        }
-        if (r >= 0)
-                return report_valid(context, document, warnings, label);
-        problem = diagnostic_to_string(diagnostic, label);
-        return fail(STATUS_FAILED, "%s", problem);
-}
-
-/* ---- --lines ---- */
 
 static void append_warning(GString *json, const Document *document) {
         FOREACH (const Alert, alert, document->alerts) {
@@ -253,8 +222,7 @@ static bool check_line(Context *context, const char *line) {
         _cleanup_(document_freep) Document *document = NULL;
         _cleanup_(secret_freep) char *text = g_strconcat(line, "\n", NULL);
         g_autoptr(GString) json = g_string_new("{");
-        const bool is_valid =
-                        validate_text(context, text, /* is_backup= */ false, &document, &diagnostic) >= 0;
+        const bool is_valid = validate_text(context, text, &document, &diagnostic) >= 0;
 
         if (!is_valid) {
                 codec_append_text(g_string_append(json, "\"field\":"), diagnostic->field);
@@ -313,7 +281,7 @@ static ExitStatus check_files(Context *context, const Arguments *arguments, cons
                 drop_repeated_ids(files.document);
                 assume_peers(files.document, warnings);
         }
-        if (validate(context, files.document, /* is_backup= */ false, &diagnostic) < 0) {
+        if (validate(context, files.document, &diagnostic) < 0) {
                 problem = config_files_describe(&files, /* combined= */ NULL, diagnostic);
                 return fail(STATUS_FAILED, "%s", problem);
         }
@@ -328,22 +296,16 @@ static ExitStatus run_check(Context *context, const Arguments *arguments) {
         const bool has_several = arguments_n_words(arguments) > 1;
 
         if (arguments_bool(arguments, "alerts")) {
-                if (arguments_bool(arguments, "lines") || arguments_bool(arguments, "replace") ||
-                                arguments_bool(arguments, "adopt"))
+                if (arguments_bool(arguments, "lines") || arguments_bool(arguments, "replace"))
                         return fail(STATUS_USAGE, "--alerts takes no other option.");
                 return applying_alerts_print(context, arguments);
         }
         if (arguments_bool(arguments, "lines")) {
-                if (has_several || arguments_bool(arguments, "replace") ||
-                                arguments_bool(arguments, "adopt"))
+                if (has_several || arguments_bool(arguments, "replace"))
                         return fail(STATUS_USAGE, "--lines takes one file, and no other option.");
                 return check_lines(context, path, label);
         }
-        if (!arguments_bool(arguments, "adopt"))
-                return check_files(context, arguments, has_several ? "the configuration" : label);
-        if (has_several || arguments_bool(arguments, "replace"))
-                return fail(STATUS_USAGE, "--adopt takes one file, and cannot be combined with --replace.");
-        return check_for_adoption(context, path, label);
+        return check_files(context, arguments, has_several ? "the configuration" : label);
 }
 
 static const Flag check_flags[] = {
@@ -356,7 +318,6 @@ static const Flag check_flags[] = {
         { .name = "alerts",
                         .type = FLAG_BOOL,
                         .help = "Only print the alerts that apply to each check, as JSON" },
-        DEPRECATED_ADOPT_FLAG,
         {},
 };
 

@@ -14,7 +14,6 @@
 #include "ctl/ask.h"
 #include "ctl/change.h"
 #include "ctl/confirm.h"
-#include "ctl/deprecated.h"
 #include "ctl/document.h"
 #include "ctl/json.h"
 #include "ctl/output.h"
@@ -50,15 +49,13 @@ static ExitStatus make_portable(char **text) {
         return STATUS_DONE;
 }
 
-static ExitStatus print_json(const Context *context, const char *text, bool is_portable) {
+static ExitStatus print_json(const Context *context, const char *text) {
         _cleanup_(diagnostic_freep) Diagnostic *diagnostic = NULL;
         _cleanup_(tree_freep) Tree *tree = NULL;
         g_autoptr(GString) json = g_string_new(NULL);
 
         if (tree_parse(text, strlen(text), &tree, &diagnostic) < 0 || !tree)
                 return fail(STATUS_FAILED, BAD_REPLY_TEXT);
-        if (!is_portable)
-                deprecated_complete_configuration(tree);
         tree_to_json(json, tree, /* type= */ NULL); /* as deep as the tree, which has a limit */
         json_print(json->str, context->json);
         return STATUS_DONE;
@@ -77,7 +74,7 @@ static ExitStatus run_show(Context *context, const Arguments *arguments) {
                 return status;
         pager_open(context);
         if (context->json != JSON_OFF)
-                return print_json(context, text, is_portable);
+                return print_json(context, text);
         text_print_lines(text);
         return STATUS_DONE;
 }

@@ -9,7 +9,6 @@
 #include "client/hold-text.h"
 #include "ctl/call.h"
 #include "ctl/check-list.h"
-#include "ctl/deprecated.h"
 #include "ctl/json.h"
 #include "ctl/output.h"
 #include "ctl/verbs.h"
@@ -173,10 +172,8 @@ static void on_delivery(void *userdata, const ClientDelivery *d) {
                                 "what", d->event, "alert", d->alert, "recipient", d->recipient, "result",
                                 d->result, "answer", d->answer, NULL);
                 g_autofree char *members = members_of(json);
-                g_autoptr(GString) all = g_string_new(members);
 
-                deprecated_append_delivery(all, d->notice);
-                print_json(time, "delivery", all->str);
+                print_json(time, "delivery", members);
         } else {
                 g_autofree char *words = g_strdup_printf("%s of %s through %s to %s: ",
                                 event_word(d->event, is_for_people(monitor->context)), d->check, d->alert,

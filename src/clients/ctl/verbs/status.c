@@ -7,7 +7,6 @@
 #include "client/history.h"
 #include "ctl/call.h"
 #include "ctl/check-list.h"
-#include "ctl/deprecated.h"
 #include "ctl/json.h"
 #include "ctl/output.h"
 #include "ctl/pager.h"
@@ -135,7 +134,6 @@ static ExitStatus print_json(Report *report, Context *context) {
 
         json_append_object(head, &type, report->node, /* names= */ NULL);
         g_string_truncate(head, head->len - 1); /* more members follow */
-        deprecated_append_status(head, report->node);
         append_name(head, "peers");
         json_append_list(head, &peer_info_type, report->peers, peer_keys);
         append_name(head, "alerts");

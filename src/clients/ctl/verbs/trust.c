@@ -2,6 +2,7 @@
 #include <stdio.h>
 
 #include "ctl/call.h"
+#include "ctl/confirm.h"
 #include "ctl/id-prefix.h"
 #include "ctl/json.h"
 #include "ctl/output.h"
@@ -49,4 +50,35 @@ const Verb verb_trust_list = {
         .name = "trust list",
         .help = "List the keys that this node trusts",
         .run = run_list,
+};
+
+static ExitStatus run_remove(Context *context, const Arguments *arguments) {
+        const char *id = arguments_word(arguments, 0);
+        g_autoptr(GPtrArray) peers = NULL;
+        ExitStatus status;
+
+        status = daemon_list(context, "ListPeers", &peers);
+        if (status != STATUS_DONE)
+                return status;
+        if (row_find(peers, &peer_info_type, id))
+                return fail(STATUS_FAILED,
+                                "Node %s is a member, and a node trusts all members. To remove the node and "
+                                "its key, run \"quctl node remove %s\".",
+                                id, id);
+
+        confirm_phrase(context, "no entry for %s", confirm_subject(context, id));
+        if (context->json != JSON_OFF)
+                json_print("{}", context->json);
+        return STATUS_DONE;
+}
+
+const Verb verb_trust_remove = {
+        .name = "trust remove",
+        .args = "ID|NAME",
+        .help = "Make sure that a former node is not trusted",
+        .more = "A node trusts exactly the nodes of its cluster.\n"
+                "So this command fails for those nodes, and does nothing for any other.\n"
+                "To remove a node and its key, run \"quctl node remove\".\n",
+        .listed_by = "ListPeers",
+        .run = run_remove,
 };
