@@ -162,7 +162,7 @@ def test_gatus_directory():
     endpoint = "endpoints:\r\n- {{name: {}, group: {}, url: 'tcp://a.test:1', alerts: [{{type: slack}}]}}\r\n".format
     with folder({
         "a.yaml": "alerting: {slack: {webhook-url: 'https://a.test/1'}}",
-        "b/c.yml": endpoint("no", "web").encode("utf-16"),
+        "b/c.yml": endpoint("no", "web").encode("utf-8-sig"),
         "d.yaml": "\ufeff---\n" + endpoint("010", "db") + "alerting: {slack: {overrides: "
                   "[{group: db, webhook-url: 'https://a.test/2'}]}}\n---\n",
         "..data/d.yaml": "endpoints: 1",

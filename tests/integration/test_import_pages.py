@@ -189,13 +189,13 @@ def test_a_file_has_no_pages_unless_asked() -> None:
         assert run("csv", place / "list", "--with-pages").returncode == 2
 
 
-def test_an_older_daemon_gets_no_database() -> None:
+def test_without_databases() -> None:
     with Cluster(1) as cluster, folder({}) as place:
         node, path = cluster.up().nodes[0], kuma_site.write(place, FEW, [MAIN])
         (place / "existing").write_text(node.quctl("config", "show").stdout)
         plan = json.loads(importer(node, "uptime-kuma", path, "--json-plan", place / "existing", "--with-pages",
                                    "--without-databases"))
-        assert '"Orders": SKIPPED: quptime on this host is too old' in plan["skipped"][0], plan
+        assert '"Orders": SKIPPED: --without-databases leaves out' in plan["skipped"][0], plan
         assert any('loses "Orders"' in line for line in plan["warnings"]) and "postgres" not in plan["configuration"]
 
 

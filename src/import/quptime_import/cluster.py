@@ -7,7 +7,7 @@ import pathlib
 import shlex
 import subprocess
 
-from . import attachment, databases, pages
+from . import attachment, pages
 from .addition import Existing
 from .notices import listed, quoted
 from .plan import Plan, counted
@@ -30,24 +30,6 @@ def quctl(*arguments: str, text: str = "") -> subprocess.CompletedProcess[str]:
 
 def read() -> Existing:
     return Existing(quctl("config", "show").stdout, pathlib.Path("cluster.yaml"))
-
-
-def knows_databases() -> bool:
-    try:
-        quctl("config", "diff", "--adopt", "-", text=databases.SAMPLE)
-    except Unreadable:
-        quctl("config", "diff", "--adopt", "-", text="checks: []\n")  # raises if the cause is another one
-        return False
-    return True
-
-
-def option_to_add() -> str:
-    """After an upgrade, the old daemon may still be running. It can take the addition only as a backup."""
-    try:
-        quctl("config", "diff", "--add", "-", text="checks: []\n")
-    except Unreadable:
-        return "--adopt"  # any other cause fails again
-    return "--add"
 
 
 def print_jobs(jobs: list[dict[str, str]]) -> None:
@@ -90,14 +72,13 @@ def add(plan: Plan, is_dry_run: bool, source: list[str]) -> None:
     print_checks(plan.checks)
     print("", plan.summary, *plan.notified, *unattached, *plan.published, *offer, sep="\n", flush=True)
 
-    option = option_to_add()
-    warnings = quctl("config", "diff", option, "-", text=plan.enabled_configuration).stderr
+    warnings = quctl("config", "diff", "--add",  "-", text=plan.enabled_configuration).stderr
     print(warnings.replace("(standard input): ", ""), end="")
     if is_dry_run:
         print("Nothing was changed. To import, repeat the command without --dry-run.")
         return
 
-    quctl("config", "apply", option, "-", text=plan.configuration)
+    quctl("config", "apply", "--add",  "-", text=plan.configuration)
     added = {"check": len(plan.checks), "alert": 0 if plan.checks else len(plan.alerts), "status page": len(plan.pages)}
     print(f"\nImported {listed([counted(n, noun) for noun, n in added.items() if n > 0])}.")
     if n_probes := sum(check["role"] == "probe" for check in plan.checks):

@@ -263,15 +263,11 @@ def without_header(notices: Notices, rows: list[Row], path: pathlib.Path) -> Tab
     return Table(rows, columns, [])
 
 
-def read_text(notices: Notices, path: pathlib.Path) -> str:
+def read_text(path: pathlib.Path) -> str:
     data = files.read_bytes(path)
     if data.startswith((b"PK\3\4", b"\xd0\xcf\x11\xe0")):
         raise Unreadable(f"{path} is a workbook. Save it as CSV.")
-    try:
-        text = files.decode(data, path)
-    except Unreadable:
-        notices.note("the text is not UTF-8 and was read as Windows-1252; review the names and keywords")
-        text = data.decode("cp1252", errors="replace")
+    text = files.decode(data, path)
     if "\0" in text:
         raise Unreadable(f"{path} is not a text. Save it as CSV in UTF-8.")
     return re.sub(r"\A\"?sep=.\"?$", "", re.sub(r"\r+\n?", "\n", text).rstrip("\x1a"), flags=re.M)
@@ -289,7 +285,7 @@ def header_index(rows: list[Row]) -> int | None:
 
 
 def read(notices: Notices, path: pathlib.Path) -> Table:
-    text = read_text(notices, path)
+    text = read_text(path)
     start = "\n".join(text.split("\n", HEADER_ROWS_MAX)[:HEADER_ROWS_MAX])
     scores = {separator: max((header_score(cells) for _, cells in split_rows(start, separator, path)), default=0)
               for separator in SEPARATORS}

@@ -5,8 +5,6 @@ from .fields import Entry
 from .result import Result
 
 PORTS = {"postgres": "5432", "mysql": "3306", "redis": "6379", "mqtt": "1883", "mongodb": "27017"}  # model/kinds.c
-# All five types came with one release. So a program that accepts this configuration knows them all.
-SAMPLE = '{"checks": [{"name": "sample of quptime-import", "type": "mqtt", "target": "localhost:1883"}]}\n'
 
 
 def note_better_type(result: Result, check: Entry) -> None:
@@ -24,10 +22,8 @@ def checks_of(result: Result) -> list[Entry]:
 
 
 def skip_all(result: Result) -> None:
-    """An older daemon would refuse the whole import for one such check."""
     for check in checks_of(result):
         with result.about_entry(check):
-            result.note_skipped("quptime on this host is too old for checks of databases and brokers; upgrade and "
-                                "restart it, and import again")
+            result.note_skipped("--without-databases leaves out the checks of databases and brokers")
             result.subject.is_skipped = True
     result.lists["checks"] = [check for check in result.lists["checks"] if check["type"] not in PORTS]

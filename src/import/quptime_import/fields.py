@@ -15,7 +15,6 @@ PUBLIC_HEADERS = set("accept accept-encoding accept-language cache-control conne
 # RFC 6455 section 4.1. The key is no secret, and any will do.
 WEBSOCKET_HEADERS = {"Connection": "Upgrade", "Upgrade": "websocket", "Sec-WebSocket-Version": "13",
                      "Sec-WebSocket-Key": "AAAAAAAAAAAAAAAAAAAAAA=="}
-SPACED_OPERATOR = re.compile(r" ([=!<>]=|[<>]|!?(contains|matches|exists))( |$)")
 
 
 def duration(seconds: float) -> str:
@@ -61,17 +60,8 @@ def json_comparison(path: str, operator: str, value: str) -> str:
     return comparison(path, operator, value)
 
 
-def with_comparisons_apart(check: Entry) -> Entry:
-    """As the daemon stores what json_comparison() has written. Only PATH=VALUE has no operator between blanks."""
-    entries = check.get("json", [])
-    compared = dict.fromkeys(entry for entry in entries if SPACED_OPERATOR.search(entry))
-    if not compared:
-        return check
-    return {**check, "json": [entry for entry in entries if entry not in compared], "json_comparisons": list(compared)}
-
-
 def expect_body(check: Entry, operator: str, value: str) -> None:
-    """operator: contains or matches, perhaps with "!". Uses the fields that nodes of every version know first."""
+    """operator: contains or matches, perhaps with "!".  Uses the simple fields first."""
     field = {"contains": "body_match", "matches": "body_regex"}.get(operator)
     if field and not check.get(field):
         check[field] = value

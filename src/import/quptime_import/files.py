@@ -1,7 +1,6 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 """Reads the files of the input. No error quotes a line, because it may have a secret."""
 
-import codecs
 import glob
 import json
 import pathlib
@@ -64,9 +63,9 @@ def read_bytes(path: pathlib.Path) -> bytes:
 
 def decode(data: bytes, path: pathlib.Path) -> str:
     try:
-        return data.decode("utf-16" if data.startswith((codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE)) else "utf-8-sig")
+        return data.decode( "utf-8-sig")
     except UnicodeDecodeError as error:
-        line = data.count(b"\n", 0, error.start) + 1
+        line = error.object.count(b"\n", 0, error.start) + 1
         raise Unreadable(f"{path}:{line}: the text is not UTF-8. Save the file as UTF-8.") from error
 
 

@@ -71,7 +71,7 @@ def smtp(alert: Entry, source: Source) -> Entry:
     port = alert["smtp_port"] or ("465" if is_secure else "587")
     return {"smtp_to": ",".join(filter(None, map(source.text, ("smtpTo", "smtpCC", "smtpBCC")))), "smtp_port": port,
             "smtp_starttls": not source.flag("smtpIgnoreSTARTTLS") or is_secure,
-            "smtp_implicit_tls": is_secure and port != "465"}  # older nodes know only the port
+            "smtp_implicit_tls": is_secure and port != "465"}  # port 465 implies it
 
 
 def derived_fields(result: Result, alert: Entry, source: Source) -> Entry:

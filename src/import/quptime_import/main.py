@@ -18,7 +18,7 @@ from .plan import plan_of
 from .result import Result
 from .review import review
 from .source import Skip, Unreadable
-from .validation import knows_types, validate
+from .validation import validate
 
 CONVERTERS = {"qu": qu.convert, "uptime-kuma": kuma.convert, "gatus": gatus.convert, "upptime": upptime.convert,
               "csv": csv_list.convert}
@@ -46,20 +46,13 @@ def parse_arguments() -> argparse.Namespace:
     parser.add_argument("--with-pages", action="store_true",
                         help="Also import the status pages of uptime-kuma, which are public at once")
     parser.add_argument("--without-databases", action="store_true",
-                        help="Skip the monitors of databases and brokers, for a daemon that is too old for them")
+                        help="Skip the monitors of databases and brokers")
     arguments = parser.parse_args()
     if arguments.with_pages and arguments.format != "uptime-kuma":
         parser.error("--with-pages needs the format uptime-kuma")
     if arguments.dry_run and not arguments.add and not arguments.attach:
         parser.error("--dry-run needs --add or --attach")
     return arguments
-
-
-def takes_databases(arguments: argparse.Namespace) -> bool:
-    """Both quctl and the daemon must know their types. After an upgrade, the old daemon may still be running."""
-    if arguments.without_databases or not knows_types(databases.SAMPLE):
-        return False
-    return not arguments.add or cluster.knows_databases()
 
 
 def convert(arguments: argparse.Namespace, existing: addition.Existing | None = None) -> Result:
@@ -76,7 +69,7 @@ def convert(arguments: argparse.Namespace, existing: addition.Existing | None = 
         raise Unreadable(f"Cannot convert {path}: {why}.") from why
     except (RecursionError, *MALFORMED) as error:
         raise Unreadable(f"{path} is not in the format {arguments.format}. See quptime-import(1).") from error
-    if databases.checks_of(result) and not takes_databases(arguments):
+    if arguments.without_databases:
         databases.skip_all(result)
     validate(result)
     if existing:

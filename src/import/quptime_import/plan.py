@@ -8,7 +8,7 @@ import dataclasses
 from .addition import JOBS_TAG, Existing
 from .attachment import Offer, offers
 from .exposure import without_secrets
-from .fields import Entry, with_comparisons_apart
+from .fields import Entry
 from .notices import Rank, listed, quoted
 from .result import Result
 from .validation import find_alerts
@@ -73,17 +73,12 @@ def role_of(check: Entry, probes_tag: str) -> str:
     return "job" if JOBS_TAG in tags else "probe" if probes_tag in tags else "paused"
 
 
-def text_with(result: Result, checks: list[Entry]) -> str:
-    """An older daemon or script applies this text with --adopt, which leaves each entry of json where it is."""
-    changed = copy.copy(result)
-    changed.lists = {**result.lists, "checks": list(map(with_comparisons_apart, checks))}
-    return changed.text()
-
-
 def enabled_text(result: Result, probes_tag: str) -> str:
     """For the daemon's warnings. While the checks are disabled, it would call each alert and window useless."""
-    return text_with(result, [{**check, "disabled": role_of(check, probes_tag) == "paused"}
-                              for check in result.lists["checks"]])
+    enabled = copy.copy(result)
+    enabled.lists = {**result.lists, "checks": [{**check, "disabled": role_of(check, probes_tag) == "paused"}
+                                                for check in result.lists["checks"]]}
+    return enabled.text()
 
 
 def plan_of(result: Result, existing: Existing) -> Plan:
@@ -95,7 +90,7 @@ def plan_of(result: Result, existing: Existing) -> Plan:
                 warnings=[line for rank, line in lines if rank in (Rank.EXPOSED, Rank.LOST)],
                 notes=[line for rank, line in lines if rank > Rank.LOST],
                 summary=summary_of(result), notified=notified_lines(result, existing),
-                checks=checks, tag=tag, configuration=text_with(result, result.lists["checks"]),
+                checks=checks, tag=tag, configuration=result.text(),
                 enabled_configuration=enabled_text(result, tag),
                 pages=[page["name"] for page in result.pages], published=result.published,
                 offered_pages=result.offered_pages,

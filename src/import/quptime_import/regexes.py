@@ -2,8 +2,8 @@
 """Translates the regular expressions of Go.
 
 Go matches characters, its anchors mean the whole text, and only LF ends a line. In quptime, the anchors mean each
-line, and CR also ends one. The translation also works on bytes, which older nodes match. Others do so only if the
-expression names a byte outside ASCII.
+line, and CR also ends one. The translation also works on bytes, which a node matches if the expression names a
+byte outside ASCII.
 """
 
 import re

@@ -64,12 +64,6 @@ def find_problems(quctl: str, lines: list[str]) -> list[dict[str, str]]:
     return problems
 
 
-def knows_types(sample: str) -> bool:
-    """Without quctl, nothing is validated."""
-    quctl = find_quctl()
-    return not quctl or "field" not in find_problems(quctl, [sample])[0]
-
-
 def repair(result: Result, entry: Entry, problem: dict[str, str]) -> bool:
     """Returns whether the entry stays."""
     field = re.sub(r"^\w+\[0\]\.?(\w*).*", r"\1", problem["field"])
