@@ -71,9 +71,9 @@ export async function change(action, method, ...args) {
     const results = await ask(action, method, ...args).finally(announceEdit).finally(redraw);
     const last = results[results.length - 1];
     const version = typeof last === "number" ? last : 0;
-    // Only the user who made the change gets the whole answer. An older daemon lacks the method.
+    // Only its author gets the whole answer. The change is made, so an error is no failure.
     const [warnings, edited] = await ask(action, "ExplainChange", method, version)
-        .catch(async () => /** @type {Results<"ExplainChange">} */ ([version ? await readWarnings(version) : [], []]));
+        .catch(showError) ?? [[], []];
     events.dispatchEvent(new CustomEvent("warned", { detail: warnings }));
     noteEdited(edited);
     return results;

@@ -15,17 +15,11 @@ export const NAMED_PER_CALL = 256;
  */
 export async function readCards(checks = []) {
     const empty = { down: 0, changed: [], runbooks: [], notified: [], undelivered: [] };
-    try {
-        /** @type {CardFilter} */
-        const filter = { checks: checks.slice(0, NAMED_PER_CALL) };
-        /** @type {{cards: Card[], total: number}} */
-        const { cards, total } = JSON.parse((await call("ReadJson", "ListIncidentCards", { filter }))[0]);
-        return { cards: cards.map(card => ({ ...empty, ...card })), total };
-    } catch (error) {
-        if (/** @type {Error} */ (error).name === "org.freedesktop.DBus.Error.UnknownMethod")
-            return { cards: [], total: 0 }; // the daemon has not been restarted since the upgrade
-        throw error;
-    }
+    /** @type {CardFilter} */
+    const filter = { checks: checks.slice(0, NAMED_PER_CALL) };
+    /** @type {{cards: Card[], total: number}} */
+    const { cards, total } = JSON.parse((await call("ReadJson", "ListIncidentCards", { filter }))[0]);
+    return { cards: cards.map(card => ({ ...empty, ...card })), total };
 }
 
 const AHEAD_MS = 2000;

@@ -9,6 +9,7 @@ import { signalNothing, signalOverview, signalUnknown } from "./signal.js";
 const POLL_MS = 5000;
 const MIN_PAUSE_MS = 200;
 const PING_MS = 2000;
+const DAEMON_VERSION_MIN = "1.8.0"; // the release of LEVEL_MIN
 const PATIENCE_MS = 15000;
 
 /** @type {Reading | null} */
@@ -36,6 +37,13 @@ function readLists(summaries) {
     return Promise.all([readSummary(summaries, showsList ? pageOptions() : ["--limit=1"]), list("ListAlerts")]);
 }
 
+/** @param {Properties} node */
+function demandRecentDaemon({ Version: version }) {
+    if (version.localeCompare(DAEMON_VERSION_MIN, "en", { numeric: true }) < 0)
+        throw new Error(`The daemon has version ${version}, but this page needs ${DAEMON_VERSION_MIN} or later. ` +
+            "Upgrade quptime on this host, and restart the daemon.");
+}
+
 /**
  * All calls begin at once, because each that waits for another costs a round trip.
  * @returns {Promise<Reading | null>} null: the page is hidden, so only the menu needs to know
@@ -51,6 +59,7 @@ async function read() {
     answers.catch(() => {}); // a node that is not set up refuses them
 
     const node = await properties;
+    demandRecentDaemon(node);
     if (!node.Initialized) {
         signalNothing();
         return { phase: "new" };

@@ -11,12 +11,6 @@ import harness
 from harness import Cluster, Node
 
 PROBES = ["site-a", "site-b", "site-c"]
-# The page then sees the answer of a daemon that lacks the methods for many checks.
-AS_OLDER_DAEMON = """
-    const send = WebSocket.prototype.send;
-    WebSocket.prototype.send = function (data) {
-        return send.call(this, data.replace?.(/"(Edit|Enable|Disable)Checks"/, '"Unknown"') ?? data);
-    };"""
 FAIL_ONE_REMOVAL = """
     const send = WebSocket.prototype.send;
     WebSocket.prototype.send = function (data) {
@@ -75,7 +69,7 @@ def disable(node: Node, page: ServicePage) -> None:
     assert all(check["disabled"] for check in checks(node).values())
 
 
-def count_versions(script: str = "") -> list[int]:
+def count_versions() -> list[int]:
     """How many versions each button makes."""
     target = harness.TcpTarget().start()
     with Cluster(1) as cluster, Service(cluster.up().nodes[0]) as service, \
@@ -88,7 +82,6 @@ def count_versions(script: str = "") -> list[int]:
                        "--tags=site,import:1")
         node.quctl("check", "disable", *PROBES)
         page.log_in()
-        page.run(script)
 
         counts = []
         for step in enable_an_import, shorten_the_interval, tag_beside_a_colleague, disable:
@@ -101,10 +94,6 @@ def count_versions(script: str = "") -> list[int]:
 
 def test_each_button_makes_one_change() -> None:
     assert count_versions() == [1, 1, 2, 1]  # one is the colleague's
-
-
-def test_an_older_daemon_gets_a_change_for_each_check() -> None:
-    assert count_versions(AS_OLDER_DAEMON) == [3, 3, 5, 4]
 
 
 def tick_on_two_pages(page: ServicePage, *names: str) -> None:

@@ -191,5 +191,21 @@ def test_the_page_names_the_mistakes_of_a_proxy():
             page.wait_for_login_form()
 
 
+def test_a_daemon_before_the_last_release_is_refused():
+    version = subprocess.check_output([harness.QUPTIMED, "--version"]).split()[-1]
+    with Cluster(1) as cluster:
+        node = cluster.up().nodes[0]
+        node.stop()
+        node.programs = cluster.base
+        (node.programs / "quctl").symlink_to(harness.QUCTL.resolve())
+        daemon = node.programs / "quptimed"
+        daemon.write_bytes(harness.QUPTIMED.read_bytes().replace(version + b"\0", b"1.7.0\0"))
+        daemon.chmod(0o755)
+        node.start()
+        with Service(node) as service, ServicePage(service.url, service.password) as page:
+            page.log_in()
+            page.sees("The daemon has version 1.7.0, but this page needs 1.8.0 or later")
+
+
 if __name__ == "__main__":
     harness.main(globals())

@@ -3,7 +3,6 @@
 
 import { ask } from "../access.js";
 import { announceEdit, call, run } from "../host.js";
-import { fieldsOf } from "../objects.js";
 import { el, update } from "../ui/dom.js";
 import { showError } from "../ui/messages.js";
 import { callout } from "../ui/parts.js";
@@ -34,7 +33,7 @@ import { fileField, upload } from "./upload.js";
 
 /**
  * A plan, with the daemon's warnings about it. An import that offers status pages has a second one with them.
- * @typedef {{plan: Plan, warnings: DocumentWarning[], options: Partial<DocumentOptions>}} Variant
+ * @typedef {{plan: Plan, warnings: DocumentWarning[]}} Variant
  */
 
 const EXISTING = ".existing.yaml";
@@ -83,8 +82,7 @@ async function readPlans(values, form) {
 
     /** @type {File} */
     const file = isPasted ? new File([`${values.urls}\n`], "the list") : values[source];
-    const [[existing], [types]] = await Promise.all([call("GetDocument"), fieldsOf("Check", "")]);
-    const limits = types.choices?.includes("postgres") ? [] : ["--without-databases"];
+    const [existing] = await call("GetDocument");
     const uploaded = await upload(form,
         { [file.name]: file, ...wal && { [`${file.name}-wal`]: wal }, [EXISTING]: new Blob([existing]) });
     if (!uploaded)
@@ -95,7 +93,7 @@ async function readPlans(values, form) {
         const format = isPasted ? "csv" : source;
         /** @param {string[]} options @returns {Promise<Plan>} */
         const planWith = async options => JSON.parse(
-            await run(["sh", "-c", PLAN, "sh", uploaded.directory, ...limits, ...options, "--", format, file.name]));
+            await run(["sh", "-c", PLAN, "sh", uploaded.directory,  ...options, "--", format, file.name]));
         const plan = await planWith([]);
         return plan.offered_pages.length > 0 ? [plan, await planWith(["--with-pages"])] : [plan];
     } catch (error) {
@@ -131,7 +129,7 @@ function showNothingToImport(plan, details) {
 
 /** @param {Variant[]} variants @param {boolean} withPages */
 function preview(variants, withPages = false) {
-    const { plan, warnings, options } = variants[withPages ? 1 : 0];
+    const { plan, warnings } = variants[withPages ? 1 : 0];
     const pages = pagesBox(variants[0].plan.offered_pages, withPages, isWanted => preview(variants, isWanted));
     const skipped = section("Skipped", plan.skipped_without_mark, true);
     const unattached = plan.unattached
@@ -155,7 +153,7 @@ function preview(variants, withPages = false) {
         ],
         verb: "Import",
         async submit() {
-            await ask("configure", "ApplyDocument", plan.configuration, options).finally(announceEdit);
+            await ask("configure", "ApplyDocument", plan.configuration, { add: true }).finally(announceEdit);
             if (plan.pages.length > 0)
                 await removePageTag().catch(showError);
             if (plan.unattached.length > 0)
@@ -168,16 +166,6 @@ function preview(variants, withPages = false) {
     form.dialog.querySelector("summary")?.focus(); // a second Enter must not skip the preview
 }
 
-/** After an upgrade, the old daemon may still be running. It can take the addition only as a backup. */
-async function optionsToAdd() {
-    const options = { add: true };
-    return ask("configure", "CheckDocument", "checks: []\n", options).then(() => options, error => {
-        if (error.name !== "org.quptime1.Error.Invalid")
-            throw error;
-        return { adopt: true };
-    });
-}
-
 export function importChecks() {
     openForm({
         title: "Import checks",
@@ -188,9 +176,8 @@ export function importChecks() {
             /** @type {Variant[]} */
             const variants = [];
             for (const plan of await readPlans(values, form) ?? []) {
-                const options = await optionsToAdd();
-                const [, warnings] = await ask("configure", "CheckDocument", plan.enabled_configuration, options);
-                variants.push({ plan, warnings, options });
+                const [, warnings] = await ask("configure", "CheckDocument", plan.enabled_configuration, { add: true });
+                variants.push({ plan, warnings });
             }
             if (variants.length > 0 && form.dialog.open)
                 preview(variants);

@@ -1,9 +1,7 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
-// Changes many checks in one change. While the daemon or another node is too old for that, it goes one by one.
+// Changes many checks in one change. 
 
 import { change } from "../access.js";
-import { list } from "../host.js";
-import { rowWithId } from "../objects.js";
 import { namesText } from "../ui/words.js";
 import { readNames } from "./names.js";
 
@@ -13,7 +11,6 @@ import { readNames } from "./names.js";
  */
 
 const NOT_FOUND = "org.quptime1.Error.NotFound";
-const TOO_OLD_ERRORS = ["org.quptime1.Error.Refused", "org.freedesktop.DBus.Error.UnknownMethod"];
 
 /** @param {string} name of the check at fault @param {Failure} failure */
 function stoppedAt(name, { fact, message, field = "" }) {
@@ -50,19 +47,13 @@ export async function changeOneByOne(checks, changeOne, onChanged) {
 /**
  * @param {Named[]} checks
  * @param {(ids: string[]) => Promise<unknown>} changeAll
- * @param {(check: Named) => Promise<unknown>} changeOne
  * @param {OnChanged} onChanged
  */
-async function changeTogether(checks, changeAll, changeOne, onChanged) {
-    try {
-        await changeAll(checks.map(check => check.id));
-        onChanged(checks);
-    } catch (error) {
-        const failure = /** @type {Failure} */ (error);
-        if (!TOO_OLD_ERRORS.includes(failure.name))
-            throw await explain(failure, checks);
-        await changeOneByOne(checks, changeOne, onChanged);
-    }
+async function changeTogether(checks, changeAll, onChanged) {
+    await changeAll(checks.map(check => check.id)).catch(async failure => {
+        throw await explain(failure, checks);
+    });
+    onChanged(checks);
 }
 
 /**
@@ -82,26 +73,9 @@ export async function removeEach(checks, onChanged) {
 /** @param {Named[]} checks @param {"Enable" | "Disable"} verb @param {OnChanged} onChanged */
 export const switchChecks = (checks, verb, onChanged) => changeTogether(checks,
     ids => change("pause", `${verb}Checks`, { checks: ids }),
-    check => change("pause", `${verb}Check`, check.id),
     onChanged);
-
-/**
- * EditCheck() replaces all tags. The revision makes it fail if another user has edited the check since it was read.
- * @param {Named} check
- * @param {Edit} edit
- */
-async function editOne({ id }, { fields, add_tag: added, remove_tags: removed }) {
-    if (!added && !removed)
-        return change("configure", "EditCheck", id, { ...fields });
-
-    const { tags, revision } = rowWithId(await list("FindChecks", id), id);
-    const kept = tags.filter(tag => !removed?.includes(tag));
-    return change("configure", "EditCheck", id,
-        { ...fields, revision, tags: added && !kept.includes(added) ? [...kept, added] : kept });
-}
 
 /** @param {Named[]} checks @param {Edit} edit @param {OnChanged} onChanged */
 export const editChecks = (checks, edit, onChanged = () => {}) => changeTogether(checks,
     ids => change("configure", "EditChecks", { ...edit, checks: ids }),
-    check => editOne(check, edit),
     onChanged);

@@ -20,11 +20,7 @@ const PATIENCE_MS = 65000;
 
 /** @returns {Promise<Measurement>} */
 async function read() {
-    const [rows, pending, obstacle] = await call("ListPrivateChecks").catch(error => {
-        if (error.name !== "org.freedesktop.DBus.Error.UnknownMethod")
-            throw error;
-        return /** @type {Results<"ListPrivateChecks">} */ ([[], 0, "this node runs an older version"]);
-    });
+    const [rows, pending, obstacle] = await call("ListPrivateChecks");
     return { rows, pending, obstacle };
 }
 
@@ -54,7 +50,7 @@ function remarks(measured) {
     return [
         measured.obstacle && `Could not measure which nodes reach each check: ${measured.obstacle}. ` +
             "Nodes outside the network of a private target can cause a false DOWN. " +
-            "When all nodes are upgraded and live, open the tab Nodes again.",
+            "When all nodes are live, open the tab Nodes again.",
         pendingRemark(measured),
         down.length > 0 && "These checks of private addresses are down, so they could not be measured: " +
             `${namesText(down, Infinity)}. When they work again, open the tab Nodes.`,

@@ -13,7 +13,7 @@ import { cached, readIncidents } from "../past.js";
 import { el } from "../ui/dom.js";
 import { findingList } from "../ui/findings.js";
 import { actions, button, entry, icon, withLinks } from "../ui/parts.js";
-import { countText, namesText, nearTimeText } from "../ui/words.js";
+import { countText, nearTimeText } from "../ui/words.js";
 
 const CARDS_SHOWN = 3;
 const LINES_SHOWN = 5;
@@ -173,9 +173,6 @@ function facts(card, outages, now) {
         entry("Last note", card.note ? [card.note] : []));
 }
 
-/** @param {Card} card a daemon that has not been restarted since the upgrade gives no title */
-const titleOf = card => card.title ?? namesText(card.checks, CHECKS_SHOWN);
-
 /** @param {Card} card @param {string} now */
 function timeOf({ since, until, recovered }, now) {
     if (!until)
@@ -204,7 +201,7 @@ function headingOf(card, overview) {
     const subject = card.total === 1 ? card.checks[0].name : countText(card.total, "check");
     if (isNamedByLink(card, overview))
         return ["Incident: ", el("a", { href: addressOfCheck(card.checks[0].id) }, subject)];
-    const title = isInHeadline(card, overview) ? `Incident: ${subject}` : titleOf(card);
+    const title = isInHeadline(card, overview) ? `Incident: ${subject}` : card.title;
     const onclick = () => opened.set(card.id, !isOpen(card)) && redraw();
     const opener = { class: "opener", "aria-expanded": String(isOpen(card)), onclick };
     return needsPerson(card) ? title : el("button", opener, title);
@@ -231,7 +228,7 @@ async function openCard(cluster, card, allRows) {
         : await cached(`card ${card.id} ${card.until}`, () => readOutages(card, sample).catch(() => []));
     const down = rowsOf(sample.filter(needsCause)).filter(row => row.state === "down");
     const failures = card.down > 0 ? down.map(row => ({ name: row.name, reason: row.screen_reason }))
-        : outages.map(outage => ({ name: outage.check, reason: outage.causes?.join("; ") ?? outage.cause }));
+        : outages.map(outage => ({ name: outage.check, reason: outage.causes.join("; ") }));
     return [
         el("div", { class: "stack" },
             titleLine(card, cluster),
@@ -245,7 +242,7 @@ async function openCard(cluster, card, allRows) {
 
 /** @param {Cluster} cluster @param {Card} card @param {Check[]} rows */
 async function drawCard(cluster, card, rows) {
-    const attributes = { "data-tone": toneOfCard(card), "data-key": card.id, "aria-label": titleOf(card) };
+    const attributes = { "data-tone": toneOfCard(card), "data-key": card.id, "aria-label": card.title };
     if (isOpen(card))
         return el("section", { class: "card incident", ...attributes }, await openCard(cluster, card, rows));
     return el("section", { class: "card incident closed", ...attributes },

@@ -126,8 +126,6 @@ function rowOfProbe({ total }) {
 
 /** @param {ExplainedVote} vote @param {CheckPage} page */
 function whyNoProbes({ node_id: id, recent }, { nodes }) {
-    if (recent.some(probe => !probe.at))
-        return "missing: runs an older version";
     const isLost = recent.length === 0 && nodes.some(node => node.node_id === id && node.state !== "up");
     return isLost ? "missing: does not answer" : undefined;
 }
@@ -140,8 +138,7 @@ function whyNoProbes({ node_id: id, recent }, { nodes }) {
  */
 function lineOfProbes(vote, page) {
     const pause = 1.5 * millisecondsOf(page.explanation.interval) + millisecondsOf(page.explanation.timeout);
-    const probes = vote.recent.filter(probe => probe.at);
-    const points = probes.map((probe, index) => {
+    const points = vote.recent.map((probe, index, probes) => {
         const at = Date.parse(probe.at);
         const next = probes[index + 1];
         return {
@@ -155,7 +152,7 @@ function lineOfProbes(vote, page) {
             text: probeText(probe),
         };
     });
-    const total = timesOf(probes.filter(probe => probe.result === "ok").map(rowOfProbe));
+    const total = timesOf(vote.recent.filter(probe => probe.result === "ok").map(rowOfProbe));
     return { key: vote.node_id, name: vote.name, points, total, absence: whyNoProbes(vote, page) };
 }
 

@@ -76,9 +76,6 @@ function remarks(incident) {
     ].filter(Boolean).join(" · ");
 }
 
-/** @param {IncidentRow} incident @returns {string[]} an older daemon has only the whole reports */
-const causesOf = incident => incident.causes ?? [incident.cause, ...incident.later_causes];
-
 /** @param {IncidentRow} incident */
 function buttonsOf(incident) {
     if (incident.kind === "unstable")
@@ -106,7 +103,7 @@ export function incidentRow(incident, now, { when, namesCheck }) {
             namesCheck && incident.check && [el("a", { href: addressOfCheck(incident.check_id) }, incident.check), " "],
             text,
             !incident.end && badge("ongoing", tone)),
-        causesOf(incident).map(cause => el("p", { class: "small" }, cause)),
+        incident.causes.map(cause => el("p", { class: "small" }, cause)),
         incident.changed && el("p", { class: "small" }, `Changed: ${incident.changed}`),
         el("p", { class: "small dim" }, remarks(incident)),
     ];
