@@ -225,7 +225,7 @@
     <property name="RunningSince" type="s" access="read"/>
 
     <!-- WorseAt: While a server is down, when a further failure last became worth a notification, after delays and
-      holds. At first, it is the time at which the master noted the outage. Empty while a node is older. -->
+      holds. At first, it is the time at which the master noted the outage.  -->
     <property name="WorseAt" type="s" access="read"/>
 
     <!-- LateSince: When the report of a late server was due, or empty. It is also empty if the check is stale, or
@@ -304,7 +304,7 @@
     <!--
       Instability: The mark "unstable" of a target that fails some of its requests. It is "none" without the mark, and
       "failing" while a majority of the nodes sees enough failures. With "settling", the failures have stopped, and the
-      mark waits for its end. "uplink" is like "failing", and only an older master sets it.
+      mark waits for its end. "uplink" is like "failing", and occurs only in a mark that an earlier release has stored.
     -->
     <property name="Instability" type="s" access="read"/>
 

@@ -397,8 +397,8 @@
       - certificate_expires (s): the end of the certificate that this node was served
       - recent (aa{sv}): the last 60 probes of this node, oldest first, each with result, total, detail and at (s).
         detail is the reason of a failure, if the node still knows it. at is the time of the probe. It can be too early by a
-        second and a sixteenth of the pause before the probe, and is empty from a node of 1.6.0 or older. The list is empty if
-        the node did not answer or runs an older version. A restart, or an edit that changes the probe, clears it
+        second and a sixteenth of the pause before the probe. The list is empty if
+        the node did not answer . A restart, or an edit that changes the probe, clears it
       - failure (a{sv}): the last failed probe of this node, also if the check is up again; it is empty like recent.
         It has at, detail, address and origin (s), status (t), the five durations, and headers (aa{sv}), each with name and
         value (s). origin is where a redirect has led.
@@ -478,7 +478,6 @@
       - add_tag (s): a tag that each check gets
       - remove_tags (as): at most 1024 tags that each check loses
 
-      While a node runs 1.6.0 or an earlier release, the call fails with Refused. Then call EditCheck() for each check.
       Requires the polkit action org.quptime1.configure.
     -->
     <method name="EditChecks">
@@ -532,7 +531,7 @@
       The warnings are rows as in ListWarnings(). dry_run has:
       - state (s): "up" or "down" if a majority agrees, otherwise "unknown"
       - text (s): that result as a sentence
-      - votes (aa{sv}): as in ExplainCheck(). An offline or older node is "silent", with the reason in detail.
+      - votes (aa{sv}): as in ExplainCheck(). An offline node is "silent", with the reason in detail.
       - only_from (s): as in ExplainCheck()
 
       Fails with Refused for a beat check, for the check of a node, or if 8 checks are being tried.
@@ -712,7 +711,7 @@
       send for the alert or lacks its credential, or if 8 alerts are being tried.
 
       The node keeps its last 16 results for an hour. If the next AddAlert() or EditAlert() on this node saves the alert
-      with the same destination, the result sets or ends its FailedTest. An older master ignores the result.
+      with the same destination, the result sets or ends its FailedTest. 
 
       Requires the polkit action org.quptime1.configure.
     -->
@@ -1143,7 +1142,7 @@
       - from, to (s): RFC 3339; the default is everything up to now
       - days (b): return UTC days instead of hours
       - node (s): the ID or name of a node, to get the times of that node's probes. The daemon asks it, and waits up to 3 s.
-        If it is offline, does not answer or runs 1.6.0 or an older version, the error is org.quptime1.Error.Refused. Another
+        If it is offline or does not answer, the error is org.quptime1.Error.Refused. Another
         node is not asked about a removed check. Call the method for each node at once, so that none delays the others.
 
       There is a row for each hour or day that overlaps the range and has such a probe, oldest first:
@@ -1300,7 +1299,7 @@
 
     <!--
       ExplainError: Returns the parts of an error about a change, for a form. text is the whole message of the error.
-      The node keeps its last 64 errors. For any other text, and if the master is older, the parts are empty.
+      The node keeps its last 64 errors. For any other text, the parts are empty.
       - field (s): the field of the object, if the error concerns one
       - fact (s): the message without the field, and without commands and options. Other fields have their labels.
       - remedy (a{sv}): as in CheckDocument()

@@ -42,8 +42,8 @@ typedef struct DocumentWarning {
         uint64_t column;
         char *field;
         char *text;
-        char *fact;            /* the text without commands and options; an older daemon sends none */
-        struct Remedy *remedy; /* may be REMEDY_NONE; NULL from an older daemon */
+        char *fact;            /* the text without commands and options */
+        struct Remedy *remedy; /* may be REMEDY_NONE */
 } DocumentWarning;
 DECLARE_OBJECT(DocumentWarning, document_warning);
 struct Diagnostic;

@@ -177,7 +177,7 @@ is_private_way() { # IP_ADDRESS
 }
 
 # Sets listed_nodes, and left_out to those that it does not learn for not being private.
-# An answer without a list changes nothing, because an older node sends none.
+# An answer without a list changes nothing, because the node may be unable to give one.
 learn_nodes() { # NODE ITS_IP_ADDRESS ITS_LIST
         filter_addresses "$1" && answering=${addresses# }
         filter_addresses "$3" && listed_nodes=$addresses

@@ -83,7 +83,7 @@ add_advice() {
         curl:*CONNECT*) outcome="$outcome; to bypass the proxy, add the node to no_proxy" ;;
         'curl: (90)'*) outcome='this host has another key; compare the pin with that of "quctl check urls"' ;;
         'curl: (60)'*) ! has_pin || outcome="$outcome; the pin applies only to URLs with http://" ;;
-        'curl: (35)'*) ! has_pin || outcome="$outcome; the node may lack the key, or run an older version" ;;
+        'curl: (35)'*) ! has_pin || outcome="$outcome; the node may lack the key" ;;
         esac
 }
 

@@ -272,8 +272,7 @@ int main(void) {
 
         printf("\ninterface Methods {\n");
         for (const Method *method = methods; method->name; method++)
-                if (!(method->flags & METHOD_DEPRECATED))
-                        print_method(method);
+                print_method(method);
         printf("}\n");
         return fflush(stdout) == 0 ? EXIT_SUCCESS : EXIT_FAILURE;
 }

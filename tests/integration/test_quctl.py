@@ -365,16 +365,10 @@ alerts:
 """
 
 
-def test_output_is_the_same_without_read_json():
-    """The second quctl has another name for ReadJson, so the daemon rejects its calls as an older one does."""
+def test_a_row_is_the_same_without_read_json():
+    """The list comes through ReadJson(), and a single check through FindChecks()."""
     with Cluster(1, timing="confirm-delay=100ms") as cluster:
         node, target = cluster.up().nodes[0], TcpTarget().start()
-        falling_back = cluster.base / "quctl"
-        program = harness.QUCTL.read_bytes()
-        assert b"ReadJson\0" in program
-        falling_back.write_bytes(program.replace(b"ReadJson\0", b"READJSON\0"))
-        falling_back.chmod(0o755)
-
         configuration = cluster.base / "checks.yaml"
         configuration.write_text(CHECKS_OF_EACH_TYPE.replace("PORT", str(target.port)))
         applied = node.quctl("config", "apply", "--replace", "--yes", configuration, check=False)
@@ -383,19 +377,17 @@ def test_output_is_the_same_without_read_json():
         cluster.all_see("up", "up")
         cluster.all_see("down", "down")
         node.quctl("ack", "down", "--reason", "known")
-        wait_for("the outage in the history", lambda: "down" in node.quctl("history").stdout)
         assert len({check["type"] for check in rows(node, "check")}) == 10
 
-        def is_the_same(words):
-            one, other = (subprocess.run([quctl, *words], env=node.env(), capture_output=True)
-                          for quctl in (harness.QUCTL, falling_back))
-            if (one.returncode, one.stdout, one.stderr) != (other.returncode, other.stdout, other.stderr):
-                raise harness.Failure(f"{one}\n{other}")
-            return one.stdout
+        def is_the_same(name):
+            listed, = (row for row in rows(node, "check") if row["name"] == name)
+            shown = json.loads(node.quctl("--json=short", "check", "show", name).stdout)
+            if differences := {key: (value, shown.get(key)) for key, value in listed.items() if shown.get(key) != value}:
+                raise harness.Failure(f"{name}: {differences}")
+            return True
 
-        commands = ("check list --all", "check list --show-tags", "status", "report", "history", "check show up")
-        for command in "report --csv", *commands, *(f"{command} --json=short" for command in commands):
-            wait_for(f"the same output of {command}", lambda: is_the_same(command.split()))  # a second may end between
+        for check in rows(node, "check"):
+            wait_for("the same row", lambda: is_the_same(check["name"]))  # a probe may end between
         target.stop()
 
 

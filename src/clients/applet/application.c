@@ -203,7 +203,6 @@ static void on_request_done(
                 window_show_toast(applet->window, title);
 }
 
-/* An older daemon has no such warnings, and answers with an error. */
 static void on_last_warnings(void *userdata, const ClientError *error, const Answer *answer) {
         const GPtrArray *warnings = answer ? answer->warnings : NULL;
         g_autoptr(GString) body = g_string_new(NULL);

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* Copies to the board which problems are due. The daemon decides that. For an older daemon, the same rules
- * in problems/ decide it from the rows. */
+/* Copies to the board which problems are due. The daemon decides that. If its list is cut short or not read
+ * yet, the same rules in problems/ decide it from the rows. */
 
 #include "applet/board.h"
 

@@ -403,7 +403,7 @@ static bool has_got_worse(Entry *entry, const Row *row, Phase phase) {
 /* Notes the phase. Returns false if the entry is no longer needed. */
 static bool observe(Notifications *notifications, Entry *entry, const Row *row) {
         const Phase phase = row ? phase_of(row) : PHASE_NOTHING;
-        /* An older daemon may find the dependency down only later. */
+        /* Without the daemon's word on this outage, the dependency may be found down only later. */
         const bool awaits_cause = phase == PHASE_DOWN && row->has_dependencies && !row->episode;
         const usec_t wait = awaits_cause ? NOTIFICATIONS_DEPENDENT_USEC : NOTIFICATIONS_SETTLE_USEC;
         const bool is_another = row && is_another_outage(entry, row, phase);

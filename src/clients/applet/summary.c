@@ -8,7 +8,6 @@
 #include "display/words.h"
 #include "model/answer-reason.h"
 #include "problems/headline.h"
-#include "problems/hints.h"
 #include "problems/of-alerts.h"
 
 #define SHOWN_PER_KIND 2
@@ -43,9 +42,8 @@ static Trouble connection_trouble(const Summary *summary, const DaemonView *view
 
 /* The hint may have the reason, for example that the node was removed. */
 static Trouble quorum_trouble(const NodeInfo *node) {
-        g_autofree char *hint = node_plain_hint(node);
         g_autofree char *text = g_strconcat("This node detects no outages. Other nodes may have a quorum.",
-                        text_is_set(hint) ? " Hint: " : "", hint, NULL);
+                        text_is_set(node->plain_hint) ? " Hint: " : "", node->plain_hint, NULL);
 
         return (Trouble){ g_strdup("No quorum on this node"), shown_text(text) };
 }
@@ -114,7 +112,7 @@ static char *headline_of(const Summary *summary, const DaemonView *view, const O
                 return g_strdup(summary->troubles[TROUBLE_CONNECTION].title);
         if (view->is_connecting)
                 return g_strdup("Connecting…");
-        return shown_notification(overview_title(overview)); /* a panel may interpret markup in a name */
+        return shown_notification(overview->title); /* a panel may interpret markup in a name */
 }
 
 static char *figures_of(const DaemonView *view, const Counts *counts) {

@@ -23,7 +23,7 @@ typedef struct DaemonView {
         const GPtrArray *peers;  /* of PeerInfo; NULL only without a node */
         const GPtrArray *alerts; /* of AlertInfo */
         const GPtrArray *checks; /* of CheckInfo */
-        const Overview *summary; /* of GetSummary(); NULL: the daemon is older */
+        const Overview *summary; /* of GetSummary(); NULL: not read */
         const GPtrArray *cards;  /* client_cards() */
         bool is_excerpt;         /* see client_has_excerpt() */
         usec_t now_realtime;     /* the cluster's time */

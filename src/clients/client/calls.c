@@ -35,8 +35,7 @@
 typedef struct Call {
         Client *client;
         const Method *method;
-        char *json;              /* the arguments */
-        sd_bus_message *request; /* as it was last sent */
+        char *json; /* the arguments */
         sd_bus_slot *slot;
         sd_event_source *later; /* of a call that could not be sent, or is repeated */
         usec_t timeout;
@@ -106,12 +105,6 @@ int client_error_from_bus(const Client *client, ClientError *reterr, const sd_bu
                         !sd_bus_error_has_name(error, SD_BUS_ERROR_DISCONNECTED))
                 return client_error_set_remedy(reterr, code, START_COMMANDS,
                                 "The daemon is not running: " BUS_NAME " is not on this bus");
-        /* On the private socket, a daemon before 1.6.0 rejects a client whose PID it cannot see. */
-        if (r == -EPERM && !client->connection.destination)
-                return client_error_set(reterr, -EACCES,
-                                "The daemon cannot identify this process. If the daemon runs in a "
-                                "container, "
-                                "run quctl in that container, as with \"docker exec\".");
 
         switch (-r) {
         case ETIMEDOUT:
@@ -130,7 +123,7 @@ int client_error_from_bus(const Client *client, ClientError *reterr, const sd_bu
         case EACCES:
         case EPERM:
                 return not_allowed(client, text, reterr);
-        case EBADR: /* an unknown method */
+        case EBADR: /* an unknown method, which the release of LEVEL_MIN may lack */
                 return client_error_set(reterr, code, "The daemon is too old for this request: %s", text);
         default:
                 return client_error_set(reterr, code, "%s", text);
@@ -180,20 +173,6 @@ static pid_t start_agent(const Client *client) {
         return geteuid() == 0 || options->way >= CLIENT_HOST ? 0 : agent_start();
 }
 
-/* EBADR is sd-bus's code for an unknown method. The policy of the bus may reject it before the daemon
- * can. */
-bool client_means_too_old(int code) {
-        return code == -EBADR || code == -EACCES;
-}
-
-bool request_falls_back(Client *client, sd_bus_message *request, const sd_bus_error *error) {
-        if (!client_means_too_old(-sd_bus_error_get_errno(error)) ||
-                        !g_str_equal(sd_bus_message_get_member(request), BUS_METHOD_READ_JSON))
-                return false;
-        client->connection.lacks_json = true;
-        return true;
-}
-
 int request_new(const Client *client, const Method *method, const char *json, bool interactive,
                 sd_bus_message **ret, ClientError *reterr) {
         const Connection *connection = &client->connection;
@@ -201,7 +180,7 @@ int request_new(const Client *client, const Method *method, const char *json, bo
         g_autofree char *text = NULL, *wrapped = NULL;
         int r;
 
-        if (method->flags & METHOD_JSON && !connection->lacks_json) {
+        if (method->flags & METHOD_JSON) {
                 wrapped = g_strdup_printf(
                                 "{\"method\":\"%s\",\"arguments\":%s}", method->name, json ?: "{}");
                 json = wrapped;
@@ -250,13 +229,13 @@ static int decode_results(const Method *method, sd_bus_message *reply, void **re
 }
 
 int answer_read(const Method *method, sd_bus_message *reply, Answer **ret, ClientError *reterr) {
-        const bool is_json = method->flags & METHOD_JSON && sd_bus_message_has_signature(reply, "s") > 0;
+
         g_autofree char *text = NULL;
         void *answer;
         int r;
 
-        r = is_json ? decode_json_reply(reply, &answer, &text)
-                    : decode_results(method, reply, &answer, &text);
+        r = method->flags & METHOD_JSON ? decode_json_reply(reply, &answer, &text)
+                                        : decode_results(method, reply, &answer, &text);
         if (r < 0)
                 return client_error_not_understood(reterr, text ?: g_strerror(-r));
         *ret = answer;
@@ -286,15 +265,58 @@ char *client_arguments(const char *name, const char *value, ...) {
 
 /* ---- synchronous calls ---- */
 
+void pending_done(Pending *pending) {
+        pending->slot = sd_bus_slot_unref(pending->slot);
+        pending->reply = sd_bus_message_unref(pending->reply);
+}
+
+static int on_pending(sd_bus_message *reply, void *userdata, sd_bus_error *reterr) {
+        ((Pending *) userdata)->reply = sd_bus_message_ref(reply);
+        return 0;
+}
+
+int pending_send(Client *client, sd_bus_message *request, Pending *pending, ClientError *reterr) {
+        int r;
+
+        assert(!pending->slot);
+
+        r = sd_bus_call_async(client->connection.bus, &pending->slot, request, on_pending, pending,
+                        client_timeout(client, /* method= */ NULL));
+        return r < 0 ? client_error_from_bus(client, reterr, &SD_BUS_ERROR_NULL, r, /* method= */ NULL, 0)
+                     : 0;
+}
+
+int pending_wait(Client *client, Pending *pending, sd_bus_message **ret, ClientError *reterr) {
+        sd_bus *bus = client->connection.bus;
+        int r = 0;
+
+        while (!pending->reply && r >= 0) {
+                r = sd_bus_process(bus, /* ret= */ NULL);
+                if (r == 0)
+                        r = sd_bus_wait(bus, UINT64_MAX);
+                if (r == -EINTR)
+                        r = 0;
+        }
+        if (!pending->reply)
+                return client_error_from_bus(client, reterr, &SD_BUS_ERROR_NULL, r, /* method= */ NULL, 0);
+        r = client_error_from_reply(client, reterr, pending->reply, /* method= */ NULL,
+                        client_timeout(client, /* method= */ NULL));
+        if (r >= 0)
+                *ret = TAKE_PTR(pending->reply);
+        pending_done(pending);
+        return r;
+}
+
 int client_call(Client *client, const char *name, const char *json, Answer **ret, ClientError *reterr) {
         _cleanup_(sd_bus_error_free) sd_bus_error error = SD_BUS_ERROR_NULL;
         _cleanup_(sd_bus_message_unrefp) sd_bus_message *request = NULL, *reply = NULL;
         _cleanup_(answer_freep) Answer *answer = NULL;
+        _cleanup_(pending_done) Pending version = {};
         const Method *method;
         bool interactive;
         usec_t timeout;
         pid_t agent = 0;
-        int r;
+        int r, called;
 
         assert(client);
         assert(reterr);
@@ -303,20 +325,23 @@ int client_call(Client *client, const char *name, const char *json, Answer **ret
         assert(method);
         interactive = may_ask(client, method);
         timeout = client_timeout(client, method) + (interactive ? PROMPT_TIMEOUT_USEC : 0);
-        do {
-                request = sd_bus_message_unref(request);
-                sd_bus_error_free(&error);
-                r = request_new(client, method, json, interactive, &request, reterr);
-                if (r < 0)
-                        return r;
-
-                if (interactive)
-                        agent = start_agent(client);
-                r = sd_bus_call(client->connection.bus, request, timeout, &error, &reply);
-                agent_stop(agent);
-        } while (request_falls_back(client, request, &error));
+        r = request_new(client, method, json, interactive, &request, reterr);
+        if (r >= 0)
+                r = version_ask(client, &version, reterr);
+        if (r >= 0 && may_change(method)) /* a refusal must come before the change */
+                r = version_wait(client, &version, reterr);
         if (r < 0)
-                return client_error_from_bus(client, reterr, &error, r, method, timeout);
+                return r;
+
+        if (interactive)
+                agent = start_agent(client);
+        called = sd_bus_call(client->connection.bus, request, timeout, &error, &reply);
+        agent_stop(agent);
+        r = version_wait(client, &version, reterr);
+        if (r < 0)
+                return r;
+        if (called < 0)
+                return client_error_from_bus(client, reterr, &error, called, method, timeout);
 
         r = answer_read(method, reply, &answer, reterr);
         if (r >= 0 && ret)
@@ -330,7 +355,6 @@ static void call_free(void *data) {
         Call *call = data;
 
         (void) sd_bus_slot_unref(call->slot);
-        (void) sd_bus_message_unref(call->request);
         (void) sd_event_source_disable_unref(call->later);
         (void) secret_free(call->json);
         (void) answer_free(call->answer);
@@ -361,6 +385,7 @@ static void finish(Call *call) {
 static int on_answer(sd_bus_message *reply, void *userdata, sd_bus_error *reterr);
 
 static int send(Call *call, bool interactive) {
+        _cleanup_(sd_bus_message_unrefp) sd_bus_message *request = NULL;
         Client *client = call->client;
         int r;
 
@@ -369,14 +394,12 @@ static int send(Call *call, bool interactive) {
                                 "The daemon is not reachable. The request was not sent.");
         if (call->method->action && client->connection.options.on_desktop)
                 interactive = true;
-        call->request = sd_bus_message_unref(call->request);
-        r = request_new(client, call->method, call->json, interactive, &call->request, &call->error);
+        r = request_new(client, call->method, call->json, interactive, &request, &call->error);
         if (r < 0)
                 return r;
         call->slot = sd_bus_slot_unref(call->slot);
         call->timeout = client_timeout(client, call->method) + (interactive ? PROMPT_TIMEOUT_USEC : 0);
-        r = sd_bus_call_async(
-                        client->connection.bus, &call->slot, call->request, on_answer, call, call->timeout);
+        r = sd_bus_call_async(client->connection.bus, &call->slot, request, on_answer, call, call->timeout);
         return r < 0 ? client_error_set(&call->error, r, "Cannot create the request: %s.", g_strerror(-r))
                      : 0;
 }
@@ -424,11 +447,6 @@ static bool repeat(Call *call) {
 static int on_answer(sd_bus_message *reply, void *userdata, sd_bus_error *reterr) {
         Call *call = userdata;
 
-        if (request_falls_back(call->client, call->request, sd_bus_message_get_error(reply))) {
-                if (send(call, /* interactive= */ false) < 0)
-                        finish(call);
-                return 0;
-        }
         if (begin_asking(call, reply))
                 return 0;
         if (client_error_from_reply(call->client, &call->error, reply, call->method, call->timeout) < 0 &&

@@ -7,5 +7,5 @@
 #include "history/cards.h"
 
 /* Of Card: the last answer of ListIncidentCards(), which follows the checks by a moment. Borrowed until the
- * next changed(). NULL: fewer than two checks are down, or the daemon is older. */
+ * next changed(). NULL: fewer than two checks are down. */
 const GPtrArray *client_cards(const Client *client);

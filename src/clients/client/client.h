@@ -68,10 +68,8 @@ sd_bus *client_message_bus(const Client *client);
  * The arguments are a JSON object with the names of api/methods.h: EditCheck takes {"id_or_name":
  * "homepage", "fields": {"interval": "15s"}}. An argument that is missing is empty; NULL: all are. */
 
-/* Waits. ret: may be NULL. */
+/* Waits. ret: may be NULL. Like each read and the live copy, it fails if the daemon is too old. */
 int client_call(Client *client, const char *method, const char *json, Answer **ret, ClientError *reterr);
-/* Whether this result of a call that everybody may make says that the daemon lacks the method. */
-bool client_means_too_old(int code);
 
 /* Asynchronous. done is called exactly once, from the event loop, with either error or answer (borrowed).
  * With a live copy, done is delayed until the copy shows the change. During an election, the call is retried
@@ -95,8 +93,8 @@ typedef void (*client_page_t)(GPtrArray *checks, void *userdata);
 int client_read_checks(Client *client, client_page_t take, void *userdata, ClientError *reterr);
 /* Returns all rows of a method such as ListChecks. Waits. */
 int client_read(Client *client, const char *method, GPtrArray **ret, ClientError *reterr);
-/* Returns the checks that the text can mean as ID, name or start of an ID, or the first few of them. An
- * older daemon returns all checks. Waits. */
+/* Returns the checks that the text can mean as ID, name or start of an ID, or the first few of them.
+ * Waits. */
 int client_find_checks(Client *client, const char *text, GPtrArray **ret, ClientError *reterr);
 const ObjectType *client_type(const char *method);
 

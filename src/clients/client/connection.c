@@ -328,7 +328,6 @@ void connection_disconnect(Connection *connection) {
 
         connection->bus = sd_bus_close_unref(connection->bus);
         connection->ssh = ssh_free(connection->ssh);
-        connection->lacks_json = false;
 }
 
 void connection_done(Connection *connection) {

@@ -13,7 +13,6 @@ typedef struct Connection {
         sd_bus *bus;
         const char *destination; /* NULL on a private socket: only the daemon can answer there */
         char *address;           /* of the private socket, or NULL */
-        bool lacks_json;         /* the daemon has rejected ReadJson() */
         Ssh *ssh;                /* only with on_desktop */
 } Connection;
 

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-/* A D-Bus error is only a name and a message. So every release of the daemon puts the position and the field
+/* A D-Bus error is only a name and a message. So the daemon puts the position and the field
  * into the message, as "line 9:3: checks[7].name: PROBLEM". Only this file reads that form. */
 
 #include "client/error.h"

@@ -46,7 +46,6 @@ static bool is_worth_following(const Excerpt *excerpt, const CheckInfo *check, u
 bool excerpt_suffices(Excerpt *excerpt, const Answer *answer) {
         g_autoptr(GStrvBuilder) followed = g_strv_builder_new();
         const Overview *summary = answer->summary;
-        uint64_t n_first;
 
         if (!summary || !summary->headline || !answer->counts || summary->n_checks <= BUS_LIST_MAX)
                 return false;
@@ -57,9 +56,7 @@ bool excerpt_suffices(Excerpt *excerpt, const Answer *answer) {
         g_strfreev(excerpt->followed);
         excerpt->followed = g_strv_builder_end(followed);
 
-        /* An older daemon has only the first count. */
-        n_first = MAX(answer->counts->attention, answer->counts->attention_or_late);
         /* A planned outage needs no attention, but must be on the page too. */
-        return n_first + summary->groups[GROUP_DOWN] <= EXCERPT_ROWS &&
+        return answer->counts->attention_or_late + summary->groups[GROUP_DOWN] <= EXCERPT_ROWS &&
                g_strv_length(excerpt->followed) <= QUERY_ALSO_MAX;
 }

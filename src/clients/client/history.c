@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "client/history.h"
 
-#include "base/names.h"
 #include "base/text.h"
 #include "client/internal.h"
 #include "wire/codec.h"
@@ -15,10 +14,6 @@ char *client_history_arguments(const HistoryFilter *filter, const char *cursor) 
         codec_append_text(json, cursor ?: "");
         g_string_append_c(json, '}');
         return g_string_free(json, /* free_segment= */ FALSE);
-}
-
-bool client_history_may_retry(const HistoryFilter *filter, const ClientError *error) {
-        return filter->unstable && g_strcmp0(error->name, BUS_ERROR_INVALID) == 0;
 }
 
 /* list: the offset of the rows in an Answer */
@@ -49,19 +44,6 @@ static int read_parts(Client *client, const char *method, size_t list, const His
         return 0;
 }
 
-/* Without HistoryFilter.unstable, if the daemon is too old for it. */
-static int read_rows(Client *client, const char *method, size_t list, const HistoryFilter *filter,
-                GPtrArray *rows, ReportRange *ret_range, ClientError *reterr) {
-        const int r = read_parts(client, method, list, filter, rows, ret_range, reterr);
-        HistoryFilter older = *filter;
-
-        if (r >= 0 || rows->len > 0 || !client_history_may_retry(filter, reterr))
-                return r;
-        older.unstable = false;
-        client_error_done(reterr);
-        return read_parts(client, method, list, &older, rows, ret_range, reterr);
-}
-
 static int compare_report_rows(const void *a, const void *b) {
         const ReportRow *x = *(ReportRow *const *) a, *y = *(ReportRow *const *) b;
 
@@ -73,7 +55,7 @@ int client_read_report(Client *client, const HistoryFilter *filter, GPtrArray **
         g_autoptr(GPtrArray) rows = g_ptr_array_new_with_free_func(report_row_free_item);
         int r;
 
-        r = read_rows(client, "GetReport", offsetof(Answer, report), filter, rows, ret_range, reterr);
+        r = read_parts(client, "GetReport", offsetof(Answer, report), filter, rows, ret_range, reterr);
         if (r < 0)
                 return r;
         g_ptr_array_sort(rows, compare_report_rows);
@@ -92,7 +74,8 @@ int client_read_incidents(Client *client, const HistoryFilter *filter, GPtrArray
         g_autoptr(GPtrArray) rows = g_ptr_array_new_with_free_func(incident_row_free_item);
         int r;
 
-        r = read_rows(client, "ListIncidents", offsetof(Answer, incidents), filter, rows, ret_range, reterr);
+        r = read_parts(client, "ListIncidents", offsetof(Answer, incidents), filter, rows, ret_range,
+                        reterr);
         if (r < 0)
                 return r;
         g_ptr_array_sort(rows, compare_incident_rows);

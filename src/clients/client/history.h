@@ -8,8 +8,6 @@
 /* The arguments of GetReport() or ListIncidents() for client_ask(). cursor: NULL for the first part, then
  * Answer.next_cursor until that is empty. The caller frees the result. */
 char *client_history_arguments(const HistoryFilter *filter, const char *cursor);
-/* Whether to ask again without HistoryFilter.unstable. An older daemon rejects it, and has no such rows. */
-bool client_history_may_retry(const HistoryFilter *filter, const ClientError *error);
 
 /* These wait. The caller frees the results. Of ReportRow, by name: */
 int client_read_report(Client *client, const HistoryFilter *filter, GPtrArray **ret, ReportRange *ret_range,

@@ -15,6 +15,7 @@ struct Client {
         struct Call *asking; /* the call for which polkit asks a person; NULL: none */
         Live *live;          /* NULL: the daemon is not followed */
         int64_t clock_error; /* of this host, against the cluster's time */
+        bool has_accepted_version;
 };
 
 void client_note_time(Client *client, const NodeInfo *node); /* it was read just now */
@@ -34,19 +35,34 @@ void calls_settle(Client *client);
 /* Fails all unanswered calls with this text. */
 void calls_end(Client *client, const char *text);
 
-/* Whether the daemon has rejected the request because it is a ReadJson(). The caller then repeats the
- * request, and request_new() calls the method directly. error: the error of the reply, or NULL */
-bool request_falls_back(Client *client, sd_bus_message *request, const sd_bus_error *error);
-
-/* Uses ReadJson() if the method and the daemon allow it. json: the arguments; interactive: polkit may ask a
+/* Uses ReadJson() if the method allows it. json: the arguments; interactive: polkit may ask a
  * person */
 int request_new(const Client *client, const Method *method, const char *json, bool interactive,
                 sd_bus_message **ret, ClientError *reterr);
 int answer_read(const Method *method, sd_bus_message *reply, Answer **ret, ClientError *reterr);
 
+/* A read that is sent at once, and waited for later. So it needs no round trip of its own. */
+typedef struct Pending {
+        sd_bus_slot *slot;     /* NULL: nothing is sent */
+        sd_bus_message *reply; /* NULL: not there yet */
+} Pending;
+int pending_send(Client *client, sd_bus_message *request, Pending *pending, ClientError *reterr);
+int pending_wait(Client *client, Pending *pending, sd_bus_message **ret, ClientError *reterr);
+void pending_done(Pending *pending);
+
+/* ---- version.c ---- */
+
+/* Fails if the daemon is too old. version: its property Version */
+int version_accept(Client *client, const char *version, ClientError *reterr);
+/* Sends the question for the version, unless that is accepted already, or a live copy reads it. */
+int version_ask(Client *client, Pending *question, ClientError *reterr);
+/* Passes the answer to version_accept(). Does nothing if no question is open. */
+int version_wait(Client *client, Pending *question, ClientError *reterr);
+
 /* ---- lists.c ---- */
 
-int node_request(const Client *client, sd_bus_message **ret);
+/* member: "GetAll" or "Get". The interface of the manager is already appended. */
+int properties_request(const Client *client, const char *member, sd_bus_message **ret);
 /* Reads an a{sv} of properties into the fields that have their names; the others stay. */
 int properties_read(sd_bus_message *m, const ObjectType *type, void *object);
 char *page_arguments(unsigned offset, unsigned limit); /* of ListChecks; caller frees */

@@ -11,13 +11,13 @@
 
 /* ---- properties ---- */
 
-int node_request(const Client *client, sd_bus_message **ret) {
+int properties_request(const Client *client, const char *member, sd_bus_message **ret) {
         const Connection *connection = &client->connection;
         _cleanup_(sd_bus_message_unrefp) sd_bus_message *request = NULL;
         int r;
 
         r = sd_bus_message_new_method_call(connection->bus, &request, connection->destination, BUS_PATH,
-                        "org.freedesktop.DBus.Properties", "GetAll");
+                        "org.freedesktop.DBus.Properties", member);
         if (r >= 0)
                 r = sd_bus_message_append(request, "s", BUS_INTERFACE_MANAGER);
         if (r >= 0 && !connection->options.may_start)
@@ -112,7 +112,7 @@ int client_read_node(Client *client, NodeInfo **ret, ClientError *reterr) {
         assert(ret);
 
         timeout = client_timeout(client, /* method= */ NULL);
-        r = node_request(client, &request);
+        r = properties_request(client, "GetAll", &request);
         if (r < 0)
                 return client_error_set(reterr, r, "Cannot create the request: %s.", g_strerror(-r));
         r = sd_bus_call(client->connection.bus, request, timeout, &error, &reply);
@@ -121,6 +121,9 @@ int client_read_node(Client *client, NodeInfo **ret, ClientError *reterr) {
         r = properties_read(reply, &node_info_type, node);
         if (r < 0)
                 return client_error_not_understood(reterr, g_strerror(-r));
+        r = version_accept(client, node->version, reterr);
+        if (r < 0)
+                return r;
         client_note_time(client, node);
         *ret = TAKE_PTR(node);
         return 0;
@@ -132,67 +135,19 @@ char *page_arguments(unsigned offset, unsigned limit) {
         return g_strdup_printf("{\"offset\":%u,\"limit\":%u}", offset, limit);
 }
 
-/* A page requested in advance: the daemon builds it while the client decodes the previous page. */
-typedef struct ListPage {
-        unsigned offset;
-        sd_bus_message *request;
-        sd_bus_slot *slot;
-        sd_bus_message *reply; /* NULL: not there yet */
-} ListPage;
-
-static void page_done(ListPage *page) {
-        page->request = sd_bus_message_unref(page->request);
-        page->slot = sd_bus_slot_unref(page->slot);
-        page->reply = sd_bus_message_unref(page->reply);
-}
-
-static int on_page(sd_bus_message *reply, void *userdata, sd_bus_error *reterr) {
-        ((ListPage *) userdata)->reply = sd_bus_message_ref(reply);
-        return 0;
-}
-
-static int page_ask(Client *client, unsigned offset, ListPage *page, ClientError *reterr) {
-        const Method *method = method_find("ListChecks");
+/* A page is requested in advance: the daemon builds it while the client decodes the previous page. */
+static int page_ask(Client *client, unsigned offset, Pending *page, ClientError *reterr) {
+        _cleanup_(sd_bus_message_unrefp) sd_bus_message *request = NULL;
         g_autofree char *arguments = page_arguments(offset, BUS_LIST_MAX);
         int r;
 
-        page_done(page);
-        page->offset = offset;
-        r = request_new(client, method, arguments, /* interactive= */ false, &page->request, reterr);
-        if (r < 0)
-                return r;
-        r = sd_bus_call_async(client->connection.bus, &page->slot, page->request, on_page, page,
-                        client_timeout(client, method));
-        return r < 0 ? client_error_from_bus(client, reterr, &SD_BUS_ERROR_NULL, r, /* method= */ NULL, 0)
-                     : 0;
-}
-
-static int page_wait(Client *client, ListPage *page, sd_bus_message **ret, ClientError *reterr) {
-        sd_bus *bus = client->connection.bus;
-        int r = 0;
-
-        while (!page->reply && r >= 0) {
-                r = sd_bus_process(bus, /* ret= */ NULL);
-                if (r == 0)
-                        r = sd_bus_wait(bus, UINT64_MAX);
-                if (r == -EINTR)
-                        r = 0;
-        }
-        if (!page->reply)
-                return client_error_from_bus(client, reterr, &SD_BUS_ERROR_NULL, r, /* method= */ NULL, 0);
-        if (request_falls_back(client, page->request, sd_bus_message_get_error(page->reply))) {
-                r = page_ask(client, page->offset, page, reterr);
-                return r < 0 ? r : page_wait(client, page, ret, reterr);
-        }
-        r = client_error_from_reply(client, reterr, page->reply, /* method= */ NULL,
-                        client_timeout(client, /* method= */ NULL));
-        if (r >= 0)
-                *ret = TAKE_PTR(page->reply);
-        return r;
+        r = request_new(client, method_find("ListChecks"), arguments, /* interactive= */ false, &request,
+                        reterr);
+        return r < 0 ? r : pending_send(client, request, page, reterr);
 }
 
 int client_read_checks(Client *client, client_page_t take, void *userdata, ClientError *reterr) {
-        _cleanup_(page_done) ListPage page = {};
+        _cleanup_(pending_done) Pending version = {}, page = {};
         unsigned offset = 0;
         uint64_t total = 0;
         int r;
@@ -200,13 +155,17 @@ int client_read_checks(Client *client, client_page_t take, void *userdata, Clien
         assert(client);
         assert(take);
 
-        r = page_ask(client, 0, &page, reterr);
+        r = version_ask(client, &version, reterr);
+        if (r >= 0)
+                r = page_ask(client, 0, &page, reterr);
+        if (r >= 0)
+                r = version_wait(client, &version, reterr);
         while (r >= 0) {
                 _cleanup_(sd_bus_message_unrefp) sd_bus_message *reply = NULL;
                 _cleanup_(answer_freep) Answer *answer = NULL;
                 bool asked = false;
 
-                r = page_wait(client, &page, &reply, reterr);
+                r = pending_wait(client, &page, &reply, reterr);
                 offset += BUS_LIST_MAX;
                 if (r >= 0 && offset < total) {
                         asked = true;
@@ -288,10 +247,6 @@ int client_find_checks(Client *client, const char *text, GPtrArray **ret, Client
         assert(ret);
 
         r = client_call(client, "FindChecks", json, &answer, reterr);
-        if (client_means_too_old(r)) {
-                client_error_done(reterr);
-                return client_read(client, "ListChecks", ret, reterr);
-        }
         if (r >= 0)
                 *ret = answer_take(&answer->checks, check_info_free_item);
         return r;

@@ -53,8 +53,7 @@ struct Live {
         void *userdata;
 
         sd_bus_slot *slots[3];
-        sd_bus_slot *asking;     /* the call that a reading waits for */
-        sd_bus_message *request; /* of that call */
+        sd_bus_slot *asking; /* the call that a reading waits for */
         sd_event_source *timer;
         usec_t retry_usec;
 
@@ -168,9 +167,8 @@ static void retry(Live *live) {
         live->retry_usec = MIN(live->retry_usec * 2, runs_ssh ? SSH_RETRY_MAX_USEC : RETRY_MAX_USEC);
 }
 
-/* A daemon without the property Time also lacks the signals for details and staleness. */
 static bool trusts_signals(const Live *live) {
-        return live->observer->frugal && live->node && live->node->time > 0;
+        return live->observer->frugal && live->node;
 }
 
 /* No signal says that a problem has become due. */
@@ -212,7 +210,6 @@ static void drop_reading(Live *live) {
         if (live->reading && live->with_checks)
                 live->checks_due_usec = 0;
         live->asking = sd_bus_slot_unref(live->asking);
-        live->request = sd_bus_message_unref(live->request);
         live->reading = false;
         checks_done(&live->fresh);
 }
@@ -233,7 +230,7 @@ static int new_request(Live *live, sd_bus_message **ret, ClientError *reterr) {
         g_autofree char *page = NULL;
 
         if (live->step == READ_NODE)
-                return node_request(live->client, ret);
+                return properties_request(live->client, "GetAll", ret);
         if (live->step == READ_CHECKS)
                 page = page_arguments(live->fresh.list->len, PAGE_ROWS);
         else if (live->step == READ_EXCERPT)
@@ -245,18 +242,18 @@ static int new_request(Live *live, sd_bus_message **ret, ClientError *reterr) {
 }
 
 static void ask(Live *live) {
+        _cleanup_(sd_bus_message_unrefp) sd_bus_message *request = NULL;
         _cleanup_(client_error_done) ClientError error = {};
         Client *client = live->client;
         int r;
 
-        live->request = sd_bus_message_unref(live->request);
-        r = new_request(live, &live->request, &error);
+        r = new_request(live, &request, &error);
         /* following a stopped daemon must not start it */
         if (r >= 0)
-                r = sd_bus_message_set_auto_start(live->request, /* b= */ 0);
+                r = sd_bus_message_set_auto_start(request, /* b= */ 0);
         live->asking = sd_bus_slot_unref(live->asking);
         if (r >= 0)
-                r = sd_bus_call_async(client->connection.bus, &live->asking, live->request, on_reply, live,
+                r = sd_bus_call_async(client->connection.bus, &live->asking, request, on_reply, live,
                                 client_timeout(client, /* method= */ NULL));
         if (r >= 0)
                 return;
@@ -406,9 +403,8 @@ static void take_checks(Live *live, GPtrArray *page, uint64_t total) {
         end_lists(live);
 }
 
-/* answer: NULL if the daemon is older. */
 static void take_excerpt(Live *live, Answer *answer) {
-        if (answer && live->excerpt && excerpt_suffices(live->excerpt, answer)) {
+        if (live->excerpt && excerpt_suffices(live->excerpt, answer)) {
                 add_fresh(live, answer_take(&answer->checks, check_info_free_item));
                 publish_fresh(live);
                 take_summary(live, TAKE_PTR(answer->summary));
@@ -427,22 +423,6 @@ static int on_reply(sd_bus_message *reply, void *userdata, sd_bus_error *reterr)
         Live *live = userdata;
         int r;
 
-        if (request_falls_back(live->client, live->request, sd_bus_message_get_error(reply))) {
-                ask(live);
-                return 0;
-        }
-        if (live->step == READ_SUMMARY && client_means_too_old(-sd_bus_message_get_errno(reply))) {
-                take_summary(live, /* summary_consumed= */ NULL);
-                return 0;
-        }
-        if (live->step == READ_EXCERPT && client_means_too_old(-sd_bus_message_get_errno(reply))) {
-                take_excerpt(live, /* answer= */ NULL);
-                return 0;
-        }
-        if (live->step == READ_CARDS && client_means_too_old(-sd_bus_message_get_errno(reply))) {
-                take_cards(live, /* cards_consumed= */ NULL);
-                return 0;
-        }
         if (is_failure(live, reply))
                 return 0;
         if (live->step == READ_NODE) {
@@ -450,6 +430,8 @@ static int on_reply(sd_bus_message *reply, void *userdata, sd_bus_error *reterr)
                 r = properties_read(reply, &node_info_type, node);
                 if (r < 0)
                         (void) client_error_not_understood(&error, g_strerror(-r));
+                else
+                        r = version_accept(live->client, node->version, &error);
         } else
                 r = answer_read(step_method(live->step), reply, &answer, &error);
         if (r < 0) {

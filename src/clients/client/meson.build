@@ -14,4 +14,5 @@ room_sources = files(
         'service.c',
         'ssh.c',
         'units.c',
+        'version.c',
 )

@@ -7,7 +7,7 @@
 #include "problems/overview.h"
 
 /* The last answer of GetSummary(). It is read after each signal of a check, and when a problem becomes due,
- * so it follows the checks by a moment. Borrowed until the next changed(). NULL: the daemon is older. */
+ * so it follows the checks by a moment. Borrowed until the next changed(). NULL: not read yet. */
 const Overview *client_summary(const Client *client);
 
 /* Whether client_checks() has only the checks of client/excerpt.h. The summary still counts all. */

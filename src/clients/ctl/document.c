@@ -66,7 +66,7 @@ static ExitStatus call_with(Context *context, const char *member, const Draft *d
         g_string_append_printf(json, ",\"options\":{\"adopt\":%s,\"change_peers\":%s,\"remove_node\":",
                         truth(draft->adopt), truth(draft->change_peers));
         codec_append_text(json, draft->remove_node);
-        if (draft->add) /* an older daemon rejects the option, even if it is false */
+        if (draft->add)
                 g_string_append(json, ",\"add\":true");
         g_string_append(json, draft->replace ? ",\"replace\":true}}" : "}}");
         arguments = g_string_free(json, /* free_segment= */ FALSE);
@@ -244,7 +244,7 @@ void warnings_show(const GPtrArray *warnings, const char *label) {
         }
 }
 
-/* The change is made, so a failure is no error. An older daemon lacks the method. */
+/* The change is made, so a failure is no error.  */
 static GPtrArray *list_warnings(Context *context) {
         g_autofree char *json =
                         g_strdup_printf("{\"version\":%" G_GUINT64_FORMAT "}", context->changed_version);

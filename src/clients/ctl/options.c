@@ -259,7 +259,7 @@ static int option_set(Option *option, const char *text, char **reterr_text) {
                 return -EINVAL;
         }
 
-        if (flag->names) /* older daemons know only the exact names */
+        if (flag->names) /* commands compare the exact names */
                 text = strtab_to_string(flag->names, strtab_from_input(flag->names, text)) ?: text;
 
         switch (flag->type) {

@@ -258,9 +258,7 @@ static Answer *measure_for_join(Context *context, JoinStage stage, usec_t wait_m
         if (daemon_connect(context) != STATUS_DONE)
                 return NULL;
         r = measure(context, wait_max, &answer, &error);
-        if (r < 0 && stage == AFTER_JOIN && client_means_too_old(r))
-                warn_of_no_measurement("this node runs an older version");
-        else if (r < 0 && stage == AFTER_JOIN)
+        if (r < 0 && stage == AFTER_JOIN)
                 warn("Could not measure which nodes reach each check. Run " COMMAND ". %s", error.text);
         return answer;
 }

@@ -24,5 +24,5 @@ ExitStatus selection_append(Context *context, const Arguments *arguments, size_t
 ExitStatus selection_warn_of_tags(Context *context, char *const *tags);
 
 /* Of Card: the incidents of these checks first, and then the other open ones. The caller frees the list.
- * NULL: the daemon is older, or does not answer. It prints no error. */
+ * NULL: the daemon does not answer. It prints no error. */
 GPtrArray *selection_read_cards(Context *context, char *const *checks);

@@ -1,10 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "ctl/status-query.h"
 
-#include <errno.h>
-
 #include "base/limits.h"
-#include "base/names.h"
 #include "ctl/call.h"
 #include "ctl/output.h"
 #include "problems/overview.h"
@@ -34,16 +31,6 @@ CheckQuery status_query_of(const Context *context, const Arguments *arguments) {
         };
 }
 
-/* An older daemon rejects CheckQuery.folded, and sorts by tag without giving the sections. */
-static bool lacks_sections(const CheckQuery *query, const ClientError *error, const Answer *answer) {
-        if (query->sort != ORDER_TAG)
-                return false;
-        if (!answer)
-                return query->folded && g_strcmp0(error->name, BUS_ERROR_INVALID) == 0;
-        return answer->counts && answer->counts->total > 0 && answer->counts->places == 0;
-}
-
-/* *ret stays NULL if the daemon is older. */
 static ExitStatus ask_daemon(Context *context, CheckQuery query, CheckList *list, Answer **ret) {
         g_autoptr(GString) json = g_string_new("{\"query\":");
         _cleanup_(answer_freep) Answer *answer = NULL;
@@ -54,17 +41,11 @@ static ExitStatus ask_daemon(Context *context, CheckQuery query, CheckList *list
         codec_encode(&check_query_type, &query, json);
         g_string_append_c(json, '}');
         r = client_call(context->client, "QueryChecks", json->str, &answer, &error);
-        if (client_means_too_old(r) || lacks_sections(&query, &error, answer)) {
-                client_error_done(&error);
-                return STATUS_DONE;
-        }
         if (r < 0)
                 return error_print(&error);
         if (!answer->summary || !answer->summary->headline || !answer->summary->text || !answer->counts)
                 return fail(STATUS_FAILED, "The answer of the daemon has no summary.");
 
-        answer->counts->places =
-                        answer->counts->places ?: answer->counts->total; /* an older daemon has none */
         list->n_down = (unsigned) answer->summary->groups[GROUP_DOWN];
         for (char **tag = answer->counts->tags; tag && *tag; tag++)
                 (void) g_hash_table_remove(list->unseen, *tag);
@@ -100,16 +81,8 @@ static ExitStatus read_all_rows(Context *context, const CheckQuery *query, Check
 ExitStatus status_query_answer(Context *context, const CheckQuery *query, CheckList *list,
                 bool counts_alerts, const ClusterReading *cluster, Answer **ret) {
         const bool fits_one_call = query->limit > 0 && query->limit <= BUS_LIST_MAX;
-        Answer *answer = NULL;
 
-        if (fits_one_call && !list->named && !counts_alerts) {
-                const ExitStatus status = ask_daemon(context, *query, list, &answer);
-
-                if (status != STATUS_DONE)
-                        return status;
-        }
-        if (!answer)
-                return read_all_rows(context, query, list, *cluster, ret);
-        *ret = answer;
-        return STATUS_DONE;
+        if (fits_one_call && !list->named && !counts_alerts)
+                return ask_daemon(context, *query, list, ret);
+        return read_all_rows(context, query, list, *cluster, ret);
 }

@@ -11,7 +11,6 @@
 #include "display/history-text.h"
 #include "display/words.h"
 #include "model/beat.h"
-#include "problems/hints.h"
 #include "problems/of-alerts.h"
 #include "problems/of-checks.h"
 #include "problems/of-nodes.h"
@@ -162,7 +161,7 @@ char *summary_json(const StatusSummary *summary, const SummaryStyle *style) {
 
         json_append_object(json, &overview_type, overview, keys);
         g_string_truncate(json, json->len - 1); /* more members follow */
-        append_taken(json, "hint", node_plain_hint(reading->node));
+        append_field(json, "hint", reading->node->plain_hint ?: "");
         append_taken(json, "time", usec_to_rfc3339(reading->at, /* without_fraction= */ true));
         append_groups(json, overview);
         append_nodes(json, reading);

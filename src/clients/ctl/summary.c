@@ -161,7 +161,7 @@ GPtrArray *summary_lines(const StatusSummary *summary, const SummaryStyle *style
         Line *line = lines_add(lines);
 
         line_printf(line, overview_color(overview), "%s.",
-                        style->for_scripts ? overview->headline : overview_title(overview));
+                        style->for_scripts ? overview->headline : overview->title);
         line_add(line, COLOR_NONE, rest);
         add_problems(lines, overview);
         (void) lines_add(lines);

@@ -69,7 +69,7 @@ static CheckState show_votes(
                 ExplainedVote silent = { .name = vote->name, .result = (char *) VOTE_SILENT };
 
                 if (nodes && !strv_has(nodes, vote->name))
-                        silent.detail = (char *) "the node is offline, or runs an older version";
+                        silent.detail = (char *) "the node is offline";
                 g_ptr_array_add(trial->votes, explained_vote_copy(is_new(vote, max_age) ? vote : &silent));
         }
         trial_conclude(trial);

@@ -137,12 +137,10 @@ static void append_report(GString *json, const Explanation *explanation, const W
         append_lines(json, "report", lines);
 }
 
-static void append_finding(GString *json, const Explanation *explanation, const ListedFinding *finding) {
+static void append_finding(GString *json, const ListedFinding *finding) {
         _cleanup_(finding_skip_done) FindingSkip skip = finding_skip(finding->text);
-        ListedFinding shown = *finding;
 
-        shown.is_acknowledged = why_finding_is_acknowledged(explanation, finding);
-        json_append_object(json, &shown_finding_type, &shown, /* names= */ NULL);
+        json_append_object(json, &shown_finding_type, finding, /* names= */ NULL);
         g_string_truncate(json, json->len - 1); /* more members follow */
         append_field(json, "ignore_line", skip.line ?: "");
         append_field(json, "ignore_remark", skip.remark ?: "");
@@ -157,7 +155,7 @@ static void append_findings(GString *json, const Explanation *explanation) {
         g_string_append_c(json, '[');
         FOREACH (const ListedFinding, finding, explanation->findings) {
                 g_string_append(json, separator);
-                append_finding(json, explanation, finding);
+                append_finding(json, finding);
                 separator = ",";
         }
         g_string_append_c(json, ']');

@@ -80,8 +80,6 @@ char *text_in_zone(usec_t realtime_usec, GTimeZone *zone, const char *format) {
 }
 
 char *history_error_text(const ClientError *error) {
-        if (error->code == -EBADR) /* an unknown method */
-                return g_strdup("This daemon is too old to keep a history. Upgrade it.");
         if (error->code == -ENOENT)
                 return g_strdup("Nothing is recorded about this check yet.");
         return g_strdup(error->text);

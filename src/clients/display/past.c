@@ -120,17 +120,10 @@ static void on_response_times(void *userdata, const ClientError *error, const An
         ask_incidents(reader);
 }
 
-static void ask_report(PastReader *reader);
-
 static void on_report(void *userdata, const ClientError *error, const Answer *answer) {
         PastReader *reader = userdata;
         g_autofree char *json = NULL;
 
-        if (error && client_history_may_retry(reader->filter, error)) {
-                reader->filter->unstable = false;
-                ask_report(reader);
-                return;
-        }
         if (!take_answer(reader, error))
                 return;
         if (answer->range && answer->report && answer->report->len > 0) {
@@ -141,12 +134,6 @@ static void on_report(void *userdata, const ClientError *error, const Answer *an
         json = client_response_times_arguments(
                         reader->filter->checks[0], &(ResponseRange){ .from = reader->response_from });
         client_ask(reader->client, "GetResponseTimes", json, on_response_times, reader);
-}
-
-static void ask_report(PastReader *reader) {
-        g_autofree char *json = client_history_arguments(reader->filter, /* cursor= */ NULL);
-
-        client_ask(reader->client, "GetReport", json, on_report, reader);
 }
 
 void past_filter_days(HistoryFilter *filter, usec_t now_realtime) {
@@ -163,6 +150,8 @@ void past_filter_days(HistoryFilter *filter, usec_t now_realtime) {
 }
 
 void past_reader_read(PastReader *reader, usec_t now_realtime) {
+        g_autofree char *json = NULL;
+
         const usec_t next_hour = (now_realtime / USEC_PER_HOUR + 1) * USEC_PER_HOUR;
 
         if (reader->is_reading)
@@ -171,7 +160,8 @@ void past_reader_read(PastReader *reader, usec_t now_realtime) {
         g_clear_pointer(&reader->past.problem, g_free);
         reader->response_from = usec_sub(next_hour, PAST_RESPONSE_HOURS * USEC_PER_HOUR);
         past_filter_days(reader->filter, now_realtime);
-        ask_report(reader);
+        json = client_history_arguments(reader->filter, /* cursor= */ NULL);
+        client_ask(reader->client, "GetReport", json, on_report, reader);
 }
 
 const Past *past_reader_past(const PastReader *reader) {

@@ -39,15 +39,10 @@ char *why_late(const Explanation *e, usec_t now_realtime) {
                         overdue, last, newest ? "said: " : "had no findings.", newest ? newest->text : "");
 }
 
-/* An older daemon has only the message. */
-static const char *output_of(const Explanation *e) {
-        return text_is_set(e->beat_source) ? e->beat_output : e->beat_message;
-}
-
 const char *why_report_title(const Explanation *e) {
         if (list_length(e->findings) > 0)
                 return why_has_current_findings(e) ? "Findings" : "Findings of the last report";
-        return text_is_set(output_of(e)) ? "Output of the last run" : NULL;
+        return text_is_set(e->beat_output) ? "Output of the last run" : NULL;
 }
 
 /* With the indentation, no text from outside can pass for a key or a heading. */
@@ -60,14 +55,6 @@ static Line *add_quoted(GPtrArray *lines, const char *text, const WhyStyle *styl
         }
         line_add(line, COLOR_NONE, text);
         return line;
-}
-
-/* An older daemon marks no finding, and says only whether all are acknowledged. */
-bool why_finding_is_acknowledged(const Explanation *e, const ListedFinding *finding) {
-        FOREACH (const HoldInfo, hold, e->holds)
-                if (hold->kind == HOLD_ACKNOWLEDGED)
-                        return true;
-        return finding->is_acknowledged;
 }
 
 /* A script would take the indented line that ignores a finding for another finding. */
@@ -84,7 +71,7 @@ static void add_finding(GPtrArray *lines, const Explanation *e, const ListedFind
                 line_printf(line, COLOR_DIM, " (since %s)", since);
         if (!is_for_screen(style) || finding_stands_for_rest(finding) || !why_has_current_findings(e))
                 return;
-        if (why_finding_is_acknowledged(e, finding))
+        if (finding->is_acknowledged)
                 line_add(line, COLOR_DIM, ", acknowledged");
         else
                 line_add(line, COLOR_BAD, ", not acknowledged");
@@ -147,7 +134,7 @@ static void add_findings(GPtrArray *lines, const Explanation *e, const WhyStyle 
 }
 
 static void add_output(GPtrArray *lines, const Explanation *e, const WhyStyle *style) {
-        g_auto(GStrv) texts = g_strsplit(output_of(e) ?: "", "\n", -1);
+        g_auto(GStrv) texts = g_strsplit(e->beat_output ?: "", "\n", -1);
 
         for (char **text = texts; *text; text++)
                 (void) add_quoted(lines, g_strchomp(*text), style);

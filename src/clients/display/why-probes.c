@@ -134,6 +134,5 @@ void why_add_probes(GPtrArray *lines, const Explanation *explanation, const WhyS
                 add_drawing(lines, rows, explanation->votes, why_count_probes(explanation), style);
         if (lacks_one)
                 line_add(lines_add(lines), COLOR_DIM,
-                                "A node without probes has not answered, has just started, or runs an older "
-                                "version.");
+                                "A node without probes has not answered, or has just started.");
 }

@@ -47,7 +47,6 @@ bool why_is_about_server(const Explanation *e);
 char *why_late(const Explanation *e, usec_t now_realtime); /* the cause, if Explanation.late_since is set */
 const Reason *why_find_reason(const Explanation *e, ReasonKind kind); /* of a fresh vote, or NULL */
 bool why_has_current_findings(const Explanation *e);                  /* false once the server is silent */
-bool why_finding_is_acknowledged(const Explanation *e, const ListedFinding *finding);
 char **why_findings_advice(const Explanation *e); /* apart from ignoring them; the caller frees it */
 /* The findings of a server with their remedies, or the output of a job. Without either, the title is
  * NULL. */

@@ -281,7 +281,7 @@ GBytes *private_list_html(const Visit *visit, const ClusterReading *list, const 
 
         survey_init(&survey, visit, list);
         survey.reports = reports;
-        out = private_begin(visit, state_of_all(overview), overview_title(overview));
+        out = private_begin(visit, state_of_all(overview), overview->title);
         private_paragraph(&out, "reason", rest);
         private_end_hero(&out, list->node, list->at);
         put_problems(&out, overview);

@@ -20,7 +20,6 @@ struct PrivateReports {
         void *userdata;
         GHashTable *entries; /* check ID -> Entry */
         unsigned batch;
-        bool is_daemon_older; /* it has just rejected HistoryFilter.unstable */
 
         /* of the running call */
         Client *client;
@@ -50,11 +49,10 @@ static void on_report(void *userdata, const ClientError *error, const Answer *an
         const GPtrArray *rows = answer ? answer->report : NULL;
         const unsigned n = g_strv_length(filter->checks);
 
-        reports->is_daemon_older = error && client_history_may_retry(filter, error);
         /* One check that the history lacks fails the whole call. Smaller calls find it. */
         if (error && error->code == -ENOENT && n > 1)
                 reports->batch = n / 2;
-        else if (!reports->is_daemon_older) {
+        else {
                 reports->batch = MIN(2 * reports->batch, BATCH_MAX);
                 for (char **id = filter->checks; *id; id++)
                         keep(reports, *id, /* row= */ NULL);
@@ -71,7 +69,7 @@ static void ask(PrivateReports *reports, Client *client, char **ids_consumed) {
         reports->filter = history_filter_new();
         reports->filter->checks = ids_consumed;
         past_filter_days(reports->filter, client_time(client));
-        reports->filter->unstable = !reports->is_daemon_older;
+        reports->filter->unstable = true;
         json = client_history_arguments(reports->filter, /* cursor= */ NULL);
         client_ask(client, "GetReport", json, on_report, reports);
 }

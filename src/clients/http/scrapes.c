@@ -165,9 +165,6 @@ static void on_counters(void *userdata, const ClientError *error, const Answer *
 
         g_hash_table_remove_all(scrapes->probes);
         scrapes->counters = counters_free(scrapes->counters);
-        /* The daemon is of an older version. Its other metrics are still served. */
-        if (error && error->code == -EBADR)
-                return finish(scrapes);
         if (error)
                 return fail_all(scrapes, error->text);
         scrapes->counters = counters_copy(answer->counters);

@@ -57,7 +57,7 @@ static void finish(Request *request, const Answer *answer, const ErrorParts *par
         context->redraw(context->userdata);
 }
 
-/* An older daemon lacks the method. The form then shows the whole error. */
+/* If this call fails too, the form shows the whole error. */
 static void on_explained(void *userdata, const ClientError *failure, const Answer *answer) {
         finish(userdata, /* answer= */ NULL, answer ? answer->error : NULL);
 }

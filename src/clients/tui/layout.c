@@ -354,7 +354,7 @@ static char *summary_text(const Layout *layout, Style *ret_style) {
                 return NULL;
         *ret_style = style_of_color(overview_color(overview));
         rest = overview_after_headline(overview);
-        return g_strconcat(overview_title(overview), ".", rest, NULL);
+        return g_strconcat(overview->title, ".", rest, NULL);
 }
 
 /* Draws upwards from the line before `end`. Returns the first line that it has used. */

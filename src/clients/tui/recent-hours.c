@@ -27,7 +27,6 @@ struct RecentHours {
         unsigned n_asked; /* checks in the pending call */
         usec_t asked_at;  /* of the last call */
         char *problem;
-        bool is_daemon_older; /* it has rejected HistoryFilter.unstable */
 };
 
 /* ---- lifecycle ---- */
@@ -84,13 +83,7 @@ static void on_report(void *userdata, const ClientError *error, const Answer *an
         RecentHours *recent = userdata;
         const GPtrArray *rows = answer ? answer->report : NULL;
 
-        if (error && client_history_may_retry(
-                                     &(HistoryFilter){ .unstable = !recent->is_daemon_older }, error)) {
-                recent->is_daemon_older = true;
-                end_call(recent, /* error= */ NULL);
-                recent_hours_expire(recent);
-        } else
-                end_call(recent, error);
+        end_call(recent, error);
         FOREACH (const ReportRow, row, rows) {
                 Bar *bar = g_hash_table_lookup(recent->bars, row->id ?: "");
 
@@ -162,7 +155,7 @@ void recent_hours_want(RecentHours *recent, const GPtrArray *checks, usec_t now_
         recent->asked_at = now_realtime;
         g_ptr_array_add(ids, NULL);
         filter.checks = (char **) ids->pdata;
-        filter.unstable = !recent->is_daemon_older;
+        filter.unstable = true;
         json = client_history_arguments(&filter, /* cursor= */ NULL);
         client_ask(recent->context->client, "GetReport", json, on_report, recent);
 }

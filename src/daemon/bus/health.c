@@ -99,7 +99,7 @@ static void record_detail(Reading *reading, const Reading *new, const Check *che
         reading->has_detail = new->has_detail;
 }
 
-/* The same sentence has another kind if an older node gives it. */
+/* The reasons can change although their sentence stays. */
 static unsigned hash_detail(const CheckView *view) {
         unsigned hash = g_str_hash(view->detail ?: "");
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* The door for texts of older nodes, of older daemons and of stored records: the only code that searches a
+/* The door for texts of stored records, and of nodes at LEVEL_MIN: the only code that searches a
  * sentence of quptime. It recovers just what a decision needs. The sentence itself is shown as it is.
  *
  * A new fact never passes this door: it gets a field. */
@@ -17,8 +17,8 @@ Reason *reason_from_phrase(const char *detail, CheckKind kind);
  * empty. */
 GPtrArray *reasons_from_phrase(const char *detail, CheckKind kind);
 
-/* A copy of the reasons that came with a detail. They count only if they give that detail, because an older
- * master replaces a detail and keeps the fields that it does not know. Otherwise reasons_from_phrase(). */
+/* A copy of the reasons that came with a detail. They count only if they give that detail, because a stored
+ * record may have a newer detail than its reasons. Otherwise reasons_from_phrase(). */
 GPtrArray *reasons_of_detail(const GPtrArray *reasons, const char *detail, CheckKind kind);
 
 /* ---- for screens; the history has only the sentences ---- */
@@ -41,17 +41,9 @@ bool phrase_says_skipped(const char *answer); /* accepts NULL */
 /* Of NoticeItem.note, the flags that choose a text, a sign or advice. */
 uint64_t note_flags_from_phrase(const NoticeItem *item);
 
-/* ---- IDs, errors and hints ---- */
+/* ---- IDs and errors ---- */
 
 IncidentKind incident_kind_from_phrase(const char *incident_id);
 /* These accept NULL. */
 bool phrase_says_no_quorum(const char *error);
 bool phrase_says_no_such_method(const char *error);
-
-/* The hint of a daemon before 1.3.0, for readers without a shell: "an edit was rejected; run quctl doctor"
- * loses its second clause. Accepts NULL. The caller frees the result. */
-char *plain_hint_from_phrase(const char *text);
-/* A daemon before 1.2.0 has its problems only in its hint. Removes a known one, and says if it was there. */
-bool phrase_take_hint(GString *hints, const char *known);
-/* The facts that remain. Those about alerts are left out, because the rows of the alerts show them. */
-char **other_hints_from_phrase(const char *hints);

@@ -65,7 +65,7 @@ typedef struct CheckInfo {
         usec_t beat_duration; /* of the run that ended with it */
         char *beat_message;
         bool beat_failed;
-        char *beat_source; /* beat_source(); empty from an older daemon */
+        char *beat_source; /* beat_source() */
         usec_t running_since;
         usec_t worse_at;   /* changes if a server that is down is worth another notification; 0: not known */
         usec_t late_since; /* late_report_since(); 0 also while the check is stale */
@@ -159,7 +159,7 @@ typedef struct NodeInfo {
         bool takes_beats;       /* over HTTP */
         uint64_t join_bytes;    /* that a joining node has received */
         char *hint;
-        char *plain_hint;    /* read it with node_plain_hint() */
+        char *plain_hint;    /* for a reader without a shell */
         GPtrArray *problems; /* of Problem: see problems/hints.h */
         usec_t time;         /* the cluster's, when the daemon answered; 0: an older daemon */
 } NodeInfo;

@@ -1,8 +1,9 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* Facts that released nodes store or send only within a text. These phrases are therefore formats, and never
- * change. Only to-phrase.c and from-phrase.c use them. A new fact gets a field instead. */
+/* Facts that stored records and nodes at LEVEL_MIN have only within a text. These phrases are therefore
+ * formats, and never change. Only to-phrase.c and from-phrase.c use them. A new fact gets a field
+ * instead. */
 
 /* in the reason of a check */
 #define PHRASE_HTTP_STATUS "status "       /* the server has answered */
@@ -40,6 +41,3 @@
 
 /* the whole answer of a sender */
 #define PHRASE_SKIPPED "not sent: the service does not take this event"
-
-/* in the hint of a node, between a fact and a command */
-#define PHRASE_SEE ": see "

@@ -16,7 +16,7 @@ DECLARE_STRTAB(severity, Severity);
 
 /* Problems of equal severity are listed in this order. */
 typedef enum ProblemKind {
-        PROBLEM_OTHER, /* a hint of an older daemon, or a kind of a newer one */
+        PROBLEM_OTHER, /* a kind of a newer daemon */
         PROBLEM_NODE_REMOVED,
         PROBLEM_NO_QUORUM,
         PROBLEM_NODE_LAGGING,

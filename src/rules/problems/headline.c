@@ -188,10 +188,6 @@ void headline_write(Overview *overview, const char *blindness, OutageTally outag
 
 /* ---- other texts ---- */
 
-const char *overview_title(const Overview *overview) {
-        return text_is_set(overview->title) ? overview->title : overview->headline;
-}
-
 char *overview_after_headline(const Overview *overview) {
         /* A daemon may have sent the overview, so its text need not begin with the headline. */
         const char *text = overview->text ?: "";

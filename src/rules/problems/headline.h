@@ -9,8 +9,6 @@
 /* Fills in the state and the texts, from the counts and the problems. blindness: why this node knows nothing
  * current, or NULL. titled: the outages without those of lost nodes, which get a sentence of their own. */
 void headline_write(Overview *overview, const char *blindness, OutageTally outages, OutageTally titled);
-/* The headline for screens, which call outages as their cards do. An older daemon has only the headline. */
-const char *overview_title(const Overview *overview);
 
 /* The caller frees the following texts. */
 

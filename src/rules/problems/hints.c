@@ -5,7 +5,6 @@
 
 #include "base/names.h"
 #include "base/text.h"
-#include "model/from-phrase.h"
 #include "model/remedy.h"
 
 #define SEE_DOCTOR ": see \"quctl doctor\""
@@ -82,21 +81,9 @@ const char *hint_plain_text(Hint hint) {
         return hints[hint].plain;
 }
 
-char *node_plain_hint(const NodeInfo *node) {
-        const bool is_older_daemon = text_is_set(node->hint) && !text_is_set(node->plain_hint);
-
-        return is_older_daemon ? plain_hint_from_phrase(node->hint) : g_strdup(node->plain_hint ?: "");
-}
-
-static Problem *add(GPtrArray *problems, ProblemKind kind, Severity severity, const char *clause) {
-        char *fact = g_strdup(clause);
-
-        *fact = g_ascii_toupper(*fact);
-        return problem_add(problems, kind, severity, /* subject= */ NULL, /* subject_id= */ NULL, fact);
-}
-
 void hint_add_problem(Hint hint, const char *directory, GPtrArray *problems) {
         g_autofree char *file = NULL;
+        char *fact;
         Remedy *remedy;
 
         if (hints[hint].severity == SEVERITY_OK)
@@ -105,20 +92,11 @@ void hint_add_problem(Hint hint, const char *directory, GPtrArray *problems) {
                 file = g_strconcat(directory ?: ".", "/" FILE_CLUSTER_REJECTED, NULL);
         remedy = remedy_of(hints[hint].action, file);
         remedy->field = g_strdup(hints[hint].field);
-        add(problems, hints[hint].kind, hints[hint].severity, hints[hint].fact)->remedy = remedy;
-}
-
-static void read_hint(const NodeInfo *node, GPtrArray *problems) {
-        g_autoptr(GString) rest = g_string_new(node->hint);
-        g_auto(GStrv) facts = NULL;
-
-        for (Hint hint = 0; hint < _HINT_MAX; hint++)
-                if (phrase_take_hint(rest, hints[hint].text))
-                        hint_add_problem(hint, node->directory, problems);
-
-        facts = other_hints_from_phrase(rest->str);
-        for (char **fact = facts; *fact; fact++)
-                problem_set_episode(add(problems, PROBLEM_OTHER, SEVERITY_INFO, *fact), *fact);
+        fact = g_strdup(hints[hint].fact);
+        *fact = g_ascii_toupper(*fact);
+        problem_add(problems, hints[hint].kind, hints[hint].severity, /* subject= */ NULL,
+                        /* subject_id= */ NULL, fact)
+                        ->remedy = remedy;
 }
 
 void problems_of_this_node(const NodeInfo *node, usec_t now, GPtrArray *problems) {
@@ -127,8 +105,6 @@ void problems_of_this_node(const NodeInfo *node, usec_t now, GPtrArray *problems
         FOREACH (const Problem, problem, node->problems)
                 if (problem->severity > SEVERITY_OK && problem->severity < _SEVERITY_MAX)
                         g_ptr_array_add(problems, problem_from_local(problem));
-        if (list_length(node->problems) == 0)
-                read_hint(node, problems);
         for (unsigned i = first; i < problems->len; i++) /* none of them has a delay */
                 ((Problem *) problems->pdata[i])->due_at = now;
 }

@@ -2,7 +2,7 @@
 #pragma once
 
 /* The problems that only the daemon of a node can see. It offers them as NodeInfo.problems, and also words
- * them as NodeInfo.hint. An older daemon has only the hint, so these sentences never change. */
+ * them as NodeInfo.hint.  */
 
 #include "model/problem.h"
 #include "problems/reading.h"
@@ -31,10 +31,8 @@ typedef enum Hint {
 
 const char *hint_text(Hint hint);       /* a fact, and advice for a terminal */
 const char *hint_plain_text(Hint hint); /* names no command */
-/* All hints of the node, for a reader without a shell. The caller frees the result. */
-char *node_plain_hint(const NodeInfo *node);
 /* Appends nothing if the rows of the nodes show the same problem. directory: NodeInfo.directory */
 void hint_add_problem(Hint hint, const char *directory, GPtrArray *problems);
 
-/* Appends copies of NodeInfo.problems, or else what the hint of an older daemon says. */
+/* Appends copies of NodeInfo.problems. */
 void problems_of_this_node(const NodeInfo *node, usec_t now, GPtrArray *problems);

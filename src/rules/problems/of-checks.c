@@ -8,8 +8,6 @@
 #include "problems/outage-words.h"
 #include "problems/reasons.h"
 
-#define USUAL_WARNING_USEC (14 * USEC_PER_DAY)
-
 typedef struct Subject {
         const CheckInfo *check;
         const char *name;
@@ -73,7 +71,7 @@ static bool is_behind(const CheckInfo *check, GHashTable *causes) {
         return false;
 }
 
-/* OutageInfo.due_at, as far as the holds of an older daemon show it. */
+/* OutageInfo.due_at, as far as the holds show it. A frugal live copy has no OutageInfo. */
 static usec_t guess_due_at(const CheckInfo *check, GHashTable *causes) {
         const HoldInfo *waiting = check_find_hold(check, HOLD_WAITING);
 
@@ -181,14 +179,9 @@ static void add_unstable(const Subject *subject) {
                 problem->due_at = 0;
 }
 
-/* An older daemon does not say when its warnings begin. That is later for a short-lived certificate. */
-static usec_t first_warning(const CheckInfo *check) {
-        return check->certificate_warning ?: usec_sub(check->certificate_expires, USUAL_WARNING_USEC);
-}
-
 static bool is_expiring(const Subject *subject) {
         return subject->check->certificate_expires > 0 &&
-               first_warning(subject->check) <= subject->reading->at;
+               subject->check->certificate_warning <= subject->reading->at;
 }
 
 static char *describe_end(usec_t left) {
@@ -217,7 +210,7 @@ static void add_expiring(const Subject *subject) {
         const CheckInfo *check = subject->check;
         char *fact = describe_expiry(subject);
         Problem *problem = add_warning(
-                        subject, PROBLEM_CHECK_EXPIRING, fact, first_warning(check), /* delay= */ 0);
+                        subject, PROBLEM_CHECK_EXPIRING, fact, check->certificate_warning, /* delay= */ 0);
 
         problem->has_expired = check->certificate_expires <= subject->reading->at;
         set_episode_by_time(problem, check->certificate_expires);

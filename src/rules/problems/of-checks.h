@@ -17,7 +17,7 @@ void problems_of_check(const CheckInfo *check, const ClusterReading *reading, GH
  * if it is not down yet. */
 void problem_follow_outage(Problem *problem, const CheckInfo *check, GHashTable *causes);
 
-/* An older daemon reports a dependency as a hold only for an alert. For its rows, this returns the IDs and
+/* A dependency is a hold only for an alert. For rows without OutageInfo, this returns the IDs and
  * names of the checks that may explain other outages, borrowed from the reading. The caller frees the
  * set. */
 GHashTable *checks_find_causes(const ClusterReading *reading);

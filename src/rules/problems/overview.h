@@ -5,7 +5,7 @@
  * dashboard, the private view, the metrics, the applet and the unit's status only draw it.
  *
  * The daemon and the clients run this code on the same rows. So a client that has read all rows needs no
- * further call, and gets an answer from an older daemon too. */
+ * further call. */
 
 #include "model/problem.h"
 #include "problems/groups.h"
@@ -31,7 +31,7 @@ typedef struct Overview {
         bool is_unstable; /* the state is up, but the headline is about checks with that mark */
         char *headline;   /* "3 of 15 checks are down" */
         char *text;       /* "3 of 15 checks are down. Node charlie is offline." */
-        char *title;      /* the headline for screens; read it with overview_title() */
+        char *title;      /* the headline for screens, which call outages as their cards do */
         char *attention;  /* what else needs a person: "2 checks expire soon.", or empty */
         uint64_t n_checks;
         uint64_t groups[GROUP_COUNT];

@@ -2,7 +2,7 @@
 #pragma once
 
 /* Filters and sorts the checks, and takes one page of them. The daemon runs this code for QueryChecks(). A
- * client runs it on rows that it has read, and so gets the same answer from an older daemon. */
+ * client runs it on rows that it has read, if one call cannot give the answer. */
 
 #include "model/problem.h"
 #include "problems/groups.h"

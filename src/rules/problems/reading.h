@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* What the list of problems is made of. Every client can read all of it, also from an older daemon. */
+/* What the list of problems is made of. Every client can read all of it. */
 
 #include "model/info.h"
 

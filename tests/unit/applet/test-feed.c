@@ -22,16 +22,15 @@ typedef struct World {
         GDBusNodeInfo *manager;
         unsigned n_checks;
         unsigned readings;   /* calls for the first page of ListChecks() */
-        const char *excerpt; /* the rows of QueryChecks() as text; NULL: the method is unknown */
+        const char *excerpt; /* the rows of QueryChecks() as text; NULL: none, and no summary */
         unsigned n_down;     /* in its summary */
         bool follows;        /* the last query asked for a further check */
         bool refuses;
         bool no_quorum;
         bool peer_is_dead;
-        bool is_older; /* it has no time */
-        bool shrinks;  /* one less after the first page */
+        bool shrinks; /* one less after the first page */
         const char *state;
-        const char *summary; /* as text; NULL: the method is unknown */
+        const char *summary; /* as text; NULL: it lists no problem */
         /* the feed */
         Board *board;
         Feed *feed;
@@ -57,21 +56,37 @@ static void remove_last_check(World *w) {
 }
 
 static GVariant *list_checks(World *w, guint64 offset, guint64 limit) {
-        GVariantBuilder builder = G_VARIANT_BUILDER_INIT(G_VARIANT_TYPE("aa{sv}"));
+        g_autoptr(GString) json = g_string_new("{\"checks\":[");
 
         if (limit == 0 || limit > BUS_LIST_MAX)
                 limit = BUS_LIST_MAX;
-        for (unsigned i = (unsigned) offset; i < w->n_checks && i < offset + limit; i++) {
-                g_autofree char *id = g_strdup_printf("%u-id", i), *name = g_strdup_printf("check %u", i);
+        for (unsigned i = (unsigned) offset; i < w->n_checks && i < offset + limit; i++)
+                g_string_append_printf(json,
+                                "%s{\"id\":\"%u-id\",\"name\":\"check "
+                                "%u\",\"type\":\"tcp\",\"state\":\"%s\"}",
+                                i > offset ? "," : "", i, i, w->state);
+        g_string_append_printf(json, "],\"total\":%u}", w->n_checks);
+        return g_variant_new("(s)", json->str);
+}
 
-                g_variant_builder_open(&builder, G_VARIANT_TYPE_VARDICT);
-                g_variant_builder_add(&builder, "{sv}", "id", g_variant_new_string(id));
-                g_variant_builder_add(&builder, "{sv}", "name", g_variant_new_string(name));
-                g_variant_builder_add(&builder, "{sv}", "type", g_variant_new_string("tcp"));
-                g_variant_builder_add(&builder, "{sv}", "state", g_variant_new_string(w->state));
-                g_variant_builder_close(&builder);
+static void read_json(World *w, GVariant *call, GDBusMethodInvocation *invocation) {
+        g_autoptr(GVariant) arguments = NULL;
+        guint64 offset, limit;
+        const char *method;
+
+        g_variant_get(call, "(&s@a{sv})", &method, &arguments);
+        if (strcmp(method, "ListIncidentCards") == 0) {
+                g_dbus_method_invocation_return_value(invocation, g_variant_new("(s)", "{}"));
+                return;
         }
-        return g_variant_new("(aa{sv}t)", &builder, (guint64) w->n_checks);
+        g_assert_cmpstr(method, ==, "ListChecks");
+        g_assert_true(g_variant_lookup(arguments, "offset", "t", &offset));
+        g_assert_true(g_variant_lookup(arguments, "limit", "t", &limit));
+        w->readings += offset == 0;
+        g_dbus_method_invocation_return_value(invocation, list_checks(w, offset, limit));
+        if (w->shrinks)
+                remove_last_check(w);
+        w->shrinks = false;
 }
 
 static GVariant *query_checks(World *w, GVariant *arguments) {
@@ -80,6 +95,7 @@ static GVariant *query_checks(World *w, GVariant *arguments) {
 
         w->follows = also && g_variant_n_children(also) > 0;
         return g_variant_new_parsed("({'time': <'2026-05-12T15:01:32Z'>, 'headline': <'of the daemon'>, "
+                                    "'title': <'of the daemon'>, "
                                     "'checks': <%u>, 'checks_down': <%u>, 'checks_up': <%u>}, "
                                     "{'total': <%u>}, %@aa{sv})",
                         w->n_checks, w->n_down, w->n_checks - w->n_down, w->n_checks,
@@ -89,7 +105,6 @@ static GVariant *query_checks(World *w, GVariant *arguments) {
 static void on_call(GDBusConnection *connection, const char *sender, const char *path, const char *interface,
                 const char *member, GVariant *arguments, GDBusMethodInvocation *invocation, void *userdata) {
         World *w = userdata;
-        guint64 offset, limit;
 
         if (w->refuses)
                 g_dbus_method_invocation_return_dbus_error(
@@ -102,20 +117,16 @@ static void on_call(GDBusConnection *connection, const char *sender, const char 
                 g_dbus_method_invocation_return_value(invocation, g_variant_new_parsed(w->summary));
         else if (strcmp(member, "QueryChecks") == 0 && w->excerpt)
                 g_dbus_method_invocation_return_value(invocation, query_checks(w, arguments));
-        else if (strcmp(member, "GetSummary") == 0 || strcmp(member, "QueryChecks") == 0 ||
-                        strcmp(member, "ReadJson") == 0 || strcmp(member, "ListIncidentCards") == 0)
-                g_dbus_method_invocation_return_dbus_error(
-                                invocation, "org.freedesktop.DBus.Error.UnknownMethod", "unknown");
+        else if (strcmp(member, "GetSummary") == 0)
+                g_dbus_method_invocation_return_value(invocation, g_variant_new_parsed("(@a{sv} {},)"));
+        else if (strcmp(member, "QueryChecks") == 0)
+                g_dbus_method_invocation_return_value(
+                                invocation, g_variant_new_parsed("(@a{sv} {}, @a{sv} {}, @aa{sv} [])"));
         else if (strcmp(member, "ListAlerts") == 0)
                 g_dbus_method_invocation_return_value(invocation, g_variant_new_parsed("(@aa{sv} [],)"));
-        else if (strcmp(member, "ListChecks") == 0) {
-                g_variant_get(arguments, "(tt)", &offset, &limit);
-                w->readings += offset == 0;
-                g_dbus_method_invocation_return_value(invocation, list_checks(w, offset, limit));
-                if (w->shrinks)
-                        remove_last_check(w);
-                w->shrinks = false;
-        } else
+        else if (strcmp(member, "ReadJson") == 0)
+                read_json(w, arguments, invocation);
+        else
                 g_assert_not_reached(); /* the feed only looks */
 }
 
@@ -125,8 +136,10 @@ static GVariant *on_get(GDBusConnection *connection, const char *sender, const c
         const GDBusPropertyInfo *info =
                         g_dbus_interface_info_lookup_property(w->manager->interfaces[0], property);
 
+        if (strcmp(property, "Version") == 0)
+                return g_variant_new_string(QUPTIME_VERSION);
         if (strcmp(property, "Time") == 0)
-                return g_variant_new_string(w->is_older ? "" : "2026-05-12T15:01:32Z");
+                return g_variant_new_string("2026-05-12T15:01:32Z");
         switch (info->signature[0]) {
         case 's':
                 return g_variant_new_string("n");
@@ -389,17 +402,6 @@ static void test_mass_outage_ends_the_excerpt(void) {
         g_assert_cmpuint(w.readings, ==, 1);
 }
 
-static void test_older_daemon(void) {
-        _world_ w;
-
-        world_up(&w, 1);
-        w.is_older = true;
-        wait_until(is_well(&w));
-        emit(&w, BUS_PATH_CHECK "/_30_2did", "org.freedesktop.DBus.Properties", "PropertiesChanged",
-                        "('" BUS_INTERFACE_CHECK "', {'State': <'down'>}, @as [])");
-        wait_until(w.readings >= 2); /* for the detail */
-}
-
 static void test_strange_signals(void) {
         _world_ w;
 
@@ -555,7 +557,6 @@ int main(int argc, char *argv[]) {
         g_test_add_func("/feed/summary", test_summary);
         g_test_add_func("/feed/excerpt", test_excerpt);
         g_test_add_func("/feed/mass-outage-ends-the-excerpt", test_mass_outage_ends_the_excerpt);
-        g_test_add_func("/feed/older-daemon", test_older_daemon);
         g_test_add_func("/feed/strange-signals", test_strange_signals);
         g_test_add_func("/feed/refusals", test_refusals);
         g_test_add_func("/feed/comes-back", test_comes_back);

@@ -246,12 +246,24 @@ static void assert_applet(const Situation *situation, const ClusterReading *read
                 g_assert_cmpstr(board->summary.attention, ==, "svc1 is up, but unstable.");
 }
 
+static GPtrArray *problems_of_node(void) {
+        static const char *const facts[] = { "It is slow", "A note is open" };
+        GPtrArray *problems = problem_list_new();
+
+        for (size_t i = 0; i < G_N_ELEMENTS(facts); i++)
+                problem_set_episode(problem_add(problems, PROBLEM_OTHER, SEVERITY_INFO, /* subject= */ NULL,
+                                                    /* subject_id= */ NULL, g_strdup(facts[i])),
+                                facts[i]);
+        return problems;
+}
+
 static void test_situation(const void *data) {
         const Situation *situation = data;
+        g_autoptr(GPtrArray) of_node = problems_of_node();
         const NodeInfo node = {
                 .initialized = true,
                 .quorum = !strchr(situation->faults, 'q'),
-                .hint = (char *) "it is slow: see \"quctl doctor\"; a note is open; run: quctl note add",
+                .problems = of_node,
         };
         PeerInfo alpha = { .peer = { .node_id = (char *) "a", .name = (char *) "alpha" }, .live = true };
         PeerInfo bravo = { .peer = { .node_id = (char *) "b", .name = (char *) "bravo" } };

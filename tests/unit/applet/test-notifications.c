@@ -23,7 +23,7 @@ typedef struct World {
         usec_t now_usec;
         usec_t now_realtime;
         GHashTable *shown; /* ID -> title */
-        Overview *summary; /* the daemon's; NULL: it is older */
+        Overview *summary; /* the daemon's; NULL: not read */
         bool has_summary;
         bool summary_lags;
         DaemonAbsence absence;
@@ -605,7 +605,7 @@ static void test_one_node_of_several(void) {
         AFTER(&w, 0, "The connection is restored");
 
         lose_quorum(&w, NO_QUORUM_USEC);
-        w.node.hint = (char *) "this node was removed";
+        w.node.plain_hint = (char *) "this node was removed";
         AFTER(&w, USEC_PER_MINUTE, "No quorum on this node");
         g_assert_true(g_str_has_suffix(w.body, " Hint: this node was removed"));
 }

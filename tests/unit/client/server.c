@@ -11,6 +11,7 @@
 #include "api/json.h"
 #include "api/methods.h"
 #include "base/names.h"
+#include "read-json.h"
 
 struct Server {
         sd_event *event;
@@ -26,13 +27,14 @@ static void close_bus(void *bus) {
         (void) sd_bus_close_unref(bus);
 }
 
-static int on_message(sd_bus_message *call, void *userdata, sd_bus_error *reterr) {
+static int on_message(sd_bus_message *message, void *userdata, sd_bus_error *reterr) {
+        _cleanup_(sd_bus_message_unrefp) sd_bus_message *call = call_unwrap(message);
         Server *server = userdata;
 
         if (!sd_bus_message_is_method_call(call, NULL, NULL))
                 return 0;
-        if (sd_bus_message_is_method_call(call, NULL, BUS_METHOD_READ_JSON)) /* like an older daemon */
-                return sd_bus_error_set(reterr, SD_BUS_ERROR_UNKNOWN_METHOD, "Unknown method.");
+        if (sd_bus_message_is_method_call(call, "org.freedesktop.DBus.Properties", "Get"))
+                return sd_bus_reply_method_return(call, "v", "s", QUPTIME_VERSION);
         server->on_call(server->userdata, call, sd_bus_message_get_member(call));
         return 1;
 }
@@ -114,7 +116,7 @@ void server_answer(sd_bus_message *call, const char *json) {
         int r;
 
         g_assert_cmpint(sd_bus_message_new_method_return(call, &reply), >=, 0);
-        r = method ? message_append_arguments(reply, method->results, json, &text)
+        r = method ? reply_append_results(reply, method, json, &text)
                    : message_append_json(reply, "a{sv}", /* object= */ NULL, json, strlen(json));
         g_assert_cmpstr(text, ==, NULL);
         g_assert_cmpint(r, >=, 0);

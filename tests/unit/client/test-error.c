@@ -4,7 +4,7 @@
 #include "base/names.h"
 #include "client/error.h"
 
-/* Released daemons send these messages. Never change them here. */
+/* The release of LEVEL_MIN sends these messages too. Never change them here. */
 static void test_messages_of_released_daemons(void) {
         static const struct {
                 const char *message;

@@ -17,11 +17,16 @@
 #include <systemd/sd-event.h>
 #include <unistd.h>
 
+#include "../client/read-json.h"
+#include "api/answer.h"
 #include "api/json.h"
 #include "api/methods.h"
+#include "api/rows.h"
 #include "base/cleanup.h"
 #include "base/names.h"
 #include "base/usec.h"
+#include "problems/overview.h"
+#include "problems/query.h"
 #include "wire/codec.h"
 
 #define SELF "11111111-1111-4111-8111-111111111111"
@@ -36,6 +41,7 @@ static char **opt_fail, **opt_stall, *opt_die, *opt_wrong;
 static gboolean opt_chatter, opt_no_quorum, opt_uninitialized, opt_given_secret, opt_evil, opt_stale,
                 opt_held, opt_disabled;
 static int opt_checks = 2;
+static const char *opt_version = QUPTIME_VERSION;
 
 static const GOptionEntry entries[] = {
         { "socket", 0, 0, G_OPTION_ARG_FILENAME, &opt_socket, "listen there", "PATH" },
@@ -52,6 +58,7 @@ static const GOptionEntry entries[] = {
         { "held", 0, 0, G_OPTION_ARG_NONE, &opt_held, "the checks that are down have holds", NULL },
         { "stale", 0, 0, G_OPTION_ARG_NONE, &opt_stale, "the first check is stale", NULL },
         { "disabled", 0, 0, G_OPTION_ARG_NONE, &opt_disabled, "the first check and alert are", NULL },
+        { "version", 0, 0, G_OPTION_ARG_STRING, &opt_version, "of the daemon", "VERSION" },
         { "hint", 0, 0, G_OPTION_ARG_STRING, &opt_hint, "", "TEXT" },
         { "chatter", 0, 0, G_OPTION_ARG_NONE, &opt_chatter, "signals after the properties", NULL },
         { "via", 0, 0, G_OPTION_ARG_STRING, &opt_via, "", "NODE-ID" },
@@ -343,6 +350,50 @@ static char *answer_test_check(void) {
                                  : "true,\"answer\":\"a@x: delivered: 250\"");
 }
 
+static Answer *rows_of(char *json_consumed) {
+        g_autofree char *json = json_consumed;
+        void *rows;
+
+        g_assert_cmpint(codec_decode_as(&answer_type, json, strlen(json), CODEC_SHOWN, &rows, NULL), >=, 0);
+        rows_complete(&answer_type, rows);
+        return rows;
+}
+
+/* Runs the rules of the daemon on the canned rows. */
+static int reply_to_query(sd_bus_message *call) {
+        _cleanup_(answer_freep) Answer *peers = rows_of(answer_list_peers()),
+                                       *alerts = rows_of(answer_list_alerts()),
+                                       *checks = rows_of(answer_find_checks());
+        const NodeInfo node = { .initialized = true,
+                .quorum = !opt_no_quorum,
+                .quorum_live = opt_no_quorum ? 1 : 3,
+                .quorum_need = 2 };
+        const ClusterReading reading = { (usec_t) g_get_real_time(), &node, peers->peers, alerts->alerts,
+                checks->checks };
+        _cleanup_(overview_freep) Overview *summary = overview_of(&reading);
+        _cleanup_(query_counts_freep) QueryCounts *counts = NULL;
+        g_autoptr(GString) arguments = g_string_new(NULL);
+        g_autoptr(GPtrArray) page = NULL;
+        _cleanup_(sd_bus_message_unrefp) sd_bus_message *reply = NULL;
+        void *query;
+
+        g_assert_cmpint(message_read_json(call, "a{sv}", arguments, NULL), >=, 0);
+        g_assert_cmpint(codec_decode_as(&check_query_type, arguments->str, arguments->len, CODEC_SHOWN,
+                                        &query, NULL),
+                        >=, 0);
+        page = check_query_run(query, &reading, &counts);
+        (void) object_free(&check_query_type, query);
+
+        g_assert_cmpint(sd_bus_message_new_method_return(call, &reply), >=, 0);
+        g_assert_cmpint(message_append_object(reply, &overview_type, summary), >=, 0);
+        g_assert_cmpint(message_append_object(reply, &query_counts_type, counts), >=, 0);
+        g_assert_cmpint(sd_bus_message_open_container(reply, 'a', "a{sv}"), >=, 0);
+        for (unsigned i = 0; i < page->len; i++)
+                g_assert_cmpint(message_append_object(reply, &check_info_type, page->pdata[i]), >=, 0);
+        g_assert_cmpint(sd_bus_message_close_container(reply), >=, 0);
+        return sd_bus_message_send(reply);
+}
+
 static char *answer(sd_bus_message *call, const char *member) {
         static const struct {
                 const char *member, *json;
@@ -440,10 +491,12 @@ static int on_call(sd_bus_message *m, const Method *method, sd_bus_error *error)
         if (r < 0)
                 return r;
 
+        if (g_str_equal(method->name, "QueryChecks"))
+                return reply_to_query(m);
         json = answer(m, method->name);
         r = sd_bus_message_new_method_return(m, &reply);
         if (r >= 0)
-                r = message_append_arguments(reply, method->results, json, &text);
+                r = reply_append_results(reply, method, json, &text);
         g_assert_cmpstr(text, ==, NULL);
         return r < 0 ? r : sd_bus_message_send(reply);
 }
@@ -473,13 +526,13 @@ static int on_get_all(sd_bus_message *m) {
         int r;
 
         json = g_strdup_printf(
-                        "{\"Version\":\"0.1.0\",\"Directory\":\"/etc/quptime\",\"NodeId\":\"%s\","
+                        "{\"Version\":\"%s\",\"Directory\":\"/etc/quptime\",\"NodeId\":\"%s\","
                         "\"Fingerprint\":\"%s\",\"Advertise\":\"alpha.example.com:9901\",\"Master\":\"%s\","
                         "\"Name\":\"alpha\",\"MasterName\":\"%s\",\"MasterViaName\":\"bravo\",\"MasterVia\":"
                         "\"%s\",\"Hint\":\"%s\",\"Initialized\":%s,\"Quorum\":%s,"
                         "\"QuorumLive\":%d,\"QuorumNeed\":2,\"Term\":2,\"ConfigVersion\":4,"
                         "\"Time\":\"%s\",\"FromTheFuture\":[\"x\"]}",
-                        opt_uninitialized ? "" : SELF, opt_uninitialized ? "" : FINGERPRINT,
+                        opt_version, opt_uninitialized ? "" : SELF, opt_uninitialized ? "" : FINGERPRINT,
                         opt_no_quorum ? "" : SELF, opt_no_quorum ? "" : "alpha", opt_via ?: "",
                         opt_hint ?: "", truth(!opt_uninitialized), truth(!opt_no_quorum),
                         opt_no_quorum ? 1 : 3, opt_time ?: "");
@@ -491,16 +544,16 @@ static int on_get_all(sd_bus_message *m) {
         return r >= 0 && opt_chatter ? chatter(sd_bus_message_get_bus(m)) : r;
 }
 
-static int on_message(sd_bus_message *m, void *userdata, sd_bus_error *error) {
+static int on_message(sd_bus_message *message, void *userdata, sd_bus_error *error) {
+        _cleanup_(sd_bus_message_unrefp) sd_bus_message *m = call_unwrap(message);
         const char *member = sd_bus_message_get_member(m);
         const Method *method = member ? method_find(member) : NULL;
 
         if (sd_bus_message_is_method_call(m, "org.freedesktop.DBus.Properties", "GetAll"))
                 return on_get_all(m) < 0 ? -EIO : 1;
+        if (sd_bus_message_is_method_call(m, "org.freedesktop.DBus.Properties", "Get"))
+                return sd_bus_reply_method_return(m, "v", "s", opt_version);
         if (!method || !sd_bus_message_is_method_call(m, BUS_INTERFACE_MANAGER, NULL))
-                return 0;
-        if (g_str_equal(member, "GetSummary") || g_str_equal(member, "QueryChecks") ||
-                        g_str_equal(member, BUS_METHOD_READ_JSON)) /* like an older daemon */
                 return 0;
         return on_call(m, method, error) < 0 ? -EIO : 1;
 }

@@ -170,7 +170,7 @@ Not healthy: 1 node is not live, 1 check is down, 1 alert is failing.
         )
         self.assertEqual(self.calls()[-1], {"member": "ListChecks", "args": [0, 1000]})
 
-    def test_a_page_from_an_older_daemon(self):
+    def test_a_page_of_the_summary(self):
         self.daemon("--checks=30")
         text = self.out("status", "--summary", "--search=db2", "--offset=1", "--limit=2", status=6)
         self.assertEqual(re.findall(r"^db\d+", text, re.M), ["db20", "db21"])
@@ -704,8 +704,8 @@ class Alert(Case):
         self.assertIn("--pasword. Did you mean", self.error("check", "add", "http", "--pasword=x", status=2))
         self.assertNotIn("hunter", self.error("alert", "add", "https://h/hunter2", status=2))
 
-    def test_an_older_daemon_has_no_warnings(self):
-        self.daemon("--fail=ListWarnings=org.freedesktop.DBus.Error.UnknownMethod=no such method")
+    def test_unread_warnings_do_not_fail_a_change(self):
+        self.daemon("--fail=ListWarnings=org.freedesktop.DBus.Error.LimitsExceeded=too many")
         self.assertEqual(self.error("alert", "disable", "ops"), "")
 
     def test_add_smtp_as_the_original(self):
@@ -1361,11 +1361,6 @@ class Unstable(Screen):
         self.out("history", "--unstable")
         self.assertEqual(self.asks(), [True, False, False, True])
 
-    def test_older_daemon_is_asked_again(self):
-        self.daemon("--fail=ListIncidents=org.quptime1.Error.Invalid=No.")
-        self.assertIn("No.", self.error("history", "--unstable", status=1))
-        self.assertEqual(self.asks(), [True, False])
-
 
 class Times(Screen):
     def test_one_form(self):
@@ -1522,10 +1517,24 @@ class Beginnings(Case):
         members = [call["member"] for call in self.calls()]
         self.assertEqual((members.count("FindChecks"), members.count("ListChecks")), (8, 0))
 
-    def test_an_older_daemon_lists_all_checks(self):
-        self.daemon("--checks=3", "--fail=FindChecks=org.freedesktop.DBus.Error.UnknownMethod=no such method")
-        self.out("check", "disable", "00000002")
-        self.assertEqual(self.calls()[-1], {"member": "DisableCheck", "args": ["00000002-0000-4000-8000-000000000000"]})
+
+class Versions(Case):
+    REFUSAL = ("error: The daemon has version 1.7.0, but this program needs 1.8.0 or later. "
+               "Upgrade quptime on that node, and restart the daemon.\n")
+
+    def test_a_daemon_before_the_last_release_is_refused(self):
+        self.daemon("--version=1.7.0", "--fail=ListTrust=org.freedesktop.DBus.Error.UnknownMethod=no such method")
+        for command in "status", "check list", "alert list", "trust list", "history", "cluster rotate-secret":
+            self.assertEqual(self.error(*command.split(), status=1), self.REFUSAL, command)
+        self.assertNotIn("RotateSecret", [call["member"] for call in self.calls()])
+        self.assertIn("1.8.0 or later", self.run_quctl("doctor", status=1).stdout)
+
+    def test_the_last_release_and_later_ones_are_accepted(self):
+        for version in "1.8.0", "1.10.0", "2.0.0":
+            daemon = self.daemon(f"--version={version}")
+            self.assertIn("oncall", self.out("alert", "list"))
+            self.end(daemon)
+            os.unlink(self.socket)
 
 
 class Monitor(Case):
@@ -1842,7 +1851,7 @@ class Doctor(Case):
         self.assertIn("systemctl start quptime", rows["daemon"]["remedy"])
         self.assertLessEqual({"bus", "clock"}, set(rows))
 
-    def test_older_daemon(self):
+    def test_unknown_method(self):
         self.daemon("--fail=Diagnose=org.freedesktop.DBus.Error.UnknownMethod=no such method")
         self.assertIn("version", self.rows(1)["daemon"]["remedy"])
 

@@ -62,8 +62,7 @@ static void test_newest_probes_share_a_column(void) {
                         "東京     3/4     13ms        x?x.x\n"
                         "charlie  2/2     -              xx\n"
                         "delta    -       -\n" LEGEND "(the last 9, newest on the right)\n"
-                        "A node without probes has not answered, has just started, or runs an older "
-                        "version.\n");
+                        "A node without probes has not answered, or has just started.\n");
 }
 
 static void test_narrow_terminals_lose_the_oldest(void) {

@@ -50,10 +50,9 @@ static void test_titles(void) {
                         g_ptr_array_add(checks, check);
                 }
                 overview = overview_of(&(ClusterReading){ NOW, &node, .checks = checks });
-                g_assert_cmpstr(overview_title(overview), ==, cases[i].title);
+                g_assert_cmpstr(overview->title, ==, cases[i].title);
                 g_assert_cmpstr(overview->headline, ==, cases[i].headline);
         }
-        g_assert_cmpstr(overview_title(&(Overview){ .headline = "older" }), ==, "older");
 }
 
 static void test_one_node_fails(void) {

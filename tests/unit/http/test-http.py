@@ -181,9 +181,11 @@ class Metrics(Case):
         for query, status in (("", 400), ("target=", 400), ("target=%ff", 404), ("target=127.0.0.1:9", 404)):
             self.assertEqual(self.curl("/probe?" + query)[0], status, query)
 
-    def test_older_daemon(self):
-        self.daemon("--fail=GetCounters=org.freedesktop.DBus.Error.UnknownMethod=Unknown")
-        self.assertEqual(self.metrics()["quptime_quorum", ""], 1)
+    def test_a_daemon_before_the_last_release_is_refused(self):
+        self.daemon("--version=1.7.0")
+        answer = self.curl("/metrics")
+        self.assertEqual(answer[0], 503)
+        self.assertIn("needs 1.8.0 or later", str(answer))
 
     def test_not_initialized(self):
         self.daemon("--uninitialized")

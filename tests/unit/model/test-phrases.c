@@ -4,23 +4,15 @@
 
 #include "model/from-phrase.h"
 
-static void assert_facts(const char *hint, const char *expected) {
-        g_autofree char *facts = plain_hint_from_phrase(hint);
-
-        g_assert_cmpstr(facts, ==, expected);
-}
-
 static void test_released_texts(void) {
         g_assert_cmpint(incident_kind_from_phrase("web-certificate-3"), ==, INCIDENT_CERTIFICATE);
         g_assert_cmpint(incident_kind_from_phrase("ops-failing-1"), ==, INCIDENT_ALERT);
         g_assert_cmpint(incident_kind_from_phrase("web-unprobed-12"), ==, INCIDENT_UNPROBED);
-        assert_facts("removed; to reuse the host, run \"quctl node reset\"", "removed");
 }
 
 static void test_names_are_no_phrases(void) {
         g_assert_cmpint(incident_kind_from_phrase("our-certificate-shop-3"), ==, INCIDENT_OUTAGE);
         g_assert_cmpint(incident_kind_from_phrase("web"), ==, INCIDENT_OUTAGE);
-        assert_facts("the credential pagerctl is missing", "the credential pagerctl is missing");
 }
 
 int main(int argc, char **argv) {

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-/* The list of problems, from rows as this daemon and as an older one gives them. */
+/* The list of problems, from rows as the daemon gives them. */
 
 #include <string.h>
 
@@ -137,7 +137,7 @@ static void test_outage(void) {
         g_assert_cmpint(w.overview->state, ==, CHECK_DOWN);
 }
 
-static void test_outages_of_an_older_daemon(void) {
+static void test_outages_by_their_holds(void) {
         _cleanup_(world_done) World w = world_new();
         CheckInfo *child = add_check(&w, "child", CHECK_DOWN);
 
@@ -152,31 +152,13 @@ static void test_outages_of_an_older_daemon(void) {
                         "critical check-down delayed, warning check-down child");
 }
 
-static void test_hint_of_an_older_daemon(void) {
-        _cleanup_(world_done) World w = world_new();
-
-        /* as 1.1.0 words it */
-        w.node->hint = g_strdup(
-                        "two nodes tolerate no failure; add a third; alert ops: the credential mail is "
-                        "missing on bravo; an edit of cluster.yaml was rejected: see \"quctl doctor\"; "
-                        "the note \"Slow\" is still open on a status page; to resolve it, run: quctl "
-                        "note add Resolved. --status resolved --thread 12345678");
-        assert_list(&w, "warning edit-rejected -!, info other -, info few-nodes -");
-        assert_advice(&w, "run \"quctl config diff /etc/quptime/cluster.yaml.rejected\", use \"quctl config "
-                          "apply\" if you want the edit, and delete the file");
-}
-
-static void test_each_hint_is_read_back(void) {
+static void test_each_hint_has_a_fact_and_a_remedy(void) {
         for (Hint hint = 0; hint < _HINT_MAX; hint++) {
-                g_autoptr(GPtrArray) own = problem_list_new(), read = problem_list_new();
-                g_autofree char *plain = node_plain_hint(&(NodeInfo){ .hint = (char *) hint_text(hint) });
+                g_autoptr(GPtrArray) problems = problem_list_new();
 
-                g_assert_cmpstr(plain, ==, hint_plain_text(hint));
-                hint_add_problem(hint, /* directory= */ NULL, own);
-                problems_of_this_node(&(NodeInfo){ .hint = (char *) hint_text(hint) }, /* now= */ 0, read);
-                g_assert_cmpuint(read->len, ==, own->len);
-                FOREACH (const Problem, problem, own) {
-                        g_assert_true(problem_equal(problem, read->pdata[0]));
+                g_assert_null(strstr(hint_plain_text(hint), "quctl"));
+                hint_add_problem(hint, /* directory= */ NULL, problems);
+                FOREACH (const Problem, problem, problems) {
                         g_assert_null(strchr(problem->fact, '"'));
                         g_assert_nonnull(problem->remedy);
                 }
@@ -195,7 +177,7 @@ static void test_checks_that_are_up(void) {
         assert_list(&w, "info check-disputed blog");
         g_assert_cmpstr(worst(&w)->fact, ==, "blog is up, but only 2 of 3 nodes confirm it: refused");
 
-        mail->certificate_warning = 0;
+        mail->certificate_warning = NOW;
         blog->dissent = g_strdup("bravo: refused");
         assert_list(&w, "warning check-expiring mail!, warning check-disputed blog");
         g_assert_cmpstr(worst(&w)->fact, ==, "The certificate of mail expires in 5 days");
@@ -461,7 +443,8 @@ static void test_unknown_host_is_not_away(void) {
 static void test_other_port(void) {
         _cleanup_(world_done) World w = world_new();
 
-        w.node->hint = g_strdup(hint_text(HINT_OTHER_PORT));
+        w.node->problems = problem_list_new();
+        hint_add_problem(HINT_OTHER_PORT, /* directory= */ NULL, w.node->problems);
         read_world(&w);
         assert_advice(&w, "run \"quctl node edit NODE --advertise HOST:PORT\"");
 }
@@ -515,9 +498,9 @@ int main(int argc, char *argv[]) {
         g_test_add_func("/overview/no-change-without-a-quorum", test_no_change_is_advised_without_a_quorum);
         g_test_add_func("/overview/rejecting-node", test_node_that_rejects_this_one);
         g_test_add_func("/overview/outage", test_outage);
-        g_test_add_func("/overview/outages-of-an-older-daemon", test_outages_of_an_older_daemon);
-        g_test_add_func("/overview/hint-of-an-older-daemon", test_hint_of_an_older_daemon);
-        g_test_add_func("/overview/each-hint-is-read-back", test_each_hint_is_read_back);
+        g_test_add_func("/overview/outages-by-their-holds", test_outages_by_their_holds);
+        g_test_add_func("/overview/each-hint-has-a-fact-and-a-remedy",
+                        test_each_hint_has_a_fact_and_a_remedy);
         g_test_add_func("/overview/checks-that-are-up", test_checks_that_are_up);
         g_test_add_func("/overview/without-verdict", test_without_verdict);
         g_test_add_func("/overview/lost-node", test_lost_node);

@@ -31,7 +31,6 @@ typedef struct World {
         HistoryFilter *filter; /* of the last call that had one */
         const char *unknown;   /* a check that the history lacks */
         const char *error;     /* of every call */
-        bool is_older;         /* it does not know HistoryFilter.unstable */
 } World;
 
 /* ---- the daemon ---- */
@@ -110,8 +109,6 @@ static void on_call(void *userdata, sd_bus_message *call, const char *method) {
         read_filter(w, call);
         if (w->unknown && g_strv_contains((const char *const *) w->filter->checks, w->unknown))
                 server_refuse(call, "NotFound", "No such check.");
-        else if (w->is_older && w->filter->unstable)
-                server_refuse(call, "Invalid", "Unknown field.");
         else if (g_str_equal(method, "GetReport"))
                 answer_report(w, call);
         else
@@ -397,19 +394,16 @@ static void test_past_unknown(void) {
 }
 
 static void test_unstable_periods_are_asked_for(void) {
-        for (unsigned is_older = 0; is_older <= 1; is_older++) {
-                _cleanup_(world_done) World w;
-                const Past *past;
+        _cleanup_(world_done) World w;
+        const Past *past;
 
-                world_init(&w);
-                w.is_older = is_older;
-                past = past_reader_past(w.reader);
-                past_reader_read(w.reader, w.now);
-                while (!past->incidents && !past->problem)
-                        wait_for_redraws(&w, 1);
-                g_assert_null(past->problem);
-                g_assert_cmpint(w.filter->unstable, ==, !is_older);
-        }
+        world_init(&w);
+        past = past_reader_past(w.reader);
+        past_reader_read(w.reader, w.now);
+        while (!past->incidents && !past->problem)
+                wait_for_redraws(&w, 1);
+        g_assert_null(past->problem);
+        g_assert_true(w.filter->unstable);
 }
 
 /* The history does not know whether votes were missing, or the report of a server. */

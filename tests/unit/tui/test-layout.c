@@ -293,7 +293,9 @@ static void test_troubles(void) {
         world.node->quorum = false;
         world.node->quorum_live = 1;
         g_clear_pointer(&world.node->master, g_free);
-        world.node->hint = g_strdup("two nodes are not reached");
+        world.node->problems = problem_list_new();
+        (void) problem_add(world.node->problems, PROBLEM_OTHER, SEVERITY_INFO, /* subject= */ NULL,
+                        /* subject_id= */ NULL, g_strdup("Two nodes are not reached"));
         layout_set_event(&world.layout, false, "db is down (dial\033 timeout)", 0);
         /* the clock's zone is the machine's */
         memcpy(world.layout.event, "22:31:05", 8);

@@ -3,8 +3,6 @@
 /* Enable, disable and remove checks, by name or by tag. A mistyped name or tag prevents all of the
  * changes. */
 
-#include <errno.h>
-
 #include "base/names.h"
 #include "ctl/ask.h"
 #include "ctl/call.h"
@@ -50,14 +48,13 @@ static char *request_for(const GPtrArray *checks) {
         return g_string_free(g_string_append(json, "}}"), /* free_segment= */ FALSE);
 }
 
-/* After these errors, nothing has changed. Either the daemon or another node is too old, or one of the
- * checks is at fault. Then the checks before it can still be changed. */
+/* After these errors, nothing has changed. One of the checks is at fault, and the checks before it can still
+ * be changed. */
 static bool may_succeed_one_by_one(const ClientError *error) {
         static const char *const names[] = { BUS_ERROR_REFUSED, BUS_ERROR_INVALID, BUS_ERROR_NOT_FOUND,
                 NULL };
-        const bool lacks_method = error->code == -EBADR;
 
-        return lacks_method || (error->name && g_strv_contains(names, error->name));
+        return error->name && g_strv_contains(names, error->name);
 }
 
 static ExitStatus switch_together(Context *context, const GPtrArray *checks) {

@@ -106,7 +106,6 @@ static void report_headlines(Context *context, const StatusNote *note, const Ans
                                 answer->id);
 }
 
-/* An older daemon does not say which service a second check degrades. */
 static void warn_of_hidden_note(Context *context, const StatusNote *note) {
         _cleanup_(client_error_done) ClientError error = {};
         _cleanup_(answer_freep) Answer *answer = NULL;
@@ -319,7 +318,7 @@ static const StatusNote *last_of_thread(const GPtrArray *notes, const char *thre
         return last;
 }
 
-/* Of NoteInfo. NULL: the daemon is older, or cannot read its pages. */
+/* Of NoteInfo. NULL: the daemon cannot read its pages. */
 static GPtrArray *find_threads(Context *context, const StatusNote *draft) {
         g_autofree char *body = codec_encode_text_as(&status_note_type, draft, CODEC_PEOPLE);
         g_autofree char *json = g_strdup_printf("{\"note\":%s}", body);
@@ -337,7 +336,7 @@ static bool has_several_parts(const GPtrArray *notes, const char *thread) {
         return parts->open->len > 1;
 }
 
-/* An older daemon rejects keeps_others. The notes alone then decide, and they join no other checks. */
+/* If the daemon cannot find the threads, the notes alone decide, and they join no other checks. */
 static ExitStatus guess_thread(Context *context, const GPtrArray *notes, const Arguments *arguments,
                 StatusNote *new, StatusNote **ret) {
         _cleanup_(status_note_freep) StatusNote *draft = status_note_copy(new);
