@@ -11,7 +11,7 @@
 
 static const struct {
         const char *many; /* follows a number */
-        const char *id;   /* as released; the desktop keeps notifications across an upgrade */
+        const char *id;   /* never changes: the desktop keeps notifications across an upgrade */
 } kinds[_PROBLEM_KIND_MAX] = {
         [PROBLEM_ALERT_FAILING] = { "alerts are failing", "alerts" },
         [PROBLEM_ALERT_UNTESTED] = { "alerts failed their last test" },

@@ -67,15 +67,11 @@ static int measure(const Context *context, usec_t wait_max, Answer **ret, Client
         }
 }
 
-static void warn_of_no_measurement(const char *cause) {
-        warn("Could not measure which nodes reach each check: %s. Nodes outside the network of a private "
-             "target can cause a false DOWN. Upgrade all nodes, then run " COMMAND ".",
-                        cause);
-}
-
 static void warn_of_gaps(const Answer *answer) {
         if (text_is_set(answer->text))
-                warn_of_no_measurement(answer->text);
+                warn("Could not measure which nodes reach each check: %s. Nodes outside the network of a "
+                     "private target can cause a false DOWN. Run " COMMAND " later.",
+                                answer->text);
         else if (answer->pending > 0)
                 warn("Some nodes have not yet probed %" G_GUINT64_FORMAT
                      " of the checks. To see whether they "

@@ -8,7 +8,7 @@
 
 typedef enum JoinStage { BEFORE_JOIN, AFTER_JOIN } JoinStage;
 
-/* For released commands, which only warn, on standard error. */
+/* For commands that only warn, on standard error. */
 void private_checks_warn(Context *context, JoinStage stage);
 /* Makes the offer in a terminal, and otherwise warns. Returns whether all checks are measured, and none is
  * left that the offer would change. */

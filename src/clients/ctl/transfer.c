@@ -87,7 +87,7 @@ static ExitStatus write_history(
         return fflush(file) == 0 ? STATUS_DONE : transfer_fail("write", path);
 }
 
-/* The checksum is in the first line, because 1.0.0 accepts nothing after the history. */
+/* The format has the checksum in the first line, and nothing after the history. */
 static ExitStatus write_with_head(Context *context, Export *export, FILE *file, const char *path) {
         g_autoptr(GChecksum) sum = g_checksum_new(G_CHECKSUM_SHA256);
         _cleanup_(transfer_closep) FILE *spool = transfer_open_spool();

@@ -63,7 +63,7 @@ def read_bytes(path: pathlib.Path) -> bytes:
 
 def decode(data: bytes, path: pathlib.Path) -> str:
     try:
-        return data.decode( "utf-8-sig")
+        return data.decode("utf-8-sig")
     except UnicodeDecodeError as error:
         line = error.object.count(b"\n", 0, error.start) + 1
         raise Unreadable(f"{path}:{line}: the text is not UTF-8. Save the file as UTF-8.") from error
