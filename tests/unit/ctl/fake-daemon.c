@@ -359,8 +359,28 @@ static Answer *rows_of(char *json_consumed) {
         return rows;
 }
 
-/* Runs the rules of the daemon on the canned rows. */
-static int reply_to_query(sd_bus_message *call) {
+static void append_page(sd_bus_message *reply, sd_bus_message *call, const ClusterReading *reading) {
+        _cleanup_(query_counts_freep) QueryCounts *counts = NULL;
+        g_autoptr(GString) arguments = g_string_new(NULL);
+        g_autoptr(GPtrArray) page = NULL;
+        void *query;
+
+        g_assert_cmpint(message_read_json(call, "a{sv}", arguments, NULL), >=, 0);
+        g_assert_cmpint(codec_decode_as(&check_query_type, arguments->str, arguments->len, CODEC_SHOWN,
+                                        &query, NULL),
+                        >=, 0);
+        page = check_query_run(query, reading, &counts);
+        (void) object_free(&check_query_type, query);
+
+        g_assert_cmpint(message_append_object(reply, &query_counts_type, counts), >=, 0);
+        g_assert_cmpint(sd_bus_message_open_container(reply, 'a', "a{sv}"), >=, 0);
+        for (unsigned i = 0; i < page->len; i++)
+                g_assert_cmpint(message_append_object(reply, &check_info_type, page->pdata[i]), >=, 0);
+        g_assert_cmpint(sd_bus_message_close_container(reply), >=, 0);
+}
+
+/* For GetSummary() and QueryChecks(): runs the rules of the daemon on the canned rows. */
+static int reply_with_summary(sd_bus_message *call) {
         _cleanup_(answer_freep) Answer *peers = rows_of(answer_list_peers()),
                                        *alerts = rows_of(answer_list_alerts()),
                                        *checks = rows_of(answer_find_checks());
@@ -371,26 +391,12 @@ static int reply_to_query(sd_bus_message *call) {
         const ClusterReading reading = { (usec_t) g_get_real_time(), &node, peers->peers, alerts->alerts,
                 checks->checks };
         _cleanup_(overview_freep) Overview *summary = overview_of(&reading);
-        _cleanup_(query_counts_freep) QueryCounts *counts = NULL;
-        g_autoptr(GString) arguments = g_string_new(NULL);
-        g_autoptr(GPtrArray) page = NULL;
         _cleanup_(sd_bus_message_unrefp) sd_bus_message *reply = NULL;
-        void *query;
-
-        g_assert_cmpint(message_read_json(call, "a{sv}", arguments, NULL), >=, 0);
-        g_assert_cmpint(codec_decode_as(&check_query_type, arguments->str, arguments->len, CODEC_SHOWN,
-                                        &query, NULL),
-                        >=, 0);
-        page = check_query_run(query, &reading, &counts);
-        (void) object_free(&check_query_type, query);
 
         g_assert_cmpint(sd_bus_message_new_method_return(call, &reply), >=, 0);
         g_assert_cmpint(message_append_object(reply, &overview_type, summary), >=, 0);
-        g_assert_cmpint(message_append_object(reply, &query_counts_type, counts), >=, 0);
-        g_assert_cmpint(sd_bus_message_open_container(reply, 'a', "a{sv}"), >=, 0);
-        for (unsigned i = 0; i < page->len; i++)
-                g_assert_cmpint(message_append_object(reply, &check_info_type, page->pdata[i]), >=, 0);
-        g_assert_cmpint(sd_bus_message_close_container(reply), >=, 0);
+        if (g_str_equal(sd_bus_message_get_member(call), "QueryChecks"))
+                append_page(reply, call, &reading);
         return sd_bus_message_send(reply);
 }
 
@@ -491,8 +497,8 @@ static int on_call(sd_bus_message *m, const Method *method, sd_bus_error *error)
         if (r < 0)
                 return r;
 
-        if (g_str_equal(method->name, "QueryChecks"))
-                return reply_to_query(m);
+        if (g_str_equal(method->name, "GetSummary") || g_str_equal(method->name, "QueryChecks"))
+                return reply_with_summary(m);
         json = answer(m, method->name);
         r = sd_bus_message_new_method_return(m, &reply);
         if (r >= 0)
