@@ -9,6 +9,7 @@ import json
 import math
 import os
 import pathlib
+import select
 import shlex
 import shutil
 import signal
@@ -304,52 +305,73 @@ def test_timeouts_leave_nothing_behind():
 
 
 class DelayingMySql(MySqlMock):
-    """While .delays is set, it answers no login until the client leaves. The next client waits for that."""
+    """Leaves the next .delays logins without an answer, in .held. It refuses the others if they have no password."""
 
-    def __init__(self):
+    def __init__(self, delays):
         super().__init__(DelayingMySql.admit)
-        self.delays = True
+        self.delays, self.held = delays, []
 
     def admit(self):
         self.begin()
-        self.demand("mysql_native_password")
-        if not self.delays:
-            self.accept()
-            self.send(self.OK)
+        has_password = self.demand("mysql_native_password")
+        if self.delays > 0:
+            self.delays -= 1
+            self.held.append(self.client.dup())
+            raise EOFError
+        if not has_password:
+            self.fail(1045, "Access denied")
+        self.accept()
+        self.send(self.OK)
+
+    def open_logins(self):
+        """Those that the client has not closed."""
+        return len(self.held) - len(select.select(self.held, [], [], 0)[0])
 
 
-def test_a_delayed_login_is_awaited():
+def test_two_delayed_logins_are_awaited():
     """tests/unit/probes/test-late-logins.c has the rules, and test_connection_control.py a real server."""
     interval = math.ceil(harness.PATIENCE)
     seconds = f"{interval}s"
 
     def expect_wait(n_logins):
-        wait_for("the login", lambda: mock.finished >= n_logins)
-        wait_for("an abstention", lambda: "connection control" in node.quctl("why", "db", check=False).stdout)
+        wait_for("the logins", lambda: len(mock.held) >= n_logins)
         wait_for("no program is left", lambda: not prober.children())
-        assert mock.accepted == mock.ended + 1
+        time.sleep(3 * interval)
+        assert "connection control" in node.quctl("why", "db", check=False).stdout
+        assert (len(mock.held), mock.open_logins()) == (n_logins, 2)
 
-    with Prober() as prober, DelayingMySql() as mock:
+    with Prober() as prober, DelayingMySql(math.inf) as mock:
         node = prober.node
-        prober.expect("abstained: the server delays the login", "mysql", DelayingMySql(), "--timeout", seconds,
+        prober.expect("abstained: the server delays the login", "mysql", DelayingMySql(math.inf), "--timeout", seconds,
                       password=None)
         node.quctl("check", "add", "mysql", "db", mock.target, "--user", "monitor", "--password", "old", "--insecure",
                    "--interval", seconds, "--timeout", seconds)
-        expect_wait(1)
-        time.sleep(3 * interval)  # another login would get no greeting, and fail
-        assert "connection control" in node.quctl("why", "db", check=False).stdout
-
-        node.quctl("check", "edit", "db", "--password", "new")
         expect_wait(2)
+        node.quctl("check", "edit", "db", "--password", "new")
+        expect_wait(4)
         node.quctl("check", "disable", "db")
-        wait_for("the connection ends", lambda: mock.ended == mock.accepted)
+        wait_for("the connections end", lambda: mock.open_logins() == 0)
 
-        mock.delays = False
+        mock.delays = 0
         node.quctl("check", "enable", "db")
         prober.all_see("db", "up")
-        mock.delays = True
+        mock.delays = math.inf
         prober.all_see("db", "down")
         node.stop()
+
+
+def test_one_hanging_login_stops_no_probes():
+    seconds = f"{math.ceil(harness.PATIENCE)}s"
+    with Prober() as prober:
+        with DelayingMySql(1) as mock:
+            prober.node.quctl("check", "add", "mysql", "db", mock.target, "--interval", seconds, "--timeout", seconds)
+            prober.all_see("db", "up")
+            wait_for("the prompt answer ends the wait", lambda: mock.held and mock.open_logins() == 0)
+            mock.delays = 1
+            wait_for("another login hangs", lambda: len(mock.held) == 2)
+        prober.all_see("db", "down")  # the port is closed
+        assert mock.open_logins() == 1
+        prober.node.stop()
 
 
 def test_a_running_program():

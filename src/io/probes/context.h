@@ -108,6 +108,7 @@ extern const ProbeVTable each_address_probe;
 Probe *probe_context_next(const ProbeContext *context); /* the probe to begin next; NULL: none waits */
 void probe_move(Probe *probe, GQueue *to);              /* to: NULL only unlinks */
 void probe_release(Probe *probe);                       /* stops all work of an unfinished probe */
+void probe_abandon(Probe *probe);                       /* likewise, and ends it without an observation */
 void probe_wait_for_place(Probe *probe);                /* it returns to `asked` when it has one */
 /* The target of the check has changed its state. */
 void probe_context_hasten(ProbeContext *context, const char *check_id);

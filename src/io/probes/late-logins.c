@@ -18,16 +18,27 @@ struct LateLogins {
         GHashTable *by_check; /* check ID -> Standing */
 };
 
+/* What the node knows about the logins of a check. */
+typedef enum Phase {
+        PHASE_UNPROVEN, /* none was tried, or the last one was refused, or has failed before its timeout */
+        PHASE_ACCEPTED, /* the last one that the server has answered was accepted */
+        PHASE_DELAYED,  /* the last one has timed out, and connection control can explain that */
+} Phase;
+
 typedef enum Extra { EXTRA_UNASKED, EXTRA_ALLOWED, EXTRA_USED } Extra;
 
-typedef struct Standing {
-        bool was_accepted; /* the last login that the server has answered */
-        usec_t longest_wait;
+typedef struct Kept {
+        int fd;
+        bool has_sent_password;
+        usec_t since_usec;
+} Kept;
 
-        /* Its descriptor is -1 after the wait. Its vote stays until the next probe has ended. */
-        LateLogin late;
-        const void *next_probe; /* the first one after the wait, while it runs */
-        usec_t kept_usec;
+typedef struct Standing {
+        Phase phase;
+        LateVote vote; /* it counts in PHASE_DELAYED */
+        GQueue kept;   /* of Kept, the oldest first */
+        GQueue probes; /* that run, the oldest first */
+        usec_t longest_wait;
         Extra extra;
 } Standing;
 
@@ -61,7 +72,7 @@ static usec_t age_of_answer(int fd) {
         return info.tcpi_last_data_recv * USEC_PER_MSEC;
 }
 
-static LateAnswer examine(const LateLogin *login) {
+static LateAnswer examine(const Kept *login) {
         struct pollfd event = { .fd = login->fd, .events = POLLIN | POLLRDHUP };
         int n_bytes = 0;
 
@@ -75,35 +86,62 @@ static LateAnswer examine(const LateLogin *login) {
         return age_of_answer(login->fd) < LATE_LOGIN_CLOSE_USEC ? LATE_UNANSWERED : LATE_ACCEPTED;
 }
 
+static void kept_free(void *p) {
+        Kept *kept = p;
+
+        (void) login_program_close_server(kept->fd);
+        g_free(kept);
+}
+
 /* ---- one check ---- */
 
-static void end_wait(Standing *standing) {
-        standing->late.fd = login_program_close_server(standing->late.fd);
+static bool has_room(const Standing *standing) {
+        return standing->kept.length + standing->probes.length < LATE_LOGIN_CONNECTIONS_MAX;
+}
+
+static void end_wait(Standing *standing, Phase phase) {
+        g_queue_clear_full(&standing->kept, kept_free);
+        standing->phase = phase;
         standing->extra = EXTRA_UNASKED;
 }
 
 static void standing_free(void *p) {
         Standing *standing = p;
 
-        end_wait(standing);
-        (void) reason_free(standing->late.reason);
+        g_queue_clear_full(&standing->kept, kept_free);
+        g_queue_clear(&standing->probes);
+        (void) reason_free(standing->vote.reason);
         g_free(standing);
 }
 
+/* Closes the kept connections whose wait is over. */
 static void update(Standing *standing, usec_t now_usec) {
-        const usec_t waited = usec_sub(now_usec, standing->kept_usec);
-        LateAnswer answer;
+        for (GList *link = standing->kept.head, *next; link; link = next) {
+                Kept *kept = link->data;
+                const usec_t waited = usec_sub(now_usec, kept->since_usec);
+                const usec_t limit = MAX(LATE_LOGIN_WAIT_USEC, 2 * standing->longest_wait);
+                const LateAnswer answer = examine(kept);
 
-        if (standing->late.fd < 0)
-                return;
-        answer = examine(&standing->late);
-        if (answer == LATE_UNANSWERED && waited < MAX(LATE_LOGIN_WAIT_USEC, 2 * standing->longest_wait))
-                return;
+                next = link->next;
+                if (answer == LATE_UNANSWERED && waited < limit)
+                        continue;
 
-        if (answer == LATE_ACCEPTED || answer == LATE_REFUSED)
-                standing->was_accepted = answer == LATE_ACCEPTED;
-        standing->longest_wait = MAX(standing->longest_wait, waited);
-        end_wait(standing);
+                standing->longest_wait = MAX(standing->longest_wait, waited);
+                if (answer == LATE_ACCEPTED)
+                        return end_wait(standing, PHASE_ACCEPTED);
+                if (answer == LATE_REFUSED && standing->phase == PHASE_ACCEPTED)
+                        standing->phase = PHASE_UNPROVEN;
+                standing->extra = EXTRA_UNASKED;
+                g_queue_delete_link(&standing->kept, link);
+                kept_free(kept);
+        }
+}
+
+static void keep(Standing *standing, const LateLogin *login, usec_t now_usec) {
+        const Kept kept = { login->fd, login->has_sent_password, now_usec };
+
+        keep_alive(login->fd);
+        g_queue_push_tail(&standing->kept, g_memdup2(&kept, sizeof kept));
 }
 
 /* ---- all checks ---- */
@@ -127,78 +165,86 @@ static Standing *get_standing(LateLogins *logins, const char *check_id) {
 
         if (!standing) {
                 standing = g_new0(Standing, 1);
-                standing->late.fd = -1;
                 (void) g_hash_table_insert(logins->by_check, g_strdup(check_id), standing);
         }
         return standing;
 }
 
-void late_logins_note_outcome(LateLogins *logins, const char *check_id, bool is_accepted) {
-        Standing *standing = get_standing(logins, check_id);
-
-        end_wait(standing);
-        standing->late.reason = reason_free(standing->late.reason);
-        standing->was_accepted = is_accepted;
-        standing->longest_wait = 0;
-}
-
-bool late_logins_keep(LateLogins *logins, const char *check_id, const LateLogin *login, usec_t now_usec) {
-        Standing *standing = get_standing(logins, check_id);
-
-        assert(login->fd >= 0 && login->reason);
-
-        update(standing, now_usec);
-        if (login->is_distrusted)
-                standing->was_accepted = false;
-        if (standing->late.fd < 0) {
-                (void) reason_free(standing->late.reason);
-                standing->late = *login;
-                standing->late.reason = reason_copy(login->reason);
-                standing->kept_usec = now_usec;
-                keep_alive(login->fd);
-        } else {
-                /* The older login is answered first. */
-                (void) login_program_close_server(login->fd);
-                if (standing->extra == EXTRA_ALLOWED)
-                        standing->extra = EXTRA_USED;
-        }
-        return !standing->was_accepted;
-}
-
-void late_logins_note_start(LateLogins *logins, const char *check_id, const void *owner) {
+const LateVote *late_logins_awaited(LateLogins *logins, const char *check_id, usec_t now_usec) {
         Standing *standing = g_hash_table_lookup(logins->by_check, check_id);
-
-        if (standing && !standing->next_probe)
-                standing->next_probe = owner;
-}
-
-void late_logins_note_end(LateLogins *logins, const char *check_id, const void *owner) {
-        Standing *standing = g_hash_table_lookup(logins->by_check, check_id);
-
-        if (!standing || standing->next_probe != owner)
-                return;
-        standing->next_probe = NULL;
-        if (standing->late.fd < 0)
-                standing->late.reason = reason_free(standing->late.reason);
-}
-
-const LateLogin *late_logins_awaited(LateLogins *logins, const char *check_id, usec_t now_usec) {
-        Standing *standing = g_hash_table_lookup(logins->by_check, check_id);
+        bool may_add_extra;
 
         if (!standing)
                 return NULL;
+
         update(standing, now_usec);
-        if (!standing->late.reason || standing->was_accepted)
+        may_add_extra = standing->extra == EXTRA_ALLOWED;
+        if (standing->phase != PHASE_DELAYED || has_room(standing) || may_add_extra)
                 return NULL;
-        if (standing->next_probe)
-                return &standing->late;
-        return standing->late.fd < 0 || standing->extra == EXTRA_ALLOWED ? NULL : &standing->late;
+        return &standing->vote;
+}
+
+void *late_logins_note_start(LateLogins *logins, const char *check_id, void *probe) {
+        Standing *standing = get_standing(logins, check_id);
+        void *replaced = NULL;
+
+        if (!has_room(standing))
+                replaced = g_queue_pop_head(&standing->probes);
+        if (!has_room(standing)) {
+                kept_free(g_queue_pop_tail(&standing->kept));
+                standing->extra = EXTRA_USED;
+        }
+        g_queue_push_tail(&standing->probes, probe);
+        return replaced;
+}
+
+void late_logins_note_outcome(LateLogins *logins, const char *check_id, bool is_accepted) {
+        Standing *standing = get_standing(logins, check_id);
+
+        end_wait(standing, is_accepted ? PHASE_ACCEPTED : PHASE_UNPROVEN);
+        standing->longest_wait = 0;
+}
+
+Lateness late_logins_keep(LateLogins *logins, const char *check_id, const void *probe,
+                const LateLogin *login, usec_t now_usec) {
+        Standing *standing = get_standing(logins, check_id);
+        Lateness lateness;
+
+        assert(login->fd >= 0 && login->vote.reason);
+
+        (void) g_queue_remove(&standing->probes, probe);
+        update(standing, now_usec);
+        if (standing->phase == PHASE_ACCEPTED && !login->is_distrusted) {
+                /* The oldest login is answered first, and the next probe needs the other connection. */
+                if (standing->kept.length == 0)
+                        keep(standing, login, now_usec);
+                else
+                        (void) login_program_close_server(login->fd);
+                return LATENESS_FAILURE;
+        }
+
+        lateness = standing->phase == PHASE_DELAYED ? LATENESS_REPEATED : LATENESS_FIRST;
+        standing->phase = PHASE_DELAYED;
+        (void) reason_free(standing->vote.reason);
+        standing->vote = (LateVote){ login->vote.result, reason_copy(login->vote.reason) };
+        keep(standing, login, now_usec);
+        return lateness;
+}
+
+/* If a probe has failed in another way, the rounds must confirm that failure. An older connection is still
+ * kept: a server that is full of delayed logins would otherwise get one more for each that it ends. */
+void late_logins_note_end(LateLogins *logins, const char *check_id, const void *probe) {
+        Standing *standing = g_hash_table_lookup(logins->by_check, check_id);
+
+        if (standing && g_queue_remove(&standing->probes, probe) && standing->phase == PHASE_DELAYED)
+                standing->phase = PHASE_UNPROVEN;
 }
 
 void late_logins_allow_extra(LateLogins *logins, const char *check_id) {
         Standing *standing = g_hash_table_lookup(logins->by_check, check_id);
 
-        if (standing && standing->late.fd >= 0 && standing->extra == EXTRA_UNASKED)
+        if (standing && standing->kept.length == LATE_LOGIN_CONNECTIONS_MAX &&
+                        standing->extra == EXTRA_UNASKED)
                 standing->extra = EXTRA_ALLOWED;
 }
 

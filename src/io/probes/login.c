@@ -106,6 +106,16 @@ static void finish_by_timeout(Probe *probe, const char *text) {
 
 /* ---- MySQL's connection control: see late-logins.h ---- */
 
+static void note_start(Probe *probe) {
+        Probe *replaced;
+
+        if (probe->check->type != CHECK_MYSQL)
+                return;
+        replaced = late_logins_note_start(probe->context->late_logins, probe->check->id, probe);
+        if (replaced)
+                probe_abandon(replaced);
+}
+
 static void note_outcome(Probe *probe, bool is_accepted) {
         if (probe->check->type == CHECK_MYSQL)
                 late_logins_note_outcome(probe->context->late_logins, probe->check->id, is_accepted);
@@ -131,13 +141,17 @@ static void expire_mysql_login(Probe *probe) {
         const LateLogin late = { .fd = TAKE_FD(login->fd),
                 .has_sent_password = login->stage == STAGE_LOGGING_IN,
                 .is_distrusted = login->distrust,
-                .result = login->distrust ? login->distrust_result : OBSERVATION_ABSTAINED,
-                .reason = login->distrust ?: &delay };
+                .vote.result = login->distrust ? login->distrust_result : OBSERVATION_ABSTAINED,
+                .vote.reason = login->distrust ?: &delay };
+        const Lateness lateness = late_logins_keep(
+                        probe->context->late_logins, probe->check->id, probe, &late, now_boottime());
 
-        if (!late_logins_keep(probe->context->late_logins, probe->check->id, &late, now_boottime()))
+        if (lateness == LATENESS_FAILURE)
                 return finish_by_timeout(probe, "connected, but no reply to the login");
+        if (lateness == LATENESS_FIRST)
+                probe->observation->look_again_usec = now_boottime() + LATE_LOGIN_RETRY_USEC;
         probe_note_reached(probe);
-        probe_finish_with(probe, late.result, late.reason);
+        probe_finish_with(probe, late.vote.result, late.vote.reason);
 }
 
 /* ---- the program ---- */
@@ -301,7 +315,7 @@ static int login_start(Probe *probe) {
         Login *login = probe->work = g_new0(Login, 1);
 
         login->fd = -1;
-        late_logins_note_start(probe->context->late_logins, probe->check->id, probe);
+        note_start(probe);
         if (!probe_split_target(probe, &login->host, &login->port))
                 return 0;
         /* MySQL blocks a host that connects and leaves 100 times. So a program that has not worked yet, or

@@ -67,7 +67,7 @@ static void fill_places(ProbeContext *context) {
         }
 }
 
-/* The probe has not begun, and ends without an observation. */
+/* The probe does no work, and ends without an observation. */
 static void drop(Probe *probe) {
         ProbeContext *context = probe->context;
 
@@ -101,6 +101,11 @@ void probe_release(Probe *probe) {
         probe->resolver = resolver_release(probe->resolver);
         program_queue_leave(probe->context->programs, &probe->ticket);
         fill_places(probe->context);
+}
+
+void probe_abandon(Probe *probe) {
+        probe_release(probe);
+        drop(probe);
 }
 
 static const Reason started_late = { .kind = REASON_OVERLOADED, .text = (char *) "probe started late" };

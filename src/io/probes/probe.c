@@ -251,7 +251,7 @@ static Reason *read_credentials(Probe *probe) {
 }
 
 /* The probe needs no place for a program, and the queue still knows that the logins of its check hang. */
-static void finish_by_late_login(Probe *probe, const LateLogin *late) {
+static void finish_by_late_login(Probe *probe, const LateVote *late) {
         probe->spares_target = true;
         probe->is_answer = true; /* a failure is that of the certificate */
         probe_finish_with(probe, late->result, late->reason);
@@ -260,7 +260,7 @@ static void finish_by_late_login(Probe *probe, const LateLogin *late) {
 /* A probe that has waited longer than its timeout abstains. */
 static void begin_next(ProbeContext *context) {
         Probe *probe = probe_context_next(context);
-        const LateLogin *late = late_logins_awaited(context->late_logins, probe->check->id, now_boottime());
+        const LateVote *late = late_logins_awaited(context->late_logins, probe->check->id, now_boottime());
         _cleanup_(reason_freep) Reason *unread = NULL;
         int r;
 

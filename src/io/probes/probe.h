@@ -42,7 +42,7 @@ void probe_context_forget(ProbeContext *context, const char *check_id);
 void probe_context_outdate(ProbeContext *context, const Check *check);
 
 /* observation: consumed; check_id, revision and round are filled. The probe is freed after the call. NULL:
- * the probe was dropped, because another probe of the check waits for a program in its place. */
+ * the probe was dropped, because another probe of the check has taken its place. */
 typedef void (*probe_done_t)(void *userdata, Observation *observation);
 
 /* Starts as soon as this node has finished enough of the others (PROBES_YOUNG_COST_MAX, PROBES_COST_MAX).
