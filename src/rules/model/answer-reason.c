@@ -28,6 +28,18 @@ static const char *only_secret(const Alert *alert) {
         return n == 1 ? name : NULL;
 }
 
+/* 401 is about the login. 403 and 404 may also be about the room or the recipient: Matrix answers 403 to a
+ * good token whose user is not in the room. They point to the secret only if that is a URL which also says
+ * where the message goes, as with Slack. */
+static const char *field_of_status(uint64_t status, const Alert *alert) {
+        const char *secret = only_secret(alert);
+        const bool is_destination = g_strcmp0(secret, "url") == 0 && !alert_setting(alert, "channel");
+
+        if (status == 401)
+                return secret;
+        return (status == 403 || status == 404) && is_destination ? secret : NULL;
+}
+
 /* NULL: the preset has a fixed URL. */
 static const char *address_field(const Alert *alert, const char *of_mail) {
         if (alert_kind(alert) == ALERT_SMTP)
@@ -48,10 +60,8 @@ static const char *field_of_kind(const Reason *reason, const Alert *alert) {
         case REASON_CONNECTION_REFUSED:
         case REASON_WRONG_ANSWER: /* another protocol */
                 return address_field(alert, "smtp_port");
-        case REASON_HTTP_STATUS: /* a service answers so to a wrong token or URL */
-                return reason->status == 401 || reason->status == 403 || reason->status == 404
-                                       ? only_secret(alert)
-                                       : NULL;
+        case REASON_HTTP_STATUS:
+                return field_of_status(reason->status, alert);
         default:
                 return NULL;
         }

@@ -4,6 +4,7 @@
 
 #include <string.h>
 
+#include "model/answer-reason.h"
 #include "model/reason.h"
 #include "model/remedy.h"
 #include "model/setting.h"
@@ -336,6 +337,31 @@ static void test_remedy_of_a_webhook(void) {
         assert_advice(&w, "run \"quctl alert edit chat --url-file -\", then \"quctl alert test chat\"");
 }
 
+static void test_refusal_of_a_room(void) {
+        static const struct {
+                const char *type, *secret, *destination, *answer, *field;
+        } cases[] = {
+                { "matrix", "token", "room", "status 401: Invalid access token passed.", "token" },
+                { "matrix", "token", "room", "status 403: User @bot:example.org not in room" },
+                { "telegram", "token", "topic",
+                                "status 403: Forbidden: bot was kicked from the group chat" },
+                { "webex", "token", "room", "status 404: Could not find a room with provided ID." },
+                { "mattermost", "url", "channel", "status 404: Couldn't find the channel." },
+        };
+
+        for (size_t i = 0; i < G_N_ELEMENTS(cases); i++) {
+                _cleanup_(world_done) World w = world_new();
+                AlertInfo *chat = add_alert(&w, "chat", cases[i].type);
+                _cleanup_(reason_freep) Reason *reason = NULL;
+
+                alert_set(&chat->alert, cases[i].secret, SECRET_KEPT);
+                alert_put_setting(&chat->alert, cases[i].destination,
+                                &(Setting){ .value = (char *) "1", .is_public = true });
+                reason = answer_reason(&chat->alert, cases[i].answer, /* reason= */ NULL);
+                g_assert_cmpstr(reason->field, ==, cases[i].field);
+        }
+}
+
 static void test_mistyped_server(void) {
         static const struct {
                 const char *type, *answer, *option;
@@ -508,6 +534,7 @@ int main(int argc, char *argv[]) {
         g_test_add_func("/overview/no-alert", test_no_alert);
         g_test_add_func("/overview/failed-test", test_failed_test);
         g_test_add_func("/overview/remedy-of-a-webhook", test_remedy_of_a_webhook);
+        g_test_add_func("/overview/refusal-of-a-room", test_refusal_of_a_room);
         g_test_add_func("/overview/mistyped-server", test_mistyped_server);
         g_test_add_func("/overview/server-that-is-down-is-not-mistyped",
                         test_server_that_is_down_is_not_mistyped);
