@@ -2,7 +2,7 @@ title: ntfy with a password
 docs: https://docs.ntfy.sh/publish/#username-password
 fields:
   topic: {help: "Topic, which also acts as the password for readers", secret: true, pattern: "[-_A-Za-z0-9]{1,64}"}
-  server: {help: URL of the server, default: "https://ntfy.sh"}
+  server: {help: "URL of the server, without the topic", default: "https://ntfy.sh"}
   user: {help: User who may write to the topic}
   password: {help: Password of that user, secret: true}
   priority: {help: "Priority of DOWN, from 1 to 5, the loudest", pattern: "[1-5]", default: 4}
