@@ -183,6 +183,17 @@ foreach name, long : {'cockpit-sizes': '', 'cockpit-sizes-firefox': '1'}
         )
 endforeach
 
+# Which headers of HTTP/2 Chromium and Firefox refuse.
+test(
+        'http2-headers',
+        python,
+        args: ['-B', files('test_http2_headers.py')],
+        suite: ['integration', 'plain', 'release'],
+        protocol: 'tap',
+        timeout: 600,
+        env: {'QUPTIME_BUILD': meson.project_build_root(), 'QUPTIME_PATIENCE': patience},
+)
+
 # The forms for nodes and backups, with plain daemons.
 test(
         'cockpit-nodes',

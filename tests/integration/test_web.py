@@ -15,6 +15,7 @@ import threading
 import uuid
 
 import harness
+import header_sites
 from harness import HttpTarget, SmtpReceiver
 from test_endpoints import SECRET, TOO_SLOW, UP, World
 from tls_servers import AS_USER, USER
@@ -240,17 +241,21 @@ def frame(kind, flags, stream, payload=b""):
     return len(payload).to_bytes(3, "big") + bytes((kind, flags)) + stream.to_bytes(4, "big") + payload
 
 
+def await_http2_request(tls, reader):
+    reader.read(24)
+    tls.sendall(frame(4, 0, 0))
+    kind = None
+    while kind != 1 and (head := reader.read(9)):  # up to the HEADERS of the request
+        kind = head[3]
+        reader.read(int.from_bytes(head[:3], "big"))
+
+
 class Http2(socketserver.BaseRequestHandler):
     """Sends the status 200, a few bytes without a length and the server's `ending`. Omits the goodbye of TLS."""
 
     def handle(self):
         with self.server.context.wrap_socket(self.request, server_side=True) as tls, tls.makefile("rb") as reader:
-            reader.read(24)
-            tls.sendall(frame(4, 0, 0))
-            kind = None
-            while kind != 1 and (head := reader.read(9)):  # up to the HEADERS of the request
-                kind = head[3]
-                reader.read(int.from_bytes(head[:3], "big"))
+            await_http2_request(tls, reader)
             tls.sendall(frame(4, 1, 0) + frame(1, 4, 1, b"\x88") + frame(0, 0, 1, b"hello") + self.server.ending)
             tls.shutdown(socket.SHUT_WR)
             while tls.recv(4096):  # unread bytes would cause a reset
@@ -272,6 +277,52 @@ def test_http2_body_that_is_cut_off():
             world.callback(server.shutdown)
             rows[f"http https://127.0.0.1:{server.server_address[1]}/ --insecure"] = vote
         world.expect(rows)
+
+
+def test_headers_that_browsers_refuse():
+    refused = "failed: browsers refuse the response over HTTP/2: "
+    folded = header_sites.path_of(next(iter(header_sites.REFUSED)))
+    with World() as world:
+        header_sites.serve(world)
+        votes = {header: f"{refused}the header {cause}" for header, cause in header_sites.REFUSED.items()}
+        world.expect({f"http https://{{h2}}{header_sites.path_of(header)} --insecure": votes.get(header, UP)
+                      for header in header_sites.HEADERS})
+        world.expect({
+            f"http https://{{h1}}{folded} --insecure": UP,
+            f"http https://{{h2}}/to?https://{{h1}}{folded} --insecure": "ok: *",
+            f"http https://{{h2}}/to?{folded} --insecure": refused + "*",
+            f"http https://{{h2}}{folded} --insecure --bearer {SECRET}": refused + "a header has a line break",
+        })
+
+
+class Http1Required(socketserver.BaseRequestHandler):
+    """Answers HTTP/2 with the server's `refusal`, and HTTP/1.1 with a folded header."""
+
+    def handle(self):
+        with self.server.context.wrap_socket(self.request, server_side=True) as tls, tls.makefile("rb") as reader:
+            if tls.selected_alpn_protocol() == "h2":
+                await_http2_request(tls, reader)
+                tls.sendall(frame(4, 1, 0) + self.server.refusal)
+            else:
+                reader.readline()
+                tls.sendall(b"HTTP/1.1 200 OK\r\nX-Policy: a;\r\n b\r\nContent-Length: 0\r\n\r\n")
+            while tls.recv(4096):
+                pass
+
+
+def test_browsers_fall_back_if_the_server_requires_http1():
+    code = b"\0\0\0\x0d"
+    with World() as world:
+        world.issue("server")
+        context = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
+        context.load_cert_chain(world.dir / "server.crt", world.dir / "server.key")
+        context.set_alpn_protocols(["h2", "http/1.1"])
+        for refusal in frame(3, 0, 1, code), frame(7, 0, 0, bytes(4) + code):
+            server = world.enter_context(socketserver.ThreadingTCPServer(("127.0.0.1", 0), Http1Required))
+            server.context, server.refusal, server.daemon_threads = context, refusal, True
+            threading.Thread(target=server.serve_forever, daemon=True).start()
+            world.callback(server.shutdown)
+            world.expect({f"http https://127.0.0.1:{server.server_address[1]}/ --insecure": UP})
 
 
 def test_proxy_guards_redirects():

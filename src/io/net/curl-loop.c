@@ -294,9 +294,21 @@ bool transfer_wants_another_connection(const Transfer *transfer) {
 }
 
 /* Only the sentence tells this from a stream that the server has aborted. Newer versions name the header. */
-bool transfer_rejects_http2(const Transfer *transfer, CURLcode code) {
-        return code == CURLE_HTTP2 || strstr(transfer->error, "PROTOCOL_ERROR") ||
+static bool is_malformed(const Transfer *transfer) {
+        return strstr(transfer->error, "PROTOCOL_ERROR") ||
                strstr(transfer->error, "Invalid HTTP header field");
+}
+
+bool transfer_rejects_http2(const Transfer *transfer, CURLcode code) {
+        return code == CURLE_HTTP2 || is_malformed(transfer);
+}
+
+bool transfer_rejects_http2_head(const Transfer *transfer, const HttpHead *head) {
+        return is_malformed(transfer) && !head->is_complete && !transfer->wants_another_connection;
+}
+
+bool transfer_rejects_line_without_colon(const Transfer *transfer) {
+        return strstr(transfer->error, "Header without colon");
 }
 
 bool transfer_rejects_header(const Transfer *transfer, CURLcode code, const HttpHead *head) {

@@ -56,6 +56,10 @@ bool transfer_wants_another_connection(const Transfer *transfer);
 
 /* Within the done function: libcurl found a response of HTTP/2 invalid. Browsers are more lenient. */
 bool transfer_rejects_http2(const Transfer *transfer, CURLcode code);
+/* Likewise: the fault is in the head of that response. */
+bool transfer_rejects_http2_head(const Transfer *transfer, const HttpHead *head);
+/* Likewise: a line in the head of an HTTP/1 response is no header. libcurl does not pass it on. */
+bool transfer_rejects_line_without_colon(const Transfer *transfer);
 /* Likewise: the status line of the head is valid, and libcurl cannot read a header after it. */
 bool transfer_rejects_header(const Transfer *transfer, CURLcode code, const HttpHead *head);
 /* Likewise: that header is a second Location with another value. Older versions of libcurl pass it on. */

@@ -91,6 +91,8 @@ HttpReason http_vote(const HttpFacts *facts) {
                 return HTTP_ABSTAIN_CHALLENGE;
         if (facts->lacks_token && facts->head->status > 0 && !is_server_error(facts))
                 return HTTP_ABSTAIN_WITHOUT_TOKEN;
+        if (facts->locks_out_browsers && !is_server_error(facts))
+                return HTTP_DOWN_HTTP2_HEADER;
         if (facts->digest != 0)
                 return facts->digest > 0 ? HTTP_AGAIN_WITH_DIGEST : HTTP_ABSTAIN_DIGEST;
         return vote_on_response(facts);
@@ -128,6 +130,7 @@ bool http_reason_is_answer(HttpReason reason, const HttpFacts *facts) {
         case HTTP_DOWN_CERTIFICATE:
         case HTTP_DOWN_BY_PROXY:
         case HTTP_DOWN_STATUS:
+        case HTTP_DOWN_HTTP2_HEADER:
                 return true;
         case HTTP_DOWN_RESPONSE:
                 return facts->head->status != 408; /* the server has waited too long for the request */

@@ -45,10 +45,11 @@ typedef struct HttpFacts {
         bool awaits_proxy;     /* the proxy has the request, and nothing has come back */
         bool proxy_is_alive;
         bool proxy_has_refused, proxy_has_not_reached;
-        int digest;         /* of probe_request_challenge() */
-        bool lacks_token;   /* the request has no OAuth token, because the token server is down */
-        bool rejects_tls;   /* the handshake has failed, and not because the connection ended */
-        bool has_lost_time; /* much of the timeout, to a repeated request or to a token server */
+        int digest;              /* of probe_request_challenge() */
+        bool lacks_token;        /* the request has no OAuth token, because the token server is down */
+        bool rejects_tls;        /* the handshake has failed, and not because the connection ended */
+        bool locks_out_browsers; /* by a header: see probes/http2-headers.h */
+        bool has_lost_time;      /* much of the timeout, to a repeated request or to a token server */
 } HttpFacts;
 
 /* http_reason_result() relies on the order of these four groups. */
@@ -58,6 +59,7 @@ typedef enum HttpReason {
         HTTP_DOWN_CERTIFICATE,
         HTTP_DOWN_BY_PROXY,
         HTTP_DOWN_STATUS, /* and the headers are unreadable */
+        HTTP_DOWN_HTTP2_HEADER,
         HTTP_DOWN_RESPONSE,
         HTTP_DOWN_TRANSFER,
         HTTP_DOWN_TIMEOUT,

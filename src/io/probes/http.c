@@ -20,6 +20,7 @@
 #include "probes/http-oauth.h"
 #include "probes/http-response.h"
 #include "probes/http-vote.h"
+#include "probes/http2-headers.h"
 #include "probes/probe-request.h"
 #include "probes/proxy-control.h"
 #include "probes/server-facts.h"
@@ -46,6 +47,7 @@ typedef struct Http {
         GPtrArray *visited;   /* the URLs that redirected, without their queries */
         bool is_diverted;     /* see HttpFacts */
         bool avoids_http2;    /* the server or libcurl has refused it */
+        bool suspects_header; /* libcurl has refused the head of that response */
         bool avoids_decoding; /* libcurl has refused a Content-Encoding that browsers ignore */
         usec_t discarded;     /* the time of the requests that failed for these two, and of getting tokens */
         Times before;         /* when the present request began */
@@ -63,6 +65,7 @@ typedef struct Http {
         char *failure;  /* what a call-back found wrong */
         bool head_seen; /* any byte of it */
         HttpResponse *response;
+        Http2Headers http2_headers; /* of that response, if a header is suspected */
         sd_event_source *stream_timer;
         HttpExcerpt *excerpt; /* of the present response; NULL: it is not quoted */
         bool only_quotes;     /* the probe has failed, and reads on for the excerpt */
@@ -208,6 +211,9 @@ static void http_redirect(Http *http, const char *location) {
         http->url = TAKE_PTR(next);
         if (needs_secret)
                 return http_finish(http, OBSERVATION_ABSTAINED, WITHHELD "; enter the final URL");
+        /* A browser offers HTTP/2 for the next page, whatever the headers of this one were. */
+        if (http->suspects_header || !same_host)
+                http->avoids_http2 = http->suspects_header = false;
         /* A target must not send this node's requests to services that only this node or its proxy can
          * reach. For the same host, the proxy has already chosen the address. */
         http_ask(http, http->proxy && same_host ? SCOPE_HOST : http->scope);
@@ -274,6 +280,8 @@ static ReasonKind kind_of(HttpReason reason, const HttpFacts *facts) {
         case HTTP_DOWN_RESPONSE:
                 return facts->head->status > 0 && !facts->expects_status ? REASON_HTTP_STATUS
                                                                          : REASON_WRONG_ANSWER;
+        case HTTP_DOWN_HTTP2_HEADER:
+                return REASON_WRONG_ANSWER;
         case HTTP_DOWN_TIMEOUT:
                 return REASON_TIMEOUT;
         default:
@@ -300,6 +308,8 @@ static char *reason_text(const Http *http, HttpReason reason, const HttpFacts *f
                 return proxy_text(http->proxy, facts->end == HTTP_END_TIMEOUT ? "no answer" : ending);
         case HTTP_DOWN_STATUS: /* without the server's words, which may repeat a secret */
                 return http_head_status_text(&(HttpHead){ .status = facts->head->status });
+        case HTTP_DOWN_HTTP2_HEADER:
+                return http2_headers_text(&http->http2_headers, expectations_may_quote(http->probe->check));
         case HTTP_DOWN_RESPONSE:
         case HTTP_ABSTAIN_RESPONSE:
                 return g_strdup(finding);
@@ -353,6 +363,7 @@ static HttpFacts facts_of(const Http *http, HttpEnd end, const HttpHead *head) {
                 .proxy_has_refused = forwards && proxy_has_refused(head),
                 .proxy_has_not_reached = forwards && proxy_has_not_reached(head),
                 .lacks_token = http->oauth.outage,
+                .locks_out_browsers = http->http2_headers.fault != HEADER_SOUND,
                 .has_lost_time = has_lost_time(http),
         };
 }
@@ -489,6 +500,10 @@ static void on_transferred(void *userdata, CURL *easy, CURLcode code, const char
                 http->unable = http_response_coding_problem(http->response);
         if (transfer_rejects_location(transfer, code))
                 http_response_note_second_location(http->response);
+        if (http->suspects_header && transfer_rejects_line_without_colon(transfer))
+                http2_headers_note_stray_line(&http->http2_headers);
+        if (!http->avoids_http2)
+                http->suspects_header = transfer_rejects_http2_head(transfer, head);
         if (head->status >= 300) /* another request may follow */
                 probe_request_keep_cookies(http->request, easy);
 
@@ -619,6 +634,8 @@ static size_t on_header(char *line, size_t size, size_t n, void *userdata) {
                 http->head_seen = true;
                 http->probe->observation->first_byte += now_boottime() - http->phase_usec;
         }
+        if (http->suspects_header)
+                http2_headers_line(&http->http2_headers, head, line, n);
         wants_more = http_response_header(http->response, line, n);
         note_answer(http);
         if (head->is_complete && !is_trailer)
@@ -728,6 +745,7 @@ static void http_ask(Http *http, AddressScope redirected) {
 
         http->before = times_of(probe);
         http->excerpt = http_excerpt_free(http->excerpt);
+        http2_headers_clear(&http->http2_headers);
         options.dial.redirected = http->redirected = redirected;
         http->route = route_start(&options, server_of(http), http->url->port, on_dialled, http);
 }
@@ -837,6 +855,7 @@ static void http_cancel(Probe *probe) {
         (void) http_url_free(http->url);
         (void) http_response_free(http->response);
         (void) http_excerpt_free(http->excerpt);
+        http2_headers_clear(&http->http2_headers);
         g_ptr_array_unref(http->visited);
         g_free(http->origin);
         g_free(http->server_name);

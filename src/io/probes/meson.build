@@ -18,6 +18,7 @@ room_sources = files(
         'http-response.c',
         'http-vote.c',
         'http.c',
+        'http2-headers.c',
         'icmp-packet.c',
         'icmp-socket.c',
         'icmp.c',
