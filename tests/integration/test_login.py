@@ -69,6 +69,15 @@ class Prober(Cluster):
         assert said.startswith(start), (said, start, words)
         return said
 
+    def expect_vote(self, start):
+        """Of the stored check "db"."""
+        def has_vote():
+            vote = json.loads(self.node.quctl("--json=short", "why", "db", check=False).stdout)["votes"][0]
+            if not (said := f"{vote['result']}: {vote['detail']}").startswith(start):
+                raise harness.Failure(said)
+            return True
+        wait_for(f"the vote {start}", has_vote)
+
     def children(self):
         tasks = pathlib.Path(f"/proc/{self.node.process.pid}/task")
         return [int(pid) for task in tasks.glob("*/children") for pid in task.read_text().split()]
@@ -194,8 +203,6 @@ def test_pooler_causes():
         cached('database "shop" does not exist'),
         ("08P01", "client connections exceeded (max_user_client_connections)"),
         ("XX000", "failed to authenticate with backend using SCRAM"),
-        ("XX000", "(ENOIDENTIFIER) no tenant identifier provided (external_id or sni_hostname required)"),
-        ("XX000", "(ENOTFOUND) tenant/user monitor.shop not found"),
         ("XX000", "(EADDRNOTALLOWED) address not in tenant allow_list: {192, 0, 2, 1}"),
     )
     failures = (
@@ -212,6 +219,71 @@ def test_pooler_causes():
             for error in errors:
                 prober.expect(with_password, "postgres", says(error), "--insecure")
                 prober.expect(without, "postgres", says(error), password=None)
+
+
+UNKNOWN_USER = "(EAUTHQUERY) user not found in the database"
+DEAD_DATABASE = "(EAUTHQUERY) authentication query failed: connection to database not available"
+BLOCK = ("(ECIRCUITBREAKER) failed to retrieve database credentials after multiple attempts, "
+         "new connections are temporarily blocked")
+BLOCKS = "abstained: the pooler blocks logins"
+CUT_OFF = "failed: the pooler gets no connection"
+NO_USER = "abstained: the server has no such user"
+
+
+class Supavisor(PostgresMock):
+    """Refuses each login with .error, in the words of version 2.9. Without that, it serves."""
+
+    def __init__(self, error=None):
+        super().__init__(Supavisor.admit)
+        self.error = error
+
+    def admit(self):
+        if not (error := self.error):
+            return self.collect_password()
+        self.begin()
+        self.fail("XX000", error)
+
+
+def test_supavisor_causes():
+    with Prober() as prober:
+        for error, start in (
+            (UNKNOWN_USER, NO_USER),
+            ("(EAUTHQUERY) unsupported or invalid secret format", "abstained: the account is locked, or its password"),
+            ("(EAUTHQUERY) MD5 secrets are not supported for auth_query", "abstained: the pooler cannot use the"),
+            ("(ENOIDENTIFIER) no tenant identifier provided", "abstained: the pooler needs the project"),
+            ("(ENOTFOUND) tenant/user monitor.shop not found", "abstained: the pooler at this host knows no such"),
+            ("Tenant or user not found", "abstained: the pooler at this host knows no such"),
+            ('(EINVALIDUSERINFO) Authentication error, reason: "Invalid format for user or db_name"',
+             "abstained: the pooler rejects the name"),
+            ("(EMAXCONNSESSION) max clients reached in session mode", "failed: the server has too many connections"),
+            ("(EMAXCONN) max client connections reached, limit: 200", "failed: the server has too many connections"),
+            (DEAD_DATABASE, CUT_OFF),
+            ('(EAUTHQUERY) auth_query connection failed: password authentication failed for user "pooler"', CUT_OFF),
+            (BLOCK, BLOCKS),
+            ("(ECIRCUITBREAKER) too many authentication failures, new connections are temporarily blocked", BLOCKS),
+        ):
+            prober.expect(start, "postgres", Supavisor(error), "--insecure")
+        prober.expect(BLOCKS, "postgres", Supavisor(BLOCK), password=None)
+
+
+def test_the_block_of_supavisor_repeats_the_last_login():
+    def expect(error, start, state):
+        pooler.error, n_before = error, pooler.ended
+        wait_for("two more probes", lambda: pooler.ended >= n_before + 2)
+        prober.expect_vote(start)
+        prober.all_see("db", state)
+
+    with Prober() as prober, Supavisor() as pooler:
+        prober.node.quctl("check", "add", "postgres", "db", pooler.target, "--user", "monitor", "--password", "secret",
+                          "--insecure", "--interval", "1s", "--unstable", "off")
+        expect(None, "ok: ", "up")
+        expect(UNKNOWN_USER, NO_USER, "up")
+        expect(BLOCK, NO_USER, "up")
+        expect(DEAD_DATABASE, CUT_OFF, "down")
+        expect(BLOCK, CUT_OFF, "down")
+        expect(None, "ok: ", "up")
+        expect(BLOCK, BLOCKS, "up")
+        prober.node.stop()
 
 
 def test_mysql_causes():

@@ -57,17 +57,33 @@ static const struct {
         { "08P01", "is disabled", LOGIN_NOT_READY },
         { "08P01", "does not allow connections", LOGIN_NOT_READY },
 
-        /* Pgpool-II and Supavisor report refusals and a dead server alike as internal errors. So only a text
-         * that cannot mean an outage has a row. "Authentication query failed" can, and so can "tenant". */
-        { "XX", "authentication failed", LOGIN_WRONG_PASSWORD },
-        { "XX", "failed to authenticate", LOGIN_WRONG_PASSWORD },
-        { "XX", "user not found", LOGIN_WRONG_PASSWORD },
-        { "XX", "tenant/user", LOGIN_WRONG_PASSWORD },
-        { "XX", "no tenant identifier", LOGIN_WRONG_PASSWORD },
-        { "XX", "Invalid format for user", LOGIN_WRONG_PASSWORD },
-        { "XX", "too many authentication failures", LOGIN_REFUSED },
+        /* Supavisor reports refusals and a dead server alike as internal errors. The first rows are about
+         * its own connection, and may quote a refusal of its own account. That locks out all its clients. */
+        { "XX", "(ECIRCUITBREAKER)", LOGIN_PAUSED },
+        { "XX", "Circuit breaker open", LOGIN_PAUSED }, /* before its errors had codes */
+        { "XX", "auth_query connection failed", LOGIN_POOLER_CUT_OFF },
+        { "XX", "connection to database not available", LOGIN_POOLER_CUT_OFF },
+        { "XX", "(ECHECKOUTTIMEOUT)", LOGIN_POOLER_CUT_OFF },
+        { "XX", "authentication query failed", LOGIN_SERVER_ERROR },
+        { "XX", "(EMAXCONN", LOGIN_FULL }, /* or EMAXCONNSESSION */
+        { "XX", "Max client connections reached", LOGIN_FULL },
+        { "XX", "MaxClientsInSessionMode", LOGIN_FULL },
+        { "XX", "(EMAXPOOLSREACHED)", LOGIN_FULL },
+        { "XX", "no tenant identifier", LOGIN_PROJECT_MISSING },
+        { "XX", "tenant/user", LOGIN_UNKNOWN_PROJECT },
+        { "XX", "Tenant or user not found", LOGIN_UNKNOWN_PROJECT },
+        { "XX", "user not found", LOGIN_UNKNOWN_USER },
+        { "XX", "invalid secret format", LOGIN_ACCOUNT_UNUSABLE }, /* an expired account has no secret */
+        { "XX", "MD5 secrets are not supported", LOGIN_UNUSABLE_SECRET },
+        { "XX", "failed to parse SCRAM secret", LOGIN_UNUSABLE_SECRET },
+        { "XX", "Invalid format for user", LOGIN_INVALID_NAME },
+        { "XX", "(EMULTIPLEUSERS)", LOGIN_REFUSED },
         { "XX", "SSL connection is required", LOGIN_REFUSED },
         { "XX", "allow_list", LOGIN_HOST_DENIED },
+
+        /* So does Pgpool-II. Only a text that cannot mean an outage has a row. */
+        { "XX", "authentication failed", LOGIN_WRONG_PASSWORD },
+        { "XX", "failed to authenticate", LOGIN_WRONG_PASSWORD },
 
         { "", "No space left on device", LOGIN_DISK_FULL },
         { "XX", "could not write init file", LOGIN_DISK_FULL }, /* which has no translation and no cause */

@@ -7,6 +7,7 @@
 
 #include "net/dns-servers.h"
 #include "probes/http-response.h"
+#include "probes/last-logins.h"
 #include "probes/late-logins.h"
 #include "probes/probe.h"
 #include "probes/token-logins.h"
@@ -30,6 +31,7 @@ struct ProbeContext {
         Tokens *tokens;
         TokenLogins *logins;
         LateLogins *late_logins;
+        LastLogins *last_logins;
         ProgramQueue *programs;
         bool has_login_program; /* the last quptime-probe has worked */
         GHashTable *readings;   /* check ID -> result of plugin_output_readings() */
@@ -91,6 +93,7 @@ struct Probe {
         bool has_reached;  /* see probe_note_reached() */
         bool is_answer;    /* the failure is the target's own answer, which no delay of this node explains */
         bool doubts_clock; /* it abstains for a fault of this node, although it has reached the target */
+        bool has_tried_login;  /* so its vote belongs into `last_logins` */
         bool spares_target;    /* it has asked for a pause, or has refused a login */
         UplinkControl *uplink; /* while a lone voter waits for a public name to answer */
 

@@ -10,5 +10,6 @@ typedef enum DatabaseAnswer {
         DATABASE_CLOSED,        /* without an answer */
         DATABASE_OTHER_PROTOCOL,
         DATABASE_BLOCKS_HOST,
+        DATABASE_PAUSES_LOGINS, /* see probes/last-logins.h */
         _DATABASE_ANSWER_MAX
 } DatabaseAnswer;

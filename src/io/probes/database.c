@@ -58,6 +58,9 @@ static const struct {
         [DATABASE_BLOCKS_HOST] = { OBSERVATION_ABSTAINED, REASON_HOST_BLOCKED,
                         "the server has blocked this node after connection errors",
                         "run \"mysqladmin flush-hosts\" or \"mariadb-admin flush-hosts\" on the server" },
+        [DATABASE_PAUSES_LOGINS] = { OBSERVATION_ABSTAINED, REASON_OTHER,
+                        "the pooler blocks logins for a while, because earlier ones have failed",
+                        "see the pooler's log" },
 };
 
 bool database_answer_is_failure(DatabaseAnswer answer) {
@@ -76,7 +79,7 @@ void database_finish_with(Probe *probe, DatabaseAnswer answer, const Reason *cau
         /* Without a password, the check only asks whether the server answers, and a refusal does. */
         if (answer == DATABASE_REFUSES_LOGIN && !text_is_set(check->password))
                 return probe_finish(probe, OBSERVATION_OK, "answers; no login was tried");
-        probe->spares_target = answer == DATABASE_REFUSES_LOGIN;
+        probe->spares_target = answer == DATABASE_REFUSES_LOGIN || answer == DATABASE_PAUSES_LOGINS;
 
         reason.kind = votes[answer].kind;
         reason.text = reason.text ?: (char *) votes[answer].text;

@@ -76,5 +76,13 @@ typedef enum LoginResult {
         LOGIN_OTHER_PROTOCOL,
 
         LOGIN_UNABLE, /* the program has failed, and the words are its own */
+
+        /* A pooler refuses this login. New results come last, because an older daemon may read them. */
+        LOGIN_UNKNOWN_USER,
+        LOGIN_PROJECT_MISSING,
+        LOGIN_UNKNOWN_PROJECT,
+        LOGIN_INVALID_NAME,
+        LOGIN_UNUSABLE_SECRET,
+        LOGIN_PAUSED, /* after refusals, or after failures of its server; the answer does not say which */
         _LOGIN_RESULT_MAX
 } LoginResult;

@@ -45,6 +45,21 @@ static const struct {
         [LOGIN_TLS_FAILED] = { DATABASE_CLOSED, "the TLS handshake has failed" },
         [LOGIN_CLOSED] = { DATABASE_CLOSED },
         [LOGIN_OTHER_PROTOCOL] = { DATABASE_OTHER_PROTOCOL },
+
+        [LOGIN_UNKNOWN_USER] = { DATABASE_REFUSES_LOGIN, "the server has no such user, or it may not log in",
+                        .field = "user" },
+        [LOGIN_PROJECT_MISSING] = { DATABASE_REFUSES_LOGIN,
+                        "the pooler needs the project in the name of the user", "write it as USER.PROJECT",
+                        "user" },
+        [LOGIN_UNKNOWN_PROJECT] = { DATABASE_REFUSES_LOGIN,
+                        "the pooler at this host knows no such project or user",
+                        "verify the host, and the user in the form USER.PROJECT", "user" },
+        [LOGIN_INVALID_NAME] = { DATABASE_REFUSES_LOGIN,
+                        "the pooler rejects the name of the user or the database", .field = "user" },
+        [LOGIN_UNUSABLE_SECRET] = { DATABASE_REFUSES_LOGIN,
+                        "the pooler cannot use the account's stored hash",
+                        "on the server, set its password again with SCRAM", "user" },
+        [LOGIN_PAUSED] = { DATABASE_PAUSES_LOGINS },
 };
 
 bool login_result_is_refusal(LoginResult result) {
@@ -58,12 +73,21 @@ bool login_result_is_failure(LoginResult result) {
         return result != LOGIN_UNABLE && database_answer_is_failure(causes[result].answer);
 }
 
+static void repeat_last_login(Probe *probe, const LastLogin *last) {
+        probe_note_rejection(probe);
+        probe->spares_target = true;
+        probe_finish_with(probe, last->result, last->reason);
+}
+
 void login_finish(Probe *probe, const LoginReport *report) {
         const LoginResult result = report->result;
+        const LastLogin *last = last_logins_find(probe->context->last_logins, probe->check->id);
         g_autofree char *code = NULL;
 
         assert(result < _LOGIN_RESULT_MAX);
 
+        if (result == LOGIN_PAUSED && last)
+                return repeat_last_login(probe, last);
         if (result == LOGIN_UNABLE)
                 return probe_finish_with(probe, OBSERVATION_ABSTAINED,
                                 &(Reason){ .text = (char *) "the client library has failed",

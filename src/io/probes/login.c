@@ -88,6 +88,8 @@ static bool distrust_decides(const Login *login, bool has_server_failed) {
 static void finish_by_report(Probe *probe) {
         const Login *login = probe->work;
 
+        probe->has_tried_login =
+                        login->report.result != LOGIN_PAUSED && login->report.result != LOGIN_UNABLE;
         if (distrust_decides(login, login_result_is_failure(login->report.result)))
                 return probe_finish_with(probe, login->distrust_result, login->distrust);
         /* MySQL waits only some seconds for a client. */
@@ -99,6 +101,7 @@ static void finish_by_report(Probe *probe) {
 static void finish_by_timeout(Probe *probe, const char *text) {
         const Login *login = probe->work;
 
+        probe->has_tried_login = true;
         if (distrust_decides(login, /* has_server_failed= */ true))
                 return probe_finish_with(probe, login->distrust_result, login->distrust);
         probe_finish_as(probe, OBSERVATION_FAILED, REASON_TIMEOUT, text);

@@ -22,6 +22,7 @@ room_sources = files(
         'icmp-packet.c',
         'icmp-socket.c',
         'icmp.c',
+        'last-logins.c',
         'late-logins.c',
         'login-packet.c',
         'login-program.c',

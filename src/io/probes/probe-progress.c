@@ -236,6 +236,8 @@ void probe_finish_with(Probe *probe, ObservationResult result, const Reason *rea
         assert(reason);
 
         end_login(probe, result);
+        if (probe->has_tried_login && !(result == OBSERVATION_FAILED && probe_doubt(probe)))
+                last_logins_note(context->last_logins, probe->check->id, result, reason);
         found = *reason;
         if (result == OBSERVATION_OK && probe->answered_usec > 0)
                 observation->total = probe->answered_usec - probe->began_usec;

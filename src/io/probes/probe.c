@@ -399,6 +399,7 @@ int probe_context_new(Network *network, loop_stalled_t loop_stalled, void *userd
         context->tokens = tokens_new(network, WEBHOOK_DEADLINE_USEC);
         context->logins = token_logins_new(context->tokens);
         context->late_logins = late_logins_new();
+        context->last_logins = last_logins_new();
         context->programs = program_queue_new();
         context->readings = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, readings_free);
 
@@ -467,6 +468,7 @@ void probe_context_forget(ProbeContext *context, const char *check_id) {
         unit_watches_forget(context->units, check_id);
         token_logins_forget(context->logins, check_id);
         late_logins_forget(context->late_logins, check_id);
+        last_logins_forget(context->last_logins, check_id);
         program_queue_forget(context->programs, check_id);
 }
 
@@ -491,6 +493,7 @@ ProbeContext *probe_context_free(ProbeContext *context) {
         (void) token_logins_free(context->logins);
         (void) tokens_free(context->tokens);
         (void) late_logins_free(context->late_logins);
+        (void) last_logins_free(context->last_logins);
         (void) program_queue_free(context->programs);
         g_hash_table_unref(context->readings);
         (void) sd_event_source_disable_unref(context->deliver);
