@@ -271,7 +271,7 @@ def expect_harmless_probes(monitor, kind, server, target):
         ([], None, "ok: answers; no login was tried"),
         *([
             ([*user, "--ca", server.ca], PASSWORD, "ok: "),
-            (user, PASSWORD, "failed: TLS: certificate issuer is not trusted"),
+            (user, PASSWORD, "abstained: TLS: certificate issuer is not trusted"),
         ] if server.tls else [
             (user, PASSWORD, "abstained: the connection has no TLS, so the password was not sent"),
             (["--ca", server.ca], None, "failed: the server offers no TLS"),

@@ -14,12 +14,14 @@ import shlex
 import shutil
 import signal
 import socket
+import ssl
 import time
 from concurrent.futures import ThreadPoolExecutor
 
 import harness
 from harness import BUILD, QUCTL, QUPTIMED, Cluster, wait_for
 from sql_mocks import Mock, MySqlMock, PostgresMock, make_certificate
+from tls_servers import Servers
 
 PROGRAM = BUILD / "src" / "sql-client" / "quptime-probe"
 EXEC_PROGRAM = shlex.join(["exec", str(PROGRAM)])
@@ -101,7 +103,8 @@ def expect_password_needs_trust(kind, mock_class):
         for context, words, start in (
             (None, [], WITHHELD),
             (None, ["--ca", ca], "failed: the server offers no TLS"),
-            (right, [], "failed: TLS: "),
+            (right, [], "abstained: TLS: certificate issuer is not trusted"),
+            (other, [], "abstained: TLS: certificate is not valid for localhost"),
             (right, ["--ca", other_ca], "failed: TLS: "),
             (other, ["--ca", other_ca], "failed: TLS: "),
             (right, ["--ca", ca], "ok: "),
@@ -127,6 +130,59 @@ def test_postgres_password_needs_trust():
 
 def test_mysql_password_needs_trust():
     expect_password_needs_trust("mysql", MySqlMock)
+
+
+def test_an_unknown_certificate_fails_only_a_check_that_has_verified_one():
+    """The nodes have no CA for the server. So the check verifies it by --ca, and then loses that."""
+    unknown = "TLS: certificate issuer is not trusted"
+
+    def edit(*words):
+        prober.node.quctl("check", "edit", "db", *words, "--password", PASSWORD)
+
+    def expect_outage():
+        prober.all_see("db", "down")
+        n_before = server.ended
+        wait_for("two more probes", lambda: server.ended >= n_before + 2)
+        prober.expect_vote(f"failed: {unknown}")
+
+    with Prober() as prober:
+        context, ca = make_certificate(prober.base, "localhost")
+        with PostgresMock(PostgresMock.collect_password, context) as server, \
+                PostgresMock(PostgresMock.collect_password, context) as other:
+            prober.node.quctl("check", "add", "postgres", "db", server.target, "--user", "monitor",
+                              "--password", PASSWORD, "--interval", "1s", "--unstable", "off")
+            prober.expect_vote(f"abstained: {unknown}")
+            assert PASSWORD.encode() not in server.heard
+
+            edit("--ca", ca)
+            prober.all_see("db", "up")
+            edit("--ca", "")
+            expect_outage()
+            prober.node.stop()
+            prober.node.start()
+            expect_outage()
+            prober.node.quctl("check", "disable", "db")
+            prober.node.quctl("check", "enable", "db")
+            expect_outage()
+
+            edit("--ca", ca)
+            prober.all_see("db", "up")
+            edit("--ca", "", "--target", other.target)
+            prober.expect_vote(f"abstained: {unknown}")
+
+            edit("--ca", ca, "--ignore-expiry")
+            prober.expect_vote("ok: ")
+            edit("--ca", "")
+            prober.expect_vote(f"failed: {unknown}")
+            prober.node.stop()
+
+
+def test_an_expired_certificate_fails_also_if_it_is_unknown():
+    with Prober() as prober, Servers() as files:
+        files.issue("old", end=-1)
+        context = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
+        context.load_cert_chain(files.dir / "old.crt", files.dir / "old.key")
+        prober.expect("failed: TLS: ", "postgres", PostgresMock(PostgresMock.collect_password, context))
 
 
 def test_mysql_is_verified_if_it_names_no_method():

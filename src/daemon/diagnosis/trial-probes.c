@@ -6,6 +6,7 @@
 
 #include "api/trial.h"
 #include "base/names.h"
+#include "cluster/verified-server.h"
 #include "config/newer.h"
 #include "config/validate.h"
 #include "loop/journal.h"
@@ -126,6 +127,14 @@ static void log_start(const LocalNode *local, const char *origin, const Check *c
                         check_type_name(check), target);
 }
 
+/* The trial of an edit votes as the stored check would afterwards. */
+static bool has_verified_before(const Value *value, const Check *check) {
+        const Check *stored = check->id ? value_object(value, RECORD_CHECK, check->id) : NULL;
+
+        return stored && g_strcmp0(stored->target, check->target) == 0 &&
+               check_may_have_verified_server(value, stored);
+}
+
 static TrialProbe *start(TrialProbes *probes, const char *origin, const TryParams *params) {
         g_autofree char *obstacle = find_obstacle(probes, params->check);
         TrialProbe *run = g_new0(TrialProbe, 1);
@@ -149,6 +158,8 @@ static TrialProbe *start(TrialProbes *probes, const char *origin, const TryParam
         probe_set_trial(run->probe);
         if (params->is_lone_voter)
                 probe_set_lone_voter(run->probe);
+        if (has_verified_before(probes->local->value, params->check))
+                probe_set_verified_before(run->probe);
         return run;
 }
 

@@ -3,6 +3,7 @@
 
 #include <assert.h>
 
+#include "cluster/verified-server.h"
 #include "effects/drop-journal.h"
 #include "effects/node-journal.h"
 #include "effects/resolvers-file.h"
@@ -211,6 +212,8 @@ void prober_start(Prober *prober, const CoreEffect *effect) {
                         effect->probe.due, on_probe_done, running);
         if (effect->probe.is_lone_voter)
                 probe_set_lone_voter(running->probe);
+        if (check_may_have_verified_server(core_value(prober->local->core), running->check->object))
+                probe_set_verified_before(running->probe);
         (void) g_hash_table_insert(prober->running, &running->number, running);
 }
 

@@ -89,8 +89,9 @@ struct Probe {
         Probe *parent;
         const char *pinned_host, *pinned_address;
 
-        bool is_lone_voter, is_trial;
-        bool has_reached;  /* see probe_note_reached() */
+        bool is_lone_voter, is_trial, has_verified_before;
+        bool has_met_stranger; /* probe_verify() has found an unknown issuer or name */
+        bool has_reached;      /* see probe_note_reached() */
         bool is_answer;    /* the failure is the target's own answer, which no delay of this node explains */
         bool doubts_clock; /* it abstains for a fault of this node, although it has reached the target */
         bool has_tried_login;  /* so its vote belongs into `last_logins` */

@@ -21,6 +21,26 @@ static Reason *distrust_plain_connection(const Check *check, ObservationResult *
                         .field = (char *) "insecure" });
 }
 
+/* A check with a CA has said whom it expects. An inverted one asks whether a client fails, and it does. */
+static bool expects_known_certificate(const Probe *probe) {
+        return probe->has_verified_before || text_is_set(probe->check->ca) || probe->check->invert;
+}
+
+static bool has_expired(const TlsPeer *peer) {
+        _cleanup_(trust_clear) Trust trust = tls_peer_trust_blindly(peer);
+
+        return trust.end < (usec_t) g_get_real_time();
+}
+
+static Reason *distrust_stranger(const Check *check, const char *problem) {
+        return reason_copy(&(Reason){ .kind = REASON_BAD_CERTIFICATE,
+                        .fault = FAULT_SETTINGS,
+                        .text = (char *) problem,
+                        .addition = text_is_set(check->password) ? (char *) "; the password was not sent"
+                                                                 : NULL,
+                        .field = (char *) "insecure" });
+}
+
 Reason *database_distrust(
                 Probe *probe, const TlsPeer *peer, const char *host, ObservationResult *ret_result) {
         g_autofree char *problem = NULL;
@@ -35,6 +55,10 @@ Reason *database_distrust(
         result = probe_verify(probe, peer, host, &problem);
         if (result == OBSERVATION_OK)
                 return NULL;
+        if (probe->has_met_stranger && !expects_known_certificate(probe) && !has_expired(peer)) {
+                *ret_result = OBSERVATION_ABSTAINED;
+                return distrust_stranger(probe->check, problem);
+        }
         *ret_result = result;
         if (result == OBSERVATION_ABSTAINED)
                 return reason_copy(&(Reason){ .text = problem });

@@ -114,7 +114,7 @@ static void request_send(Talk *talk, const TlsPeer *peer) {
         g_autoptr(GString) bytes = g_string_new(NULL);
         int r;
 
-        if (distrust && distrust->kind != REASON_PASSWORD_WITHHELD)
+        if (distrust && reason_fault(distrust) != FAULT_SETTINGS)
                 return probe_finish_with(talk->probe, result, distrust);
 
         /* A request without the password still shows a server that is frozen or full. */

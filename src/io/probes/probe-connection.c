@@ -161,6 +161,7 @@ ObservationResult probe_verify(Probe *probe, const TlsPeer *peer, const char *ho
         if (trust.result == TRUST_GOOD)
                 return OBSERVATION_OK;
         probe->is_answer = true;
+        probe->has_met_stranger = trust.lacks_anchor || trust.is_for_other_host;
         if (trust.is_early && now < probe->context->own_valid_from) {
                 probe->doubts_clock = true;
                 *reterr_detail = describe_early_clock(now, probe->context->own_valid_from);

@@ -355,6 +355,10 @@ void probe_set_lone_voter(Probe *probe) {
         probe->is_lone_voter = true;
 }
 
+void probe_set_verified_before(Probe *probe) {
+        probe->has_verified_before = true;
+}
+
 Probe *probe_cancel(Probe *probe) {
         return probe_free(probe);
 }

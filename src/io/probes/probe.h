@@ -59,6 +59,8 @@ void probe_set_lone_voter(Probe *probe);
 /* Likewise. A person reads the result, so a port check briefly waits for a greeting that it should warn
  * of. */
 void probe_set_trial(Probe *probe);
+/* Likewise. An unknown certificate of a database is then a failure: see cluster/verified-server.h. */
+void probe_set_verified_before(Probe *probe);
 Probe *probe_cancel(Probe *probe); /* no call-back follows; NULL is fine; returns NULL */
 
 /* One per kind of check. A probe ends by calling probe_finish(). */

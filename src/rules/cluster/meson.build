@@ -43,6 +43,7 @@ room_sources = files(
         'silent.c',
         'slice.c',
         'value.c',
+        'verified-server.c',
         'voters.c',
         'warning-scope.c',
         'window-changes.c',

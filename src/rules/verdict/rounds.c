@@ -203,6 +203,8 @@ static usec_t time_to_confirm(const Verdict *verdict, const CheckVotes *votes, u
 static bool only_labels_its_text(const Reason *reason) {
         if (reason_measures_time(reason)) /* the history needs the kind to recognize that cause */
                 return false;
+        if (reason->kind == REASON_BAD_CERTIFICATE && reason->field) /* cluster/verified-server.c needs it */
+                return false;
         return reason->text && !reason->quote && !reason->hint && !reason->subject && reason->status == 0;
 }
 

@@ -271,6 +271,9 @@ static char *advice_for_blind_check(const NoticeItem *item) {
                 return NULL;
         if (reasons_find(reasons, REASON_PASSWORD_WITHHELD))
                 return g_strdup("use TLS, or on a trusted network let the check send its password unsafely");
+        if (setting && setting->kind == REASON_BAD_CERTIFICATE)
+                return g_strdup("give the check the server's CA, or on a trusted network let it skip the "
+                                "verification");
         if (reasons_find(reasons, REASON_HOST_BLOCKED))
                 return g_strdup("on the database's server, run: mysqladmin flush-hosts");
         if (setting)

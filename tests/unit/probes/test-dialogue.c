@@ -412,6 +412,18 @@ static void test_tls(void) {
 
         expect_no_request(check, misnamed);
         expect_no_request(check, stranger);
+
+        /* Without a CA, the node abstains, but it still sees a failure that needs no password. */
+        check.ca = NULL;
+        check.tls = true;
+        outcome = play(check, (Server){ BYTES("-NOAUTH Authentication required.\r\n"),
+                                              .credentials = stranger.credentials });
+        g_assert_cmpint(outcome.observation->result, ==, OBSERVATION_ABSTAINED);
+        g_assert_cmpstr(outcome.heard->str, ==, PING);
+        outcome_done(&outcome);
+        expect_vote(check, (Server){ .credentials = stranger.credentials, .closes = true },
+                        OBSERVATION_FAILED, "TLS: connection closed");
+
         check = with_password(/* insecure= */ true);
         check.tls = true;
         expect_vote(check, stranger, OBSERVATION_OK, "");
