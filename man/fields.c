@@ -104,8 +104,7 @@ static bool print_table(char ***line) {
         for (size_t i = 0; i < type->n_fields; i++) {
                 g_autoptr(GString) description = descriptions[i];
 
-                if (type->fields[i].type != FIELD_EXTRA &&
-                                !(type->fields[i].flags & (FIELD_INTERNAL | FIELD_SETTINGS)))
+                if (!(type->fields[i].flags & (FIELD_INTERNAL | FIELD_SETTINGS)))
                         print_field(&type->fields[i], description);
         }
         return **line;

@@ -20,7 +20,7 @@ build_suites = {
         'secrets': ['both'], # only a plain quctl must hide its arguments within 100 ms
         'silent_targets': ['plain'], # measures how late probes are
         'store-database': ['slow'], # opens many damaged files
-        'store-layout': ['slow'], # cuts the power in each step of a conversion
+        'former-layout': ['slow'], # cuts the power in each step of a conversion
         'strangers': ['both'], # its bounds of memory hold only without sanitizers
         'transport-stranger': ['both'], # the same
         'tour': ['basic', 'plain'],

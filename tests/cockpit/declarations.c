@@ -176,7 +176,6 @@ static void print_type(const Field *field) {
                 printf(" %s[]", name_of(field->object));
                 break;
         case FIELD_JSON:
-        case FIELD_EXTRA:
                 printf(" unknown");
                 break;
         }
@@ -184,7 +183,7 @@ static void print_type(const Field *field) {
 
 /* The settings of an alert have the names that its preset gives them, so they have no type. */
 static bool is_member(const Field *field) {
-        if (field->type == FIELD_EXTRA || field->flags & FIELD_SETTINGS)
+        if (field->flags & FIELD_SETTINGS)
                 return false;
         return !(field->flags & FIELD_INTERNAL) || field->flags & FIELD_SHOWN;
 }

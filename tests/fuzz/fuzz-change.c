@@ -63,8 +63,7 @@ static void check_file(const Value *value) {
         void *object = NULL;
 
         PROMISE(document_validate(document, NULL) == 0);
-        PROMISE(yaml_parse(&document_type, text, strlen(text), YAML_KEEP_UNKNOWN, &object, &diagnostic) ==
-                        0);
+        PROMISE(yaml_parse(&document_type, text, strlen(text), &object, &diagnostic) == 0);
         back = object;
         PROMISE(document_take_own(back, document, /* presets= */ NULL, &diagnostic) == 0);
         again = yaml_emit(&document_type, back, NULL, YAML_END_MARK);

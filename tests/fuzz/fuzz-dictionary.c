@@ -157,7 +157,7 @@ static void check_round_trip(const ObjectType *type, const void *object) {
         for (size_t i = 0; i < type->n_fields; i++) {
                 const Field *field = &type->fields[i];
 
-                if (!(field->flags & FIELD_INTERNAL) && field->type != FIELD_EXTRA)
+                if (!(field->flags & FIELD_INTERNAL))
                         PROMISE(object_field_equal(field, object, again));
         }
         (void) object_free(type, again);

@@ -27,7 +27,6 @@ static void read_answer(const uint8_t *data, size_t size, const DnsRecordType *t
 
         (void) dns_name_is_valid(text);
         (void) dns_answer_is_possible(type, text);
-        (void) dns_answer_is_wide(type, text);
         PROMISE(dns_answer_matches(type, text, text));
 }
 

@@ -32,7 +32,6 @@ static const char committed[] = "version: 7\n"
                                 "    name: db\n"
                                 "    type: tcp\n"
                                 "    target: db:5432\n"
-                                "    later: [1, x]\n"
                                 "alerts:\n"
                                 "  - id: a1\n"
                                 "    name: ops\n"
@@ -103,8 +102,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size) {
         void *object;
         _cleanup_(document_freep) Document *current = NULL;
 
-        PROMISE(yaml_parse(&document_type, committed, strlen(committed), YAML_KEEP_UNKNOWN, &object, NULL) ==
-                        0);
+        PROMISE(yaml_parse(&document_type, committed, strlen(committed), &object, NULL) == 0);
         current = object;
         if (cut)
                 *cut = 0;

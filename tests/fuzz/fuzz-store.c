@@ -12,9 +12,9 @@
 #include <sqlite3.h>
 
 #include "base/limits.h"
+#include "former/format0.h"
 #include "promise.h"
 #include "store/documents.h"
-#include "store/format0.h"
 #include "store/load.h"
 #include "store/schema.h"
 
@@ -37,17 +37,10 @@ static void insert(const char *table, char mode, const char *kind, const char *i
         g_autofree char *sql = g_strdup_printf("INSERT OR REPLACE INTO %s VALUES (?, ?, ?, ?);", table);
         int kind_number = record_kind_from_string(kind);
         RecordDigest digest = { { 1, 2, 3, 4 } };
-        Record *record = NULL;
         sqlite3_stmt *s;
 
-        if (mode == '=' && kind_number >= 0 &&
-                        (record_decode(kind_number, id, body, strlen(body), &record, NULL) == 0 ||
-                                        (kind_number == RECORD_NOTICE &&
-                                                        format0_read_notice(id, body, strlen(body),
-                                                                        &record) == 0))) {
-                digest = record->digest;
-                (void) record_unref(record);
-        }
+        if (mode == '=' && kind_number >= 0)
+                digest = record_digest(kind_number, id, body, strlen(body));
         PROMISE(sqlite3_prepare_v2(database(), sql, -1, &s, NULL) == SQLITE_OK);
         (void) sqlite3_bind_text(s, 1, kind, -1, SQLITE_STATIC);
         (void) sqlite3_bind_text(s, 2, id, -1, SQLITE_STATIC);
@@ -145,13 +138,11 @@ static void read_row(Input *input) {
 }
 
 /* The next start must read what the conversion has made, and find nothing more to convert. */
-static void convert(const Value *old) {
-        _cleanup_(value_unrefp) Value *value = format0_convert(old);
+static void read_again(const Value *value) {
+        g_autoptr(GPtrArray) notices = format0_notices_new();
 
-        if (!value)
-                return;
-        PROMISE(!format0_convert(value));
-        for (RecordKind kind = 0; kind < RECORD_NEWER; kind++) {
+        PROMISE(!format0_convert(value, notices));
+        for (RecordKind kind = 0; kind < _RECORD_KIND_MAX; kind++) {
                 size_t n;
                 Record *const *records = value_slice(value, kind, &n);
 
@@ -179,11 +170,12 @@ static void load(void) {
         PROMISE((r < 0) == (why_not != NULL) && (r < 0) == (durable == NULL));
         if (r < 0)
                 promise_sentence(why_not, SENTENCE_MAX);
-        else {
+        if (r == 0) { /* nothing was converted */
                 PROMISE(digest_equal(value_hash(durable->accepted), &meta.accepted_hash));
                 PROMISE(digest_equal(value_hash(durable->committed), &meta.committed_hash));
-                convert(durable->accepted);
         }
+        if (r >= 0)
+                read_again(durable->accepted);
         meta_done(&meta);
 }
 

@@ -47,7 +47,7 @@ static void read_document(const Value *value) {
         if (document_validate(document, &diagnostic) < 0)
                 promise_sentence(diagnostic->text, 16384);
         /* what the daemon writes it can read, whatever it is */
-        if (yaml_parse(&document_type, text, strlen(text), YAML_KEEP_UNKNOWN, &back, NULL) < 0)
+        if (yaml_parse(&document_type, text, strlen(text), &back, NULL) < 0)
                 PROMISE(diagnostic);
         (void) document_free(back);
 }

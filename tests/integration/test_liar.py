@@ -18,6 +18,7 @@ from harness import Cluster, HttpTarget, rss_kib, wait_for
 
 FAST = ("--interval", "1s", "--timeout", "1s")
 PIECE = 65536
+LEVEL_OWN = 12  # src/rules/model/level.h
 
 
 class Liar:
@@ -31,7 +32,7 @@ class Liar:
         self.socket = context.wrap_socket(socket.create_connection((to.address, to.port), 3))
         self.buffer = b""
         self.send({"method": "hello", "params": {"protocol": 1, "node_id": node.node_id, "cluster_id": cluster_id,
-                                                 "value_format": 1}})
+                                                 "value_format": 1, "level": LEVEL_OWN}})
 
     def __enter__(self):
         return self

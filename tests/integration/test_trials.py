@@ -55,25 +55,6 @@ def test_each_node_shows_as_what_it_is():
         first.stop()
 
 
-def test_an_older_node():
-    """Its daemon is this one with other names for the two methods, so it answers as a release without them does."""
-    with Cluster(3) as cluster:
-        node, _, older = cluster.nodes
-        older.programs = cluster.base
-        program = harness.QUPTIMED.read_bytes()
-        for method in b"check.try\0", b"check.hasten\0":
-            program = program.replace(method, method.upper())
-        (older.programs / "quptimed").write_bytes(program)
-        (older.programs / "quptimed").chmod(0o755)
-        (older.programs / "quctl").symlink_to(harness.QUCTL.resolve())
-        cluster.up()
-        web = start(cluster, HttpTarget())
-        state, votes = tried(node, "add", web.url)
-        assert state == "up" and votes[older.name].startswith("silent: the node runs an older version"), votes
-        node.quctl("check", "add", "http", "api", web.url, "--nodes", older.name)
-        assert "older version" in refusal(node, "probe", "api")
-
-
 def test_a_firewalled_node():
     if reason := netns.available():
         return reason

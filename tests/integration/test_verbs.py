@@ -42,7 +42,7 @@ ROOT = pathlib.Path(__file__).resolve().parents[2]
 # the settings from their table, and the properties on the bus
 CHECK_SETTINGS = {name for name, rest in re.findall(r"(?s)FIELD(?:\(Check, |_AS\(\")(\w+)\"?,(.*?)\),\n",
                                                     (ROOT / "src/rules/model/check.c").read_text())
-                  if not re.search("FIELD_INTERNAL|FIELD_EXTRA", rest)}
+                  if "FIELD_INTERNAL" not in rest}
 ALL_CHECK_KEYS = CHECK_SETTINGS | {re.sub(r"\B([A-Z])", r"_\1", name).lower() for name in re.findall(
     r'<property name="(\w+)"', (ROOT / "dbus/org.quptime1.Check.xml").read_text())}
 ALERT_KEYS = ["id", "name", "type", "default", "disabled", "smtp_host", "smtp_port", "smtp_user", "smtp_password",

@@ -442,7 +442,7 @@ static void follow_host(unsigned i) {
         else if (!host->core && runs)
                 host_start(i);
         else if (was_cut_off && !host->is_cut_off)
-                host_pose_as(i, 0); /* connects */
+                host_connect(i);
         if (host->core && world.day->has_one_receiver)
                 core_set_takes_beats(host->core, host_now(host), (int) i == day_cron_node(world.day));
 }

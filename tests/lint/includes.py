@@ -11,7 +11,7 @@ import os
 import re
 import sys
 
-from rooms import find_included, group_of, read_rooms, report, room_of, walk
+from rooms import FORMER, find_included, group_of, read_rooms, report, room_of, walk
 
 INCLUDE = re.compile(r'^\s*#\s*include\s+"([^"]+)"')
 
@@ -25,7 +25,7 @@ ONLY = {
 
 
 def is_of_daemon(room):
-    return room in DECIDING_ROOMS or group_of(room) in ("io", "daemon")
+    return room in (*DECIDING_ROOMS, FORMER) or group_of(room) in ("io", "daemon")
 
 
 def read_includes(source, path):
@@ -51,6 +51,8 @@ def check_order(source, files, order):
                 continue  # the mains, where everything meets
             elif room_of(target) is None:
                 yield f"{at}, which belongs to no room"
+            elif room_of(target) == FORMER and group_of(room) != "clients":
+                continue
             elif order.index(room_of(target)) > order.index(room):
                 yield f"{at}, but {room_of(target)}/ comes after {room}/"
             elif room_of(target) not in ONLY.get(room, order):

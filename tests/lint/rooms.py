@@ -5,6 +5,7 @@ import os
 import re
 
 GROUPS = ["rules", "io", "daemon", "clients"]
+FORMER = "former"  # the readers of former formats; the room that decodes a format calls its reader
 
 
 def read_rooms(meson_build):
@@ -18,7 +19,7 @@ def read_rooms(meson_build):
             raise SystemExit(f"{meson_build}: no list {group}_rooms")
         return [f"{group}/{name}" for name in re.findall(r"'([^']+)'", "".join(lists))]
 
-    return [*rooms_in("rules"), "api", *rooms_in("io"), *rooms_in("daemon"), *rooms_in("clients")]
+    return [*rooms_in("rules"), "api", *rooms_in("io"), FORMER, *rooms_in("daemon"), *rooms_in("clients")]
 
 
 def group_of(path):

@@ -149,6 +149,9 @@ TESTS = {
     "a client that reaches into the daemon": in_tree(
         "includes.py", "client", "src/clients/ctl/verb.c:2", "over the bus only", args=[ORDER]
     ),
+    "a client that reads a former format": in_tree(
+        "includes.py", "former", "src/clients/ctl/verb.c:2", "over the bus only", args=[ORDER]
+    ),
     "an applet that uses code for terminals": in_tree(
         "includes.py", "applet", "src/clients/applet/window.c:3", "only clients/applet and rules/base and rules/model",
         args=[ORDER]

@@ -89,7 +89,6 @@ test(
         timeout: 300,
 )
 
-# The wrapped functions make a node behave like a release without history.
 test(
         'sim-month',
         executable(
@@ -97,7 +96,6 @@ test(
                 files('month.c', 'history-file.c', 'history-replay.c', '../unit/core/archives.c', '../unit/core/cluster.c'),
                 link_with: inside,
                 dependencies: pure_dep,
-                link_args: ['-Wl,--wrap=consensus_new', '-Wl,--wrap=recorder_look'],
         ),
         suite: ['sim', 'plain'],
         protocol: 'tap',

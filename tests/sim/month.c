@@ -10,7 +10,6 @@
 
 #include "../unit/core/archives.h"
 #include "alerts/alerts.h"
-#include "history/recorder.h"
 
 #define FEBRUARY UINT64_C(1801440000)
 #define HOUR UINT64_C(3600)
@@ -20,37 +19,6 @@
 enum { A, B, C, D, E, F };
 
 static unsigned master = A; /* only this node asks for votes */
-static bool a_is_older;
-
-/* ---- a release without history ---- */
-
-/* NOLINTBEGIN(bugprone-reserved-identifier,cert-dcl37-c,cert-dcl51-cpp): the linker chooses these names */
-Consensus *__real_consensus_new(const ConsensusSetup *setup, usec_t now);
-Consensus *__wrap_consensus_new(const ConsensusSetup *setup, usec_t now);
-bool __real_recorder_look(Recorder *recorder, const RecorderNow *now);
-bool __wrap_recorder_look(Recorder *recorder, const RecorderNow *now);
-
-static bool is_older(const char *node_id) {
-        return a_is_older && strcmp(node_id, cluster.hosts[A].id) == 0;
-}
-
-Consensus *__wrap_consensus_new(const ConsensusSetup *setup, usec_t now) {
-        ConsensusSetup own = *setup;
-
-        if (is_older(setup->node_id))
-                own.history = NULL;
-        return __real_consensus_new(&own, now);
-}
-
-bool __wrap_recorder_look(Recorder *recorder, const RecorderNow *now) {
-        return !is_older(now->node_id) && __real_recorder_look(recorder, now);
-}
-/* NOLINTEND(bugprone-reserved-identifier,cert-dcl37-c,cert-dcl51-cpp) */
-
-static void started(Host *host) {
-        if (!is_older(host->id))
-                archives_open(host);
-}
 
 static bool intercept(Host *host, const CoreEffect *effect) {
         if (effect->kind == CORE_SEND && strcmp(effect->send.method, CONSENSUS_METHOD_VOTE) == 0)
@@ -97,11 +65,7 @@ static void fails(const char *check) {
 
 static void stop_all(void) {
         for (unsigned i = 0; i < G_N_ELEMENTS(cluster.hosts); i++)
-                if (!cluster.hosts[i].core)
-                        continue;
-                else if (is_older(cluster.hosts[i].id))
-                        host_stop(i);
-                else
+                if (cluster.hosts[i].core)
                         host_stop_cleanly(i);
 }
 
@@ -200,7 +164,7 @@ static void begin(void) {
         archives_begin();
         cluster_options = (ClusterOptions){ .timing = &timing,
                 .wall_offset = (FEBRUARY - 1800000000 - HOUR) * SEC,
-                .started = started,
+                .started = archives_open,
                 .intercept = intercept };
         cluster_begin(1);
         cluster_add(B, /* name= */ NULL);
@@ -266,31 +230,6 @@ static void play_absence(Known *web, Known *db) {
         host_start(C);
 }
 
-/* The outage begins under the older master, and counts from the end of its term. */
-static void play_older_master(Known *web, Known *db) {
-        at(11, 0, 0);
-        stop_all();
-        a_is_older = true;
-        start_all(3, 11, 1);
-        at(11, 20, 0);
-        fails("web");
-        at(12, 1, 0);
-        g_assert_cmpint(core_history_copy(cluster.hosts[B].core, cluster_now(), cluster.hosts[A].id), ==,
-                        HISTORY_COPY_OLDER);
-        g_assert_cmpint(cluster_state("web"), ==, CHECK_DOWN);
-        stop_all();
-        a_is_older = false;
-        start_all(3, 12, 2);
-        add_blind(web, db, 26 * HOUR);
-
-        at(12, 3, 0);
-        fails(NULL);
-        /* That outage is a lower bound, so it ends with the second of its last failed probe. The probe was
-         * 20 s before the repair, and the rounds take 4 s more. */
-        add_down(web, HOUR - 23);
-        web->blind += 23;
-}
-
 /* The survivor is the new node, which has fetched all its history. */
 static void play_recovery(Known *web, Known *db) {
         at(14, 12, 0);
@@ -317,7 +256,6 @@ static void test_month(void) {
         begin();
         play_outages(&web);
         play_absence(&web, &db);
-        play_older_master(&web, &db);
         at(13, 12, 0);
         cluster_add(D, /* name= */ NULL);
         at(14, 0, 2);

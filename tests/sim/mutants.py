@@ -80,8 +80,6 @@ MUTANTS = {
         "consensus/guard.c", "majority_of(value_n_voters(guard->after))", "value_n_voters(guard->after)"),
     "a wrong address blocks the correction of another": (
         "consensus/guard.c", "&& may_break_routes(c, guard)", ""),
-    "an older successor is trusted to guard": (
-        "consensus/batch.c", "!(c->has_unguarded && c->has_unguarded(c->userdata))", "true"),
     "a leader without a lease is master": (
         "consensus/lease.c", ".lapsed = !consensus_acts(c, c->now),", ""),
     "a far leader stays": (
@@ -208,8 +206,6 @@ MUTANTS = {
         "core/probers.c", "g_strcmp0(heartbeat->leader, core->node_id) == 0", "true"),
     "a node that flaps gets its checks back at once": (
         "core/probers.c", "lasted >= core->probers.timing.settle", "true"),
-    "an older master gets too few votes": (
-        "core/probers.c", "if (!core->probers.follows_older)", "if (true)"),
     "a check that moves is blind at once": (
         "verdict/verdict.c", "voters.n > 0 ? ballot_majority_at(&votes->ballot) : 0", "0"),
     # alerts: transitions
@@ -819,8 +815,6 @@ MUTANTS = {
         "core/quorum-ladder.c", "&& !is_skipped(other, rung)", ""),
     "a node that was offline wakes all levels": (
         "core/quorum-ladder.c", "earlier->failed > later->failed", "earlier->failed > 0"),
-    "a new node forgets the levels of its peers": (
-        "core/levels.c", "&& may_be_member(core, member->node_id)", "&& value_peer(core->value, member->node_id)"),
     "hours join the outages of a night": (
         "alerts/incidents.c", "text_is_set(alert->hours) || alert->disabled", "alert->disabled"),
     "RECOVERED while the next DOWN waits": (
@@ -899,8 +893,6 @@ MUTANTS = {
         "model/finding-memory.c", "n_earlier >= DISTINCT_PER_FAMILY", "n_earlier >= 100"),
     "a finding wakes all levels after a window": (
         "alerts/further.c", "account->planned > 0", "false"),
-    "findings are remembered with an older node": (
-        "alerts/notifier.c", "&& inputs->knows_worse", ""),
     "a repeat floods the journal": (
         "alerts/worse.c", "worse->journal->at, WORSE_REPEAT_USEC", "worse->journal->at, 0"),
     "a repeat floods the desktops": (
@@ -923,8 +915,6 @@ MUTANTS = {
         "alerts/silence.c", "incident->ack_until = 0;", ""),
     "a silence ends an acknowledgement for good": (
         "alerts/silence.c", "incident->ack_until = old->silence->ack_until;", ";"),
-    "a silence is stored with an older node": (
-        "alerts/silence.c", "holds->master->has_new_facts &&", ""),
     "a finding holds back a dependent": (
         "cluster/silent.c", "return server_is_silent(value, check_id);", ";"),
     "a finding excuses brief failures": (
@@ -977,8 +967,6 @@ MUTANTS = {
         "verdict/recent.c", "size_of(recent->blips) >= ERRATIC_BLIPS", "false"),
     "no failed round is forgiven": (
         "verdict/rounds.c", "votes->is_erratic && votes->may_slip", "false"),
-    "a mark begins with an older node": (
-        "alerts/instability.c", "holds->master->may_mark &&", ""),
     "no wait for other checks": (
         "alerts/together.c", "return group->next <= group->until &&", "return false &&"),
     "a lone outage waits": (

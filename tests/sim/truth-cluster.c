@@ -640,7 +640,6 @@ static void on_lead(Year *year) {
         verdict_lead(year->nodes[year->leader].verdict, year->term, year->now);
         year->notifier = notifier_new(year->nodes[year->leader].id, &rule_timing_default,
                         year->nodes[year->leader].verdict, year->outbox);
-        notifier_set_inputs(year->notifier, &(NotifierInputs){ .may_mark = true, .has_new_facts = true });
         for (unsigned k = 0; k < year->options->n_nodes; k++)
                 greet(year, k);
 }

@@ -11,7 +11,7 @@ cluster_dep = declare_dependency(
         ),
         dependencies: pure_dep,
 )
-foreach room : rules_rooms + ['api'] + io_rooms + daemon_rooms + clients_rooms + clients_programs
+foreach room : rules_rooms + ['api'] + io_rooms + ['former'] + daemon_rooms + clients_rooms + clients_programs
         if import('fs').is_dir(room) # manager/ is tested by real daemons
                 subdir(room)
         endif

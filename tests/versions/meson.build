@@ -1,26 +1,5 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 # See docs/development/compatibility.md.
-next_sources = []
-next_ctl_sources = []
-foreach name : [
-        'rules/model/alert', 'rules/model/check', 'rules/model/document', 'rules/model/kinds', 'rules/model/notice',
-        'rules/cluster/record', 'api/suggestion', 'clients/ctl/short-add',
-]
-        renamed = custom_target(
-                output: name.underscorify() + '.c',
-                input: ['next.sed', '../../src' / name + '.c'],
-                command: ['sed', '-E', '-f', '@INPUT@'],
-                capture: true,
-        )
-        if name.startswith('clients/')
-                next_ctl_sources += renamed
-        else
-                next_sources += renamed
-        endif
-endforeach
-# The linker prefers these objects to their originals in the libraries.
-quptimed_next = executable('quptimed', '../../src/quptimed.c', next_sources, dependencies: shell_dep)
-quctl_next = executable('quctl', '../../src/quctl.c', next_sources, next_ctl_sources, dependencies: ctl_dep)
 formats = executable('formats', 'formats.c', dependencies: shell_dep)
 shared_module(
         'tap',
@@ -30,12 +9,6 @@ shared_module(
         build_by_default: false,
 )
 
-test(
-        'strict-properties',
-        executable('test-properties', 'test-properties.c', dependencies: shell_dep),
-        args: files('properties.txt'),
-        suite: 'unit',
-)
 test(
         'older-nodes',
         python,
@@ -55,7 +28,7 @@ test(
         suite: ['integration'] + build_suites.get('versions', []),
         protocol: 'tap',
         timeout: 900,
-        depends: [quptimed, quctl, quptimed_next, quctl_next, formats],
+        depends: [formats],
         env: {'QUPTIME_BUILD': meson.project_build_root(), 'QUPTIME_PATIENCE': patience},
 )
 test(

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
-"""This version in a cluster with the "next version" of next.sed, and against the formats of the releases."""
+"""The tables of this version against those of the last release."""
 
 import contextlib
 import json
@@ -12,149 +12,39 @@ import tempfile
 
 HERE = pathlib.Path(__file__).resolve().parent
 sys.path.insert(0, str(HERE.parent / "integration"))
-from harness import BUILD, Cluster, HttpTarget, SmtpReceiver, TcpTarget, Webhook, main, wait_for
+from harness import BUILD, main
 
-NEXT = BUILD / "tests" / "versions"
-
-
-def records(node, *kinds):
-    """Of a stopped node."""
-    with contextlib.closing(sqlite3.connect(next(node.dir.rglob("register.db")))) as db:
-        rows = db.execute("SELECT kind, id, body, digest FROM accepted ORDER BY kind, id")
-        return [row for row in rows if row[0] in kinds]
+FORMATS = BUILD / "tests" / "versions" / "formats"
+ADVICE = "see docs/development/compatibility.md"
+# The last release works without these members, and this one skips them.
+DROPPED = re.compile(r"\S*/(wording|planned|suspended|corrects_presets|knows_proxy) |levels.json"
+                     r"|notice/items/event default=")
 
 
-def apply(node, old, new, check=True):
-    text = node.quctl("config", "show").stdout
-    assert old in text, text
-    return node.quctl("config", "apply", "-", input=text.replace(old, new, 1), check=check)
+def formats():
+    """Today's lines, and those of the last release."""
+    now = subprocess.run([FORMATS], check=True, capture_output=True, text=True).stdout.splitlines()
+    released = (HERE / "formats.txt").read_text().splitlines()
+    assert now and released
+    return now, released
 
 
-def shows(node, text, *command):
-    def condition():
-        output = node.quctl(*command, check=False).stdout
-        if text not in output:
-            raise ValueError(output)
-        return True
-    wait_for(f"{node.name} shows {text}", condition)
+def test_this_version_reads_what_the_last_release_writes():
+    now, released = formats()
+    lost = [line for line in released if line not in now and not DROPPED.match(line)]
+    assert not lost, f"{ADVICE}: {lost}"
 
 
-@contextlib.contextmanager
-def mixed(old_index):
-    """Two nodes are upgraded before they join. Node 0 is the master."""
-    with Cluster(3) as cluster:
-        for node in cluster.nodes:
-            node.start().init(cluster.secret)
-        cluster.nodes.sort(key=lambda node: node.node_id)
-        old = cluster.nodes[old_index]
-        upgraded = [node for node in cluster.nodes if node is not old]
-        for node in upgraded:
-            node.stop()
-            node.programs = NEXT
-            node.start()
-        wait_for("a master", lambda: cluster.nodes[0].status()["quorum"])
-        for node in cluster.nodes[1:]:
-            cluster.nodes[0].quctl("node", "add", node.advertise, "--yes")
-        assert cluster.settled() is cluster.nodes[0]
-        yield cluster, old, upgraded[0]
+def test_the_last_release_reads_what_this_version_writes_at_its_level():
+    """It ignores a whole message that it does not know, and takes any name where it "knows" some."""
+    def name(line):
+        return re.split("[/ ]", line)[0]
 
-
-def use_everything(cluster, old, new):
-    web, port, smtp, hook = HttpTarget().start(), TcpTarget().start(), SmtpReceiver().start(), Webhook().start()
-    apply(new, "peers:", "next_election_timeout: 2s\npeers:")
-    new.quctl("alert", "add", "next-smtp", "mail", "--host", "127.0.0.1", "--port", smtp.port, "--starttls=false",
-              "--from", "q@example.org", "--to", "ops@example.org", "--default")
-    new.quctl("alert", "add", "discord", "chat", "--url", hook.url, "--next-remind", "7h", "--default")
-    new.quctl("check", "add", "next-tcp", "db", f"127.0.0.1:{port.port}", "--interval", "1s")
-    new.quctl("check", "add", "tls", "sql", "127.0.0.1:1", "--starttls", "next-postgres", "--interval", "1s",
-              "--nodes", old.name)
-    new.quctl("check", "add", "http", "web", web.url, "--interval", "1s")
-    new.quctl("check", "edit", "web", "--next-slower-than", "950ms")
-
-    for check, part in ("db", 'type "next-tcp"'), ("sql", 'starttls "next-postgres"'), \
-                       ("web", 'field "next_slower_than"'):
-        shows(old, f"does not know the {part}", "why", check)
-    assert old.check_state("db")["type"] == "next-tcp"
-    shows(old, "newer version", "status")
-    shows(old, "and abstains (and 2 more)", "doctor")
-    shows(old, "leaves sending to other nodes (and 1 more)", "doctor")
-    assert "newer version" not in new.quctl("status", check=False).stdout
-
-    cluster.all_see("db", "up")
-    port.stop()
-    wait_for("DOWN", lambda: smtp.subjects(" DOWN db") and hook.delivered("DOWN"))
-    assert old.quctl("alert", "test", "mail").returncode == 0
-    port.start()
-    wait_for("RECOVERED", lambda: smtp.subjects(" RECOVERED db") and hook.delivered("RECOVERED"))
-    assert len(smtp.subjects(" DOWN db")) == 1
-
-    # every way to edit on the older node
-    for check in "db", "sql", "web":
-        old.quctl("check", "edit", check, "--tags", "one")
-    old.quctl("alert", "disable", "mail")
-    old.quctl("alert", "disable", "chat")
-    apply(old, "- one", "- two")
-    path = old.dir / "cluster.yaml"
-    wait_for("the file", lambda: "- two" in path.read_text())
-    path.write_text(path.read_text().replace("- two", "- three"))
-    shows(new, "- three", "config", "show")
-    for line in ("next_election_timeout: 2s", "type: next-smtp", "next_remind:", "- 7h", "type: next-tcp",
-                 "starttls: next-postgres", "next_slower_than: 950ms"):
-        assert line in new.quctl("config", "show").stdout and line in path.read_text(), line
-
-    for right, wrong, error in (("next-tcp", "next-tpc", "is not one of"),
-                                ("next-postgres", "postgre", "is not one of"),
-                                ("next-smtp", "next-stmp", "alerts[0]"),
-                                ("next_slower_than", "next_slower_then", "no such field"),
-                                ("next_remind", "next_remnid", "no such field"),
-                                ("than: {kept: true}", "than: soon", "upgraded node"),
-                                (web.url, "http://127.0.0.2/", "upgraded node")):
-        done = apply(old, right, wrong, check=False)
-        assert done.returncode == 1 and error in done.stderr, done
-    new.quctl("check", "edit", "web", "--next-slower-than", "0")
-    wait_for("the older node votes again", lambda: old.check_state("web")["ok"] == 3)
-
-
-def test_an_older_master():
-    with mixed(0) as (cluster, old, new):
-        use_everything(cluster, old, new)
-        assert cluster.settled() is old
-
-
-def test_an_older_follower():
-    with mixed(1) as (cluster, old, new):
-        use_everything(cluster, old, new)
-        hook = Webhook().start()
-        new.quctl("alert", "add", "discord", "plain", "--url", hook.url, "--senders", old.name)
-        new.quctl("check", "add", "http", "gone", "http://127.0.0.1:1/", "--interval", "1s", "--alerts", "plain")
-        wait_for("DOWN from the older node", lambda: hook.delivered("DOWN"))
-        new.quctl("ack", "gone")
-        shows(new, 'does not know the event "next-ACKNOWLEDGED"', "why", "gone")
-        assert len(hook.requests) == 1
-        new.quctl("alert", "edit", "plain", "--senders", "")
-        wait_for("the event from a newer node", lambda: "ACKNOWLEDGED" in str(hook.requests[-1]))
-
-        new.quctl("maintenance", "start", "web", "--for", "1h")
-        shows(old, "maintenance:", "config", "show")
-        old.stop()
-        old.start()
-        shows(old, 'kind of record "next-period"', "doctor")
-        new.stop()
-        cluster.settled()
-        old.quctl("check", "remove", "sql")
-        old.stop()
-        assert records(old, "next-period") == records(new, "next-period") != []
-        assert records(old, "alert") == records(new, "alert")
-
-
-def test_the_formats_keep_their_promises():
-    now = subprocess.run([NEXT / "formats"], check=True, capture_output=True, text=True).stdout.splitlines()
-    promised = (HERE / "formats.txt").read_text().splitlines()
-    assert promised
-    broken = [line for line in promised if line not in now]
-    assert not broken, f"see docs/development/compatibility.md: {broken}"
-    missing = [line for line in now if line not in promised]
-    assert not missing, f"run {NEXT / 'formats'} >{HERE / 'formats.txt'} to add {missing}"
+    now, released = formats()
+    known = {name(line) for line in released}
+    new = [line for line in now if line not in released and " knows " not in line]
+    unreadable = [line for line in new if name(line) in known or "." not in name(line)]
+    assert not unreadable, f"these need .since or .value_since, {ADVICE}: {unreadable}"
 
 
 def test_the_formats_have_every_message():
@@ -168,6 +58,13 @@ def test_the_formats_have_every_message():
     assert not missing, f"add {missing} to tests/message-types.h"
 
 
+def with_todays_preset(body):
+    record = json.loads(body)
+    if "preset" in record:
+        record["preset"] = (HERE.parents[1] / "src" / "presets" / f"{record['type']}.yaml").read_text()
+    return json.dumps(record)
+
+
 def test_a_database_of_format_1():
     def canonical(bodies):
         return sorted(json.dumps(json.loads(body), sort_keys=True) for body in bodies)
@@ -176,8 +73,8 @@ def test_a_database_of_format_1():
         path = f"{directory}/old.db"
         with contextlib.closing(sqlite3.connect(path)) as db:
             db.executescript((HERE / "all-records.sql").read_text())
-            stored = [body for body, in db.execute("SELECT body FROM accepted")]
-        loaded = subprocess.run([NEXT / "formats", path], check=True, stdout=subprocess.PIPE).stdout.splitlines()
+            stored = [with_todays_preset(body) for body, in db.execute("SELECT body FROM accepted")]
+        loaded = subprocess.run([FORMATS, path], check=True, stdout=subprocess.PIPE).stdout.splitlines()
     assert canonical(loaded) == canonical(stored) != []
 
 

@@ -42,7 +42,7 @@ static ExitStatus read_document(Context *context, const char *path, GPtrArray *d
         r = read_value(context, path, (size_t) DOCUMENT_MAX_BYTES, &text);
         if (r < 0)
                 return read_value_fail(r, label, (size_t) DOCUMENT_MAX_BYTES);
-        if (yaml_parse(&document_type, text, strlen(text), YAML_KEEP_UNKNOWN, &document, &diagnostic) < 0) {
+        if (yaml_parse(&document_type, text, strlen(text), &document, &diagnostic) < 0) {
                 g_autofree char *problem = diagnostic_to_string(diagnostic, label);
 
                 return fail(STATUS_FAILED, "%s", problem);

@@ -216,8 +216,8 @@ static ExitStatus add_file(ConfigFiles *files, Context *context, const char *pat
         for (size_t i = 0; i < DOCUMENT_N_LISTS; i++)
                 if (tree_get(file->tree, document_lists[i].name) && !whole_text_has_entries(file->tree))
                         files->emptied_by[i] = file->label;
-        if (!diagnostic && yaml_decode(&document_type, file->tree, files->size, /* flags= */ 0,
-                                           (void **) &document, &diagnostic) >= 0) {
+        if (!diagnostic && yaml_decode(&document_type, file->tree, files->size, (void **) &document,
+                                           &diagnostic) >= 0) {
                 normalize(document, file->label);
                 if (files->now == 0 && list_length(document->maintenance) > 0)
                         status = read_clock(files, context);

@@ -44,7 +44,7 @@ ExitStatus draft_get_document(Context *context, Document **ret) {
 
         if (status != STATUS_DONE)
                 return status;
-        if (!text || yaml_parse(&document_type, text, strlen(text), YAML_KEEP_UNKNOWN, (void **) ret,
+        if (!text || yaml_parse(&document_type, text, strlen(text), (void **) ret,
                                      /* reterr= */ NULL) < 0)
                 return fail(STATUS_FAILED, "Cannot read the configuration. Check that quctl and quptimed "
                                            "have the same version.");

@@ -50,7 +50,7 @@ void json_append_object(
                 const Field *field = &type->fields[i];
                 const char *value;
 
-                if (field->type == FIELD_EXTRA || alert_field_is_shadowed(object, field) ||
+                if (alert_field_is_shadowed(object, field) ||
                                 (field->flags & FIELD_INTERNAL && !(field->flags & FIELD_SHOWN)) ||
                                 (names && !g_strv_contains(names, field->name)))
                         continue;

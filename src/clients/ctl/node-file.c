@@ -20,7 +20,7 @@
 static char *without_secrets(const char *text) {
         _cleanup_(document_freep) Document *document = NULL;
 
-        if (yaml_parse(&document_type, text, strlen(text), YAML_KEEP_UNKNOWN, (void **) &document,
+        if (yaml_parse(&document_type, text, strlen(text), (void **) &document,
                             /* reterr= */ NULL) < 0)
                 return NULL;
         return yaml_emit(&document_type, document, /* comment= */ NULL, YAML_MASK_SECRETS);

@@ -57,7 +57,7 @@ uint64_t imported_blind_since(const HistoryEntry *entry) {
 const HistoryEvent *imported_snapshot(const HistoryEntry *entry) {
         const HistoryEvent *first = list_length(entry->events) > 0 ? entry->events->pdata[0] : NULL;
 
-        return first && !first->newer_kind && first->kind == HISTORY_SNAPSHOT ? first : NULL;
+        return first && first->kind == HISTORY_SNAPSHOT ? first : NULL;
 }
 
 /* ---- lifecycle ---- */

@@ -10,7 +10,6 @@
 #include "base/list.h"
 #include "base/text.h"
 #include "loop/timer.h"
-#include "model/from-phrase.h"
 #include "node/messages.h"
 #include "node/poll.h"
 #include "wire/codec.h"
@@ -133,9 +132,6 @@ static void on_answer(void *userdata) {
                 call_fail(inquiry->call, CHANGE_REFUSED, "Node %s does not answer.", inquiry->node_name);
         else if (answer->result)
                 pass_on(inquiry, answer->result);
-        else if (phrase_says_no_such_method(answer->error))
-                call_fail(inquiry->call, CHANGE_REFUSED, "Node %s runs an older version.",
-                                inquiry->node_name);
         else {
                 g_autofree char *reason = text_clean(answer->error, DETAIL_MAX_BYTES);
 

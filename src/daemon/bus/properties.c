@@ -50,7 +50,7 @@ static void copy_configuration(const ObjectType *type, void *info, const void *o
                         *FIELD_AT(char *, field, info) = shown_secret(*FIELD_AT(char *const, field, object));
                 else if (field->flags & FIELD_PROXY)
                         *FIELD_AT(char *, field, info) = proxy_masked(*FIELD_AT(char *const, field, object));
-                else if (field->type != FIELD_EXTRA)
+                else
                         object_copy_field(field, info, object);
         }
 }
@@ -352,8 +352,7 @@ void shown_done(Shown *shown) {
 }
 
 static bool is_property(const Field *field) {
-        return field->type != FIELD_EXTRA &&
-               !(field->flags & (FIELD_SETTINGS | FIELD_SECRET | FIELD_TEXT | FIELD_FILE)) &&
+        return !(field->flags & (FIELD_SETTINGS | FIELD_SECRET | FIELD_TEXT | FIELD_FILE)) &&
                (field->flags & FIELD_SHOWN || !(field->flags & FIELD_INTERNAL));
 }
 

@@ -70,7 +70,7 @@ static int append_member(Results *results, const void *object, sd_bus_message *r
         const Field *field = &type->fields[results->member];
         int r = 0;
 
-        assert(field->type != FIELD_EXTRA && !(field->flags & FIELD_INTERNAL));
+        assert(!(field->flags & FIELD_INTERNAL));
 
         if (results->member == 0 && results->row == 0)
                 r = sd_bus_message_open_container(reply, 'a', "{sv}");

@@ -221,7 +221,7 @@ static void on_delivery(
                 void *userdata, const Notice *notice, const NoticeItem *item, const Recipient *recipient) {
         const Check *check = item->transition->check;
         const char *const arguments[] = { notice->id ?: "", notice->alert_name ?: "", check->name ?: "",
-                item->newer_event ?: notice_event_to_string(item->event) ?: "", recipient->address ?: "",
+                notice_event_to_string(item->event) ?: "", recipient->address ?: "",
                 delivery_state_to_string(recipient->state) ?: "", recipient->answer ?: "", NULL };
 
         add_signal(userdata, "AlertDelivered", arguments);
@@ -229,8 +229,7 @@ static void on_delivery(
 
 static void on_note(void *userdata, const StatusNote *note) {
         const char *const arguments[] = { note->id ?: "", note->thread ?: "",
-                note->newer_status ?: note_status_to_string(note->status), note->title ?: "",
-                note->text ?: "", NULL };
+                note_status_to_string(note->status), note->title ?: "", note->text ?: "", NULL };
 
         add_signal(userdata, "NoteChanged", arguments);
 }

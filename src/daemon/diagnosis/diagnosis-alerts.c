@@ -117,8 +117,8 @@ static char *with_other_way(char *advice_consumed, const Alert *alert, const Rea
 /* Adds a failure, with the advice that follows from its reason. retry_at: 0 if no attempt is planned. */
 static void report_failure(const LocalNode *local, const Alert *alert, const Reason *reason, usec_t retry_at,
                 const char *detail, GPtrArray *findings) {
-        _cleanup_(remedy_freep) Remedy *remedy =
-                        alert_remedy(alert, reason, core_failed_test(local->core, alert->id));
+        _cleanup_(remedy_freep) Remedy *remedy = alert_remedy(
+                        alert, reason, value_object(local->value, RECORD_FAILED_TEST, alert->id));
         const bool waits = remedy && remedy->action == REMEDY_TEST_ALERT && retry_at > 0;
         g_autofree char *when = waits ? usec_to_rfc3339(retry_at, /* without_fraction= */ true) : NULL;
         g_autofree char *advice = with_other_way(
@@ -249,7 +249,7 @@ static void check_presets(const LocalNode *local, const GPtrArray *alerts, GPtrA
                                         preset->problem);
         FOREACH (const Alert, alert, alerts) {
                 const Preset *own = presets_find(presets, alert->type_name);
-                const char *text = own ? own->text : preset_text_to_store(preset_built_in(alert->type_name));
+                const char *text = own ? own->text : preset_built_in(alert->type_name);
 
                 if (text && g_strcmp0(text, alert->preset) != 0)
                         finding_add(findings, "preset", GRADE_WARN,

@@ -25,21 +25,11 @@ static const char *noun_of(const Value *value, const Check *check) {
         return source ?: "check";
 }
 
-/* The gate of the key does not stop a node that joins later, or that is downgraded. */
-static void check_encryption(const LocalNode *local, GPtrArray *findings) {
-        const char *older = value_beat_key(local->value) ? core_older_receiver(local->core) : NULL;
-
-        if (older)
-                finding_add(findings, "beats", GRADE_WARN, "upgrade that node",
-                                "node %s runs an older version, and takes no encrypted beats", older);
-}
-
 void diagnosis_check_beats(const LocalNode *local, GPtrArray *findings) {
         g_autoptr(GPtrArray) checks = value_in_order(local->value, RECORD_CHECK);
         const Check *remote = NULL;
         bool has_token = false;
 
-        check_encryption(local, findings);
         if (local->receivers == RECEIVERS_SOME)
                 return;
         FOREACH (const Check, check, checks) {

@@ -48,7 +48,6 @@ static void check_root(const LocalNode *local, const GPtrArray *pages, const Pag
                         remedy_of_edit(REMEDY_EDIT_PAGE, page->name, "only_by_name", "true");
         g_autofree char *command = remedy_to_command(remedy);
         g_autofree char *advice = g_strdup_printf("run \"%s\"", command);
-        const char *older = core_older_root_server(local->core);
 
         if (page_root_owner(pages, page) == page && looks_like_token(page->name)) {
                 finding_add(findings, topic, GRADE_WARN, advice,
@@ -56,12 +55,6 @@ static void check_root(const LocalNode *local, const GPtrArray *pages, const Pag
                                 page->url);
                 finding_offer(findings, remedy);
         }
-        /* The gate does not stop a node that joins later, or that is downgraded. */
-        if (older && page->only_by_name && page_has_root_url(page))
-                finding_add(findings, topic, GRADE_WARN, "upgrade that node",
-                                "node %s runs an older version, and may serve the page without its name "
-                                "at %s",
-                                older, page->url);
 }
 
 void diagnosis_check_pages(const LocalNode *local, GPtrArray *findings) {

@@ -262,38 +262,34 @@ static void report_outbound_only(Diagnosis *diagnosis) {
 
 /* ---- versions ---- */
 
+/* Returns false if the node does not hold the cluster's level back. */
+static bool report_level(Diagnosis *diagnosis, const char *node_id) {
+        const char *name = value_node_name(diagnosis->local->value, node_id);
+        const Upgrade upgrade = core_upgrade_of(diagnosis->local->core, node_id);
+
+        if (upgrade == UPGRADE_MISSING)
+                finding_add(diagnosis->findings, "version", GRADE_WARN, "upgrade quptime on that node",
+                                "new features wait for %s, which runs " LEVEL_MIN_VERSION, name);
+        else if (upgrade == UPGRADE_UNKNOWN)
+                finding_add(diagnosis->findings, "version", GRADE_WARN,
+                                "upgrade and start that node, or remove it",
+                                "new features wait for %s, which is not connected and may not be upgraded",
+                                name);
+        return upgrade != UPGRADE_DONE;
+}
+
 static void report_version(Diagnosis *diagnosis, const PollAnswer *answer) {
         _cleanup_(clock_result_freep) ClockResult *result = decode_clock(answer);
         g_autofree char *version = NULL;
 
+        if (report_level(diagnosis, answer->node_id))
+                return;
         if (!result || !result->version || g_str_equal(result->version, QUPTIME_VERSION))
                 return;
         version = text_clean(result->version, NAME_MAX_BYTES);
-        finding_add(diagnosis->findings, "version", GRADE_WARN,
-                        "upgrade all nodes before you use new features",
+        finding_add(diagnosis->findings, "version", GRADE_WARN, "upgrade all nodes to the same version",
                         "%s runs version %s, this node " QUPTIME_VERSION,
                         value_node_name(diagnosis->local->value, answer->node_id), version);
-}
-
-static void report_newer(Diagnosis *diagnosis, RecordKind kind) {
-        const DocumentList *list = document_list_of(record_object_type(kind)->name);
-        g_autoptr(GString) text = g_string_new(NULL);
-        size_t n;
-        const Record *record = value_first_newer(diagnosis->local->value, kind, &n);
-
-        if (!record)
-                return;
-        if (list)
-                g_string_printf(text, "%s %s: ", list->type->name,
-                                document_list_label(list, record->object));
-        g_string_append_printf(text, "this node does not know the %s and %s", record->newer,
-                        kind == RECORD_CHECK   ? "abstains"
-                        : kind == RECORD_ALERT ? "leaves sending to other nodes"
-                                               : "only stores it");
-        if (n > 1)
-                g_string_append_printf(text, " (and %zu more)", n - 1);
-        finding_add(diagnosis->findings, "version", GRADE_WARN, "upgrade quptime on this node", "%s",
-                        text->str);
 }
 
 /* ---- completion ---- */
@@ -356,8 +352,6 @@ static void conclude(Diagnosis *diagnosis) {
                 report_lines(diagnosis, clocks);
                 report_outbound_only(diagnosis);
         }
-        for (RecordKind kind = 0; kind < _RECORD_KIND_MAX; kind++)
-                report_newer(diagnosis, kind);
         if (diagnosis->parts.archive)
                 diagnosis_check_history(
                                 local, diagnosis->parts.archive, diagnosis->due_entry, diagnosis->findings);

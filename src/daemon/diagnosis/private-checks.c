@@ -9,15 +9,10 @@
 #include "verdict/vantage.h"
 
 void private_checks_ask(const LocalNode *local, Call *call) {
-        const char *older = core_unmeasuring_master(local->core);
         Answer *results = answer_new();
 
         results->private_checks =
                         verdict_private_checks(core_verdict(local->core), now_boottime(), &results->pending);
-        if (older) {
-                results->pending = 0;
-                results->text = g_strdup_printf("the master %s runs an older version", older);
-        }
         call_answer_results(call, results);
 }
 

@@ -161,9 +161,8 @@ static void begin(Reach *reach) {
         for (size_t i = 0; i < n && reach->tries->len < REACH_ALERTS_MAX; i++) {
                 const Alert *alert = alerts[i]->object;
 
-                if (!alert->disabled && !alerts[i]->newer &&
-                                peer_is_among(value_peer(local->value, local_node_id(local)),
-                                                alert->senders))
+                if (!alert->disabled && peer_is_among(value_peer(local->value, local_node_id(local)),
+                                                        alert->senders))
                         try_alert(reach, alert);
         }
         end_at(reach, now_boottime() + (reach->tries->len > 0 ? REACH_USEC : 0));

@@ -7,7 +7,6 @@
 #include "api/trial.h"
 #include "base/names.h"
 #include "cluster/verified-server.h"
-#include "config/newer.h"
 #include "config/validate.h"
 #include "loop/journal.h"
 #include "model/to-phrase.h"
@@ -107,10 +106,7 @@ static void on_probed(void *userdata, Observation *observation) {
 /* Why this node does not probe, or NULL. The check may come from another node. The caller frees. */
 static char *find_obstacle(const TrialProbes *probes, const Check *check) {
         _cleanup_(diagnostic_freep) Diagnostic *diagnostic = NULL;
-        char *newer = newer_reason(newer_part(&check_type, check));
 
-        if (newer)
-                return newer;
         if (!check_has_probe(check) || object_validate(&check_type, check, &diagnostic) < 0)
                 return g_strdup("the check is not valid on this node");
         if (probes->running->len >= TRIALS_AT_ONCE)

@@ -9,10 +9,8 @@
 #include "base/limits.h"
 #include "base/secret.h"
 #include "base/text.h"
-#include "cluster/older-probers.h"
 #include "core/core.h"
 #include "diagnosis/private-checks.h"
-#include "model/from-phrase.h"
 #include "model/vantage.h"
 #include "node/poll.h"
 #include "wire/codec.h"
@@ -55,8 +53,6 @@ static void add_vote(Inquiry *inquiry, const char *node_id, const ExplainedVote 
 static const char *silence_reason(const PollAnswer *answer) {
         if (!answer->answered)
                 return "the node does not respond";
-        if (phrase_says_no_such_method(answer->error))
-                return "the node runs an older version, which cannot try checks";
         return answer->error ?: "the answer of the node is invalid";
 }
 
@@ -194,16 +190,13 @@ Value *trial_plan(const LocalNode *local, const ObjectType *type, const char *id
 }
 
 static Answer *begin_answer(const LocalNode *local, Value *planned, const Check *check) {
-        g_autoptr(GPtrArray) warnings = diagnostic_list_new(), checks = g_ptr_array_new();
-        g_autoptr(GHashTable) older = core_older_probers(local->core);
+        g_autoptr(GPtrArray) warnings = diagnostic_list_new();
         Answer *answer = answer_new();
 
         answer->trial = trial_new();
         answer->trial->votes = object_list_new(&explained_vote_type);
         answer->warnings = object_list_new(&document_warning_type);
         change_warn_tried(local->value, planned, local_time(local), warnings);
-        g_ptr_array_add(checks, (void *) check);
-        older_probers_warn(local->value, checks, older, warnings);
         FOREACH (const Diagnostic, warning, warnings)
                 g_ptr_array_add(answer->warnings, document_warning_of(warning));
         return answer;

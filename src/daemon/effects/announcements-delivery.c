@@ -30,16 +30,13 @@ static void log_item(LocalNode *local, const Notice *notice, const NoticeItem *i
                         JOURNAL_FIELDS({ JOURNAL_CHECK, check->id }, { JOURNAL_CHECK_NAME, check->name },
                                         { JOURNAL_ALERT, notice->alert_id },
                                         { JOURNAL_ALERT_NAME, notice->alert_name },
-                                        { JOURNAL_EVENT, item->newer_event
-                                                                         ?: notice_event_to_string(
-                                                                                            item->event) },
+                                        { JOURNAL_EVENT, notice_event_to_string(item->event) },
                                         { JOURNAL_RECIPIENT, recipient->address },
                                         { JOURNAL_ATTEMPT, recipient->attempts > 0 ? attempt : NULL },
                                         { JOURNAL_NOTIFICATION, notice->id },
                                         { JOURNAL_DETAIL, recipient->answer }),
                         "Alert %s: %s of %s%s to %s %s%s%s", notice->alert_name,
-                        item->newer_event ?: notice_event_to_string(item->event), check->name ?: "", more,
-                        recipient->address,
+                        notice_event_to_string(item->event), check->name ?: "", more, recipient->address,
                         needs_edit ? "was rejected because of the alert's settings"
                                    : delivery_texts[recipient->state].text,
                         recipient->answer && *recipient->answer ? ": " : "", recipient->answer ?: "");

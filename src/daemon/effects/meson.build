@@ -7,7 +7,6 @@ room_sources = files(
         'document-texts.c',
         'drop-journal.c',
         'hold-watch.c',
-        'levels-file.c',
         'measurements.c',
         'message-sender.c',
         'node-journal.c',

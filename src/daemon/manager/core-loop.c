@@ -9,7 +9,6 @@
 #include "base/names.h"
 #include "effects/address-test.h"
 #include "effects/hold-watch.h"
-#include "effects/levels-file.h"
 #include "effects/node-journal.h"
 #include "effects/prober.h"
 #include "effects/quorum-file.h"
@@ -83,7 +82,7 @@ static void show(Manager *m, const CoreEffect *effect) {
         archive_committed(m->archive);
         note_watch_committed(m->note_watch, delta);
 
-        transport_set_level_min(m->local.transport, value_level_min(m->local.value));
+        transport_set_level_min(m->local.transport, value_level(m->local.value));
         if (members)
                 peers_follow(m, m->local.value);
         joining_committed(m->joining, m->local.value);
@@ -138,9 +137,6 @@ static void run_effect(Manager *m, CoreEffect *effect) {
                 return;
         case CORE_KEEP:
                 quorum_file_write(&m->local, TAKE_PTR(effect->kept));
-                return;
-        case CORE_LEVELS:
-                levels_file_write(&m->local, TAKE_PTR(effect->kept));
                 return;
         case CORE_HISTORY_STORE:
                 archive_store(m->archive, &effect->history_store);
@@ -260,7 +256,7 @@ void core_loop_defer(Manager *m) {
 /* ---- lifecycle ---- */
 
 void core_loop_start(Manager *m, Store *store, const Durable *durable) {
-        g_autofree char *kept = NULL, *watched = NULL, *levels = NULL;
+        g_autofree char *kept = NULL, *watched = NULL;
         uint64_t seed;
 
         assert(m);
@@ -270,7 +266,6 @@ void core_loop_start(Manager *m, Store *store, const Durable *durable) {
         m->local.store = store;
         kept = quorum_file_open(&m->local);
         watched = watched_file_take(&m->local);
-        levels = levels_file_read(&m->local);
         m->local.core = core_new(&(CoreSetup){ .node_id = local_node_id(&m->local),
                                                  .seed = seed,
                                                  .incarnation = m->incarnation,
@@ -278,7 +273,6 @@ void core_loop_start(Manager *m, Store *store, const Durable *durable) {
                                                  .verdict_timing = &timing()->verdict,
                                                  .rule_timing = &timing()->rules,
                                                  .kept = kept,
-                                                 .levels = levels,
                                                  .watched = watched,
                                                  .durable = durable },
                         instant_now());

@@ -117,8 +117,7 @@ static int apply(Change change, Value **value, char **reterr_why) {
 }
 
 static int configure(const Paths *paths, const Document *document, Value **value, char **reterr_text) {
-        _cleanup_(secret_freep) char *body =
-                        codec_encode_text_as(&document_type, document, CODEC_PEOPLE | CODEC_FOR_MASTER);
+        _cleanup_(secret_freep) char *body = codec_encode_text_as(&document_type, document, CODEC_PEOPLE);
         g_autoptr(GPtrArray) presets = presets_load(paths, *value);
         const Change change = { .kind = CHANGE_DOCUMENT_WITH_PAGES, .body = body, .presets = presets };
         g_autofree char *why = NULL;

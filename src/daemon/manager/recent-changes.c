@@ -5,9 +5,7 @@
 #include "base/list.h"
 #include "base/short-list.h"
 #include "cluster/edited-fields.h"
-#include "cluster/older-probers.h"
 #include "cluster/side-effects.h"
-#include "config/newer.h"
 #include "model/remedy.h"
 
 #define CHANGES_KEPT 64
@@ -109,40 +107,6 @@ void recent_changes_applied(RecentChanges *recent, const ChangeAnswer *answer) {
                 take_answer(add_entry(recent, answer->id), answer);
 }
 
-static void warn_of_older_sender(Entry *entry, const Value *value, const char *node) {
-        g_autoptr(GPtrArray) before = value_in_order(entry->before, RECORD_ALERT),
-                             after = value_in_order(value, RECORD_ALERT);
-
-        newer_warn_of_older_node(&(Document){ .alerts = after }, &(Document){ .alerts = before }, node,
-                        entry->warnings);
-}
-
-static void warn_of_older_probers(Entry *entry, const Value *value, const Core *core) {
-        g_autoptr(GHashTable) older = core_older_probers(core);
-        g_autoptr(GPtrArray) checks = older ? value_in_order(value, RECORD_CHECK) : NULL;
-
-        older_probers_warn(entry->before, checks, older, entry->warnings);
-}
-
-/* Every release accepts such a URL, so it cannot have a gate. */
-static void warn_of_older_server(Entry *entry, const Value *value, const char *node) {
-        g_autoptr(GPtrArray) pages = value_in_order(value, RECORD_PAGE);
-
-        FOREACH (const Page, page, pages) {
-                const Page *before = value_object(entry->before, RECORD_PAGE, page->id);
-                Diagnostic *warning;
-
-                if (!page_is_at_root(page) || (before && g_strcmp0(before->url, page->url) == 0))
-                        continue;
-                warning = diagnostic_new(0, 0, /* field= */ NULL,
-                                g_strdup_printf("node %s runs an older version and serves page %s only at "
-                                                "/%s/, not at the root of its host; upgrade all nodes",
-                                                node, page->name, page->name));
-                warning->remedy = remedy_of(REMEDY_DIAGNOSE, /* subject= */ NULL);
-                g_ptr_array_add(entry->warnings, warning);
-        }
-}
-
 static bool is_newly_acknowledged(const Value *before, const Value *after, const char *check_id) {
         const Incident *old = value_incident(before, check_id), *incident = value_incident(after, check_id);
 
@@ -172,11 +136,7 @@ static void warn_of_server_checks(Entry *entry, const Value *value) {
         g_ptr_array_add(entry->warnings, diagnostic_new_worded(/* field= */ NULL, text, fact->str));
 }
 
-void recent_changes_answered(RecentChanges *recent, const ChangeAnswer *answer, Value *value,
-                const Core *core, usec_t now) {
-        const char *older_sender = core ? core_older_sender(core) : NULL;
-        const char *older_server = core ? core_older_page_server(core) : NULL;
-
+void recent_changes_answered(RecentChanges *recent, const ChangeAnswer *answer, Value *value, usec_t now) {
         FOREACH (Entry, entry, recent->entries) {
                 if (!entry->before || !g_str_equal(entry->id, answer->id))
                         continue;
@@ -190,12 +150,6 @@ void recent_changes_answered(RecentChanges *recent, const ChangeAnswer *answer, 
                                                 entry->before, value, entry->edited_kind, answer->object_id);
                         side_effects_warn(entry->before, value, entry->warnings);
                         change_warn_committed(entry->before, value, now, entry->warnings);
-                        if (older_sender)
-                                warn_of_older_sender(entry, value, older_sender);
-                        if (core)
-                                warn_of_older_probers(entry, value, core);
-                        if (older_server)
-                                warn_of_older_server(entry, value, older_server);
                 }
                 entry->before = value_unref(entry->before);
         }

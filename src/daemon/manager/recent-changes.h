@@ -6,7 +6,6 @@
  * ListEditedFields(). */
 
 #include "cluster/change.h"
-#include "core/core.h"
 
 typedef struct RecentChanges RecentChanges;
 
@@ -15,9 +14,7 @@ RecentChanges *recent_changes_free(RecentChanges *recent);
 
 /* value: the committed one at that time */
 void recent_changes_submitted(RecentChanges *recent, const Change *change, Value *value);
-/* core: knows which nodes are older; may be NULL */
-void recent_changes_answered(RecentChanges *recent, const ChangeAnswer *answer, Value *value,
-                const Core *core, usec_t now);
+void recent_changes_answered(RecentChanges *recent, const ChangeAnswer *answer, Value *value, usec_t now);
 
 /* For a whole configuration, only the master's warning is kept: the preview has the others. */
 void recent_changes_applied(RecentChanges *recent, const ChangeAnswer *answer);

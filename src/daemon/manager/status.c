@@ -37,13 +37,6 @@ static bool advertises_other_port(const Manager *m) {
                port != identity_files_bind_port(m->local.files);
 }
 
-static bool has_newer_records(const Manager *m) {
-        for (RecordKind kind = 0; kind < _RECORD_KIND_MAX; kind++)
-                if (value_first_newer(m->local.value, kind, NULL))
-                        return true;
-        return false;
-}
-
 static bool has_rejected_edit(const Manager *m) {
         g_autofree char *path = paths_config(m->local.files->paths, FILE_CLUSTER_REJECTED);
 
@@ -67,7 +60,6 @@ static Hint find_hints(const Manager *m, const ManagerStatus *status, bool uncou
                 [HINT_CLOCK_WRONG] = clock->state != CLOCK_DISPUTED && clock_problem(clock),
                 [HINT_UNCOUNTED] = uncounted,
                 [HINT_HEARTBEAT_FAILS] = core_heartbeat_problem(core),
-                [HINT_NEWER_FEATURES] = has_newer_records(m),
                 [HINT_OVERLOADED] = prober_is_overloaded(m->prober),
                 [HINT_OTHER_PORT] = status->n_voters == 1 && advertises_other_port(m),
                 [HINT_NO_SPARE_NODE] = status->n_voters == 4 && status->live == 3,
@@ -372,7 +364,7 @@ char **manager_alert_lacking(Manager *m, const char *alert_id) {
 }
 
 const FailedTest *manager_alert_failed_test(Manager *m, const char *alert_id) {
-        return m->local.core ? core_failed_test(m->local.core, alert_id) : NULL;
+        return value_object(m->local.value, RECORD_FAILED_TEST, alert_id);
 }
 
 const TrustFile *manager_trust(Manager *m) {

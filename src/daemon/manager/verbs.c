@@ -83,8 +83,7 @@ static bool has_foreign_version(const Manager *m, const ChangeAnswer *answer) {
 void verbs_answered(Manager *m, const ChangeAnswer *answer) {
         Call *call = calls_waiting_for(m->local.calls, answer->id);
 
-        recent_changes_answered(
-                        m->recent_changes, answer, m->local.value, m->local.core, local_time(&m->local));
+        recent_changes_answered(m->recent_changes, answer, m->local.value, local_time(&m->local));
         if (call)
                 call_answer(call, &(ManagerAnswer){
                                                   .outcome = answer->outcome,

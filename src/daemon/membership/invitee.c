@@ -13,7 +13,6 @@
 #include "base/text.h"
 #include "config/host.h"
 #include "config/node-advice.h"
-#include "core/levels.h"
 #include "membership/join-request.h"
 #include "membership/joining.h"
 #include "node/identity-files.h"
@@ -170,9 +169,9 @@ static void on_authenticated(void *userdata, int error, JoinSession *session, co
                 schedule(invitee, 0, dial_next);
                 return;
         }
-        if (invitee->request->outbound_only && join_session_level(session) < LEVEL_FOURTH_RELEASE) {
-                invitee->error = g_strdup_printf("The node at %s runs an older version, which lacks "
-                                                 "--outbound-only. Upgrade it. The token is still valid.",
+        if (join_session_level(session) < LEVEL_MIN) {
+                invitee->error = g_strdup_printf("The node at %s runs a release before " LEVEL_MIN_VERSION
+                                                 ". Upgrade its cluster first. The token is still valid.",
                                 invitee->token.nodes[invitee->n_dialled - 1].address);
                 schedule(invitee, 0, dial_next);
                 return;

@@ -7,6 +7,7 @@
 #include <unistd.h>
 
 #include "base/names.h"
+#include "former/mark.h"
 #include "node/identity-files.h"
 #include "store/error.h"
 #include "store/mark.h"
@@ -34,21 +35,6 @@ static int check_own_id(const IdentityFiles *files, const Value *value, char **r
                                 "knows this node as %s. Change node_id back.",
                                 files->paths->config_dir, files->config->node_id, peer->node_id);
         }
-        return 0;
-}
-
-/* Stored format 0 has the mark in the configuration directory. It counts until the new mark is durable. */
-static int move_old_mark(const Paths *paths, const Durable *durable, char **reterr_text) {
-        g_autofree char *old = paths_config(paths, FILE_MARK);
-        int r;
-
-        if (strcmp(old, paths->mark) == 0 || access(old, F_OK) < 0)
-                return 0;
-        r = mark_check(old, paths->database, durable->state_id, durable->generation, reterr_text);
-        if (r < 0)
-                return r;
-        if (mark_write(paths->mark, durable->state_id, durable->generation) >= 0)
-                (void) unlink(old);
         return 0;
 }
 
@@ -85,7 +71,7 @@ int identity_files_open_database(IdentityFiles *files, sd_event *event, Store **
                         reterr_text);
         if (r < 0)
                 return r;
-        r = move_old_mark(files->paths, durable, reterr_text);
+        r = former_mark_move(files->paths, durable, reterr_text);
         if (r < 0)
                 return r;
         identity_files_keep_mark(files, store);

@@ -13,6 +13,7 @@
 #include "base/names.h"
 #include "base/secret.h"
 #include "config/host.h"
+#include "former/mark.h"
 #include "loop/timer.h"
 #include "store/access.h"
 #include "store/environment.h"
@@ -54,7 +55,7 @@ static int fail_file(int r, const char *advice, char **reterr_text) {
 /* A node.yaml without a state ID comes from qu and gets a new database. That must not happen if quptime has
  * run here, which the mark shows. */
 static int check_state_id(const IdentityFiles *files, char **reterr_text) {
-        g_autofree char *old_mark = paths_config(files->paths, FILE_MARK); /* of stored format 0 */
+        g_autofree char *old_mark = former_mark_path(files->paths);
         const char *mark = access(old_mark, F_OK) >= 0 ? old_mark : files->paths->mark;
 
         if ((files->config->state_id && *files->config->state_id) || access(mark, F_OK) < 0)
@@ -390,7 +391,7 @@ int identity_files_archive(const Paths *paths, char **ret_where) {
                 DIR_KEYS };
         g_autofree char *when = usec_to_rfc3339(now_realtime(), /* without_fraction= */ false);
         g_autofree char *where = g_strdup_printf("%s/old-%s", paths->config_dir, when);
-        g_autofree char *old_mark = paths_config(paths, FILE_MARK); /* of stored format 0 */
+        g_autofree char *old_mark = former_mark_path(paths);
         g_autofree char *history = g_build_filename(paths->state_dir, FILE_HISTORY, NULL);
         int r;
 

@@ -34,8 +34,7 @@ static char *read_document(const Paths *paths, Document **ret) {
                 return g_strdup_printf("%s: %s", path, g_strerror(-r));
         if (!has_end_mark(text))
                 return g_strdup_printf("%s does not end with the line \"...\"", path);
-        if (yaml_parse(&document_type, text, strlen(text), YAML_KEEP_UNKNOWN, (void **) ret, &diagnostic) <
-                        0)
+        if (yaml_parse(&document_type, text, strlen(text), (void **) ret, &diagnostic) < 0)
                 return diagnostic_to_string(diagnostic, path);
         return NULL;
 }

@@ -163,7 +163,6 @@ static void on_requested_read(void *userdata, const ReportResult *result) {
 
 void reporter_send(Reporter *reporter, const char *id_or_name, const char *filter, Call *call) {
         const Alert *alert = value_alert(reporter->local->value, id_or_name);
-        const char *older = core_older_reporter(reporter->local->core);
         _cleanup_(history_filter_freep) HistoryFilter *decoded = NULL;
         g_autofree char *error = NULL;
 
@@ -172,9 +171,6 @@ void reporter_send(Reporter *reporter, const char *id_or_name, const char *filte
         else if (!alert_takes_reports(alert))
                 call_fail(call, CHANGE_INVALID, "Alert %s cannot get a report: " REPORT_UNFIT_TEXT ".",
                                 alert->name);
-        else if (older)
-                call_fail(call, CHANGE_REFUSED,
-                                "Reports can be sent once all nodes are upgraded. Node %s is older.", older);
         else if (codec_decode_as(&history_filter_type, filter, strlen(filter), CODEC_PEOPLE,
                                  (void **) &decoded, &error) < 0)
                 call_fail(call, CHANGE_INVALID, "%s", error);

@@ -7,12 +7,11 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "former/layout.h"
 #include "store/access.h"
 #include "store/documents.h"
 #include "store/error.h"
 #include "store/file.h"
-#include "store/format0.h"
-#include "store/layout.h"
 #include "store/load.h"
 #include "store/meta.h"
 #include "store/schema.h"
@@ -43,7 +42,7 @@ struct Database {
         int lock_fd;
         sqlite3 *db; /* NULL after a failure: opened again by the next transaction */
         sqlite3_stmt *statements[_TABLE_MAX][_STATEMENT_MAX];
-        bool has_new_layout; /* store/layout.h */
+        bool has_new_layout; /* former/layout.h */
 
         Meta durable;      /* on disk */
         Meta next;         /* after the current transaction */
@@ -84,12 +83,9 @@ static int prepared(Database *database, Table table, Statement which, sqlite3_st
         return 0;
 }
 
-static void bind_key(sqlite3_stmt *s, RecordKind kind, const char *key) {
-        char *kind_name, *id;
-
-        record_key_export(kind, key, &kind_name, &id);
-        (void) sqlite3_bind_text(s, 1, kind_name, -1, g_free);
-        (void) sqlite3_bind_text(s, 2, id, -1, g_free);
+static void bind_key(sqlite3_stmt *s, RecordKind kind, const char *id) {
+        (void) sqlite3_bind_text(s, 1, record_kind_to_string(kind), -1, SQLITE_STATIC);
+        (void) sqlite3_bind_text(s, 2, id, -1, SQLITE_STATIC);
 }
 
 /* runs a statement that gives no rows, and makes it ready for the next time */
@@ -155,6 +151,7 @@ static int take_file(Database *database, const char *state_id, char **reterr_tex
         return r < 0 ? fail_open(r, database->path, reterr_text) : 0;
 }
 
+/* Returns as load_durable() does. */
 static int load(Database *database, const char *state_id, Durable **ret, char **reterr_text) {
         char *why = NULL;
         int r;
@@ -183,7 +180,7 @@ static int load(Database *database, const char *state_id, Durable **ret, char **
                                 database->path, database->durable.state_id, state_id);
 
         r = load_durable(database->db, &database->durable, ret, &why);
-        return r < 0 ? schema_damaged(database->path, why, reterr_text) : 0;
+        return r < 0 ? schema_damaged(database->path, why, reterr_text) : r;
 }
 
 static int write_whole(Database *database, const Value *value, uint64_t term, uint64_t seq, bool commit) {
@@ -198,24 +195,9 @@ static int write_whole(Database *database, const Value *value, uint64_t term, ui
                                                               .commit = commit });
 }
 
-static bool convert_value(Value **value) {
-        Value *converted = format0_convert(*value);
-
-        if (!converted)
-                return false;
-        (void) value_unref(*value);
-        *value = converted;
-        return true;
-}
-
 /* One transaction. It keeps the generation, so that the mark still reveals a copy that is one behind. */
-static int convert_format0(Database *database, Durable *durable) {
-        bool changed = convert_value(&durable->committed);
+static int write_converted(Database *database, const Durable *durable) {
         int r;
-
-        changed = convert_value(&durable->accepted) || changed;
-        if (!changed)
-                return 0;
 
         r = database_begin(database);
         if (r < 0)
@@ -265,7 +247,8 @@ int database_open(const char *path, const char *state_id, Database **ret, Durabl
         if (r < 0)
                 return r;
         database->has_new_layout = layout_is_current(database->db);
-        r = convert_format0(database, durable);
+        if (r > 0)
+                r = write_converted(database, durable);
         if (r < 0)
                 return FAIL(r, reterr_text, "Cannot convert %s to the current format: %s.", path,
                                 g_strerror(-r));
@@ -495,6 +478,11 @@ static int write_op(Database *database, const DeltaOp *op) {
         if (r < 0)
                 return r;
 
+        if (op->kind == RECORD_LEVEL && op->record) {
+                r = schema_set_version(database->db, ((const ClusterLevel *) op->record->object)->level);
+                if (r < 0)
+                        return r;
+        }
         if (op->record)
                 digest_add(&database->next.accepted_hash, &op->record->digest);
         touch(database, op);

@@ -16,7 +16,7 @@ Database *database_free(Database *database);
 DEFINE_CLEANUP(Database, database_free);
 
 /* steps */
-/* Converts an old layout (store/layout.h), directly after opening. The database also works after a
+/* Converts an old layout (former/layout.h), directly after opening. The database also works after a
  * failure. */
 int database_convert_layout(Database *database);
 int database_begin(Database *database);

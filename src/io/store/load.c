@@ -5,8 +5,8 @@
 #include <errno.h>
 #include <string.h>
 
+#include "former/format0.h"
 #include "store/error.h"
-#include "store/format0.h"
 #include "store/schema.h"
 
 /* committed mostly equals accepted: a record that both have is decoded once and shared */
@@ -19,54 +19,60 @@ static Record *find_same(
         return record_ref((Record *) record);
 }
 
-static int load_record(sqlite3_stmt *row, const Value *known, Record **ret, char **reterr_why) {
+/* The rows of one table. */
+typedef struct Loading {
+        const Value *known;
+        GPtrArray *records;
+        GPtrArray *format0_notices;
+        RecordDigest sum;
+} Loading;
+
+static int load_record(sqlite3_stmt *row, Loading *loading, char **reterr_why) {
         const char *kind_name = (const char *) sqlite3_column_text(row, 0) ?: "";
-        const char *stored_id = (const char *) sqlite3_column_text(row, 1) ?: "";
+        const char *id = (const char *) sqlite3_column_text(row, 1) ?: "";
         size_t size = (size_t) sqlite3_column_bytes(row, 2);
         const char *body = sqlite3_column_blob(row, 2) ?: "";
-        _cleanup_(record_unrefp) Record *record = NULL;
-        g_autofree char *why = NULL, *id = NULL;
-        RecordKind kind;
-        int r;
+        const RecordKind kind = record_kind_from_string(kind_name);
+        g_autofree char *why = NULL;
+        RecordDigest digest;
+        Record *record;
 
-        if (record_key_import(kind_name, stored_id, &kind, &id) < 0)
-                return FAIL(-EBADMSG, reterr_why, "malformed kind of record");
+        if ((int) kind < 0)
+                return FAIL(-EBADMSG, reterr_why, "unknown kind of record");
 
-        record = find_same(known, kind, id, body, size);
-        if (!record) {
-                r = record_decode(kind, id, body, size, &record, &why);
-                if (r < 0 && kind == RECORD_NOTICE)
-                        r = format0_read_notice(id, body, size, &record);
-                if (r < 0)
-                        return FAIL(-EBADMSG, reterr_why, "%s %s: %s", kind_name, id, why ?: g_strerror(-r));
-        }
-        if (sqlite3_column_bytes(row, 3) != sizeof(record->digest) ||
-                        memcmp(sqlite3_column_blob(row, 3), &record->digest, sizeof(record->digest)) != 0)
+        record = find_same(loading->known, kind, id, body, size);
+        if (record || record_decode(kind, id, body, size, &record, &why) >= 0) {
+                g_ptr_array_add(loading->records, record);
+                digest = record->digest;
+        } else if (kind == RECORD_NOTICE && format0_read_notice(loading->format0_notices, body, size) >= 0)
+                digest = record_digest(kind, id, body, size);
+        else
+                return FAIL(-EBADMSG, reterr_why, "%s %s: %s", kind_name, id, why);
+
+        if (sqlite3_column_bytes(row, 3) != sizeof digest ||
+                        memcmp(sqlite3_column_blob(row, 3), &digest, sizeof digest) != 0)
                 return FAIL(-EBADMSG, reterr_why, "wrong checksum of %s %s", kind_name, id);
-
-        *ret = TAKE_PTR(record);
+        digest_add(&loading->sum, &digest);
         return 0;
 }
 
+/* Returns 1 if the value was converted from format 0. */
 static int load_value(sqlite3 *db, const char *table, const RecordDigest *hash, const Value *known,
                 Value **ret, char **reterr_why) {
         g_autoptr(GPtrArray) records = g_ptr_array_new_with_free_func(record_unref_item);
+        g_autoptr(GPtrArray) notices = format0_notices_new();
         g_autofree char *sql = g_strdup_printf("SELECT kind, id, body, digest FROM %s;", table);
+        Loading loading = { known, records, notices };
         _cleanup_(value_unrefp) Value *value = NULL;
         sqlite3_stmt *row = NULL;
+        Value *converted;
         int code, r = 0;
 
         code = sqlite3_prepare_v2(db, sql, -1, &row, NULL);
-        while (code == SQLITE_OK || code == SQLITE_ROW) {
-                Record *record = NULL;
-
+        while (r >= 0 && (code == SQLITE_OK || code == SQLITE_ROW)) {
                 code = sqlite3_step(row);
-                if (code != SQLITE_ROW)
-                        break;
-                r = load_record(row, known, &record, reterr_why);
-                if (r < 0)
-                        break;
-                g_ptr_array_add(records, record);
+                if (code == SQLITE_ROW)
+                        r = load_record(row, &loading, reterr_why);
         }
         if (r >= 0 && code != SQLITE_DONE) {
                 *reterr_why = g_strdup(sqlite3_errmsg(db));
@@ -75,16 +81,18 @@ static int load_value(sqlite3 *db, const char *table, const RecordDigest *hash, 
         (void) sqlite3_finalize(row);
         if (r < 0)
                 return r;
+        if (!digest_equal(&loading.sum, hash))
+                return FAIL(-EBADMSG, reterr_why, "wrong checksum of the %s records", table);
 
         value = value_new((Record *const *) records->pdata, records->len);
-        if (!digest_equal(value_hash(value), hash))
-                return FAIL(-EBADMSG, reterr_why, "wrong checksum of the %s records", table);
-        *ret = TAKE_PTR(value);
-        return 0;
+        converted = format0_convert(value, notices);
+        *ret = converted ?: TAKE_PTR(value);
+        return converted != NULL;
 }
 
 int load_durable(sqlite3 *db, const Meta *meta, Durable **ret, char **reterr_why) {
         _cleanup_(durable_freep) Durable *durable = NULL;
+        bool is_converted;
         int r;
 
         assert(db);
@@ -106,11 +114,12 @@ int load_durable(sqlite3 *db, const Meta *meta, Durable **ret, char **reterr_why
                         /* known= */ NULL, &durable->accepted, reterr_why);
         if (r < 0)
                 return r;
+        is_converted = r > 0;
         r = load_value(db, "committed", &meta->committed_hash, durable->accepted, &durable->committed,
                         reterr_why);
         if (r < 0)
                 return r;
 
         *ret = TAKE_PTR(durable);
-        return 0;
+        return is_converted || r > 0;
 }

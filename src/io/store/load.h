@@ -6,5 +6,6 @@
 #include "store/meta.h"
 #include "store/store.h"
 
-/* -EBADMSG and what is wrong in reterr_why */
+/* Returns 1 if a value was converted from a former format, so that it differs from the rows.
+ * -EBADMSG and what is wrong in reterr_why */
 int load_durable(sqlite3 *db, const Meta *meta, Durable **ret, char **reterr_why);

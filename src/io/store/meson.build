@@ -6,8 +6,6 @@ room_sources = files(
         'documents.c',
         'environment.c',
         'file.c',
-        'format0.c',
-        'layout.c',
         'load.c',
         'mark.c',
         'meta.c',

@@ -67,7 +67,7 @@ static int load_yaml(const ObjectType *type, const char *path, void **ret, char 
         if (r < 0)
                 return r;
 
-        r = yaml_parse(type, text, size, /* flags= */ 0, ret, &diagnostic);
+        r = yaml_parse(type, text, size, ret, &diagnostic);
         if (r < 0 && reterr_text)
                 *reterr_text = diagnostic ? diagnostic_to_string(diagnostic, path)
                                           : g_strdup_printf("%s: %s", path, g_strerror(-r));
@@ -87,31 +87,6 @@ static int save_yaml(const Paths *paths, const char *name, const ObjectType *typ
         return file_replace(path, text, strlen(text), 0600);
 }
 
-/* node.yaml of stored format 0 also has join_key, a hash of the cluster secret. It is dropped. */
-typedef struct StoredNode {
-        NodeConfig config; /* must be first */
-        char *join_key;
-} StoredNode;
-
-static int load_node_yaml(const char *path, void **ret, char **reterr_text) {
-        static const Field join_key = FIELD(
-                        StoredNode, join_key, FIELD_STRING, .max = NAME_MAX_BYTES, .flags = FIELD_SECRET);
-        g_autoptr(GArray) fields = g_array_new(FALSE, FALSE, sizeof(Field));
-        ObjectType type = node_config_type;
-        int r;
-
-        g_array_append_vals(fields, type.fields, (guint) type.n_fields);
-        g_array_append_vals(fields, &join_key, 1);
-        type.size = sizeof(StoredNode);
-        type.fields = &g_array_index(fields, Field, 0);
-        type.n_fields = fields->len;
-
-        r = load_yaml(&type, path, ret, reterr_text);
-        if (r >= 0)
-                object_clear_field(&join_key, *ret);
-        return r;
-}
-
 int node_load(const Paths *paths, NodeConfig **ret, char **reterr_text) {
         g_autofree char *path = NULL;
         _cleanup_(node_config_freep) NodeConfig *node = NULL;
@@ -122,7 +97,7 @@ int node_load(const Paths *paths, NodeConfig **ret, char **reterr_text) {
         assert(ret);
 
         path = paths_config(paths, FILE_NODE);
-        r = load_node_yaml(path, &object, reterr_text);
+        r = load_yaml(&node_config_type, path, &object, reterr_text);
         if (r < 0)
                 return r;
 

@@ -56,21 +56,6 @@ static void load_directory(GPtrArray *presets, const char *directory) {
         }
 }
 
-/* The master takes the text for a new alert from this list, unless it has that preset built in. */
-static void add_late_built_ins(GPtrArray *presets) {
-        static const char *const names[] = { "ntfy-password" };
-
-        for (size_t i = 0; i < G_N_ELEMENTS(names) && presets->len < PRESETS_MAX; i++) {
-                Preset *preset;
-
-                if (presets_find(presets, names[i]) ||
-                                preset_parse(names[i], preset_built_in(names[i]), &preset, NULL, NULL) < 0)
-                        continue;
-                preset->source = g_strdup(PRESET_BUILT_IN);
-                g_ptr_array_add(presets, preset);
-        }
-}
-
 GPtrArray *presets_load(const Paths *paths, const Value *value) {
         GPtrArray *presets = g_ptr_array_new_with_free_func(preset_free_item);
         g_autofree char *own = paths_config(paths, "channels");
@@ -92,6 +77,5 @@ GPtrArray *presets_load(const Paths *paths, const Value *value) {
                 preset->source = g_strdup(PRESET_OF_CLUSTER);
                 g_ptr_array_add(presets, preset);
         }
-        add_late_built_ins(presets);
         return presets;
 }

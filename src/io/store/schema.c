@@ -6,6 +6,7 @@
 #include <glib.h>
 #include <string.h>
 
+#include "model/level.h"
 #include "store/error.h"
 
 /* The records' tables have a rowid. Without one, a row of more than a quarter of a page overflows, and each
@@ -37,7 +38,7 @@ static const char tables[] =
                 "CREATE TABLE documents (version INTEGER PRIMARY KEY, text BLOB NOT NULL);"
                 "PRAGMA application_id = 0x71757074;"
                 "PRAGMA user_version = 1;";
-G_STATIC_ASSERT(SCHEMA_APPLICATION_ID == 0x71757074 && SCHEMA_VERSION == 1);
+G_STATIC_ASSERT(SCHEMA_APPLICATION_ID == 0x71757074);
 
 /* locking_mode first: then WAL needs no shared memory file, and the lock is held from the first read until
  * the connection is closed. secure_delete: passwords that were removed are not left in free pages. */
@@ -219,12 +220,12 @@ int schema_verify(sqlite3 *db, const char *path, char **reterr_text) {
                 return 1;
         if (application != SCHEMA_APPLICATION_ID)
                 return schema_damaged(path, g_strdup("not a quptime database"), reterr_text);
-        if (version > SCHEMA_VERSION)
+        if (version > LEVEL_OWN)
                 return FAIL(-ENOTSUP, reterr_text,
                                 "%s was written by a newer quptime (schema %" G_GINT64_FORMAT
                                 ", this version supports %d). Install the newer version again.",
-                                path, version, SCHEMA_VERSION);
-        if (version < SCHEMA_VERSION)
+                                path, version, LEVEL_OWN);
+        if (version < 1)
                 return schema_damaged(path, g_strdup("no schema version"), reterr_text);
         return 0;
 }
@@ -233,4 +234,10 @@ int schema_create(sqlite3 *db) {
         assert(db);
 
         return schema_execute(db, tables);
+}
+
+int schema_set_version(sqlite3 *db, uint64_t version) {
+        g_autofree char *sql = g_strdup_printf("PRAGMA user_version = %" G_GUINT64_FORMAT ";", version);
+
+        return schema_execute(db, sql);
 }

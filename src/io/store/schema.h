@@ -8,7 +8,6 @@
 
 #include "base/cleanup.h"
 
-#define SCHEMA_VERSION 1
 #define SCHEMA_APPLICATION_ID 0x71757074 /* "qupt" */
 
 /* 0 or -errno for an SQLite result code; the connection (may be NULL) knows the errno of an I/O error */
@@ -31,6 +30,9 @@ DEFINE_CLEANUP(sqlite3, schema_disconnect);
 /* Returns 0 for a valid database, 1 for an empty one, -EBADMSG if damaged, and -ENOTSUP if too new. */
 int schema_verify(sqlite3 *db, const char *path, char **reterr_text);
 int schema_create(sqlite3 *db); /* inside the caller's transaction */
+/* A new file has the version 1. With the cluster's level, it gets that as its version, so that an earlier
+ * release says "written by a newer quptime", and does not run on records that it would misread. */
+int schema_set_version(sqlite3 *db, uint64_t version);
 
 /* "PATH is damaged (WHY): …" with the remedy, -EBADMSG. why is consumed and may be NULL. */
 int schema_damaged(const char *path, char *why_consumed, char **reterr_text);

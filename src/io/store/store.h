@@ -31,7 +31,7 @@ int store_open(sd_event *event, const char *path, const char *state_id, Store **
 Store *store_free(Store *store);
 DEFINE_CLEANUP(Store, store_free);
 
-/* Why store_open() could not convert an old layout (store/layout.h), as -errno; or 0. */
+/* Why store_open() could not convert an old layout (former/layout.h), as -errno; or 0. */
 int store_layout_error(const Store *store);
 
 /* Starts updating the mark (store/mark.h). A new term or vote is marked before its callback, anything else

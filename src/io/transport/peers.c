@@ -234,19 +234,19 @@ static void refuse_hello(Link *link, Connection *connection, Rejection rejection
         }
 }
 
-/* Released nodes write the reason of a REFUSAL_OTHER to their journal, and change nothing. They also log
- * each dial of this node as a new connection. So this node dials rarely: the peer dials after its
- * upgrade. */
+/* The peer writes the reason of a REFUSAL_OTHER to its journal, and changes nothing. It also logs each dial
+ * of this node as a new connection. So this node dials rarely: the peer dials after its upgrade. */
 static void refuse_too_old(Link *link, Connection *connection) {
         static const Refusal refusal = {
                 .kind = REFUSAL_OTHER,
-                .reason = (char *) "this version of quptime is too old for the cluster; upgrade this node",
+                .reason = (char *) "this version of quptime is too old for the cluster; upgrade this "
+                                   "node; " LEVEL_MIN_ADVICE,
         };
 
         transport_log(link->transport, TRANSPORT_EVENT_REFUSED, connection->address_text, link->node_id,
                         &link->fingerprint,
                         "connection rejected: its version of quptime is too old for this cluster; upgrade "
-                        "it");
+                        "it; " LEVEL_MIN_ADVICE);
         rejected(link, REJECTION_TOO_OLD);
         handshake_reject(connection, &refusal, /* barred= */ NULL);
         if (link->dialling == connection) {

@@ -133,7 +133,6 @@ static NoticeItem *take_up(Holds *holds, const Alert *alert, const Due *due, Dra
         item = notice_item_new();
         item->event = NOTICE_UP;
         item->is_corrected = true;
-        item->wording = NOTICE_WORDING;
         item->since = status->first_up;
         item->incident = g_strdup_printf(
                         "%s-%" G_GUINT64_FORMAT, status->check_id, status->first_up / USEC_PER_MSEC);
@@ -292,15 +291,14 @@ static NoticeItem *take(Holds *holds, const Alert *alert, const Due *due, const 
         update_quote(holds, due, item);
         note_doubts(holds, due, item);
         remind_of_note(holds, notice, item);
-        if (holds->master->names_unmonitored)
-                item->unmonitored = unmonitored_find(holds->value, item, alert);
+        item->unmonitored = unmonitored_find(holds->value, item, alert);
         if (due->event == NOTICE_UNSTABLE)
                 describe_instability(holds, due->check, view, item);
         /* RECOVERED must not sound like the end of all trouble to an alert that still waits for STABLE. */
         if (due->event == NOTICE_RECOVERED && due->check &&
                         instability_is_known(holds->value, due->check->id, alert))
                 item_note_add(item, NOTED_STILL_UNSTABLE);
-        opening_apply(alert, sent, item, is_first, holds->master->has_older_nodes);
+        opening_apply(alert, sent, item, is_first);
         return item;
 }
 
@@ -320,9 +318,6 @@ static size_t encoded_size(const NoticeItem *item) {
 
 /* Consumes the notification. */
 static void put_notice(const Holds *holds, const Alert *alert, Notice *notice, Delta *delta) {
-        FOREACH (NoticeItem, item, notice->items)
-                if (item->noted && (holds->master->omits_reasons || !notice_item_fits_older_nodes(item)))
-                        item_note_drop_flags(item);
         notices_put_new(holds->value, delta, alert, notice);
 }
 

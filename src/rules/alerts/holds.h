@@ -58,11 +58,6 @@ typedef struct MasterInputs {
         const GPtrArray *open_notes; /* see notifier_set_open_notes(); may be NULL */
         /* As in NotifierInputs: */
         bool lacks_uplink;
-        bool omits_reasons;
-        bool has_older_nodes;
-        bool may_mark;
-        bool has_new_facts;
-        bool names_unmonitored;
 } MasterInputs;
 
 typedef struct Holds {

@@ -482,9 +482,8 @@ void incidents_on_gap(Holds *holds, usec_t end, Delta *delta) {
 
         for (size_t i = 0; end > 0 && i < n && delta->ops->len < TRANSITION_OPS_MAX; i++) {
                 const Incident *old = records[i]->object;
-                const bool is_resumed = old->phase == INCIDENT_UP && !old->newer_kind &&
-                                        incident_is_known(old) && incident_up_since(old) < end &&
-                                        holds_has_happened(holds, end);
+                const bool is_resumed = old->phase == INCIDENT_UP && incident_is_known(old) &&
+                                        incident_up_since(old) < end && holds_has_happened(holds, end);
                 Incident *incident;
 
                 if (!is_resumed)
@@ -654,8 +653,6 @@ static usec_t unprobed_due_together(const Holds *holds, const GArray *list, GHas
 
 void transition_explain(const Holds *holds, const GPtrArray *reasons, Transition *transition) {
         transition_set_reasons(transition, reasons);
-        if (holds->master->omits_reasons)
-                transition_drop_reasons(transition);
 }
 
 void transition_explain_unprobed(const Holds *holds, const Check *check, Transition *transition) {

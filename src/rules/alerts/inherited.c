@@ -13,7 +13,7 @@ static void restore_openings(const Holds *holds, Incident *incident) {
 
                 if (!alert)
                         continue;
-                opening_apply(alert, sent, &down, /* is_first= */ true, holds->master->has_older_nodes);
+                opening_apply(alert, sent, &down, /* is_first= */ true);
                 (void) opening_free(down.opening);
         }
 }

@@ -25,8 +25,6 @@ static Mark failing_mark(Holds *holds, usec_t since, usec_t stored, const Failur
         const usec_t step = MAX(holds->timing->calm / 10, USEC_PER_SEC);
         const usec_t seen = usec_sub(holds->now, ages->last);
 
-        if (!holds->master->has_new_facts)
-                return (Mark){ INSTABILITY_FAILING, since };
         holds_wake_at(holds, holds->now - holds->now % step + step);
         return (Mark){ INSTABILITY_FAILING, since, seen >= usec_add(stored, step) ? seen : stored };
 }
@@ -41,7 +39,7 @@ Mark instability_next(Holds *holds, const Check *check, const CheckStatus *statu
         if (!check_can_be_unstable(check))
                 return (Mark){ .until = mark.until };
         if (mark.instability == INSTABILITY_NONE) {
-                const bool may_begin = holds->master->may_mark && status->state != CHECK_UNKNOWN;
+                const bool may_begin = status->state != CHECK_UNKNOWN;
                 /* Two periods neither overlap nor share their start, which is their key. */
                 const usec_t since = MAX(usec_sub(holds->now, ages.first), mark.until + 1);
 

@@ -165,7 +165,6 @@ static NoticeItem *make_item(Holds *holds, const Incident *incident, const Check
         NoticeItem *item = notice_item_new();
 
         item->event = event;
-        item->wording = NOTICE_WORDING;
         item->thread = join_thread(sent, notice);
         item->incident = g_strdup(incident->id);
         item->since = incident->since;

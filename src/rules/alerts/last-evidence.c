@@ -96,11 +96,11 @@ bool last_evidence_find(Holds *holds, const Incident *incident, const Check *che
         *ret = NULL;
         if (!account)
                 return false;
-        if (holds->master->has_new_facts && is_out_of_sight(holds, check)) {
+        if (is_out_of_sight(holds, check)) {
                 *ret = find_last_sight(holds, incident, check);
                 return *ret;
         }
-        if (!holds->master->has_new_facts || !has_rare_evidence(holds, check))
+        if (!has_rare_evidence(holds, check))
                 return account->evidence;
 
         at = find_last_failure(holds, check);

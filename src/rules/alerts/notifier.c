@@ -320,11 +320,6 @@ static void collect_for_alert(Pass *pass, const Record *record, const Check *che
                 collect_due(pass, record, check, batch, sent, &result);
 }
 
-/* An incident of an unknown kind waits for a master that knows its rules. */
-static bool is_newer(const Record *incident) {
-        return ((const Incident *) incident->object)->newer_kind;
-}
-
 /* A transition that is committed first makes the whole change fail. With many flapping checks, that would
  * happen every time. */
 static bool may_conflict(Pass *pass, const Check *check) {
@@ -386,10 +381,8 @@ static void follow_account(Pass *pass, const Record *record, const Check *check)
 }
 
 static void follow_server(Pass *pass, const Record *record, const Check *check) {
-        const NotifierInputs *inputs = &pass->notifier->inputs;
         const Incident *incident = draft_get(pass->draft, record);
-        const bool may_begin = inputs->has_new_facts && inputs->knows_worse &&
-                               value_is_server(pass->holds->value, check->id);
+        const bool may_begin = value_is_server(pass->holds->value, check->id);
 
         if ((incident->worse || may_begin) && has_room(pass) &&
                         !worse_is_current(pass->holds, incident, check))
@@ -456,7 +449,7 @@ static void visit(Pass *pass, const Record *record) {
         const Check *check = check_of(holds->value, record->object);
         const Wakeup of_others = holds->wakeup;
 
-        if (is_newer(record) || may_conflict(pass, check))
+        if (may_conflict(pass, check))
                 return;
         holds->wakeup = WAKEUP_NEVER;
         pass->is_due = false;
@@ -568,8 +561,7 @@ static void delete_finished(Pass *pass) {
         Holds *holds = pass->holds;
 
         FOREACH (const Record, record, pass->awake)
-                if (has_room(pass) && !is_newer(record) &&
-                                rules_is_over(holds, draft_get(pass->draft, record))) {
+                if (has_room(pass) && rules_is_over(holds, draft_get(pass->draft, record))) {
                         draft_discard(pass->draft, record);
                         delta_delete(pass->delta, RECORD_INCIDENT, record->id);
                 }
@@ -739,11 +731,6 @@ static MasterInputs master_inputs(const Notifier *notifier, usec_t now_usec) {
                 .offline = notifier->offline,
                 .open_notes = notifier->open_notes,
                 .lacks_uplink = notifier->inputs.lacks_uplink,
-                .omits_reasons = notifier->inputs.omits_reasons,
-                .has_older_nodes = notifier->inputs.has_older_nodes,
-                .may_mark = notifier->inputs.may_mark,
-                .has_new_facts = notifier->inputs.has_new_facts,
-                .names_unmonitored = notifier->inputs.names_unmonitored,
         };
 }
 
@@ -793,13 +780,7 @@ void notifier_set_offline(Notifier *notifier, usec_t from, usec_t to) {
 }
 
 void notifier_set_inputs(Notifier *notifier, const NotifierInputs *inputs) {
-        const bool has_other_rules = notifier->inputs.knows_worse != inputs->knows_worse;
-
-        if (has_other_rules)
-                rests_clear(notifier->rests);
-        if (has_other_rules || notifier->inputs.may_mark != inputs->may_mark ||
-                        memcmp(&notifier->inputs.receivers, &inputs->receivers, sizeof inputs->receivers) !=
-                                        0)
+        if (memcmp(&notifier->inputs.receivers, &inputs->receivers, sizeof inputs->receivers) != 0)
                 notifier->hash = (RecordDigest){}; /* the last pass is outdated */
         notifier->inputs = *inputs;
 }

@@ -25,14 +25,6 @@ typedef struct NotifierInputs {
         Skipped skipped;   /* until now */
         bool lacks_uplink; /* this is the only node, and it has none now */
         JobReceivers receivers;
-        /* A node lacks the corrected presets. That counts for the incidents that alerts learn of from now
-         * on. */
-        bool has_older_nodes;
-        bool may_mark;          /* all nodes know the mark "unstable"; otherwise no check gets a new one */
-        bool omits_reasons;     /* a node lacks FEATURE_REASONS, so new records have only the sentences */
-        bool has_new_facts;     /* all nodes have FEATURE_NEW_FACTS */
-        bool names_unmonitored; /* and FEATURE_VANTAGE */
-        bool knows_worse;       /* and FEATURE_WORSE */
 } NotifierInputs;
 /* Call this before each notifier_plan(). They are copied. */
 void notifier_set_inputs(Notifier *notifier, const NotifierInputs *inputs);

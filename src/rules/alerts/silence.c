@@ -150,7 +150,7 @@ static void update(Holds *holds, const Beat *beat, Delta *delta) {
         if (incident_lasting_silence(incident)) {
                 if (!server_silence(holds->value, check->id) || is_excused(holds, check, beat))
                         end(holds, incident, delta);
-        } else if (holds->master->has_new_facts && silence_find(holds, incident, check, &found))
+        } else if (silence_find(holds, incident, check, &found))
                 begin(holds, incident, check, beat, &found, delta);
 }
 

@@ -265,12 +265,3 @@ void cron_times_done(CronTimes *times) {
         g_clear_pointer(&times->expression, g_free);
         g_clear_pointer(&times->further, g_free);
 }
-
-char *cron_expression(const char *text) {
-        _cleanup_(cron_times_done) CronTimes times = {};
-        g_autofree char *message = NULL;
-
-        if (!text || !cron_is_line(text) || cron_translate(text, &times, &message) < 0)
-                return NULL;
-        return TAKE_PTR(times.expression);
-}

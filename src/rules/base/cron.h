@@ -7,8 +7,8 @@
 #include <stdbool.h>
 
 typedef struct CronTimes {
-        /* Older nodes get this expression instead of the line, and wire/decode.c compares it with the
-         * stored one. So the same line must give the same text in every version. */
+        /* former/members.c compares it with a stored one, so the same line must always give the same
+         * text. */
         char *expression;
         /* Cron runs a job if the day of the week or the day of the month matches, unless one of the two
          * fields begins with "*". Then this is the expression for the days of the month. Otherwise NULL. */
@@ -22,6 +22,3 @@ bool cron_is_line(const char *text);
 /* -EINVAL and full sentences, which the caller frees. Does not check that the time zone exists. */
 int cron_translate(const char *line, CronTimes *ret, char **reterr_message);
 void cron_times_done(CronTimes *times);
-
-/* CronTimes.expression, which the caller frees. NULL if the text is NULL or not a valid cron line. */
-char *cron_expression(const char *text);

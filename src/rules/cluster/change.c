@@ -27,7 +27,7 @@ const ObjectType change_op_type = OBJECT_TYPE(ChangeOp, "record", change_op_fiel
 static const Field change_fields[] = {
         FIELD(Change, id, FIELD_STRING, .max = NAME_MAX_BYTES, .flags = FIELD_REQUIRED),
         FIELD(Change, kind, FIELD_ENUM, .names = &change_kind_table, .newer = offsetof(Change, newer_kind),
-                        .flags = FIELD_REQUIRED | FIELD_KEEP_EMPTY),
+                        .flags = FIELD_REQUIRED | FIELD_KEEP_EMPTY | FIELD_ANY_NAME),
         FIELD(Change, object_kind, FIELD_STRING, .max = NAME_MAX_BYTES),
         FIELD(Change, target, FIELD_STRING, .max = NAME_MAX_BYTES),
         FIELD(Change, base_revision, FIELD_UINT),
@@ -41,7 +41,6 @@ static const Field change_fields[] = {
         FIELD(Change, cause, FIELD_STRING, .max = DETAIL_MAX_BYTES),
         FIELD(Change, asked_at, FIELD_USEC),
         FIELD(Change, restores, FIELD_BOOL),
-        FIELD(Change, planned, FIELD_STRING, .max = RECORD_BODY_MAX_BYTES),
         FIELD(Change, trial, FIELD_OBJECT, .object = &failed_test_type),
         FIELD(Change, resolution, FIELD_OBJECT, .object = &resolution_type),
 };
@@ -83,7 +82,7 @@ static bool complete(Plan *plan, usec_t now_realtime_usec, const char *leader) {
         plan_collect_templates(plan);
         plan_follow_checks(plan);
         plan_keep_trial(plan);
-        if (!plan_stays_readable(plan))
+        if (!plan_keeps_level(plan) || !plan_stays_readable(plan))
                 return false;
         if (plan->change->kind == CHANGE_RECORDS || plan->change->kind == CHANGE_BEAT ||
                         delta_is_empty(plan->delta)) {
@@ -107,8 +106,7 @@ static bool complete(Plan *plan, usec_t now_realtime_usec, const char *leader) {
 static bool plan_kind(Plan *plan) {
         if (plan->change->newer_kind)
                 return plan_refuse(plan, CHANGE_REFUSED,
-                                "The master runs an older version that lacks this command. Upgrade all "
-                                "nodes.");
+                                "The master does not know this command. Upgrade all nodes.");
 
         switch (plan->change->kind) {
         case CHANGE_ADD:
@@ -215,6 +213,10 @@ bool planning_is_done(const Planning *planning) {
         return planning->is_done;
 }
 
+bool planning_needs_level(const Planning *planning) {
+        return planning->plan.needs_level;
+}
+
 void planning_step(Planning *planning) {
         Plan *plan = &planning->plan;
         bool accepted;
@@ -267,36 +269,6 @@ void change_redate(Change *change, usec_t asked_at) {
                 change->body = codec_encode_text(&beat_type, beat);
         }
         change->asked_at = asked_at;
-}
-
-static char *id_of_change(void *change) {
-        return g_strdup(((const Change *) change)->id);
-}
-
-void change_attach_plan(const Value *value, Change *change) {
-        const DocumentList *list = document_list_of(change->object_kind);
-        _cleanup_(change_answer_freep) ChangeAnswer *answer = NULL;
-        _cleanup_(delta_freep) Delta *delta = NULL;
-        const DeltaOp *op;
-        const void *base;
-        void *object;
-
-        if ((change->kind != CHANGE_ADD && change->kind != CHANGE_EDIT) || !list || list->type == &peer_type)
-                return;
-        change_plan(value, change, change->asked_at, change->origin, id_of_change, change, &delta, &answer);
-        if (!delta || delta_is_empty(delta))
-                return;
-        op = delta->ops->pdata[0];
-        if (!op->record || op->record->newer || op->kind != record_kind_of(list->type))
-                return;
-
-        base = value_object(value, op->kind, op->id);
-        object = object_copy(list->type, op->record->object);
-        *document_list_revision(list, object) = base ? *document_list_revision(list, base) : 0;
-        if (g_str_equal(op->id, change->id)) /* the master assigns the ID */
-                document_list_set_id(list, object, NULL);
-        change->planned = codec_encode_text(list->type, object);
-        (void) object_free(list->type, object);
 }
 
 static ChangeOp *op_of(const Value *base, const DeltaOp *delta_op) {

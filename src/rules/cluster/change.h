@@ -71,10 +71,7 @@ typedef struct Change {
         char *cause;        /* for the journal: "quctl", "hand edit", uid … */
         usec_t asked_at;    /* the cluster's time, as the requesting node knew it; becomes updated_at */
         char *newer_kind;   /* Field.newer */
-        /* ADD, EDIT: the record as the requesting node would store it, with the revision that it edited. A
-         * master of an older version takes it if it does not understand all of it. */
-        char *planned;
-        char *invitation; /* the ID of the invitation that a new peer uses up */
+        char *invitation;   /* the ID of the invitation that a new peer uses up */
         char *secret;
         bool restores; /* DOCUMENT: it is from a backup */
         /* ADD, EDIT of an alert: the requesting node has tried the resulting destination at this time. An
@@ -132,12 +129,15 @@ Planning *planning_new(const Value *value, const Change *change, usec_t now_real
 Planning *planning_free(Planning *planning);
 DEFINE_CLEANUP(Planning, planning_free);
 bool planning_is_done(const Planning *planning);
+bool planning_needs_level(const Planning *planning); /* it was refused by change_level_refusal() */
 void planning_step(Planning *planning);
 /* Takes the remaining steps. Call it once. */
 void planning_finish(Planning *planning, Delta **ret_delta, ChangeAnswer **ret_answer);
 
-/* Sets change->planned, if the change adds or edits a check, alert or window and is valid here. */
-void change_attach_plan(const Value *value, Change *change);
+/* Why the cluster cannot store the object until its level has risen (Field.since). NULL: it can, or the
+ * object is NULL. The caller frees. */
+char *change_level_refusal(const Value *value, const ObjectType *type, const void *object);
+#define CHANGE_LEVEL_HINT "Run \"quctl doctor\" to see which node is missing."
 
 /* Whether a CHANGE_RECORDS only reports delivery attempts that a former leader could have made. That node
  * may be the only one that knows the outcome. It must not change the content or the addresses of a

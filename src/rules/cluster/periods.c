@@ -191,7 +191,6 @@ static MaintenanceInfo *info_of(const Maintenance *window, const Period *period,
                 .until = period->end };
 
         info.window.duration = maintenance_duration(window);
-        info.window.extra = NULL; /* may contain secrets */
         return maintenance_info_copy(&info);
 }
 

@@ -7,7 +7,6 @@
 
 #include "base/limits.h"
 #include "cluster/plan.h"
-#include "config/extra-fields.h"
 #include "config/secrets.h"
 #include "config/validate.h"
 #include "wire/codec.h"
@@ -210,16 +209,6 @@ static void plan_top(Plan *plan, const Document *document) {
                 delta_put_object(plan->delta, RECORD_META, cluster_meta_copy(plan->meta));
 }
 
-/* Unknown settings become members of the meta record, beside its own. */
-static bool fits_meta(Plan *plan, const Document *document) {
-        g_auto(GStrv) names = extra_names(document->extra);
-
-        for (char **name = names; *name; name++)
-                if (object_field(&cluster_meta_type, *name))
-                        return plan_refuse(plan, CHANGE_INVALID, "%s: no such field", *name);
-        return true;
-}
-
 static bool read_document(Plan *plan) {
         _cleanup_(document_freep) Document *current = value_settings(plan->value);
         const char *body = plan->change->body ?: "";
@@ -227,13 +216,13 @@ static bool read_document(Plan *plan) {
         void *document = NULL;
         const Field *field;
 
-        if (codec_decode_as(&document_type, body, strlen(body), CODEC_PEOPLE | CODEC_KEEP_UNKNOWN, &document,
+        if (codec_decode_as(&document_type, body, strlen(body), CODEC_PEOPLE | CODEC_FORMER, &document,
                             &error) < 0)
                 return plan_refuse(plan, CHANGE_INVALID, "%s", error);
         plan->document = document;
         if (secret_resolve(&document_type, document, current, &field) < 0)
                 return plan_refuse(plan, CHANGE_INVALID, "%s", secret_nothing_kept(field));
-        return fits_meta(plan, document);
+        return true;
 }
 
 static bool finish_document(Plan *plan) {

@@ -19,9 +19,6 @@ static bool is_acceptable(Plan *plan, const StatusNote *note) {
 
         if (validate_texts(&status_note_type, note, &diagnostic) < 0)
                 return plan_refuse_diagnostic(plan, diagnostic);
-        if (note->newer_status)
-                return plan_refuse_field(
-                                plan, "status", "use investigating, identified, monitoring or resolved");
         if (!*text && text_is_set(note->id))
                 return true; /* a withdrawal */
         if (text_is_set(note->impact) && note_impact_from_string(note->impact) < 0)

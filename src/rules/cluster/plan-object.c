@@ -9,7 +9,6 @@
 #include "base/text.h"
 #include "cluster/plan.h"
 #include "config/json-entries.h"
-#include "config/newer.h"
 #include "config/normalize.h"
 #include "config/secrets.h"
 #include "config/settings.h"
@@ -210,34 +209,17 @@ bool plan_bind(Plan *plan, const ObjectType *type, void *object, const void *bas
         return plan_refuse_diagnostic(plan, diagnostic);
 }
 
-/* Returns Change.planned if that or the base needs a newer version. Otherwise NULL. */
-static void *planned_by_newer(const Plan *plan, const DocumentList *list, const void *base) {
-        const char *text = plan->change->planned;
-        g_autofree char *part = NULL;
-        void *object;
-
-        if (!text || list->type == &peer_type ||
-                        codec_decode(list->type, text, strlen(text), &object, NULL) < 0)
-                return NULL;
-        part = newer_part(list->type, object) ?: base ? newer_part(list->type, base) : NULL;
-        return part ? object : object_free(list->type, object);
-}
-
 bool plan_add(Plan *plan) {
         const char *body = plan->change->body ?: "";
         _cleanup_(diagnostic_freep) Diagnostic *diagnostic = NULL;
         g_autofree char *error = NULL;
         const DocumentList *list;
-        bool is_planned;
         void *object;
         size_t n;
 
         if (!find_list(plan, &list))
                 return false;
-        object = planned_by_newer(plan, list, /* base= */ NULL);
-        is_planned = object;
-        if (!is_planned && codec_decode_input(list->type, body, strlen(body), CODEC_NEW, &object,
-                                           &diagnostic, &error) < 0)
+        if (codec_decode_input(list->type, body, strlen(body), CODEC_NEW, &object, &diagnostic, &error) < 0)
                 return plan_refuse_undecodable(plan, diagnostic, error);
         object_normalize(list->type, object);
         if (list->type == &peer_type)
@@ -253,11 +235,11 @@ bool plan_add(Plan *plan) {
         if (n >= list->max)
                 (void) plan_refuse(plan, CHANGE_REFUSED, "The cluster already has the maximum of %zu %ss.",
                                 n, list->type->name);
-        else if ((is_planned || plan_take_own(plan, list->type, object, /* base= */ NULL,
-                                                /* reloads_preset= */ false)) &&
+        else if ((plan_take_own(plan, list->type, object, /* base= */ NULL,
+                                 /* reloads_preset= */ false)) &&
                         keep_secrets(plan, list, object, /* base= */ NULL) &&
-                        (is_planned || plan_bind(plan, list->type, object, /* base= */ NULL,
-                                                       /* reloads_preset= */ false)) &&
+                        (plan_bind(plan, list->type, object, /* base= */ NULL,
+                                        /* reloads_preset= */ false)) &&
                         is_acceptable(plan, list, object, NULL)) {
                 *document_list_order(list, object) = plan->meta->next_order++;
                 *document_list_revision(list, object) = plan->meta->version;
@@ -341,16 +323,6 @@ static bool apply_edit(Plan *plan, const DocumentList *list, const void *base, v
         return plan_put_edited(plan, list, base, object);
 }
 
-static bool edit_as_planned(Plan *plan, const DocumentList *list, const void *base, void *consumed) {
-        bool accepted = *document_list_revision(list, consumed) == *document_list_revision(list, base)
-                                        ? plan_keeps_fixed(plan, list, consumed, base) &&
-                                                          apply_edit(plan, list, base, consumed)
-                                        : refuse_outdated(plan, list, base);
-
-        (void) object_free(list->type, consumed);
-        return accepted;
-}
-
 static bool is_named(const bool *named, const char *field) {
         return named[object_field(&check_type, field) - check_type.fields];
 }
@@ -377,10 +349,6 @@ bool plan_edit(Plan *plan) {
 
         if (!find_list(plan, &list) || !find_target(plan, list, &base))
                 return false;
-
-        object = planned_by_newer(plan, list, base);
-        if (object)
-                return edit_as_planned(plan, list, base, object);
 
         object = object_copy(list->type, base);
         /* Secrets that the edit omits follow the same rules as masked secrets. */

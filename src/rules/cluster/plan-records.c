@@ -61,7 +61,7 @@ static bool plan_op(Plan *plan, const ChangeOp *op, GHashTable *shared_checks) {
         if (kind != RECORD_STATUS && kind != RECORD_NOTICE && kind != RECORD_TEMPLATE &&
                         kind != RECORD_INCIDENT && kind != RECORD_PERIOD && kind != RECORD_CERTIFICATE &&
                         kind != RECORD_PROBERS && kind != RECORD_BEAT && kind != RECORD_FAILED_TEST &&
-                        kind != RECORD_REPORTED)
+                        kind != RECORD_REPORTED && kind != RECORD_LEVEL)
                 return plan_refuse(plan, CHANGE_INVALID,
                                 "Records of kind \"%s\" cannot be changed directly.", op->kind ?: "");
         if (plan->change->base_version > 0 && plan->change->base_version != plan->current->version)

@@ -17,6 +17,7 @@ typedef struct Plan {
         ChangeAnswer *answer;
         object_id_t next_id;
         void *userdata;
+        bool needs_level; /* plan_keeps_level() has refused the change */
 
         /* A planner that sets has_more is called again. */
         bool has_more;
@@ -72,6 +73,7 @@ bool plan_beat_key(Plan *plan);
 void plan_set_beat_key(Plan *plan, const char *key); /* key: valid, or empty to keep the present one */
 bool plan_key(Plan *plan);
 bool plan_records(Plan *plan);
+bool plan_keeps_level(Plan *plan);
 bool plan_history(Plan *plan);
 bool plan_note(Plan *plan);
 bool plan_beat(Plan *plan);

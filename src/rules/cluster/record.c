@@ -10,36 +10,15 @@
 #include "cluster/change.h"
 #include "cluster/shared-checks.h"
 #include "config/document-size.h"
-#include "config/newer.h"
+#include "former/presets.h"
 #include "model/document-list.h"
-#include "model/proxy.h"
 #include "model/replacement.h"
 #include "wire/codec.h"
 
 DEFINE_STRTAB(record_kind, RecordKind, "meta", "peer", "barred", "alert", "check", "status", "template",
                 "notice", "change", "incident", "period", "certificate", "window", "beat", "invitation",
                 "replacement", "history", "entry", "blind", "note", "page", "probers", "failed-test",
-                "reported", "beat-key", "newer");
-
-/* An older node would probe directly, and vote down. */
-static bool brings_proxy(const void *object, const void *before) {
-        const ClusterMeta *meta = object, *old = before;
-
-        return proxy_is_set(meta->proxy) && proxy_differs(meta->proxy, old->proxy);
-}
-
-/* An older master needs the votes of all nodes. "all" is the default, so that is a way back. */
-static bool brings_probes(const void *object, const void *before) {
-        const ClusterMeta *meta = object, *old = before;
-        const size_t n = probes_count(meta->probes);
-
-        return n > 0 && n != probes_count(old->probes);
-}
-
-/* An older node would repeat a notification without its link, so with other bytes. */
-static bool brings_private_url(const void *object, const void *before) {
-        return !text_is_set(((const ClusterMeta *) before)->private_url);
-}
+                "reported", "beat-key", "level");
 
 static const Field cluster_meta_fields[] = {
         FIELD(ClusterMeta, cluster_id, FIELD_STRING, .max = NAME_MAX_BYTES, .flags = FIELD_REQUIRED),
@@ -50,34 +29,17 @@ static const Field cluster_meta_fields[] = {
         FIELD(ClusterMeta, resolvers, FIELD_STRV, .max = RESOLVERS_MAX),
         FIELD(ClusterMeta, heartbeat_url, FIELD_STRING, .max = SECRET_FIELD_MAX_BYTES,
                         .flags = FIELD_SECRET),
-        FIELD(ClusterMeta, proxy, FIELD_STRING, .max = TARGET_MAX_BYTES, .flags = FIELD_PROXY,
-                        .gate = { LEVEL_THIRD_RELEASE, "The cluster can use a proxy",
-                                        "Or set --proxy on each check.", brings_proxy }),
-        FIELD(ClusterMeta, probes, FIELD_STRING, .max = NAME_MAX_BYTES,
-                        .gate = { LEVEL_THIRD_RELEASE, "The number of probes can be set",
-                                        .applies = brings_probes }),
-        FIELD(ClusterMeta, private_url, FIELD_STRING, .max = BASE_URL_MAX_BYTES,
-                        .gate = { LEVEL_FOURTH_RELEASE, "Notifications can link to the private view",
-                                        .applies = brings_private_url }),
+        FIELD(ClusterMeta, proxy, FIELD_STRING, .max = TARGET_MAX_BYTES, .flags = FIELD_PROXY),
+        FIELD(ClusterMeta, probes, FIELD_STRING, .max = NAME_MAX_BYTES),
+        FIELD(ClusterMeta, private_url, FIELD_STRING, .max = BASE_URL_MAX_BYTES),
         FIELD(ClusterMeta, beat_url, FIELD_STRING, .max = BASE_URL_MAX_BYTES),
-        FIELD(ClusterMeta, cockpit_url, FIELD_STRING, .max = COCKPIT_URL_MAX_BYTES,
-                        .gate = { LEVEL_SIXTH_RELEASE, "Notifications can link to Cockpit" }),
+        FIELD(ClusterMeta, cockpit_url, FIELD_STRING, .max = COCKPIT_URL_MAX_BYTES),
         FIELD(ClusterMeta, beat_key, FIELD_STRING, .max = BEAT_KEY_TEXT_MAX_BYTES, .flags = FIELD_SECRET),
         FIELD(ClusterMeta, secret, FIELD_STRING, .max = NAME_MAX_BYTES, .flags = FIELD_SECRET),
         FIELD(ClusterMeta, next_order, FIELD_UINT),
         FIELD(ClusterMeta, next_change, FIELD_UINT),
-        FIELD(ClusterMeta, extra, FIELD_EXTRA, .max = EXTRA_FIELDS_MAX_BYTES),
 };
 const ObjectType cluster_meta_type = OBJECT_TYPE(ClusterMeta, "meta", cluster_meta_fields);
-
-/* Unlike object_field(), it also finds FIELD_EXTRA. */
-static const Field *find_setting(const ObjectType *type, const char *name) {
-        for (size_t i = 0; i < type->n_fields; i++)
-                if (strcmp(type->fields[i].name, name) == 0)
-                        return &type->fields[i];
-        assert(!"a setting needs a field in both tables");
-        return NULL;
-}
 
 static bool copy_settings(
                 const ObjectType *to_type, void *to, const ObjectType *from_type, const void *from) {
@@ -88,11 +50,11 @@ static bool copy_settings(
                 const void *source;
                 void *target;
 
-                if (!bare.help && bare.type != FIELD_EXTRA)
+                if (!bare.help)
                         continue;
                 bare.offset = 0;
-                source = FIELD_AT(const void, find_setting(from_type, bare.name), from);
-                target = FIELD_AT(void, find_setting(to_type, bare.name), to);
+                source = FIELD_AT(const void, object_field(from_type, bare.name), from);
+                target = FIELD_AT(void, object_field(to_type, bare.name), to);
                 if (!object_field_equal(&bare, target, source)) {
                         object_copy_field(&bare, target, source);
                         changed = true;
@@ -112,18 +74,17 @@ bool cluster_meta_set_settings(ClusterMeta *meta, const Document *document) {
 static const Field probers_fields[] = {
         FIELD(Probers, standby, FIELD_STRV, .max = PEERS_MAX),
         FIELD(Probers, absent, FIELD_STRV, .max = PEERS_MAX),
-        FIELD(Probers, suspended, FIELD_BOOL),
 };
 const ObjectType probers_type = OBJECT_TYPE(Probers, "probers", probers_fields);
+
+static const Field cluster_level_fields[] = { FIELD(ClusterLevel, level, FIELD_UINT) };
+const ObjectType cluster_level_type = OBJECT_TYPE(ClusterLevel, "level", cluster_level_fields);
 
 static const Field template_text_fields[] = {
         FIELD(TemplateText, hash, FIELD_STRING, .max = NAME_MAX_BYTES, .flags = FIELD_REQUIRED),
         FIELD(TemplateText, text, FIELD_STRING, .max = TEMPLATE_MAX_BYTES),
 };
 const ObjectType template_text_type = OBJECT_TYPE(TemplateText, "template", template_text_fields);
-
-static const Field newer_record_fields[] = { FIELD(NewerRecord, key, FIELD_STRING) };
-const ObjectType newer_record_type = OBJECT_TYPE(NewerRecord, "record", newer_record_fields);
 
 /* The type of each kind, and the member that holds its ID. */
 static const struct {
@@ -132,7 +93,6 @@ static const struct {
         bool single; /* a single record, with the ID "" */
 } kinds[_RECORD_KIND_MAX] = {
         [RECORD_META] = { &cluster_meta_type, 0, true },
-        [RECORD_NEWER] = { &newer_record_type, offsetof(NewerRecord, key) },
         [RECORD_PEER] = { &peer_type, offsetof(Peer, node_id) },
         [RECORD_BARRED] = { &barred_type, offsetof(Barred, fingerprint) },
         [RECORD_ALERT] = { &alert_type, offsetof(Alert, id) },
@@ -156,6 +116,7 @@ static const struct {
         [RECORD_FAILED_TEST] = { &failed_test_type, offsetof(FailedTest, alert_id) },
         [RECORD_REPORTED] = { &reported_type, offsetof(Reported, alert_id) },
         [RECORD_BEAT_KEY] = { &beat_key_type, 0, true },
+        [RECORD_LEVEL] = { &cluster_level_type, 0, true },
         [RECORD_NOTE] = { &status_note_type, offsetof(StatusNote, id) },
 };
 
@@ -172,24 +133,6 @@ RecordKind record_kind_of(const ObjectType *type) {
         return kind;
 }
 
-int record_key_import(const char *kind_name, const char *id, RecordKind *ret_kind, char **ret_id) {
-        int kind = record_kind_from_string(kind_name);
-
-        if (!*kind_name || kind_name[strspn(kind_name, G_CSET_a_2_z G_CSET_DIGITS "-_")])
-                return -EBADMSG;
-        *ret_kind = kind < 0 ? RECORD_NEWER : (RecordKind) kind;
-        *ret_id = *ret_kind == RECORD_NEWER ? g_strconcat(kind_name, "/", id, NULL) : g_strdup(id);
-        return 0;
-}
-
-void record_key_export(RecordKind kind, const char *id, char **ret_kind_name, char **ret_id) {
-        const char *slash = kind == RECORD_NEWER ? strchr(id, '/') : NULL;
-
-        *ret_kind_name =
-                        slash ? g_strndup(id, (size_t) (slash - id)) : g_strdup(record_kind_to_string(kind));
-        *ret_id = g_strdup(slash ? slash + 1 : id);
-}
-
 static const char *object_id(RecordKind kind, const void *object) {
         if (kinds[kind].single)
                 return "";
@@ -197,14 +140,13 @@ static const char *object_id(RecordKind kind, const void *object) {
 }
 
 /* The parts are separated by NUL, which none contains, so their concatenation is unambiguous. */
-static RecordDigest digest_of(RecordKind kind, const char *key, const char *body, size_t size) {
+RecordDigest record_digest(RecordKind kind, const char *id, const char *body, size_t size) {
         g_autoptr(GChecksum) sum = g_checksum_new(G_CHECKSUM_SHA256);
-        g_autofree char *name = NULL, *id = NULL;
+        const char *name = record_kind_to_string(kind);
         uint8_t bytes[32];
         gsize n = sizeof(bytes);
         RecordDigest digest = {};
 
-        record_key_export(kind, key, &name, &id);
         g_checksum_update(sum, (const guchar *) name, (gssize) strlen(name) + 1);
         g_checksum_update(sum, (const guchar *) id, (gssize) strlen(id) + 1);
         g_checksum_update(sum, (const guchar *) body, (gssize) size);
@@ -230,6 +172,8 @@ static Record *record_make(RecordKind kind, const char *body, size_t size, void 
         char *own_body = memcpy(record + 1, body, size);
 
         own_body[size] = '\0';
+        if (kind == RECORD_ALERT) /* only the object changes, because nodes compare the bytes */
+                former_preset_replace(object);
         *record = (Record){
                 .n_ref = 1,
                 .kind = kind,
@@ -239,14 +183,8 @@ static Record *record_make(RecordKind kind, const char *body, size_t size, void 
                 .body_size = size,
                 .text_size = list || kind == RECORD_META ? document_size_estimate(body, size) : 0,
                 .object = object,
-                .has_new_fact = object_has_new_fact(kinds[kind].type, object),
         };
-        if (kind == RECORD_META || list)
-                record->newer = newer_part(kinds[kind].type, object);
-        else if (kind == RECORD_NEWER)
-                record->newer = g_strdup_printf(
-                                "kind of record \"%.*s\"", (int) strcspn(record->id, "/"), record->id);
-        record->digest = digest_of(kind, record->id, body, size);
+        record->digest = record_digest(kind, record->id, body, size);
         return record;
 }
 
@@ -277,12 +215,9 @@ int record_decode(RecordKind kind, const char *id, const char *body, size_t size
         assert(body || size == 0);
         assert(ret);
 
-        r = kind == RECORD_NEWER ? json_guard(body, size, reterr_text)
-                                 : codec_decode(kinds[kind].type, body, size, &object, reterr_text);
+        r = codec_decode(kinds[kind].type, body, size, &object, reterr_text);
         if (r < 0)
                 return r;
-        if (kind == RECORD_NEWER)
-                object = newer_record_copy(&(NewerRecord){ (char *) id });
 
         if (strcmp(object_id(kind, object), id) != 0 || (!*id && !kinds[kind].single))
                 fault = "the record's id is not that of its object";
@@ -315,7 +250,6 @@ Record *record_unref(Record *record) {
         if (record->shares_checks)
                 shared_checks_return(record);
         (void) object_free(kinds[record->kind].type, record->object);
-        g_free(record->newer);
         g_free(record);
         return NULL;
 }

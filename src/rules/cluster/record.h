@@ -3,8 +3,7 @@
 
 /* The cluster state is a set of records. A record is one object with its ID, immutable and
  * reference-counted. It holds both the object and its JSON, so it is validated once and encoded once. A
- * received record keeps its exact bytes, including fields of newer versions. The digest covers those
- * bytes. */
+ * received record keeps its exact bytes, also those of a former format. The digest covers those bytes. */
 
 #include <stdint.h>
 
@@ -43,7 +42,7 @@ typedef enum RecordKind {
         RECORD_FAILED_TEST, /* FailedTest, by alert_id */
         RECORD_REPORTED,    /* Reported, by alert_id */
         RECORD_BEAT_KEY,    /* at most one, id "": BeatKey */
-        RECORD_NEWER,       /* NewerRecord, by "KIND/ID": all kinds that this version does not know */
+        RECORD_LEVEL,       /* at most one, id "": ClusterLevel */
         _RECORD_KIND_MAX
 } RecordKind;
 DECLARE_STRTAB(record_kind, RecordKind);
@@ -65,11 +64,10 @@ typedef struct ClusterMeta {
         char *secret;         /* the cluster secret, from the first invitation or rotation on */
         uint64_t next_order;  /* for the next new peer, check or alert */
         uint64_t next_change; /* number of the next remembered change */
-        char *extra;          /* unknown top-level fields of the configuration */
 } ClusterMeta;
 DECLARE_OBJECT(ClusterMeta, cluster_meta);
-/* A setting of the cluster is a field of Document that has a help text, and the field of the same name here.
- * Both functions also copy the unknown settings. */
+/* A setting of the cluster is a field of Document that has a help text, and the field of the same name
+ * here. */
 void cluster_meta_get_settings(const ClusterMeta *meta, Document *document);
 bool cluster_meta_set_settings(ClusterMeta *meta, const Document *document); /* true: one has changed */
 
@@ -77,9 +75,14 @@ bool cluster_meta_set_settings(ClusterMeta *meta, const Document *document); /* 
 typedef struct Probers {
         char **standby;
         char **absent;
-        bool suspended; /* `probes` has no effect; a node sets this only for itself: core/probers.c */
 } Probers;
 DECLARE_OBJECT(Probers, probers);
+
+/* model/level.h. A cluster without this record has LEVEL_MIN. */
+typedef struct ClusterLevel {
+        uint64_t level;
+} ClusterLevel;
+DECLARE_OBJECT(ClusterLevel, cluster_level);
 
 typedef struct TemplateText {
         char *hash; /* SHA-256 of text, hex */
@@ -87,14 +90,11 @@ typedef struct TemplateText {
 } TemplateText;
 DECLARE_OBJECT(TemplateText, template_text);
 
-typedef struct NewerRecord {
-        char *key;
-} NewerRecord;
-DECLARE_OBJECT(NewerRecord, newer_record);
-
 typedef struct RecordDigest {
         uint64_t lane[4]; /* SHA-256 of kind, id and body; a value's hash is the lane-wise sum */
 } RecordDigest;
+
+RecordDigest record_digest(RecordKind kind, const char *id, const char *body, size_t size);
 
 /* 64 hex digits, as in ChangeOp.expect */
 #define RECORD_DIGEST_TEXT_SIZE 65
@@ -109,19 +109,12 @@ typedef struct Record {
         size_t body_size;
         size_t text_size; /* config/document-size.h; 0 if it is not configuration */
         RecordDigest digest;
-        char *newer;        /* like newer_part(); NULL for known kinds that are not configuration */
         void *object;       /* of record_object_type(kind); never changed */
         bool shares_checks; /* cluster/shared-checks.h */
-        bool has_new_fact;  /* FIELD_NEW_FACT */
 } Record;
 
 const ObjectType *record_object_type(RecordKind kind);
 RecordKind record_kind_of(const ObjectType *type);
-
-/* Between the kind and ID in a Value, and those in the database and in messages. They differ for
- * RECORD_NEWER. The caller frees all results. -EBADMSG: the name of the kind is malformed. */
-int record_key_import(const char *kind_name, const char *id, RecordKind *ret_kind, char **ret_id);
-void record_key_export(RecordKind kind, const char *id, char **ret_kind_name, char **ret_id);
 
 /* object is consumed; its id is read from it */
 Record *record_new(RecordKind kind, void *object);

@@ -47,14 +47,6 @@ static size_t is_named(const Record *record) {
         return record->name != NULL;
 }
 
-static size_t is_newer(const Record *record) {
-        return record->newer != NULL;
-}
-
-static size_t has_new_fact(const Record *record) {
-        return record->has_new_fact;
-}
-
 static size_t is_node_check(const Record *record) {
         return check_of(record)->type == CHECK_NODE;
 }
@@ -91,8 +83,6 @@ static size_t is_down(const Record *record) {
 
 static const ListRule all_rule = { compare_ids, is_any }, name_rule = { compare_names, is_named };
 static const ListRule index_rules[_VALUE_INDEX_MAX] = {
-        [VALUE_NEWER] = { compare_ids, is_newer },
-        [VALUE_NEW_FACTS] = { compare_ids, has_new_fact },
         [VALUE_NODE_CHECKS] = { compare_ids, is_node_check },
         [VALUE_DEPENDENTS] = { compare_ids, is_dependent },
         [VALUE_WITH_ALERTS] = { compare_ids, count_own_alerts },

@@ -324,24 +324,10 @@ const Peer *value_peer_by_fingerprint(const Value *value, const char *fingerprin
         return NULL;
 }
 
-const Record *value_first_newer(const Value *value, RecordKind kind, size_t *ret_n) {
-        size_t n;
-        Record *const *records = value_index(value, kind, VALUE_NEWER, &n);
+uint64_t value_level(const Value *value) {
+        const ClusterLevel *stored = value_object(value, RECORD_LEVEL, "");
 
-        if (ret_n)
-                *ret_n = n;
-        return n > 0 ? records[0] : NULL;
-}
-
-bool value_has_new_facts(const Value *value) {
-        for (RecordKind kind = 0; kind < _RECORD_KIND_MAX; kind++)
-                if (value_index_weight(value, kind, VALUE_NEW_FACTS) > 0)
-                        return true;
-        return false;
-}
-
-uint64_t value_level_min(const Value *value) {
-        return value_has_new_facts(value) ? LEVEL_KEEPS_NEW_FACTS : LEVEL_NONE;
+        return stored ? stored->level : LEVEL_MIN;
 }
 
 const Invitation *value_invitation(const Value *value, const char *id, usec_t now) {

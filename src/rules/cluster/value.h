@@ -18,8 +18,6 @@ typedef uint64_t RecordKinds;
 /* The records of a kind that have some property. A value keeps these lists, so that finding them takes no
  * pass over all records. */
 typedef enum ValueIndex {
-        VALUE_NEWER,        /* of any kind: this version does not fully understand them */
-        VALUE_NEW_FACTS,    /* of any kind: with a FIELD_NEW_FACT */
         VALUE_NODE_CHECKS,  /* RECORD_CHECK: of type node */
         VALUE_DEPENDENTS,   /* RECORD_CHECK: with depends_on */
         VALUE_WITH_ALERTS,  /* RECORD_CHECK: with alert_ids, each of which weighs 1 */
@@ -83,11 +81,7 @@ const Peer *value_peer_by_fingerprint(const Value *value, const char *fingerprin
 const Incident *value_incident(const Value *value, const char *check_id); /* its latest outage */
 bool value_is_down(const Value *value, const char *check_id);
 bool value_is_server(const Value *value, const char *check_id); /* beat_is_from_server() of its last beat */
-/* The first record of the kind that this version does not fully understand, or NULL. */
-const Record *value_first_newer(const Value *value, RecordKind kind, size_t *ret_n);
-bool value_has_new_facts(const Value *value);
-/* A node below this level may be unable to decode the value. LEVEL_NONE: every release can. */
-uint64_t value_level_min(const Value *value);
+uint64_t value_level(const Value *value);                       /* nodes below it are rejected */
 const Invitation *value_invitation(const Value *value, const char *id, usec_t now); /* NULL if expired */
 const Barred *value_barred_node(const Value *value, const char *node_id);
 /* Checks, alerts or peers, sorted by (order, id). The caller frees the array; its elements are borrowed. */

@@ -45,7 +45,7 @@ static size_t cluster_probes(const Value *value) {
 
 /* 0: all. Each node has its own evidence about a node or a beat, and no probe leaves the host. */
 static size_t wanted_probes(const Value *value, const Check *check) {
-        if (check->type == CHECK_NODE || check->type == CHECK_BEAT || value_probers(value)->suspended)
+        if (check->type == CHECK_NODE || check->type == CHECK_BEAT)
                 return 0;
         return text_is_set(check->probes) ? probes_count(check->probes) : cluster_probes(value);
 }

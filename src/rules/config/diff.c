@@ -5,7 +5,6 @@
 #include <string.h>
 
 #include "base/list.h"
-#include "config/extra-fields.h"
 #include "model/command-login.h"
 #include "model/credential.h"
 #include "model/proxy.h"
@@ -26,8 +25,6 @@ bool document_field_counts(const ObjectType *type, const Field *field) {
 bool document_field_equal(const Field *field, const void *a, const void *b) {
         if (field->flags & FIELD_SETTINGS)
                 return alert_same_settings(a, b);
-        if (field->type == FIELD_EXTRA || field->type == FIELD_JSON)
-                return extra_equal(*FIELD_AT(char *const, field, a), *FIELD_AT(char *const, field, b));
         return object_field_equal(field, a, b);
 }
 
@@ -110,13 +107,6 @@ static char *value_to_text(const ObjectType *type, const Field *field, const voi
         }
 
         switch (field->type) {
-        case FIELD_EXTRA: { /* any of them may be a secret: their names alone */
-                g_auto(GStrv) names = extra_names(*FIELD_AT(char *const, field, object));
-                g_autofree char *joined = g_strjoinv(", ", names),
-                                *shortened = difference_shorten(joined, TEXT_MAX_CHARS);
-
-                return g_strdup_printf("[%s]", shortened);
-        }
         case FIELD_STRING:
         case FIELD_JSON:
                 return quote(*FIELD_AT(char *const, field, object));
@@ -313,7 +303,7 @@ const char *difference_noun(const Difference *difference) {
 const char *difference_field(const Difference *difference) {
         assert(difference);
         assert(difference->field);
-        return difference->field->type == FIELD_EXTRA ? "unknown fields" : difference->setting ?: difference->field->name;
+        return difference->setting ?: difference->field->name;
 }
 
 static void append_line(GString *s, const Difference *difference) {

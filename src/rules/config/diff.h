@@ -39,7 +39,7 @@ char *document_diff_text(const GPtrArray *differences);
 /* comparing */
 
 bool document_field_counts(const ObjectType *type, const Field *field);
-/* as object_field_equal(), but unknown fields by their meaning rather than by their text */
+/* as object_field_equal(), but the order of an alert's settings does not count */
 bool document_field_equal(const Field *field, const void *a, const void *b);
 /* every field that counts, less the id when without_id */
 bool document_object_equal(const DocumentList *list, const void *a, const void *b, bool without_id);

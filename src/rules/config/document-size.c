@@ -68,7 +68,7 @@ static size_t length_of(char *text_consumed) {
 
 /* Exact if it is near the limit, so that each backup that fits can be restored. */
 static size_t measure(const Document *document) {
-        char *json = codec_encode_text_as(&document_type, document, CODEC_PEOPLE | CODEC_FOR_MASTER);
+        char *json = codec_encode_text_as(&document_type, document, CODEC_PEOPLE);
         const size_t estimate = document_size_estimate(json, strlen(json)), sent = length_of(json);
         size_t written, shown;
 

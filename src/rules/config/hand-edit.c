@@ -11,7 +11,6 @@
 #include "config/document-size.h"
 #include "config/json-entries.h"
 #include "config/kept-tokens.h"
-#include "config/newer.h"
 #include "config/node-entries.h"
 #include "config/normalize.h"
 #include "config/outage-size.h"
@@ -78,21 +77,17 @@ static bool reject_field(Judge *judge, const DocumentList *list, unsigned index,
 
 /* adopting and adding */
 
-/* Keeps the cluster's objects and unknown fields that the text lacks. */
+/* Keeps the cluster's objects that the text lacks. */
 static void keep_what_it_lacks(const DocumentList *list, Document *edited, const Document *current) {
-        const Field *extra = &list->type->fields[list->type->n_fields - 1];
         g_autoptr(GHashTable) adopted = document_list_index(list, edited);
         const GPtrArray *objects = document_list_get(list, current);
         GPtrArray **where = document_list_at(list, edited);
 
         for (unsigned i = 0; objects && i < objects->len; i++) {
                 const void *object = g_ptr_array_index(objects, i);
-                void *same = g_hash_table_lookup(adopted, document_list_id(list, object));
 
-                if (same) {
-                        object_copy_field(extra, same, object);
+                if (g_hash_table_contains(adopted, document_list_id(list, object)))
                         continue;
-                }
                 if (!*where)
                         *where = object_list_new(list->type);
                 g_ptr_array_add(*where, object_copy(list->type, object));
@@ -108,8 +103,6 @@ static void complete_from(Document *edited, const Document *current) {
                 if (field->help && object_field_is_empty(field, edited))
                         object_copy_field(field, edited, current);
         }
-        g_free(edited->extra);
-        edited->extra = g_strdup(current->extra);
 }
 
 static void drop_peers(Document *document) {
@@ -138,10 +131,6 @@ static bool adopt_text(Judge *judge) {
         Diagnostic *diagnostic = NULL;
         Document *edited = judge->edited;
 
-        /* Now, because the unknown fields are replaced below. */
-        diagnostic = newer_find_mistake(edited, input->current, input->current);
-        if (diagnostic)
-                return reject_diagnostic(judge, diagnostic);
         keep_secrets_of_relinked(edited, input->current);
         if (document_resolve_secrets(edited, /* base= */ NULL, &diagnostic) < 0) {
                 g_free(diagnostic->text);
@@ -171,14 +160,10 @@ static bool entries_are_new(Judge *judge, const DocumentList *list) {
 
 static bool add_text(Judge *judge) {
         const HandEditInput *input = judge->input;
-        Diagnostic *diagnostic;
 
         if (input->adopt || input->replace)
                 return reject(judge, HAND_EDIT_WRONG,
                                 "The option add cannot be combined with adopt or replace.");
-        diagnostic = newer_find_mistake(judge->edited, input->current, input->current);
-        if (diagnostic)
-                return reject_diagnostic(judge, diagnostic);
         node_entries_identify(
                         &(Document){ .checks = judge->edited->checks, .peers = input->current->peers });
         document_fill_ids(judge->edited, input->current, input->next_id, input->userdata);
@@ -235,8 +220,8 @@ static bool parse_text(Judge *judge) {
         Diagnostic *diagnostic = NULL;
 
         if (whole_text_parse(judge->input->text, judge->input->size, &tree, &diagnostic) < 0 ||
-                        yaml_decode(&document_type, tree, judge->input->size, YAML_KEEP_UNKNOWN,
-                                        (void **) &judge->edited, &diagnostic) < 0)
+                        yaml_decode(&document_type, tree, judge->input->size, (void **) &judge->edited,
+                                        &diagnostic) < 0)
                 return reject_diagnostic(judge, diagnostic);
         if (!lists_are_present(judge, tree))
                 return false;
@@ -255,7 +240,7 @@ static bool parse_text(Judge *judge) {
 static Document *parse_own(const char *text) {
         void *document = NULL;
 
-        if (!text || yaml_parse(&document_type, text, strlen(text), YAML_KEEP_UNKNOWN, &document, NULL) < 0)
+        if (!text || yaml_parse(&document_type, text, strlen(text), &document, NULL) < 0)
                 return NULL;
         return document;
 }
@@ -304,12 +289,6 @@ static bool find_base(Judge *judge) {
 }
 
 /* validation */
-
-static bool check_unknown_fields(Judge *judge) {
-        Diagnostic *diagnostic = newer_find_mistake(judge->edited, judge->base, judge->input->current);
-
-        return !diagnostic || reject_diagnostic(judge, diagnostic);
-}
 
 static bool resolve_secrets(Judge *judge) {
         Diagnostic *diagnostic;
@@ -639,7 +618,7 @@ HandEdit *hand_edit_judge(const HandEditInput *input) {
 
         edit->verdict = HAND_EDIT_NOTHING;
         if (!text_equals(input, input->last_text) && text_is_whole(&judge) && parse_text(&judge) &&
-                        find_base(&judge) && check_unknown_fields(&judge)) {
+                        find_base(&judge)) {
                 fill_peer_names(&judge);
                 keep_unlisted_pages(&judge);
                 keep_omitted_beat_key(&judge);

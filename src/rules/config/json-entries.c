@@ -30,7 +30,7 @@ static bool is_comparison(const char *entry) {
 void json_entries_sort(Check *check, const Check *base) {
         g_auto(GStrv) entries = NULL;
 
-        if (check->type != CHECK_HTTP || check->newer_type)
+        if (check->type != CHECK_HTTP)
                 return;
         entries = TAKE_PTR(check->json);
         for (char **entry = entries; entry && *entry; entry++) {

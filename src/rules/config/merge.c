@@ -139,7 +139,7 @@ static int merge_fields(Merge *merge, const DocumentList *list, const ObjectType
                                         "different values",
                                         type->name, list ? " \"" : "",
                                         list ? document_list_label(list, edited) : "", list ? "\"" : "",
-                                        field->type == FIELD_EXTRA ? "an unknown field" : field->name);
+                                        field->name);
                 if (r < 0)
                         return r;
                 if (!(field->flags & FIELD_SETTINGS))

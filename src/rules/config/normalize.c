@@ -42,8 +42,7 @@ static void add_tls_port(Check *check) {
                 [STARTTLS_POSTGRES] = 5432,
         };
 
-        if (check->type != CHECK_TLS || !check->target || check->newer_starttls ||
-                        ports[check->starttls] == 0)
+        if (check->type != CHECK_TLS || !check->target || ports[check->starttls] == 0)
                 return;
         add_port(check, ports[check->starttls]);
 }

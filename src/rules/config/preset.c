@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "config/preset.h"
 
+#include "former/presets.h"
 #include <errno.h>
 
 #include "base/limits.h"
@@ -321,20 +322,6 @@ static bool read_root(Reader *reader, const Tree *root) {
                read_results(reader, tree_get(root, "results"));
 }
 
-const char *preset_text_to_store(const char *text) {
-        for (const BuiltInPreset *p = built_in_presets; p->name; p++)
-                if (p->released && g_strcmp0(p->text, text) == 0)
-                        return p->released;
-        return text;
-}
-
-const char *preset_text_corrected(const char *text) {
-        for (const BuiltInPreset *p = built_in_presets; p->name; p++)
-                if (p->released && g_strcmp0(p->released, text) == 0)
-                        return p->text;
-        return text;
-}
-
 static int parse(const char *name, const char *text, Preset **ret, Tree **ret_tree, Diagnostic **reterr) {
         _cleanup_(preset_freep) Preset *preset = preset_new();
         _cleanup_(tree_freep) Tree *tree = NULL;
@@ -359,7 +346,7 @@ static int parse(const char *name, const char *text, Preset **ret, Tree **ret_tr
         }
 
         preset->name = g_strdup(name);
-        preset->text = g_strdup(preset_text_to_store(text));
+        preset->text = g_strdup(text);
         preset->has_subject = strstr(text, ".Title") || strstr(text, ".Summary");
         *ret = TAKE_PTR(preset);
         if (ret_tree)
@@ -368,7 +355,7 @@ static int parse(const char *name, const char *text, Preset **ret, Tree **ret_tr
 }
 
 int preset_parse(const char *name, const char *text, Preset **ret, Tree **ret_tree, Diagnostic **reterr) {
-        return parse(name, preset_text_corrected(text), ret, ret_tree, reterr);
+        return parse(name, former_preset_current(text), ret, ret_tree, reterr);
 }
 
 const char *preset_built_in(const char *name) {
@@ -379,15 +366,11 @@ const char *preset_built_in(const char *name) {
 }
 
 static const char *stored_text(const Alert *alert) {
-        return alert->preset ?: preset_text_to_store(preset_built_in(alert->type_name) ?: "");
+        return alert->preset ?: preset_built_in(alert->type_name) ?: "";
 }
 
 int preset_of_alert(const Alert *alert, Preset **ret, Tree **ret_tree, Diagnostic **reterr) {
         return preset_parse(alert->type_name, stored_text(alert), ret, ret_tree, reterr);
-}
-
-int preset_of_alert_uncorrected(const Alert *alert, Preset **ret, Tree **ret_tree, Diagnostic **reterr) {
-        return parse(alert->type_name, stored_text(alert), ret, ret_tree, reterr);
 }
 
 static int compare_names(const void *a, const void *b) {

@@ -10,7 +10,6 @@
 /* The build generates these two from src/presets/. */
 typedef struct BuiltInPreset {
         const char *name, *text;
-        const char *released; /* the text of the release that introduced it; NULL: the same */
 } BuiltInPreset;
 extern const BuiltInPreset built_in_presets[]; /* ends with an empty entry */
 extern const char preset_directory[];          /* where they are installed */
@@ -19,19 +18,11 @@ const char *preset_built_in(const char *name); /* its text, or NULL */
 /* Adds the built-in presets whose names are missing, and sorts the list. The list frees its elements. */
 void presets_complete(GPtrArray *presets);
 
-/* A corrected built-in preset has two texts. Alerts store the released text, which older nodes can read.
- * This version sends with the corrected text. These map one to the other, and return any other text as it
- * is. */
-const char *preset_text_to_store(const char *text);
-const char *preset_text_corrected(const char *text);
-
 /* Reads the corrected text; Preset.text is the text to store. -EINVAL: invalid. ret_tree and reterr may be
  * NULL. */
 int preset_parse(const char *name, const char *text, Preset **ret, Tree **ret_tree, Diagnostic **reterr);
 /* The preset that is stored with the alert, or else the built-in one. */
 int preset_of_alert(const Alert *alert, Preset **ret, Tree **ret_tree, Diagnostic **reterr);
-/* Likewise, but as an older node reads it. */
-int preset_of_alert_uncorrected(const Alert *alert, Preset **ret, Tree **ret_tree, Diagnostic **reterr);
 
 bool preset_pattern_matches(const PresetField *field, const char *value);
 bool preset_is_literal(const Tree *scalar); /* a number, true, false or null in JSON */

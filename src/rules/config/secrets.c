@@ -6,7 +6,6 @@
 #include <string.h>
 
 #include "base/url-login.h"
-#include "config/extra-fields.h"
 #include "config/settings.h"
 #include "model/check.h"
 #include "model/command-login.h"
@@ -38,8 +37,6 @@ void secret_mask(const ObjectType *type, void *object) {
                         set_text(text, g_strdup(SECRET_KEPT));
                 else if (field->flags & FIELD_PROXY)
                         set_text(text, proxy_masked(*text));
-                else if (field->type == FIELD_EXTRA)
-                        set_text(text, extra_mask(*text));
                 else if (field->type == FIELD_LIST && !object_field_is_empty(field, object))
                         for (unsigned j = 0; j < (*FIELD_AT(GPtrArray *, field, object))->len; j++)
                                 secret_mask(field->object,
@@ -205,15 +202,6 @@ void secret_assume_kept_in_alert(Alert *alert) {
 
 /* ---- all ---- */
 
-/* For unknown fields, any of which may be a secret. */
-static bool is_redirected(const ObjectType *type, const void *base, const void *edited) {
-        if (!object_extra(type, base))
-                return false;
-        if (type == &alert_type)
-                return mail_is_redirected(base, edited) || settings_are_redirected(base, edited);
-        return type == &check_type && check_is_redirected(base, edited);
-}
-
 static int resolve_proxy(char **url, const char *base) {
         if (!proxy_is_masked(*url))
                 return 0;
@@ -226,10 +214,6 @@ static int resolve_proxy(char **url, const char *base) {
 static int resolve_field(const ObjectType *type, const Field *field, void *object, const void *base) {
         char **text = FIELD_AT(char *, field, object);
 
-        if (field->type == FIELD_EXTRA)
-                return extra_resolve(text, base && !is_redirected(type, base, object)
-                                                           ? *FIELD_AT(char *const, field, base)
-                                                           : NULL);
         if (field->flags & FIELD_PROXY)
                 return resolve_proxy(text, base ? *FIELD_AT(char *const, field, base) : NULL);
         if (field->type != FIELD_STRING || !(field->flags & FIELD_SECRET) || !secret_is_mark(*text))
@@ -280,7 +264,7 @@ Diagnostic *secret_nothing_kept_in(const Field *field, const char *path) {
 }
 
 static Diagnostic *nothing_kept(const Field *field) {
-        return secret_nothing_kept_in(field, field->type == FIELD_EXTRA ? NULL : field->name);
+        return secret_nothing_kept_in(field, field->name);
 }
 
 int document_resolve_secrets(Document *document, const Document *base, Diagnostic **reterr) {
@@ -329,9 +313,6 @@ const char *secret_nothing_kept(const Field *field) {
         if (field->flags & FIELD_CREDENTIAL && field == object_field(&check_type, field->name))
                 return "there is no secret to keep for this server and these connection settings; enter the "
                        "secret again";
-        if (field->type == FIELD_EXTRA)
-                return "an unknown field is set to {kept: true}, but has no value to keep for this server; "
-                       "make the change on an upgraded node";
         if (field->flags & FIELD_SECRET)
                 return "there is no value to keep; enter the secret";
         return "there is no user and password to keep for this scheme, host and port with these connection "

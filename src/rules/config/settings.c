@@ -9,7 +9,6 @@
 #include "base/text.h"
 #include "base/url-login.h"
 #include "config/host.h"
-#include "config/newer.h"
 #include "config/normalize.h"
 #include "config/secrets.h"
 #include "config/validate.h"
@@ -167,8 +166,6 @@ int alert_bind(Alert *alert, const Alert *before, const GPtrArray *presets, Diag
                 return 0;
         if (before && g_strcmp0(before->type_name, alert->type_name) == 0) {
                 stored = before->preset;
-                if (newer_is_alert_kind(before) && alert_same_settings(alert, before))
-                        return 0;
         }
         /* as most alerts of a configuration */
         if (stored && alert_same_settings(alert, before) && (!alert->tags || before->tags)) {

@@ -45,8 +45,9 @@ static UnstableFit fit_of_preset(const char *text) {
 
         if (!text || (!strstr(text, "expiring") && !strstr(text, "unstable")))
                 return UNSTABLE_FITS;
-        if (preset_text_corrected(text) != text) /* it is built in */
-                return UNSTABLE_FITS;
+        for (const BuiltInPreset *p = built_in_presets; p->name; p++)
+                if (g_str_equal(p->text, text))
+                        return UNSTABLE_FITS;
         if (tree_parse(text, strlen(text), &tree, &fault) < 0) /* the sender reports that */
                 return UNSTABLE_FITS;
 

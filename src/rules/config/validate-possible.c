@@ -216,7 +216,7 @@ static Diagnostic *find_new_problem(const Check *check, const Check *base) {
 int check_validate_possible(const Check *check, const Check *base, Diagnostic **reterr) {
         Diagnostic *diagnostic;
 
-        if (check->newer_type || (base && !check_probes_differently(check, base)))
+        if (base && !check_probes_differently(check, base))
                 return 0;
         diagnostic = misread_json(check, base);
         diagnostic = diagnostic ?: find_new_problem(check, base);

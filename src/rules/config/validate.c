@@ -9,7 +9,6 @@
 #include "base/limits.h"
 #include "base/text.h"
 #include "config/host.h"
-#include "config/newer.h"
 #include "config/secrets.h"
 #include "config/validate-oauth.h"
 #include "model/ca-advice.h"
@@ -288,8 +287,6 @@ int check_validate(const Check *check, Diagnostic **reterr) {
                 r = validate_tags(check->tags, reterr);
         if (r >= 0)
                 r = validate_after(check->after_usec, reterr);
-        if (r >= 0 && check->newer_type) /* the other rules depend on the kind */
-                return validate_times(check, reterr);
         if (r >= 0)
                 r = validate_kind(&check_type, check, reterr);
         if (r >= 0)
@@ -422,7 +419,7 @@ int alert_validate(const Alert *alert, Diagnostic **reterr) {
                 r = validate_hours(alert, reterr);
         if (r >= 0)
                 r = validate_ca(alert, reterr);
-        if (r >= 0 && !newer_is_alert_kind(alert))
+        if (r >= 0)
                 r = validate_kind(&alert_type, alert, reterr);
         for (char **p = alert->senders; r >= 0 && p && *p; p++)
                 r = validate_id("senders", *p, reterr);

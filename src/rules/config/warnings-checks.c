@@ -123,7 +123,7 @@ static void survey_stored_comparisons(Survey *survey, const Check *check) {
         g_autoptr(GString) stored = NULL, meant = NULL;
         g_autofree char *detail = NULL, *command = NULL, *advice = NULL;
 
-        if (!check->json || check->newer_type)
+        if (!check->json)
                 return;
         stored = g_string_new(NULL);
         meant = g_string_new(NULL);

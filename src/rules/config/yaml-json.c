@@ -158,17 +158,16 @@ static void append_pairs(GString *s, const Tree *mapping, const ObjectType *type
         for (size_t i = 0; i < tree_n_pairs(mapping); i++) {
                 const char *key = tree_key(mapping, i)->text;
                 const Field *field = type ? object_field(type, key) : NULL;
-                const bool is_setting = has_settings && !g_str_equal(key, CODEC_NEWER_FIELDS);
 
                 if (i > 0)
                         g_string_append_c(s, ',');
                 codec_append_text(s, key);
                 g_string_append_c(s, ':');
-                if (field && !(is_setting && field->flags & FIELD_YIELDS) &&
+                if (field && !(has_settings && field->flags & FIELD_YIELDS) &&
                                 append_other_form(s, tree_value(mapping, i), field))
                         continue;
                 append_tree(s, tree_value(mapping, i), field ? field->object : NULL,
-                                typed || (type && (field ? field->type == FIELD_JSON : !is_setting)));
+                                typed || (type && (field ? field->type == FIELD_JSON : !has_settings)));
         }
         g_string_append_c(s, '}');
 }

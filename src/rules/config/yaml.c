@@ -20,8 +20,7 @@ static void locate(Diagnostic *diagnostic, const Tree *tree) {
         diagnostic->column = at->column;
 }
 
-int yaml_decode(const ObjectType *type, const Tree *tree, size_t size, unsigned flags, void **ret,
-                Diagnostic **reterr) {
+int yaml_decode(const ObjectType *type, const Tree *tree, size_t size, void **ret, Diagnostic **reterr) {
         g_autoptr(GString) json = g_string_sized_new(2 * size + 2);
         int r;
 
@@ -29,8 +28,7 @@ int yaml_decode(const ObjectType *type, const Tree *tree, size_t size, unsigned 
                 g_string_append(json, "{}");
         else
                 tree_to_json(json, tree, type);
-        r = codec_decode_input(type, json->str, json->len,
-                        flags & YAML_KEEP_UNKNOWN ? CODEC_KEEP_UNKNOWN : 0, ret, reterr,
+        r = codec_decode_input(type, json->str, json->len, CODEC_FORMER, ret, reterr,
                         /* reterr_text= */ NULL);
         if (r < 0 && tree)
                 locate(*reterr, tree);
@@ -40,8 +38,7 @@ int yaml_decode(const ObjectType *type, const Tree *tree, size_t size, unsigned 
         return r;
 }
 
-int yaml_parse(const ObjectType *type, const char *text, size_t size, unsigned flags, void **ret,
-                Diagnostic **reterr) {
+int yaml_parse(const ObjectType *type, const char *text, size_t size, void **ret, Diagnostic **reterr) {
         _cleanup_(diagnostic_freep) Diagnostic *diagnostic = NULL;
         _cleanup_(tree_freep) Tree *tree = NULL;
         int r;
@@ -51,7 +48,7 @@ int yaml_parse(const ObjectType *type, const char *text, size_t size, unsigned f
 
         r = tree_parse(text, size, &tree, &diagnostic);
         if (r >= 0)
-                r = yaml_decode(type, tree, size, flags, ret, &diagnostic);
+                r = yaml_decode(type, tree, size, ret, &diagnostic);
         if (r < 0 && reterr)
                 *reterr = TAKE_PTR(diagnostic);
         return r;

@@ -8,26 +8,24 @@
 #include "config/yaml-tree.h"
 #include "model/field.h"
 
+/* for writing */
 typedef enum YamlFlags {
-        YAML_KEEP_UNKNOWN = 1 << 0, /* unknown fields go to FIELD_EXTRA (the committed document has them) */
-        YAML_END_MARK = 1 << 1,     /* writing: the last line is "..." */
-        /* writing: secrets as `{kept: true}`, a target's user and password as *** */
-        YAML_MASK_SECRETS = 1 << 2,
-        YAML_BLANK_SECRETS = 1 << 3 /* writing: as CODEC_BLANK_SECRETS */
+        YAML_END_MARK = 1 << 0, /* the last line is "..." */
+        /* secrets as `{kept: true}`, a target's user and password as *** */
+        YAML_MASK_SECRETS = 1 << 1,
+        YAML_BLANK_SECRETS = 1 << 2 /* as CODEC_BLANK_SECRETS */
 } YamlFlags;
 
 /* Checks syntax and types only; see config/validate.h. Returns -EBADMSG and the first error. An empty text
  * is an empty object. */
-int yaml_parse(const ObjectType *type, const char *text, size_t size, unsigned flags, void **ret,
-                Diagnostic **reterr);
+int yaml_parse(const ObjectType *type, const char *text, size_t size, void **ret, Diagnostic **reterr);
 /* The second half of yaml_parse(). size: of the text; reterr is required. */
-int yaml_decode(const ObjectType *type, const Tree *tree, size_t size, unsigned flags, void **ret,
-                Diagnostic **reterr);
+int yaml_decode(const ObjectType *type, const Tree *tree, size_t size, void **ret, Diagnostic **reterr);
 
 /* Adds the line and column of the field, or of its nearest parent, to diagnostics that have none. */
 void yaml_locate(GPtrArray *diagnostics, const char *text, size_t size);
 void yaml_locate_one(Diagnostic *diagnostic, const char *text, size_t size);
 
-/* Block style, fields in the order of the table, the unknown ones last. comment: lines for the top, without
+/* Block style, fields in the order of the table. comment: lines for the top, without
  * the "#", or NULL. The caller frees. */
 char *yaml_emit(const ObjectType *type, const void *object, const char *comment, unsigned flags);

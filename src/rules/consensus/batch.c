@@ -286,7 +286,7 @@ static void follow_guards(Consensus *c) {
 static GuardVerdict judge(Consensus *c, Queued *queued, Value *value, Value *next) {
         const bool leaves = value_voter_rank(next, c->node_id) < 0;
 
-        if (leaves && !(c->has_unguarded && c->has_unguarded(c->userdata)))
+        if (leaves)
                 return GUARD_ACCEPTS;
         queued->guard = guard_new(c, value, next, queued->guard);
         return queued->guard ? guard_judge(c, queued->guard) : GUARD_ACCEPTS;

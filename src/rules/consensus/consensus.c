@@ -77,7 +77,6 @@ Consensus *consensus_new(const ConsensusSetup *setup, usec_t now) {
         c->random = setup->seed;
         c->follow = setup->follow;
         c->hooks = setup->history;
-        c->has_unguarded = setup->has_unguarded;
         c->userdata = setup->userdata;
         c->incarnation = setup->incarnation;
         c->started = c->now = now;
@@ -162,6 +161,7 @@ Value *consensus_first_value(const char *cluster_id, const Peer *self, usec_t no
         meta->next_change = 1;
         delta_put_object(delta, RECORD_META, meta);
         delta_put_object(delta, RECORD_PEER, peer);
+        delta_put_object(delta, RECORD_LEVEL, cluster_level_copy(&(ClusterLevel){ LEVEL_OWN }));
         return value_apply(empty, delta);
 }
 

@@ -51,8 +51,6 @@ typedef struct ConsensusSetup {
 
         consensus_follow_t follow;       /* may be NULL */
         const ConsensusHistory *history; /* may be NULL; borrowed */
-        /* Whether a member's version has no guard (guard.c). May be NULL. */
-        bool (*has_unguarded)(void *userdata);
         void *userdata;
         const Durable *durable; /* the state on disk; its values are reffed */
 } ConsensusSetup;

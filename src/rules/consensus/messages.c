@@ -144,7 +144,8 @@ GPtrArray *delta_to_wire(const Delta *delta) {
                 const DeltaOp *op = g_ptr_array_index(delta->ops, i);
                 WireRecord *record = wire_record_new();
 
-                record_key_export(op->kind, op->id, &record->kind, &record->id);
+                record->kind = g_strdup(record_kind_to_string(op->kind));
+                record->id = g_strdup(op->id);
                 if (op->record)
                         record->body = g_strndup(op->record->body, op->record->body_size);
                 g_ptr_array_add(records, record);
@@ -159,16 +160,15 @@ static Record *find_equal(const Value *known, RecordKind kind, const char *id, c
 }
 
 int delta_add_wire(Delta *delta, const WireRecord *wire, const Value *known, char **reterr_text) {
-        g_autofree char *id = NULL;
+        const RecordKind kind = record_kind_from_string(wire->kind);
+        const char *id = wire->id ?: "";
         Record *record;
-        RecordKind kind;
         int r;
 
-        r = record_key_import(wire->kind, wire->id ?: "", &kind, &id);
-        if (r < 0) {
+        if ((int) kind < 0) {
                 if (reterr_text)
-                        *reterr_text = g_strdup("malformed kind of record");
-                return r;
+                        *reterr_text = g_strdup("unknown kind of record");
+                return -EBADMSG;
         }
         if (!wire->body || !*wire->body) {
                 delta_delete(delta, kind, id);

@@ -95,7 +95,7 @@ static char *advise(Rejection rejection, const Peer *peer, bool has_quorum) {
         case REJECTION_CLUSTER:
                 return TAKE_PTR(loss);
         case REJECTION_TOO_OLD:
-                return g_strdup_printf("upgrade quptime on %s", peer_name(peer));
+                return g_strdup_printf("upgrade quptime on %s; " LEVEL_MIN_ADVICE, peer_name(peer));
         default:
                 return g_strdup_printf("if the address is wrong, %s; otherwise %s", address, loss);
         }

@@ -157,7 +157,6 @@ typedef struct Decoding {
 struct Consensus {
         consensus_follow_t follow;
         const ConsensusHistory *hooks;
-        bool (*has_unguarded)(void *userdata);
         void *userdata;
         char *node_id;
         ClusterTiming timing;

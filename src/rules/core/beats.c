@@ -158,10 +158,6 @@ bool beats_take(Core *core, Instant now, const Change *change) {
         beat->number = beat->details_number = watch->last->number;
         g_free(beat->node_id);
         beat->node_id = g_strdup(core->node_id);
-        if (feature_is_lacked(core, FEATURE_REASONS))
-                beat->exit_status = 0;
-        if (feature_is_lacked(core, FEATURE_NEW_FACTS))
-                beat_keep_sentence(beat);
         beat->exit_number = beat->exit_status != 0 ? beat->number : 0;
         merge_report(&watch->next, TAKE_PTR(beat), now);
         g_ptr_array_add(watch->callers, g_strdup(change->id));
@@ -398,12 +394,6 @@ static void vote_unknown(const Beat *beat, Observation *observation) {
                         &(Reason){ .kind = REASON_RUN_UNKNOWN, .text = (char *) text, .addition = why });
 }
 
-/* An older master would never end that absence. */
-static bool is_unheard(const Core *core, const Beat *beat) {
-        return beat_is_unheard(beat) &&
-               !feature_is_lacked_by(core, FEATURE_RECEIVERS, consensus_leader(core->consensus));
-}
-
 static const char *sender_noun(const Beat *beat) {
         return beat_source(beat) ?: BEAT_SOURCE_JOB;
 }
@@ -451,7 +441,7 @@ static void judge_missing(const Core *core, const BeatWatch *watch, Instant now,
         const usec_t last_chance = MAX(expected, chance);
         const bool end_may_be_lost = chance > 0 && beat->started_at < beat->absent_until;
 
-        if (is_unheard(core, beat))
+        if (beat_is_unheard(beat))
                 return vote_unheard(core, beat, observation);
         if (offline_since > 0 &&
                         absence_excuses((Absence){ offline_since, now.realtime }, check, beat, expected))

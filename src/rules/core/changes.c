@@ -8,25 +8,9 @@
 #include "base/uuid.h"
 #include "core/state.h"
 #include "model/error-parts.h"
-#include "wire/codec.h"
 #include "wording/template-rules.h"
 
 #define OWN_CHANGE_USEC (10 * USEC_PER_SEC)
-
-/* An older node ignores these fields, and as master refuses the note for them. */
-static void drop_newer_fields(const Core *core, Change *change) {
-        _cleanup_(status_note_freep) StatusNote *note = NULL;
-        const char *body = change->body ?: "";
-
-        if (codec_decode_as(&status_note_type, body, strlen(body), CODEC_PEOPLE, (void **) &note,
-                            /* reterr_text= */ NULL) < 0)
-                return;
-        note->keeps_others = false;
-        if (feature_is_lacked(core, FEATURE_KEEPS_STATE))
-                note->keeps_state = false;
-        g_free(change->body);
-        change->body = codec_encode_text_as(&status_note_type, note, CODEC_PEOPLE);
-}
 
 void changes_submit(Core *core, Instant now, Change *change_consumed, usec_t deadline, Asker asker,
                 uint64_t number) {
@@ -43,13 +27,8 @@ void changes_submit(Core *core, Instant now, Change *change_consumed, usec_t dea
                 change->origin = g_strdup(core->node_id);
         if (change->asked_at == 0)
                 change->asked_at = now.realtime;
-        if (change->kind == CHANGE_NOTE && (feature_is_lacked(core, FEATURE_NOTE_PARTS) ||
-                                                           feature_is_lacked(core, FEATURE_NEW_FACTS)))
-                drop_newer_fields(core, change);
-        if (!core_is_master(core, now))
-                change_attach_plan(core->value, change);
         g_hash_table_replace(core->asked, g_strdup(change->id), asked);
-        refusal = features_refusal(core, change);
+        refusal = level_refusal(core, change);
         if (refusal)
                 return changes_answered(core, refusal, now);
         consensus_submit(core->consensus, now.boottime, change, deadline, &core->consensus_effects);

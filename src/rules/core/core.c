@@ -26,10 +26,6 @@ static void free_names(void *names) {
         g_strfreev(names);
 }
 
-static bool has_unguarded(void *core) {
-        return feature_is_lacked(core, FEATURE_GUARD);
-}
-
 Core *core_new(const CoreSetup *setup, Instant now) {
         Core *core = g_new0(Core, 1);
         const ConsensusSetup consensus_setup = {
@@ -39,7 +35,6 @@ Core *core_new(const CoreSetup *setup, Instant now) {
                 .timing = setup->cluster_timing,
                 .follow = alerts_on_change,
                 .history = &history_hooks,
-                .has_unguarded = has_unguarded,
                 .userdata = core,
                 .durable = setup->durable,
         };
@@ -60,7 +55,6 @@ Core *core_new(const CoreSetup *setup, Instant now) {
         core->uplink = uplink_new();
         core->holders = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, free_names);
         core->connected = new_set();
-        core->levels = levels_load(setup->levels);
         core->starved = new_set();
         core->quorum = quorum_new(setup->node_id, setup->kept);
         core->gaps.contact_term = consensus_committed_term(core->consensus);
@@ -108,7 +102,6 @@ Core *core_free(Core *core) {
         g_hash_table_unref(core->holders);
         g_hash_table_unref(core->receivers);
         g_hash_table_unref(core->connected);
-        (void) levels_free(core->levels);
         g_hash_table_unref(core->starved);
         g_hash_table_unref(core->warned);
         g_hash_table_unref(core->unreached);
@@ -137,14 +130,14 @@ static bool adds_peer(const Value *before, const Value *after) {
 }
 
 static void configure_schedule(Core *core, Instant now) {
-        _cleanup_(value_unrefp) Value *value = core->removed ? value_new_empty() : probers_apply(core);
+        _cleanup_(value_unrefp) Value *value = core->removed ? value_new_empty() : value_ref(core->value);
 
         core->reschedule_at = 0;
         schedule_configure(core->schedule, value, core->node_id, now.boottime, now.realtime);
 }
 
 static void configure_voting(Core *core, Instant now) {
-        _cleanup_(value_unrefp) Value *value = probers_apply(core);
+        _cleanup_(value_unrefp) Value *value = value_ref(core->value);
         CoordinatorNow instant = core_coordinator_now(core, now);
 
         if (core->reschedule_at == 0)
@@ -290,12 +283,6 @@ static bool note_clock(Core *core) {
         return true;
 }
 
-static bool decide_probers(Core *core, Instant now) {
-        if (probers_note_leader(core))
-                configure_voting(core, now);
-        return probers_decide(core, now);
-}
-
 static bool decide_verdicts(Core *core, Instant now) {
         CoordinatorNow instant = core_coordinator_now(core, now);
         _cleanup_(coordinator_effect_freep) CoordinatorEffect *e = NULL;
@@ -303,9 +290,6 @@ static bool decide_verdicts(Core *core, Instant now) {
         if (instant.is_master) {
                 instant.skipped = history_skipped_until(core, now);
                 instant.lateness = consensus_lateness(core->consensus);
-                instant.dates_back = !feature_is_lacked(core, FEATURE_ACCOUNTS);
-                instant.has_new_facts = !feature_is_lacked(core, FEATURE_NEW_FACTS);
-                instant.omits_reasons = feature_is_lacked(core, FEATURE_REASONS);
                 instant.consensus = core->consensus;
                 instant.node_silent = core->timing.node_silent;
         }
@@ -347,14 +331,7 @@ static bool decide_notifications(Core *core, Instant now) {
         inputs = (NotifierInputs){
                 .skipped = history_skipped_until(core, now),
                 .lacks_uplink = uplink_lost_since(core->uplink, core->value) > 0,
-                .has_older_nodes = feature_is_lacked(core, FEATURE_CORRECTED_PRESETS),
                 .receivers = receivers_of_jobs(core, now),
-                .has_new_facts = !feature_is_lacked(core, FEATURE_NEW_FACTS),
-                .names_unmonitored = !feature_is_lacked(core, FEATURE_NEW_FACTS) &&
-                                     !feature_is_lacked(core, FEATURE_VANTAGE),
-                .knows_worse = !feature_is_lacked(core, FEATURE_WORSE),
-                .may_mark = !feature_is_lacked(core, FEATURE_UNSTABLE),
-                .omits_reasons = feature_is_lacked(core, FEATURE_REASONS),
         };
         notifier_set_inputs(core->notifier, &inputs);
         delta = notifier_plan(core->notifier, core->value, consensus_term(core->consensus), now.boottime,
@@ -461,12 +438,12 @@ CoreEffect *core_next(Core *core, Instant now) {
                 else if (!core->deciding)
                         break;
                 else
-                        core->deciding = note_clock(core) || decide_probers(core, now) ||
-                                         gaps_decide(core, now) || beats_look(core, now) ||
-                                         decide_verdicts(core, now) || decide_notifications(core, now) ||
-                                         decide_deliveries(core, now) || decide_edits(core, now) ||
-                                         beats_submit(core, now) || holders_look(core, now) ||
-                                         decide_own(core, now);
+                        core->deciding = note_clock(core) || level_decide(core, now) ||
+                                         probers_decide(core, now) || gaps_decide(core, now) ||
+                                         beats_look(core, now) || decide_verdicts(core, now) ||
+                                         decide_notifications(core, now) || decide_deliveries(core, now) ||
+                                         decide_edits(core, now) || beats_submit(core, now) ||
+                                         holders_look(core, now) || decide_own(core, now);
         }
         note_idle(core);
         return NULL;
@@ -514,13 +491,8 @@ static bool counts(const Core *core, Instant now, const char *node_id) {
 
 static int receive_for_consensus(Core *core, Instant now, const char *from, const char *method,
                 const char *params, size_t size, char **reterr_text) {
-        const int r = consensus_receive(core->consensus, now.boottime, from, method, params, size,
+        return consensus_receive(core->consensus, now.boottime, from, method, params, size,
                         &core->consensus_effects, reterr_text);
-        const Heartbeat *heartbeat = consensus_heartbeat(core->consensus, now.boottime, from, NULL);
-
-        if (heartbeat && strcmp(method, CONSENSUS_METHOD_HEARTBEAT) == 0)
-                levels_read_sign(core, from, heartbeat->history);
-        return r;
 }
 
 int core_receive(Core *core, Instant now, const char *from, const char *method, const char *params,
@@ -568,8 +540,7 @@ void core_connected(Core *core, Instant now, const char *node_id, uint64_t level
         assert(core);
 
         core_happened(core, now);
-        (void) g_hash_table_add(core->connected, g_strdup(node_id));
-        levels_read_hello(core, node_id, level);
+        (void) g_hash_table_replace(core->connected, g_strdup(node_id), GSIZE_TO_POINTER(level));
         consensus_connected(core->consensus, now.boottime, node_id, &core->consensus_effects);
         instant = core_coordinator_now(core, now);
         coordinator_connected(core->coordinator, node_id, &instant);
@@ -628,15 +599,10 @@ void core_written(Core *core, Instant now, uint64_t number, int error) {
 }
 
 uint64_t core_edit(Core *core, Instant now, const EditRequest *request) {
-        EditRequest completed = *request;
-        g_autoptr(GHashTable) older_probers = NULL;
-
         assert(core);
 
         core_happened(core, now);
-        completed.older_sender = core_older_sender(core);
-        completed.older_probers = older_probers = core_older_probers(core);
-        return edits_add(core->edits, &completed, ++core->last_number, now.boottime);
+        return edits_add(core->edits, request, ++core->last_number, now.boottime);
 }
 
 void core_judged(Core *core, Instant now, EditJob *job) {

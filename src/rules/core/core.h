@@ -26,7 +26,6 @@
 #include "consensus/durable.h"
 #include "core/edit.h"
 #include "core/effect.h"
-#include "core/levels.h"
 #include "verdict/verdict.h"
 
 typedef struct Core Core;
@@ -46,7 +45,6 @@ typedef struct CoreSetup {
         const RuleTiming *rule_timing;
         const Durable *durable; /* the state on disk; its values are reffed */
         const char *kept;       /* the text of the last CORE_KEEP, or NULL */
-        const char *levels;     /* the text of the last CORE_LEVELS, or NULL */
         const char *watched;    /* the last result of core_history_watched(), or NULL */
 } CoreSetup;
 
@@ -101,19 +99,6 @@ void core_submit(Core *core, Instant now, Change *change, usec_t deadline);
 /* Edits the whole configuration: cluster.yaml was saved, or a client sent a text. Copies the request and
  * returns its number. CORE_EDITED follows exactly once. */
 uint64_t core_edit(Core *core, Instant now, const EditRequest *request);
-/* The name of a member whose version lacks the newest settings of alerts, or NULL. Borrowed from the
- * value. */
-const char *core_older_sender(const Core *core);
-const char *core_older_reporter(const Core *core);    /* likewise for reports */
-const char *core_older_page_server(const Core *core); /* likewise: it serves no page at "/" */
-const char *core_older_root_server(const Core *core); /* likewise: it ignores Page.only_by_name */
-/* The members that cannot probe each kind of check, as cluster/older-probers.h takes them, or NULL. The
- * caller unrefs. */
-GHashTable *core_older_probers(const Core *core);
-/* The name of the master if it is too old for verdict/vantage.h. Otherwise NULL. */
-const char *core_unmeasuring_master(const Core *core);
-/* Borrowed from the value. NULL also under an older master, because no message would end it then. */
-const FailedTest *core_failed_test(const Core *core, const char *alert_id);
 /* edit_job_run() has finished. Takes the job. */
 void core_judged(Core *core, Instant now, EditJob *job);
 
@@ -160,7 +145,6 @@ GPtrArray *core_withheld(const Core *core, const char *check_id); /* see notifie
 /* Whether this node still has to send that NO QUORUM or QUORUM. */
 bool core_quorum_is_pending(const Core *core, const char *notice_id, const char *address);
 Receivers core_receivers(const Core *core, Instant now);
-const char *core_older_receiver(const Core *core); /* a node that takes no encrypted beats, or NULL */
 bool core_is_removed(const Core *core);
 
 /* Whether the last bytes of a delivery may be sent now. If so, the core assumes that the message may
@@ -172,3 +156,11 @@ char **core_able(const Core *core, Instant now, const Alert *alert);
 /* node IDs of the live nodes that may send the alert but lack its credential; the caller frees. *ret_n_live:
  * how many live nodes may send it; may be NULL. */
 char **core_lacking(const Core *core, Instant now, const Alert *alert, unsigned *ret_n_live);
+
+/* Whether a member holds the cluster's level back, as this node sees it. */
+typedef enum Upgrade {
+        UPGRADE_DONE,
+        UPGRADE_MISSING, /* it runs the last release */
+        UPGRADE_UNKNOWN  /* it is not connected */
+} Upgrade;
+Upgrade core_upgrade_of(const Core *core, const char *node_id);

@@ -94,7 +94,7 @@ void holders_announce(Core *core, const char *node_id) {
                         g_strv_builder_add(builder, *name);
         held = g_strv_builder_end(builder);
         (void) core_send(core, node_id, METHOD_CREDENTIALS, &credentials_held_type,
-                        &(CredentialsHeld){ .names = held, .corrects_presets = true, .knows_proxy = true });
+                        &(CredentialsHeld){ .names = held });
 }
 
 void core_holds(Core *core, Instant now, char *const *names) {
@@ -117,7 +117,6 @@ int holders_receive(Core *core, const char *from, const char *params, size_t siz
         if (r < 0)
                 return r;
         (void) set_held(core, from, held->names);
-        levels_read_sign(core, from, held->corrects_presets && held->knows_proxy);
         return r;
 }
 

@@ -9,7 +9,6 @@
 #include "base/limits.h"
 #include "base/text.h"
 #include "config/diagnostic.h"
-#include "config/newer.h"
 #include "core/state.h"
 #include "delivery/notices.h"
 #include "delivery/retry.h"
@@ -439,18 +438,6 @@ static bool end_if_sent(Core *core, Instant now, Delivery *delivery) {
         return true;
 }
 
-/* The master then asks the next node, as if this one had not reached the server. */
-static bool end_if_newer(Core *core, Instant now, Delivery *delivery, const Alert *alert) {
-        const Notice *notice = value_object(core->value, RECORD_NOTICE, delivery->params->notice);
-        g_autofree char *reason = newer_reason(newer_part_for_sending(alert, notice));
-
-        if (!reason)
-                return false;
-        end(core, now, delivery, &(AttemptOutcome){ .result = ATTEMPT_UNREACHED, .answer = reason });
-        core_happened(core, now);
-        return true;
-}
-
 /* A successor would repeat a message whose result is not committed yet. */
 static void mark_irrevocable(Core *core, Instant now, Delivery *delivery) {
         delivery->may_have_arrived = true;
@@ -478,8 +465,6 @@ Preparation deliveries_prepare(Core *core, Instant now, CoreEffect *effect) {
         }
 
         alert = (Record *) value_find(core->value, RECORD_ALERT, delivery->params->alert);
-        if (alert && end_if_newer(core, now, delivery, alert->object))
-                return DELIVERY_DROPPED;
         if (!alert || render(core, delivery, &effect->deliver.message) < 0) {
                 end(core, now, delivery,
                                 &(AttemptOutcome){ .result = ATTEMPT_UNREACHED,

@@ -7,9 +7,7 @@
 #include "alerts/change-warnings.h"
 #include "base/list.h"
 #include "base/uuid.h"
-#include "cluster/older-probers.h"
 #include "cluster/side-effects.h"
-#include "config/newer.h"
 #include "config/validate.h"
 #include "core/edits.h"
 #include "model/setting.h"
@@ -43,8 +41,6 @@ struct EditJob {
         char *text;
         size_t size;
         char *last_text;
-        char *older_sender;
-        GHashTable *older_probers;
         uint64_t base_version;
         bool adopt;
         bool add;
@@ -96,8 +92,6 @@ EditJob *edit_job_free(EditJob *job) {
         g_clear_pointer(&job->presets, g_ptr_array_unref);
         g_free(job->text);
         g_free(job->last_text);
-        g_free(job->older_sender);
-        g_clear_pointer(&job->older_probers, g_hash_table_unref);
         g_free(job->removed_peer);
         g_free(job);
         return NULL;
@@ -142,8 +136,7 @@ static Step propose(EditJob *job, const HandEdit *edit, uint64_t version) {
                 step.change->restores = job->adopt;
                 object_copy_field(object_field(&change_type, "presets"), step.change,
                                 &(Change){ .presets = job->presets });
-                step.change->body =
-                                codec_encode_text_as(&document_type, &sent, CODEC_PEOPLE | CODEC_FOR_MASTER);
+                step.change->body = codec_encode_text_as(&document_type, &sent, CODEC_PEOPLE);
         } else
                 step = remove_peer(job);
         step.differences = document_diff_text(edit->differences);
@@ -237,12 +230,19 @@ static Step judge(EditJob *job, kept_text_t kept_text, void *userdata) {
                         .userdata = &callbacks,
         });
         _cleanup_(diagnostic_freep) Diagnostic *fault = NULL;
+        g_autofree char *too_new = NULL;
         Step step;
 
         if (edit->verdict == HAND_EDIT_NOTHING)
                 return (Step){ .kind = STEP_DONE };
         if (edit->verdict != HAND_EDIT_PROPOSE)
                 return reject(edit->why == HAND_EDIT_WRONG ? CHANGE_INVALID : CHANGE_CONFLICT, edit->reason);
+        too_new = change_level_refusal(job->value, &document_type, edit->merged);
+        if (too_new) {
+                g_autofree char *reason = g_strconcat(too_new, " " CHANGE_LEVEL_HINT, NULL);
+
+                return reject(CHANGE_REFUSED, reason);
+        }
         if (edit->merged && document_templates_validate(edit->merged, current, &fault) < 0) {
                 g_autofree char *reason = g_strdup_printf("%s: line %u, column %u of the template: %s",
                                 fault->field, fault->line, fault->column, fault->text);
@@ -252,8 +252,6 @@ static Step judge(EditJob *job, kept_text_t kept_text, void *userdata) {
         if (edit->merged) {
                 document_warn(edit->merged, current, job->warnings);
                 change_warn(job->value, edit->merged, job->now, job->warnings);
-                newer_warn_of_older_node(edit->merged, current, job->older_sender, job->warnings);
-                older_probers_warn(job->value, edit->merged->checks, job->older_probers, job->warnings);
                 count_dropped(job->value, edit);
         }
         if (!job->has_leader)
@@ -351,8 +349,6 @@ uint64_t edits_add(Edits *edits, const EditRequest *request, uint64_t number, us
         job->text = g_strndup(request->text, request->size);
         job->size = request->size;
         job->last_text = g_strdup(request->last_text);
-        job->older_sender = g_strdup(request->older_sender);
-        job->older_probers = request->older_probers ? g_hash_table_ref(request->older_probers) : NULL;
         job->base_version = request->base_version;
         job->adopt = request->adopt;
         job->add = request->add;

@@ -19,19 +19,17 @@ typedef struct EditRequest {
         EditSource source;
         const char *text; /* at most DOCUMENT_MAX_BYTES */
         size_t size;
-        const char *last_text;     /* of the file: the last text that this node wrote */
-        uint64_t base_version;     /* SENT: instead of the one in the text; 0: none */
-        bool adopt;                /* SENT: restore a backup */
-        bool add;                  /* SENT: only new entries */
-        bool replace;              /* config/replace.h */
-        bool check_only;           /* SENT: only report what it would change */
-        const char *remove_node;   /* SENT: the peer that it may remove, or NULL */
-        bool change_peers;         /* SENT: it may change peers */
-        usec_t now;                /* CLOCK_REALTIME */
-        const char *cause;         /* for the journal */
-        GPtrArray *presets;        /* as Change.presets; referenced, and never changed afterwards */
-        const char *older_sender;  /* the core sets it */
-        GHashTable *older_probers; /* likewise */
+        const char *last_text;   /* of the file: the last text that this node wrote */
+        uint64_t base_version;   /* SENT: instead of the one in the text; 0: none */
+        bool adopt;              /* SENT: restore a backup */
+        bool add;                /* SENT: only new entries */
+        bool replace;            /* config/replace.h */
+        bool check_only;         /* SENT: only report what it would change */
+        const char *remove_node; /* SENT: the peer that it may remove, or NULL */
+        bool change_peers;       /* SENT: it may change peers */
+        usec_t now;              /* CLOCK_REALTIME */
+        const char *cause;       /* for the journal */
+        GPtrArray *presets;      /* as Change.presets; referenced, and never changed afterwards */
 } EditRequest;
 
 typedef struct EditResult {

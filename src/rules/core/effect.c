@@ -53,7 +53,6 @@ CoreEffect *core_effect_free(CoreEffect *effect) {
                 g_strfreev(effect->names);
                 break;
         case CORE_KEEP:
-        case CORE_LEVELS:
                 g_free(effect->kept);
                 break;
         case CORE_EDITING:

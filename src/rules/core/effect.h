@@ -21,7 +21,6 @@ typedef enum CoreEffectKind {
         CORE_JUDGE,         /* job: edit_job_run() on a thread, then core_judged() */
         CORE_CREDENTIALS,   /* names: see which of these credentials this node can read, then core_holds() */
         CORE_KEEP,          /* kept: store it for CoreSetup.kept. Nothing waits for the write. */
-        CORE_LEVELS,        /* kept: likewise, for CoreSetup.levels */
         CORE_HISTORY_STORE, /* history_store: see core/history.h */
         CORE_HISTORY_READ,  /* history_read: likewise */
         CORE_DIAL,          /* dial: see DialEffect, then core_dialled() */

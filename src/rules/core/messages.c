@@ -3,15 +3,12 @@
 
 #include "alerts/alerts.h"
 #include "base/limits.h"
-#include "model/from-phrase.h"
 #include "model/notice.h"
 #include "model/reason.h"
 #include "model/report.h"
 
 static const Field credentials_held_fields[] = {
         FIELD(CredentialsHeld, names, FIELD_STRV, .max = ALERTS_MAX * PRESET_FIELDS_MAX),
-        FIELD(CredentialsHeld, corrects_presets, FIELD_BOOL),
-        FIELD(CredentialsHeld, knows_proxy, FIELD_BOOL),
 };
 const ObjectType credentials_held_type =
                 OBJECT_TYPE(CredentialsHeld, "credentials", credentials_held_fields);
@@ -58,7 +55,7 @@ static const Field delivered_params_fields[] = {
 const ObjectType delivered_params_type = OBJECT_TYPE(DeliveredParams, "delivery", delivered_params_fields);
 
 bool delivered_params_is_skipped(const DeliveredParams *params) {
-        return params->skipped || phrase_says_skipped(params->answer);
+        return params->skipped;
 }
 
 static const Field shutdown_fields[] = {

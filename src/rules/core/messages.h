@@ -45,7 +45,6 @@ DECLARE_OBJECT(ContactParams, contact_params);
 /* The names of the alerts' credentials that the sender can read. */
 typedef struct CredentialsHeld {
         char **names;
-        bool corrects_presets, knows_proxy; /* always sent: the third release knows no levels */
 } CredentialsHeld;
 DECLARE_OBJECT(CredentialsHeld, credentials_held);
 

@@ -4,38 +4,12 @@
  *
  * The master commits which nodes are absent, so that other nodes take over their checks. Each such commit
  * restarts the rounds of the checks that move. So a node that returns stays on standby until it has settled,
- * and a node that flaps moves its checks only once.
- *
- * An older master needs a majority of all nodes. While a node follows one, it ignores `probes`. */
+ * and a node that flaps moves its checks only once. */
 
 #include <string.h>
 
 #include "cluster/voters.h"
 #include "core/state.h"
-
-/* ---- any node ---- */
-
-Value *probers_apply(const Core *core) {
-        _cleanup_(delta_freep) Delta *delta = NULL;
-
-        if (!core->probers.follows_older)
-                return value_ref(core->value);
-        delta = delta_new();
-        delta_put_object(delta, RECORD_PROBERS, probers_copy(&(Probers){ .suspended = true }));
-        return value_apply(core->value, delta);
-}
-
-bool probers_note_leader(Core *core) {
-        const char *leader = consensus_leader(core->consensus);
-        const bool is_older = feature_is_lacked_by(core, FEATURE_PROBES, leader);
-
-        if (levels_get(core, leader) == LEVEL_NONE || core->probers.follows_older == is_older)
-                return false;
-        core->probers.follows_older = is_older;
-        return true;
-}
-
-/* ---- the master ---- */
 
 /* A voter must receive the rounds, and its votes must arrive and count. */
 static bool can_vote(const Core *core, Instant now, const char *node_id) {
@@ -73,9 +47,6 @@ static Standing judge_node(const Core *core, Instant now, size_t rank) {
 
         if (!node->can_vote)
                 return lasted >= core->probers.timing.dead_after ? STANDING_ABSENT : standing;
-        /* It would abstain from each check that has the field. */
-        if (feature_is_lacked_by(core, FEATURE_PROBES, node_id))
-                return STANDING_STANDBY;
         if (standing == STANDING_ACTIVE || lasted >= core->probers.timing.settle)
                 return STANDING_ACTIVE;
         return STANDING_STANDBY;

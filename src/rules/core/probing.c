@@ -7,7 +7,6 @@
 #include "base/limits.h"
 #include "cluster/changed-checks.h"
 #include "cluster/voters.h"
-#include "config/newer.h"
 #include "core/state.h"
 #include "model/reason.h"
 #include "verdict/pace.h"
@@ -51,19 +50,6 @@ void probing_request(Core *core, Record *check, uint64_t round, usec_t due, usec
                 probing_start(core, check, round, due);
 }
 
-/* An older master closes a round just after the check's timeout. If a probe waited and then hung, its answer
- * would miss each round, and the outage would never be confirmed. So it waits only if the last one was quick
- * enough. */
-static bool round_can_wait(const Core *core, const Check *check) {
-        const Observation *last;
-        usec_t ended_at;
-
-        if (!feature_is_lacked_by(core, FEATURE_PATIENT_ROUNDS, consensus_leader(core->consensus)))
-                return true;
-        last = verdict_last_probe(core_verdict(core), check->id, &ended_at);
-        return throttle_longest_wait(core->throttle) + (last ? last->total : 0) <= check_timeout(check);
-}
-
 static void report_round(Core *core, Record *check, uint64_t round) {
         const bool is_own_round = g_str_equal(consensus_leader(core->consensus), core->node_id);
 
@@ -83,10 +69,7 @@ void probing_request_round(Core *core, const char *check_id, uint64_t round, use
         if (core->removed || core->probes->len >= 4 * n_checks)
                 return;
         report_round(core, check, round);
-        if (round_can_wait(core, check->object))
-                probing_request(core, check, round, now_usec, now_usec);
-        else
-                probing_start(core, check, round, now_usec);
+        probing_request(core, check, round, now_usec, now_usec);
 }
 
 /* A probe with outdated settings must not become a vote. */
@@ -267,28 +250,17 @@ static Observation *observe_node(const Core *core, Instant now, const char *node
         return observation;
 }
 
-static Observation *observe_newer(const Record *check) {
-        g_autofree char *text = newer_reason(g_strdup(check->newer));
-        Observation *observation = observation_new();
-
-        observation->result = OBSERVATION_ABSTAINED;
-        observation_set_reason(observation, &(Reason){ .text = text });
-        return observation;
-}
-
 bool probing_is_in_core(const Record *record) {
         const Check *check = record->object;
 
-        return check->type == CHECK_BEAT || check->type == CHECK_NODE || record->newer;
+        return check->type == CHECK_BEAT || check->type == CHECK_NODE;
 }
 
 void probing_run_in_core(Core *core, Instant now, const CoreEffect *effect) {
         const Check *check = effect->probe.check->object;
         Observation *observation;
 
-        if (effect->probe.check->newer)
-                observation = observe_newer(effect->probe.check);
-        else if (check->type == CHECK_BEAT)
+        if (check->type == CHECK_BEAT)
                 observation = beats_observe(core, now, check->id);
         else
                 observation = observe_node(core, now, check->id);

@@ -181,7 +181,6 @@ static void enqueue(Core *core, Instant now, const Alert *alert, const Transitio
         /* With two voters, the loss of either is a loss for both. An older master counts no losses. If
          * masters come and go, this node is not cut off. */
         const bool needs_proof = event == NOTICE_NO_QUORUM && transition->total > 2 &&
-                                 !feature_is_lacked(core, FEATURE_ACCOUNTS) &&
                                  !loss_is_unsteady(&core->quorum->loss, core, now.boottime);
         Quorum *quorum = core->quorum;
         const bool opens_incident = event == NOTICE_NO_QUORUM && !strv_has(quorum->alerts, alert->id);

@@ -17,17 +17,14 @@ static bool set_receivers(Core *core, const char *node_id, bool takes) {
         return now != before;
 }
 
-/* An older node does not say, and a guess must not hide an outage. */
 static Receivers receivers_on(const Core *core, const char *node_id) {
-        if (feature_is_lacked_by(core, FEATURE_RECEIVERS, node_id))
-                return RECEIVERS_SOME;
         return GPOINTER_TO_UINT(g_hash_table_lookup(core->receivers, node_id));
 }
 
 void receivers_announce(Core *core, const char *node_id) {
         const Receivers own = receivers_on(core, core->node_id);
 
-        if (own != RECEIVERS_UNKNOWN && !feature_is_lacked_by(core, FEATURE_RECEIVERS, node_id))
+        if (own != RECEIVERS_UNKNOWN)
                 (void) core_send(core, node_id, METHOD_TAKES_BEATS, &takes_beats_type,
                                 &(TakesBeats){ .takes = own == RECEIVERS_SOME });
 }
@@ -77,8 +74,7 @@ Receivers core_receivers(const Core *core, Instant now) {
 bool receivers_share_one_url(const Core *core) {
         const ClusterMeta *meta = value_meta(core->value);
 
-        /* An older node does not say that a beat came over HTTP. */
-        return meta && text_is_set(meta->beat_url) && !feature_is_lacked(core, FEATURE_RECEIVERS);
+        return meta && text_is_set(meta->beat_url);
 }
 
 /* With beat_url, a job has only that address. For example, it is a proxy on alpha, and then the socket of

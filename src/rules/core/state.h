@@ -104,7 +104,6 @@ typedef struct WatchedProber {
 
 typedef struct ProberWatch {
         ClusterTiming timing;
-        bool follows_older; /* the last master that this node heard */
         /* on the master */
         usec_t look_at;
         uint64_t term;
@@ -141,11 +140,11 @@ struct Core {
         Edits *edits;
         Beats *beats;
         Uplink *uplink;
-        Levels *levels;
+        usec_t raise_at; /* the master proposes the next level no sooner */
 
         GHashTable *holders;   /* node ID -> char **: names of the credentials that it holds */
         GHashTable *receivers; /* node ID -> Receivers on that node */
-        GHashTable *connected; /* node IDs */
+        GHashTable *connected; /* node ID -> the level in its hello */
         char **wanted;         /* names of the credentials that alerts use, sorted */
         usec_t look_at;        /* when to check next which of them this node can read */
         usec_t announced_by;   /* until then, a node may have one of them without having said so */
@@ -204,45 +203,11 @@ bool probing_is_in_core(const Record *check);
 void probing_run_in_core(Core *core, Instant now, const CoreEffect *effect);
 
 /* probers.c: the nodes that check_voters() chooses from */
-/* The committed value, as the schedule and the verdict must see it. The caller unrefs it. */
-Value *probers_apply(const Core *core);
-bool probers_note_leader(Core *core);         /* true: probers_apply() has changed */
 bool probers_decide(Core *core, Instant now); /* true: it submitted a change */
 
-/* levels.c */
-Levels *levels_load(const char *text); /* NULL and damaged texts give no levels */
-uint64_t levels_get(const Core *core, const char *node_id);
-void levels_read_hello(Core *core, const char *node_id, uint64_t level);
-/* The third release sends no level, but members of messages that the second lacks. */
-void levels_read_sign(Core *core, const char *node_id, bool has_sign);
-
-/* features.c */
-/* Nodes adapt if a member lacks one of these. For refusing a change, see Field.gate. */
-typedef enum Feature {
-        FEATURE_CORRECTED_PRESETS,
-        FEATURE_PROBES,
-        FEATURE_NOTE_PARTS,
-        FEATURE_KEEPS_STATE,    /* of a note */
-        FEATURE_ALERT_SETTINGS, /* those that newer_warn_of_older_node() names */
-        FEATURE_ACCOUNTS,       /* HistoryEvent.lead and History.skipped */
-        FEATURE_UNSTABLE,       /* the mark */
-        FEATURE_FAILED_TESTS,
-        FEATURE_ONLY_BY_NAME,
-        FEATURE_PAGE_AT_ROOT,
-        FEATURE_REASONS,        /* beside the sentences in records: model/reason.h */
-        FEATURE_PATIENT_ROUNDS, /* they wait for schedule/throttle.h */
-        FEATURE_REPORTS,
-        FEATURE_GUARD,     /* consensus/guard.c */
-        FEATURE_RECEIVERS, /* METHOD_TAKES_BEATS and Beat.unheard_from */
-        FEATURE_NEW_FACTS, /* the first FIELD_NEW_FACTs, and the kinds of record that came with them */
-        FEATURE_WORSE,     /* the new facts of alerts/worse.h */
-        FEATURE_VANTAGE,   /* CheckView.vantage, and the new fact NoticeItem.unmonitored */
-        _FEATURE_MAX
-} Feature;
-/* A member that was never connected lacks nothing, except that the first new fact waits for it. */
-bool feature_is_lacked_by(const Core *core, Feature feature, const char *node_id);
-bool feature_is_lacked(const Core *core, Feature feature);              /* by any member */
-ChangeAnswer *features_refusal(const Core *core, const Change *change); /* NULL: it may be submitted */
+/* level.c */
+bool level_decide(Core *core, Instant now);                          /* true: it submitted a change */
+ChangeAnswer *level_refusal(const Core *core, const Change *change); /* NULL: it may be submitted */
 
 /* beats.c */
 Beats *beats_new(void);

@@ -212,17 +212,6 @@ void notices_limit_failed(const Value *value, Delta *delta, const char *alert_id
                         delta_delete(delta, RECORD_NOTICE, records[n]->id);
 }
 
-/* The second release knows the fewest fields. This leaves out its long ones. */
-bool notice_item_fits_older_nodes(const NoticeItem *item) {
-        NoticeItem rest = *item;
-        g_autofree char *text = NULL;
-
-        rest.transition = NULL;
-        rest.incident = rest.by = rest.reason = rest.note = NULL;
-        text = codec_encode_text(&notice_item_type, &rest);
-        return strlen(text) <= STATE_EXTRA_MAX_BYTES;
-}
-
 void notices_settle(const Value *value, Delta *delta, Notice *notice) {
         _cleanup_(notice_freep) Notice *given = notice;
 

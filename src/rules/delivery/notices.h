@@ -37,10 +37,6 @@ bool notice_begins_open_incident(const Value *value, const Notice *notice);
  * the alert as failing. Returns false if there was nothing to forget. */
 bool recipient_begin_again(Recipient *recipient);
 
-/* A node of any older release may join or return at any time. It cannot read an item whose unknown fields
- * exceed STATE_EXTRA_MAX_BYTES. */
-bool notice_item_fits_older_nodes(const NoticeItem *item);
-
 /* Consumes the notification. Stores it, or deletes it if it is no longer needed. */
 void notices_settle(const Value *value, Delta *delta, Notice *notice);
 /* Deletes the alert's oldest failures, so that NOTICES_FAILED_KEPT remain with the added one (may be

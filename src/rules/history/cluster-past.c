@@ -4,9 +4,6 @@
 #include "base/text.h"
 
 EventScope history_event_scope(const HistoryEvent *event) {
-        if (event->newer_kind)
-                return SCOPE_NONE;
-
         switch (event->kind) {
         case HISTORY_SNAPSHOT:
         case HISTORY_REWIND:

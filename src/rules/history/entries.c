@@ -260,8 +260,7 @@ static void add_about(Entries *entries, const Incident *incident, HistoryEvent e
         HistoryIncident key = { incident->id, incident->since };
         const bool is_mark = incident->kind == INCIDENT_UNSTABLE;
 
-        if ((incident->kind != INCIDENT_OUTAGE && !is_mark) || incident->newer_kind ||
-                        !incident->transition->check)
+        if ((incident->kind != INCIDENT_OUTAGE && !is_mark) || !incident->transition->check)
                 return;
         event.unstable_since = is_mark ? incident->since : 0;
         event.check = incident->transition->check->id;

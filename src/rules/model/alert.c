@@ -9,12 +9,6 @@
 #include "model/info.h"
 #include "model/reason.h"
 #include "model/setting.h"
-#include "model/token-url.h"
-
-static bool gains_plain_token_url(const void *alert, const void *before) {
-        return token_url_becomes_plain(((const Alert *) alert)->oauth_url,
-                        before ? ((const Alert *) before)->oauth_url : NULL);
-}
 
 DEFINE_STRTAB(report_period, ReportPeriod, "off", "weekly", "monthly");
 
@@ -48,8 +42,7 @@ static const Field alert_fields[] = {
                         .kinds = "smtp",
                         .help = "Use TLS from the first byte, also on a port other than 465"),
         FIELD(Alert, oauth_url, FIELD_STRING, .max = TARGET_MAX_BYTES, .flags = FIELD_YIELDS, .value = "URL",
-                        .kinds = "smtp", .help = "Log in with an OAuth token from this URL",
-                        .gate = PLAIN_TOKEN_URL_GATE(gains_plain_token_url)),
+                        .kinds = "smtp", .help = "Log in with an OAuth token from this URL"),
         FIELD(Alert, oauth_client, FIELD_STRING, .flags = FIELD_YIELDS, .value = "ID", .kinds = "smtp",
                         .help = "Request the token with this client ID"),
         FIELD(Alert, oauth_scope, FIELD_STRING, .flags = FIELD_YIELDS, .value = "SCOPE", .kinds = "smtp",
@@ -66,11 +59,8 @@ static const Field alert_fields[] = {
         FIELD(Alert, preset_origin, FIELD_STRING, .max = PRESET_MAX_BYTES, .flags = FIELD_INTERNAL),
         FIELD(Alert, remind, FIELD_STRV, .max = REMINDERS_MAX, .value = "DURATION,…",
                         .help = "Remind at these times after DOWN, such as 1h,4h,24h"),
-        /* An older master would not notify the alert of the checks with these tags. */
         FIELD(Alert, tags, FIELD_STRV, .max = REFERENCES_MAX, .flags = FIELD_YIELDS, .value = "TAG,…",
-                        .help = "Apply the alert to all checks with one of these tags",
-                        .gate = { LEVEL_FOURTH_RELEASE, "An alert can have tags",
-                                        "Or set --alerts on each check." }),
+                        .help = "Apply the alert to all checks with one of these tags"),
         FIELD_AS("after", Alert, after_usec, FIELD_DURATION, .flags = FIELD_YIELDS, .value = "DURATION",
                         .help = "Send DOWN only after a check has been down this long"),
         FIELD(Alert, hours, FIELD_STRING, .max = CALENDAR_MAX_BYTES, .flags = FIELD_YIELDS,
@@ -100,11 +90,9 @@ static const Field alert_fields[] = {
         FIELD(Alert, report, FIELD_ENUM, .names = &report_period_table,
                         .newer = offsetof(Alert, newer_report), .flags = FIELD_YIELDS,
                         .value = "weekly|monthly|off", .standard = "off",
-                        .help = "Send a report on the checks of the alert",
-                        .gate = { LEVEL_SEVENTH_RELEASE, "An alert can send reports" }),
+                        .help = "Send a report on the checks of the alert"),
         FIELD(Alert, order, FIELD_UINT, .flags = FIELD_INTERNAL),
         FIELD(Alert, revision, FIELD_UINT, .flags = FIELD_INTERNAL | FIELD_SHOWN),
-        FIELD(Alert, extra, FIELD_EXTRA, .max = EXTRA_FIELDS_MAX_BYTES),
         ALERT_INFO_FIELDS,
 };
 const ObjectType alert_info_type = OBJECT_TYPE(AlertInfo, "alert", alert_fields);

@@ -58,7 +58,6 @@ typedef struct Alert {
         char *body_template;
         uint64_t order;
         uint64_t revision;
-        char *extra;
 } Alert;
 DECLARE_OBJECT(Alert, alert);
 

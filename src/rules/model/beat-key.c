@@ -11,8 +11,7 @@
 #define STORED_BYTES (sizeof(BeatKeyNumbers) + CHECKSUM_BYTES)
 
 static const Field beat_key_fields[] = {
-        FIELD(BeatKey, beat_key, FIELD_STRING, .max = BEAT_KEY_TEXT_MAX_BYTES, .flags = FIELD_SECRET,
-                        .gate = { LEVEL_EIGHTH_RELEASE, "The cluster can get a new key for beats" }),
+        FIELD(BeatKey, beat_key, FIELD_STRING, .max = BEAT_KEY_TEXT_MAX_BYTES, .flags = FIELD_SECRET),
 };
 const ObjectType beat_key_type = OBJECT_TYPE(BeatKey, "beat-key", beat_key_fields);
 

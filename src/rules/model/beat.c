@@ -38,9 +38,8 @@ static const Field beat_fields[] = {
         FIELD(Beat, node_id, FIELD_STRING, .max = NAME_MAX_BYTES),
         FIELD(Beat, over_http, FIELD_BOOL),
         FIELD(Beat, unheard_from, FIELD_USEC),
-        FIELD(Beat, gone_at, FIELD_STRING, .max = FINDINGS_GONE_MAX_BYTES, .flags = FIELD_NEW_FACT),
-        FIELD(Beat, gone_after, FIELD_STRING, .max = FINDINGS_GONE_MAX_BYTES, .flags = FIELD_NEW_FACT),
-        FIELD(Beat, extra, FIELD_EXTRA, .max = STATE_EXTRA_MAX_BYTES),
+        FIELD(Beat, gone_at, FIELD_STRING, .max = FINDINGS_GONE_MAX_BYTES),
+        FIELD(Beat, gone_after, FIELD_STRING, .max = FINDINGS_GONE_MAX_BYTES),
 };
 const ObjectType beat_type = OBJECT_TYPE(Beat, "beat", beat_fields);
 
@@ -88,12 +87,6 @@ void beat_set_findings(Beat *beat, const char *text) {
         g_autoptr(GPtrArray) list = findings_parse(text);
 
         beat_set_finding_list(beat, list);
-}
-
-void beat_keep_sentence(Beat *beat) {
-        object_clear_field(object_field(&beat_type, "findings"), beat);
-        if (beat->message)
-                (void) g_strdelimit(beat->message, "\n", ' ');
 }
 
 usec_t beat_grace(const Check *check) {

@@ -50,7 +50,6 @@ typedef struct Beat {
         usec_t unheard_from; /* since then, no live node takes beats over HTTP; 0: one does */
         /* Of the findings that went away during an incident: model/finding-returns.h. */
         char *gone_at, *gone_after;
-        char *extra;
 } Beat;
 DECLARE_OBJECT(Beat, beat);
 
@@ -70,8 +69,6 @@ GPtrArray *beat_findings(const Beat *beat); /* all, of ListedFinding; may be emp
 /* Both make it the beat of a server, and replace its message and its findings. */
 void beat_set_findings(Beat *beat, const char *text);
 void beat_set_finding_list(Beat *beat, const GPtrArray *list);
-/* Reduces the body of a change to what older nodes know: a message of one line. */
-void beat_keep_sentence(Beat *beat);
 
 usec_t beat_grace(const Check *check); /* effective */
 /* The caller frees it. NULL: the check has no schedule, or this host lacks its time zone. */

@@ -13,21 +13,12 @@
 #include "model/info.h"
 #include "model/kinds.h"
 #include "model/reason.h"
-#include "model/stand-in.h"
-#include "model/token-url.h"
 
 DEFINE_STRTAB(check_state, CheckState, "unknown", "up", "down");
 DEFINE_STRTAB(starttls, Starttls, "none", "smtp", "imap", "pop3", "ldap", "postgres");
 DEFINE_STRTAB(follow, Follow, "on", "off");
 DEFINE_STRTAB(marking, Marking, "on", "off");
 DEFINE_STRTAB(instability, Instability, "none", "failing", "settling", "uplink");
-
-static bool gains_plain_token_url(const void *check, const void *before) {
-        return token_url_becomes_plain(((const Check *) check)->oauth_url,
-                        before ? ((const Check *) before)->oauth_url : NULL);
-}
-
-static const FieldGate plain_token_gate = PLAIN_TOKEN_URL_GATE(gains_plain_token_url);
 
 static const Field check_fields[] = {
         FIELD(Check, id, FIELD_STRING, .max = NAME_MAX_BYTES, .flags = FIELD_FIXED | FIELD_NO_PROBE),
@@ -37,8 +28,7 @@ static const Field check_fields[] = {
         FIELD(Check, type, FIELD_ENUM, .names = &check_kind_table, .newer = offsetof(Check, newer_type),
                         .flags = FIELD_REQUIRED | FIELD_KEEP_EMPTY | FIELD_FIXED),
         FIELD(Check, target, FIELD_STRING, .max = TARGET_MAX_BYTES, .flags = FIELD_NEEDED | FIELD_WORD,
-                        .value = "TARGET", .kinds = "!beat", .stand_in = stand_in_target,
-                        .help = "Probe this URL, HOST:PORT or HOST"),
+                        .value = "TARGET", .kinds = "!beat", .help = "Probe this URL, HOST:PORT or HOST"),
         FIELD(Check, interval, FIELD_DURATION, .flags = FIELD_NO_PROBE, .value = "DURATION",
                         .standard = "30s", .help = "Probe at this interval, such as 5s, 1m30s or 2h"),
         FIELD(Check, timeout, FIELD_DURATION, .value = "DURATION", .standard = "10s", .kinds = "!beat",
@@ -60,26 +50,23 @@ static const Field check_fields[] = {
         FIELD(Check, tags, FIELD_STRV, .max = REFERENCES_MAX, .flags = FIELD_NO_PROBE, .value = "TAG,…",
                         .help = "Set the tags, for alerts, maintenance and status pages"),
         FIELD_AS("after", Check, after_usec, FIELD_DURATION, .flags = FIELD_NO_PROBE, .value = "DURATION",
-                        .help = "Send DOWN only after the check has been down this long",
-                        .gate = { LEVEL_FOURTH_RELEASE, "A check can delay DOWN" }),
+                        .help = "Send DOWN only after the check has been down this long"),
         FIELD(Check, description, FIELD_STRING, .max = DESCRIPTION_MAX_BYTES,
                         .flags = FIELD_TEXT | FIELD_NO_PROBE, .value = "TEXT",
-                        .help = "Add this text to DOWN, such as a link to a runbook",
-                        .gate = { LEVEL_FOURTH_RELEASE, "A check can have a description" }),
+                        .help = "Add this text to DOWN, such as a link to a runbook"),
         FIELD(Check, disabled, FIELD_BOOL),
         FIELD(Check, nodes, FIELD_STRV, .max = PEERS_MAX, .flags = FIELD_NODES, .value = "NODE,…",
                         .help = "Probe only from these nodes (default: all)"),
         FIELD(Check, probes, FIELD_STRING, .max = NAME_MAX_BYTES, .flags = FIELD_NUMERIC | FIELD_NO_PROBE,
                         .value = PROBES_VALUE, .kinds = "!beat",
-                        .help = "Probe from this many nodes (default: the cluster's setting)",
-                        .gate = { LEVEL_THIRD_RELEASE, "The number of probes can be set" }),
+                        .help = "Probe from this many nodes (default: the cluster's setting)"),
         FIELD(Check, body_regex, FIELD_STRING, .max = REGEX_MAX_BYTES, .value = "REGEX", .kinds = "http",
                         .help = "Expect the body to match this regular expression"),
         FIELD(Check, json, FIELD_STRV, .max = JSON_EXPECTATIONS_MAX, .flags = FIELD_REPEATED,
                         .value = "PATH=VALUE", .kinds = "http",
                         .help = "Expect a JSON value, as in status=ok or 'load <= 5'; can be repeated"),
         FIELD(Check, json_comparisons, FIELD_STRV, .max = JSON_EXPECTATIONS_MAX, .flags = FIELD_REPEATED,
-                        .kinds = "http", .stand_in = stand_in_json_comparisons),
+                        .kinds = "http"),
         FIELD(Check, conditions, FIELD_STRV, .max = CONDITIONS_MAX, .flags = FIELD_REPEATED,
                         .option = "condition", .value = "CONDITION", .kinds = "http icmp tls domain",
                         .help = "Add a condition on the body, a header, expiry, loss or rtt; can be "
@@ -87,8 +74,7 @@ static const Field check_fields[] = {
         FIELD(Check, follow, FIELD_ENUM, .names = &follow_table, .newer = offsetof(Check, newer_follow),
                         .value = "on|off", .standard = "on", .kinds = "http", .help = "Follow redirects"),
         FIELD(Check, quote_body, FIELD_BOOL, .flags = FIELD_NO_PROBE, .kinds = "http",
-                        .help = "Add the start of an error page to the reason",
-                        .gate = { LEVEL_FOURTH_RELEASE, "A check can quote the body" }),
+                        .help = "Add the start of an error page to the reason"),
         FIELD(Check, method, FIELD_STRING, .max = NAME_MAX_BYTES, .value = "METHOD", .kinds = "http",
                         .help = "Use this method (default: GET, or POST with data)"),
         FIELD(Check, headers, FIELD_STRV, .max = REQUEST_HEADERS_MAX, .flags = FIELD_REPEATED,
@@ -108,17 +94,14 @@ static const Field check_fields[] = {
                         .flags = FIELD_SECRET | FIELD_CREDENTIAL, .value = "TOKEN", .kinds = "http",
                         .help = "Log in with this bearer token"),
         FIELD(Check, oauth_url, FIELD_STRING, .max = TARGET_MAX_BYTES, .value = "URL", .kinds = "http",
-                        .help = "Log in with an OAuth token from this URL",
-                        .gate = { LEVEL_SIXTH_RELEASE, "A check can log in with OAuth",
-                                        .next = &plain_token_gate }),
+                        .help = "Log in with an OAuth token from this URL"),
         FIELD(Check, oauth_client, FIELD_STRING, .value = "ID", .kinds = "http",
                         .help = "Request the token with this client ID"),
         FIELD(Check, oauth_scope, FIELD_STRING, .value = "SCOPE", .kinds = "http",
                         .help = "Request the token for this scope"),
         FIELD(Check, oauth_params, FIELD_STRV, .max = OAUTH_PARAMS_MAX, .flags = FIELD_REPEATED,
                         .option = "oauth-param", .value = "NAME=VALUE", .kinds = "http",
-                        .help = "Add this to the token request, such as audience=URL; can be repeated",
-                        .gate = { LEVEL_SEVENTH_RELEASE, "A token request can have parameters" }),
+                        .help = "Add this to the token request, such as audience=URL; can be repeated"),
         FIELD(Check, oauth_secret, FIELD_STRING, .max = SECRET_FIELD_MAX_BYTES,
                         .flags = FIELD_SECRET | FIELD_CREDENTIAL, .value = "SECRET", .kinds = "http",
                         .help = "Request the token with this client secret"),
@@ -134,11 +117,11 @@ static const Field check_fields[] = {
         FIELD(Check, match, FIELD_STRING, .value = "TEXT", .kinds = "tcp udp",
                         .help = "Expect this text in the reply"),
         FIELD(Check, dns_record, FIELD_STRING, .max = NAME_MAX_BYTES, .option = "record", .value = "TYPE",
-                        .standard = "A", .kinds = "dns", .stand_in = stand_in_dns_record,
+                        .standard = "A", .kinds = "dns",
                         .help = "Query this record type, such as AAAA, MX or TXT"),
         FIELD(Check, dns_answers, FIELD_STRV, .max = DNS_ANSWERS_MAX, .flags = FIELD_REPEATED,
                         .option = "answer", .value = "VALUE", .kinds = "dns",
-                        .entry_max = DNS_ANSWER_MAX_BYTES, .stand_in = stand_in_dns_answers,
+                        .entry_max = DNS_ANSWER_MAX_BYTES,
                         .help = "Expect this record, with * for any text; can be repeated"),
         FIELD(Check, dns_exact, FIELD_BOOL, .option = "exact", .kinds = "dns",
                         .help = "Fail if there are records besides the expected ones"),
@@ -146,7 +129,6 @@ static const Field check_fields[] = {
                         .standard = "NOERROR", .kinds = "dns",
                         .help = "Expect this response code, such as NXDOMAIN"),
         FIELD(Check, resolvers, FIELD_STRV, .max = RESOLVERS_MAX, .option = "resolver", .value = "SERVER,…",
-                        .stand_in = stand_in_resolvers,
                         .kinds = "http tcp icmp tls dns udp domain " DATABASE_KINDS,
                         .help = "Query these name servers, in this order"),
         FIELD(Check, slower_than, FIELD_DURATION, .value = "DURATION",
@@ -155,8 +137,7 @@ static const Field check_fields[] = {
         FIELD(Check, ip, FIELD_UINT, .value = "4|6", .kinds = "http tcp icmp tls udp " DATABASE_KINDS,
                         .help = "Use only IPv4 or only IPv6"),
         FIELD(Check, all_addresses, FIELD_BOOL, .kinds = "http tcp icmp tls",
-                        .help = "Probe each address of the name, and fail if one fails",
-                        .gate = { LEVEL_FIFTH_RELEASE, "A check can probe all addresses" }),
+                        .help = "Probe each address of the name, and fail if one fails"),
         FIELD(Check, invert, FIELD_BOOL, .kinds = "http tcp icmp tls dns udp",
                         .help = "Expect the probe to fail, as for a port that must stay closed"),
         FIELD(Check, rdap_server, FIELD_STRING, .max = RDAP_SERVER_MAX_BYTES, .value = "URL",
@@ -166,9 +147,7 @@ static const Field check_fields[] = {
                         .help = "Use this expiry date instead of asking the registry"),
         FIELD(Check, down_on, FIELD_STRING, .max = NAME_MAX_BYTES, .flags = FIELD_NUMERIC,
                         .value = "STATUS,…", .standard = "1,2", .kinds = "exec",
-                        .help = "Count these exit statuses as down; others except 0 give no result",
-                        .gate = { LEVEL_SEVENTH_RELEASE,
-                                        "A check can list the exit statuses that mean down" }),
+                        .help = "Count these exit statuses as down; others except 0 give no result"),
         FIELD(Check, every, FIELD_DURATION, .value = "DURATION", .kinds = "beat",
                         .help = "Expect a beat at this interval, such as 1h or 1d"),
         FIELD(Check, schedule, FIELD_STRING, .max = CALENDAR_MAX_BYTES, .flags = FIELD_SCHEDULE,
@@ -208,11 +187,9 @@ static const Field check_fields[] = {
                         .help = "Use the private key in this PEM file"),
         FIELD(Check, unstable, FIELD_ENUM, .names = &marking_table, .flags = FIELD_NO_PROBE,
                         .value = "on|off", .standard = "on", .kinds = "!beat",
-                        .help = "Report a target that fails some of its requests",
-                        .gate = { LEVEL_SIXTH_RELEASE, "The mark \"unstable\" can be turned off" }),
+                        .help = "Report a target that fails some of its requests"),
         FIELD(Check, order, FIELD_UINT, .flags = FIELD_INTERNAL),
         FIELD(Check, revision, FIELD_UINT, .flags = FIELD_INTERNAL | FIELD_SHOWN),
-        FIELD(Check, extra, FIELD_EXTRA, .max = EXTRA_FIELDS_MAX_BYTES),
         CHECK_INFO_FIELDS,
 };
 const ObjectType check_info_type = OBJECT_TYPE(CheckInfo, "check", check_fields);
@@ -247,7 +224,6 @@ static const Field check_status_fields[] = {
         FIELD(CheckStatus, unstable_incident, FIELD_STRING, .max = NAME_MAX_BYTES),
         FIELD(CheckStatus, unstable_until, FIELD_USEC),
         FIELD_REASONS(CheckStatus),
-        FIELD(CheckStatus, extra, FIELD_EXTRA, .max = STATE_EXTRA_MAX_BYTES),
 };
 const ObjectType check_status_type = OBJECT_TYPE(CheckStatus, "state", check_status_fields);
 

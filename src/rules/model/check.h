@@ -120,7 +120,6 @@ typedef struct Check {
         uint64_t order;    /* place in lists and files, then id */
         uint64_t revision; /* configuration version that last changed this object */
         char *newer_type, *newer_follow, *newer_starttls; /* Field.newer */
-        char *extra;
 } Check;
 DECLARE_OBJECT(Check, check);
 
@@ -185,7 +184,6 @@ typedef struct CheckStatus {
         uint64_t reboots;        /* announced in a row */
         usec_t reboot_at;        /* when the last one began or ended, by the master's clock */
         usec_t reboot_announced; /* by the node's clock; tells a new announcement from a repeat */
-        char *extra;
 } CheckStatus;
 DECLARE_OBJECT(CheckStatus, check_status);
 

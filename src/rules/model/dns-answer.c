@@ -267,15 +267,3 @@ bool dns_answer_is_possible(const DnsRecordType *type, const char *answer) {
         }
         return words->len >= n_letters - !!strchr("pM", last_letter(type));
 }
-
-bool dns_answer_is_wide(const DnsRecordType *type, const char *answer) {
-        g_auto(GStrv) parts = dns_answer_parts(type, answer);
-        g_autofree char *joined = g_strjoinv("*", parts);
-        g_autofree char *as_read = literal(type, joined), *as_written = literal(type, answer);
-
-        if (strlen(answer) > DETAIL_MAX_BYTES || strchr(answer, '\t'))
-                return true;
-        if (is_address(type) && !strchr(answer, '*') && !g_hostname_is_ip_address(answer))
-                return true;
-        return !g_str_equal(as_read, as_written) || (strchr(type->layout, 'n') && !g_str_is_ascii(answer));
-}

@@ -14,5 +14,3 @@ char **dns_answer_parts(const DnsRecordType *type, const char *answer);
 bool dns_answer_matches(const DnsRecordType *type, const char *answer, const char *record);
 /* false: no record of this type can match */
 bool dns_answer_is_possible(const DnsRecordType *type, const char *answer);
-/* Whether the second release rejects the answer, or cannot match it. */
-bool dns_answer_is_wide(const DnsRecordType *type, const char *answer);

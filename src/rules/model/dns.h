@@ -17,7 +17,6 @@ typedef struct DnsRecordType {
          * location. M: a bitmap of types. T: a type. X: bytes with their length, in hexadecimal. */
         const char *layout;
         const char *example;
-        bool is_wide; /* the second release does not know it */
 } DnsRecordType;
 
 extern const StrTab dns_record_table, dns_rcode_table;

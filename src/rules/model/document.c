@@ -37,7 +37,6 @@ static const Field document_fields[] = {
                         .flags = FIELD_KEEP_EMPTY),
         FIELD(Document, maintenance, FIELD_LIST, .object = &maintenance_type, .max = WINDOWS_MAX),
         FIELD(Document, pages, FIELD_LIST, .object = &page_type, .max = PAGES_MAX),
-        FIELD(Document, extra, FIELD_EXTRA, .max = EXTRA_FIELDS_MAX_BYTES),
 };
 const ObjectType document_type = OBJECT_TYPE(Document, "document", document_fields);
 

@@ -31,7 +31,6 @@ typedef struct Document {
         GPtrArray *alerts;       /* of Alert */
         GPtrArray *maintenance;  /* of Maintenance */
         GPtrArray *pages;        /* of Page; NULL in an edit: unchanged, as an older node never lists them */
-        char *extra;
 } Document;
 DECLARE_OBJECT(Document, document);
 

@@ -20,8 +20,7 @@ void object_clear_field(const Field *field, void *object) {
 
         switch (field->type) {
         case FIELD_STRING:
-        case FIELD_JSON:
-        case FIELD_EXTRA: {
+        case FIELD_JSON: {
                 char **text = FIELD_AT(char *, field, object);
 
                 if (field->flags & FIELD_SECRET)
@@ -70,7 +69,7 @@ void object_clear_field(const Field *field, void *object) {
 
 static bool is_pointer(const Field *field) {
         const unsigned pointers = 1U << FIELD_STRING | 1U << FIELD_STRV | 1U << FIELD_OBJECT |
-                                  1U << FIELD_LIST | 1U << FIELD_JSON | 1U << FIELD_EXTRA;
+                                  1U << FIELD_LIST | 1U << FIELD_JSON;
 
         return pointers & 1U << field->type;
 }
@@ -114,7 +113,6 @@ static void copy_to_empty(const Field *field, void *to, const void *from) {
         switch (field->type) {
         case FIELD_STRING:
         case FIELD_JSON:
-        case FIELD_EXTRA:
                 *FIELD_AT(char *, field, to) = g_strdup(*FIELD_AT(char *const, field, from));
                 break;
         case FIELD_BOOL:
@@ -202,7 +200,7 @@ const Field *object_field(const ObjectType *type, const char *name) {
         assert(name);
 
         for (size_t i = 0; i < type->n_fields; i++)
-                if (type->fields[i].type != FIELD_EXTRA && strcmp(type->fields[i].name, name) == 0)
+                if (strcmp(type->fields[i].name, name) == 0)
                         return &type->fields[i];
         return NULL;
 }
@@ -216,13 +214,6 @@ const char *object_enum_name(const Field *field, const void *object) {
                                ?: strtab_to_string(field->names, *FIELD_AT(const int, field, object));
 }
 
-const char *object_extra(const ObjectType *type, const void *object) {
-        for (size_t i = type->n_fields; i > 0; i--)
-                if (type->fields[i - 1].type == FIELD_EXTRA)
-                        return *FIELD_AT(char *const, &type->fields[i - 1], object);
-        return NULL;
-}
-
 const char *object_kind(const ObjectType *type, const void *object) {
         const Field *field = object_field(type, "type");
 
@@ -231,26 +222,30 @@ const char *object_kind(const ObjectType *type, const void *object) {
         return field ? *FIELD_AT(char *const, field, object) : NULL;
 }
 
-static bool field_has_new_fact(const Field *field, const void *object) {
-        if (field->flags & FIELD_NEW_FACT)
-                return !object_field_is_empty(field, object);
+static const Field *field_find_newer(const Field *field, const void *object, uint64_t level) {
+        const Field *found = NULL;
+
+        if (object_field_is_empty(field, object))
+                return NULL;
+        if (field->since > level || (field->value_since && field->value_since(object) > level))
+                return field;
         if (field->type == FIELD_OBJECT)
-                return object_has_new_fact(field->object, *FIELD_AT(void *const, field, object));
+                return object_find_newer(field->object, *FIELD_AT(void *const, field, object), level);
         if (field->type == FIELD_LIST) {
                 const GPtrArray *list = *FIELD_AT(GPtrArray *const, field, object);
 
-                for (size_t i = 0; i < list_length(list); i++)
-                        if (object_has_new_fact(field->object, list->pdata[i]))
-                                return true;
+                for (unsigned i = 0; !found && i < list->len; i++)
+                        found = object_find_newer(field->object, list->pdata[i], level);
         }
-        return false;
+        return found;
 }
 
-bool object_has_new_fact(const ObjectType *type, const void *object) {
-        for (size_t i = 0; object && i < type->n_fields; i++)
-                if (field_has_new_fact(&type->fields[i], object))
-                        return true;
-        return false;
+const Field *object_find_newer(const ObjectType *type, const void *object, uint64_t level) {
+        const Field *found = NULL;
+
+        for (size_t i = 0; object && !found && i < type->n_fields; i++)
+                found = field_find_newer(&type->fields[i], object, level);
+        return found;
 }
 
 bool object_field_is_empty(const Field *field, const void *object) {
@@ -259,8 +254,7 @@ bool object_field_is_empty(const Field *field, const void *object) {
 
         switch (field->type) {
         case FIELD_STRING:
-        case FIELD_JSON:
-        case FIELD_EXTRA: {
+        case FIELD_JSON: {
                 const char *text = *FIELD_AT(char *const, field, object);
 
                 return !text || !*text;
@@ -311,7 +305,6 @@ bool object_field_equal(const Field *field, const void *a, const void *b) {
         switch (field->type) {
         case FIELD_STRING:
         case FIELD_JSON:
-        case FIELD_EXTRA:
                 return strcmp(*FIELD_AT(char *const, field, a), *FIELD_AT(char *const, field, b)) == 0;
         case FIELD_BOOL:
                 return *FIELD_AT(const bool, field, a) == *FIELD_AT(const bool, field, b);
@@ -383,8 +376,7 @@ const char *object_nearest_field(const ObjectType *type, const char *name) {
         for (size_t i = 0; i < type->n_fields; i++) {
                 size_t d;
 
-                if (type->fields[i].type == FIELD_EXTRA ||
-                                type->fields[i].flags & (FIELD_INTERNAL | FIELD_SETTINGS))
+                if (type->fields[i].flags & (FIELD_INTERNAL | FIELD_SETTINGS))
                         continue;
                 d = distance(name, type->fields[i].name);
                 if (d <= best && (!nearest || d < best)) {

@@ -30,8 +30,7 @@ typedef enum FieldType {
         FIELD_STRV,     /* char **; NULL and {NULL} are both empty */
         FIELD_OBJECT,   /* pointer to an object of field->object, or NULL */
         FIELD_LIST,     /* GPtrArray * of objects of field->object, or NULL */
-        FIELD_JSON,     /* char *, one JSON value as text, carried as it is */
-        FIELD_EXTRA     /* char *, a JSON object of the members this version does not know, or NULL */
+        FIELD_JSON      /* char *, one JSON value as text, carried as it is */
 } FieldType;
 
 typedef enum FieldFlags {
@@ -56,29 +55,15 @@ typedef enum FieldFlags {
         FIELD_SEQ = 1 << 18,      /* likewise, a position within a term */
         FIELD_ZERO_EMPTY = 1 << 26, /* a FIELD_NUMERIC for which 0 means empty */
         FIELD_NODES = 1 << 25,      /* names or IDs of nodes */
-        FIELD_SCHEDULE = 1 << 23,   /* may be a cron line, which is stored apart: CODEC_CRON_LINE */
+        FIELD_SCHEDULE = 1 << 23,   /* a calendar expression or a cron line */
         FIELD_SETTINGS = 1 << 24,   /* a list of Setting, which users see as fields of the object itself */
-        FIELD_YIELDS = 1 << 19, /* of an alert, and younger than presets: a preset's field wins the name */
-        /* Of a state record, and too new for nodes below LEVEL_KEEPS_NEW_FACTS. The master fills it only if
-         * no node lacks FEATURE_NEW_FACTS. Those of one object must fit STATE_EXTRA_MAX_BYTES together. */
-        FIELD_NEW_FACT = 1 << 27,
+        FIELD_YIELDS = 1 << 19,   /* of an alert, and younger than presets: a preset's field wins the name */
+        FIELD_ANY_NAME = 1 << 20, /* Field.newer also applies between nodes, so a new name needs no level */
 } FieldFlags;
 
 #define FIELDS_MAX 128 /* of one type */
 
 typedef struct ObjectType ObjectType;
-
-/* A change may give the field a new value only if every node has the level. Emptying it is always allowed.
- * core/features.c applies this to the fields of records and of HistoryChange, but not to nested objects. */
-typedef struct FieldGate {
-        uint64_t level;
-        const char *what;    /* begins the refusal: "A page can have links" */
-        const char *instead; /* optional advice, a sentence */
-        /* Optional, if only some values need the level. The field is set. before is NULL for a new
-         * object. */
-        bool (*applies)(const void *object, const void *before);
-        const struct FieldGate *next; /* optional: for the values that need a later level */
-} FieldGate;
 
 typedef struct Field {
         const char *name; /* in YAML, JSON and on the bus */
@@ -87,8 +72,8 @@ typedef struct Field {
         unsigned flags;
         size_t max; /* bytes of a text, elements of a list; 0: DETAIL_MAX_BYTES or 1024 elements */
         const StrTab *names;
-        /* An enumeration that later versions may extend: the offset of a char * for a name that is unknown
-         * here. The value is then `standard`, or 0. */
+        /* An enumeration that clients read, and that a later daemon may extend: the offset of a char * for a
+         * name that is unknown here. The value is then `standard`, or 0. */
         size_t newer;
         const ObjectType *object;
         /* For quctl, the forms and the manuals. A field without help has no option. */
@@ -104,11 +89,12 @@ typedef struct Field {
         const char *twin;
         /* bytes of an entry of a FIELD_STRV, which may then contain tabs; 0: DETAIL_MAX_BYTES */
         size_t entry_max;
-        /* For a text, or a list of texts, that takes more values than in an earlier release. If that release
-         * cannot use the value, returns a text or entry that it accepts instead: see CODEC_WIDE. Otherwise
-         * NULL. It may read the fields before this one. The caller frees. */
-        char *(*stand_in)(const void *object);
-        FieldGate gate;
+        /* The level of the release that added the field, if that is above LEVEL_MIN. Until the cluster has
+         * that level, a change that fills the field is refused. So empty must mean the former behaviour. */
+        uint64_t since;
+        /* Likewise, if only some values are new, such as a name of an enumeration: the level of the object's
+         * value, which is not empty. */
+        uint64_t (*value_since)(const void *object);
 } Field;
 
 struct ObjectType {
@@ -144,9 +130,9 @@ const Field *object_field(const ObjectType *type, const char *name); /* NULL: un
 const char *object_kind(const ObjectType *type, const void *object); /* its field "type", or NULL */
 const char *object_newer_name(const Field *field, const void *object); /* see Field.newer; or NULL */
 const char *object_enum_name(const Field *field, const void *object);  /* known or not */
-const char *object_extra(const ObjectType *type, const void *object);  /* its FIELD_EXTRA, or NULL */
 bool object_field_is_empty(const Field *field, const void *object);
-bool object_has_new_fact(const ObjectType *type, const void *object); /* at any depth; NULL has none */
+/* The first field, at any depth, whose value needs more than this level. The object may be NULL. */
+const Field *object_find_newer(const ObjectType *type, const void *object, uint64_t level);
 bool object_field_equal(const Field *field, const void *a, const void *b);
 bool object_equal(const ObjectType *type, const void *a, const void *b); /* every field; NULL equals NULL */
 /* Multi-line fields may contain line breaks and tabs. */

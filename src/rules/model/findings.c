@@ -31,8 +31,7 @@ const ObjectType shown_finding_type = OBJECT_TYPE(ListedFinding, "finding", show
 
 static const Field beat_finding_fields[] = {
         FIELD(BeatFinding, since, FIELD_USEC),
-        FIELD(BeatFinding, omitted, FIELD_LIST, .object = &listed_finding_type, .max = FINDINGS_LISTED_MAX,
-                        .flags = FIELD_NEW_FACT),
+        FIELD(BeatFinding, omitted, FIELD_LIST, .object = &listed_finding_type, .max = FINDINGS_LISTED_MAX),
 };
 const ObjectType beat_finding_type = OBJECT_TYPE(BeatFinding, "finding", beat_finding_fields);
 

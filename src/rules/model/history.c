@@ -18,8 +18,7 @@ static const Field history_incident_fields[] = {
 const ObjectType history_incident_type = OBJECT_TYPE(HistoryIncident, "incident", history_incident_fields);
 
 static const Field history_event_fields[] = {
-        FIELD(HistoryEvent, kind, FIELD_ENUM, .names = &history_event_kind_table,
-                        .newer = offsetof(HistoryEvent, newer_kind), .flags = FIELD_KEEP_EMPTY),
+        FIELD(HistoryEvent, kind, FIELD_ENUM, .names = &history_event_kind_table, .flags = FIELD_KEEP_EMPTY),
         FIELD(HistoryEvent, check, FIELD_STRING, .max = NAME_MAX_BYTES),
         FIELD(HistoryEvent, period, FIELD_STRING, .max = NAME_MAX_BYTES),
         FIELD(HistoryEvent, name, FIELD_STRING, .max = NAME_MAX_BYTES),
@@ -107,7 +106,6 @@ static const Field history_fields[] = {
                         .max = HISTORY_WITHDRAWALS_MAX),
         FIELD(History, ahead, FIELD_USEC),
         FIELD(History, skipped, FIELD_OBJECT, .object = &skipped_type),
-        FIELD(History, extra, FIELD_EXTRA, .max = STATE_EXTRA_MAX_BYTES),
 };
 const ObjectType history_type = OBJECT_TYPE(History, "history", history_fields);
 
@@ -148,12 +146,8 @@ static const Field history_change_fields[] = {
         FIELD(HistoryChange, next, FIELD_UINT),
         FIELD(HistoryChange, since, FIELD_UINT),
         FIELD(HistoryChange, months, FIELD_LIST, .object = &history_month_type, .max = HISTORY_MONTHS),
-        /* An older master would take either request for an import. */
-        FIELD(HistoryChange, accepted_loss, FIELD_OBJECT, .object = &history_loss_type,
-                        .gate = { LEVEL_FOURTH_RELEASE, "A loss of history can be accepted" }),
-        FIELD(HistoryChange, withdrawal, FIELD_OBJECT, .object = &history_event_type,
-                        .gate = { LEVEL_FOURTH_RELEASE, "An outage can be withdrawn or reinstated" }),
-        /* An older master rejects this as an outdated import. */
+        FIELD(HistoryChange, accepted_loss, FIELD_OBJECT, .object = &history_loss_type),
+        FIELD(HistoryChange, withdrawal, FIELD_OBJECT, .object = &history_event_type),
         FIELD(HistoryChange, unended, FIELD_LIST, .object = &unended_outage_type,
                         .max = HISTORY_UNENDED_MAX),
 };

@@ -6,7 +6,7 @@
  *
  * All instants are whole Unix seconds, and an interval excludes its end. Read entries in the order of their
  * numbers. HistoryEntry.at never decreases, except at a rewind. An event applies from HistoryEntry.at on,
- * unless its kind says otherwise. Skip an event that has a newer_kind. */
+ * unless its kind says otherwise. */
 
 #include "model/check.h"
 #include "model/status-note.h"
@@ -123,7 +123,6 @@ typedef struct HistoryEvent {
         uint64_t entries;
         bool monthly;
         StatusNote *note;
-        char *newer_kind; /* Field.newer */
 } HistoryEvent;
 DECLARE_OBJECT(HistoryEvent, history_event);
 
@@ -193,7 +192,6 @@ typedef struct History {
         GPtrArray *withdrawals; /* of HistoryEvent: requested; the same commit moves them into an entry */
         usec_t ahead;           /* of `until`, after the clock was set back */
         Skipped *skipped;       /* NULL: nothing so far */
-        char *extra;
 } History;
 DECLARE_OBJECT(History, history);
 

@@ -31,9 +31,7 @@ static const Field incident_alert_fields[] = {
         FIELD(IncidentAlert, told_findings, FIELD_USEC),
         FIELD(IncidentAlert, told_silence, FIELD_UINT),
         FIELD(IncidentAlert, further_at, FIELD_USEC),
-        FIELD(IncidentAlert, told_times, FIELD_STRING, .max = FINDING_TIMES_MAX_BYTES,
-                        .flags = FIELD_NEW_FACT),
-        FIELD(IncidentAlert, extra, FIELD_EXTRA, .max = STATE_EXTRA_MAX_BYTES),
+        FIELD(IncidentAlert, told_times, FIELD_STRING, .max = FINDING_TIMES_MAX_BYTES),
 };
 const ObjectType incident_alert_type = OBJECT_TYPE(IncidentAlert, "alert", incident_alert_fields);
 
@@ -64,9 +62,9 @@ static const Field account_fields[] = {
         FIELD(Account, repeated, FIELD_USEC),
         FIELD(Account, failed_at, FIELD_USEC),
         FIELD(Account, onset, FIELD_ENUM, .names = &onset_table),
-        FIELD(Account, unconfirmed, FIELD_USEC, .flags = FIELD_NEW_FACT),
-        FIELD(Account, doubted_from, FIELD_USEC, .flags = FIELD_NEW_FACT),
-        FIELD(Account, evidence, FIELD_OBJECT, .object = &last_evidence_type, .flags = FIELD_NEW_FACT),
+        FIELD(Account, unconfirmed, FIELD_USEC),
+        FIELD(Account, doubted_from, FIELD_USEC),
+        FIELD(Account, evidence, FIELD_OBJECT, .object = &last_evidence_type),
 };
 const ObjectType account_type = OBJECT_TYPE(Account, "account", account_fields);
 
@@ -99,7 +97,7 @@ const ObjectType worse_type = OBJECT_TYPE(Worse, "worse", worse_fields);
 
 static const Field incident_fields[] = {
         FIELD(Incident, id, FIELD_STRING, .max = NAME_MAX_BYTES, .flags = FIELD_REQUIRED),
-        FIELD(Incident, kind, FIELD_ENUM, .names = &kinds, .newer = offsetof(Incident, newer_kind)),
+        FIELD(Incident, kind, FIELD_ENUM, .names = &kinds),
         FIELD(Incident, phase, FIELD_ENUM, .names = &phases),
         FIELD(Incident, since, FIELD_USEC),
         FIELD(Incident, expires, FIELD_USEC),
@@ -119,9 +117,8 @@ static const Field incident_fields[] = {
         FIELD_AS("inherited", Incident, is_inherited, FIELD_BOOL),
         FIELD(Incident, restart, FIELD_UINT),
         FIELD(Incident, old_ack, FIELD_USEC),
-        FIELD(Incident, silence, FIELD_OBJECT, .object = &silence_type, .flags = FIELD_NEW_FACT),
-        FIELD(Incident, worse, FIELD_OBJECT, .object = &worse_type, .flags = FIELD_NEW_FACT),
-        FIELD(Incident, extra, FIELD_EXTRA, .max = STATE_EXTRA_MAX_BYTES),
+        FIELD(Incident, silence, FIELD_OBJECT, .object = &silence_type),
+        FIELD(Incident, worse, FIELD_OBJECT, .object = &worse_type),
 };
 const ObjectType incident_type = OBJECT_TYPE(Incident, "incident", incident_fields);
 

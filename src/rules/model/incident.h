@@ -57,7 +57,6 @@ typedef struct IncidentAlert {
         uint64_t told_silence; /* the number of the beat after which the host fell silent */
         usec_t further_at;     /* of its latest STILL DOWN about a further failure */
         char *told_times;      /* the same for each finding: model/finding-memory.h */
-        char *extra;
 } IncidentAlert;
 DECLARE_OBJECT(IncidentAlert, incident_alert);
 
@@ -155,8 +154,6 @@ typedef struct Incident {
         /* ack_until at that time; a later acknowledgement differs, whichever master takes it */
         usec_t old_ack;
         GPtrArray *alerts; /* of IncidentAlert */
-        char *newer_kind;  /* Field.newer */
-        char *extra;
 } Incident;
 DECLARE_OBJECT(Incident, incident);
 

@@ -34,7 +34,6 @@ const CheckKindInfo check_kinds[_CHECK_KIND_MAX] = {
                                         "registered" } },
         [CHECK_POSTGRES] = { "postgres", "Monitor PostgreSQL", TARGET_ADDRESS,
                         { "db", "db.example.com", "the server has too many connections", "answered" },
-                        .level = LEVEL_ELEVENTH_RELEASE,
                         .traits = KIND_DATABASE | KIND_LOGIN | KIND_SQL_CLIENT, .port = 5432,
                         .schemes = "postgresql postgis pgsql",
                         .unseen_without_login =
@@ -42,7 +41,6 @@ const CheckKindInfo check_kinds[_CHECK_KIND_MAX] = {
                                         "for a full disk, or if the server behind PgBouncer is dead" },
         [CHECK_MYSQL] = { "mysql", "Monitor MySQL or MariaDB", TARGET_ADDRESS,
                         { "db", "db.example.com", "the server has too many connections", "answered" },
-                        .level = LEVEL_ELEVENTH_RELEASE,
                         .traits = KIND_DATABASE | KIND_LOGIN | KIND_SQL_CLIENT, .port = 3306,
                         .schemes = "mariadb",
                         .unseen_without_login =
@@ -51,19 +49,17 @@ const CheckKindInfo check_kinds[_CHECK_KIND_MAX] = {
                                         "MySQL's connection control delays its probes" },
         [CHECK_REDIS] = { "redis", "Monitor Redis or Valkey", TARGET_ADDRESS,
                         { "cache", "cache.example.com", "the server has too many connections", "answered" },
-                        .level = LEVEL_ELEVENTH_RELEASE,
                         .traits = KIND_DATABASE | KIND_LOGIN | KIND_TLS_FIRST, .port = 6379,
                         .schemes = "valkey", .tls_schemes = "rediss valkeys",
                         .unseen_without_login = "if the server demands one, the check stays up while the "
                                                 "server loads its data or cannot save" },
         [CHECK_MQTT] = { "mqtt", "Monitor an MQTT broker", TARGET_ADDRESS,
                         { "broker", "mqtt.example.com", "the server takes no clients", "answered" },
-                        .level = LEVEL_ELEVENTH_RELEASE, .traits = KIND_DATABASE | KIND_TLS_FIRST,
-                        .port = 1883, .tls_port = 8883, .tls_schemes = "mqtts" },
+                        .traits = KIND_DATABASE | KIND_TLS_FIRST, .port = 1883, .tls_port = 8883,
+                        .tls_schemes = "mqtts" },
         [CHECK_MONGODB] = { "mongodb", "Monitor MongoDB", TARGET_ADDRESS,
                         { "db", "db.example.com", "the server takes no clients", "answered" },
-                        .level = LEVEL_ELEVENTH_RELEASE, .traits = KIND_DATABASE | KIND_TLS_FIRST,
-                        .port = 27017 },
+                        .traits = KIND_DATABASE | KIND_TLS_FIRST, .port = 27017 },
 };
 DEFINE_STRTAB_OF(check_kind, CheckKind, check_kinds);
 
@@ -79,14 +75,6 @@ bool check_kind_has_host(CheckKind kind) {
 
         form = check_kinds[kind].form;
         return kind != CHECK_NODE && (form == TARGET_URL || form == TARGET_ADDRESS || form == TARGET_HOST);
-}
-
-uint64_t check_kinds_highest_level(void) {
-        uint64_t level = LEVEL_NONE;
-
-        for (CheckKind kind = 0; kind < _CHECK_KIND_MAX; kind++)
-                level = MAX(level, check_kinds[kind].level);
-        return level;
 }
 
 bool check_begins_with_tls(const Check *check) {

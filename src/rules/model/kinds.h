@@ -44,8 +44,6 @@ typedef struct CheckKindInfo {
                 const char *name, *target;
                 const char *down, *up; /* sample probe details */
         } example;
-        /* Nodes below this level cannot probe or validate it. LEVEL_NONE: it is older than that rule. */
-        uint64_t level;
         KindTraits traits;
         uint16_t port;     /* if the target names none; 0: there is no default */
         uint16_t tls_port; /* replaces it if the check begins with TLS; 0: the same port */
@@ -58,7 +56,6 @@ extern const CheckKindInfo check_kinds[_CHECK_KIND_MAX];
 
 bool check_kind_has(CheckKind kind, KindTraits traits); /* all of them */
 bool check_kind_has_host(CheckKind kind);               /* a probe's target is a host, an address or a URL */
-uint64_t check_kinds_highest_level(void);
 /* With KIND_TLS_FIRST, trusted CAs can only mean that, too. */
 bool check_begins_with_tls(const Check *check);
 bool check_needs_program(const Check *check); /* KIND_SQL_CLIENT */

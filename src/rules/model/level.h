@@ -1,20 +1,18 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* What a version supports, as one number. Raise it with each release that brings a feature which older nodes
- * must not meet. */
+/* A level stands for all that a release can store and send. A cluster has one level, which rises once all
+ * nodes are upgraded. Until then, no node writes or sends anything of a higher level. See
+ * docs/development/compatibility.md. */
 enum {
-        LEVEL_NONE = 0,           /* never connected; in a hello: the second or third release */
-        LEVEL_SECOND_RELEASE = 2, /* the first that works beside other versions */
-        LEVEL_THIRD_RELEASE = 3,
-        LEVEL_FOURTH_RELEASE = 4,
-        LEVEL_FIFTH_RELEASE = 5,
-        LEVEL_SIXTH_RELEASE = 6,
-        LEVEL_SEVENTH_RELEASE = 7,
-        LEVEL_EIGHTH_RELEASE = 8,
-        LEVEL_NINTH_RELEASE = 9,
-        LEVEL_ELEVENTH_RELEASE = 10, /* the tenth kept the level of the ninth */
-        LEVEL_TWELFTH_RELEASE = 11,
-        LEVEL_OWN = LEVEL_TWELFTH_RELEASE,
-        LEVEL_KEEPS_NEW_FACTS = LEVEL_SEVENTH_RELEASE /* the lowest with room for each FIELD_NEW_FACT */
+        LEVEL_1_8 = 11,
+        LEVEL_2_0 = 12,
+
+        LEVEL_MIN = LEVEL_1_8, /* of the last release, the oldest that works beside this one */
+        LEVEL_OWN = LEVEL_2_0
 };
+
+#define LEVEL_MIN_VERSION "1.8.0"
+#define LEVEL_MIN_ADVICE                                                                                    \
+        "from a release before " LEVEL_MIN_VERSION                                                          \
+        ", stop and upgrade all nodes, or go through " LEVEL_MIN_VERSION

@@ -5,19 +5,6 @@
 #include "base/cron.h"
 #include "base/limits.h"
 
-/* An older master plans a window by the calendar expression that is stored beside its cron line. If the line
- * restricts both day fields, that expression lacks the days of the month. */
-static bool brings_cron_days(const void *object, const void *before) {
-        const Maintenance *window = object, *old = before;
-        _cleanup_(cron_times_done) CronTimes times = {};
-        g_autofree char *error = NULL;
-
-        if (old && g_strcmp0(old->schedule, window->schedule) == 0)
-                return false;
-        return cron_is_line(window->schedule) && cron_translate(window->schedule, &times, &error) >= 0 &&
-               times.further;
-}
-
 static const Field fields[] = {
         FIELD(Maintenance, id, FIELD_STRING, .max = NAME_MAX_BYTES, .flags = FIELD_FIXED),
         FIELD(Maintenance, name, FIELD_STRING, .max = NAME_MAX_BYTES, .flags = FIELD_NEEDED),
@@ -25,17 +12,13 @@ static const Field fields[] = {
         FIELD(Maintenance, tags, FIELD_STRV, .max = REFERENCES_MAX),
         FIELD(Maintenance, all, FIELD_BOOL),
         FIELD(Maintenance, start, FIELD_TIME),
-        FIELD(Maintenance, schedule, FIELD_STRING, .max = CALENDAR_MAX_BYTES, .flags = FIELD_SCHEDULE,
-                        .gate = { LEVEL_THIRD_RELEASE,
-                                        "A window can have both days of the month and days of the week",
-                                        "Or add two windows.", brings_cron_days }),
+        FIELD(Maintenance, schedule, FIELD_STRING, .max = CALENDAR_MAX_BYTES, .flags = FIELD_SCHEDULE),
         FIELD(Maintenance, duration, FIELD_DURATION, .standard = "1h"),
         FIELD(Maintenance, reason, FIELD_STRING),
         FIELD(Maintenance, announce, FIELD_STRING, .max = NOTE_MAX_BYTES, .flags = FIELD_TEXT),
         FIELD(Maintenance, ended, FIELD_USEC, .flags = FIELD_INTERNAL),
         FIELD(Maintenance, order, FIELD_UINT, .flags = FIELD_INTERNAL),
         FIELD(Maintenance, revision, FIELD_UINT, .flags = FIELD_INTERNAL),
-        FIELD(Maintenance, extra, FIELD_EXTRA, .max = EXTRA_FIELDS_MAX_BYTES),
 #define N_INFO_FIELDS 3
         FIELD(MaintenanceInfo, active, FIELD_BOOL),
         FIELD(MaintenanceInfo, from, FIELD_TIME),

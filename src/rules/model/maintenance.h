@@ -21,7 +21,6 @@ typedef struct Maintenance {
         usec_t ended;   /* the start of the latest occurrence that was ended early */
         uint64_t order;
         uint64_t revision;
-        char *extra;
 } Maintenance;
 DECLARE_OBJECT(Maintenance, maintenance);
 

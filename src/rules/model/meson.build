@@ -51,7 +51,6 @@ room_sources = files(
         'report.c',
         'run.c',
         'setting.c',
-        'stand-in.c',
         'status-note.c',
         'to-phrase.c',
         'vantage.c',

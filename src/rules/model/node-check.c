@@ -9,7 +9,7 @@ bool node_check_may_edit(const Field *field) {
         static const char *const names[] = { "alert_ids", "suppress_alert_ids", "depends_on", "tags",
                 "after", "description", "disabled", NULL };
 
-        return field->type == FIELD_EXTRA || g_strv_contains(names, field->name);
+        return g_strv_contains(names, field->name);
 }
 
 static bool is_edited(const Check *check) {

@@ -39,7 +39,6 @@ static const Field transition_fields[] = {
         FIELD(Transition, lead, FIELD_USEC),
         FIELD_REASONS(Transition),
         FIELD_CHANGES(Transition),
-        FIELD(Transition, extra, FIELD_EXTRA, .max = STATE_EXTRA_MAX_BYTES),
 };
 const ObjectType transition_type = OBJECT_TYPE(Transition, "transition", transition_fields);
 
@@ -83,7 +82,6 @@ const ObjectType unmonitored_type = OBJECT_TYPE(Unmonitored, "unmonitored", unmo
 
 static const Field notice_item_fields[] = {
         FIELD(NoticeItem, event, FIELD_ENUM, .names = &notice_event_table,
-                        .newer = offsetof(NoticeItem, newer_event), .standard = "TEST",
                         .flags = FIELD_REQUIRED | FIELD_KEEP_EMPTY),
         FIELD(NoticeItem, transition, FIELD_OBJECT, .object = &transition_type, .flags = FIELD_REQUIRED),
         FIELD(NoticeItem, incident, FIELD_STRING),
@@ -94,7 +92,6 @@ static const Field notice_item_fields[] = {
         FIELD(NoticeItem, note, FIELD_STRING),
         FIELD(NoticeItem, collapsed, FIELD_UINT),
         FIELD(NoticeItem, is_test, FIELD_BOOL),
-        FIELD(NoticeItem, wording, FIELD_UINT),
         FIELD(NoticeItem, thread, FIELD_STRING, .max = NAME_MAX_BYTES),
         FIELD(NoticeItem, host, FIELD_STRING, .max = NAME_MAX_BYTES),
         FIELD(NoticeItem, changed, FIELD_USEC),
@@ -108,8 +105,7 @@ static const Field notice_item_fields[] = {
         FIELD(NoticeItem, voter, FIELD_STRING, .max = NAME_MAX_BYTES),
         FIELD(NoticeItem, onset, FIELD_ENUM, .names = &onset_table),
         FIELD(NoticeItem, noted, FIELD_OBJECT, .object = &item_note_type),
-        FIELD(NoticeItem, unmonitored, FIELD_OBJECT, .object = &unmonitored_type, .flags = FIELD_NEW_FACT),
-        FIELD(NoticeItem, extra, FIELD_EXTRA, .max = STATE_EXTRA_MAX_BYTES),
+        FIELD(NoticeItem, unmonitored, FIELD_OBJECT, .object = &unmonitored_type),
 };
 const ObjectType notice_item_type = OBJECT_TYPE(NoticeItem, "item", notice_item_fields);
 
@@ -130,7 +126,6 @@ static const Field recipient_fields[] = {
         FIELD(Recipient, redirects, FIELD_UINT),
         FIELD(Recipient, reason, FIELD_OBJECT, .object = &reason_type),
         FIELD(Recipient, answer_hash, FIELD_UINT),
-        FIELD(Recipient, extra, FIELD_EXTRA, .max = STATE_EXTRA_MAX_BYTES),
 };
 const ObjectType recipient_type = OBJECT_TYPE(Recipient, "recipient", recipient_fields);
 
@@ -171,7 +166,6 @@ static const Field notice_fields[] = {
         FIELD(Notice, created, FIELD_USEC),
         FIELD(Notice, zones, FIELD_LIST, .object = &zone_offset_type, .max = ZONE_OFFSETS_MAX),
         FIELD(Notice, private_url, FIELD_STRING, .max = BASE_URL_MAX_BYTES),
-        FIELD(Notice, extra, FIELD_EXTRA, .max = STATE_EXTRA_MAX_BYTES),
 };
 const ObjectType notice_type = OBJECT_TYPE(Notice, "notice", notice_fields);
 
@@ -193,7 +187,6 @@ NoticeItem *notice_add_item(Notice *notice, NoticeEvent event, Transition *trans
         NoticeItem *item = notice_item_new();
 
         item->event = event;
-        item->wording = NOTICE_WORDING;
         item->transition = transition;
         item->is_corrected = true;
         item->incident = g_strdup_printf(

@@ -57,7 +57,6 @@ typedef struct Transition {
         uint64_t term;
         usec_t when; /* CLOCK_REALTIME */
         usec_t lead; /* to down: from the start of the probe that led to it, until `when` */
-        char *extra;
 
         /* For the account of the incident. These are neither stored nor copied. */
         Skipped skipped;    /* until `when` */
@@ -86,10 +85,6 @@ typedef struct Unwatched {
         usec_t total; /* less than to - from if there were several */
 } Unwatched;
 DECLARE_OBJECT(Unwatched, unwatched);
-
-/* NoticeItem.wording. Only released nodes read it: with a lower number, they would send their older
- * texts. */
-#define NOTICE_WORDING 4
 
 /* How an incident was first described to an alert: wording/opening.h. */
 typedef struct Opening {
@@ -123,7 +118,6 @@ typedef struct NoticeItem {
         char *note;             /* "again, held back by maintenance" */
         struct ItemNote *noted; /* the same as flags; use model/item-note.h for both */
         uint64_t collapsed;     /* later outages that were dropped while the alert was failing */
-        uint64_t wording;
         char *thread;      /* the ID of the alert's first notification about the incident; NULL: this one */
         char *host;        /* the names of the nodes that run a unit or exec check */
         char *voter;       /* the name of the only node that probes another kind of check */
@@ -133,12 +127,10 @@ typedef struct NoticeItem {
         usec_t down;       /* by the incident's account; 0: the other fields give it */
         bool is_uncounted; /* it went down several times, and outages and time_up are unknown */
         bool is_test;      /* the event did not happen */
-        bool is_corrected; /* it is sent with the corrected text of a built-in preset */
+        bool is_corrected; /* always set: otherwise LEVEL_MIN sends the former text of a preset */
         Unwatched *unwatched;     /* may be NULL */
         Opening *opening;         /* only if the preset needs it */
         Unmonitored *unmonitored; /* only in the DOWN of a node; NULL: none, or not known */
-        char *newer_event;        /* Field.newer */
-        char *extra;
 } NoticeItem;
 DECLARE_OBJECT(NoticeItem, notice_item);
 
@@ -171,7 +163,6 @@ typedef struct Recipient {
          * these two. */
         struct Reason *reason;
         uint64_t answer_hash;
-        char *extra;
 } Recipient;
 DECLARE_OBJECT(Recipient, recipient);
 
@@ -204,7 +195,6 @@ typedef struct Notice {
         usec_t created;        /* CLOCK_REALTIME */
         GPtrArray *zones;      /* of ZoneOffset, ascending; none: UTC */
         char *private_url;     /* the setting of the cluster at that time */
-        char *extra;
 
         /* Of a report that is not committed. It is borrowed, and neither stored nor copied. */
         const char *report_body;

@@ -76,7 +76,6 @@ typedef struct Page {
         char *origin; /* the ID of the cluster from which the feed's IDs derive; empty: this one */
         uint64_t order;
         uint64_t revision;
-        char *extra;
 } Page;
 DECLARE_OBJECT(Page, page);
 

@@ -22,7 +22,6 @@ static const Field peer_fields[] = {
         FIELD(Peer, joining, FIELD_BOOL, .flags = FIELD_INTERNAL),
         FIELD(Peer, order, FIELD_UINT, .flags = FIELD_INTERNAL),
         FIELD(Peer, revision, FIELD_UINT, .flags = FIELD_INTERNAL),
-        FIELD(Peer, extra, FIELD_EXTRA, .max = EXTRA_FIELDS_MAX_BYTES),
 };
 const ObjectType peer_type = OBJECT_TYPE(Peer, "peer", peer_fields);
 

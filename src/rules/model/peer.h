@@ -15,7 +15,6 @@ typedef struct Peer {
         bool joining;           /* admitted, not yet a voter and not counted in N */
         uint64_t order;
         uint64_t revision;
-        char *extra;
 } Peer;
 DECLARE_OBJECT(Peer, peer);
 

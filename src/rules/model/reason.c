@@ -21,8 +21,10 @@ DEFINE_STRTAB_OF(reason_kind, ReasonKind, kinds);
 
 /* Clients get the sentence in `text`, so they need no internal field. */
 static const Field reason_fields[] = {
-        FIELD(Reason, kind, FIELD_ENUM, .names = &reason_kind_table, .newer = offsetof(Reason, newer_kind)),
-        FIELD(Reason, fault, FIELD_ENUM, .names = &fault_table, .newer = offsetof(Reason, newer_fault)),
+        FIELD(Reason, kind, FIELD_ENUM, .names = &reason_kind_table, .newer = offsetof(Reason, newer_kind),
+                        .flags = FIELD_ANY_NAME),
+        FIELD(Reason, fault, FIELD_ENUM, .names = &fault_table, .newer = offsetof(Reason, newer_fault),
+                        .flags = FIELD_ANY_NAME),
         FIELD(Reason, text, FIELD_STRING),
         FIELD(Reason, addition, FIELD_STRING, .flags = FIELD_INTERNAL),
         FIELD(Reason, quote, FIELD_STRING, .flags = FIELD_INTERNAL),

@@ -25,11 +25,6 @@ static const Field resolution_fields[] = {
 };
 const ObjectType resolution_type = OBJECT_TYPE(Resolution, "resolution", resolution_fields);
 
-/* An older node would show a notice as a disruption. A note without a text is withdrawn. */
-static bool is_shown(const void *object, const void *before) {
-        return text_is_set(((const StatusNote *) object)->text);
-}
-
 static const Field fields[] = {
         FIELD(StatusNote, id, FIELD_STRING, .max = NAME_MAX_BYTES),
         FIELD(StatusNote, thread, FIELD_STRING, .max = NAME_MAX_BYTES),
@@ -39,13 +34,11 @@ static const Field fields[] = {
         FIELD(StatusNote, title, FIELD_STRING, .max = PAGE_TITLE_MAX_BYTES),
         FIELD(StatusNote, status, FIELD_ENUM, .names = &note_status_table,
                         .newer = offsetof(StatusNote, newer_status)),
-        FIELD(StatusNote, impact, FIELD_STRING, .max = NAME_MAX_BYTES,
-                        .gate = { LEVEL_FOURTH_RELEASE, "A note can have an impact", .applies = is_shown }),
+        FIELD(StatusNote, impact, FIELD_STRING, .max = NAME_MAX_BYTES),
         FIELD(StatusNote, text, FIELD_STRING, .max = NOTE_MAX_BYTES, .flags = FIELD_TEXT),
         FIELD(StatusNote, keeps_state, FIELD_BOOL),
-        FIELD(StatusNote, keeps_others, FIELD_BOOL, .flags = FIELD_NEW_FACT),
+        FIELD(StatusNote, keeps_others, FIELD_BOOL),
         FIELD(StatusNote, keeps_ids, FIELD_BOOL, .flags = FIELD_INTERNAL),
-        FIELD(StatusNote, extra, FIELD_EXTRA, .max = STATE_EXTRA_MAX_BYTES),
 #define N_INFO_FIELDS 3
         FIELD(NoteInfo, at, FIELD_TIME),
         FIELD(NoteInfo, edited, FIELD_TIME),

@@ -39,7 +39,6 @@ typedef struct StatusNote {
          * threads keep the IDs that readers have seen. */
         bool keeps_ids;
         char *newer_status; /* Field.newer */
-        char *extra;
 } StatusNote;
 DECLARE_OBJECT(StatusNote, status_note);
 

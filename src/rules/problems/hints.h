@@ -19,7 +19,6 @@ typedef enum Hint {
         HINT_CLOCK_WRONG,
         HINT_UNCOUNTED,
         HINT_HEARTBEAT_FAILS,
-        HINT_NEWER_FEATURES,
         HINT_OVERLOADED,
         HINT_OTHER_PORT,
         HINT_NO_SPARE_NODE,

@@ -121,7 +121,7 @@ static Member *member_new(Throttle *throttle, Record *record) {
         Member *member;
         Group *host;
 
-        if (check->disabled || record->newer || !destination_of_check(check, &to))
+        if (check->disabled || !destination_of_check(check, &to))
                 return NULL;
 
         host = group_join(throttle->hosts, to.host, to.port, 1, per_day);

@@ -272,13 +272,7 @@ static void decide(Coordinator *coordinator, VerdictEffect *effect, const Coordi
         transition->term = now->term;
         transition->when = now->realtime_usec;
         transition->skipped = now->skipped;
-        if (now->omits_reasons)
-                transition_drop_reasons(transition);
-        if (!now->has_new_facts)
-                transition->unconfirmed = 0;
-        if (!now->dates_back)
-                transition->lead = 0;
-        else if (transition->to == CHECK_DOWN && transition->check->type == CHECK_NODE)
+        if (transition->to == CHECK_DOWN && transition->check->type == CHECK_NODE)
                 date_from_last_contact(transition, now);
         g_ptr_array_add(coordinator->decided, transition);
 }

@@ -28,9 +28,6 @@ typedef struct CoordinatorNow {
         /* Only for coordinator_next(): */
         usec_t lateness; /* consensus_lateness() */
         Skipped skipped;
-        bool dates_back;    /* every node understands Transition.lead */
-        bool has_new_facts; /* every node understands Account.unconfirmed */
-        bool omits_reasons; /* in records, because a node is older */
         const Consensus *consensus;
         usec_t node_silent; /* as in RuleTiming */
 } CoordinatorNow;

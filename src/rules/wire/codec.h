@@ -17,21 +17,9 @@
  */
 int json_guard(const char *bytes, size_t size, char **reterr_text);
 
-/* For users, unknown members of an alert with a preset are settings. So its FIELD_EXTRA is nested under this
- * name. With CODEC_KEEP_UNKNOWN the members count as the alert's own, known or not. */
-#define CODEC_NEWER_FIELDS "newer_fields"
 /* Errors quote no value and no unknown key, because these may be part of a secret. The path of an unknown
  * key ends in this word and its number, as in "checks[0].key 3". */
 #define CODEC_KEY_NUMBER "key "
-
-/* Older nodes reject a cron line in a FIELD_SCHEDULE, and require a schedule. So nodes store and exchange
- * the line under this name, and its calendar expression (base/cron.h) in the field. Users see only the line,
- * in the field. */
-#define CODEC_CRON_LINE "schedule_cron"
-
-/* If a field has a Field.stand_in for its value, nodes store and exchange the stand-in in the field, and the
- * value under the field's name with this suffix. An older node then abstains. Users see only the field. */
-#define CODEC_WIDE "_wide"
 
 /* Messages between nodes and the database use no flags. */
 typedef enum CodecFlags {
@@ -39,25 +27,25 @@ typedef enum CodecFlags {
          * and an empty string is the default. A secret may be {kept: true}. Unknown and internal fields are
          * errors. Errors begin with the path: "checks[2].interval: …". */
         CODEC_PEOPLE = 1 << 0,
-        CODEC_KEEP_UNKNOWN = 1 << 1, /* with CODEC_PEOPLE: keep unknown fields in FIELD_EXTRA */
+        /* With CODEC_PEOPLE, for a whole file: also reads former/members.h, as messages and records do. */
+        CODEC_FORMER = 1 << 1,
         /* For replies of the daemon (model/info.h). Includes FIELD_SHOWN and empty fields. Decoding skips
          * length limits and ignores unknown fields. */
         CODEC_SHOWN = 1 << 2 | CODEC_PEOPLE,
         /* For a new object: a missing boolean gets its default (Field.standard). */
         CODEC_NEW = 1 << 3,
-        CODEC_FOR_MASTER = 1 << 4, /* with CODEC_PEOPLE: the output is for the master, which may be older */
-        CODEC_BLANK_SECRETS = 1 << 5 /* writes a secret that is "" and not NULL */
+        CODEC_BLANK_SECRETS = 1 << 4 /* writes a secret that is "" and not NULL */
 } CodecFlags;
 
-/* Canonical: fields in the order of the table, empty ones left out unless FIELD_KEEP_EMPTY, the members of
- * FIELD_EXTRA last, no white space. The same object gives the same bytes everywhere. */
+/* Canonical: fields in the order of the table, empty ones left out unless FIELD_KEEP_EMPTY, no white space.
+ * The same object gives the same bytes everywhere. */
 void codec_encode(const ObjectType *type, const void *object, GString *s);
 void codec_encode_as(const ObjectType *type, const void *object, unsigned flags, GString *s);
 void codec_encode_field(const Field *field, const void *object, unsigned flags, GString *s); /* its value */
 char *codec_encode_text(const ObjectType *type, const void *object); /* caller frees */
 char *codec_encode_text_as(const ObjectType *type, const void *object, unsigned flags);
 
-/* Checks syntax, types, limits and required fields. Unknown members go to FIELD_EXTRA, or are ignored.
+/* Checks syntax, types, limits and required fields. Unknown members are ignored.
  * Returns -EBADMSG and a message that names the field; the caller frees the message. */
 int codec_decode(const ObjectType *type, const char *bytes, size_t size, void **ret, char **reterr_text);
 int codec_decode_as(const ObjectType *type, const char *bytes, size_t size, unsigned flags, void **ret,

@@ -7,10 +7,10 @@
 #include <string.h>
 
 #include "base/boolean.h"
-#include "base/cron.h"
 #include "base/limits.h"
 #include "base/list.h"
 #include "base/text.h"
+#include "former/members.h"
 #include "model/setting.h"
 #include "wire/decoder.h"
 
@@ -71,7 +71,7 @@ static int decode_field(Decoder *decoder, const Field *field, const Place *paren
 static bool name_is(const Field *field, const char *name, size_t size) {
         if (*field->name != *name) /* saves most calls of strncmp() */
                 return false;
-        return field->type != FIELD_EXTRA && strncmp(field->name, name, size) == 0 && !field->name[size];
+        return strncmp(field->name, name, size) == 0 && !field->name[size];
 }
 
 /* The table's index of a name, or n_fields. Senders write in the table's order, so the one after the last is
@@ -90,13 +90,6 @@ static size_t find_field(const ObjectType *type, const ScanText *name, size_t hi
         return type->n_fields;
 }
 
-static const Field *extra_field(const ObjectType *type) {
-        for (size_t i = type->n_fields; i > 0; i--) /* it is usually the last one */
-                if (type->fields[i - 1].type == FIELD_EXTRA)
-                        return &type->fields[i - 1];
-        return NULL;
-}
-
 typedef struct Key {
         ScanText name;
         unsigned number; /* in its mapping, from 1 */
@@ -112,39 +105,23 @@ static int refuse_unknown(Decoder *decoder, const ObjectType *type, const Key *k
         return decoder_fail(decoder, &unknown, "%s", problem);
 }
 
-/* Keeps a member from a newer version verbatim in *extra. If extra is NULL, the member is dropped. */
-static int take_unknown(Decoder *decoder, const ObjectType *type, const Key *key, const Place *place,
-                GString **extra) {
-        const ScanText *name = &key->name;
-        const char *begin;
-
-        if (is_for_users(decoder) && !is_shown(decoder) && !(decoder->flags & CODEC_KEEP_UNKNOWN && extra))
+/* Users get an error. Otherwise the member is skipped, so that a release can drop one, or add one to a
+ * message. */
+static int take_unknown(Decoder *decoder, const ObjectType *type, const Key *key, const Place *place) {
+        if (is_for_users(decoder) && !is_shown(decoder))
                 return refuse_unknown(decoder, type, key, place);
-
-        scan_remember(&decoder->scan, name);
-        (void) scan_peek(&decoder->scan);
-        begin = decoder->scan.p;
-        if (scan_skip(&decoder->scan) < 0)
-                return decoder_fail_syntax(decoder, place);
-        if (!extra || is_shown(decoder))
-                return 0;
-
-        if (!*extra)
-                *extra = g_string_new("{\"");
-        else
-                g_string_append(*extra, ",\"");
-        g_string_append_len(*extra, name->text, (gssize) name->size);
-        g_string_append(*extra, "\":");
-        g_string_append_len(*extra, begin, decoder->scan.p - begin);
-        return 0;
+        scan_remember(&decoder->scan, &key->name);
+        return scan_skip(&decoder->scan) < 0 ? decoder_fail_syntax(decoder, place) : 0;
 }
 
 /* ---- settings ---- */
 
-/* A member of an alert that may be a setting. That depends on the type, which may come later. */
+/* A member whose meaning depends on others, which may come later. It is of a former format, or it may be a
+ * setting of an alert. */
 typedef struct Postponed {
         Key key;
-        const Field *own; /* the alert's FIELD_YIELDS of that name, or NULL */
+        const Field *own;           /* the alert's FIELD_YIELDS of that name, or NULL */
+        const FormerMember *former; /* or NULL */
         const char *value;
 } Postponed;
 
@@ -209,7 +186,7 @@ static int take_setting(Decoder *decoder, const Postponed *member, const Place *
         scan_remember(&decoder->scan, &key->name);
         if (is_shown(decoder) && g_str_equal(written, "owed") && scan_peek(&decoder->scan) != '"' &&
                         decoder->scan.p[0] != '{')
-                return 0; /* the number that bus/deprecated.c adds */
+                return 0; /* a daemon of LEVEL_MIN adds this number to each alert */
         setting->name = g_strdup(g_str_equal(written, "discord_webhook") ? "url" : written); /* of qu */
         if (!*written || strlen(written) > PRESET_NAME_MAX_BYTES ||
                         (!member->own && count_certain_settings(alert) >= PRESET_FIELDS_MAX &&
@@ -229,16 +206,23 @@ static int take_setting(Decoder *decoder, const Postponed *member, const Place *
         return 0;
 }
 
-static int postpone(
-                Decoder *decoder, const Key *key, const Field *own, const Place *place, GArray **postponed) {
+static int postpone(Decoder *decoder, Postponed member, const Place *place, GArray **postponed) {
         if (!*postponed)
                 *postponed = g_array_new(FALSE, FALSE, sizeof(Postponed));
-        g_array_append_vals(*postponed, &(Postponed){ *key, own, decoder->scan.p }, 1);
+        member.value = decoder->scan.p;
+        g_array_append_val(*postponed, member);
         return scan_skip(&decoder->scan) < 0 ? decoder_fail_syntax(decoder, place) : 0;
 }
 
-static int take_postponed(Decoder *decoder, const GArray *postponed, const Place *place, Alert *alert,
-                GString **extra) {
+static int take_alert_member(Decoder *decoder, const Postponed *member, const Place *place, Alert *alert) {
+        if (!text_is_set(alert->type_name) || alert_kind(alert) == ALERT_PRESET)
+                return take_setting(decoder, member, place, alert);
+        if (member->own)
+                return decode_field(decoder, member->own, place, alert);
+        return take_unknown(decoder, &alert_type, &member->key, place);
+}
+
+static int take_postponed(Decoder *decoder, const GArray *postponed, const Place *place, void *object) {
         const char *end = decoder->scan.p;
         const unsigned depth = decoder->scan.depth;
         int r = 0;
@@ -247,97 +231,25 @@ static int take_postponed(Decoder *decoder, const GArray *postponed, const Place
                 const Postponed *member = &g_array_index(postponed, Postponed, i);
 
                 decoder->scan.p = member->value;
-                if (!text_is_set(alert->type_name) || alert_kind(alert) == ALERT_PRESET)
-                        r = take_setting(decoder, member, place, alert);
-                else if (member->own)
-                        r = decode_field(decoder, member->own, place, alert);
-                else
-                        r = take_unknown(decoder, &alert_type, &member->key, place, extra);
+                r = member->former ? former_member_read(member->former, decoder, place, object)
+                                   : take_alert_member(decoder, member, place, object);
                 decoder->scan.depth = depth;
         }
         decoder->scan.p = end;
         return r;
 }
 
-/* ---- cron lines ---- */
+/* For a name that the table does not have. */
+static int take_other(Decoder *decoder, const ObjectType *type, const Key *key, const Place *place,
+                GArray **postponed) {
+        const bool reads_former = !is_for_users(decoder) || decoder->flags & CODEC_FORMER;
+        const FormerMember *former = reads_former ? former_member_find(type, &key->name) : NULL;
 
-/* The FIELD_SCHEDULE to which this member belongs, or NULL. */
-static const Field *schedule_of_member(
-                const Decoder *decoder, const ObjectType *type, const ScanText *name) {
-        if (!name_is(&(Field){ .name = CODEC_CRON_LINE }, name->text, name->size) ||
-                        (is_for_users(decoder) && !(decoder->flags & CODEC_KEEP_UNKNOWN)))
-                return NULL;
-        for (size_t i = 0; i < type->n_fields; i++)
-                if (type->fields[i].flags & FIELD_SCHEDULE)
-                        return &type->fields[i];
-        return NULL;
-}
-
-typedef struct CronLine {
-        const Field *schedule; /* NULL: the object has no such member */
-        char *text;
-} CronLine;
-
-static void cron_line_done(CronLine *line) {
-        g_free(line->text);
-}
-
-static int read_cron_line(Decoder *decoder, const Field *schedule, const Place *parent, CronLine *line) {
-        const Field field = FIELD_AS(CODEC_CRON_LINE, CronLine, text, FIELD_STRING, .max = schedule->max);
-
-        if (line->schedule)
-                return decoder_fail(decoder, parent, "duplicate field " CODEC_CRON_LINE);
-        line->schedule = schedule;
-        return decode_field(decoder, &field, parent, line);
-}
-
-/* An older node keeps the line when a user changes the schedule. Such a line is dropped. */
-static void restore_cron_line(CronLine *line, void *object) {
-        g_autofree char *expression = cron_expression(line->text);
-        char **schedule = expression ? FIELD_AT(char *, line->schedule, object) : NULL;
-
-        if (schedule && g_strcmp0(*schedule, expression) == 0) {
-                g_free(*schedule);
-                *schedule = TAKE_PTR(line->text);
-        }
-}
-
-/* ---- wide values ---- */
-
-/* The field whose value this member has, or NULL: see CODEC_WIDE. */
-static const Field *field_of_wide(const Decoder *decoder, const ObjectType *type, const ScanText *name) {
-        const size_t n = strlen(CODEC_WIDE);
-
-        if (name->size <= n || memcmp(name->text + name->size - n, CODEC_WIDE, n) != 0 ||
-                        (is_for_users(decoder) && !(decoder->flags & CODEC_KEEP_UNKNOWN)))
-                return NULL;
-        for (size_t i = 0; i < type->n_fields; i++)
-                if (type->fields[i].stand_in && name_is(&type->fields[i], name->text, name->size - n))
-                        return &type->fields[i];
-        return NULL;
-}
-
-static char *field_as_text(const Field *field, const void *object) {
-        if (object_field_is_empty(field, object))
-                return g_strdup("");
-        return field->type == FIELD_STRV ? g_strjoinv("\n", *FIELD_AT(char **const, field, object))
-                                         : g_strdup(*FIELD_AT(char *const, field, object));
-}
-
-/* An older node keeps the wide value when a user replaces its stand-in. Such a value is dropped. */
-static int read_wide(Decoder *decoder, const ObjectType *type, const Field *field, const Place *parent,
-                void *object) {
-        g_autofree char *found = field_as_text(field, object), *stand_in = NULL;
-        void *wide = object_copy(type, object);
-        int r;
-
-        object_clear_field(field, wide);
-        r = decode_field(decoder, field, parent, wide);
-        stand_in = r >= 0 ? field->stand_in(wide) : NULL;
-        if (r >= 0 && (!stand_in || g_str_equal(stand_in, found)))
-                object_copy_field(field, object, wide);
-        (void) object_free(type, wide);
-        return r;
+        if (former)
+                scan_remember(&decoder->scan, &key->name);
+        if (former || (is_for_users(decoder) && has_settings(type)))
+                return postpone(decoder, (Postponed){ .key = *key, .former = former }, place, postponed);
+        return take_unknown(decoder, type, key, place);
 }
 
 /* ---- objects ---- */
@@ -402,66 +314,32 @@ static void move_to_twins(const ObjectType *type, bool *seen, void *object) {
         }
 }
 
-typedef struct Cursor {
-        bool first;
-        bool nested; /* within CODEC_NEWER_FIELDS */
-} Cursor;
-
 /* Reads the next name. Returns 0 at the end of the object. */
-static int next_member(Decoder *decoder, const ObjectType *type, Cursor *cursor, ScanText *ret) {
-        for (;;) {
-                int r = scan_next(&decoder->scan, '}', &cursor->first);
+static int next_member(Decoder *decoder, bool *first, ScanText *ret) {
+        const int r = scan_next(&decoder->scan, '}', first);
 
-                if (r == 0 && cursor->nested) {
-                        *cursor = (Cursor){};
-                        continue;
-                }
-                if (r <= 0)
-                        return r;
-                if (scan_name(&decoder->scan, ret) < 0)
-                        return -EBADMSG;
-                if (!(decoder->flags & CODEC_KEEP_UNKNOWN) || !has_settings(type) || cursor->nested ||
-                                scan_peek(&decoder->scan) != '{' ||
-                                !name_is(&(Field){ .name = CODEC_NEWER_FIELDS }, ret->text, ret->size))
-                        return 1;
-                if (scan_enter(&decoder->scan, '{') < 0)
-                        return -EBADMSG;
-                *cursor = (Cursor){ .first = true, .nested = true };
-        }
+        if (r <= 0)
+                return r;
+        return scan_name(&decoder->scan, ret) < 0 ? -EBADMSG : 1;
 }
 
 /* If ret_named is set, an existing object is updated. */
 static int decode_members(Decoder *decoder, const ObjectType *type, const Place *place, void *object,
                 bool *ret_named) {
-        const Field *extra_at = extra_field(type), *previous = NULL;
-        g_autoptr(GString) extra = NULL;
+        const Field *previous = NULL;
         g_autoptr(GArray) postponed = NULL;
         size_t mark = decoder->scan.n_names, hint = 0;
         bool seen[FIELDS_MAX] = {}, given[FIELDS_MAX] = {}; /* null is not given */
-        _cleanup_(cron_line_done) CronLine cron_line = {};
-        Cursor cursor = { .first = true };
+        bool first = true;
         Key key = {};
         int r;
 
-        while ((r = next_member(decoder, type, &cursor, &key.name)) > 0) {
+        while ((r = next_member(decoder, &first, &key.name)) > 0) {
                 key.number++;
                 hint = find_field(type, &key.name, hint);
                 if (hint == type->n_fields || is_hidden(decoder, &type->fields[hint], ret_named)) {
-                        const Field *schedule = schedule_of_member(decoder, type, &key.name);
-                        const Field *wide = field_of_wide(decoder, type, &key.name);
-
-                        if (schedule)
-                                r = read_cron_line(decoder, schedule, place, &cron_line);
-                        else if (wide) {
-                                scan_remember(&decoder->scan, &key.name);
-                                seen[wide - type->fields] = true;
-                                r = read_wide(decoder, type, wide, place, object);
-                        } else if (hint == type->n_fields && is_for_users(decoder) && has_settings(type) &&
-                                        !cursor.nested)
-                                r = postpone(decoder, &key, /* own= */ NULL, place, &postponed);
-                        else /* an internal field in `extra` would be encoded twice */
-                                r = take_unknown(decoder, type, &key, place,
-                                                extra_at && hint == type->n_fields ? &extra : NULL);
+                        r = hint == type->n_fields ? take_other(decoder, type, &key, place, &postponed)
+                                                   : take_unknown(decoder, type, &key, place);
                         if (r < 0)
                                 return r;
                         continue;
@@ -474,7 +352,8 @@ static int decode_members(Decoder *decoder, const ObjectType *type, const Place 
                 if (ret_named)
                         object_clear_field(&type->fields[hint], object);
                 if (may_be_setting(decoder, type, &type->fields[hint], previous))
-                        r = postpone(decoder, &key, &type->fields[hint], place, &postponed);
+                        r = postpone(decoder, (Postponed){ key, .own = &type->fields[hint] }, place,
+                                        &postponed);
                 else {
                         previous = &type->fields[hint];
                         r = decode_field(decoder, previous, place, object);
@@ -483,19 +362,11 @@ static int decode_members(Decoder *decoder, const ObjectType *type, const Place 
                         return r;
                 hint++;
         }
-        if (r >= 0 && postponed && take_postponed(decoder, postponed, place, object, &extra) < 0)
+        if (r >= 0 && postponed && take_postponed(decoder, postponed, place, object) < 0)
                 return -EBADMSG;
         if (r < 0 || scan_forget(&decoder->scan, mark) < 0)
                 return decoder_fail_syntax(decoder, place);
 
-        restore_cron_line(&cron_line, object);
-        if (extra) {
-                g_string_append_c(extra, '}');
-                if (extra->len > decoder_limit(decoder, extra_at))
-                        return decoder_fail(decoder, place, "more than %zu bytes of unknown fields",
-                                        decoder_limit(decoder, extra_at));
-                *FIELD_AT(char *, extra_at, object) = g_string_free(g_steal_pointer(&extra), FALSE);
-        }
         if (is_for_users(decoder))
                 move_to_twins(type, seen, object);
         if (decoder->flags & CODEC_NEW)

@@ -278,7 +278,7 @@ static bool keeps_name(const Decoder *decoder, const Field *field, const char *n
         size_t n = strspn(name, G_CSET_a_2_z G_CSET_A_2_Z G_CSET_DIGITS " -_.");
 
         return field->newer && n > 0 && n <= NAME_MAX_BYTES && !name[n] &&
-               (!is_for_users(decoder) || is_shown(decoder) || decoder->flags & CODEC_KEEP_UNKNOWN);
+               (is_shown(decoder) || field->flags & FIELD_ANY_NAME);
 }
 
 static int decode_enum(Decoder *decoder, const Place *place, const Field *field, void *object) {
@@ -389,7 +389,6 @@ int decoder_read_value(Decoder *decoder, const Field *field, const Place *place,
                 return decode_json(decoder, place, field, FIELD_AT(char *, field, object));
         case FIELD_OBJECT:
         case FIELD_LIST:
-        case FIELD_EXTRA:
                 break; /* decode.c */
         }
         return 0;

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* The state of decode.c, its error messages, and the values that contain no objects. Private to wire/. */
+/* The state of decode.c, its error messages, and the values that contain no objects. Private to wire/
+ * and former/. */
 
 #include "wire/codec.h"
 #include "wire/scan.h"

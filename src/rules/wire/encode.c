@@ -8,7 +8,6 @@
 #include <assert.h>
 #include <string.h>
 
-#include "base/cron.h"
 #include "base/list.h"
 #include "base/text.h"
 #include "model/credential.h"
@@ -183,28 +182,7 @@ void codec_encode_field(const Field *field, const void *object, unsigned flags, 
                 g_string_append(s, text && *text ? text : "null");
                 break;
         }
-        case FIELD_EXTRA:
-                break; /* append_extra() */
         }
-}
-
-/* the members between the braces of an object's text */
-static void append_extra(GString *s, const char *text, bool *first) {
-        const char *begin = text ? strchr(text, '{') : NULL, *end = text ? strrchr(text, '}') : NULL;
-
-        if (!begin || !end)
-                return;
-        for (begin++; begin < end && g_ascii_isspace(*begin); begin++)
-                ;
-        while (end > begin && g_ascii_isspace(end[-1]))
-                end--;
-        if (begin >= end)
-                return;
-
-        if (!*first)
-                g_string_append_c(s, ',');
-        *first = false;
-        g_string_append_len(s, begin, end - begin);
 }
 
 void codec_append_settings(GString *s, const GPtrArray *settings) {
@@ -216,30 +194,6 @@ void codec_append_settings(GString *s, const GPtrArray *settings) {
         }
 }
 
-static void append_schedule(const Field *field, const void *object, GString *s) {
-        const char *schedule = *FIELD_AT(char *const, field, object);
-        g_autofree char *expression = cron_expression(schedule);
-
-        if (expression) {
-                codec_append_text(s, expression);
-                g_string_append(s, ",\"" CODEC_CRON_LINE "\":");
-        }
-        codec_append_text(s, schedule);
-}
-
-static void append_wide(const Field *field, const void *object, unsigned flags, GString *s) {
-        g_autofree char *stand_in = field->stand_in(object);
-
-        if (stand_in && field->type == FIELD_STRV)
-                append_strv(s, (char *[]){ *stand_in ? stand_in : NULL, NULL });
-        else if (stand_in)
-                codec_append_text(s, stand_in);
-        if (stand_in)
-                g_string_append_printf(s, ",\"%s" CODEC_WIDE "\":", field->name);
-        codec_encode_field(field, object, flags, s);
-}
-
-/* An older master would take these fields for settings. */
 static bool keeps_empty(const Field *field, const void *object, unsigned flags) {
         if (flags & CODEC_BLANK_SECRETS && field->flags & FIELD_SECRET && field->type == FIELD_STRING &&
                         *FIELD_AT(char *const, field, object))
@@ -247,37 +201,8 @@ static bool keeps_empty(const Field *field, const void *object, unsigned flags) 
         return field->flags & FIELD_KEEP_EMPTY;
 }
 
-static bool is_nested(const ObjectType *type, const Field *field, const void *object, unsigned flags) {
-        return field->flags & FIELD_YIELDS && flags & CODEC_FOR_MASTER && type == &alert_type &&
-               alert_kind(object) == ALERT_PRESET;
-}
-
-/* Appends CODEC_NEWER_FIELDS, unless it would be empty. */
-static void append_nested(const ObjectType *type, const void *object, unsigned flags, GString *s) {
-        const size_t length = s->len;
-        bool first = true;
-
-        g_string_append(s, ",\"" CODEC_NEWER_FIELDS "\":{");
-        for (const Field *field = type->fields; field < type->fields + type->n_fields; field++) {
-                if (object_field_is_empty(field, object))
-                        continue;
-                if (field->type == FIELD_EXTRA)
-                        append_extra(s, object_extra(type, object), &first);
-                else if (is_nested(type, field, object, flags)) {
-                        g_string_append_printf(s, "%s\"%s\":", first ? "" : ",", field->name);
-                        codec_encode_field(field, object, flags, s);
-                        first = false;
-                }
-        }
-        if (first)
-                g_string_truncate(s, length);
-        else
-                g_string_append_c(s, '}');
-}
-
 void codec_encode_as(const ObjectType *type, const void *object, unsigned flags, GString *s) {
-        const bool is_for_nodes = !(flags & CODEC_PEOPLE) || flags & CODEC_FOR_MASTER;
-        bool first = true, is_shown = (flags & CODEC_SHOWN) == CODEC_SHOWN, nests_extra = false;
+        bool first = true, is_shown = (flags & CODEC_SHOWN) == CODEC_SHOWN;
 
         assert(type);
         assert(object);
@@ -289,20 +214,9 @@ void codec_encode_as(const ObjectType *type, const void *object, unsigned flags,
 
                 if (flags & CODEC_PEOPLE && field->flags & FIELD_SETTINGS) {
                         codec_append_settings(s, *FIELD_AT(GPtrArray *const, field, object));
-                        nests_extra = alert_kind(object) == ALERT_PRESET;
                         continue;
                 }
-                if (field->type == FIELD_EXTRA) {
-                        if (is_shown)
-                                continue;
-                        if (nests_extra)
-                                append_nested(type, object, flags, s);
-                        else if (!object_field_is_empty(field, object))
-                                append_extra(s, *FIELD_AT(char *const, field, object), &first);
-                        continue;
-                }
-                if (flags & CODEC_PEOPLE && (alert_field_is_shadowed(object, field) ||
-                                                            is_nested(type, field, object, flags)))
+                if (flags & CODEC_PEOPLE && alert_field_is_shadowed(object, field))
                         continue;
                 if (flags & CODEC_PEOPLE && field->flags & FIELD_INTERNAL &&
                                 !(is_shown && field->flags & FIELD_SHOWN))
@@ -316,12 +230,7 @@ void codec_encode_as(const ObjectType *type, const void *object, unsigned flags,
                 g_string_append_c(s, '"');
                 g_string_append(s, field->name);
                 g_string_append_len(s, "\":", 2);
-                if (field->flags & FIELD_SCHEDULE && is_for_nodes)
-                        append_schedule(field, object, s);
-                else if (field->stand_in && is_for_nodes)
-                        append_wide(field, object, flags, s);
-                else
-                        codec_encode_field(field, object, flags, s);
+                codec_encode_field(field, object, flags, s);
         }
         g_string_append_c(s, '}');
 }

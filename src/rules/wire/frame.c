@@ -6,7 +6,6 @@
 #include <string.h>
 
 #include "base/limits.h"
-#include "model/from-phrase.h"
 
 static const Field envelope_fields[] = {
         FIELD(Envelope, method, FIELD_STRING, .max = NAME_MAX_BYTES),
@@ -19,9 +18,7 @@ static const Field envelope_fields[] = {
 const ObjectType envelope_type = OBJECT_TYPE(Envelope, "message", envelope_fields);
 
 bool envelope_lacks_quorum(const Envelope *envelope) {
-        if (envelope->code && *envelope->code)
-                return g_str_equal(envelope->code, ERROR_CODE_NO_QUORUM);
-        return phrase_says_no_quorum(envelope->error);
+        return g_strcmp0(envelope->code, ERROR_CODE_NO_QUORUM) == 0;
 }
 
 void frame_reader_init(FrameReader *reader, size_t limit) {

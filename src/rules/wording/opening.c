@@ -34,19 +34,18 @@ Opening *opening_of(const Alert *alert, const NoticeItem *item) {
 }
 
 static bool needs_opening(const Alert *alert) {
-        return alert->preset && strstr(preset_text_corrected(alert->preset), ".Opening");
+        return alert->preset && strstr(alert->preset, ".Opening");
 }
 
-void opening_apply(const Alert *alert, IncidentAlert *sent, NoticeItem *item, bool is_first,
-                bool has_older_nodes) {
+void opening_apply(const Alert *alert, IncidentAlert *sent, NoticeItem *item, bool is_first) {
         const bool is_needed = needs_opening(alert);
 
         if (is_first) {
                 (void) opening_free(sent->opening);
-                sent->opening = is_needed && !has_older_nodes ? opening_of(alert, item) : NULL;
+                sent->opening = is_needed ? opening_of(alert, item) : NULL;
         }
         item->opening = opening_copy(sent->opening);
-        item->is_corrected = !is_needed || item->opening;
+        item->is_corrected = true; /* for LEVEL_MIN */
         if (!sent->knows)
                 sent->opening = opening_free(sent->opening);
 }

@@ -14,7 +14,5 @@ Opening *opening_of(const Alert *alert, const NoticeItem *item);
 
 /* Completes an item that items_send() has made, and the entry of its alert.
  *
- *   is_first          the alert did not know of the incident before
- *   has_older_nodes   a node might have to end the incident with the released text of a preset */
-void opening_apply(const Alert *alert, IncidentAlert *sent, NoticeItem *item, bool is_first,
-                bool has_older_nodes);
+ *   is_first          the alert did not know of the incident before */
+void opening_apply(const Alert *alert, IncidentAlert *sent, NoticeItem *item, bool is_first);

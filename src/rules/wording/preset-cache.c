@@ -29,11 +29,9 @@ const Template *parsed_preset_template(ParsedPreset *parsed, const char *source,
         return template;
 }
 
-static int parse(const Alert *alert, bool is_corrected, ParsedPreset **ret, Diagnostic **reterr) {
+static int parse(const Alert *alert, ParsedPreset **ret, Diagnostic **reterr) {
         ParsedPreset parsed = {};
-        const int r = is_corrected ? preset_of_alert(alert, &parsed.preset, &parsed.tree, reterr)
-                                   : preset_of_alert_uncorrected(
-                                                     alert, &parsed.preset, &parsed.tree, reterr);
+        const int r = preset_of_alert(alert, &parsed.preset, &parsed.tree, reterr);
 
         if (r < 0)
                 return r;
@@ -47,19 +45,17 @@ GHashTable *preset_cache_new(void) {
         return g_hash_table_new_full(g_str_hash, g_str_equal, g_free, parsed_preset_unref_item);
 }
 
-int preset_cache_get(GHashTable *cache, const Alert *alert, bool is_corrected, ParsedPreset **ret,
-                Diagnostic **reterr) {
+int preset_cache_get(GHashTable *cache, const Alert *alert, ParsedPreset **ret, Diagnostic **reterr) {
         g_autofree char *key = NULL;
         ParsedPreset *parsed;
 
         if (!cache)
-                return parse(alert, is_corrected, ret, reterr);
+                return parse(alert, ret, reterr);
 
-        key = g_strconcat(is_corrected ? "corrected\n" : "stored\n", alert->type_name,
-                        alert->preset ? "\n" : "", alert->preset, NULL);
+        key = g_strconcat(alert->type_name, alert->preset ? "\n" : "", alert->preset, NULL);
         parsed = g_hash_table_lookup(cache, key);
         if (!parsed) {
-                const int r = parse(alert, is_corrected, &parsed, reterr);
+                const int r = parse(alert, &parsed, reterr);
 
                 if (r < 0)
                         return r;

@@ -21,6 +21,5 @@ const Template *parsed_preset_template(ParsedPreset *parsed, const char *source,
 /* It grows until the caller empties it. */
 GHashTable *preset_cache_new(void);
 
-/* cache may be NULL. Without is_corrected, as preset_of_alert_uncorrected(). */
-int preset_cache_get(GHashTable *cache, const Alert *alert, bool is_corrected, ParsedPreset **ret,
-                Diagnostic **reterr);
+/* cache may be NULL. */
+int preset_cache_get(GHashTable *cache, const Alert *alert, ParsedPreset **ret, Diagnostic **reterr);

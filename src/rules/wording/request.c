@@ -483,7 +483,6 @@ int http_request_new_cached(GHashTable *cache, const Alert *alert, const char *r
                 const Message *message, HttpRequest **ret, Diagnostic **reterr) {
         _cleanup_(http_request_freep) HttpRequest *request = g_new0(HttpRequest, 1);
         _cleanup_(notice_freep) Notice *outage = message ? NULL : sample(NOTICE_DOWN);
-        _cleanup_(parsed_preset_unrefp) ParsedPreset *uncorrected = NULL;
         g_autoptr(GPtrArray) items = NULL;
         Message sent = message ? *message : (Message){ .notice = outage, .short_id = SAMPLE_ID };
         Notice notice = *sent.notice;
@@ -497,14 +496,11 @@ int http_request_new_cached(GHashTable *cache, const Alert *alert, const char *r
         request->recipient = g_strdup(recipient);
         request->headers = g_ptr_array_new_with_free_func(secret_free_item);
         request->secrets = g_ptr_array_new_with_free_func(secret_free_item);
-        r = preset_cache_get(cache, alert, /* is_corrected= */ true, &request->preset, reterr);
-        /* A correction must not change the identity of an incident that an older node has opened. */
-        if (r >= 0 && !notice_first(sent.notice)->is_corrected)
-                r = preset_cache_get(cache, alert, /* is_corrected= */ false, &uncorrected, reterr);
+        r = preset_cache_get(cache, alert, &request->preset, reterr);
         if (r < 0)
                 return r;
 
-        builder.parsed = uncorrected ?: request->preset;
+        builder.parsed = request->preset;
         builder.preset = builder.parsed->preset;
         builder.tree = builder.parsed->tree;
         notice.items = items = items_to_send(builder.tree, sent.notice);

@@ -114,7 +114,7 @@ static void fill_check(MessageContext *context, const Check *check) {
 
 static TemplateChange keep_change(MessageContext *context, const GPtrArray *changes, Aspect aspect) {
         FOREACH (const TargetChange, change, changes)
-                if (change->aspect == aspect && !change->newer_aspect)
+                if (change->aspect == aspect)
                         return (TemplateChange){ keep_line(context, change->from, EVIDENCE_VALUE_MAX_BYTES),
                                 keep_line(context, change->to, EVIDENCE_VALUE_MAX_BYTES) };
         return (TemplateChange){ template_string(""), template_string("") };

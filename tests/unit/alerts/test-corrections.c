@@ -1,12 +1,11 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-/* Corrected built-in presets beside older nodes and their messages, and the identity of an incident. */
+/* The requests of built-in presets, and the identity of an incident. */
 
 #include "../core/cluster.h"
 #include "base/limits.h"
 #include "config/settings.h"
 #include "fixture.h"
-#include "model/item-note.h"
 #include "wire/codec.h"
 #include "wording/message.h"
 #include "wording/opening.h"
@@ -14,38 +13,7 @@
 #include "wording/sample.h"
 #include "wording/sms.h"
 
-/* of the first N_RELEASED files of src/presets/meson.build, as release 4640eb0f has them */
-#define RELEASED_SHA256 "18a9a3a6b063b977ba0398cc2316ccb2cdfef8266e058bd69089bf594a8a3bbc"
-#define N_RELEASED 29
-
 #define assert_has(text, part) g_assert_cmpstr(strstr(text, part) ? (part) : (text), ==, part)
-
-static void test_released_texts_are_stored(void) {
-        g_autoptr(GChecksum) checksum = g_checksum_new(G_CHECKSUM_SHA256);
-
-        for (const BuiltInPreset *p = built_in_presets; p < built_in_presets + N_RELEASED; p++) {
-                _cleanup_(alert_freep) Alert *alert = alert_copy(&(Alert){ .type_name = (char *) p->name });
-                _cleanup_(diagnostic_freep) Diagnostic *missing_field = NULL;
-
-                (void) alert_bind(alert, NULL, NULL, &missing_field);
-                g_checksum_update(checksum, (const guchar *) alert->preset, -1);
-                g_assert_cmpstr(preset_text_corrected(alert->preset), ==, p->text);
-        }
-        g_assert_cmpstr(g_checksum_get_string(checksum), ==, RELEASED_SHA256);
-}
-
-/* Older nodes validate the settings and gather events by the stored text. */
-static void test_same_fields(void) {
-        for (const BuiltInPreset *p = built_in_presets; p->name; p++) {
-                const Alert alert = { .type_name = (char *) p->name };
-                _cleanup_(preset_freep) Preset *corrected = NULL, *released = NULL;
-
-                g_assert_cmpint(preset_of_alert(&alert, &corrected, NULL, NULL), ==, 0);
-                g_assert_cmpint(preset_of_alert_uncorrected(&alert, &released, NULL, NULL), ==, 0);
-                g_assert_true(object_field_equal(object_field(&preset_type, "fields"), corrected, released));
-                g_assert_cmpint(corrected->per_incident, ==, released->per_incident);
-        }
-}
 
 static HttpRequest *request_of(const Alert *alert, const Message *message) {
         HttpRequest *request = NULL;
@@ -55,29 +23,20 @@ static HttpRequest *request_of(const Alert *alert, const Message *message) {
         return request;
 }
 
-static void assert_discord(const char *preset, const char *url, bool is_corrected, const char *expected) {
-        _cleanup_(alert_freep) Alert *alert =
-                        alert_copy(&(Alert){ .type_name = "discord", .preset = (char *) preset });
+static void assert_discord(const char *url, const char *expected) {
+        _cleanup_(alert_freep) Alert *alert = alert_copy(&(Alert){ .type_name = "discord" });
         _cleanup_(notice_freep) Notice *notice = sample_event(CHECK_HTTP, NOTICE_DOWN, "n", WALL);
         _cleanup_(http_request_freep) HttpRequest *request = NULL;
 
         alert_set(alert, "url", url);
-        ((NoticeItem *) notice->items->pdata[0])->is_corrected = is_corrected;
         request = request_of(alert, &(Message){ .notice = notice, .short_id = "1" });
         g_assert_cmpstr(request->url, ==, expected);
-        g_assert_cmpint(strstr(request->body, "\"nonce\"") != NULL, ==, !strstr(expected, "wait=true"));
+        g_assert_null(strstr(request->body, "\"nonce\""));
 }
 
-static void test_which_text_sends(void) {
-        const char *released = preset_text_to_store(preset_built_in("discord"));
-        g_autofree char *own = g_strconcat(released, "# changed\n", NULL);
-
-        assert_discord(released, "https://h/1", /* is_corrected= */ true, "https://h/1?wait=true");
-        assert_discord(released, "https://h/1?wait=false&thread_id=2&", /* is_corrected= */ true,
-                        "https://h/1?thread_id=2&wait=true");
-        assert_discord(released, "https://h/1", /* is_corrected= */ false, "https://h/1");
-        assert_discord(NULL, "https://h/1", /* is_corrected= */ false, "https://h/1");
-        assert_discord(own, "https://h/1", /* is_corrected= */ true, "https://h/1");
+static void test_discord_waits(void) {
+        assert_discord("https://h/1", "https://h/1?wait=true");
+        assert_discord("https://h/1?wait=false&thread_id=2&", "https://h/1?thread_id=2&wait=true");
 }
 
 /* ---- the identity of an incident ---- */
@@ -129,29 +88,6 @@ static void test_labels_outlast_edits(void) {
         cluster_end();
 }
 
-static void pose_as(uint64_t level) {
-        for (unsigned i = 0; i < 2; i++)
-                host_pose_as(i, level);
-}
-
-static void test_labels_outlast_the_upgrade(void) {
-        g_autofree char *fired = NULL, *resolved = NULL, *next = NULL;
-
-        begin_with_alertmanager();
-        pose_as(LEVEL_SECOND_RELEASE); /* such a node could become master */
-        fired = play_until(NOTICE_DOWN);
-        g_assert_cmpstr(fired, ==,
-                        "\"labels\":{\"alertname\":\"shop\",\"instance\":\"http://shop/"
-                        "\",\"severity\":\"critical\",\"job\":\"quptime\"");
-        pose_as(LEVEL_THIRD_RELEASE);
-        resolved = play_until(NOTICE_RECOVERED);
-        g_assert_cmpstr(resolved, ==, fired);
-
-        next = play_until(NOTICE_DOWN);
-        assert_has(next, "\"incident\":");
-        cluster_end();
-}
-
 static char *labels_in(const Value *value, NoticeEvent event) {
         _cleanup_(message_freep) Message *message = NULL;
         unsigned flags;
@@ -169,8 +105,7 @@ static void test_certificate_is_a_warning(void) {
                         alert_copy(&(Alert){ .id = "am",
                                         .name = "am",
                                         .type_name = "alertmanager-api",
-                                        .preset = (char *) preset_text_to_store(
-                                                        preset_built_in("alertmanager-api")),
+                                        .preset = (char *) preset_built_in("alertmanager-api"),
                                         .is_default = true,
                                         .per_incident = true }));
         fixture_put(&value, RECORD_CERTIFICATE,
@@ -189,7 +124,6 @@ static void test_certificate_is_a_warning(void) {
         g_assert_cmpstr(unwatched, ==, expiring);
 }
 
-/* It shares STATE_EXTRA_MAX_BYTES with the other fields that older nodes do not know. */
 static void test_opening_is_small(void) {
         _cleanup_(notice_freep) Notice *notice = sample_event(CHECK_EXEC, NOTICE_EXPIRING, "n", WALL);
         _cleanup_(alert_freep) Alert *alert = alert_new();
@@ -206,44 +140,6 @@ static void test_opening_is_small(void) {
         opening = opening_of(alert, notice_first(notice));
         json = codec_encode_text(&opening_type, opening);
         g_assert_cmpuint(strlen(json), <=, 384);
-}
-
-/* Decodes the item as the second release does, which knows the fields up to is_test. */
-static bool second_release_reads(const NoticeItem *item) {
-        const size_t n_known =
-                        (size_t) (object_field(&notice_item_type, "is_test") - notice_item_type.fields) + 1;
-        g_autofree Field *fields = g_memdup2(notice_item_type.fields, (n_known + 1) * sizeof *fields);
-        g_autofree char *json = codec_encode_text(&notice_item_type, item), *error = NULL;
-        _cleanup_(notice_item_freep) NoticeItem *read = NULL;
-        ObjectType type = notice_item_type;
-
-        fields[n_known] = notice_item_type.fields[notice_item_type.n_fields - 1]; /* FIELD_EXTRA */
-        type.fields = fields;
-        type.n_fields = n_known + 1;
-        return codec_decode(&type, json, strlen(json), (void **) &read, &error) >= 0;
-}
-
-static void test_flags_are_kept_only_if_they_fit(void) {
-        _cleanup_(notice_freep) Notice *notice = sample_event(CHECK_EXEC, NOTICE_DOWN, "n", WALL);
-        NoticeItem *item = notice->items->pdata[0];
-        unsigned n_fitting = 0, n_unreadable = 0;
-
-        item->thread = g_strnfill(NAME_MAX_BYTES, 't');
-        item->host = g_strnfill(NAME_MAX_BYTES, 'h');
-        item->opening = opening_copy(&(Opening){ .name = item->host, .target = item->thread });
-        for (size_t n = 1; n <= 2 * NAME_MAX_BYTES; n++) {
-                g_autofree char *subject = g_strnfill(n, '"');
-
-                item_note_add_with(item, NOTED_BEHIND, &(ItemNote){ .subject = subject });
-                n_unreadable += !second_release_reads(item);
-                if (notice_item_fits_older_nodes(item))
-                        n_fitting++;
-                else
-                        item_note_drop_flags(item);
-                g_assert_true(second_release_reads(item));
-        }
-        g_assert_cmpuint(n_fitting, >=, NAME_MAX_BYTES);
-        g_assert_cmpuint(n_unreadable, >, 0);
 }
 
 /* ---- SMS ---- */
@@ -280,14 +176,10 @@ static void test_default_texts_fit_the_sms_alphabet(void) {
 
 int main(int argc, char **argv) {
         g_test_init(&argc, &argv, NULL);
-        g_test_add_func("/alerts/corrections/released-texts-are-stored", test_released_texts_are_stored);
-        g_test_add_func("/alerts/corrections/same-fields", test_same_fields);
-        g_test_add_func("/alerts/corrections/which-text-sends", test_which_text_sends);
+        g_test_add_func("/alerts/corrections/discord-waits", test_discord_waits);
         g_test_add_func("/alerts/corrections/labels-outlast-edits", test_labels_outlast_edits);
-        g_test_add_func("/alerts/corrections/labels-outlast-the-upgrade", test_labels_outlast_the_upgrade);
         g_test_add_func("/alerts/corrections/certificate-is-a-warning", test_certificate_is_a_warning);
         g_test_add_func("/alerts/corrections/opening-is-small", test_opening_is_small);
-        g_test_add_func("/alerts/corrections/note-fits", test_flags_are_kept_only_if_they_fit);
         g_test_add_func("/alerts/corrections/sms", test_sms);
         g_test_add_func("/alerts/corrections/default-texts-fit-the-sms-alphabet",
                         test_default_texts_fit_the_sms_alphabet);

@@ -143,26 +143,6 @@ static void test_certificate_without_earlier_level(void) {
         expect(WALL, "EXPIRING name-0");
 }
 
-static void put_json(RecordKind kind, const char *quoted) {
-        g_autofree char *json = g_strdelimit(g_strdup(quoted), "'", '"');
-        void *object;
-
-        g_assert_cmpint(codec_decode(record_object_type(kind), json, strlen(json), &object, NULL), ==, 0);
-        fixture_put(&value, kind, object);
-}
-
-static void test_newer_version(void) {
-        start(1);
-        put_json(RECORD_STATUS, "{'check_id':'" CHECK "','state':'up','later':1}");
-        put_json(RECORD_INCIDENT, "{'id':'i','kind':'domain','transition':{'check':{'id':'" CHECK
-                                  "','type':'grpc'}}}");
-        expect(WALL, "");
-        flip(0, CHECK_DOWN, WALL);
-        expect(WALL + MINUTE, "DOWN name-0");
-        g_assert_nonnull(strstr(value_find(value, RECORD_STATUS, CHECK)->body, "\"later\":1"));
-        g_assert_nonnull(strstr(value_find(value, RECORD_INCIDENT, "i")->body, "\"kind\":\"domain\""));
-}
-
 static void test_certificate_held(void) {
         start(1);
         serve(WALL + 2 * DAY);
@@ -917,7 +897,6 @@ int main(int argc, char **argv) {
         g_test_init(&argc, &argv, NULL);
 
         g_test_add_func("/alerts/notifier/renewed-only-without-warning", test_renewed_only_without_warning);
-        g_test_add_func("/notifier/newer-version", test_newer_version);
         g_test_add_func("/alerts/notifier/certificate", test_certificate);
         g_test_add_func("/alerts/notifier/certificate-held", test_certificate_held);
         g_test_add_func("/alerts/notifier/failing-alert", test_failing_alert);

@@ -128,7 +128,6 @@ static void test_two_masters_make_one_report(void) {
         notices = notices_of_alert(value, "ops", &n);
         g_assert_cmpuint(n, ==, 1);
         g_assert_true(notice_is_warning(notices[0]->object));
-        g_assert_true(notice_item_fits_older_nodes(notice_first(notices[0]->object)));
 
         g_assert_cmpint(message_render(value, notices[0]->object, &message, &flags, /* faults= */ NULL), ==,
                         0);

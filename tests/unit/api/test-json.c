@@ -123,8 +123,7 @@ static void test_objects(void) {
         for (size_t i = 0; i < check_info_type.n_fields; i++) {
                 const Field *field = &check_info_type.fields[i];
                 g_autofree char *key = g_strdup_printf("\"%s\":", field->name);
-                bool hidden = field->type == FIELD_EXTRA ||
-                              (field->flags & (FIELD_INTERNAL | FIELD_SHOWN)) == FIELD_INTERNAL;
+                bool hidden = (field->flags & (FIELD_INTERNAL | FIELD_SHOWN)) == FIELD_INTERNAL;
 
                 g_assert_cmpint(!strstr(json->str, key), ==, hidden);
         }

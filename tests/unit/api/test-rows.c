@@ -55,7 +55,6 @@ static void fill(const Field *field, void *row) {
                                 g_strdup(field->flags & FIELD_SECRET ? SECRET_KEPT : "\"é\n\xff");
                 break;
         case FIELD_JSON:
-        case FIELD_EXTRA:
                 *FIELD_AT(char *, field, row) = g_strdup("{\"newer\":1}");
                 break;
         case FIELD_BOOL:

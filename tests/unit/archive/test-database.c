@@ -394,7 +394,7 @@ static void test_contradiction(Fixture *f, const void *data) {
 /* Fetched entries arrive newest first. */
 static void test_pages_are_full(Fixture *f, const void *data) {
         g_autofree char *filler = g_strnfill(200, 'x');
-        g_autofree char *event = g_strdup_printf("{'kind':'newer','detail':'%s'}", filler);
+        g_autofree char *event = g_strdup_printf("{'kind':'snapshot','detail':'%s'}", filler);
         g_autoptr(GPtrArray) records = g_ptr_array_new_with_free_func(record_unref_item);
         const int64_t n_empty = number_from(f, "PRAGMA page_count");
         int64_t size;
@@ -478,7 +478,7 @@ static void test_changed_entry(Fixture *f, const void *data) {
 /* A start reads only the newest entries. The index of each older one must still be compared. */
 static void test_verified_in_steps(Fixture *f, const void *data) {
         g_autofree char *filler = g_strnfill(200000, 'x');
-        g_autofree char *large = g_strdup_printf(UP("web") ",{'kind':'newer','filler':'%s'}", filler);
+        g_autofree char *large = g_strdup_printf(UP("web") ",{'kind':'snapshot','filler':'%s'}", filler);
         const uint64_t first = 8185, last = 8198; /* in two blocks of the index */
         int r;
 

@@ -232,22 +232,25 @@ static void test_cron_mistakes(void) {
         }
 }
 
-/* These texts are stored beside the lines. With other texts, a stored line would count as outdated. */
+/* Former records have these texts beside the lines. With other texts, a line would count as stale. */
 static void test_cron_expressions_never_change(void) {
         static const char *const cases[][2] = {
                 { "* * * * *", "*-*-* *:*" },
                 { "*/20 8-18,22 * jan,feb 1-5 UTC", "Mon,Tue,Wed,Thu,Fri *-1..2-* 8..18,22:0,20,40 UTC" },
                 { "30 4 1,15 * 5,0", "Fri,Sun *-*-* 4:30" },
                 { "TZ=Europe/Berlin @monthly", "*-*-1 0:0 Europe/Berlin" },
-                { "Sun 02:00 UTC", NULL },
-                { "@1800000000", NULL },
         };
 
         for (size_t i = 0; i < G_N_ELEMENTS(cases); i++) {
-                g_autofree char *expression = cron_expression(cases[i][0]);
+                _cleanup_(cron_times_done) CronTimes times = {};
+                g_autofree char *message = NULL;
 
-                g_assert_cmpstr(expression, ==, cases[i][1]);
+                g_assert_true(cron_is_line(cases[i][0]));
+                g_assert_cmpint(cron_translate(cases[i][0], &times, &message), >=, 0);
+                g_assert_cmpstr(times.expression, ==, cases[i][1]);
         }
+        g_assert_false(cron_is_line("Sun 02:00 UTC"));
+        g_assert_false(cron_is_line("@1800000000"));
 }
 
 /* time_t may have 32 bits. */

@@ -6,6 +6,9 @@
 #include "cluster/change.h"
 #include "cluster/record.h"
 #include "cluster/shared-checks.h"
+#include "consensus/messages.h"
+#include "model/failed-test.h"
+#include "wire/codec.h"
 
 static Check *some_check(const char *id, const char *name) {
         Check *check = check_new();
@@ -140,6 +143,34 @@ static void test_equal_checks_are_shared(void) {
         g_assert_cmpstr(check_of(renamed)->name, ==, "shop");
 }
 
+static void test_unknown_kind_is_refused(void) {
+        static const WireRecord records[] = { { "gossip", "g", "{}" }, { "gossip", "g", "" } };
+        _cleanup_(delta_freep) Delta *delta = delta_new();
+
+        for (size_t i = 0; i < G_N_ELEMENTS(records); i++) {
+                g_autofree char *why = NULL;
+
+                g_assert_cmpint(delta_add_wire(delta, &records[i], /* known= */ NULL, &why), ==, -EBADMSG);
+                g_assert_cmpstr(why, ==, "unknown kind of record");
+        }
+        g_assert_true(delta_is_empty(delta));
+}
+
+/* Only the names of a FIELD_ANY_NAME, such as the kind of a reason, may be unknown. */
+static void test_unknown_names(void) {
+        static const char check[] = "{\"id\":\"c\",\"type\":\"gopher\"}";
+        static const char test[] = "{\"alert_id\":\"a\",\"reason\":{\"kind\":\"on-fire\",\"text\":\"hot\"}}";
+        _cleanup_(record_unrefp) Record *record = NULL;
+        g_autofree char *why = NULL, *again = NULL;
+
+        g_assert_cmpint(record_decode(RECORD_CHECK, "c", check, strlen(check), &record, &why), ==, -EBADMSG);
+        g_assert_true(g_str_has_prefix(why, "check.type: "));
+
+        g_assert_cmpint(record_decode(RECORD_FAILED_TEST, "a", test, strlen(test), &record, NULL), ==, 0);
+        again = codec_encode_text(&failed_test_type, record->object);
+        g_assert_nonnull(strstr(again, "\"kind\":\"on-fire\""));
+}
+
 int main(int argc, char **argv) {
         g_test_init(&argc, &argv, NULL);
         g_test_add_func("/record/bytes-round-trip", test_bytes_round_trip);
@@ -149,5 +180,7 @@ int main(int argc, char **argv) {
         g_test_add_func("/record/every-kind-has-a-type", test_every_kind_has_a_type);
         g_test_add_func("/record/equal-checks-are-shared", test_equal_checks_are_shared);
         g_test_add_func("/record/stored-delivery-states", test_stored_delivery_states);
+        g_test_add_func("/record/unknown-kind-is-refused", test_unknown_kind_is_refused);
+        g_test_add_func("/record/unknown-names", test_unknown_names);
         return g_test_run();
 }

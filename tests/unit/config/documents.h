@@ -12,7 +12,7 @@ static inline Document *document_from(const char *text) {
         _cleanup_(diagnostic_freep) Diagnostic *diagnostic = NULL;
         void *document = NULL;
 
-        if (yaml_parse(&document_type, text, strlen(text), YAML_KEEP_UNKNOWN, &document, &diagnostic) < 0)
+        if (yaml_parse(&document_type, text, strlen(text), &document, &diagnostic) < 0)
                 g_error("%s\n%s", diagnostic_to_string(diagnostic, "text"), text);
         return document;
 }

@@ -313,25 +313,11 @@ static void test_cut_off(void) {
 }
 
 static void test_unknown_fields(void) {
-        /* a newer version's field survives, may be copied, and is still an error elsewhere */
         Node node = {};
-        Check *check;
-        g_autofree char *edited = NULL, *elsewhere = NULL;
-        _cleanup_(hand_edit_freep) HandEdit *edit = NULL, *refused = NULL;
+        g_autofree char *elsewhere = NULL;
+        _cleanup_(hand_edit_freep) HandEdit *refused = NULL;
 
         node_init(&node);
-        check = node.current->checks->pdata[0];
-        check->extra = g_strdup("{\"muted\":true}");
-        node.current->extra = g_strdup("{\"upstreams\":[]}");
-        g_free(node.texts[5]);
-        node.texts[5] = document_to(node.current);
-        edited = replace(node.texts[5], "type: tcp", "type: tcp\n    muted: true");
-        edit = judge(&node, edited, true);
-        g_assert_cmpint(edit->verdict, ==, HAND_EDIT_PROPOSE);
-        g_assert_cmpuint(edit->differences->len, ==, 1);
-        check = edit->merged->checks->pdata[1];
-        g_assert_cmpstr(check->extra, ==, "{\"muted\":true}");
-
         elsewhere = replace(node.texts[5], "name: ops", "name: ops\n    muted: true");
         refused = judge(&node, elsewhere, true);
         g_assert_cmpint(refused->verdict, ==, HAND_EDIT_REJECT);
@@ -479,35 +465,6 @@ static void test_asked(void) {
         node_done(&node);
 }
 
-/* A field of a newer version may be a secret. */
-static void test_unknown_fields_are_kept(void) {
-        static const char mail[] = "{\"type\":\"smtp\",\"smtp_host\":\"h\",\"smtp_from\":\"a@b\",\"smtp_"
-                                   "to\":[\"c@d\"]}";
-        g_autofree char *shown = NULL, *changed = NULL, *nothing = NULL;
-        Node node = {};
-        Alert *alert;
-
-        node_init(&node);
-        alert = node.current->alerts->pdata[0];
-        alert_set(alert, "url", NULL);
-        g_assert_cmpint(codec_update(&alert_type, mail, strlen(mail), alert, NULL, NULL), ==, 0);
-        alert->extra = g_strdup("{\"token\":\"hunter2\"}");
-        node.current->extra = g_strdup("{\"later\":[\"hunter3\"]}");
-        g_free(node.texts[5]);
-        node.texts[5] = document_to(node.current);
-        g_assert_nonnull(strstr(node.texts[5], "hunter2"));
-
-        shown = yaml_emit(&document_type, node.current, NULL, YAML_MASK_SECRETS);
-        g_assert_null(strstr(shown, "hunter"));
-        g_assert_nonnull(strstr(shown, "token:"));
-        assert_asked(&node, shown, 0, 0, NULL);
-        changed = replace(shown, "name: homepage", "name: home");
-        assert_asked(&node, changed, 0, 0, "~ check \"home\": name: \"homepage\" -> \"home\"\n");
-        nothing = replace(shown, "token:", "tokens:");
-        assert_asked(&node, nothing, 0, HAND_EDIT_WRONG, "line 30:5: alerts[0]: no such field");
-        node_done(&node);
-}
-
 static void test_adopted(void) {
         static const char text[] = "version: 5\n"
                                    "peers:\n"
@@ -636,7 +593,6 @@ int main(int argc, char *argv[]) {
         g_test_add_func("/hand-edit/first-start", test_first_start);
         g_test_add_func("/hand-edit/ahead", test_own_text_ahead_of_the_register);
         g_test_add_func("/hand-edit/asked", test_asked);
-        g_test_add_func("/hand-edit/unknown-kept", test_unknown_fields_are_kept);
         g_test_add_func("/hand-edit/adopted", test_adopted);
         g_test_add_func("/hand-edit/added", test_added);
         g_test_add_func("/hand-edit/added-beyond-outage-size", test_added_beyond_outage_size);

@@ -183,7 +183,7 @@ static void test_unusable(void) {
                         "smtp_host: no host");
 
         /* a stored value does not block other changes */
-        g_assert_cmpint(yaml_parse(&document_type, old, strlen(old), 0, (void **) &document, NULL), ==, 0);
+        g_assert_cmpint(yaml_parse(&document_type, old, strlen(old), (void **) &document, NULL), ==, 0);
         g_assert_cmpint(document_validate_usable(document, document, &diagnostic), ==, 0);
 }
 
@@ -242,8 +242,7 @@ static void test_portable(void) {
         _cleanup_(document_freep) Document *document = NULL;
         g_autofree char *text = NULL;
 
-        g_assert_cmpint(yaml_parse(&document_type, shown, strlen(shown), 0, (void **) &document, NULL), ==,
-                        0);
+        g_assert_cmpint(yaml_parse(&document_type, shown, strlen(shown), (void **) &document, NULL), ==, 0);
         text = portable_text(document);
         g_assert_cmpstr(text, ==,
                         "resolvers:\n  - 192.0.2.53\n"

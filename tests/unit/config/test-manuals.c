@@ -36,7 +36,7 @@ static void *next_example(const ObjectType *type, const char **at) {
                 *at += strlen("\n.EX\n");
         } while (g_str_has_prefix(*at, "[Service]"));
 
-        if (yaml_parse(type, *at, (size_t) (strstr(*at, ".EE\n") - *at), 0, &object, &diagnostic) < 0)
+        if (yaml_parse(type, *at, (size_t) (strstr(*at, ".EE\n") - *at), &object, &diagnostic) < 0)
                 g_error("%s", diagnostic_to_string(diagnostic, "example"));
         return object;
 }
@@ -80,8 +80,7 @@ static void assert_fields(const char *page, const char *section, const ObjectTyp
                 g_autofree char *entry = g_strdup_printf(".TP\n\\fB%s\\fR (", field->name);
                 bool is_listed = g_strstr_len(begin, strstr(begin, "\n.SH") - begin, entry);
 
-                if (is_listed == (field->type == FIELD_EXTRA ||
-                                                 field->flags & (FIELD_INTERNAL | FIELD_SETTINGS)))
+                if (is_listed == (bool) (field->flags & (FIELD_INTERNAL | FIELD_SETTINGS)))
                         g_error("%s.%s is %s", type->name, field->name, is_listed ? "internal" : "missing");
         }
 }

@@ -80,8 +80,6 @@ static void test_diff(void) {
         assert_edit("interval: 30s", "interval: 30s, body_match: \"a\\n\\tb\"",
                         "~ check \"homepage\": body_match: (none) -> \"a\\n b\"\n");
         assert_edit("interval: 30s", long_match, long_line);
-        assert_edit("interval: 30s", "interval: 30s, labels: [1]",
-                        "~ check \"homepage\": unknown fields: (none) -> [labels]\n");
         assert_edit("id: c2", "id: c3", "- check \"db\"\n+ check \"db\"\n");
         assert_edit("version: 3", "version: 3\nelection_timeout: 2s",
                         "~ document: election_timeout: (none) -> 2s\n");
@@ -91,8 +89,6 @@ static void test_diff(void) {
         /* order is no difference */
         assert_diff("checks: [{id: 1, type: tcp}, {id: 2, type: tcp}]",
                         "checks: [{id: 2, type: tcp}, {id: 1, type: tcp}]", "");
-        /* nor is the writing of an unknown field */
-        assert_diff("zzzz: {a: 1, b: 2}", "zzzz: {b: 2, a: 1}", "");
 }
 
 /* edited and current are base_text with one piece replaced each; expected: the diff current -> merged */
@@ -146,9 +142,6 @@ static void test_merge_fields(void) {
         assert_merge("version: 3", "version: 3\nelection_timeout: 2s", "version: 3",
                         "version: 3\nelection_timeout: 3s", -ESTALE,
                         "document: election_timeout was changed here and in the cluster, to different "
-                        "values");
-        assert_merge("version: 3", "version: 3\nzzzz: 1", "version: 3", "version: 3\nzzzz: 2", -ESTALE,
-                        "document: an unknown field was changed here and in the cluster, to different "
                         "values");
         /* fields that are emptied */
         assert_merge(", alert_ids: [ops]", "", SAME, 0, "~ check \"db\": alert_ids: [ops] -> (none)\n");

@@ -14,7 +14,7 @@ static Check *check_from(const char *fields) {
         void *check = NULL;
 
         g_test_message("%s", text);
-        g_assert_cmpint(yaml_parse(&check_type, text, strlen(text), 0, &check, NULL), ==, 0);
+        g_assert_cmpint(yaml_parse(&check_type, text, strlen(text), &check, NULL), ==, 0);
         return check;
 }
 
@@ -150,7 +150,7 @@ static void test_sorting(void) {
         _cleanup_(check_freep) Check *check =
                         check_from(HTTP "json: ['old<=5', 'new<=5', 'a=b>c', 'a b=c d', 'c\\<=1', 'd = e', "
                                         "'f==g', 'len(h)=1', 'i=', 'j[*]=1', 'k=[*]']");
-        g_autofree char *plain = NULL, *comparisons = NULL, *stored_text = NULL;
+        g_autofree char *plain = NULL, *comparisons = NULL;
 
         json_entries_sort(check, stored);
         json_entries_sort(check, stored);
@@ -158,9 +158,6 @@ static void test_sorting(void) {
         comparisons = g_strjoinv("|", check->json_comparisons);
         g_assert_cmpstr(plain, ==, "old<=5|a=b>c|a b=c d|c\\<=1|i=|k=[*]");
         g_assert_cmpstr(comparisons, ==, "new<=5|d = e|f==g|len(h)=1|j[*]=1");
-        stored_text = codec_encode_text(&check_type, check);
-        g_assert_nonnull(strstr(
-                        stored_text, "\"json_comparisons\":[\". exists\"],\"json_comparisons_wide\":"));
 }
 
 int main(int argc, char **argv) {

@@ -15,7 +15,7 @@
 static Document *parse(const char *text) {
         void *document = NULL;
 
-        g_assert_cmpint(yaml_parse(&document_type, text, strlen(text), 0, &document, NULL), ==, 0);
+        g_assert_cmpint(yaml_parse(&document_type, text, strlen(text), &document, NULL), ==, 0);
         return document;
 }
 

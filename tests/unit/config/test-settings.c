@@ -1,6 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "config/merge.h"
-#include "config/newer.h"
 #include "config/secrets.h"
 #include "config/settings.h"
 #include "config/validate.h"
@@ -12,7 +11,7 @@ static Document *parse(const char *fields) {
         g_autofree char *text = g_strdup_printf("alerts: [{id: a, name: ops, %s}]", fields);
         void *document;
 
-        g_assert_cmpint(yaml_parse(&document_type, text, strlen(text), 0, &document, NULL), ==, 0);
+        g_assert_cmpint(yaml_parse(&document_type, text, strlen(text), &document, NULL), ==, 0);
         return document;
 }
 
@@ -87,19 +86,6 @@ static void test_redirect(void) {
                         "~ alert \"ops\": server: (none) -> \"https://h\"\n");
 }
 
-static void test_fields_of_newer_versions(void) {
-        _cleanup_(document_freep) Document *before = bound(NTFY), *after = NULL;
-        g_autofree char *text = NULL;
-
-        ((Alert *) before->alerts->pdata[0])->extra = g_strdup("{\"future\":[1]}");
-        text = yaml_emit(&document_type, before, NULL, 0);
-        g_assert_cmpint(yaml_parse(&document_type, text, strlen(text), YAML_KEEP_UNKNOWN, (void **) &after,
-                                        NULL),
-                        ==, 0);
-        g_assert_cmpint(document_bind(after, before, NULL, NULL), ==, 0);
-        g_assert_true(document_equal(before, after));
-}
-
 /* ---- the alert's own fields ---- */
 
 #define PEM "'-----BEGIN CERTIFICATE-----'"
@@ -111,12 +97,12 @@ static void test_own_fields(void) {
         _cleanup_(document_freep) Document *document =
                         bound(NTFY ", after: 90m, tags: 'a, b', time_zone: UTC");
         const Alert *alert = document->alerts->pdata[0];
-        g_autofree char *sent = codec_encode_text_as(&alert_type, alert, CODEC_PEOPLE | CODEC_FOR_MASTER);
+        g_autofree char *sent = codec_encode_text_as(&alert_type, alert, CODEC_PEOPLE);
 
         g_assert_cmpuint(alert->after_usec, ==, 90 * USEC_PER_MINUTE);
         g_assert_cmpuint(alert->settings->len, ==, 1);
-        g_assert_true(g_str_has_suffix(sent, "\"topic\":\"old\",\"newer_fields\":{\"tags\":[\"a\",\"b\"],"
-                                             "\"after\":\"1h30m0s\",\"time_zone\":\"UTC\"}}"));
+        g_assert_true(g_str_has_suffix(sent, "\"topic\":\"old\",\"tags\":[\"a\",\"b\"],"
+                                             "\"after\":\"1h30m0s\",\"time_zone\":\"UTC\"}"));
 }
 
 static void test_preset_keeps_its_names(void) {
@@ -227,28 +213,14 @@ static void test_secret_is_needed_again(void) {
         g_assert_cmpstr(needed_again(NTFY, KEPT ", ca: " PEM), ==, "topic");
 }
 
-static void test_older_node_is_named(void) {
-        _cleanup_(document_freep) Document *before = bound(NTFY), *after = bound(NTFY ", after: 5m");
-        g_autoptr(GPtrArray) warnings = diagnostic_list_new();
-
-        newer_warn_of_older_node(after, before, /* node= */ NULL, warnings);
-        newer_warn_of_older_node(after, after, "bravo", warnings);
-        newer_warn_of_older_node(after, before, "bravo", warnings);
-        g_assert_cmpuint(warnings->len, ==, 1);
-        g_assert_true(g_str_has_prefix(((const Diagnostic *) warnings->pdata[0])->text,
-                        "node bravo runs an older version and cannot send alert ops, which has after"));
-}
-
 int main(int argc, char **argv) {
         g_test_init(&argc, &argv, NULL);
         g_test_add_func("/config/settings/errors", test_errors);
         g_test_add_func("/config/settings/merge", test_merge);
         g_test_add_func("/config/settings/redirect", test_redirect);
-        g_test_add_func("/config/settings/newer-versions", test_fields_of_newer_versions);
         g_test_add_func("/config/settings/own-fields", test_own_fields);
         g_test_add_func("/config/settings/preset-keeps-its-names", test_preset_keeps_its_names);
         g_test_add_func("/config/settings/rules-of-own-fields", test_rules_of_own_fields);
         g_test_add_func("/config/settings/secret-is-needed-again", test_secret_is_needed_again);
-        g_test_add_func("/config/settings/older-node-is-named", test_older_node_is_named);
         return g_test_run();
 }

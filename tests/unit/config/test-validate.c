@@ -20,7 +20,7 @@ static void assert_document(const char *text, const char *expected) {
         g_autofree char *got = NULL;
         void *parsed = NULL;
 
-        g_assert_cmpint(yaml_parse(&document_type, text, strlen(text), 0, &parsed, &diagnostic), ==, 0);
+        g_assert_cmpint(yaml_parse(&document_type, text, strlen(text), &parsed, &diagnostic), ==, 0);
         document = parsed;
         if (!expected) {
                 if (validate(document, &diagnostic) < 0)
@@ -429,8 +429,7 @@ static void test_probe_settings(void) {
                 _cleanup_(check_freep) Check *check = NULL;
 
                 g_test_message("%s", text);
-                g_assert_cmpint(yaml_parse(&check_type, text, strlen(text), 0, (void **) &check,
-                                                &diagnostic),
+                g_assert_cmpint(yaml_parse(&check_type, text, strlen(text), (void **) &check, &diagnostic),
                                 ==, 0);
                 g_assert_cmpint(check_validate(check, &diagnostic), ==, -EINVAL);
                 g_assert_cmpstr(diagnostic->field, ==, cases[i][1]);

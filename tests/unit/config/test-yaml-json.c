@@ -141,10 +141,6 @@ static void fill_field(GRand *rand, const Field *field, void *object) {
                 *FIELD_AT(GPtrArray *, field, object) = list;
                 break;
         }
-        case FIELD_EXTRA:
-                *FIELD_AT(char *, field, object) = g_strdup("{\"later\":[1,\"x\",true,{\"a\":null,\"b\":2.5}"
-                                                            "],\"kept\":{\"one\":\"2\"}}");
-                break;
         default:
                 g_assert_not_reached();
         }
@@ -188,9 +184,7 @@ static void test_documents(void) {
                                                                   : &check->http_server_name,
                                         g_free);
                 text = yaml_emit(&document_type, document, NULL, YAML_END_MARK);
-                g_assert_cmpint(yaml_parse(&document_type, text, strlen(text), YAML_KEEP_UNKNOWN, &back,
-                                                NULL),
-                                ==, 0);
+                g_assert_cmpint(yaml_parse(&document_type, text, strlen(text), &back, NULL), ==, 0);
                 g_assert_cmpint(document_take_own(back, NULL, NULL, NULL), ==, 0);
                 g_assert_true(document_equal(document, back));
                 again = yaml_emit(&document_type, back, NULL, YAML_END_MARK);

@@ -18,33 +18,28 @@ static Document *parsed(int r, const char *text, void *document, const Diagnosti
         return document;
 }
 
-static Document *parse_flags(const char *text, unsigned flags) {
+static Document *parse(const char *text) {
         _cleanup_(diagnostic_freep) Diagnostic *diagnostic = NULL;
         void *document = NULL;
-        int r = yaml_parse(&document_type, text, strlen(text), flags, &document, &diagnostic);
+        int r = yaml_parse(&document_type, text, strlen(text), &document, &diagnostic);
 
         return parsed(r, text, document, diagnostic);
 }
 
-static Document *parse(const char *text) {
-        return parse_flags(text, 0);
-}
-
 /* The diagnostic that a text meets, as people see it. */
-static void assert_refused_as(
-                const ObjectType *type, const char *text, unsigned flags, const char *expected) {
+static void assert_refused_as(const ObjectType *type, const char *text, const char *expected) {
         _cleanup_(diagnostic_freep) Diagnostic *diagnostic = NULL;
         g_autofree char *got = NULL;
         void *object = NULL;
 
-        g_assert_cmpint(yaml_parse(type, text, strlen(text), flags, &object, &diagnostic), ==, -EBADMSG);
+        g_assert_cmpint(yaml_parse(type, text, strlen(text), &object, &diagnostic), ==, -EBADMSG);
         g_assert_null(object);
         got = diagnostic_to_string(diagnostic, "f");
         g_assert_cmpstr(got, ==, expected);
 }
 
 static void assert_refused(const char *text, const char *expected) {
-        assert_refused_as(&document_type, text, 0, expected);
+        assert_refused_as(&document_type, text, expected);
 }
 
 static const char full[] = "version: 7\n"
@@ -134,7 +129,7 @@ static void test_empty(void) {
                 g_assert_cmpuint(document->version, ==, 0);
                 g_assert_null(document->checks);
         }
-        assert_refused_as(&node_config_type, "", 0, "f:1:1: node_id: missing; required for every node");
+        assert_refused_as(&node_config_type, "", "f:1:1: node_id: missing; required for every node");
 }
 
 static void test_refused_syntax(void) {
@@ -170,7 +165,7 @@ static void test_refused_nul(void) {
         _cleanup_(diagnostic_freep) Diagnostic *diagnostic = NULL;
         void *object = NULL;
 
-        g_assert_cmpint(yaml_parse(&document_type, "a\0b", 3, 0, &object, &diagnostic), ==, -EBADMSG);
+        g_assert_cmpint(yaml_parse(&document_type, "a\0b", 3, &object, &diagnostic), ==, -EBADMSG);
         g_assert_cmpstr(diagnostic->text, ==, "a NUL character is not allowed; save the file as UTF-8");
 }
 
@@ -181,8 +176,7 @@ static void test_refused_noncharacters(void) {
                 _cleanup_(diagnostic_freep) Diagnostic *diagnostic = NULL;
                 void *object = NULL;
 
-                g_assert_cmpint(yaml_parse(&document_type, texts[i], strlen(texts[i]), 0, &object,
-                                                &diagnostic),
+                g_assert_cmpint(yaml_parse(&document_type, texts[i], strlen(texts[i]), &object, &diagnostic),
                                 ==, -EBADMSG);
                 g_assert_nonnull(strstr(diagnostic->text, "noncharacter"));
         }
@@ -194,11 +188,10 @@ static void test_refused_large(void) {
         void *object = NULL;
 
         memset(text, '#', DOCUMENT_MAX_BYTES + 1);
-        g_assert_cmpint(yaml_parse(&document_type, text, DOCUMENT_MAX_BYTES, 0, &object, &diagnostic), ==,
-                        0);
+        g_assert_cmpint(yaml_parse(&document_type, text, DOCUMENT_MAX_BYTES, &object, &diagnostic), ==, 0);
         object = object_free(&document_type, object);
-        g_assert_cmpint(yaml_parse(&document_type, text, DOCUMENT_MAX_BYTES + 1, 0, &object, &diagnostic),
-                        ==, -EBADMSG);
+        g_assert_cmpint(yaml_parse(&document_type, text, DOCUMENT_MAX_BYTES + 1, &object, &diagnostic), ==,
+                        -EBADMSG);
         g_assert_cmpstr(diagnostic->text, ==, "the text is larger than 16777216 bytes");
 }
 
@@ -271,72 +264,6 @@ static void test_limits(void) {
         for (unsigned i = 0; i <= PEERS_MAX; i++)
                 g_string_append_printf(peers, "  - {node_id: n%u}\n", i);
         assert_refused(peers->str, "f:1:1: peers: more than 64 entries");
-}
-
-static void test_unknown_kept(void) {
-        static const char text[] = "version: 1\n"
-                                   "peers: []\n"
-                                   "checks:\n"
-                                   "  - type: tcp\n"
-                                   "    dns:\n"
-                                   "      record: txt\n"
-                                   "      expect:\n"
-                                   "        - 1\n"
-                                   "        - 2.5\n"
-                                   "        - 'true'\n"
-                                   "        - true\n"
-                                   "        - null\n"
-                                   "        - []\n"
-                                   "        - {}\n"
-                                   "        - a: 1\n"
-                                   "          b:\n"
-                                   "            - x\n"
-                                   "        - - nested\n"
-                                   "      text: |\n"
-                                   "        two\n"
-                                   "        lines\n"
-                                   "    disabled: true\n"
-                                   "alerts: []\n"
-                                   "upstreams:\n"
-                                   "  - 10.0.0.1\n";
-        _cleanup_(document_freep) Document *document = parse_flags(text, YAML_KEEP_UNKNOWN), *back = NULL;
-        Check *check = document->checks->pdata[0];
-        g_autofree char *again = NULL;
-
-        g_assert_cmpstr(document->extra, ==, "{\"upstreams\":[\"10.0.0.1\"]}");
-        g_assert_nonnull(strstr(check->extra,
-                        "\"expect\":[1,2.5,\"true\",true,null,[],{},{\"a\":1,\"b\":[\"x\"]},[\"nested\"]]"));
-        again = yaml_emit(&document_type, document, NULL, 0);
-        back = parse_flags(again, YAML_KEEP_UNKNOWN);
-        g_assert_true(document_equal(document, back));
-}
-
-/* An older version stored `timeout` without knowing it: records have all fields side by side. */
-static void test_unknown_becomes_known(void) {
-        static const char stored[] = "{\"name\":\"db\",\"type\":\"tcp\",\"new\":1,\"timeout\":\"5s\"}";
-        g_autofree char *text = NULL;
-        void *check = NULL;
-
-        g_assert_cmpint(codec_decode(&check_type, stored, strlen(stored), &check, NULL), ==, 0);
-        text = yaml_emit(&check_type, check, NULL, 0);
-        g_assert_cmpstr(text, ==, "name: db\ntype: tcp\ntimeout: 5s\nnew: 1\n");
-        (void) check_free(check);
-}
-
-static void test_unknown_large(void) {
-        g_autofree char *value = g_strnfill(EXTRA_FIELDS_MAX_BYTES, 'v');
-        g_autofree char *text = g_strdup_printf("zzzz: %s\n", value);
-        g_autofree char *key = g_strnfill(1500, 'k');
-        g_autofree char *keyed = g_strdup_printf("{\"%s\":{\"%s\":1}}", key, key);
-        Document document = { .extra = keyed };
-        _cleanup_(document_freep) Document *back = NULL;
-        g_autofree char *again = NULL;
-
-        assert_refused_as(&document_type, text, YAML_KEEP_UNKNOWN,
-                        "f:1:1: more than 65536 bytes of unknown fields");
-        again = yaml_emit(&document_type, &document, NULL, 0);
-        back = parse_flags(again, YAML_KEEP_UNKNOWN);
-        g_assert_cmpstr(back->extra, ==, keyed);
 }
 
 static void test_credentials(void) {
@@ -545,35 +472,20 @@ static void test_round_trip_random(void) {
         }
 }
 
-static void test_numbers_round_trip(void) {
-        static const char *const values[] = { "0", "-5", "0.1", "1e+22", "123456789012345678", "1.5",
-                "-0.25" };
-
-        for (size_t i = 0; i < G_N_ELEMENTS(values); i++) {
-                g_autofree char *text = g_strdup_printf("zzzz: %s\n", values[i]), *again = NULL;
-                _cleanup_(document_freep) Document *document = parse_flags(text, YAML_KEEP_UNKNOWN),
-                                                   *back = NULL;
-
-                again = yaml_emit(&document_type, document, NULL, 0);
-                back = parse_flags(again, YAML_KEEP_UNKNOWN);
-                g_assert_cmpstr(back->extra, ==, document->extra);
-        }
-}
-
 static void test_node(void) {
         static const char text[] = "node_id: n1\nbind_port: 9901\ncluster_secret: '0123'\nfuture: 1\n";
         g_autofree char *again = NULL;
         void *object = NULL;
 
-        assert_refused_as(&node_config_type, text, 0, "f:4:1: no such field");
-        g_assert_cmpint(yaml_parse(&node_config_type, text, strlen(text) - strlen("future: 1\n"), 0, &object,
+        assert_refused_as(&node_config_type, text, "f:4:1: no such field");
+        g_assert_cmpint(yaml_parse(&node_config_type, text, strlen(text) - strlen("future: 1\n"), &object,
                                         NULL),
                         ==, 0);
         again = yaml_emit(&node_config_type, object, "quptime: this node", 0);
         g_assert_cmpstr(again, ==,
                         "# quptime: this node\nnode_id: n1\nbind_port: 9901\ncluster_secret: '0123'\n");
         object = object_free(&node_config_type, object);
-        assert_refused_as(&node_config_type, "bind_port: 1\n", 0,
+        assert_refused_as(&node_config_type, "bind_port: 1\n",
                         "f:1:1: node_id: missing; required for every node");
 }
 
@@ -588,7 +500,7 @@ static void test_trust(void) {
         g_autofree char *again = NULL;
         void *object = NULL;
 
-        g_assert_cmpint(yaml_parse(&trust_file_type, text, strlen(text), 0, &object, NULL), ==, 0);
+        g_assert_cmpint(yaml_parse(&trust_file_type, text, strlen(text), &object, NULL), ==, 0);
         again = yaml_emit(&trust_file_type, object, NULL, 0);
         g_assert_cmpstr(again, ==,
                         "entries:\n  - node_id: b21c\n    address: bravo:9901\n    fingerprint: sha256:00\n"
@@ -654,11 +566,11 @@ static void test_other_types(void) {
         g_autofree char *again = NULL, *once_more = NULL;
         void *object = NULL;
 
-        g_assert_cmpint(yaml_parse(&thing_type, text, strlen(text), 0, &object, NULL), ==, 0);
+        g_assert_cmpint(yaml_parse(&thing_type, text, strlen(text), &object, NULL), ==, 0);
         again = yaml_emit(&thing_type, object, NULL, 0);
         g_assert_cmpstr(again, ==, canonical);
         object = object_free(&thing_type, object);
-        g_assert_cmpint(yaml_parse(&thing_type, again, strlen(again), 0, &object, NULL), ==, 0);
+        g_assert_cmpint(yaml_parse(&thing_type, again, strlen(again), &object, NULL), ==, 0);
         once_more = yaml_emit(&thing_type, object, NULL, 0);
         g_assert_cmpstr(once_more, ==, canonical);
         object = object_free(&thing_type, object);
@@ -679,13 +591,9 @@ int main(int argc, char *argv[]) {
         g_test_add_func("/yaml/refused/fields", test_refused_fields);
         g_test_add_func("/yaml/limits", test_limits);
         g_test_add_func("/yaml/credentials", test_credentials);
-        g_test_add_func("/yaml/unknown/kept", test_unknown_kept);
-        g_test_add_func("/yaml/unknown/becomes-known", test_unknown_becomes_known);
-        g_test_add_func("/yaml/unknown/large", test_unknown_large);
         g_test_add_func("/yaml/secrets", test_secrets);
         g_test_add_func("/yaml/round-trip", test_round_trip);
         g_test_add_func("/yaml/round-trip/random", test_round_trip_random);
-        g_test_add_func("/yaml/round-trip/numbers", test_numbers_round_trip);
         g_test_add_func("/yaml/node", test_node);
         g_test_add_func("/yaml/trust", test_trust);
         g_test_add_func("/yaml/locate", test_locate);

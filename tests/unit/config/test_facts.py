@@ -10,7 +10,7 @@ import sys
 
 SOURCES = pathlib.Path(__file__).resolve().parents[3] / "src"
 FILES = ["config/warnings-*.c", "config/near-miss.c", "config/validate*.c", "config/settings.c", "config/condition.c",
-         "config/newer.c", "cluster/side-effects.c", "cluster/plan-object.c", "cluster/plan-note.c",
+         "cluster/side-effects.c", "cluster/plan-object.c", "cluster/plan-note.c",
          "cluster/plan-check.c", "cluster/plan-window.c", "alerts/change-warnings.c",
          "senders/smtp*.c", "senders/webhook*.c", "senders/token*.c", "senders/http-post.c", "senders/command.c",
          "senders/re*.c"]

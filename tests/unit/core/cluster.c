@@ -6,8 +6,6 @@
 
 #include "../../inside.h"
 #include "config/yaml.h"
-#include "consensus/messages.h"
-#include "core/messages.h"
 #include "wire/codec.h"
 #include "wording/message.h"
 
@@ -34,20 +32,6 @@ static void note_answer(ChangeOutcome outcome, const char *text) {
         cluster.outcome = outcome;
         g_free(cluster.refusal);
         cluster.refusal = g_strdup(text);
-}
-
-static char *as_second_release(const SendEffect *send) {
-        _cleanup_(heartbeat_freep) Heartbeat *heartbeat = NULL;
-
-        if (g_str_equal(send->method, METHOD_CREDENTIALS))
-                return g_strdup("{}");
-        if (!g_str_equal(send->method, CONSENSUS_METHOD_HEARTBEAT))
-                return NULL;
-        g_assert_cmpint(codec_decode(&heartbeat_type, send->params, strlen(send->params),
-                                        (void **) &heartbeat, NULL),
-                        ==, 0);
-        object_clear_field(object_field(&heartbeat_type, "history"), heartbeat);
-        return codec_encode_text(&heartbeat_type, heartbeat);
 }
 
 typedef struct Parcel {
@@ -84,9 +68,7 @@ static int compare_arrival(const void *queued, const void *added, void *userdata
 
 static void send(const Host *from, const CoreEffect *effect) {
         Host *to = &cluster.hosts[effect->send.node[strlen("id-")] - '0'];
-        g_autofree char *older =
-                        from->poses_as == LEVEL_SECOND_RELEASE ? as_second_release(&effect->send) : NULL;
-        const char *params = older ?: effect->send.params;
+        const char *params = effect->send.params;
         const usec_t leaves = MAX(cluster.now, MAX(from->stalled_until, to->stalled_until));
         usec_t *arrival = &cluster.last_arrival[from - cluster.hosts][to - cluster.hosts];
         Parcel *parcel;
@@ -165,10 +147,6 @@ static void carry_out(Host *host, CoreEffect *effect) {
                 g_free(host->kept);
                 host->kept = TAKE_PTR(effect->kept);
                 break;
-        case CORE_LEVELS:
-                g_free(host->levels);
-                host->levels = TAKE_PTR(effect->kept);
-                break;
         case CORE_PREPARED:
                 host->is_prepared = true;
                 host->is_announced = effect->shutdown.announced;
@@ -222,25 +200,15 @@ char *cluster_play_for_mails(usec_t lasts) {
 
 /* ---- hosts ---- */
 
-/* The second and the third release send none. */
-static uint64_t level_in_hello(const Host *host) {
-        if (host->poses_as == 0)
-                return LEVEL_OWN;
-        return host->poses_as > LEVEL_THIRD_RELEASE ? host->poses_as : LEVEL_NONE;
-}
+void host_connect(unsigned i) {
+        Host *host = &cluster.hosts[i];
 
-static void connect_host(Host *host) {
         EACH_RUNNING(other) {
                 if (other == host)
                         continue;
-                core_connected(host->core, host_now(host), other->id, level_in_hello(other));
-                core_connected(other->core, host_now(other), host->id, level_in_hello(host));
+                core_connected(host->core, host_now(host), other->id, LEVEL_OWN);
+                core_connected(other->core, host_now(other), host->id, LEVEL_OWN);
         }
-}
-
-void host_pose_as(unsigned i, uint64_t level) {
-        cluster.hosts[i].poses_as = level;
-        connect_host(&cluster.hosts[i]);
 }
 
 void host_start(unsigned i) {
@@ -260,13 +228,12 @@ void host_start(unsigned i) {
                                               .cluster_timing = cluster_options.timing ?: &timing,
                                               .watched = host->watched,
                                               .kept = host->kept,
-                                              .levels = host->levels,
                                               .durable = &host->disk },
                         host_now(host));
         if (cluster_options.started)
                 cluster_options.started(host);
         host->disk.committed = value_unref(host->disk.committed);
-        connect_host(host);
+        host_connect(i);
 }
 
 void host_stop(unsigned i) {
@@ -305,6 +272,8 @@ void cluster_add(unsigned i, const char *name) {
         host_start(i);
         cluster_play(10 * SEC +
                         (cluster_options.timing ? cluster_options.timing->election_default / 10 : 0));
+        if (cluster_options.timing && value_voter_rank(cluster_value(), host->id) < 0)
+                cluster_play(cluster_options.timing->heartbeat); /* an idle master pings no more often */
         g_assert_cmpint(value_voter_rank(cluster_value(), host->id), >=, 0);
 }
 
@@ -323,7 +292,6 @@ void cluster_end(void) {
                 (void) value_unref(cluster.hosts[i].disk.committed);
                 g_free(cluster.hosts[i].id);
                 g_free(cluster.hosts[i].kept);
-                g_free(cluster.hosts[i].levels);
                 g_free(cluster.hosts[i].watched);
         }
         g_queue_clear_full(&cluster.under_way, g_free);
@@ -369,6 +337,17 @@ ChangeOutcome cluster_change(
         change->body = g_strdelimit(g_strdup(body ?: ""), "'", '"');
         core_submit(first_core(), cluster_now(), change, cluster.now + 2 * SEC);
         return await_answer();
+}
+
+void cluster_store(RecordKind kind, void *object_consumed) {
+        _cleanup_(delta_freep) Delta *delta = delta_new();
+        Change *change;
+
+        delta_put_object(delta, kind, object_consumed);
+        change = change_from_delta(cluster_value(), delta);
+        change->id = g_strdup_printf("%" G_GUINT64_FORMAT, cluster.now);
+        core_submit(first_core(), cluster_now(), change, cluster.now + 2 * SEC);
+        assert_done(await_answer());
 }
 
 char *cluster_yaml(void) {

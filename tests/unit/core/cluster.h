@@ -14,8 +14,6 @@ typedef struct Host {
         Core *core; /* NULL: switched off */
         Durable disk;
         char *kept;
-        char *levels;
-        uint64_t poses_as;              /* the level of a release whose hello and signs it sends; 0: none */
         char *watched;                  /* CoreSetup.watched */
         int64_t clock_error;            /* of its CLOCK_REALTIME, in microseconds */
         bool is_prepared, is_announced; /* for a shutdown */
@@ -65,11 +63,12 @@ const Value *cluster_value(void); /* of the first node that runs, which also tak
 CheckState cluster_state(const char *check);
 /* body: JSON with single quotes */
 ChangeOutcome cluster_change(ChangeKind kind, const char *object_kind, const char *target, const char *body);
+void cluster_store(RecordKind kind, void *object_consumed); /* a record that is not configuration */
 char *cluster_yaml(void);
 ChangeOutcome cluster_edit(const char *find, const char *replace); /* in cluster.yaml */
 void host_start(unsigned i);
 void host_stop(unsigned i);
-void host_pose_as(unsigned i, uint64_t level); /* and connect again */
+void host_connect(unsigned i); /* again, to all that run */
 
 #define assert_done(outcome) g_assert_cmpstr((outcome) == CHANGE_DONE ? "" : cluster.refusal, ==, "")
 #define assert_refused(outcome, words)                                                                      \

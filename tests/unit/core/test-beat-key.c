@@ -33,23 +33,8 @@ static void test_first_key_stays(void) {
         cluster_end();
 }
 
-static void test_older_node(void) {
-        cluster_begin(3);
-        host_pose_as(2, LEVEL_SEVENTH_RELEASE);
-        assert_refused(propose(CHANGE_ADD_BEAT_KEY, key_number(1)), "Node c runs an older version");
-        cluster_end();
-
-        cluster_begin(3); /* it returns later, and the key must not block other edits */
-        assert_done(propose(CHANGE_ADD_BEAT_KEY, key_number(1)));
-        host_pose_as(2, LEVEL_SEVENTH_RELEASE);
-        assert_done(cluster_edit("peers:", "probes: 1\npeers:"));
-        g_assert_cmpstr(value_beat_key(cluster_value()), ==, key_number(1));
-        cluster_end();
-}
-
 int main(int argc, char **argv) {
         g_test_init(&argc, &argv, NULL);
         g_test_add_func("/beat-key/first-key-stays", test_first_key_stays);
-        g_test_add_func("/beat-key/older-node", test_older_node);
         return g_test_run();
 }

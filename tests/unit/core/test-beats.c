@@ -265,21 +265,6 @@ static void test_exit_status_of_an_earlier_beat(void) {
         g_assert_cmpstr(text, ==, "new");
 }
 
-static void test_older_node_gets_only_the_sentence(void) {
-        begin(EVERY);
-        core_connected(nodes[0].core, instant(nodes), "node-2", LEVEL_SIXTH_RELEASE);
-        core_connected(nodes[1].core, instant(nodes + 1), "node-2", LEVEL_SIXTH_RELEASE);
-        report_exit(137, "dumping");
-        assert_after(10, CHECK_DOWN);
-        g_assert_cmpstr(status()->detail, ==, "the job failed: dumping");
-        g_assert_null(status()->reasons);
-        g_assert_cmpint(committed()->exit_status, ==, 0);
-        g_assert_null(((const Incident *) value_object(
-                                       core_value(nodes[1].core), RECORD_INCIDENT, status()->incident))
-                                        ->transition->reasons);
-        finish();
-}
-
 static void test_still_running(void) {
         begin(EVERY);
         report(1, SUCCESS);
@@ -414,32 +399,6 @@ static void test_max_runtime(void) {
         restart_after(0);
         assert_after(15, CHECK_UP);
         assert_after(20, CHECK_DOWN);
-        finish();
-}
-
-static ChangeOutcome add_window(const char *schedule) {
-        g_autofree char *body = g_strdup_printf("{\"all\":true,\"schedule\":\"%s\"}", schedule);
-        Change *change = change_copy(
-                        &(Change){ .kind = CHANGE_ADD, .object_kind = (char *) "window", .body = body });
-        ChangeOutcome outcome = 0;
-
-        change->id = g_strdup_printf("change-%u", ++n_changes);
-        memset(n_answers, 0, sizeof(n_answers));
-        core_submit(nodes[0].core, instant(nodes), change, instant(nodes).boottime + 10 * SEC);
-        play(SEC);
-        while (outcome < _CHANGE_OUTCOME_MAX && n_answers[outcome] == 0)
-                outcome++;
-        return outcome;
-}
-
-/* A node that was never connected may be older. */
-static void test_cron_window_needs_upgraded_nodes(void) {
-        begin(EVERY);
-        g_assert_cmpint(add_window("0 3 1 * 1 UTC"), ==, CHANGE_DONE);
-        nodes[2].is_cut_off = true;
-        restart_after(0);
-        g_assert_cmpint(add_window("0 3 2 * 1 UTC"), ==, CHANGE_REFUSED);
-        g_assert_cmpint(add_window("0 3 * * 1 UTC"), ==, CHANGE_DONE);
         finish();
 }
 
@@ -582,13 +541,9 @@ int main(int argc, char **argv) {
         g_test_add_func("/core/beats/long-output-keeps-the-exit-status",
                         test_long_output_keeps_the_exit_status);
         g_test_add_func("/core/beats/exit-status-of-an-earlier-beat", test_exit_status_of_an_earlier_beat);
-        g_test_add_func("/core/beats/older-node-gets-only-the-sentence",
-                        test_older_node_gets_only_the_sentence);
         g_test_add_func("/core/beats/schedule", test_schedule);
         g_test_add_func("/core/beats/early-beat", test_early_beat);
         g_test_add_func("/core/beats/max-runtime", test_max_runtime);
-        g_test_add_func("/core/beats/cron-window-needs-upgraded-nodes",
-                        test_cron_window_needs_upgraded_nodes);
         g_test_add_func("/core/beats/restart", test_restart);
         g_test_add_func("/core/beats/wrong-clock", test_wrong_clock);
         g_test_add_func("/core/beats/future-beat-expires-after-restart",

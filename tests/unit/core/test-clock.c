@@ -183,19 +183,6 @@ static void test_dispute_without_a_history(void) {
         cluster_end();
 }
 
-static void test_older_member(void) {
-        begin(3);
-        host_pose_as(2, LEVEL_SECOND_RELEASE);
-        set_clock(0, 120);
-        g_assert_cmpint(state_of(0), ==, CLOCK_DISPUTED);
-        assert_time(2, 0);
-        set_clock(0, 0);
-        host_stop(1);
-        cluster_play(NOTICE_USEC);
-        g_assert_cmpint(state_of(0), ==, CLOCK_AGREED);
-        cluster_end();
-}
-
 /* ---- windows and acknowledgements ---- */
 
 static void test_master_is_ahead(void) {
@@ -377,7 +364,6 @@ int main(int argc, char **argv) {
         g_test_add_func("/core/clock/late-heartbeat", test_late_heartbeat);
         g_test_add_func("/core/clock/dispute-keeps-the-time", test_dispute_keeps_the_time);
         g_test_add_func("/core/clock/dispute-without-a-history", test_dispute_without_a_history);
-        g_test_add_func("/core/clock/older-member", test_older_member);
         g_test_add_func("/core/clock/master-is-ahead", test_master_is_ahead);
         g_test_add_func("/core/clock/master-is-behind", test_master_is_behind);
         g_test_add_func("/core/clock/asked-with-a-wrong-clock", test_asked_with_a_wrong_clock);

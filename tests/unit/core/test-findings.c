@@ -109,19 +109,6 @@ static void test_new_one_at_the_end(void) {
         cluster_end();
 }
 
-static void test_older_node(void) {
-        g_autofree char *all = many_findings(25, 40), *sentence = findings_cut(all, BEAT_MESSAGE_MAX_BYTES);
-
-        begin(3);
-        host_pose_as(2, LEVEL_SEVENTH_RELEASE);
-        cluster_play(MINUTE);
-        server_reports(all);
-        assert_kept(sentence, "");
-        job_reports("a\nb");
-        g_assert_cmpstr(stored()->message, ==, "a b");
-        cluster_end();
-}
-
 static void test_remedies(void) {
         static const struct {
                 const char *findings;
@@ -192,7 +179,6 @@ int main(int argc, char **argv) {
         g_test_init(&argc, &argv, NULL);
         g_test_add_func("/findings/limits", test_limits);
         g_test_add_func("/findings/new-one-at-the-end", test_new_one_at_the_end);
-        g_test_add_func("/findings/older-node", test_older_node);
         g_test_add_func("/findings/remedies", test_remedies);
         g_test_add_func("/findings/silent-server", test_silent_server);
         g_test_add_func("/findings/late-job", test_late_job);

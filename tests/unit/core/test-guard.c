@@ -134,21 +134,15 @@ static void test_five_nodes(void) {
         cluster_end();
 }
 
-/* The master cannot know that b reaches c, but its successor does. An older one would not look. */
-static void test_master_leaves(const void *is_older) {
+/* The master cannot know that b reaches c, but its successor does. */
+static void test_master_leaves(void) {
         begin(3);
-        if (is_older)
-                host_pose_as(1, LEVEL_THIRD_RELEASE);
         cluster.hosts[0].is_cut_from[2] = true;
         cluster_play(10 * SEC);
         assert_refused(remove_node("b"), "no answer from c");
-        if (is_older) {
-                assert_refused(remove_node("a"), "no answer from c");
-        } else {
-                (void) remove_node("a");
-                g_assert_cmpuint(value_n_voters(core_value(cluster.hosts[1].core)), ==, 2);
-                g_assert_cmpstr(master_of(2), ==, "id-1");
-        }
+        (void) remove_node("a");
+        g_assert_cmpuint(value_n_voters(core_value(cluster.hosts[1].core)), ==, 2);
+        g_assert_cmpstr(master_of(2), ==, "id-1");
         cluster_end();
 }
 
@@ -344,8 +338,7 @@ int main(int argc, char **argv) {
         g_test_add_func("/core/guard/full-disk", test_full_disk);
         g_test_add_func("/core/guard/hanging-disk", test_hanging_disk);
         g_test_add_func("/core/guard/five-nodes", test_five_nodes);
-        g_test_add_data_func("/core/guard/master-leaves/newer", NULL, test_master_leaves);
-        g_test_add_data_func("/core/guard/master-leaves/older", "older", test_master_leaves);
+        g_test_add_func("/core/guard/master-leaves", test_master_leaves);
         g_test_add_func("/core/guard/other-changes-pass", test_other_changes_pass);
         g_test_add_func("/core/guard/wrong-addresses", test_wrong_addresses);
         g_test_add_func("/core/guard/outbound-only", test_outbound_only);

@@ -144,14 +144,6 @@ static void test_delay_counts_the_pause(void) {
         end();
 }
 
-static void test_older_node(void) {
-        begin(3, HOURLY);
-        host_pose_as(2, LEVEL_SEVENTH_RELEASE);
-        fail_for(2 * MINUTE);
-        g_assert_null(value_incident(cluster_value(), "web")->account->evidence);
-        end();
-}
-
 static void report(bool has_failed, bool is_server, usec_t then_wait) {
         const Beat beat = { .check_id = (char *) "web",
                 .at = cluster_now().realtime,
@@ -243,11 +235,15 @@ static void test_server_dies_with_findings(void) {
         end();
 }
 
+/* Former releases stored an outage without its last evidence. */
 static void test_stored_figure_stays(void) {
+        Incident *incident;
+
         begin(3, HOURLY);
-        host_pose_as(2, LEVEL_SEVENTH_RELEASE);
         fail_for(11 * MINUTE);
-        host_pose_as(2, LEVEL_EIGHTH_RELEASE);
+        incident = incident_copy(value_incident(cluster_value(), "web"));
+        object_clear_field(object_field(&account_type, "evidence"), incident->account);
+        cluster_store(RECORD_INCIDENT, incident);
         cluster_play(10 * MINUTE);
         assert_last_mail("^was down for 1[12] min"); /* the last failed probe was after 7 */
         end();
@@ -446,7 +442,6 @@ static void test_monitoring_ends_after_a_repair(void) {
                 cluster_play(45 * SEC);
                 assert_done(removes ? cluster_change(CHANGE_REMOVE, "check", "web", NULL)
                                     : cluster_change(CHANGE_EDIT, "check", "web", "{'disabled':true}"));
-                g_assert_false(value_has_new_facts(cluster_value()));
                 cluster_play(MINUTE);
                 down = (unsigned) assert_true_bound(lasted);
                 mail = g_strdup_printf("was down for %u min (%u|%u) s or more before", down / 60,
@@ -501,7 +496,6 @@ int main(int argc, char **argv) {
         g_test_add_func("/last-evidence/reboot-in-a-pause", test_reboot_in_a_pause);
         g_test_add_func("/last-evidence/monitoring-ends-in-a-pause", test_monitoring_ends_in_a_pause);
         g_test_add_func("/last-evidence/delay-counts-the-pause", test_delay_counts_the_pause);
-        g_test_add_func("/last-evidence/older-node", test_older_node);
         g_test_add_func("/last-evidence/beats", test_beats);
         g_test_add_func("/last-evidence/open-unstable-period", test_open_unstable_period);
         g_test_add_func("/last-evidence/server-dies-with-findings", test_server_dies_with_findings);

@@ -339,32 +339,17 @@ static void test_the_only_witness(void) {
         cluster_end();
 }
 
-/* That node words the item itself if it has to send it. */
-static void test_texts_beside_an_older_node(void) {
-        begin(3);
-        host_pose_as(2, LEVEL_FIFTH_RELEASE);
-        play_targets(/* fail= */ true, MINUTE);
-        assert_matches(mail_with("DOWN web")->body, "\nweb:80\nseen by [23] of 3 nodes that monitor it\n");
-        g_assert_cmpuint(notice_first(mail_with("DOWN web")->notice)->wording, ==, 4);
+static void test_note_has_flags(void) {
+        const NoticeItem *item;
+
+        cluster_begin(3);
+        add_check("web", ",'after':'1m'");
+        play_targets(/* fail= */ true, 3 * MINUTE);
+        item = notice_first(mail_with("DOWN web")->notice);
+        g_assert_cmpstr(item->note, ==, "due after 1 min");
+        g_assert_true(item->noted);
+        assert_matches(mail_with("DOWN web")->body, "\ndown for [^(]*\n");
         cluster_end();
-}
-
-static void test_note_has_flags_unless_a_node_is_older(void) {
-        for (int has_older = 0; has_older <= 1; has_older++) {
-                const NoticeItem *item;
-
-                cluster_begin(3);
-                add_check("web", ",'after':'1m'");
-                if (has_older)
-                        host_pose_as(2, LEVEL_SIXTH_RELEASE);
-                play_targets(/* fail= */ true, 3 * MINUTE);
-                item = notice_first(mail_with("DOWN web")->notice);
-                g_assert_cmpstr(item->note, ==, "due after 1 min");
-                g_assert_cmpint(!item->noted, ==, has_older);
-                assert_matches(mail_with("DOWN web")->body,
-                                has_older ? "\ndown for .* \\(due after 1 min\\)\n" : "\ndown for [^(]*\n");
-                cluster_end();
-        }
 }
 
 static bool is_skipped(const char *members) {
@@ -379,8 +364,7 @@ static bool is_skipped(const char *members) {
         return delivered_params_is_skipped(params);
 }
 
-static void test_a_released_node_skips_in_words(void) {
-        g_assert_true(is_skipped("\"answer\":\"not sent: the service does not take this event\""));
+static void test_skipped(void) {
         g_assert_true(is_skipped("\"skipped\":true"));
         g_assert_false(is_skipped("\"answer\":\"status 200\""));
 }
@@ -508,11 +492,10 @@ int main(int argc, char **argv) {
         g_test_add_func("/mails/resolve/no-open-note", test_recovered_omits_a_resolved_note);
         g_test_add_func("/mails/resolve/relapse", test_relapse_around_resolve_is_told);
         g_test_add_func("/mails/host", test_the_host_of_a_unit);
-        g_test_add_func("/mails/skipped/released-words", test_a_released_node_skips_in_words);
+        g_test_add_func("/mails/skipped/skipped", test_skipped);
         g_test_add_func("/mails/unwatched-names-its-cause", test_unwatched_names_its_cause);
         g_test_add_func("/mails/unwatched-with-an-open-note", test_unwatched_points_out_an_open_note);
         g_test_add_func("/mails/only-witness", test_the_only_witness);
-        g_test_add_func("/mails/note-flags", test_note_has_flags_unless_a_node_is_older);
-        g_test_add_func("/mails/older-node", test_texts_beside_an_older_node);
+        g_test_add_func("/mails/note-has-flags", test_note_has_flags);
         return g_test_run();
 }

@@ -220,41 +220,6 @@ static void test_abandoned_join(void) {
         cluster_end();
 }
 
-static void restart_without_c(void) {
-        host_stop(2);
-        host_stop(0);
-        host_start(0);
-        cluster_play(20 * SEC);
-}
-
-static ChangeOutcome set_proxy(const char *proxy) {
-        g_autofree char *body = g_strdup_printf("{'proxy':'%s'}", proxy);
-
-        return cluster_change(CHANGE_EDIT, "document", NULL, body);
-}
-
-static void test_levels_outlast_a_restart(void) {
-        cluster_begin(3);
-        restart_without_c();
-        assert_done(set_proxy("http://p:1"));
-
-        cluster.hosts[2].poses_as = LEVEL_THIRD_RELEASE;
-        host_start(2);
-        cluster_play(20 * SEC);
-        restart_without_c();
-        assert_done(set_proxy("http://p:2"));
-
-        cluster.hosts[2].poses_as = LEVEL_SECOND_RELEASE;
-        host_start(2);
-        cluster_play(20 * SEC);
-        restart_without_c();
-        assert_refused(set_proxy("http://p:3"), "Node c runs an older version");
-        assert_refused(cluster_edit("http://p:2", "http://p:3"), "Node c runs an older version");
-        assert_done(cluster_edit("peers:", "election_timeout: 2s\npeers:"));
-        assert_done(set_proxy(""));
-        cluster_end();
-}
-
 /* Adds a note that keeps the state, and returns whether it was stored so. */
 static bool note_keeps_state(void) {
         const StatusNote *stored = NULL;
@@ -270,223 +235,17 @@ static bool note_keeps_state(void) {
         return stored->keeps_state;
 }
 
-static void test_pages_need_a_level(void) {
-        static const char *const fields[] = { "{'after':'2m'}", "{'description':'a'}",
-                "{'links':[{'text':'a','url':'http://a'}]}" };
-        const char *notice = "{'text':'a','all':true,'impact':'none'}";
-
+static void test_note_keeps_state(void) {
         cluster_begin(3);
-        assert_done(cluster_change(CHANGE_ADD_PAGE, "page", NULL, "{'name':'p','after':'1m'}"));
-        assert_done(cluster_change(CHANGE_NOTE, NULL, NULL, notice));
         g_assert_true(note_keeps_state());
-        host_stop(2);
-        cluster.hosts[2].poses_as = LEVEL_THIRD_RELEASE;
-        host_start(2);
-        cluster_play(20 * SEC);
-        for (size_t i = 0; i < G_N_ELEMENTS(fields); i++)
-                assert_refused(cluster_change(CHANGE_EDIT_PAGE, "page", "p", fields[i]),
-                                "Node c runs an older");
-        assert_refused(cluster_change(CHANGE_NOTE, NULL, NULL, notice), "Node c runs an older");
-        assert_done(cluster_change(CHANGE_NOTE, NULL, NULL, "{'text':'no impact','all':true}"));
-        g_assert_false(note_keeps_state());
-        assert_done(cluster_change(CHANGE_EDIT_PAGE, "page", "p", "{'title':'after'}"));
-        assert_done(cluster_change(CHANGE_EDIT_PAGE, "page", "p", "{'after':'0'}"));
         cluster_end();
 }
 
-/* A node of the sixth release would go on serving the page at the root of its host. */
-static void test_only_by_name_needs_a_level(void) {
+static void test_accepted_loss(void) {
         cluster_begin(3);
-        assert_done(cluster_change(CHANGE_ADD_PAGE, "page", NULL, "{'name':'p','only_by_name':true}"));
-        g_assert_null(core_older_root_server(cluster.hosts[0].core));
-        host_stop(2);
-        cluster.hosts[2].poses_as = LEVEL_SIXTH_RELEASE;
-        host_start(2);
-        cluster_play(20 * SEC);
-        g_assert_cmpstr(core_older_root_server(cluster.hosts[0].core), ==, "c");
-        assert_done(cluster_change(CHANGE_EDIT_PAGE, "page", "p", "{'only_by_name':false}"));
-        assert_refused(cluster_change(CHANGE_EDIT_PAGE, "page", "p", "{'only_by_name':true}"),
-                        "Node c runs an older");
-        cluster_end();
-}
-
-static void test_accepted_loss_needs_a_level(void) {
-        const char *body = "{'accepted_loss':{'first':1,'last':1,'entries':1}}";
-
-        cluster_begin(3);
-        assert_done(cluster_change(CHANGE_HISTORY, NULL, NULL, body));
+        assert_done(cluster_change(
+                        CHANGE_HISTORY, NULL, NULL, "{'accepted_loss':{'first':1,'last':1,'entries':1}}"));
         g_assert_cmpuint(value_history(cluster_value())->accepted_loss->entries, ==, 1);
-        host_stop(2);
-        cluster.hosts[2].poses_as = LEVEL_THIRD_RELEASE;
-        host_start(2);
-        cluster_play(20 * SEC);
-        assert_refused(cluster_change(CHANGE_HISTORY, NULL, NULL, body), "Node c runs an older version");
-        cluster_end();
-}
-
-static void test_withdrawal_needs_a_level(void) {
-        const char *body = "{'withdrawal':{'kind':'withdrawn','check':'web','detail':'mistyped'}}";
-
-        cluster_begin(3);
-        assert_done(cluster_change(CHANGE_HISTORY, NULL, NULL, body));
-        host_pose_as(2, LEVEL_THIRD_RELEASE);
-        cluster_play(20 * SEC);
-        assert_refused(cluster_change(CHANGE_HISTORY, NULL, NULL, body), "Node c runs an older version");
-        cluster_end();
-}
-
-static void test_fields_need_a_level(void) {
-        static const struct {
-                const char *kind, *target, *set, *emptied, *refusal;
-        } cases[] = {
-                { "check", "w", "{'after':'1m'}", "{'after':'0'}", "A check can delay DOWN only if" },
-                { "check", "w", "{'\\u0061fter':'1m'}", "{'after':'0'}", "A check can delay DOWN only if" },
-                { "check", "w", "{'description':'a'}", "{'description':''}",
-                                "A check can have a description" },
-                { "check", "w", "{'quote_body':true}", "{'quote_body':false}",
-                                "A check can quote the body" },
-                { "alert", "ops", "{'tags':['a']}", "{'tags':[]}",
-                                "remove it. Or set --alerts on each check." },
-                { "document", NULL, "{'private_url':'http://a'}", "{'private_url':''}",
-                                "Notifications can link" },
-        };
-
-        cluster_begin(3);
-        assert_done(cluster_change(
-                        CHANGE_ADD, "check", NULL, "{'name':'w','type':'http','target':'http://a'}"));
-        for (size_t i = 0; i < G_N_ELEMENTS(cases); i++) {
-                const char *kind = cases[i].kind, *target = cases[i].target;
-
-                host_pose_as(2, /* level= */ 0);
-                assert_done(cluster_change(CHANGE_EDIT, kind, target, cases[i].set));
-                host_pose_as(2, LEVEL_THIRD_RELEASE);
-                assert_done(cluster_change(CHANGE_EDIT, kind, target, cases[i].set));
-                assert_done(cluster_change(CHANGE_EDIT, kind, target, cases[i].emptied));
-                assert_refused(cluster_change(CHANGE_EDIT, kind, target, cases[i].set), cases[i].refusal);
-        }
-        assert_refused(cluster_edit("name: w\n", "name: w\n    after: 1m\n"), "A check can delay DOWN");
-        /* The same names have no gate in these types. */
-        assert_done(cluster_change(CHANGE_EDIT, "check", "w", "{'tags':['a']}"));
-        assert_done(cluster_change(CHANGE_EDIT, "alert", "ops", "{'after':'1m'}"));
-        cluster_end();
-}
-
-#define LOGIN "'oauth_client':'c','oauth_secret':'s','oauth_url':"
-
-static void test_gates_of_oauth(void) {
-        cluster_begin(3);
-        host_pose_as(2, LEVEL_SIXTH_RELEASE);
-        assert_done(cluster_change(CHANGE_ADD, "check", NULL,
-                        "{'name':'w','type':'http','target':'http://a'," LOGIN "'https://localhost/'}"));
-        assert_refused(cluster_change(CHANGE_EDIT, "check", "w", "{'oauth_params':['audience=a']}"),
-                        "A token request can have parameters");
-        assert_refused(cluster_change(CHANGE_EDIT, "check", "w", "{" LOGIN "'http://localhost/'}"),
-                        "A token URL can use http://");
-        host_pose_as(2, LEVEL_SEVENTH_RELEASE);
-        assert_done(cluster_change(CHANGE_EDIT, "check", "w",
-                        "{'oauth_params':['audience=a']," LOGIN "'http://localhost/'}"));
-        cluster_end();
-}
-
-/* Adds a check with an alert that this node does not know, although the master might. */
-static bool is_invalid_here(const char *member) {
-        _cleanup_(change_answer_freep) ChangeAnswer *answer = NULL;
-        _cleanup_(change_freep) Change *change = change_new();
-
-        change->id = g_strdup("change");
-        change->object_kind = g_strdup("check");
-        change->body = g_strdup_printf(
-                        "{'name':'w','type':'tcp','target':'a:1','alert_ids':['new'],%s}", member);
-        g_strdelimit(change->body, "'", '"');
-        answer = features_refusal(cluster.hosts[1].core, change);
-        g_assert_true(!answer || answer->outcome == CHANGE_INVALID);
-        return answer;
-}
-
-static void test_master_judges_other_changes(void) {
-        cluster_begin(3);
-        g_assert_false(is_invalid_here("'after':'1m'"));
-        host_pose_as(2, LEVEL_THIRD_RELEASE);
-        cluster_play(20 * SEC);
-        g_assert_true(is_invalid_here("'after':'1m'"));
-        g_assert_true(is_invalid_here("'after':["));
-        g_assert_false(is_invalid_here("'interval':'1m'"));
-        g_assert_false(is_invalid_here("'probes':'1'"));
-        g_assert_false(is_invalid_here("'depends_on':['after']"));
-        cluster_end();
-}
-
-static void assert_gates_work(const ObjectType *type) {
-        bool is_read = type == &history_change_type;
-
-        for (RecordKind kind = 0; kind < RECORD_NEWER; kind++)
-                is_read = is_read || record_object_type(kind) == type;
-        for (const Field *field = type->fields; field < type->fields + type->n_fields; field++) {
-                g_assert_true((field->gate.level == LEVEL_NONE) == !field->gate.what);
-                g_assert_cmpuint(field->gate.level, <=, is_read ? LEVEL_OWN : LEVEL_NONE);
-                if (field->object)
-                        assert_gates_work(field->object);
-        }
-}
-
-static void test_no_gate_is_ignored(void) {
-        assert_gates_work(&document_type);
-        assert_gates_work(&history_change_type);
-        for (RecordKind kind = 0; kind < RECORD_NEWER; kind++)
-                assert_gates_work(record_object_type(kind));
-}
-
-static void test_unknown_level(void) {
-        cluster_begin(3);
-        cluster.hosts[0].levels[0] = 'x'; /* damaged */
-        restart_without_c();
-        assert_refused(set_proxy("http://p:1"), "Node c has not been connected");
-        host_start(2);
-        cluster_play(20 * SEC);
-        assert_done(set_proxy("http://p:1"));
-        cluster_end();
-}
-
-/* Reports a finding beyond the short sentence, and returns the level that the cluster state then needs. */
-static uint64_t level_after_new_fact(void) {
-        g_autofree char *id = g_strdup(value_check(cluster_value(), "server")->id);
-        g_autofree char *long_text = g_strnfill(BEAT_MESSAGE_MAX_BYTES - 10, 'x');
-        g_autofree char *body =
-                        g_strdup_printf("{'check_id':'%s','at':%" G_GUINT64_FORMAT
-                                        ",'failed':true,'message':'one short finding',"
-                                        "'lists_findings':true,'findings':[{'omitted':[{'text':'%s'}]}]}",
-                                        id, cluster_now().realtime, long_text);
-
-        (void) cluster_change(CHANGE_BEAT, "check", id, body);
-        cluster_play(20 * SEC);
-        assert_done(cluster.outcome);
-        return value_level_min(cluster_value());
-}
-
-static void test_new_fact_waits(void) {
-        cluster_begin(3);
-        assert_done(cluster_change(
-                        CHANGE_ADD, "check", NULL, "{'name':'server','type':'beat','every':'1h'}"));
-        host_pose_as(2, LEVEL_SEVENTH_RELEASE);
-        g_assert_cmpuint(level_after_new_fact(), ==, LEVEL_NONE);
-
-        cluster.hosts[0].levels[0] = 'x'; /* so c was never connected */
-        restart_without_c();
-        g_assert_cmpuint(level_after_new_fact(), ==, LEVEL_NONE);
-
-        host_start(2);
-        host_pose_as(2, LEVEL_OWN);
-        g_assert_cmpuint(level_after_new_fact(), ==, LEVEL_SEVENTH_RELEASE);
-        cluster_end();
-}
-
-/* A node that lags gets the hellos of members before the value that has them. */
-static void test_levels_of_coming_members(void) {
-        cluster_begin(1);
-        core_connected(cluster.hosts[0].core, cluster_now(), "id-1", LEVEL_OWN);
-        core_connected(cluster.hosts[0].core, cluster_now(), "id-2", LEVEL_OWN);
-        cluster_play(SEC);
-        g_assert_nonnull(strstr(cluster.hosts[0].levels, "id-1"));
         cluster_end();
 }
 
@@ -503,17 +262,7 @@ int main(int argc, char **argv) {
         g_test_add_func("/core/members/replacement-recovers", test_replacement_recovers);
         g_test_add_func("/core/members/replacement-never-comes", test_replacement_never_comes);
         g_test_add_func("/core/members/abandoned-join", test_abandoned_join);
-        g_test_add_func("/core/members/levels-outlast-a-restart", test_levels_outlast_a_restart);
-        g_test_add_func("/core/members/accepted-loss-needs-a-level", test_accepted_loss_needs_a_level);
-        g_test_add_func("/core/members/withdrawal-needs-a-level", test_withdrawal_needs_a_level);
-        g_test_add_func("/core/members/unknown-level", test_unknown_level);
-        g_test_add_func("/core/members/new-fact-waits", test_new_fact_waits);
-        g_test_add_func("/core/members/pages-need-a-level", test_pages_need_a_level);
-        g_test_add_func("/core/members/only-by-name-needs-a-level", test_only_by_name_needs_a_level);
-        g_test_add_func("/core/members/fields-need-a-level", test_fields_need_a_level);
-        g_test_add_func("/core/members/master-judges-other-changes", test_master_judges_other_changes);
-        g_test_add_func("/core/members/gates-of-oauth", test_gates_of_oauth);
-        g_test_add_func("/core/members/no-gate-is-ignored", test_no_gate_is_ignored);
-        g_test_add_func("/core/members/coming-levels", test_levels_of_coming_members);
+        g_test_add_func("/core/members/note-keeps-state", test_note_keeps_state);
+        g_test_add_func("/core/members/accepted-loss", test_accepted_loss);
         return g_test_run();
 }

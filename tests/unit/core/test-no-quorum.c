@@ -292,14 +292,6 @@ static void test_true_loss_arrives_late(void) {
         cluster_end();
 }
 
-static void test_older_nodes_do_not_count_losses(void) {
-        cluster_begin(3);
-        host_pose_as(1, LEVEL_THIRD_RELEASE);
-        return_after(2 * SEC);
-        assert_mails(MINUTE, "NO QUORUM c; QUORUM c");
-        cluster_end();
-}
-
 /* ---- the ladder ---- */
 
 #define OFF_DUTY "'hours':'20:00 UTC','hours_for':'1h'" /* the tests begin at about 08:17 UTC */
@@ -584,8 +576,6 @@ int main(int argc, char **argv) {
                         "/core/no-quorum/further-break/early", "", test_own_trouble_and_a_further_break);
         g_test_add_func("/core/no-quorum/alert-returns", test_alert_returns_during_the_loss);
         g_test_add_func("/core/no-quorum/true-loss-arrives-late", test_true_loss_arrives_late);
-        g_test_add_func("/core/no-quorum/older-nodes-do-not-count-losses",
-                        test_older_nodes_do_not_count_losses);
         g_test_add_func("/core/no-quorum/mail-server-returns-before-the-nodes",
                         test_mail_server_returns_before_the_nodes);
         g_test_add_func("/core/no-quorum/ladder/climbs", test_ladder_climbs);

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-/* `probes` in a cluster: takeovers, nodes that flap, and older nodes. */
+/* `probes` in a cluster: takeovers, and nodes that flap. */
 
 #include <string.h>
 
@@ -10,13 +10,6 @@
 #include "wire/codec.h"
 
 #define N_HOSTS 5
-
-static void restart_as(unsigned i, bool is_older) {
-        host_stop(i);
-        cluster.hosts[i].poses_as = is_older ? LEVEL_SECOND_RELEASE : 0;
-        host_start(i);
-        cluster_play(20 * SEC);
-}
 
 static ChangeOutcome edit_cluster(const char *body) {
         return cluster_change(CHANGE_EDIT, document_type.name, NULL, body);
@@ -173,71 +166,6 @@ static void test_warnings(void) {
         cluster_end();
 }
 
-static void test_refused_with_older_node(void) {
-        begin("{'probes':4}");
-        restart_as(3, /* is_older= */ true);
-        assert_refused(edit_cluster("{'probes':3}"), "Node d runs an older version");
-        assert_refused(cluster_change(CHANGE_EDIT, "check", "web", "{'probes':'all'}"),
-                        "Node d runs an older");
-        assert_refused(cluster_change(CHANGE_ADD, "check", NULL,
-                                       "{'name':'db','type':'tcp','target':'a:80','probes':3}"),
-                        "Node d runs an older");
-        assert_refused(cluster_edit("probes: 4", "probes: 3"), "Node d runs an older");
-        assert_refused(cluster_edit("    type: tcp\n", "    type: tcp\n    probes: 3\n"),
-                        "Node d runs an older");
-
-        assert_done(cluster_edit("192.0.2.1:80", "192.0.2.1:81"));
-        g_assert_cmphex(web_voters().mask, ==, 0x17);
-        assert_done(edit_cluster("{'probes':'all'}"));
-        restart_as(3, /* is_older= */ false);
-        assert_done(edit_cluster("{'probes':3}"));
-        cluster_end();
-}
-
-static void test_new_settings_with_older_node(void) {
-        static const char *const bodies[] = { "{'after':'5m'}", "{'description':'x'}",
-                "{'quote_body':true}" };
-
-        begin("{'probes':'all'}");
-        assert_done(cluster_change(CHANGE_ADD, "check", NULL,
-                        "{'name':'site','type':'http','target':'http://a.example/','after':'1m'}"));
-        assert_done(cluster_change(CHANGE_ADD, "alert", NULL, "{'name':'chat','type':'ntfy','topic':'t'}"));
-        restart_as(3, /* is_older= */ true);
-        for (size_t i = 0; i < G_N_ELEMENTS(bodies); i++)
-                assert_refused(cluster_change(CHANGE_EDIT, "check", "site", bodies[i]),
-                                "Node d runs an older");
-        assert_refused(cluster_change(CHANGE_EDIT, "alert", "chat", "{'tags':['t']}"),
-                        "Node d runs an older");
-        assert_refused(cluster_edit("    type: ntfy\n", "    type: ntfy\n    tags: t\n"),
-                        "An alert can have tags only");
-        assert_refused(cluster_edit("    type: tcp\n", "    type: tcp\n    after: 1m\n"),
-                        "A check can delay DOWN only");
-
-        assert_done(cluster_change(CHANGE_EDIT, "check", "site", "{'after':'','tags':['t']}"));
-        assert_done(cluster_edit("    type: ntfy\n", "    type: ntfy\n    after: 5m\n"));
-        g_assert_cmpuint(value_alert(cluster_value(), "chat")->after_usec, ==, 5 * USEC_PER_MINUTE);
-        g_assert_cmpstr(core_older_sender(cluster.hosts[0].core), ==, "d");
-        restart_as(3, /* is_older= */ false);
-        g_assert_null(core_older_sender(cluster.hosts[0].core));
-        assert_done(cluster_change(CHANGE_EDIT, "alert", "chat", "{'tags':['t']}"));
-        cluster_end();
-}
-
-/* The master itself is only disguised, so it still chooses. */
-static void test_older_master(void) {
-        begin("{'probes':1}");
-        host_pose_as(0, LEVEL_SECOND_RELEASE);
-        cluster_play(5 * SEC);
-        g_assert_cmphex(find_probing() | 1, ==, 0x1f);
-        assert_done(cluster_change(CHANGE_EDIT, "check", "web", "{'tags':['a']}"));
-        g_assert_cmphex(find_probing() | 1, ==, 0x1f);
-
-        host_stop(0);
-        cluster_play(30 * SEC);
-        g_assert_cmphex(find_probing(), ==, web_voters().mask);
-        cluster_end();
-}
-
 int main(int argc, char **argv) {
         g_test_init(&argc, &argv, NULL);
         g_test_add_func("/probers/takeover", test_takeover);
@@ -246,8 +174,5 @@ int main(int argc, char **argv) {
         g_test_add_func("/probers/unused-commits-nothing", test_unused_commits_nothing);
         g_test_add_func("/probers/mistakes", test_mistakes);
         g_test_add_func("/probers/warnings", test_warnings);
-        g_test_add_func("/probers/refused-with-older-node", test_refused_with_older_node);
-        g_test_add_func("/probers/new-settings-with-older-node", test_new_settings_with_older_node);
-        g_test_add_func("/probers/older-master", test_older_master);
         return g_test_run();
 }

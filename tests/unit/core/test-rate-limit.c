@@ -177,22 +177,6 @@ static void test_wait_is_observed(void) {
         end();
 }
 
-/* An older master does not wait for the probes, so they keep their distance only if the timeout has room. */
-static void test_older_master(void) {
-        for (unsigned i = 0; i < 2; i++) {
-                const bool has_room = i == 0;
-                const char *timeout = has_room ? "10s" : "1s";
-
-                begin(3, timeout);
-                host_pose_as(0, LEVEL_THIRD_RELEASE);
-                play(20 * SEC);
-                apply("new", timeout);
-                play(20 * SEC);
-                g_assert_cmpint(server.n_refused == 0, ==, has_room);
-                end();
-        }
-}
-
 /* The delay ends for all checks within seconds, and each gets a last round. */
 static void test_delayed_downs_share_a_message(void) {
         begin(1, "10s");
@@ -210,7 +194,6 @@ int main(int argc, char **argv) {
         g_test_add_func("/core/rate-limit/outage-is-found", test_outage_is_found);
         g_test_add_func("/core/rate-limit/rounds-wait", test_rounds_wait);
         g_test_add_func("/core/rate-limit/wait-is-observed", test_wait_is_observed);
-        g_test_add_func("/core/rate-limit/older-master", test_older_master);
         g_test_add_func("/core/rate-limit/delayed-downs-share-a-message",
                         test_delayed_downs_share_a_message);
         return g_test_run();

@@ -188,14 +188,6 @@ static void test_job_on_the_node(void) {
         cluster_end();
 }
 
-static void test_older_node_may_take_beats(void) {
-        begin(3, ONLY_A);
-        host_pose_as(2, LEVEL_SIXTH_RELEASE);
-        lose_a();
-        assert_mails(12 * MINUTE, "DOWN job");
-        cluster_end();
-}
-
 static void test_restarts_meanwhile(void) {
         begin(5, ONLY_A);
         lose_a();
@@ -297,7 +289,6 @@ int main(int argc, char **argv) {
         g_test_add_func("/receivers/other-node", test_other_node);
         g_test_add_func("/receivers/one-url", test_one_url);
         g_test_add_func("/receivers/job-on-the-node", test_job_on_the_node);
-        g_test_add_func("/receivers/older-node-may-take-beats", test_older_node_may_take_beats);
         g_test_add_func("/receivers/restarts-meanwhile", test_restarts_meanwhile);
         g_test_add_func("/receivers/node-is-replaced", test_node_is_replaced);
         g_test_add_func("/receivers/second-absence", test_second_absence);

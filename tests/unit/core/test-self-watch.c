@@ -388,10 +388,6 @@ static void test_base_urls(void) {
                         "beat_url: the URL");
         assert_done(cluster_edit("peers:", "beat_url: https://[::1]:8443/beat/\npeers:"));
 
-        host_pose_as(2, LEVEL_THIRD_RELEASE);
-        assert_refused(cluster_edit("peers:", "private_url: https://example.com/\npeers:"),
-                        "Node c runs an older");
-        host_pose_as(2, /* level= */ 0);
         assert_done(cluster_edit("peers:", "private_url: https://example.com/\npeers:"));
         yaml = cluster_yaml();
         g_assert_nonnull(strstr(yaml, "private_url: "));
@@ -404,14 +400,8 @@ static void test_cockpit_url(void) {
 
         cluster_begin(3);
         assert_refused(cluster_edit("peers:", "cockpit_url: a:9090\npeers:"), "cockpit_url: the URL");
-        host_pose_as(2, LEVEL_FIFTH_RELEASE);
-        assert_refused(cluster_edit("peers:", "cockpit_url: https://a:9090\npeers:"),
-                        "Node c runs an older");
-        host_pose_as(2, /* level= */ 0);
         assert_done(cluster_edit("peers:", "cockpit_url: https://a:9090\npeers:"));
 
-        /* An older node that returns blocks no other edit. */
-        host_pose_as(2, LEVEL_FIFTH_RELEASE);
         assert_done(cluster_edit("peers:", "beat_url: https://a/beat/\npeers:"));
         yaml = cluster_yaml();
         g_assert_nonnull(strstr(yaml, "cockpit_url: "));

@@ -269,16 +269,6 @@ static void test_failover(void) {
         end();
 }
 
-static void test_older_node(void) {
-        begin(3);
-        host_pose_as(2, LEVEL_SEVENTH_RELEASE);
-        assert_run(DISK, 10, "1 DOWN host; 5 DOWN host");
-        assert_mails(10 * MINUTE + 55 * SEC, "DOWN host");
-        assert_run(SILENT, 6, "0 STILL DOWN host; 4 STILL DOWN host");
-        g_assert_null(value_incident(cluster_value(), "host")->silence);
-        end();
-}
-
 /* A server that does not return is treated like any target that is down after its window. */
 static void test_window(void) {
         uint64_t due;
@@ -545,13 +535,16 @@ static void test_finding_and_failover(void) {
         end();
 }
 
+/* Former releases did not store which findings an acknowledgement covers. */
 static void test_acknowledged_before_the_upgrade(void) {
+        Incident *former;
+
         begin(3);
-        host_pose_as(2, LEVEL_EIGHTH_RELEASE);
         assert_run(DISK, 10, "1 DOWN host; 5 DOWN host");
         acknowledge_findings(DISK);
-        g_assert_null(incident()->worse);
-        host_pose_as(2, LEVEL_NINTH_RELEASE);
+        former = incident_copy(incident());
+        object_clear_field(object_field(&incident_type, "worse"), former);
+        cluster_store(RECORD_INCIDENT, former);
         assert_run(UNIT "; " DISK, 20, "1 STILL DOWN host");
         acknowledge_findings(UNIT "; " DISK);
         assert_run(DATABASE "; " DISK, 20, ESCALATES);
@@ -690,7 +683,6 @@ int main(int argc, char **argv) {
         g_test_add_func("/servers/acknowledged-findings", test_acknowledged_findings);
         g_test_add_func("/servers/acknowledged-silence", test_acknowledged_silence);
         g_test_add_func("/servers/failover", test_failover);
-        g_test_add_func("/servers/older-node", test_older_node);
         g_test_add_func("/servers/window", test_window);
         g_test_add_func("/servers/window-is-slightly-overrun", test_window_is_slightly_overrun);
         g_test_add_func("/servers/window-ends-before-the-deadline", test_window_ends_before_the_deadline);

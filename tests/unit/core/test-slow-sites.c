@@ -149,17 +149,6 @@ static void test_slow_and_then_dead(void) {
         g_assert_cmpuint(paired, <=, alone);
 }
 
-static void test_degraded_by_needs_a_level(void) {
-        static const char page[] = "{'name':'p','degraded_by':[{'check':'shop','by':'shop-slow'}]}";
-
-        begin(3, /* has_second_check= */ true);
-        host_pose_as(2, LEVEL_SEVENTH_RELEASE);
-        assert_refused(cluster_change(CHANGE_ADD_PAGE, "page", NULL, page), "A second check can degrade");
-        host_pose_as(2, /* level= */ 0);
-        assert_done(cluster_change(CHANGE_ADD_PAGE, "page", NULL, page));
-        cluster_end();
-}
-
 int main(int argc, char **argv) {
         static const Series all[] = {
                 { "/core/slow-sites/a-quarter-each-day", slow_quarter_each_day, true },
@@ -176,7 +165,6 @@ int main(int argc, char **argv) {
         for (size_t i = 0; i < G_N_ELEMENTS(all); i++)
                 g_test_add_data_func(all[i].path, &all[i], test_series);
         g_test_add_func("/core/slow-sites/slow-and-then-dead", test_slow_and_then_dead);
-        g_test_add_func("/core/slow-sites/degraded-by-needs-a-level", test_degraded_by_needs_a_level);
         r = g_test_run();
         g_rand_free(dice);
         return r;

@@ -665,25 +665,6 @@ static void test_missing_probes_are_no_improvement(void) {
         cluster_end();
 }
 
-static void test_waits_for_older_nodes(void) {
-        begin(3);
-        host_pose_as(2, LEVEL_THIRD_RELEASE);
-        cluster_play(10 * SEC);
-        assert_refused(cluster_change(CHANGE_EDIT, "check", "web", "{'unstable':'off'}"),
-                        "runs an older version");
-        break_one_of_three();
-        assert_mails(30 * MINUTE, "");
-        g_assert_cmpint(mark_of("web"), ==, INSTABILITY_NONE);
-        host_pose_as(2, /* level= */ 0);
-        assert_mails(5 * SEC, "UNSTABLE web");
-
-        host_pose_as(2, LEVEL_THIRD_RELEASE);
-        assert_mails(10 * MINUTE, "");
-        world = (World){};
-        assert_mails(65 * MINUTE, "STABLE web");
-        cluster_end();
-}
-
 /* A round without a majority must not speak for the target more than a good round does. */
 static void test_rounds_without_an_answer(void) {
         begin_unstable(1);
@@ -756,7 +737,6 @@ int main(int argc, char **argv) {
         g_test_add_func("/unstable/settings/templates", test_templates);
         g_test_add_func("/unstable/nodes/restarts", test_restarts);
         g_test_add_func("/unstable/nodes/switched-off", test_switched_off);
-        g_test_add_func("/unstable/nodes/older", test_waits_for_older_nodes);
         g_test_add_func("/unstable/nodes/missing-probes", test_missing_probes_are_no_improvement);
         g_test_add_func("/unstable/settings/new-target", test_new_target);
         g_test_add_func("/unstable/outage/two-of-three-return", test_two_of_three_return);

@@ -304,14 +304,6 @@ static void test_dead_node_is_not_awaited(void) {
         cluster_end();
 }
 
-static void test_older_master(void) {
-        begin(2);
-        g_assert_null(core_unmeasuring_master(cluster.hosts[1].core));
-        host_pose_as(0, LEVEL_ELEVENTH_RELEASE);
-        g_assert_cmpstr(core_unmeasuring_master(cluster.hosts[1].core), ==, "a");
-        cluster_end();
-}
-
 /* ---- if the offer is ignored ---- */
 
 static void test_messages(void) {
@@ -408,17 +400,6 @@ static void test_node_that_still_votes(void) {
         cluster_end();
 }
 
-static void test_list_waits_for_upgrade(void) {
-        begin(3);
-        add_check("nas", ",'nodes':['c']");
-        host_pose_as(1, LEVEL_ELEVENTH_RELEASE);
-        host_stop(2);
-        assert_mails(4 * MINUTE, "DOWN c");
-        assert_mail_lacks("not monitored");
-        assert_mail_says(0, "the other nodes continue with their own checks; ");
-        cluster_end();
-}
-
 int main(int argc, char **argv) {
         g_test_init(&argc, &argv, NULL);
         g_test_add_func("/vantage/one-answer", test_one_answer);
@@ -436,7 +417,6 @@ int main(int argc, char **argv) {
         g_test_add_func("/vantage/down-during-join", test_down_during_join);
         g_test_add_func("/vantage/pending", test_pending);
         g_test_add_func("/vantage/dead-node-is-not-awaited", test_dead_node_is_not_awaited);
-        g_test_add_func("/vantage/older-master", test_older_master);
         g_test_add_func("/vantage/messages", test_messages);
         g_test_add_func("/vantage/grouped-message", test_grouped_message);
         g_test_add_func("/vantage/real-outage-during-delay", test_real_outage_during_delay);
@@ -444,6 +424,5 @@ int main(int argc, char **argv) {
         g_test_add_func("/vantage/many-checks", test_many_checks);
         g_test_add_func("/vantage/list-is-fixed-when-queued", test_list_is_fixed_when_queued);
         g_test_add_func("/vantage/node-that-still-votes", test_node_that_still_votes);
-        g_test_add_func("/vantage/list-waits-for-upgrade", test_list_waits_for_upgrade);
         return g_test_run();
 }

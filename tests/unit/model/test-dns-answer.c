@@ -4,38 +4,36 @@
 #include "base/limits.h"
 #include "config/validate-dns.h"
 #include "config/validate.h"
-#include "wire/codec.h"
 
 #define HEX_56 "0C72AC70B745AC19998811B131D662C9AC69DBDBE7CB23E5B514B566"
 
 static void test_matches(void) {
         static const struct {
                 const char *type, *answer, *record;
-                bool matches, is_wide;
+                bool matches;
         } cases[] = {
-                { "A", "192.0.2.*", "192.0.2.1", true, false },
-                { "A", "a.test.\t\t300\tIN\tA\t192.0.2.1", "192.0.2.1", true, true },
-                { "AAAA", "2001:DB8:0::1", "2001:db8::1", true, false },
-                { "MX", "10 Mail.test.", "10 mail.test", true, false },
-                { "MX", "10   mail.test.", "10 mail.test", true, true },
-                { "MX", "0 .", "0 .", true, false },
-                { "MX", "10 mail.test.", "20 mail.test", false, false },
-                { "SOA", "n.test. a\\.b.test. *", "n.test a\\.b.test 1 2 3 4 5", true, false },
-                { "CAA", "0 issue \"ca.test; a=b\"", "0 issue ca.test; a=b", true, false },
-                { "TLSA", "3 1 1 " HEX_56 " 64C5D3D6", "3 1 1 " HEX_56 "64c5d3d6", true, true },
-                { "TLSA", "* " HEX_56 " 64C5D3D6", "3 1 1 " HEX_56 "64c5d3d6", true, true },
-                { "DNSKEY", "257 3 13 qujd", "257 3 13 QUJD", false, false },
-                { "HINFO", "\"a b\" \"c\"", "a b c", true, true },
-                { "TXT", "\"v=spf1 \" \"-all\"", "v=spf1 -all", true, false },
-                { "TXT", "a.test. 60 IN TXT \"a\"  \"b\"", "ab", true, true },
-                { "TXT", "\"say \\\"hi\\\" \\\\ \\195\\188\\; \\000\"", "say \"hi\" \\ ü; \\x00", true,
-                                true },
-                { "TXT", "v=DKIM1\\;  k=rsa", "v=DKIM1;  k=rsa", true, true },
-                { "TXT", "say \"hi\" C:\\dir", "say \"hi\" C:\\dir", true, true },
-                { "TXT", "\"a\\*\"", "a*", true, true },
-                { "TXT", "\"a\\*\"", "ab", false, true },
-                { "TXT", "\"\"", "", true, false },
-                { "TXT", "Text", "text", false, false },
+                { "A", "192.0.2.*", "192.0.2.1", true },
+                { "A", "a.test.\t\t300\tIN\tA\t192.0.2.1", "192.0.2.1", true },
+                { "AAAA", "2001:DB8:0::1", "2001:db8::1", true },
+                { "MX", "10 Mail.test.", "10 mail.test", true },
+                { "MX", "10   mail.test.", "10 mail.test", true },
+                { "MX", "0 .", "0 .", true },
+                { "MX", "10 mail.test.", "20 mail.test", false },
+                { "SOA", "n.test. a\\.b.test. *", "n.test a\\.b.test 1 2 3 4 5", true },
+                { "CAA", "0 issue \"ca.test; a=b\"", "0 issue ca.test; a=b", true },
+                { "TLSA", "3 1 1 " HEX_56 " 64C5D3D6", "3 1 1 " HEX_56 "64c5d3d6", true },
+                { "TLSA", "* " HEX_56 " 64C5D3D6", "3 1 1 " HEX_56 "64c5d3d6", true },
+                { "DNSKEY", "257 3 13 qujd", "257 3 13 QUJD", false },
+                { "HINFO", "\"a b\" \"c\"", "a b c", true },
+                { "TXT", "\"v=spf1 \" \"-all\"", "v=spf1 -all", true },
+                { "TXT", "a.test. 60 IN TXT \"a\"  \"b\"", "ab", true },
+                { "TXT", "\"say \\\"hi\\\" \\\\ \\195\\188\\; \\000\"", "say \"hi\" \\ ü; \\x00", true },
+                { "TXT", "v=DKIM1\\;  k=rsa", "v=DKIM1;  k=rsa", true },
+                { "TXT", "say \"hi\" C:\\dir", "say \"hi\" C:\\dir", true },
+                { "TXT", "\"a\\*\"", "a*", true },
+                { "TXT", "\"a\\*\"", "ab", false },
+                { "TXT", "\"\"", "", true },
+                { "TXT", "Text", "text", false },
         };
 
         for (size_t i = 0; i < G_N_ELEMENTS(cases); i++) {
@@ -45,7 +43,6 @@ static void test_matches(void) {
                 g_assert_true(dns_answer_is_possible(type, cases[i].answer));
                 g_assert_cmpint(dns_answer_matches(type, cases[i].answer, cases[i].record), ==,
                                 cases[i].matches);
-                g_assert_cmpint(dns_answer_is_wide(type, cases[i].answer), ==, cases[i].is_wide);
         }
 }
 
@@ -121,40 +118,6 @@ static void test_limits(void) {
         g_assert_cmpint(check_validate(&check, NULL), <, 0);
 }
 
-static Check *decode(const char *json) {
-        void *check;
-
-        g_assert_cmpint(codec_decode(&check_type, json, strlen(json), &check, NULL), ==, 0);
-        return check;
-}
-
-static void test_stored(void) {
-        Check check = dns_check("*.a.test", "HTTPS", (char *[]){ (char *) "1  .", NULL });
-        _cleanup_(check_freep) Check *again = NULL, *edited = NULL;
-        g_autofree char *stored = NULL, *shown = NULL;
-
-        check.resolvers = (char *[]){ (char *) "ns.test", NULL };
-        stored = codec_encode_text(&check_type, &check);
-        g_assert_cmpstr(stored, ==,
-                        "{\"name\":\"zone\",\"type\":\"dns\",\"target\":\"_.a.test\",\"target_wide\":\"*.a."
-                        "test\","
-                        "\"dns_record\":\"TXT\",\"dns_record_wide\":\"HTTPS\",\"dns_answers\":[\"*\"],"
-                        "\"dns_answers_wide\":[\"1  "
-                        ".\"],\"resolvers\":[],\"resolvers_wide\":[\"ns.test\"]}");
-        again = decode(stored);
-        g_assert_true(check_equal(again, &check));
-        shown = codec_encode_text_as(&check_type, &check, CODEC_PEOPLE);
-        g_assert_null(strstr(shown, CODEC_WIDE));
-
-        /* after an older node has changed the target, and kept the name server */
-        edited = decode("{\"name\":\"zone\",\"type\":\"dns\",\"target\":\"b.test\",\"target_wide\":\"*.a."
-                        "test\","
-                        "\"resolvers_wide\":[\"ns.test\"]}");
-        g_assert_cmpstr(edited->target, ==, "b.test");
-        g_assert_cmpstr(edited->resolvers[0], ==, "ns.test");
-        g_assert_null(edited->extra);
-}
-
 int main(int argc, char *argv[]) {
         g_test_init(&argc, &argv, NULL);
         g_test_add_func("/model/dns-answer/matches", test_matches);
@@ -162,6 +125,5 @@ int main(int argc, char *argv[]) {
         g_test_add_func("/model/dns-answer/futile", test_futile);
         g_test_add_func("/model/dns-answer/names", test_names);
         g_test_add_func("/model/dns-answer/limits", test_limits);
-        g_test_add_func("/model/dns-answer/stored", test_stored);
         return g_test_run();
 }

@@ -30,7 +30,6 @@ typedef struct Whole {
         Part *part;
         GPtrArray *parts;
         char *json;
-        char *extra;
 } Whole;
 
 static const Field whole_fields[] = {
@@ -46,7 +45,6 @@ static const Field whole_fields[] = {
         FIELD(Whole, part, FIELD_OBJECT, .object = &part_type),
         FIELD(Whole, parts, FIELD_LIST, .object = &part_type),
         FIELD(Whole, json, FIELD_JSON),
-        FIELD(Whole, extra, FIELD_EXTRA),
 };
 static const ObjectType whole_type = OBJECT_TYPE(Whole, "whole", whole_fields);
 
@@ -75,7 +73,6 @@ static Whole *whole(void) {
         g_ptr_array_add(w->parts, part("two"));
         g_ptr_array_add(w->parts, part("three"));
         w->json = g_strdup("[1]");
-        w->extra = g_strdup("{\"x\":1}");
         return w;
 }
 
@@ -140,7 +137,7 @@ static void test_unequal_values(void) {
 static void test_emptiness(void) {
         char *none[] = { NULL };
         g_autoptr(GPtrArray) nothing = g_ptr_array_new();
-        Whole a = {}, b = { .string = (char *) "", .strv = none, .parts = nothing, .extra = (char *) "" };
+        Whole a = {}, b = { .string = (char *) "", .strv = none, .parts = nothing };
 
         /* nothing and an empty something are the same */
         g_assert_true(object_equal(&whole_type, &a, &b));
@@ -151,7 +148,6 @@ static void test_emptiness(void) {
 static void test_names(void) {
         g_assert_true(object_field(&whole_type, "type") == &whole_fields[7]);
         g_assert_null(object_field(&whole_type, "kind"));
-        g_assert_null(object_field(&whole_type, "extra")); /* the place of the unknown has no name */
 }
 
 static void test_nearest(void) {
@@ -186,6 +182,56 @@ static void test_secret_overwritten(void) {
                 g_assert_null(memmem(left, sizeof(left), "ssss", 4));
 }
 
+/* Level 20 has added `note`, and level 30 the sizes above 9. */
+typedef struct Box {
+        char *note;
+        uint64_t size;
+        struct Box *lid;
+        GPtrArray *contents;
+} Box;
+
+static const ObjectType box_type;
+
+static uint64_t level_of_size(const void *box) {
+        return ((const Box *) box)->size > 9 ? 30 : 0;
+}
+
+static const Field box_fields[] = {
+        FIELD(Box, note, FIELD_STRING, .since = 20),
+        FIELD(Box, size, FIELD_UINT, .value_since = level_of_size),
+        FIELD(Box, lid, FIELD_OBJECT, .object = &box_type),
+        FIELD(Box, contents, FIELD_LIST, .object = &box_type),
+};
+static const ObjectType box_type = OBJECT_TYPE(Box, "box", box_fields);
+
+static const char *newer_in(const Box *box, uint64_t level) {
+        const Field *field = object_find_newer(&box_type, box, level);
+
+        return field ? field->name : NULL;
+}
+
+static void test_find_newer(void) {
+        Box empty = { .note = "" }, small = { .size = 9 }, noted = { .note = "x" }, large = { .size = 10 };
+        g_autoptr(GPtrArray) contents = g_ptr_array_new();
+        const Box outer = { .lid = &(Box){ .contents = contents } };
+
+        g_assert_null(newer_in(NULL, 19));
+        g_assert_null(newer_in(&empty, 19));
+        g_assert_null(newer_in(&small, 19));
+        g_assert_cmpstr(newer_in(&noted, 19), ==, "note");
+        g_assert_null(newer_in(&noted, 20));
+        g_assert_cmpstr(newer_in(&large, 29), ==, "size");
+        g_assert_null(newer_in(&large, 30));
+
+        g_assert_cmpstr(newer_in(&(Box){ .lid = &noted }, 19), ==, "note");
+        g_assert_null(newer_in(&outer, 19));
+        g_ptr_array_add(contents, &small);
+        g_ptr_array_add(contents, &large);
+        g_ptr_array_add(contents, &empty);
+        g_assert_cmpstr(newer_in(&outer, 29), ==, "size");
+        g_assert_null(newer_in(&outer, 30));
+}
+
 int main(int argc, char *argv[]) {
         g_test_init(&argc, &argv, NULL);
         g_test_add_func("/field/copy", test_copy);
@@ -195,5 +241,6 @@ int main(int argc, char *argv[]) {
         g_test_add_func("/field/names", test_names);
         g_test_add_func("/field/nearest", test_nearest);
         g_test_add_func("/field/secret-overwritten", test_secret_overwritten);
+        g_test_add_func("/field/find-newer", test_find_newer);
         return g_test_run();
 }

@@ -3,7 +3,6 @@
 /* Goes over all kinds of checks, so a new kind fails here if it lacks what its siblings have. */
 
 #include "../fixture.h"
-#include "cluster/older-probers.h"
 #include "config/connection-string.h"
 #include "config/diagnostic.h"
 #include "config/normalize.h"
@@ -72,34 +71,6 @@ static void expect_connection_string(CheckKind kind) {
         g_assert_cmpint(check_validate(check, NULL), ==, 0);
 }
 
-static bool warns_of_node(CheckKind kind, uint64_t level) {
-        _cleanup_(value_unrefp) Value *value =
-                        fixture_value(/* n_peers= */ 2, /* n_checks= */ 0, USEC_PER_MINUTE);
-        _cleanup_(peer_freep) Peer *peer = fixture_peer(1);
-        g_autoptr(GHashTable) older = g_hash_table_new(g_str_hash, g_str_equal);
-        g_autoptr(GPtrArray) checks = g_ptr_array_new(), warnings = diagnostic_list_new();
-        Check check = { .id = "new", .name = "new", .type = kind };
-
-        g_hash_table_insert(older, peer->node_id, GSIZE_TO_POINTER(level));
-        g_ptr_array_add(checks, &check);
-        older_probers_warn(value, checks, older, warnings);
-        return warnings->len > 0;
-}
-
-static void expect_level(CheckKind kind) {
-        const uint64_t level = check_kinds[kind].level;
-
-        if (kind <= CHECK_DOMAIN) {
-                g_assert_false(warns_of_node(kind, LEVEL_SECOND_RELEASE));
-                return;
-        }
-        /* 1.7.0 knows the kinds up to mongodb, and no later one. */
-        g_assert_cmpuint(level, >=, kind <= CHECK_MONGODB ? LEVEL_ELEVENTH_RELEASE : LEVEL_TWELFTH_RELEASE);
-        g_assert_cmpuint(level, <=, LEVEL_OWN);
-        g_assert_true(warns_of_node(kind, level - 1));
-        g_assert_false(warns_of_node(kind, level));
-}
-
 static void test_kind(const void *data) {
         const CheckKind kind = GPOINTER_TO_INT(data);
 
@@ -109,7 +80,6 @@ static void test_kind(const void *data) {
         expect_options(kind);
         expect_distance_between_probes(kind);
         expect_connection_string(kind);
-        expect_level(kind);
 }
 
 /* Manuals print this list. A mistyped word would silently match no kind. */

@@ -166,28 +166,6 @@ static void test_oldest_node_has_room(void) {
                         <=, STATE_EXTRA_MAX_BYTES);
 }
 
-/* At any depth. Checks and reasons have limits of their own. */
-static unsigned count_unflagged_fields(const ObjectType *type) {
-        unsigned n = 0;
-
-        if (!type || type == &check_type || type == &reason_type)
-                return 0;
-        for (size_t i = 0; i < type->n_fields; i++)
-                if (!(type->fields[i].flags & FIELD_NEW_FACT))
-                        n += 1 + count_unflagged_fields(type->fields[i].object);
-        return n;
-}
-
-/* These are the numbers of 1.3.0. A later field needs FIELD_NEW_FACT: docs/development/compatibility.md. */
-static void test_later_fields_are_new_facts(void) {
-        g_assert_cmpuint(count_unflagged_fields(&check_status_type), ==, 23);
-        g_assert_cmpuint(count_unflagged_fields(&incident_type), ==, 84);
-        g_assert_cmpuint(count_unflagged_fields(&notice_type), ==, 88);
-        g_assert_cmpuint(count_unflagged_fields(&beat_type), ==, 26);
-        g_assert_cmpuint(count_unflagged_fields(&history_type), ==, 70);
-        g_assert_cmpuint(count_unflagged_fields(&status_note_type), ==, 14);
-}
-
 static void test_late_down_does_not_grow(void) {
         g_autoptr(GPtrArray) reasons = largest_reasons(PAST_REASONS_MAX_BYTES);
         g_autofree char *detail = reasons_to_phrase(reasons),
@@ -218,7 +196,6 @@ int main(int argc, char **argv) {
         g_test_add_func("/model/reason/older-sentences", test_older_sentences);
         g_test_add_func("/model/reason/stale", test_stale_reasons_do_not_count);
         g_test_add_func("/model/reason/oldest-node-has-room", test_oldest_node_has_room);
-        g_test_add_func("/model/reason/later-fields-are-new-facts", test_later_fields_are_new_facts);
         g_test_add_func("/model/reason/late-down-does-not-grow", test_late_down_does_not_grow);
         g_test_add_func("/model/reason/long-reasons", test_long_reasons_leave_the_sentence);
         return g_test_run();

@@ -61,11 +61,9 @@ static const struct {
         { "zulip", 400, "{\"code\":\"BAD_REQUEST\"}", ATTEMPT_REFUSED },
 };
 
-/* A message of an older version keeps its bytes, but its answer is judged by the corrected preset. */
-static void test_results(const void *is_corrected) {
+static void test_results(void) {
         _cleanup_(notice_freep) Notice *notice = sample_event(CHECK_HTTP, NOTICE_DOWN, "n", USEC_PER_DAY);
 
-        ((NoticeItem *) notice->items->pdata[0])->is_corrected = is_corrected;
         for (size_t i = 0; i < G_N_ELEMENTS(cases); i++) {
                 _cleanup_(http_request_freep) HttpRequest *request = NULL;
                 _cleanup_(reason_freep) Reason *reason = NULL;
@@ -88,7 +86,6 @@ static void test_results(const void *is_corrected) {
 
 int main(int argc, char **argv) {
         g_test_init(&argc, &argv, NULL);
-        g_test_add_data_func("/senders/webhook-answer/results", GINT_TO_POINTER(true), test_results);
-        g_test_add_data_func("/senders/webhook-answer/results-of-older-messages", NULL, test_results);
+        g_test_add_func("/senders/webhook-answer/results", test_results);
         return g_test_run();
 }

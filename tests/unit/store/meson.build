@@ -1,15 +1,8 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
-releases_dep = declare_dependency(
-        compile_args: '-DVERSIONS_FOLDER="@0@"'.format(meson.project_source_root() / 'tests' / 'versions'),
-        dependencies: shell_dep,
-)
-
 unit_tests += [
         ['store-credential', files('test-credential.c'), shell_dep],
         ['store-database', files('fault-vfs.c', 'test-database.c'), shell_dep],
         ['store-file', files('test-file.c'), shell_dep],
-        ['store-format0', files('recorder.c', 'test-format0.c'), releases_dep],
-        ['store-layout', files('recorder.c', 'test-layout.c'), releases_dep],
         ['store-mark', files('test-mark.c'), shell_dep],
         ['store-nodefile', files('test-nodefile.c'), shell_dep],
         ['store-store', files('fault-vfs.c', 'test-store.c'), shell_dep],

@@ -10,6 +10,8 @@
 #include "base/limits.h"
 #include "fault-vfs.h"
 #include "fixture.h"
+#include "model/level.h"
+#include "store/schema.h"
 
 #define STATE_ID "8d3f0c5e"
 
@@ -340,8 +342,8 @@ static void test_damaged_rows(void) {
                 { "UPDATE accepted SET digest = zeroblob(32);", "wrong checksum of" },
                 { "UPDATE accepted SET digest = x'';", "wrong checksum of" },
                 { "UPDATE accepted SET body = CAST('{' AS BLOB);", "template k" },
-                { "UPDATE accepted SET kind = 'gossip';", "wrong checksum of gossip" },
-                { "UPDATE accepted SET kind = 'a/b';", "malformed kind of record" },
+                { "UPDATE accepted SET kind = 'gossip';", "unknown kind of record" },
+                { "UPDATE accepted SET kind = 'a/b';", "unknown kind of record" },
                 { "PRAGMA application_id = 5;", "not a quptime database" },
                 { "PRAGMA user_version = 0;", "no schema version" },
         };
@@ -358,12 +360,52 @@ static void test_damaged_rows(void) {
 }
 
 static void test_newer_schema(void) {
+        g_autofree char *sql = g_strdup_printf("PRAGMA user_version = %d;", LEVEL_OWN + 1);
+        g_autofree char *words = g_strdup_printf("was written by a newer quptime (schema %d", LEVEL_OWN + 1);
         PLACE(place);
 
         place_init(&place);
         fill(&place);
-        run_sql(&place, "PRAGMA user_version = 99;");
-        assert_refused(&place, NULL, -ENOTSUP, "newer quptime (schema 99");
+        run_sql(&place, sql);
+        assert_refused(&place, NULL, -ENOTSUP, words);
+}
+
+static int64_t stored_version(const Place *place) {
+        _cleanup_(schema_disconnectp) sqlite3 *db = NULL;
+        int64_t version = 0;
+
+        g_assert_cmpint(schema_connect(place->path, &db, /* reterr_text= */ NULL), ==, 0);
+        g_assert_cmpint(schema_query_int(db, "PRAGMA user_version;", &version), ==, 0);
+        return version;
+}
+
+static ConsensusWrite *batch_with_level(void) {
+        ConsensusWrite *batch = fixture_batch(1);
+
+        delta_put_object(batch->delta, RECORD_LEVEL, cluster_level_copy(&(ClusterLevel){ LEVEL_OWN }));
+        return batch;
+}
+
+static void test_level_raises_the_version(void) {
+        _cleanup_(consensus_write_freep) ConsensusWrite *batch = batch_with_level();
+        _cleanup_(durable_freep) Durable *durable = NULL;
+        Database *database;
+        PLACE(place);
+
+        place_init(&place);
+        database = open_at(&place, NULL);
+        g_assert_cmpint(database_begin(database), ==, 0);
+        g_assert_cmpint(database_write_batch(database, batch), ==, 0);
+        database_rollback(database);
+        (void) database_free(database);
+        g_assert_cmpint(stored_version(&place), ==, 1);
+
+        database = open_at(&place, NULL);
+        g_assert_cmpint(apply(database, batch_with_level()), ==, 0);
+        durable = reload(&database, &place);
+        (void) database_free(database);
+        g_assert_cmpint(stored_version(&place), ==, LEVEL_OWN);
+        g_assert_cmpuint(value_level(durable->accepted), ==, LEVEL_OWN);
 }
 
 #define HEADER_BITS (100 * 8) /* of SQLite's file header: each is tried */
@@ -651,6 +693,7 @@ int main(int argc, char *argv[]) {
         g_test_add_func("/store/database/held-by-sqlite", test_held_by_sqlite);
         g_test_add_func("/store/database/damaged-rows", test_damaged_rows);
         g_test_add_func("/store/database/newer-schema", test_newer_schema);
+        g_test_add_func("/store/database/level-raises-the-version", test_level_raises_the_version);
         g_test_add_func("/store/database/flipped-bytes", test_flipped_bytes);
         g_test_add_func("/store/database/damaged-keys", test_damaged_keys);
         g_test_add_func("/store/database/no-database-at-all", test_no_database_at_all);

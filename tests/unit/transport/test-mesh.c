@@ -231,20 +231,20 @@ static void test_other_cluster(void) {
         node_free(b);
 }
 
-/* These nodes send no level, like the second release. */
+/* These nodes send no level, so it counts as 0. */
 static void test_too_old(void) {
         Node *a = node_new("a", "127.0.0.1", CLUSTER), *b = node_new("b", "127.0.0.1", CLUSTER);
         Node *pair[] = { a, b, NULL };
 
         nodes_mesh(pair, 2);
         run_until(all_up, pair);
-        transport_set_level_min(a->transport, LEVEL_KEEPS_NEW_FACTS);
+        transport_set_level_min(a->transport, LEVEL_MIN);
         run_until(refused, a);
         run_until(refused, b);
         g_assert_false(transport_is_up(a->transport, b->node_id));
         g_assert_cmpuint(b->barred_version, ==, 0);
 
-        transport_set_level_min(a->transport, LEVEL_NONE);
+        transport_set_level_min(a->transport, 0);
         run_until(all_up, pair);
         node_free(a);
         node_free(b);

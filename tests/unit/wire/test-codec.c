@@ -26,7 +26,6 @@ typedef struct Thing {
         GPtrArray *checks;
         char *json;
         bool kept;
-        char *extra;
 } Thing;
 DECLARE_OBJECT(Thing, thing);
 
@@ -44,7 +43,6 @@ static const Field thing_fields[] = {
         FIELD(Thing, checks, FIELD_LIST, .object = &check_type, .max = 2),
         FIELD(Thing, json, FIELD_JSON, .max = 32),
         FIELD(Thing, kept, FIELD_BOOL, .flags = FIELD_KEEP_EMPTY),
-        FIELD(Thing, extra, FIELD_EXTRA, .max = 64),
 };
 const ObjectType thing_type = OBJECT_TYPE(Thing, "thing", thing_fields);
 
@@ -88,8 +86,8 @@ static void test_round_trip(void) {
              "\"duration\":\"1m30s\",\"instant\":17,\"time\":\"2026-05-12T15:01:32.250000Z\",\"state\":"
              "\"down\","
              "\"words\":[\"x\",\"y\"],\"check\":{\"id\":\"c\",\"type\":\"tcp\"},"
-             "\"checks\":[{\"type\":\"http\"},{\"name\":\"n\",\"type\":\"icmp\",\"later\":[1]}],"
-             "\"json\":{\"any\": [1, null]},\"kept\":true,\"newer\":{\"a\":1},\"other\":\"\xc3\xa9\"}");
+             "\"checks\":[{\"type\":\"http\"},{\"name\":\"n\",\"type\":\"icmp\"}],"
+             "\"json\":{\"any\": [1, null]},\"kept\":true}");
         same("{\"string\":\"\\\"\\\\\\n\\u0001\x7f\xf0\x9f\x98\x80\",\"kept\":false}");
 }
 
@@ -115,7 +113,7 @@ static void test_canonical(void) {
         _cleanup_(thing_freep) Thing *a = decoded("{\"zzz\":1,\"kept\":false,\"flag\":true,\"count\":3}");
         g_autofree char *text = codec_encode_text(&thing_type, a);
 
-        g_assert_cmpstr(text, ==, "{\"flag\":true,\"count\":3,\"kept\":false,\"zzz\":1}");
+        g_assert_cmpstr(text, ==, "{\"flag\":true,\"count\":3,\"kept\":false}");
 }
 
 static void test_not_utf8(void) {
@@ -127,20 +125,6 @@ static void test_not_utf8(void) {
         text = codec_encode_text(&thing_type, thing);
         back = decoded(text);
         g_assert_cmpstr(back->string, ==, "a\xef\xbf\xbd\xef\xbf\xbdz");
-}
-
-static void test_extra_by_hand(void) {
-        _cleanup_(thing_freep) Thing *thing = thing_new();
-        g_autofree char *text = NULL;
-
-        thing->extra = g_strdup(" { \"a\": {} } ");
-        text = codec_encode_text(&thing_type, thing);
-        g_assert_cmpstr(text, ==, "{\"kept\":false,\"a\": {}}");
-        g_free(thing->extra);
-        thing->extra = g_strdup("{ }");
-        g_free(text);
-        text = codec_encode_text(&thing_type, thing);
-        g_assert_cmpstr(text, ==, "{\"kept\":false}");
 }
 
 static void test_messages(void) {
@@ -177,8 +161,6 @@ static void test_messages(void) {
         refused("{\"kept\":true,\"kept\":true}", "thing: duplicate field kept");
         refused("{\"k\\u0065pt\":true,\"kept\":true}", "thing: duplicate field kept");
         refused("{\"new\":1,\"n\\u0065w\":1}", "thing: invalid JSON at byte 22: a duplicate key");
-        refused("{\"new\":\"12345678901234567890123456789012345678901234567890123456789012345\"}",
-                        "thing: more than 64 bytes of unknown fields");
         refused("{} {}", "thing: invalid JSON at byte 3: more than one value");
         refused_as(&observation_type, "{\"result\":\"ok\"}",
                         "observation.check_id: missing; required for every observation");
@@ -224,7 +206,7 @@ static void test_people_refused(void) {
                         "checks[0].key 2: no such field; did you mean \"interval\"?");
         refused_of_people(&thing_type, "{\"checks\":[{\"type\":\"tcp\",\"revision\":5}]}", 0,
                         "checks[0].revision: no such field");
-        refused_of_people(&envelope_type, "{\"later\":1}", CODEC_KEEP_UNKNOWN, "key 1: no such field");
+        refused_of_people(&envelope_type, "{\"later\":1}", CODEC_FORMER, "key 1: no such field");
         refused_of_people(&alert_type, "{\"type\":\"smtp\",\"smtp_user\":{\"kept\":true}}", 0,
                         "smtp_user: found a mapping, expected a string; if the value is text, put it in "
                         "quotes");
@@ -234,16 +216,9 @@ static void test_people_refused(void) {
 }
 
 static void test_people_unknown(void) {
-        static const char text[] = "{\"type\":\"tcp\",\"later\":{\"x\":1}}";
-        _cleanup_(check_freep) Check *check = NULL;
-        void *object = NULL;
-
-        g_assert_cmpint(codec_decode_as(&check_type, text, strlen(text), CODEC_PEOPLE | CODEC_KEEP_UNKNOWN,
-                                        &object, NULL),
-                        ==, 0);
-        check = object;
-        g_assert_cmpstr(check->extra, ==, "{\"later\":{\"x\":1}}");
-        refused_of_people(&check_type, "{\"type\":\"tcp\",\"revision\":5}", CODEC_KEEP_UNKNOWN,
+        refused_of_people(&check_type, "{\"type\":\"tcp\",\"zzzzzzzz\":{\"x\":1}}", CODEC_FORMER,
+                        "key 2: no such field");
+        refused_of_people(&check_type, "{\"type\":\"tcp\",\"revision\":5}", CODEC_FORMER,
                         "revision: no such field");
         refused_of_people(&check_type, "{\"type\":null}", 0, and_kinds("type: missing; use "));
 }
@@ -307,7 +282,7 @@ static void test_update(void) {
         g_assert_cmpstr(again, ==, "{\"name\":\"b\",\"type\":\"tcp\",\"target\":\"x:1\"}");
 }
 
-static void test_ignores_without_extra(void) {
+static void test_ignores_unknown(void) {
         static const char text[] = "{\"check_id\":\"c\",\"later\":{\"x\":[]},\"result\":\"failed\"}";
         g_autofree char *again = NULL, *error = NULL;
         void *object = NULL;
@@ -390,34 +365,6 @@ static void test_speed(void) {
         g_string_free(s, TRUE);
 }
 
-static void assert_schedule(const char *json, unsigned flags, const char *expected) {
-        _cleanup_(check_freep) Check *check = NULL;
-
-        g_assert_cmpint(codec_decode_as(&check_type, json, strlen(json), flags, (void **) &check, NULL), ==,
-                        0);
-        g_assert_cmpstr(check->schedule, ==, expected);
-        g_assert_null(check->extra);
-}
-
-static void test_cron_line(void) {
-        static const char stored[] =
-                        "{\"type\":\"beat\",\"schedule\":\"Mon *-*-* 3:0\",\"schedule_cron\":\"0 3 * * 1\"}";
-        const Check check = { .type = CHECK_BEAT, .schedule = (char *) "0 3 * * 1" };
-        g_autofree char *record = codec_encode_text(&check_type, &check);
-        g_autofree char *sent = codec_encode_text_as(&check_type, &check, CODEC_PEOPLE | CODEC_FOR_MASTER);
-        g_autofree char *shown = codec_encode_text_as(&check_type, &check, CODEC_PEOPLE);
-
-        g_assert_cmpstr(record, ==, stored);
-        g_assert_cmpstr(sent, ==, stored);
-        g_assert_cmpstr(shown, ==, "{\"type\":\"beat\",\"schedule\":\"0 3 * * 1\"}");
-        assert_schedule(stored, 0, "0 3 * * 1");
-        assert_schedule(stored, CODEC_PEOPLE | CODEC_KEEP_UNKNOWN, "0 3 * * 1");
-        /* as edited on an older node */
-        assert_schedule("{\"type\":\"beat\",\"schedule\":\"04:00\",\"schedule_cron\":\"0 3 * * 1\"}", 0,
-                        "04:00");
-        assert_schedule("{\"type\":\"beat\",\"every\":\"1h\",\"schedule_cron\":\"0 3 * * 1\"}", 0, NULL);
-}
-
 static void test_error_in_parts(void) {
         static const char *const cases[][4] = {
                 /* JSON, field, key, text */
@@ -454,7 +401,6 @@ int main(int argc, char *argv[]) {
         g_test_add_func("/wire/codec/lenient-order", test_lenient_order);
         g_test_add_func("/wire/codec/canonical", test_canonical);
         g_test_add_func("/wire/codec/not-utf8", test_not_utf8);
-        g_test_add_func("/wire/codec/extra-by-hand", test_extra_by_hand);
         g_test_add_func("/wire/codec/messages", test_messages);
         g_test_add_func("/wire/codec/people/texts", test_people);
         g_test_add_func("/wire/codec/people/refused", test_people_refused);
@@ -462,12 +408,11 @@ int main(int argc, char *argv[]) {
         g_test_add_func("/wire/codec/people/secrets", test_people_secrets);
         g_test_add_func("/wire/codec/people/new", test_new);
         g_test_add_func("/wire/codec/people/update", test_update);
-        g_test_add_func("/wire/codec/ignores-without-extra", test_ignores_without_extra);
+        g_test_add_func("/wire/codec/ignores-unknown", test_ignores_unknown);
         g_test_add_func("/wire/codec/truncated", test_truncated);
         g_test_add_func("/wire/codec/depth", test_depth);
         g_test_add_func("/wire/codec/envelope", test_envelope);
         g_test_add_func("/wire/codec/speed", test_speed);
-        g_test_add_func("/codec/cron-line", test_cron_line);
         g_test_add_func("/codec/error-in-parts", test_error_in_parts);
         return g_test_run();
 }

@@ -164,12 +164,10 @@ static void test_fair(void) {
 }
 
 static void test_error_code(void) {
-        char released[] = "No quorum: not enough nodes can reach each other. Nothing was changed.";
         char code[] = ERROR_CODE_NO_QUORUM, other[] = "other";
 
         g_assert_true(envelope_lacks_quorum(&(Envelope){ .error = other, .code = code }));
-        g_assert_true(envelope_lacks_quorum(&(Envelope){ .error = released }));
-        g_assert_false(envelope_lacks_quorum(&(Envelope){ .error = released, .code = other }));
+        g_assert_false(envelope_lacks_quorum(&(Envelope){ .error = other, .code = other }));
         g_assert_false(envelope_lacks_quorum(&(Envelope){ .error = other }));
 }
 

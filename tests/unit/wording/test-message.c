@@ -241,7 +241,6 @@ static void test_older_notices(void) {
         assert_says(bundle, "RECOVERED b: was down for 30 s (up since ");
         assert_says(bundle, "UNWATCHED a: was down for 60 s before the check was disabled");
 
-        item->wording = 0;
         item->transition->not_ok = 2;
         item->since = WALL - 5 * USEC_PER_MINUTE;
         item->note = g_strdup("again");

@@ -238,14 +238,13 @@ static void test_stable_is_promised_only_if_sent(void) {
 }
 
 /* The body of a DOWN through ntfy. */
-static char *ntfy_body(const char *base, const char *template, bool is_corrected) {
+static char *ntfy_body(const char *base, const char *template) {
         _cleanup_(notice_freep) Notice *notice = sample_event(CHECK_TCP, NOTICE_DOWN, "n", USEC_PER_DAY);
         _cleanup_(http_request_freep) HttpRequest *request = NULL;
         _cleanup_(diagnostic_freep) Diagnostic *fault = NULL;
         const Message message = { .notice = notice, .body_template = (char *) template };
 
         notice->private_url = g_strdup(base);
-        ((NoticeItem *) notice->items->pdata[0])->is_corrected = is_corrected;
         g_assert_cmpint(http_request_new(&(Alert){ .type_name = "ntfy" }, "", &message, &request, &fault),
                         ==, 0);
         return g_strdup(request->body);
@@ -254,20 +253,19 @@ static char *ntfy_body(const char *base, const char *template, bool is_corrected
 static void test_tap_opens_the_link(void) {
         static const struct {
                 const char *base, *template;
-                bool is_corrected, opens, advises;
+                bool opens, advises;
         } cases[] = {
-                { "https://a/quptime#/", .is_corrected = true, .opens = true },
-                { "https://a/private/", .is_corrected = true, .opens = true },
-                { "https://a/quptime#/", "see {{.Link}}", .is_corrected = true, .opens = true },
-                { "https://a/quptime#/", "the shop is closed", .is_corrected = true },
-                { "https://a/quptime#/", .is_corrected = false },
-                { "http://localhost:9904/quptime#/", .is_corrected = true },
-                { "http://[::1]:9904/quptime#/", .is_corrected = true },
-                { NULL, .is_corrected = true, .advises = true },
+                { "https://a/quptime#/", .opens = true },
+                { "https://a/private/", .opens = true },
+                { "https://a/quptime#/", "see {{.Link}}", .opens = true },
+                { "https://a/quptime#/", "the shop is closed" },
+                { "http://localhost:9904/quptime#/", .opens = false },
+                { "http://[::1]:9904/quptime#/", .opens = false },
+                { NULL, .advises = true },
         };
 
         for (size_t i = 0; i < G_N_ELEMENTS(cases); i++) {
-                g_autofree char *body = ntfy_body(cases[i].base, cases[i].template, cases[i].is_corrected);
+                g_autofree char *body = ntfy_body(cases[i].base, cases[i].template);
                 g_autofree char *click = g_strconcat("\"click\":\"", cases[i].base, "check/", NULL);
 
                 g_test_message("%s", body);

@@ -46,7 +46,7 @@ static char *summarize(const char *path, const char *text) {
         _cleanup_(document_freep) Document *document = NULL;
         unsigned n_checks = 0, n_alerts, n_pages;
 
-        if (yaml_parse(&document_type, text, strlen(text), YAML_KEEP_UNKNOWN, (void **) &document,
+        if (yaml_parse(&document_type, text, strlen(text), (void **) &document,
                             /* reterr= */ NULL) < 0)
                 return NULL;
 

@@ -29,7 +29,7 @@ static ExitStatus read_with_secrets(Context *context, Document **ret) {
                 status = node_file_read(context, node, "the token may be wrong", &text);
         if (status != STATUS_DONE)
                 return status;
-        if (yaml_parse(&document_type, text, strlen(text), YAML_KEEP_UNKNOWN, (void **) ret,
+        if (yaml_parse(&document_type, text, strlen(text), (void **) ret,
                             /* reterr= */ NULL) < 0)
                 return fail(STATUS_FAILED, "Cannot parse " FILE_CLUSTER ".");
         return STATUS_DONE;

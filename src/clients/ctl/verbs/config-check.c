@@ -190,7 +190,7 @@ static int validate_text(Context *context, const char *text, Document **ret, Dia
         r = whole_text_parse(text, size, &tree, reterr);
         if (r < 0)
                 return r;
-        r = yaml_decode(&document_type, tree, size, /* flags= */ 0, (void **) &document, reterr);
+        r = yaml_decode(&document_type, tree, size, (void **) &document, reterr);
         if (r < 0)
                 return r;
 

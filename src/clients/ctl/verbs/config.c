@@ -41,7 +41,7 @@
 static ExitStatus make_portable(char **text) {
         _cleanup_(document_freep) Document *document = NULL;
 
-        if (yaml_parse(&document_type, *text, strlen(*text), YAML_KEEP_UNKNOWN, (void **) &document,
+        if (yaml_parse(&document_type, *text, strlen(*text), (void **) &document,
                             /* reterr= */ NULL) < 0)
                 return fail(STATUS_FAILED, BAD_REPLY_TEXT);
         g_free(*text);

@@ -67,7 +67,7 @@ static Next ask_what_now(Edit *edit) {
 static Document *parse(const char *text) {
         void *document = NULL;
 
-        if (yaml_parse(&document_type, text, strlen(text), YAML_KEEP_UNKNOWN, &document, NULL) < 0)
+        if (yaml_parse(&document_type, text, strlen(text), &document, NULL) < 0)
                 return NULL;
         return document;
 }

@@ -191,7 +191,7 @@ static ExitStatus read_documents(Restore *restore) {
         const BackupHead *head = restore->backup.head;
         ExitStatus status;
 
-        if (yaml_parse(&document_type, head->configuration, strlen(head->configuration), YAML_KEEP_UNKNOWN,
+        if (yaml_parse(&document_type, head->configuration, strlen(head->configuration),
                             (void **) &restore->saved, &diagnostic) < 0)
                 return fail(STATUS_FAILED, "Cannot restore %s: %s: %s", restore->backup.label,
                                 diagnostic->field ?: "configuration", diagnostic->text);
