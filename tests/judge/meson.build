@@ -9,6 +9,7 @@ quptime_judge = executable(
         files('../../src/daemon/reports/digest.c', '../../src/daemon/reports/text.c'),
         c_args: '-DKNOWN_FAILURES="@0@"'.format(meson.current_source_dir() / 'known-failures.txt'),
         link_with: [libquptime_api, inside],
+        link_args: cluster_link_args,
         dependencies: [pure_dep, libsystemd],
 )
 # A day of three nodes takes thirty times as long as a day of one. With QUPTIME_LONG=1, each test plays all of its days.

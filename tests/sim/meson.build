@@ -96,6 +96,7 @@ test(
                 files('month.c', 'history-file.c', 'history-replay.c', '../unit/core/archives.c', '../unit/core/cluster.c'),
                 link_with: inside,
                 dependencies: pure_dep,
+                link_args: cluster_link_args,
         ),
         suite: ['sim', 'plain'],
         protocol: 'tap',

@@ -1,6 +1,8 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 # One folder per room; each adds a line `[name, sources, dependency]` per test program to unit_tests.
 unit_tests = []
+# For each program with core/cluster.c, where a host may run the last release.
+cluster_link_args = ['-Wl,--wrap=level_decide']
 # For tests whose own code is not optimized, see below.
 cluster_dep = declare_dependency(
         link_with: static_library(
@@ -9,6 +11,7 @@ cluster_dep = declare_dependency(
                 dependencies: pure_dep,
                 override_options: ['optimization=0'],
         ),
+        link_args: cluster_link_args,
         dependencies: pure_dep,
 )
 foreach room : rules_rooms + ['api'] + io_rooms + ['former'] + daemon_rooms + clients_rooms + clients_programs

@@ -6,6 +6,7 @@
 
 #include "../../inside.h"
 #include "config/yaml.h"
+#include "core/state.h"
 #include "wire/codec.h"
 #include "wording/message.h"
 
@@ -34,6 +35,33 @@ static void note_answer(ChangeOutcome outcome, const char *text) {
         cluster.refusal = g_strdup(text);
 }
 
+/* NOLINTBEGIN(bugprone-reserved-identifier,cert-dcl37-c,cert-dcl51-cpp): the linker chooses these names */
+bool __real_level_decide(Core *core, Instant now);
+bool __wrap_level_decide(Core *core, Instant now);
+
+bool __wrap_level_decide(Core *core, Instant now) {
+        EACH_RUNNING(host) {
+                if (host->core == core && host->runs_last_release)
+                        return false;
+        }
+        return __real_level_decide(core, now);
+}
+/* NOLINTEND(bugprone-reserved-identifier,cert-dcl37-c,cert-dcl51-cpp) */
+
+static uint64_t level_in_hello(const Host *host) {
+        return host->runs_last_release ? LEVEL_MIN : LEVEL_OWN;
+}
+
+/* As the transport does. */
+static bool rejects(const Host *host, const Host *other) {
+        return other->runs_last_release && !host->runs_last_release && host->core &&
+               value_level(core_value(host->core)) > LEVEL_MIN;
+}
+
+static bool one_rejects(const Host *a, const Host *b) {
+        return rejects(a, b) || rejects(b, a);
+}
+
 typedef struct Parcel {
         usec_t at;
         const Host *from;
@@ -43,7 +71,8 @@ typedef struct Parcel {
 } Parcel;
 
 static void receive(const Host *from, Host *to, const char *method, const char *params) {
-        if (from->is_cut_from[to - cluster.hosts] || to->is_cut_from[from - cluster.hosts])
+        if (from->is_cut_from[to - cluster.hosts] || to->is_cut_from[from - cluster.hosts] ||
+                        one_rejects(from, to))
                 return;
         if (to->core && !to->is_cut_off && !from->is_cut_off)
                 g_assert_cmpint(core_receive(to->core, host_now(to), from->id, method, params,
@@ -204,10 +233,10 @@ void host_connect(unsigned i) {
         Host *host = &cluster.hosts[i];
 
         EACH_RUNNING(other) {
-                if (other == host)
+                if (other == host || one_rejects(host, other))
                         continue;
-                core_connected(host->core, host_now(host), other->id, LEVEL_OWN);
-                core_connected(other->core, host_now(other), host->id, LEVEL_OWN);
+                core_connected(host->core, host_now(host), other->id, level_in_hello(other));
+                core_connected(other->core, host_now(other), host->id, level_in_hello(host));
         }
 }
 
@@ -250,6 +279,24 @@ void host_stop(unsigned i) {
         }
 }
 
+void host_upgrade(unsigned i) {
+        if (cluster.hosts[i].core)
+                host_stop(i);
+        cluster.hosts[i].runs_last_release = false;
+        host_start(i);
+        cluster_play(20 * SEC);
+}
+
+static Value *first_value(const Host *host, const Peer *peer) {
+        _cleanup_(value_unrefp) Value *value =
+                        consensus_first_value("cluster", peer, cluster_now().realtime);
+        _cleanup_(delta_freep) Delta *delta = delta_new();
+
+        if (host->runs_last_release)
+                delta_delete(delta, RECORD_LEVEL, "");
+        return value_apply(value, delta);
+}
+
 void cluster_add(unsigned i, const char *name) {
         g_autofree char *fingerprint = g_strdup_printf("sha256:%064u", i),
                         *address = g_strdup_printf("192.0.2.%u:9901", i + 1);
@@ -264,7 +311,7 @@ void cluster_add(unsigned i, const char *name) {
         host->id = peer.node_id;
         if (i == 0) {
                 host->disk.term = host->disk.committed_term = host->disk.committed_seq = 1;
-                host->disk.committed = consensus_first_value("cluster", &peer, cluster_now().realtime);
+                host->disk.committed = first_value(host, &peer);
         } else {
                 assert_done(cluster_change(CHANGE_ADD, "peer", NULL, body));
                 host->disk.committed = value_ref((Value *) cluster_value());
@@ -277,13 +324,23 @@ void cluster_add(unsigned i, const char *name) {
         g_assert_cmpint(value_voter_rank(cluster_value(), host->id), >=, 0);
 }
 
-void cluster_begin(unsigned n) {
+static void begin(unsigned n, bool runs_last_release) {
         cluster = (Cluster){ .now = 1000 * SEC, .mails = g_ptr_array_new_with_free_func(message_free_item) };
-        for (unsigned i = 0; i < n; i++)
+        for (unsigned i = 0; i < n; i++) {
+                cluster.hosts[i].runs_last_release = runs_last_release;
                 cluster_add(i, (char[]){ (char) ('a' + i), '\0' });
+        }
         assert_done(cluster_change(CHANGE_ADD, "alert", NULL,
                         "{'name':'ops','type':'smtp','default':true,'smtp_host':'mail',"
                         "'smtp_from':'q@example.com','smtp_to':['ops@example.com']}"));
+}
+
+void cluster_begin(unsigned n) {
+        begin(n, /* runs_last_release= */ false);
+}
+
+void cluster_begin_before_upgrade(unsigned n) {
+        begin(n, /* runs_last_release= */ true);
 }
 
 void cluster_end(void) {

@@ -14,6 +14,7 @@ typedef struct Host {
         Core *core; /* NULL: switched off */
         Durable disk;
         char *kept;
+        bool runs_last_release;         /* its hello says LEVEL_MIN, and it never raises the level */
         char *watched;                  /* CoreSetup.watched */
         int64_t clock_error;            /* of its CLOCK_REALTIME, in microseconds */
         bool is_prepared, is_announced; /* for a shutdown */
@@ -53,6 +54,7 @@ typedef struct ClusterOptions {
 extern ClusterOptions cluster_options;
 
 void cluster_begin(unsigned n);
+void cluster_begin_before_upgrade(unsigned n); /* at LEVEL_MIN, and these hosts run the last release */
 void cluster_end(void);
 void cluster_add(unsigned i, const char *name);
 void cluster_play(usec_t lasts);
@@ -68,6 +70,7 @@ char *cluster_yaml(void);
 ChangeOutcome cluster_edit(const char *find, const char *replace); /* in cluster.yaml */
 void host_start(unsigned i);
 void host_stop(unsigned i);
+void host_upgrade(unsigned i); /* starts it with this release, and plays until it is back */
 void host_connect(unsigned i); /* again, to all that run */
 
 #define assert_done(outcome) g_assert_cmpstr((outcome) == CHANGE_DONE ? "" : cluster.refusal, ==, "")

@@ -1,0 +1,205 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+/* When the cluster's level rises, and what holds it back. */
+
+#include <string.h>
+
+#include "cluster.h"
+
+enum { A, B, C, D };
+
+static void assert_level(uint64_t level) {
+        for (size_t i = 0; i < G_N_ELEMENTS(cluster.hosts); i++)
+                if (cluster.hosts[i].core)
+                        g_assert_cmpuint(value_level(core_value(cluster.hosts[i].core)), ==, level);
+}
+
+static void assert_held_back(void) {
+        cluster_play(30 * SEC);
+        assert_level(LEVEL_MIN);
+}
+
+static Upgrade upgrade_of(unsigned member, unsigned seen_by) {
+        return core_upgrade_of(cluster.hosts[seen_by].core, cluster.hosts[member].id);
+}
+
+static bool is_master(unsigned i) {
+        return core_is_master(cluster.hosts[i].core, cluster_now());
+}
+
+static void begin_with_c_missing(void) {
+        cluster_begin_before_upgrade(3);
+        host_upgrade(A);
+        host_upgrade(B);
+}
+
+/* Adds a member that never connects. */
+static void begin_join(void) {
+        g_autofree char *body = g_strdup_printf("{'node_id':'id-5','name':'new','advertise':'new:1',"
+                                                "'fingerprint':'sha256:%064u','cert_pem':'x'}",
+                        5);
+
+        assert_done(cluster_change(CHANGE_ADD, "peer", NULL, body));
+}
+
+static void test_new_cluster(void) {
+        _cleanup_(value_unrefp) Value *value =
+                        consensus_first_value("cluster", &(Peer){ .node_id = "id-0" }, 1);
+
+        g_assert_cmpuint(value_level(value), ==, LEVEL_OWN);
+}
+
+static void test_single_node(void) {
+        cluster_begin_before_upgrade(1);
+        assert_held_back();
+        host_upgrade(A);
+        assert_level(LEVEL_OWN);
+        cluster_end();
+}
+
+static void test_rises_after_the_last_node(void) {
+        static const unsigned orders[][3] = { { A, B, C }, { C, B, A } };
+
+        for (size_t i = 0; i < G_N_ELEMENTS(orders); i++) {
+                uint64_t version;
+
+                cluster_begin_before_upgrade(3);
+                version = value_meta(cluster_value())->version;
+                for (size_t j = 0; j < 3; j++) {
+                        assert_held_back();
+                        host_upgrade(orders[i][j]);
+                }
+                assert_level(LEVEL_OWN);
+                g_assert_cmpuint(value_meta(cluster_value())->version, ==, version);
+                cluster_end();
+        }
+}
+
+/* It was upgraded, but it may return with the last release. */
+static void test_dead_member(void) {
+        cluster_begin_before_upgrade(3);
+        host_upgrade(A);
+        host_upgrade(C);
+        host_stop(C);
+        host_upgrade(B);
+        assert_held_back();
+
+        cluster.hosts[C].runs_last_release = true;
+        host_start(C);
+        assert_held_back();
+        host_upgrade(C);
+        assert_level(LEVEL_OWN);
+        cluster_end();
+}
+
+static void test_removal_releases(const void *is_dead) {
+        begin_with_c_missing();
+        if (is_dead)
+                host_stop(C);
+        assert_held_back();
+        assert_done(cluster_change(CHANGE_REMOVE, "peer", "c", NULL));
+        g_assert_cmpuint(value_level(cluster_value()), ==, LEVEL_OWN);
+        cluster_end();
+}
+
+static void test_joining_member(void) {
+        begin_with_c_missing();
+        begin_join();
+        host_upgrade(C);
+        assert_held_back();
+        assert_done(cluster_change(CHANGE_REMOVE, "peer", "new", NULL));
+        assert_level(LEVEL_OWN);
+        cluster_end();
+}
+
+/* The master proposes the rise while the join is not committed yet. */
+static void test_join_just_before_the_rise(void) {
+        begin_with_c_missing();
+        host_stop(C);
+        cluster.hosts[C].runs_last_release = false;
+        host_start(C);
+        begin_join();
+        assert_held_back();
+        assert_done(cluster_change(CHANGE_REMOVE, "peer", "new", NULL));
+        assert_level(LEVEL_OWN);
+        cluster_end();
+}
+
+static void test_last_release_joins(void) {
+        begin_with_c_missing();
+        cluster.hosts[D].runs_last_release = true;
+        cluster_add(D, "d");
+        host_upgrade(C);
+        assert_held_back();
+        host_upgrade(D);
+        assert_level(LEVEL_OWN);
+        cluster_end();
+}
+
+static void test_upgrade_of(void) {
+        cluster_begin_before_upgrade(4);
+        host_upgrade(A);
+        host_upgrade(B);
+        host_stop(D);
+        for (unsigned seen_by = A; seen_by <= B; seen_by++) {
+                g_assert_cmpint(upgrade_of(A, seen_by), ==, UPGRADE_DONE);
+                g_assert_cmpint(upgrade_of(B, seen_by), ==, UPGRADE_DONE);
+                g_assert_cmpint(upgrade_of(C, seen_by), ==, UPGRADE_MISSING);
+                g_assert_cmpint(upgrade_of(D, seen_by), ==, UPGRADE_UNKNOWN);
+        }
+
+        host_upgrade(D);
+        host_upgrade(C);
+        host_stop(D);
+        g_assert_cmpint(upgrade_of(D, /* seen_by= */ A), ==, UPGRADE_DONE); /* it holds nothing back now */
+        cluster_end();
+}
+
+/* The master sees the last upgrade, but cannot store the rise. */
+static void test_failover(void) {
+        begin_with_c_missing();
+        cluster_play(MINUTE);
+        g_assert_true(is_master(A));
+        cluster.hosts[A].disk_is_full = true;
+        host_upgrade(C);
+        g_assert_true(is_master(B) || is_master(C));
+        g_assert_cmpuint(value_level(core_value(cluster.hosts[B].core)), ==, LEVEL_OWN);
+
+        cluster.hosts[A].disk_is_full = false;
+        cluster_play(MINUTE);
+        assert_level(LEVEL_OWN);
+        cluster_end();
+}
+
+static void test_never_falls(void) {
+        begin_with_c_missing();
+        host_upgrade(C);
+        assert_done(cluster_edit("peers:", "probes: 1\npeers:"));
+        for (unsigned i = A; i <= C; i++)
+                host_stop(i);
+        cluster.hosts[C].runs_last_release = true;
+        for (unsigned i = A; i <= C; i++)
+                host_start(i);
+        cluster_play(MINUTE);
+        assert_level(LEVEL_OWN);
+        assert_done(cluster_change(CHANGE_REMOVE, "peer", "c", NULL));
+        assert_level(LEVEL_OWN);
+        cluster_end();
+}
+
+int main(int argc, char **argv) {
+        g_test_init(&argc, &argv, NULL);
+        g_test_add_func("/level/new-cluster", test_new_cluster);
+        g_test_add_func("/level/single-node", test_single_node);
+        g_test_add_func("/level/rises-after-the-last-node", test_rises_after_the_last_node);
+        g_test_add_func("/level/dead-member", test_dead_member);
+        g_test_add_data_func("/level/removal-of-an-older-member", NULL, test_removal_releases);
+        g_test_add_data_func("/level/removal-of-a-dead-member", "dead", test_removal_releases);
+        g_test_add_func("/level/joining-member", test_joining_member);
+        g_test_add_func("/level/join-just-before-the-rise", test_join_just_before_the_rise);
+        g_test_add_func("/level/last-release-joins", test_last_release_joins);
+        g_test_add_func("/level/upgrade-of", test_upgrade_of);
+        g_test_add_func("/level/failover", test_failover);
+        g_test_add_func("/level/never-falls", test_never_falls);
+        return g_test_run();
+}
