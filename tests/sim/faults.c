@@ -318,6 +318,7 @@ void faults_end(Sim *sim) {
         sim->faults = false;
         sim->calm_since = sim->now;
         sim->plot = 0;
+        upgrades_end(sim);
         resolvers_heal(sim);
         targets_heal(sim);
         relays_heal(sim);

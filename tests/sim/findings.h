@@ -25,6 +25,8 @@
         X(FOUND_MARK, "a new mark \"unstable\"")                                                            \
         X(FOUND_EPISODE, "a message about such a mark")                                                     \
         X(FOUND_REST, "an outage that rests")                                                               \
+        X(FOUND_RISE, "a rise of the level during the faults")                                              \
+        X(FOUND_RETURN, "a member that goes back to the last release")                                      \
         X(FOUND_STATUS, "a current state in the status")                                                    \
         X(FOUND_METRIC, "a metric that says up")                                                            \
         X(FOUND_REPORT, "observed time in a report")                                                        \

@@ -29,6 +29,7 @@ quptime_sim = executable(
                 'oracle-history.c',
                 'oracle-holds.c',
                 'oracle-inboxes.c',
+                'oracle-level.c',
                 'oracle-marks.c',
                 'oracle-notices.c',
                 'oracle-outputs.c',
@@ -55,11 +56,13 @@ quptime_sim = executable(
                 'takeovers.c',
                 'targets.c',
                 'unstable.c',
+                'upgrades.c',
                 'waits.c',
         ),
         link_with: inside,
         dependencies: pure_dep,
-        link_args: ['-Wl,--wrap=rests_awake', '-Wl,--wrap=rests_note'], # for oracle-rests.c
+        # For oracle-rests.c and upgrades.c.
+        link_args: ['-Wl,--wrap=rests_awake', '-Wl,--wrap=rests_note', '-Wl,--wrap=level_decide'],
 )
 # In both builds: the gcc build plays many seeds, the sanitized build looks at the memory of a few.
 test(

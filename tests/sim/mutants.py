@@ -1009,6 +1009,25 @@ MUTANTS = {
         "alerts/withhold.c", "candidate->spacing.stable_at > 0 ?", "false ?"),
     "a mark that returns has a new incident": (
         "alerts/incidents.c", "g_hash_table_lookup(ended, check->id)", "NULL"),
+    "the level never rises": (
+        "core/level.c", "|| !all_are_upgraded(core)", "|| true"),
+    "the level rises beside the last release": (
+        "core/level.c", "level >= LEVEL_OWN ? UPGRADE_DONE : UPGRADE_MISSING", "UPGRADE_DONE"),
+    "the level rises without a dead member": (
+        "core/level.c", "return UPGRADE_UNKNOWN;", "return UPGRADE_DONE;"),
+    "the level rises without a joining member": (
+        "core/level.c", "if (core_upgrade_of(core, peers[i]->id)",
+        "if (value_voter_rank(core->value, peers[i]->id) >= 0 && core_upgrade_of(core, peers[i]->id)"),
+    "the level rises just after a join": (
+        "core/level.c", "change->base_version = value_meta(core->value)->version;", ""),
+    "a rise that fails is not tried again": (
+        "core/level.c", "now.boottime + RETRY_USEC", "USEC_INFINITY"),
+    "a dead member is missing after the rise": (
+        "core/level.c", "value_level(core->value) >= LEVEL_OWN || g_str_equal", "g_str_equal"),
+    "a new cluster has the last level": (
+        "consensus/consensus.c", "(ClusterLevel){ LEVEL_OWN }", "(ClusterLevel){ LEVEL_MIN }"),
+    "a cluster of the last release has this level": (
+        "cluster/value.c", "stored->level : LEVEL_MIN", "stored->level : LEVEL_OWN"),
 }
 
 # Other tests notice these too, but they are updated with the texts. So only the judge counts.

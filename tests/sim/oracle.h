@@ -83,6 +83,7 @@ struct Oracle {
         /* oracle.c */
         GHashTable *leaders;  /* term -> NodeID */
         GHashTable *contents; /* "term/seq" -> hash */
+        GHashTable *upgraded; /* set of the NodeIDs that have run this release */
         GHashTable *holders;  /* "term/seq" -> set of NodeIDs that had it on disk */
         GHashTable *numbers;  /* number of a remembered change -> id */
         GHashTable *places;   /* id of a change -> its number */

@@ -115,6 +115,9 @@ static void test_joining_member(void) {
 /* The master proposes the rise while the join is not committed yet. */
 static void test_join_just_before_the_rise(void) {
         begin_with_c_missing();
+        cluster_play(MINUTE);
+        g_assert_true(is_master(A));
+        cluster.hosts[A].delay = 100 * USEC_PER_MSEC;
         host_stop(C);
         cluster.hosts[C].runs_last_release = false;
         host_start(C);
