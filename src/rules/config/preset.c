@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "config/preset.h"
 
-#include "former/presets.h"
 #include <errno.h>
 
 #include "base/limits.h"
 #include "base/list.h"
 #include "base/text.h"
+#include "former/presets.h"
 #include "model/info.h"
 
 #define LOWER "abcdefghijklmnopqrstuvwxyz"
