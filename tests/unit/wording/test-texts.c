@@ -236,6 +236,10 @@ static void test_only_own_trouble_points_to_the_network(void) {
         (void) begin_with(CHECK_REDIS, NOTICE_CANNOT_PROBE,
                         &(Reason){ REASON_PASSWORD_WITHHELD, .text = "no TLS", .field = "insecure" });
         assert_chat_has(" UTC\nuse TLS, or on a trusted network let the check send its password unsafely\n");
+        (void) begin_with(CHECK_POSTGRES, NOTICE_CANNOT_PROBE,
+                        &(Reason){ REASON_BAD_CERTIFICATE, FAULT_SETTINGS, .text = "unknown",
+                                        .field = "insecure" });
+        assert_chat_has(" UTC\ngive the check the server's CA, or on a trusted network ");
         (void) begin_with(CHECK_MYSQL, NOTICE_CANNOT_PROBE,
                         &(Reason){ REASON_HOST_BLOCKED, .text = "blocked" });
         assert_chat_has(" UTC\non the database's server, run: mysqladmin flush-hosts\n");
