@@ -197,7 +197,7 @@ static Value *apply_with_what_follows(
         return more && !delta_is_empty(more) ? value_apply(next, more) : TAKE_PTR(next);
 }
 
-/* The asking node may not have known the cluster's time: it has just started, or its version is older. */
+/* The asking node may not have known the cluster's time, because it has just started. */
 static void correct_date(const Consensus *c, Change *change) {
         usec_t now = clock_of_cluster(&c->clock, c->now);
 

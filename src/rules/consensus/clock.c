@@ -11,7 +11,6 @@
 typedef struct Readings {
         usec_t clocks[PEERS_MAX]; /* in ascending order */
         size_t n;
-        size_t n_older; /* live voters whose version does not tell its clock */
         size_t n_voters;
 } Readings;
 
@@ -42,28 +41,23 @@ static void read_voters(const ClusterClock *clock, const Liveness *liveness, con
                         add_reading(ret, clock->realtime);
                 else if (said && said->history)
                         add_reading(ret, usec_add(said->history->realtime, age));
-                else if (said)
-                        ret->n_older++;
         }
 }
 
 /* The clocks agree if a majority of the voters lies within CLOCK_AGREE_USEC of each other. So 12:00:00,
  * 12:00:05 and 13:00:00 agree, and the cluster's time is their median, 12:00:05. But 11:00, 12:00 and 13:00
- * are disputed. An older voter does not report its clock. It counts for the largest group, if that group has
- * most of the reported clocks. */
+ * are disputed. */
 static ClockState state_of(const Readings *readings) {
         size_t most = 0;
 
-        if (readings->n == 0 || (readings->n + readings->n_older) * 2 <= readings->n_voters)
+        if (readings->n * 2 <= readings->n_voters)
                 return CLOCK_UNHEARD;
         for (size_t first = 0, last = 0; last < readings->n; last++) {
                 while (readings->clocks[last] - readings->clocks[first] > CLOCK_AGREE_USEC)
                         first++;
                 most = MAX(most, last - first + 1);
         }
-        return most * 2 > readings->n && (most + readings->n_older) * 2 > readings->n_voters
-                               ? CLOCK_AGREED
-                               : CLOCK_DISPUTED;
+        return most * 2 > readings->n_voters ? CLOCK_AGREED : CLOCK_DISPUTED;
 }
 
 /* In a dispute, each node takes the clock that is nearest to the time of the last commit, or to its own

@@ -37,8 +37,7 @@ static bool has_had_master(const Consensus *c, usec_t now, usec_t span) {
 
 /* A master keeps one connection for each key, and reports a second host once both have been seen for twice
  * dead_after (sightings.h). That host may need a redial to be seen, and the report needs a heartbeat. So a
- * master that has talked to this process for 3 * 4 s + 2 s, and has reported nothing, has confirmed it. This
- * also holds for a master of an older version. */
+ * master that has talked to this process for 3 * 4 s + 2 s, and has reported nothing, has confirmed it. */
 static usec_t confirmation_span(const Consensus *c) {
         return 3 * c->timing.dead_after + 2 * c->timing.heartbeat;
 }

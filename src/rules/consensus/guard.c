@@ -300,8 +300,8 @@ static bool awaits_move(const Consensus *c, const Guard *guard) {
         return false;
 }
 
-/* A dial without an answer is no evidence, because an older node ignores the request. A missing trial value
- * is evidence: the change itself would not be stored either. */
+/* A dial without an answer is no evidence, because either message may be lost. A missing trial value is
+ * evidence: the change itself would not be stored either. */
 GuardVerdict guard_judge(const Consensus *c, const Guard *guard) {
         const bool has_time = c->now < guard->deadline;
         const size_t needed = majority_of(value_n_voters(guard->after));

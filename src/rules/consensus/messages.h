@@ -32,7 +32,7 @@ typedef struct Ping {
         uint64_t told_term; /* the newest value that the receiver has acknowledged as durable */
         uint64_t told_seq;
         bool stalled; /* as in Heartbeat, for a follower that has not had one yet */
-        bool lapsed;  /* the leader has no lease; an older version never says so */
+        bool lapsed;  /* the leader has no lease */
 } Ping;
 DECLARE_OBJECT(Ping, ping);
 
@@ -125,7 +125,7 @@ typedef struct Heartbeat {
         bool lapsed;              /* that leader has no lease */
         bool stalled;             /* its own copy is no longer current */
         GPtrArray *uncounted;     /* of Uncounted, see list_uncounted(); NULL: none */
-        HistoryStanding *history; /* NULL: an older version */
+        HistoryStanding *history; /* NULL: the sender's consensus has no hooks for a history */
         uint64_t received;        /* consensus_join_progress() of the sender */
 } Heartbeat;
 DECLARE_OBJECT(Heartbeat, heartbeat);

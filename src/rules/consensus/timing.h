@@ -6,7 +6,7 @@
 
 #include "base/limits.h"
 
-/* A new cluster stores this E. Released nodes take a missing one for ELECTION_DEFAULT_USEC. */
+/* A new cluster stores this E. A missing one means ELECTION_DEFAULT_USEC. */
 #define ELECTION_NEW_USEC (3 * USEC_PER_SEC)
 
 typedef struct ClusterTiming {

@@ -15,7 +15,6 @@ static bool is_unseen_outage(const Verdict *verdict, const CheckVotes *votes, us
  * tie or contradicts the state, it is trusted as long as a missing one, or for the time that the rounds may
  * take. A master that has never had a majority for the state grants no such time. */
 static usec_t blind_from(const Verdict *verdict, const CheckVotes *votes, usec_t now_usec) {
-        /* The votes on a job may count for longer, but only for the sake of older voters. */
         usec_t fresh_for = MAX(verdict->timing.stale_intervals * check_interval(votes->check),
                         verdict->timing.stale_min);
         usec_t majority_at = ballot_majority_at(&votes->ballot);

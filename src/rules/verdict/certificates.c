@@ -91,7 +91,7 @@ static usec_t agreed_end(const Verdict *verdict, CheckVotes *votes, usec_t now_u
         return votes->incomplete_since + MISSING_VOTES_USEC < fresh_after ? end : committed_end(votes);
 }
 
-/* 0: the voter has seen another certificate, or is of an older version */
+/* 0: the voter has seen another certificate, or does not know its lifetime */
 static usec_t voted_lifetime(const BallotSlot *slot, usec_t end) {
         return slot->observation && slot->observation->certificate_end == end
                                ? slot->observation->certificate_lifetime
@@ -107,7 +107,7 @@ static usec_t lifetime_of(const CheckVotes *votes, usec_t end) {
         return longest;
 }
 
-/* An older master has stored a guess, or no voter knew the lifetime then. */
+/* The stored lifetime may be a guess, or no voter knew the lifetime then. */
 static bool corrects_lifetime(const CheckVotes *votes) {
         const usec_t end = committed_end(votes), lifetime = lifetime_of(votes, end);
         size_t n = 0;
@@ -134,7 +134,7 @@ static char *host_of(const CheckVotes *votes, usec_t end) {
         return NULL;
 }
 
-/* An older master stores no host. A stored one is not replaced while the end stays, or a target that
+/* A stored certificate may lack its host. A host is not replaced while the end stays, or a target that
  * redirects to several hosts with one certificate would cause a commit with each probe. */
 static bool adds_host(const CheckVotes *votes) {
         const bool lacks_host = committed(votes) && !text_is_set(committed(votes)->host);

@@ -45,9 +45,7 @@ usec_t vote_instant(usec_t now_usec, usec_t age) {
 }
 
 usec_t check_votes_fresh_after(const Verdict *verdict, const CheckVotes *votes, usec_t now_usec) {
-        /* An older voter obeys the interval of a beat check. */
-        usec_t span = verdict->timing.stale_intervals *
-                      MAX(check_interval(votes->check), votes->check->interval);
+        usec_t span = verdict->timing.stale_intervals * check_interval(votes->check);
 
         return vote_instant(now_usec, MAX(span, verdict->timing.stale_min));
 }

@@ -54,7 +54,7 @@ static bool is_overdue(const Verdict *verdict, const CheckVotes *votes, const Ch
         return view->ok + view->not_ok >= majority_of(view->total) && view->unprobed_for > rounds;
 }
 
-/* An older master leaves a blind record behind, so fresh votes overrule it. */
+/* A stored blind record may be outdated, so fresh votes overrule it. */
 static Doubt doubt_of_votes(const KnowledgeNow *now, const CheckVotes *votes, const Knowledge *known,
                 const CheckView *view) {
         const bool has_votes = view->ok + view->not_ok >= majority_of(view->total);

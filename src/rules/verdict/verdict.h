@@ -144,7 +144,7 @@ usec_t verdict_led_since(const Verdict *verdict);
 /* checks that only some nodes reach: see verdict/vantage.h */
 
 /* Of PrivateCheck, by name. The caller frees the list. *ret_n_pending: the checks that still lack a first
- * vote, so the list may grow. Under an older master it stays empty. */
+ * vote, so the list may grow. */
 GPtrArray *verdict_private_checks(const Verdict *verdict, usec_t now_usec, uint64_t *ret_n_pending);
 
 /* the mark "unstable": see verdict/recent.h */
