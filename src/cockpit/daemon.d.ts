@@ -968,7 +968,6 @@ type Problem = {
         | "check-disputed"
         | "clock-wrong"
         | "heartbeat-failing"
-        | "node-outdated"
         | "node-overloaded"
         | "port-differs"
         | "credential-missing"

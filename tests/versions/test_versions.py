@@ -17,7 +17,7 @@ from harness import BUILD, main
 FORMATS = BUILD / "tests" / "versions" / "formats"
 ADVICE = "see docs/development/compatibility.md"
 # The last release works without these members, and this one skips them.
-DROPPED = re.compile(r"\S*/(wording|planned|suspended|corrects_presets|knows_proxy) |levels.json"
+DROPPED = re.compile(r"\S*/(wording|planned|suspended|doubts_uplink|corrects_presets|knows_proxy) |levels.json"
                      r"|notice/items/event default=")
 
 

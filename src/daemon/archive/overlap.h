@@ -4,8 +4,8 @@
 /* During a move to new hosts, two clusters record the same time. Imported entries keep their dates, and
  * each check changes from one record to the other when the new cluster got that check.
  *
- * The import ends with a rewind that has `until`. So older versions cut it off where the new cluster
- * began. */
+ * The import ends with a rewind that has `until`. A reader that ignores `until` cuts it off where the new
+ * cluster began. */
 
 #include "archive/database.h"
 #include "history/cluster-past.h"

@@ -41,7 +41,7 @@ static char *shown_secret(const char *value) {
         return credential_of(value) ? g_strdup(value) : value && *value ? g_strdup(SECRET_KEPT) : NULL;
 }
 
-/* info starts with an object of this type. Unknown fields are skipped, because they may be secrets. */
+/* info starts with an object of this type. */
 static void copy_configuration(const ObjectType *type, void *info, const void *object) {
         for (size_t i = 0; i < type->n_fields; i++) {
                 const Field *field = &type->fields[i];

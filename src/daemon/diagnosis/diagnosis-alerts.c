@@ -167,8 +167,8 @@ static void report_untested(
         g_autofree char *remedy = g_strdup_printf("run \"quctl alert test %s\"", word);
 
         finding_add(findings, name, GRADE_WARN, finding_change(local, remedy),
-                        "not tested: the alert is new, or its nodes are slow, run an older version, "
-                        "or have over %d alerts to test",
+                        "not tested: the alert is new, or its nodes are slow or have over %d alerts "
+                        "to test",
                         REACH_ALERTS_MAX);
 }
 

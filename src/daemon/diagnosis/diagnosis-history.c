@@ -27,16 +27,6 @@ static void check_file(const LocalNode *local, int error, GPtrArray *findings) {
                                 local->files->paths->state_dir, archive_error_text(error));
 }
 
-static void check_master(const LocalNode *local, GPtrArray *findings) {
-        const char *master = local_master(local);
-
-        if (*master && core_history_copy(local->core, instant_now(), master) == HISTORY_COPY_OLDER)
-                finding_add(findings, NAME, GRADE_WARN, "upgrade quptime on that node",
-                                "the master %s runs an older version and records no history; this time "
-                                "counts as not observed",
-                                value_node_name(local->value, master));
-}
-
 static void check_clock(const LocalNode *local, const History *history, GPtrArray *findings) {
         const usec_t clock = core_history_clock(local->core, instant_now()),
                      until = history->until * USEC_PER_SEC;
@@ -131,7 +121,6 @@ void diagnosis_check_history(
         unsigned n_complete;
 
         check_file(local, archive_error(archive), findings);
-        check_master(local, findings);
         if (!history)
                 return;
         check_clock(local, history, findings);

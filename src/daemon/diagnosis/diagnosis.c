@@ -208,7 +208,7 @@ static bool misses(const ClockResult *result, const Peer *peer) {
         return result && strv_has(result->unconnected, peer->node_id);
 }
 
-/* A node that does not answer has its own finding. One witness is enough, because older nodes name none. */
+/* A node that does not answer has its own finding. One witness is enough. */
 static void report_connections(Diagnosis *diagnosis, const GPtrArray *clocks) {
         g_autoptr(GPtrArray) peers = g_ptr_array_new(),
                              results = g_ptr_array_new_with_free_func(clock_result_free_item);
@@ -242,7 +242,7 @@ static void report_lines(Diagnosis *diagnosis, const GPtrArray *clocks) {
         lines_report_elections(local, diagnosis->findings);
 }
 
-/* An older master accepts two such nodes. They may still share a connection, but cannot renew it. */
+/* A stored configuration may have two such nodes. They may still share a connection, but cannot renew it. */
 static void report_outbound_only(Diagnosis *diagnosis) {
         g_autoptr(GPtrArray) peers = value_in_order(diagnosis->local->value, RECORD_PEER);
         const Peer *first = NULL;

@@ -192,7 +192,7 @@ void explainer_ask(Explainer *explainer, const char *id_or_name, Call *call) {
                                 id_or_name);
                 return;
         }
-        /* Peers do not get the holds: an older one would reject a kind that it does not know. */
+        /* Each node knows the holds itself, so peers do not send them. */
         explanation->holds = hold_watch_list(explainer->hold_watch, check);
         explanation->ladder = hold_watch_ladder(explainer->hold_watch, check);
         findings_mark_acknowledged(

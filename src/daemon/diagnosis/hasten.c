@@ -75,8 +75,7 @@ static void on_answers(void *userdata) {
                 call_answer(inquiry->call, &(ManagerAnswer){ .outcome = CHANGE_DONE, .affected = names });
         else
                 call_fail(inquiry->call, CHANGE_REFUSED,
-                                "The nodes of this check are offline, or run an older version. Run \"quctl "
-                                "doctor\".");
+                                "The nodes of this check are offline. Run \"quctl doctor\".");
         g_ptr_array_remove_fast(inquiry->hastener->inquiries, inquiry);
 }
 

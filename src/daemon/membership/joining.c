@@ -327,9 +327,8 @@ static void on_secret_shared(void *userdata, const ManagerAnswer *answer) {
                 addition_failed(userdata, answer->outcome, answer->text);
 }
 
-/* The new node has a secret of its own, until it finds another in the cluster state. This is a separate
- * change, so that an older master makes it too. It withdraws no invitation, because the first invitation
- * would have stored the secret. */
+/* The new node has a secret of its own, until it finds another in the cluster state. This change withdraws
+ * no invitation, because the first invitation would have stored the secret. */
 static void share_secret(Addition *addition) {
         LocalNode *local = addition->joining->local;
         Change *change;
@@ -360,7 +359,8 @@ static void on_admitted(void *userdata, const ManagerAnswer *answer) {
         }
 }
 
-/* An older master would accept a second outbound-only node. */
+/* The master would refuse a second outbound-only node too, but would not say that the token is still
+ * valid. */
 static bool refuse_second_outbound(Addition *addition, const Peer *peer) {
         g_autoptr(GPtrArray) peers = value_in_order(addition->joining->local->value, RECORD_PEER);
         g_autofree char *refusal = peer_address_refusal(peer, /* before= */ NULL, peers), *text = NULL;
@@ -525,7 +525,6 @@ static void start_first(Joining *joining) {
         (void) timer_arm(local->event, &joining->deadline, addition->deadline, TIMER_RELAXED, on_deadline,
                         joining);
         if (!*local_master(local)) {
-                /* Released nodes recognize this error by its first two words. */
                 addition_failed(addition, CHANGE_NO_QUORUM,
                                 "No quorum: not enough nodes can reach each other. Nothing was changed. Run "
                                 "\"quctl status\" to see which nodes are missing.");

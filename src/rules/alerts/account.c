@@ -11,8 +11,9 @@ static inline bool is_open_outage(const Incident *incident) {
         return incident->kind == INCIDENT_OUTAGE && incident->phase == INCIDENT_OPEN;
 }
 
-/* An older master keeps no account. So all time since the incident began counts as down, except for what the
- * incident itself has recorded: the time up between its outages, and the time that was not observed. */
+/* A stored incident may lack its account. Then all time since the incident began counts as down, except for
+ * what the incident itself has recorded: the time up between its outages, and the time that was not
+ * observed. */
 static Account estimate(const Incident *incident, const Skipped *skipped) {
         const Unwatched *unwatched = incident->unwatched;
         Account account = { .number = incident->transition->number };
@@ -31,7 +32,7 @@ static Account estimate(const Incident *incident, const Skipped *skipped) {
         account.repeated = skipped->repeated;
         /* The sums of Skipped at the start of the outage are unknown, so the present ones take their place,
          * and no gap is deducted. But the last gap has a date. If it began during the outage, as when the
-         * older master was stopped for the upgrade, it must not count as time down. */
+         * cluster was stopped for an upgrade, it must not count as time down. */
         if (skipped->from >= incident->transition->when)
                 account.skipped = usec_sub(account.skipped, usec_sub(skipped->to, skipped->from));
         return account;
@@ -330,15 +331,13 @@ void account_close(Incident *incident, const Transition *end) {
                         doubted_from = usec_add(account->evidence->at, USEC_PER_SEC);
                 (void) last_evidence_free(account->evidence);
         } else if (is_left_down) {
-                /* No delay will count this time, so it needs no member that an older node lacks. */
+                /* No delay will count this time, so it is simply deducted. */
                 account->down = usec_sub(account->down, last_part.total);
         } else {
                 unconfirmed = last_part.total;
                 doubted_from = last_part.from;
         }
-        /* An older node keeps only STATE_EXTRA_MAX_BYTES of the fields that it does not know, and an outage
-         * that has ended may need most of these bytes for its PastDown. So the members that describe the
-         * present stretch are cleared. */
+        /* The outage has ended, so the members that describe the present stretch are cleared. */
         *account = (Account){ .number = end->number,
                 .down = account->down,
                 .planned = account->planned,

@@ -42,7 +42,7 @@ static Excuse excuse_by(const Value *value, const Check *check, const Check *cov
         if (covered == check)
                 excuse.time.start = end;
         /* The time after the window only waits for a probe. There is nothing to wait for if one has failed,
-         * or if the period is empty. Without an account the master is an older one, which asks for none. */
+         * or if the period is empty. A stored incident without an account waits for none either. */
         if (!account || account->failed_at >= period->end || period->end <= period->start)
                 excuse.time.end = end;
         /* A dependency that has come up explains the outage only while its dependents may still recover. */

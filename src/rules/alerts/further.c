@@ -77,7 +77,7 @@ static FindingWait find_wait(Holds *holds, const Incident *incident, const Check
         const bool is_first = alert_is_first_level(holds, check, alert);
         const Account *account = incident_account(incident);
         const FindingKey key = key_of(incident, finding);
-        /* While a node is older, each further finding counts as a repeat. */
+        /* A stored incident may lack `worse`. Then each further finding counts as a repeat. */
         const usec_t told_at = incident->worse ? finding_time(sent->told_times, key) : sent->further_at;
         /* Time that has caused a message does not count for a second one. */
         const usec_t before = told_at > 0 ? 0 : worse_lasted_before(holds, incident, check, finding);
@@ -142,12 +142,12 @@ RuleOutcome further_decide(Holds *holds, const Incident *incident, const Check *
         return holds->now < next.delay_end ? OUTCOME_FURTHER_AWAITS_DELAY : OUTCOME_FURTHER_FAILURE;
 }
 
-static void explain(const Holds *holds, NoticeItem *item, Reason *reason_consumed) {
+static void explain(NoticeItem *item, Reason *reason_consumed) {
         g_autoptr(GPtrArray) reasons = reasons_new();
 
         reason_consumed->votes = reason_consumed->votes ?: item->transition->not_ok;
         g_ptr_array_add(reasons, reason_consumed);
-        transition_explain(holds, reasons, item->transition);
+        transition_set_reasons(item->transition, reasons);
 }
 
 static void tell_silence(Holds *holds, const Check *check, const Silence *silence, IncidentAlert *sent,
@@ -159,7 +159,7 @@ static void tell_silence(Holds *holds, const Check *check, const Silence *silenc
                 return;
         if (item->event == NOTICE_REMINDER && is_new)
                 item_note_add(item, NOTED_FURTHER_FAILURE);
-        explain(holds, item, silence_reason(holds, check));
+        explain(item, silence_reason(holds, check));
 }
 
 /* The first message about a finding begins no hour, so it is dated an hour back. The findings of one message
@@ -193,7 +193,7 @@ static void tell_findings(Holds *holds, const Incident *incident, const Check *c
                 sent->told_silence = 0;
         }
         sent->told_findings = findings_newest(beat->findings);
-        explain(holds, item, beat_failure(beat));
+        explain(item, beat_failure(beat));
 }
 
 void further_failure_tell(Holds *holds, const Check *check, IncidentAlert *sent, NoticeItem *item) {

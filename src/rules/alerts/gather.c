@@ -186,7 +186,7 @@ static void update_reason(Holds *holds, const Due *due, const CheckView *view, N
                 then = transition_reasons(transition);
                 now = reasons_of_detail(view->reasons, view->detail, due->check->type);
                 if (!then || !still_holds(then->pdata[0], now) || !has_same_vantage(then, view))
-                        transition_explain(holds, now, transition);
+                        transition_set_reasons(transition, now);
         } else if (due->event == NOTICE_REMINDER || !has_same_target(item, incident))
                 transition_set_reasons(transition, /* reasons= */ NULL);
 }
@@ -224,7 +224,7 @@ static void update_quote(const Holds *holds, const Due *due, NoticeItem *item) {
         else
                 g_clear_pointer(&reason->quote, g_free);
         reason->quotes_body = quotes;
-        transition_explain(holds, reasons, item->transition);
+        transition_set_reasons(item->transition, reasons);
 }
 
 /* Says why the check may be up after all, and why a window or an acknowledgement may have had no effect. */

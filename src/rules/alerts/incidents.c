@@ -80,7 +80,7 @@ static PastDown *keep_down(Incident *incident) {
         PastDown *past;
 
         FOREACH (IncidentAlert, sent, incident->alerts) {
-                sent->queued = sent->queued && (!sent->knows || sent->repeat); /* an older master sent it */
+                sent->queued = sent->queued && (!sent->knows || sent->repeat); /* stored, but sent */
                 is_needed = is_needed || sent->queued;
         }
         if (!is_needed)
@@ -331,7 +331,7 @@ static usec_t date_silence(
         Transition dated = *down;
         usec_t added;
 
-        if (down->lead == 0) /* see FEATURE_ACCOUNTS */
+        if (down->lead == 0) /* the outage is not dated back at all */
                 return 0;
         dated.lead = usec_add(down->lead, silence_lead(value, check, down));
         limit_lead(&dated, old);
@@ -580,15 +580,14 @@ static bool is_fault_of_uplink(const Holds *holds, const AlertFailure *failure) 
         return failure->is_retrying && (holds->master->lacks_uplink || was_offline);
 }
 
-/* The detail is the whole answer, as released. */
-static void explain_failure(const Holds *holds, const Alert *alert, const AlertFailure *failure,
-                Transition *transition) {
+/* The detail is the whole answer. */
+static void explain_failure(const Alert *alert, const AlertFailure *failure, Transition *transition) {
         g_autoptr(GPtrArray) reasons = reasons_new();
         Reason *reason = answer_reason(alert, failure->answer, failure->reason);
 
         set_text(&reason->text, failure->answer);
         g_ptr_array_add(reasons, reason);
-        transition_explain(holds, text_is_set(failure->answer) ? reasons : NULL, transition);
+        transition_set_reasons(transition, text_is_set(failure->answer) ? reasons : NULL);
 }
 
 /* Notifications about alerts open no incident, or two alerts could report each other without end. And an
@@ -618,7 +617,7 @@ static void update_alerts(Holds *holds, GHashTable *open, const Transition *by, 
                                         failure.checks_since / USEC_PER_SEC);
 
                         incident->since = failure.checks_since;
-                        explain_failure(holds, alert, &failure, incident->transition);
+                        explain_failure(alert, &failure, incident->transition);
                         delta_put_object(delta, RECORD_INCIDENT, incident);
                 }
         }
@@ -651,15 +650,11 @@ static usec_t unprobed_due_together(const Holds *holds, const GArray *list, GHas
         return last;
 }
 
-void transition_explain(const Holds *holds, const GPtrArray *reasons, Transition *transition) {
-        transition_set_reasons(transition, reasons);
-}
-
 void transition_explain_unprobed(const Holds *holds, const Check *check, Transition *transition) {
         g_autoptr(GPtrArray) reasons =
                         verdict_unprobed_reasons(holds->master->verdict, check->id, holds->master->boottime);
 
-        transition_explain(holds, reasons, transition);
+        transition_set_reasons(transition, reasons);
 }
 
 /* Every check that has had no verdict for long is reported, whatever the reason. A single failed attempt is

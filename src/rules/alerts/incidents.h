@@ -40,8 +40,6 @@ usec_t certificate_last_warning(const Certificate *certificate);
 Check *check_for_message(const Check *check);
 /* The transition that led to this state, as if it had come from CHECK_UNKNOWN. */
 Transition *transition_from_status(const Value *value, const Check *check, const CheckStatus *status);
-/* As transition_set_reasons(), but it sets only the detail while a node is older. */
-void transition_explain(const Holds *holds, const GPtrArray *reasons, Transition *transition);
 void transition_explain_unprobed(const Holds *holds, const Check *check, Transition *transition);
 /* Sets NoticeItem.host or NoticeItem.voter, if the item has one. check: may be NULL. */
 void check_name_nodes(const Value *value, const Check *check, NoticeItem *item);

@@ -10,7 +10,7 @@
  * A check that is still down gets a new incident, and both end together. The old one cannot continue: its
  * DOWN may never have arrived, or its cluster may have ended it after the backup.
  *
- * The incident waits in the phase "closed", so an older master sends UNWATCHED at once. */
+ * The incident waits in the phase "closed". */
 
 #include "alerts/holds.h"
 

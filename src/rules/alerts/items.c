@@ -129,7 +129,7 @@ static void note_sent(
 /* Returns NoticeItem.thread. A notification that replaces one that never arrived begins a new thread. */
 static char *join_thread(IncidentAlert *sent, const Notice *notice) {
         bool begins = !sent->again && (!sent->knows || sent->repeat);
-        /* An older master sets only notice_id. */
+        /* A stored incident may have only notice_id. */
         char *first = begins ? NULL : g_strdup(sent->thread ?: sent->notice_id);
 
         g_free(sent->thread);

@@ -128,7 +128,7 @@ static bool waits_only_for_hours(Holds *holds, const Incident *incident, const R
                !holds_wait_until(holds, news->wait.due);
 }
 
-/* HoldInfo.reason, or NULL. Released clients reject a new kind or member of HoldInfo, but show this text. */
+/* HoldInfo.reason, or NULL. Clients show this text as it is. */
 static char *explain_wait(const RuleResult *next) {
         return next->message == RULE_UPDATE ? (char *) "further failure" : NULL;
 }

@@ -106,7 +106,7 @@ bool last_evidence_find(Holds *holds, const Incident *incident, const Check *che
         at = find_last_failure(holds, check);
         if (at == 0 || holds_wait_until(holds, at))
                 return false;
-        /* The outage has just begun, or an older master has recorded its time so far. That figure stays. */
+        /* The outage has just begun, or its stored account lacks the evidence. Its time so far stays. */
         if (!account->evidence)
                 at = holds->now;
         if (!is_outdated(holds, check, account->evidence, at))

@@ -120,7 +120,7 @@ static bool has_put(const Delta *delta, const Beat *beat) {
 
 static void excuse(Beat *beat, Absence absence) {
         if (beat->rescheduled_at == 0 || beat->rescheduled_at == beat->absent_until)
-                beat->rescheduled_at = absence.to; /* older voters know only this */
+                beat->rescheduled_at = absence.to; /* for expected_by_record() */
         beat->absent_from = absence.from;
         beat->absent_until = absence.to;
         beat->excused_number = beat->number + 1;

@@ -83,8 +83,7 @@ static Transition *invent_transition(
         return transition;
 }
 
-/* The text takes the place of the alert's body template, in a record of its own. In a field of the
- * notification it would be too long for an older node, which may join at any time. */
+/* The text takes the place of the alert's body template, in a record of its own. */
 static Alert with_text(const Alert *alert, const ReportText *text) {
         Alert sender = *alert;
 

@@ -13,8 +13,7 @@
  *   10:35                                    DOWN to boss
  *   10:50   it reports that /var is full     the acknowledgement applies again
  *
- * No state changes at 10:20 and 10:50, so the master commits both in Incident.silence. While a node is
- * older, it cannot. The votes then still cause STILL DOWN, but the acknowledgement stays. */
+ * No state changes at 10:20 and 10:50, so the master commits both in Incident.silence. */
 
 #include "alerts/holds.h"
 

@@ -15,7 +15,7 @@
 #define CHECK_PEM_MAX_BYTES 16384  /* CA certificates and client certificate of a check, each */
 #define TEMPLATE_MAX_BYTES 131072
 #define SECRET_FIELD_MAX_BYTES 4096   /* a password, a webhook URL */
-#define BASE_URL_MAX_BYTES 256        /* private_url and beat_url; must fit STATE_EXTRA_MAX_BYTES */
+#define BASE_URL_MAX_BYTES 256        /* private_url and beat_url */
 #define CREDENTIAL_NAME_MAX_BYTES 255 /* systemd's own limit */
 #define CERT_PEM_MAX_BYTES 8192
 #define DETAIL_MAX_BYTES 512 /* probe detail or server reply, after escaping */
@@ -25,8 +25,6 @@
 #define CHECKS_MAX 20000
 #define UNIT_NAME_MAX_BYTES 255 /* systemd.unit(5) */
 #define ALERTS_MAX 1000
-#define EXTRA_FIELDS_MAX_BYTES 65536          /* unknown fields kept for a newer version, per object */
-#define STATE_EXTRA_MAX_BYTES 1024            /* likewise, of an object that is not configuration */
 #define DOCUMENT_MAX_BYTES (16 * 1024 * 1024) /* cluster.yaml */
 #define SMALL_FILE_MAX_BYTES (1024 * 1024)    /* node.yaml, trust.yaml, a key, a certificate */
 #define SECRET_MIN_CHARS 20                   /* the token of a beat */
@@ -39,9 +37,9 @@
 #define TIMEOUT_DEFAULT_USEC (10 * USEC_PER_SEC) /* the smaller of this and the interval */
 #define BODY_MATCH_WINDOW_BYTES (1024 * 1024)    /* of a target's answer */
 #define ERROR_PAGE_MAX_BYTES 2048                /* searched for the reason of a status 403 */
-#define REASONS_MAX_BYTES 640       /* of a record, encoded; must fit STATE_EXTRA_MAX_BYTES with the rest */
-#define EXCERPT_MAX_BYTES 200       /* of an error page, for quote_body */
-#define EXCERPT_PAGE_MAX_BYTES 4096 /* read for it */
+#define REASONS_MAX_BYTES 640                   /* of a record, encoded; LEVEL_MIN ignores a larger reason */
+#define EXCERPT_MAX_BYTES 200                   /* of an error page, for quote_body */
+#define EXCERPT_PAGE_MAX_BYTES 4096             /* read for it */
 #define EXCERPT_WAIT_USEC (200 * USEC_PER_MSEC) /* for those bytes, after the probe has failed */
 #define REDIRECTS_MAX 10
 #define BODY_ANNOUNCED_MAX_BYTES (64 * 1024)      /* read even if the check expects nothing of it */
@@ -162,7 +160,7 @@
 
 /* status pages */
 #define PAGES_MAX 16
-#define PAGE_BADGES_MAX 150 /* kept addresses; they must fit EXTRA_FIELDS_MAX_BYTES */
+#define PAGE_BADGES_MAX 150 /* kept addresses */
 #define PAGE_CHECKS_MAX 200 /* that one page shows, and that one note names */
 #define PAGE_GROUPS_MAX 64
 #define PAGE_LINKS_MAX 8
@@ -170,8 +168,8 @@
 #define PAGE_AFTER_MAX_HOURS 24
 #define PAGE_TITLE_MAX_BYTES 256   /* also of a note */
 #define PAGE_ASSET_MAX_BYTES 32768 /* the logo and the style sheet, each */
-#define PAGE_WORDS_MAX_BYTES 20480 /* must fit EXTRA_FIELDS_MAX_BYTES, also with every byte escaped */
-#define NOTE_MAX_BYTES 2048        /* also the public text of a window */
+#define PAGE_WORDS_MAX_BYTES 20480
+#define NOTE_MAX_BYTES 2048 /* also the public text of a window */
 
 /* alerts */
 #define NOTICE_ITEMS_MAX 1024 /* of one message; the rest follows in the next one */
@@ -218,7 +216,7 @@
 #define PRESET_ESCAPES_MAX 32
 #define PRESET_ESCAPE_MAX_BYTES 16 /* a text, and its replacement */
 #define PRESET_RESULTS_MAX 32
-#define OPENING_SEVERITY_MAX_BYTES 64 /* an Opening must fit STATE_EXTRA_MAX_BYTES */
+#define OPENING_SEVERITY_MAX_BYTES 64
 #define PRESET_PATTERN_STEPS_MAX 10000
 #define PRESET_STEPS_MAX 60000 /* of all templates of one request */
 #define PRESET_RECIPIENT_MAX_BYTES 256

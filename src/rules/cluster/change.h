@@ -33,9 +33,7 @@ typedef enum ChangeKind {
          * fingerprint and cert_pem then make that key the only one. */
         CHANGE_KEY,
         CHANGE_HISTORY, /* body: a HistoryChange */
-        /* Like ADD, EDIT, REMOVE and DOCUMENT, but an older master refuses them with a clear message. It
-         * would take the pages of a CHANGE_DOCUMENT for an unknown setting, so that kind never changes
-         * pages. */
+        /* Like ADD, EDIT, REMOVE and DOCUMENT, but for pages. A CHANGE_DOCUMENT never changes them. */
         CHANGE_ADD_PAGE,
         CHANGE_EDIT_PAGE,
         CHANGE_REMOVE_PAGE,
@@ -75,10 +73,10 @@ typedef struct Change {
         char *secret;
         bool restores; /* DOCUMENT: it is from a backup */
         /* ADD, EDIT of an alert: the requesting node has tried the resulting destination at this time. An
-         * empty answer means that the message has arrived. May be NULL. An older master ignores it. */
+         * empty answer means that the message has arrived. May be NULL. */
         struct FailedTest *trial;
         /* NOTE: what it resolves, by the earlier notes on the requesting node. NULL: the note alone
-         * decides. An older master ignores it. */
+         * decides. */
         struct Resolution *resolution;
 } Change;
 DECLARE_OBJECT(Change, change);

@@ -162,7 +162,7 @@ void periods_follow(const Value *value, const Maintenance *old, const Maintenanc
 }
 
 /* A period that ends after its occurrence was extended by a user, and stays. One that ends before it lacks
- * the hour that the clocks repeat: an older master planned it, or periods_follow() did, which has no
+ * the hour that the clocks repeat: it was stored so, or comes from periods_follow(), which has no
  * calendar. */
 void periods_schedule(const Value *value, const Maintenance *window, const Occurrence *occurrences, size_t n,
                 usec_t now, Delta *delta) {

@@ -2,9 +2,8 @@
 
 /* Plans changes to the key for beats. It is never removed, because servers and jobs have its pin.
  *
- * The key has a record of its own, which no edit on an older node can drop. The meta record has a copy.
- * An older node takes that for an unknown setting, so it hides the key, and writes it into its cluster.yaml
- * and its backups. */
+ * The key has a record of its own. LEVEL_MIN also keeps a copy in the meta record, and both must plan the
+ * same bytes. */
 
 #include <string.h>
 

@@ -264,7 +264,7 @@ static void compare_css(Comparison *c, const Page *old, const Page *page) {
                                 remedy_of_edit(REMEDY_EDIT_PAGE, page->name, "css", /* value= */ NULL));
 }
 
-/* An older node can remove a group and leave its name there, so this is no reason to refuse a page. */
+/* A stored page may fold a group that is gone, so this is no reason to refuse a page. */
 static void compare_folded(Comparison *c, const Page *old, const Page *page) {
         for (char **name = page->folded; name && *name; name++) {
                 const bool was_stale = strv_has(old->folded, *name) && !page_has_group(old, *name);

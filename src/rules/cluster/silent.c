@@ -10,7 +10,7 @@ bool transition_is_silence(const Value *value, const Transition *down) {
         if (down->to != CHECK_DOWN || !value_is_server(value, down->check->id))
                 return false;
         reasons = transition_reasons(down);
-        /* An older voter takes a server for a job. */
+        /* A stored transition may call a server a job. */
         return reasons_find(reasons, REASON_SERVER_LATE) || reasons_find(reasons, REASON_JOB_LATE);
 }
 

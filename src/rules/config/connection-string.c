@@ -14,7 +14,7 @@
 #define KEY_CHARACTERS G_CSET_a_2_z G_CSET_A_2_Z "_-"
 #define BLANKS " \t\r\n"
 
-/* Released versions accept a name that begins with any other scheme, so this list must never grow. */
+/* A stored name may begin with any other scheme, so this list must never grow. */
 #define SCHEMES_REFUSED_AS_NAME                                                                             \
         "postgres postgresql mysql mariadb redis rediss valkey valkeys mqtt mqtts mongodb"
 

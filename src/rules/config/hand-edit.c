@@ -464,7 +464,7 @@ static bool check_node_references(Judge *judge) {
         return true;
 }
 
-/* Only "pages: []" removes the last page, because a file from an older node never lists them. */
+/* Only "pages: []" removes the last page, because a file need not list them. */
 static void keep_unlisted_pages(Judge *judge) {
         if (!judge->edited->pages)
                 object_copy_field(object_field(&document_type, "pages"), judge->edited, judge->base);
@@ -552,7 +552,7 @@ static bool check_lost_updates(Judge *judge) {
         return true;
 }
 
-/* The master checks this too, unless it runs an older version. */
+/* The master checks this too, but does not know the lines of the file. */
 static bool check_addresses(Judge *judge) {
         const Document *merged = judge->edit->merged;
 

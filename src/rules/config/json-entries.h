@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* Users write PATH=VALUE and comparisons such as "load <= 5" into one list, Check.json. An older node would
- * read "load <" as a key and vote down. So comparisons are stored in Check.json_comparisons, which makes
- * that node abstain. An entry that Check.json already has keeps its meaning. */
+/* Users write PATH=VALUE and comparisons such as "load <= 5" into one list, Check.json. A stored entry there
+ * has "load <" as its key. So comparisons are stored in Check.json_comparisons. An entry that Check.json
+ * already has keeps its meaning. */
 
 #include "model/document.h"
 

@@ -55,7 +55,7 @@ static void add_default_port(Check *check) {
         add_port(check, kind->tls_port > 0 && check_begins_with_tls(check) ? kind->tls_port : kind->port);
 }
 
-/* Releases reject these, so trimming changes no value that they have stored. */
+/* Validation rejects these, so trimming changes no stored value. */
 static bool has_stray_blanks(const char *lines) {
         return strchr(lines, '\r') || strspn(lines, " \t") > 0 || strstr(lines, "\n ") ||
                strstr(lines, "\n\t");
@@ -87,7 +87,7 @@ static void drop_display_name(char **address) {
         g_free(split.smtp_from_name);
 }
 
-/* Reminders are stored as text, and older nodes know only the short units. */
+/* Reminders are stored as text, and always with the short units. */
 static void shorten_units(char **duration) {
         usec_t usec;
 

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* Rewrites what users type into the form that is stored, and that older nodes understand. A value that is
- * valid as it is keeps its meaning. Whatever is not understood stays, so that validation reports it. */
+/* Rewrites what users type into the form that is stored. A value that is valid as it is keeps its meaning.
+ * Whatever is not understood stays, so that validation reports it. */
 
 #include "model/document.h"
 

@@ -2,8 +2,8 @@
 #pragma once
 
 /* Secrets are write-only. Readers get a placeholder, and writing the placeholder back keeps the value. The
- * placeholder is `{kept: true}` for secret and unknown fields, and `***` for the user and password in a URL.
- * The name of a credential is not secret. */
+ * placeholder is `{kept: true}` for secret fields, and `***` for the user and password in a URL. The name of
+ * a credential is not secret. */
 
 #include <stdbool.h>
 

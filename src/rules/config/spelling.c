@@ -162,7 +162,7 @@ static bool are_reminders(char **list) {
         return g_strv_length(list) <= REMINDERS_MAX;
 }
 
-/* 1.0.0 added the words up, so a split must not cause a refusal. */
+/* A stored value may have several words that add up, so a split must not cause a refusal. */
 char **spelling_of_durations(char *const *typed) {
         g_auto(GStrv) split = NULL;
         g_autoptr(GStrvBuilder) durations = g_strv_builder_new();

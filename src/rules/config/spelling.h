@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* Turns what people type into the form that every release reads. Anything else is returned as it is, for
+/* Turns what people type into the form in which it is stored. Anything else is returned as it is, for
  * validation to judge. The caller frees the results. */
 
 #include <stdbool.h>

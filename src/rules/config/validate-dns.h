@@ -7,8 +7,7 @@
 #include "model/check.h"
 
 Diagnostic *dns_settings_problem(const Check *check);
-/* Whether the check can never succeed. Earlier releases stored such checks, so this is only for new
- * values. */
+/* Whether the check can never succeed. Such a check may be stored, so this is only for new values. */
 Diagnostic *dns_futility(const Check *check);
 /* of a check; the name servers of the cluster must be addresses */
 Diagnostic *name_servers_problem(char *const *resolvers);

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-/* Rejects settings with which a check can never be up. Released versions accepted some of them, so a rule
- * applies only to a change that brings its problem about. */
+/* Rejects settings with which a check can never be up. A stored check may have them, so a rule applies only
+ * to a change that brings its problem about. */
 
 #include <arpa/inet.h>
 #include <errno.h>

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-/* Rejects commands and alerts that cannot do what they say. Released versions accepted them, so a rule
- * applies only to a value that a change sets. */
+/* Rejects commands and alerts that cannot do what they say. Such values may be stored, so a rule applies
+ * only to a value that a change sets. */
 
 #include <errno.h>
 #include <string.h>

@@ -10,7 +10,7 @@
  * anchor. Top-level keys that begin with "x-" are dropped. */
 int whole_text_parse(const char *text, size_t size, Tree **ret, Diagnostic **reterr);
 /* Adds a Diagnostic for each unquoted value that seems to lose a part to a comment. That is no error,
- * because the releases accept such a text. */
+ * because such a text is valid YAML. */
 void whole_text_warn(const Tree *tree, GPtrArray *warnings);
 /* Whether the text lists a check, an alert or a window, or has a setting of the cluster. */
 bool whole_text_has_entries(const Tree *tree);

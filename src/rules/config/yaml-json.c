@@ -38,7 +38,7 @@ static void append_typed(GString *s, const Tree *scalar) {
         }
 }
 
-/* typed: it belongs to an unknown field. As deep as the tree, which DEPTH_MAX_YAML limits. */
+/* typed: scalars keep their YAML type. As deep as the tree, which DEPTH_MAX_YAML limits. */
 static void append_tree(GString *s, const Tree *tree, const ObjectType *type, bool typed);
 
 static void append_items(GString *s, const Tree *list, const ObjectType *type, bool typed) {

@@ -6,9 +6,9 @@
 #include "config/yaml-tree.h"
 #include "model/field.h"
 
-/* Values of known fields become strings, so `name: 007` stays "007". Values of unknown fields keep their
- * YAML type if JSON has it. A list may be one text, headers a mapping, and statuses a list. If type is NULL,
- * all fields are unknown. */
+/* Values of known fields become strings, so `name: 007` stays "007". Values of a FIELD_JSON and of unknown
+ * fields keep their YAML type if JSON has it. A list may be one text, headers a mapping, and statuses a
+ * list. If type is NULL, all fields are unknown. */
 void tree_to_json(GString *s, const Tree *tree, const ObjectType *type);
 
 /* Appends a valid JSON object in block style. An object with one scalar member uses flow style:

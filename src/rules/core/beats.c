@@ -15,11 +15,10 @@
 #include "wire/codec.h"
 #include "wording/time-text.h"
 
-#define SUBMIT_EVERY_USEC USEC_PER_SEC        /* for one check; reports in between are merged */
-#define SUBMIT_WITHIN_USEC (7 * USEC_PER_SEC) /* covers a failover, and ends before a client's timeout */
-#define LOOK_EVERY_USEC USEC_PER_MINUTE       /* the wall clock may be set meanwhile */
-#define REPLACED_USEC                                                                                       \
-        (5 * USEC_PER_MINUTE) /* older nodes do not vote for a replaced failure, so it must end */
+#define SUBMIT_EVERY_USEC USEC_PER_SEC          /* for one check; reports in between are merged */
+#define SUBMIT_WITHIN_USEC (7 * USEC_PER_SEC)   /* covers a failover, and ends before a client's timeout */
+#define LOOK_EVERY_USEC USEC_PER_MINUTE         /* the wall clock may be set meanwhile */
+#define REPLACED_USEC (5 * USEC_PER_MINUTE)     /* a replaced failure must end, also without a verdict */
 #define PAST_DEADLINE_USEC (10 * USEC_PER_MSEC) /* then the other nodes find the beat overdue too */
 #define CALLERS_MAX 64                          /* that wait, for one check */
 
@@ -306,7 +305,7 @@ static usec_t next_beat_at(const BeatWatch *watch, Instant now) {
         usec_t expected = beat_expected_after(check, watch->calendar, watch->last, last_beat_at(watch, now));
         usec_t edited = watch->last->rescheduled_at;
 
-        if (edited == watch->last->absent_until) /* that is for older voters; see judge_missing() */
+        if (edited == watch->last->absent_until) /* an absence, and no edit; see judge_missing() */
                 return expected;
         /* An edit in the future comes from a wrong clock, and must not silence the check until then. */
         if (expected >= edited || edited > usec_add(now.realtime, CLOCK_AGREE_USEC))

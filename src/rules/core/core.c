@@ -137,12 +137,11 @@ static void configure_schedule(Core *core, Instant now) {
 }
 
 static void configure_voting(Core *core, Instant now) {
-        _cleanup_(value_unrefp) Value *value = value_ref(core->value);
         CoordinatorNow instant = core_coordinator_now(core, now);
 
         if (core->reschedule_at == 0)
                 configure_schedule(core, now);
-        coordinator_configure(core->coordinator, value, &instant);
+        coordinator_configure(core->coordinator, core->value, &instant);
 }
 
 static void configure(Core *core, const Value *value, Instant now) {

@@ -247,7 +247,7 @@ int deliveries_receive(
                 .result = decoded->result == ATTEMPT_BROKEN_OFF ? ATTEMPT_UNKNOWN
                                                                 : (AttemptResult) decoded->result,
                 .retry_after_usec = MIN(decoded->retry_after, RETRY_AFTER_MAX_USEC),
-                .skipped = delivered_params_is_skipped(decoded),
+                .skipped = decoded->skipped,
                 .may_have_arrived = decoded->may_have_arrived,
                 .answer = answer,
                 .reason = reason,

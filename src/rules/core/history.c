@@ -230,9 +230,7 @@ HistoryCopy core_history_copy(const Core *core, Instant now, const char *node_id
                 copier_tell(core->history.copier, core->value, &own);
                 return copy_of(core->value, &own);
         }
-        if (!said)
-                return HISTORY_COPY_UNKNOWN;
-        return said->history ? copy_of(core->value, said->history) : HISTORY_COPY_OLDER;
+        return said && said->history ? copy_of(core->value, said->history) : HISTORY_COPY_UNKNOWN;
 }
 
 usec_t core_history_clock(const Core *core, Instant now) {

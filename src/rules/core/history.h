@@ -34,7 +34,6 @@ Present *core_history_present(const Core *core, const KnowledgeNow *now);
 /* For `quctl doctor`. */
 typedef enum HistoryCopy {
         HISTORY_COPY_UNKNOWN, /* the node is not live */
-        HISTORY_COPY_OLDER,   /* its version has no history */
         HISTORY_COPY_PARTIAL, /* it lacks entries that have left the cluster state */
         HISTORY_COPY_COMPLETE
 } HistoryCopy;

@@ -54,10 +54,6 @@ static const Field delivered_params_fields[] = {
 };
 const ObjectType delivered_params_type = OBJECT_TYPE(DeliveredParams, "delivery", delivered_params_fields);
 
-bool delivered_params_is_skipped(const DeliveredParams *params) {
-        return params->skipped;
-}
-
 static const Field shutdown_fields[] = {
         FIELD(ShutdownParams, active, FIELD_BOOL),
         FIELD(ShutdownParams, announced_at, FIELD_USEC),

@@ -78,5 +78,3 @@ typedef struct DeliveredParams {
         struct Reason *reason; /* as in AttemptOutcome */
 } DeliveredParams;
 DECLARE_OBJECT(DeliveredParams, delivered_params);
-/* Also true for the sentence that released nodes send instead of the member. */
-bool delivered_params_is_skipped(const DeliveredParams *params);

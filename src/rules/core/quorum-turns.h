@@ -4,7 +4,7 @@
 /* Internal to core/: several nodes may have sent NO QUORUM to a recipient, but one QUORUM is enough. The
  * master lets these nodes try one after another, until one has delivered it.
  *
- * Nothing is stored. If a message is lost or the master is an older release, QUORUM is repeated. */
+ * Nothing is stored. If a message is lost, QUORUM is repeated. */
 
 #include "core/core.h"
 

@@ -178,8 +178,8 @@ static void join_thread(const Quorum *quorum, const Alert *alert, Notice *notice
 static void enqueue(Core *core, Instant now, const Alert *alert, const Transition *transition,
                 NoticeEvent event) {
         _cleanup_(notice_freep) Notice *notice = notice_compose(alert, transition, event);
-        /* With two voters, the loss of either is a loss for both. An older master counts no losses. If
-         * masters come and go, this node is not cut off. */
+        /* With two voters, the loss of either is a loss for both. If masters come and go, this node is not
+         * cut off. */
         const bool needs_proof = event == NOTICE_NO_QUORUM && transition->total > 2 &&
                                  !loss_is_unsteady(&core->quorum->loss, core, now.boottime);
         Quorum *quorum = core->quorum;

@@ -2,7 +2,7 @@
 #pragma once
 
 /* The changes of a RECORD_FAILED_TEST, for the master. They are never part of the change that records a
- * delivery: an older successor would refuse that as a whole, and send the message again. The caller frees
+ * delivery: if the master refused that as a whole, the message would be sent again. The caller frees
  * them. */
 
 #include "cluster/change.h"

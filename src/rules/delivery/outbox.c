@@ -235,7 +235,8 @@ static void take_times(Item *item, usec_t now_usec, usec_t realtime_usec) {
         /* The next node tries at once, within the same pause. */
         if (recipient->retry_at == 0 && recipient->pause_end > 0)
                 return;
-        /* An older master changes only retry_at, and does not record whether the service asked for it. */
+        /* The service has asked for the pause only if it ends at retry_at. A stored recipient may have a
+         * later retry_at. */
         item_set_pause(item, now_usec,
                         recipient->pause_end > 0 && recipient->pause_end == recipient->retry_at ? item->due
                                                                                                 : 0);

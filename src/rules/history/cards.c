@@ -102,8 +102,8 @@ static int64_t seconds_of(usec_t instant) {
 
 /* ---- outages ---- */
 
-/* The ID of an outage ends with the millisecond of its first verdict, and outlives the record. Older masters
- * put a count there. */
+/* The ID of an outage ends with the millisecond of its first verdict, and outlives the record. A stored ID
+ * may have a count there. */
 static usec_t first_verdict(const CheckStatus *status, const Incident *incident) {
         const char *dash = strrchr(status->incident, '-');
         uint64_t msec;

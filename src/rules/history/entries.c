@@ -102,7 +102,7 @@ static void describe_mark(const Value *value, const CheckStatus *status, History
         event->detail = incident ? incident->transition->detail : NULL;
 }
 
-/* status may be NULL. An older master leaves the mark on a check that it disables. */
+/* status may be NULL. The stored status of a disabled check may still have the mark. */
 static HistoryEvent event_of_check(const Value *value, const Check *check, const CheckStatus *status) {
         HistoryEvent event = {
                 .kind = HISTORY_CHECK,

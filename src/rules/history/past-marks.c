@@ -43,8 +43,8 @@ static int64_t date_of(usec_t instant, int64_t earliest, const MarkStep *step) {
 
 /* Returns the second from which the mark counts.
  *
- * An older master omits the mark from its events, and the next newer one repeats it. The period then
- * continues, but the time in between does not count.
+ * Stored events may lack the mark until a later one repeats it. The period then continues, but the time in
+ * between does not count.
  *
  * Without dates_mark, the period begins with its entry. If that has expired or is missing, the key is the
  * best date. */

@@ -417,8 +417,8 @@ static void add_gap(Entries *entries, const Watch *watch) {
                 entries_add(entries, &gap);
 }
 
-/* The previous master may have been an older one. Its events omit the marks and the checks that a window
- * covers through a node, and History.sum is right. */
+/* Stored events may lack the marks and the checks that a window covers through a node, although History.sum
+ * is right. */
 static void repeat_marks(Recorder *recorder, const RecorderNow *now, Entries *entries, const Value *value) {
         if (recorder->marks_term == consensus_term(now->consensus))
                 return;

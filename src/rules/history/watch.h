@@ -4,9 +4,8 @@
 /* Knows how far a master has kept working since History.until, and so finds the times without one.
  *
  * The master notes each instant at which it could commit. If two are 5 s apart, the time between them is a
- * gap. This one rule covers lost quorums, suspended hosts, hanging disks, older masters and forward steps of
- * the clocks. Every node passes on how far it knows the time to be watched, so the next master continues
- * from there.
+ * gap. This one rule covers lost quorums, suspended hosts, hanging disks and forward steps of the clocks.
+ * Every node passes on how far it knows the time to be watched, so the next master continues from there.
  *
  * Instants are microseconds of the cluster's clock. */
 

@@ -63,7 +63,7 @@ DECLARE_OBJECT(Alert, alert);
 
 AlertKind alert_kind(const Alert *alert);
 bool alert_type_is_preset(const char *type_name);
-/* Users may write `Name <address>` into smtp_from, but older nodes reject that. Moves the name to
+/* Users may write `Name <address>` into smtp_from, but only the address is stored there. Moves the name to
  * smtp_from_name. Leaves every other text for validation. */
 void alert_split_sender(Alert *alert);
 uint64_t alert_smtp_port(const Alert *alert);        /* effective */

@@ -11,9 +11,7 @@
 #include "model/setting.h"
 #include "model/to-phrase.h"
 
-#define BRIEF_TEXT_MAX_BYTES 256 /* JSON may double it */
-static_assert(2 * BRIEF_TEXT_MAX_BYTES + NAME_MAX_BYTES + 200 <= STATE_EXTRA_MAX_BYTES,
-                "an older node keeps a brief reason");
+#define BRIEF_TEXT_MAX_BYTES 256
 
 /* NULL: the alert has no secret, or several. */
 static const char *only_secret(const Alert *alert) {

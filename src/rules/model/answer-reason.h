@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* Why a message was not delivered. Records and clients have the released sentence, the `answer`, and beside
- * it a brief reason:
+/* Why a message was not delivered. Records and clients have the frozen sentence, the `answer`, and beside it
+ * a brief reason:
  *
  *   answer   TLS: the mail server does not offer STARTTLS; check --smtp-port, or …
  *   reason   {"fault":"settings","field":"smtp_port","text":"TLS: the mail server does not offer STARTTLS"}
@@ -19,15 +19,14 @@
  * exist is the fault of that field. */
 void reason_blame_alert(Reason *reason, const Alert *alert);
 
-/* The kind, fault, status and field. It has a text only if the sentence has a hint for a shell. The result
- * always fits into what an older node keeps of unknown fields. */
+/* The kind, fault, status and field. It has a text only if the sentence has a hint for a shell. */
 Reason *reason_brief(const Reason *reason);
 
 /* The same for a brief reason from another node, which may exceed its limits. NULL gives NULL. */
 Reason *reason_received(const Reason *reason);
 
-/* For clients and decisions: the brief reason, with the fact as its text. An older node gives no reason, so
- * it may be NULL or empty. It is then read from the answer. */
+/* For clients and decisions: the brief reason, with the fact as its text. A stored answer may have no
+ * reason, so it may be NULL or empty. It is then read from the answer. */
 Reason *answer_reason(const Alert *alert, const char *answer, const Reason *reason);
 
 /* These accept NULL for the answer and for the brief reason. */

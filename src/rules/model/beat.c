@@ -163,7 +163,7 @@ static uint64_t exit_status_of(const Beat *beat) {
         return beat->exit_number == beat->number ? beat->exit_status : 0;
 }
 
-/* A job without output has its status as its message, which is all that older nodes show. */
+/* A job without output has its status as its message, so that the message is never empty. */
 const char *beat_output(const Beat *beat) {
         g_autofree char *exit = exit_status_to_phrase((int64_t) exit_status_of(beat));
         const bool is_status = exit_status_of(beat) != 0 && g_strcmp0(beat->message, exit) == 0;

@@ -25,7 +25,7 @@ typedef struct Beat {
         bool failed;
         char *message; /* beat_lines(), or the first findings */
         /* Of a job that has failed; 0: not known. In a record it holds only for the beat with that number,
-         * like the excuse below. */
+         * like the excuse below. LEVEL_MIN ignores the status without the number. */
         uint64_t exit_status;
         uint64_t exit_number;
         usec_t duration;       /* from the start to the last beat; 0: no start was reported */
@@ -37,11 +37,12 @@ typedef struct Beat {
         usec_t replaced_at;
         char *replaced_message;
         /* The last time in which no node could take a beat that was due (alerts/missed-beats.h). It holds
-         * only for the beat with that number, because an older master copies all three to later ones. */
+         * only for the beat with that number. */
         usec_t absent_from;
         usec_t absent_until;
         uint64_t excused_number;
-        /* The remaining members hold only while this is the number of the beat: beat_has_details(). */
+        /* The remaining members hold only while this is the number of the beat: beat_has_details().
+         * LEVEL_MIN ignores them without it. */
         uint64_t details_number;
         bool lists_findings; /* it is from a server, whose message does if it has failed: model/findings.h */
         GPtrArray *findings; /* of BeatFinding; only a record has their dates */
@@ -53,7 +54,7 @@ typedef struct Beat {
 } Beat;
 DECLARE_OBJECT(Beat, beat);
 
-/* False if an older master has committed the beat, and has copied the details of an earlier one. */
+/* False if a stored beat has no details, or those of an earlier one. */
 bool beat_has_details(const Beat *beat);
 /* The one test of whether a check watches a server. False before its first beat. */
 bool beat_is_from_server(const Beat *beat);

@@ -261,8 +261,8 @@ usec_t check_expires(const Check *check) {
 
 usec_t check_interval(const Check *check) {
         assert(check);
-        /* A job's deadline causes a vote by itself. The interval only keeps the votes fresh, and an older
-         * master expects them as often as it says. */
+        /* A job's deadline causes a vote by itself. The interval only keeps the votes fresh, so it is at
+         * most the default. */
         if (check->interval == 0 || (check->type == CHECK_BEAT && check->interval > INTERVAL_DEFAULT_USEC))
                 return INTERVAL_DEFAULT_USEC;
         return check->interval;

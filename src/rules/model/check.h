@@ -108,7 +108,7 @@ typedef struct Check {
         char *client_cert;      /* PEM */
         char *client_key;       /* PEM */
         char *server_name;      /* NULL: the host of the target */
-        char *http_server_name; /* older nodes reject server_name in an http check */
+        char *http_server_name; /* server_name, as an http check stores it */
         char *proxy;            /* model/proxy.h; empty: that of the cluster */
 
         usec_t every;       /* a beat check has this or a schedule */
@@ -153,7 +153,7 @@ typedef enum Instability {
         INSTABILITY_NONE,
         INSTABILITY_FAILING,
         INSTABILITY_SETTLING, /* the failures have stopped, and the mark waits for its end */
-        INSTABILITY_UPLINK    /* like FAILING; only a master of LEVEL_SIXTH_RELEASE sets it */
+        INSTABILITY_UPLINK    /* like FAILING; only a stored status has it */
 } Instability;
 DECLARE_STRTAB(instability, Instability);
 
@@ -177,8 +177,8 @@ typedef struct CheckStatus {
         Instability instability;
         usec_t unstable_since;   /* while it has the mark: its first counted drop */
         char *unstable_incident; /* likewise: the ID of its INCIDENT_UNSTABLE */
-        /* The last failed probe of the mark; until that is settling, it may lag by a minute or two. An older
-         * master may leave it 0 or unchanged, so it may lie before unstable_since. */
+        /* The last failed probe of the mark; until that is settling, it may lag by a minute or two. In a
+         * stored status it may be 0, or lie before unstable_since. */
         usec_t unstable_until;
         /* of the check of a node: core/shutdown.c */
         uint64_t reboots;        /* announced in a row */

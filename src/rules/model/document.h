@@ -30,7 +30,7 @@ typedef struct Document {
         GPtrArray *checks;       /* of Check */
         GPtrArray *alerts;       /* of Alert */
         GPtrArray *maintenance;  /* of Maintenance */
-        GPtrArray *pages;        /* of Page; NULL in an edit: unchanged, as an older node never lists them */
+        GPtrArray *pages;        /* of Page; NULL in an edit: unchanged */
 } Document;
 DECLARE_OBJECT(Document, document);
 

@@ -5,8 +5,7 @@
 
 #include "model/field.h"
 
-/* Of an address list, an origin or a header's value. Two changes and the reasons must fit
- * STATE_EXTRA_MAX_BYTES. */
+/* Of an address list, an origin or a header's value. */
 #define EVIDENCE_VALUE_MAX_BYTES 100
 #define EVIDENCE_HEADERS_MAX 6
 #define TARGET_CHANGES_MAX 2

@@ -3,9 +3,9 @@
 
 /* What an incident remembers of a server's findings, also after they have gone.
  *
- * A memory maps findings to numbers. It is a short text of hashes, because it must fit
- * STATE_EXTRA_MAX_BYTES, and NULL is an empty one. A full memory forgets an old finding, which is then new
- * again. So the limit can cause a message, but never hides one.
+ * A memory maps findings to numbers. It is a short text of hashes, because each commit of the incident
+ * carries it, and NULL is an empty one. A full memory forgets an old finding, which is then new again. So
+ * the limit can cause a message, but never hides one.
  *
  * Findings that differ only in numbers are a family. "/data2 is full" is another failure than "/data1 is
  * full", but "session-124.scope" is no news after a hundred others. So the first three of a family in an

@@ -62,8 +62,7 @@ char *findings_cut(const char *text, size_t max);
  *
  *   "message": "a; b; and more", "findings": [{"since":9}, {"since":7,"omitted":[{"text":"c","since":5}]}]
  *
- * In that place, an older node skips the rest whatever its size, and an older master drops it. A member of
- * the Beat itself would have to fit STATE_EXTRA_MAX_BYTES, and would be copied to later beats. */
+ * So the rest is replaced together with the findings. */
 typedef struct BeatFinding {
         usec_t since;
         GPtrArray *omitted; /* of ListedFinding */

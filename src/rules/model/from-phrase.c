@@ -232,10 +232,6 @@ Reason *reason_from_answer(const char *answer, bool is_mail) {
         return found ? reason_copy(found) : reason_new();
 }
 
-bool phrase_says_skipped(const char *answer) {
-        return g_strcmp0(answer, PHRASE_SKIPPED) == 0;
-}
-
 /* ---- notes ---- */
 
 uint64_t note_flags_from_phrase(const NoticeItem *item) {
@@ -255,7 +251,7 @@ uint64_t note_flags_from_phrase(const NoticeItem *item) {
                (strstr(note, PHRASE_UNCONFIRMED) ? NOTED(NOTED_UNCONFIRMED) : 0);
 }
 
-/* ---- IDs, errors and hints ---- */
+/* ---- IDs ---- */
 
 IncidentKind incident_kind_from_phrase(const char *incident_id) {
         const char *number = strrchr(incident_id, '-') ?: incident_id;
@@ -265,12 +261,4 @@ IncidentKind incident_kind_from_phrase(const char *incident_id) {
                 if (g_str_has_suffix(stem, incident_kind_to_phrase(kind)))
                         return kind;
         return INCIDENT_OUTAGE;
-}
-
-bool phrase_says_no_quorum(const char *error) {
-        return error && after(error, PHRASE_NO_QUORUM);
-}
-
-bool phrase_says_no_such_method(const char *error) {
-        return g_strcmp0(error, PHRASE_NO_SUCH_METHOD) == 0;
 }

@@ -34,16 +34,12 @@ char **causes_from_phrases(const char *first, char *const *later);
 
 /* The kind, fault, status and field of a failed attempt. model/answer-reason.h completes them. */
 Reason *reason_from_answer(const char *answer, bool is_mail);
-bool phrase_says_skipped(const char *answer); /* accepts NULL */
 
 /* ---- notes ---- */
 
 /* Of NoticeItem.note, the flags that choose a text, a sign or advice. */
 uint64_t note_flags_from_phrase(const NoticeItem *item);
 
-/* ---- IDs and errors ---- */
+/* ---- IDs ---- */
 
 IncidentKind incident_kind_from_phrase(const char *incident_id);
-/* These accept NULL. */
-bool phrase_says_no_quorum(const char *error);
-bool phrase_says_no_such_method(const char *error);

@@ -22,7 +22,7 @@
 #define HISTORY_WITHDRAWALS_MAX 256      /* of one commit */
 #define HISTORY_UNENDED_MAX 256          /* likewise */
 
-/* Names an incident. The IDs of older versions repeat after a check is restored. */
+/* Names an incident. Stored IDs may repeat after a check is restored. */
 typedef struct HistoryIncident {
         char *id;
         usec_t since; /* Incident.since, in microseconds: a part of the key, not a date */
@@ -165,8 +165,8 @@ typedef struct HistoryLoss {
 } HistoryLoss;
 DECLARE_OBJECT(HistoryLoss, history_loss);
 
-/* What the cluster's clock has shown, and no master has watched. The sums only grow, and an older master
- * leaves them as they are. Unlike entries, this has microseconds of the cluster's clock. */
+/* What the cluster's clock has shown, and no master has watched. The sums only grow. Unlike entries, this
+ * has microseconds of the cluster's clock. */
 typedef struct Skipped {
         usec_t total;    /* of all gaps, which include steps forward */
         usec_t from, to; /* the last one */

@@ -198,7 +198,7 @@ bool incident_is_known(const Incident *incident) {
 }
 
 bool incident_needs_late_down(const Incident *incident, const IncidentAlert *sent) {
-        /* An older master leaves both fields as they are. */
+        /* In a stored incident, both fields may be left from an earlier outage. */
         if (!incident->past_down || incident->past_down->number + 1 != incident->transition->number)
                 return false;
         if (sent)
@@ -259,8 +259,8 @@ usec_t incident_worse_at(const Incident *incident) {
         if (!incident || !incident->worse || incident->phase != INCIDENT_OPEN)
                 return 0;
         silence = incident_lasting_silence(incident);
-        if (silence && silence->beat != incident->worse->journal
-                                                        ->silence) /* an older master has taken over */
+        /* A stored record may be from before this silence. */
+        if (silence && silence->beat != incident->worse->journal->silence)
                 return 0;
         return incident->worse->desktop->at;
 }

@@ -7,7 +7,7 @@
 #include "model/availability.h"
 #include "model/notice.h"
 
-#define PAST_DETAIL_MAX_BYTES 256  /* a PastDown must fit STATE_EXTRA_MAX_BYTES */
+#define PAST_DETAIL_MAX_BYTES 256
 #define PAST_REASONS_MAX_BYTES 200 /* so only a short detail has them */
 /* An incident reopens if its check goes down again within this time. */
 #define INCIDENT_CALM_USEC (10 * USEC_PER_MINUTE)
@@ -120,7 +120,7 @@ typedef struct Worse {
         char *marks; /* model/finding-memory.h */
         Audience *journal, *desktop;
         uint64_t restart; /* the Incident.restart that both know of */
-        /* Of the acknowledgement that FINDING_COVERED is about. Any other is from an older master, and
+        /* Of the acknowledgement that FINDING_COVERED is about. A stored incident may have another, which
          * covers all findings. */
         usec_t ack_until;
         usec_t uncovered; /* since when the server has had findings that it does not cover, or 0 */
@@ -135,7 +135,7 @@ typedef struct Incident {
         usec_t expires;         /* of the certificate */
         Transition *transition; /* the latest one */
         bool reopened;
-        /* Set when it reopens. An older master does not update them: see incident_is_counted(). */
+        /* Set when it reopens. In a stored incident they may be outdated: see incident_is_counted(). */
         uint64_t outages;     /* how often the check went down */
         usec_t time_up;       /* between these outages */
         uint64_t counted;     /* the number of the last transition to down that they include */
@@ -144,7 +144,7 @@ typedef struct Incident {
         usec_t resumed;       /* the end of the last time without a master while the check was up, or 0 */
         PastDown *past_down;  /* if the outage ended while a DOWN was queued; otherwise NULL */
         Silence *silence;     /* may be NULL or outdated: cluster/silent.h */
-        Worse *worse;         /* NULL: it is no server, or a node is older */
+        Worse *worse;         /* NULL: it is no server, or a stored incident lacks it */
         bool is_inherited;    /* its end waits for the check's state: alerts/inherited.h */
         usec_t ack_until;     /* 0: not acknowledged */
         char *ack_by;
@@ -167,7 +167,7 @@ bool incident_is_known(const Incident *incident);                               
 bool incident_needs_late_down(const Incident *incident, const IncidentAlert *sent);
 /* Whether Incident.outages and Incident.time_up include all outages. */
 bool incident_is_counted(const Incident *incident);
-/* NULL: an older master has made its last transition. */
+/* NULL: it was stored without an account of its last transition. */
 const Account *incident_account(const Incident *incident);
 /* Since when the check has been seen up without a break. */
 usec_t incident_up_since(const Incident *incident);

@@ -33,11 +33,7 @@ CheckState check_info_state(const CheckInfo *check) {
 }
 
 bool check_info_is_server(const CheckInfo *check) {
-        if (text_is_set(check->beat_source))
-                return g_str_equal(check->beat_source, BEAT_SOURCE_SERVER);
-        /* An older daemon tells that only while the server fails. */
-        return reasons_find(check->reasons, REASON_SERVER_FINDINGS) ||
-               reasons_find(check->reasons, REASON_SERVER_LATE);
+        return g_strcmp0(check->beat_source, BEAT_SOURCE_SERVER) == 0;
 }
 
 const char *check_info_noun(const CheckInfo *check) {

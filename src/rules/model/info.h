@@ -53,11 +53,11 @@ typedef struct CheckInfo {
         uint64_t ok;  /* fresh votes */
         uint64_t total;
         char *detail;
-        GPtrArray *reasons;   /* of Reason, as from reason_for_clients(); none from an older daemon */
+        GPtrArray *reasons;   /* of Reason, as from reason_for_clients() */
         char **performance;   /* from the last probe of this node: see plugin_output_readings() */
         usec_t response_time; /* of that probe; 0: it failed, or there was none */
         usec_t stale_since;   /* see doubt_is_stale(); 0: it is not */
-        char *stale_reason;   /* a name of Doubt; empty: it is not stale, or the daemon is older */
+        char *stale_reason;   /* a name of Doubt; empty: it is not stale */
         usec_t certificate_expires;
         usec_t certificate_warning; /* when its first EXPIRING is due */
         char *certificate_host;     /* that serves it after a redirect; empty: the target does */
@@ -78,7 +78,7 @@ typedef struct CheckInfo {
         uint64_t recent_failed; /* of these */
         GPtrArray *alerts;      /* of NotifiedAlert */
         GPtrArray *holds;       /* of HoldInfo */
-        OutageInfo *outage;     /* NULL or empty: there is none, or the daemon is older */
+        OutageInfo *outage;     /* NULL or empty: there is none */
 } CheckInfo;
 DECLARE_OBJECT(CheckInfo, check_info);
 
@@ -99,7 +99,7 @@ typedef struct AlertInfo {
         usec_t failing_since;
         char *answer;            /* of the server, while it fails */
         FailedTest *failed_test; /* NULL or empty: there is none */
-        struct Reason *reason;   /* of the answer; NULL or empty: there is none, or the daemon is older */
+        struct Reason *reason;   /* of the answer; NULL or empty: there is none */
         usec_t retry_at;         /* of the next attempt, while it fails; 0: none is planned */
 } AlertInfo;
 DECLARE_OBJECT(AlertInfo, alert_info);
@@ -130,7 +130,7 @@ typedef struct TestResult {
         bool delivered;
         char *answer;          /* a line for each recipient */
         char *fact;            /* the same for a form; empty: the answer fits */
-        struct Reason *reason; /* of the last failure; NULL or empty: none, or the master is older */
+        struct Reason *reason; /* of the last failure; NULL or empty: none */
 } TestResult;
 DECLARE_OBJECT(TestResult, test_result);
 
@@ -161,7 +161,7 @@ typedef struct NodeInfo {
         char *hint;
         char *plain_hint;    /* for a reader without a shell */
         GPtrArray *problems; /* of Problem: see problems/hints.h */
-        usec_t time;         /* the cluster's, when the daemon answered; 0: an older daemon */
+        usec_t time;         /* the cluster's, when the daemon answered */
 } NodeInfo;
 DECLARE_OBJECT(NodeInfo, node_info);
 

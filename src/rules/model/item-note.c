@@ -35,16 +35,8 @@ void item_note_add(NoticeItem *item, NoteFlag flag) {
         item_note_add_with(item, flag, &(ItemNote){});
 }
 
-void item_note_drop_flags(NoticeItem *item) {
-        /* Without flags, every release takes the sentence of an EXPIRING for a CA certificate, and would
-         * advise a new chain instead of a renewal. */
-        if (item_note_has(item, NOTED_REDIRECT_TARGET) && !item_note_has(item, NOTED_CA_CERTIFICATE))
-                g_clear_pointer(&item->note, g_free);
-        item->noted = item_note_free(item->noted);
-}
-
 void item_note_clear(NoticeItem *item) {
-        item_note_drop_flags(item);
+        item->noted = item_note_free(item->noted);
         g_clear_pointer(&item->note, g_free);
 }
 

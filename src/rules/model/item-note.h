@@ -78,7 +78,6 @@ DECLARE_OBJECT(ItemNote, item_note);
 void item_note_add(NoticeItem *item, NoteFlag flag);
 void item_note_add_with(NoticeItem *item, NoteFlag flag, const ItemNote *values);
 void item_note_clear(NoticeItem *item);
-void item_note_drop_flags(NoticeItem *item); /* the sentence stays, unless it would mislead without them */
 
 /* NULL: the item has only the sentence, or flags of a newer version. Show that sentence as it is. */
 const ItemNote *item_note_of(const NoticeItem *item);

@@ -159,8 +159,8 @@ typedef struct Recipient {
         uint64_t met;       /* recent results, as bits 1 << AttemptResult */
         bool in_doubt;      /* an attempt had an unknown outcome; never reset */
         uint64_t redirects; /* attempts with AttemptOutcome.may_have_arrived */
-        /* Of the answer; read it with recipient_reason(). An older master replaces the answer but keeps
-         * these two. */
+        /* Of the answer; read it with recipient_reason(). A stored one may belong to an earlier answer, and
+         * LEVEL_MIN ignores a reason without the hash. */
         struct Reason *reason;
         uint64_t answer_hash;
 } Recipient;
@@ -170,7 +170,7 @@ DECLARE_OBJECT(Recipient, recipient);
 void recipient_set_answer(Recipient *recipient, const char *answer, const struct Reason *reason);
 const struct Reason *recipient_reason(const Recipient *recipient); /* NULL: none came with the answer */
 
-/* Both keep Notice.zones within STATE_EXTRA_MAX_BYTES. */
+/* Both keep Notice.zones small. */
 #define ZONE_OFFSETS_MAX 8
 #define ZONE_NAME_MAX_BYTES 16
 

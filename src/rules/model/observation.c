@@ -15,7 +15,6 @@ static const Field track_record_fields[] = {
         FIELD(TrackRecord, probes, FIELD_UINT),
         FIELD(TrackRecord, failed, FIELD_UINT),
         FIELD(TrackRecord, reason, FIELD_STRING, .max = DETAIL_MAX_BYTES),
-        FIELD(TrackRecord, doubts_uplink, FIELD_BOOL),
         FIELD_AS("erratic", TrackRecord, is_erratic, FIELD_BOOL),
         FIELD(TrackRecord, has_failed, FIELD_BOOL),
         FIELD(TrackRecord, calm_for, FIELD_USEC),

@@ -24,12 +24,11 @@ typedef struct TrackRecord {
         bool has_failed; /* since this voter began to count */
         usec_t calm_for; /* since the last failed probe, or else since it began to count */
         /* only if it is unstable */
-        usec_t drops_for;   /* since the first counted drop */
-        uint64_t probes;    /* the last ones, at most UNSTABLE_WINDOW */
-        uint64_t failed;    /* of these */
-        char *reason;       /* the most frequent one */
-        char *bad_server;   /* the address of all of these, if other ones work */
-        bool doubts_uplink; /* only a voter of LEVEL_SIXTH_RELEASE sets it */
+        usec_t drops_for; /* since the first counted drop */
+        uint64_t probes;  /* the last ones, at most UNSTABLE_WINDOW */
+        uint64_t failed;  /* of these */
+        char *reason;     /* the most frequent one */
+        char *bad_server; /* the address of all of these, if other ones work */
 } TrackRecord;
 DECLARE_OBJECT(TrackRecord, track_record);
 
@@ -39,7 +38,7 @@ typedef struct RecentProbe {
         ObservationResult result;
         usec_t total; /* its duration, within 0.2 % or 10 µs */
         char *detail; /* why it failed, if the node still knows that */
-        usec_t at;    /* when it ended, as recent_list() says; 0 from an older node */
+        usec_t at;    /* when it ended, as recent_list() says */
 } RecentProbe;
 DECLARE_OBJECT(RecentProbe, recent_probe);
 
@@ -54,7 +53,7 @@ typedef struct Observation {
         bool is_public;         /* a lone voter has found only public addresses; neither copied nor sent */
         usec_t look_again_usec; /* CLOCK_BOOTTIME of a probe that can decide; 0: none. Like keeps_pace. */
         char *detail;           /* UTF-8, no control characters; "" when ok */
-        struct Reason *reason;  /* that gives the detail; NULL when ok, and from an older node */
+        struct Reason *reason;  /* that gives the detail; NULL when ok */
         char *address;          /* the numeric address used, "" when none */
         usec_t age;             /* since the probe ended, when sent; the receiver stamps now - age */
         usec_t total;           /* duration of the probe */

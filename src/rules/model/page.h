@@ -19,7 +19,7 @@ typedef struct PageLabel {
 } PageLabel;
 DECLARE_OBJECT(PageLabel, page_label);
 
-#define PAGE_DEGRADERS_MAX 100 /* they fit EXTRA_FIELDS_MAX_BYTES, also with every byte escaped */
+#define PAGE_DEGRADERS_MAX 100
 
 /* The service of `check` is degraded while it is up and `by` is down. This puts neither on the page. */
 typedef struct PageDegrader {
@@ -49,7 +49,7 @@ DECLARE_OBJECT(PageBadge, page_badge);
 /* "Shop API (EU)" becomes "shop-api-eu", which is safe as a file name. The caller frees it. */
 char *page_badge_name(const char *label);
 
-/* An older master follows no renames, so a reference may name no check. Readers skip it. */
+/* A stored reference may name no check. Readers skip it. */
 typedef struct Page {
         char *id;
         char *name; /* a part of the address: letters, digits, "-" and "_" */

@@ -36,8 +36,7 @@
 #define PHRASE_UP_SINCE_CLOSED "it has been enabled since, and is up"
 
 /* in errors */
-#define PHRASE_NO_QUORUM "No quorum" /* counts only if a node sends no error code */
-#define PHRASE_NO_SUCH_METHOD "no such method"
+#define PHRASE_NO_SUCH_METHOD "no such method" /* LEVEL_MIN tells an unknown call by it */
 
 /* the whole answer of a sender */
 #define PHRASE_SKIPPED "not sent: the service does not take this event"

@@ -15,8 +15,8 @@ DEFINE_STRTAB(severity, Severity, "ok", "info", "warning", "critical");
 DEFINE_STRTAB(problem_kind, ProblemKind, "other", "node-removed", "no-quorum", "node-lagging", "check-down",
                 "node-offline", "node-uncounted", "second-cluster", "alert-failing", "alert-untested",
                 "no-alert", "edit-rejected", "check-stale", "check-unstable", "check-expiring",
-                "check-disputed", "clock-wrong", "heartbeat-failing", "node-outdated", "node-overloaded",
-                "port-differs", "credential-missing", "few-nodes", "note-open");
+                "check-disputed", "clock-wrong", "heartbeat-failing", "node-overloaded", "port-differs",
+                "credential-missing", "few-nodes", "note-open");
 G_STATIC_ASSERT(G_N_ELEMENTS(problem_kind_names) == _PROBLEM_KIND_MAX);
 
 static const Field problem_fields[] = {

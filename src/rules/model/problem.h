@@ -34,7 +34,6 @@ typedef enum ProblemKind {
         PROBLEM_CHECK_DISPUTED,
         PROBLEM_CLOCK_WRONG,
         PROBLEM_HEARTBEAT_FAILING,
-        PROBLEM_NODE_OUTDATED,
         PROBLEM_NODE_OVERLOADED,
         PROBLEM_PORT_DIFFERS,
         PROBLEM_CREDENTIAL_MISSING,
@@ -63,9 +62,9 @@ typedef struct Problem {
 } Problem;
 DECLARE_OBJECT(Problem, problem);
 
-/* A Problem as a row of the property LocalProblems. Released clients reject the whole property if a row has
- * a member or a kind that they do not know. So a row has the members of 1.2.0, and a later kind becomes
- * "other". The ID still begins with the true kind, and problem_from_local() restores it in a copy. */
+/* A Problem as a row of the property LocalProblems. The members and kinds of a row are documented as fixed,
+ * so any further kind becomes "other". The ID still begins with the true kind, and problem_from_local()
+ * restores it in a copy. */
 extern const ObjectType local_problem_type;
 ProblemKind local_problem_kind(ProblemKind kind);
 Problem *problem_from_local(const Problem *local);

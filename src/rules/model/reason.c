@@ -88,7 +88,7 @@ static bool plugins_say_the_same(const Reason *a, const Reason *b) {
         return *p == *q;
 }
 
-/* An older node sends only the detail, and counts with the others by that. */
+/* A vote without a reason counts with the others by its detail. */
 bool votes_share_cause(
                 const char *detail, const Reason *reason, const char *other_detail, const Reason *other) {
         return g_str_equal(detail ?: "", other_detail ?: "") || plugins_say_the_same(reason, other) ||

@@ -5,7 +5,7 @@
  * a sentence. Each reader words a reason once:
  *
  *   {"kind":"job-late","limit":90000000000}
- *   no beat within 25h0m0s                   the released sentence: model/to-phrase.h
+ *   no beat within 25h0m0s                   the frozen sentence: model/to-phrase.h
  *   the job has not reported within 25 h     in a message: wording/reason.h
  *
  * Other headers should declare `struct Reason` instead of including this one. */

@@ -35,8 +35,8 @@ typedef struct StatusNote {
         char *text;
         bool keeps_state;  /* it only adds its text: a service that has recovered stays so */
         bool keeps_others; /* it continues only the notes about its own checks; see page/parts.h */
-        /* Set by the master, except by releases in which a thread replaced the IDs of its outages. Their
-         * threads keep the IDs that readers have seen. */
+        /* Set by the master. A stored note may lack it: its thread has replaced the IDs of its outages, and
+         * keeps those that readers have seen. */
         bool keeps_ids;
         char *newer_status; /* Field.newer */
 } StatusNote;

@@ -1,8 +1,9 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* Makes the released texts from values: `detail`, `note`, and a few errors. Scripts and older nodes read
- * them, so they never change. The caller frees all results that are not const. */
+/* Makes the frozen texts from values: `detail`, `note`, and a few errors. The history stores them, and
+ * LEVEL_MIN believes a reason only if it gives the same text, so they never change. The caller frees all
+ * results that are not const. */
 
 #include "model/incident.h"
 #include "model/item-note.h"
@@ -18,7 +19,7 @@ char *vote_to_phrase(const Reason *reason);
 char *reasons_to_phrase(const GPtrArray *reasons);
 /* A copy for clients, whose text is the whole sentence without the hint. NULL gives NULL. */
 Reason *reason_for_clients(const Reason *reason);
-/* Clients of 1.3.0 reject the property Reasons if it has a kind that they do not know. */
+/* The kinds in the property Reasons are documented, and three are "other" there. */
 ReasonKind reason_kind_in_property(ReasonKind kind);
 /* The sentence of a kind that has no values, such as REASON_NO_ROUTE. Otherwise NULL. */
 const char *reason_kind_to_phrase(ReasonKind kind);

@@ -172,8 +172,8 @@ static usec_t previous_end(const Maintenance *window, usec_t start) {
         return window->ended >= previous.start ? MIN(window->ended, previous.end) : previous.end;
 }
 
-/* An older master rebuilds periods without new fields. So the text comes from the window, and a missing date
- * is replaced by one that never changes. */
+/* A stored period may lack its text and its date. So the text comes from the window, and a missing date is
+ * replaced by one that never changes. */
 static void add_maintenance(PageBuilder *builder, const Value *value, const GArray *shown,
                 const MaintenanceInfo *info, const Period *period) {
         PageData *data = builder->data;
@@ -538,8 +538,8 @@ void page_builder_set_notes(PageBuilder *builder, GPtrArray *notes) {
         builder->outages_from = MIN(builder->range.start, incidents_open_since(builder));
 }
 
-/* The history lacks an open outage if the master is older, if the file cannot be read, or in its first
- * second. Its timeline does not show that a check was up during a window, or for less than a second. */
+/* The history lacks an open outage if the file cannot be read, or in its first second. Its timeline does not
+ * show that a check was up during a window, or for less than a second. */
 static void follow_present(Source *source, int64_t now) {
         const unsigned n = source->outages->len;
         const int64_t since = seconds_of(source->service->since);

@@ -42,7 +42,7 @@ static void add_file(GPtrArray *files, const char *path, const char *content_typ
         g_ptr_array_add(files, file);
 }
 
-/* The data may be from an older daemon, which gives no names, and is not trusted. */
+/* The data is not trusted, and may give no name. */
 static void add_badge(GPtrArray *files, GHashTable *taken, View *view, const PageService *service,
                 const char *wanted) {
         g_autofree char *slug = page_badge_name(wanted);

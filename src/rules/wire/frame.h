@@ -71,5 +71,5 @@ typedef struct Envelope {
 } Envelope;
 #define ERROR_CODE_NO_QUORUM "no-quorum" /* nothing was changed, and another member may succeed */
 DECLARE_OBJECT(Envelope, envelope);
-/* Whether the error has ERROR_CODE_NO_QUORUM, or is the sentence that released nodes send instead. */
+/* Whether the error has ERROR_CODE_NO_QUORUM. */
 bool envelope_lacks_quorum(const Envelope *envelope);

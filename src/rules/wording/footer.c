@@ -96,7 +96,7 @@ static const char *remedy_for_node(const NoticeItem *item) {
 }
 
 /* The outage of a node is reported only while the others have a quorum. Without a list, the node may still
- * have checks of its own: this alert may not apply to them, or the master may be older. */
+ * have checks of its own: this alert may not apply to them. */
 static char *advice_for_node(const NoticeItem *item) {
         return g_strconcat(item->unmonitored ? "" : "the other nodes continue with their own checks; ",
                         remedy_for_node(item), NULL);

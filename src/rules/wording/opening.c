@@ -7,7 +7,7 @@
 #include "base/text.h"
 #include "config/preset.h"
 
-/* At most `max` bytes in JSON, because older nodes keep only STATE_EXTRA_MAX_BYTES of unknown fields. */
+/* At most `max` bytes in JSON. */
 static char *fit(const char *text, size_t max) {
         size_t n = 0;
 

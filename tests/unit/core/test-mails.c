@@ -361,7 +361,7 @@ static bool is_skipped(const char *members) {
 
         g_assert_cmpint(codec_decode(&delivered_params_type, json, strlen(json), (void **) &params, &error),
                         >=, 0);
-        return delivered_params_is_skipped(params);
+        return params->skipped;
 }
 
 static void test_skipped(void) {

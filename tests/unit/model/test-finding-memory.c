@@ -62,26 +62,11 @@ static void test_covered_findings_are_forgotten_last(void) {
         g_assert_false(has(marks, "covered", FINDING_COVERED));
 }
 
-/* 1.3.0 knows neither of the two. */
-static void test_older_node_has_room(void) {
-        const uint64_t most = INT64_MAX;
-        g_autofree char *marks = g_strnfill(FINDING_MARKS_MAX_BYTES, '/');
-        Audience audience = { most, most, most };
-        const Incident incident = {
-                .silence = &(Silence){ most, most, most, most, most, most },
-                .worse = &(Worse){ marks, &audience, &audience, most, most, most },
-        };
-        g_autofree char *json = codec_encode_text(&incident_type, &incident);
-
-        g_assert_cmpuint(strlen(strstr(json, "\"silence\"")) + strlen("{"), <=, STATE_EXTRA_MAX_BYTES);
-}
-
 int main(int argc, char **argv) {
         g_test_init(&argc, &argv, NULL);
         g_test_add_func("/model/finding-memory/three-of-a-family-are-new", test_three_of_a_family_are_new);
         g_test_add_func("/model/finding-memory/names-are-no-numbers", test_names_are_no_numbers);
         g_test_add_func("/model/finding-memory/covered-findings-are-forgotten-last",
                         test_covered_findings_are_forgotten_last);
-        g_test_add_func("/model/finding-memory/older-node-has-room", test_older_node_has_room);
         return g_test_run();
 }

@@ -146,24 +146,10 @@ static GPtrArray *largest_reasons(size_t max_bytes) {
         return largest;
 }
 
-/* A node of the second release may join at any time. It cannot decode a record in which the fields that it
- * does not know exceed STATE_EXTRA_MAX_BYTES. These objects have just those fields. */
-static void test_oldest_node_has_room(void) {
+static void test_size_is_an_upper_bound(void) {
         g_autoptr(GPtrArray) reasons = largest_reasons(REASONS_MAX_BYTES);
-        g_autofree char *id = g_strnfill(NAME_MAX_BYTES, 'i');
-        const CheckStatus status = { .reasons = reasons,
-                .instability = INSTABILITY_SETTLING,
-                .unstable_since = INT64_MAX,
-                .unstable_incident = id,
-                .reboots = INT64_MAX,
-                .reboot_at = INT64_MAX,
-                .reboot_announced = INT64_MAX };
 
         g_assert_cmpuint(encoded_size(&reason_type, reasons->pdata[0]), <=, reason_size(reasons->pdata[0]));
-        g_assert_cmpuint(encoded_size(&check_status_type, &status), <=, STATE_EXTRA_MAX_BYTES);
-        g_assert_cmpuint(encoded_size(&transition_type,
-                                         &(Transition){ .reasons = reasons, .lead = INT64_MAX }),
-                        <=, STATE_EXTRA_MAX_BYTES);
 }
 
 static void test_late_down_does_not_grow(void) {
@@ -195,7 +181,7 @@ int main(int argc, char **argv) {
         g_test_add_func("/model/reason/newer-kind", test_newer_kind);
         g_test_add_func("/model/reason/older-sentences", test_older_sentences);
         g_test_add_func("/model/reason/stale", test_stale_reasons_do_not_count);
-        g_test_add_func("/model/reason/oldest-node-has-room", test_oldest_node_has_room);
+        g_test_add_func("/model/reason/size-is-an-upper-bound", test_size_is_an_upper_bound);
         g_test_add_func("/model/reason/late-down-does-not-grow", test_late_down_does_not_grow);
         g_test_add_func("/model/reason/long-reasons", test_long_reasons_leave_the_sentence);
         return g_test_run();

@@ -159,10 +159,6 @@ static void test_certificate_behind_a_redirect(void) {
         assert_chat_has("renew it before then");
         variable = body_for(ALERT_SMTP, "{{.Event}}: {{.Note}}");
         g_assert_cmpstr(variable, ==, "expiring: certificate of the redirect target b.test");
-
-        item_note_drop_flags(item); /* for a node before 1.3.0 */
-        g_assert_null(item->note);
-        assert_chat_has("renew it before then");
 }
 
 static void test_notes(void) {
@@ -184,7 +180,7 @@ static void test_notes(void) {
 
         item->noted->flags |= NOTED(_NOTE_FLAG_MAX); /* of a newer version */
         assert_chat_has(note);
-        item_note_drop_flags(item); /* as from an older node */
+        item->noted = item_note_free(item->noted); /* a stored item may have only the sentence */
         assert_chat_has(note);
         assert_chat_has("\nlast seen down by ");
 
