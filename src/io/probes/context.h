@@ -132,8 +132,7 @@ void probe_note_reached(Probe *probe);
 /* The target or a router has turned the probe away. That is an answer if it comes before the timeout. A
  * later one may only say that the server has waited too long for this node. */
 void probe_note_rejection(Probe *probe);
-/* False: it has ended the probe. An older node accepts a target without a port for a type that it does not
- * know. */
+/* False: it has ended the probe. A stored target may lack its port. */
 bool probe_split_target(Probe *probe, char **ret_host, uint16_t *ret_port);
 /* Connects as the check says, within the probe's timeout. */
 Dial *probe_dial(Probe *probe, const char *host, uint16_t port, dial_done_t done, void *userdata);

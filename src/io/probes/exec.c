@@ -39,7 +39,7 @@ static void on_done(void *userdata, const RunResult *received) {
         _cleanup_(run_result_freep) RunResult *result = run_result_copy(received);
         Probe *probe = userdata;
 
-        /* The runner does this too, but may still be an older version. */
+        /* The runner does this too, but is another process, which this one does not rely on. */
         command_mask_output(probe->check->target, &result->output);
         command_mask_output(probe->check->target, &result->errors);
         (void) g_hash_table_replace(probe->context->readings, g_strdup(probe->check->id),

@@ -15,7 +15,7 @@
 #include "store/error.h"
 #include "store/file.h"
 
-/* Released versions reject a file with another comment. */
+/* The comment is part of the format: a file with another one is rejected. */
 static char *mark_text(const char *state_id, uint64_t generation) {
         g_autofree char *body = NULL, *sum = NULL;
 

@@ -10,5 +10,5 @@
 
 /* At most PRESETS_MAX of Preset. For each name, the first of these wins: a file in the configuration
  * directory, an installed file, an alert in `value` (may be NULL). An unusable file is listed with its
- * problem. The list also has the built-in presets that an older master lacks. */
+ * problem. */
 GPtrArray *presets_load(const Paths *paths, const Value *value);

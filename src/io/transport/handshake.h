@@ -18,7 +18,7 @@ typedef struct Hello {
         char *cluster_id;
         uint64_t value_format;
         uint64_t level;       /* core/levels.h */
-        uint64_t incarnation; /* of the process: consensus/sightings.h; 0: an older version */
+        uint64_t incarnation; /* of the process: consensus/sightings.h */
         bool stranger;        /* from the listener: the key is unknown, so only joining is allowed */
 } Hello;
 DECLARE_OBJECT(Hello, hello);
