@@ -356,7 +356,9 @@ static void test_refusal_of_a_room(void) {
 
                 alert_set(&chat->alert, cases[i].secret, SECRET_KEPT);
                 alert_put_setting(&chat->alert, cases[i].destination,
-                                &(Setting){ .value = (char *) "1", .is_public = true });
+                                &(Setting){ .name = (char *) cases[i].destination,
+                                                .value = (char *) "1",
+                                                .is_public = true });
                 reason = answer_reason(&chat->alert, cases[i].answer, /* reason= */ NULL);
                 g_assert_cmpstr(reason->field, ==, cases[i].field);
         }
