@@ -200,10 +200,8 @@ static void on_unended_committed(void *userdata, const ManagerAnswer *answer) {
                                 importing->omission
                                                 ?: g_strdup("The history was imported, but its open outages "
                                                             "may get no RECOVERED. The master did not "
-                                                            "answer. "
-                                                            "Find them with \"quctl history\", and close "
-                                                            "them "
-                                                            "in your services.");
+                                                            "answer. Find them with \"quctl history\", "
+                                                            "and close them in your services.");
         }
         archive_write(importing->archive, run_store, on_stored, importing);
 }
