@@ -859,6 +859,7 @@
       GetPage: Returns all that a status page shows, and nothing private. IDs are digests. The page has:
       - id, name, title, description, url, time_zone, language, words, after, logo, css (s)
       - links (aa{sv}): text, url (s)
+      - noindex (b): search engines are asked not to list the page
       - at_root (b): the root of the URL's host serves the page, so it is reachable without its name
       - at (s): the time of the answer
       - unknown_since (s): since when this node has no master or lags, or empty

@@ -54,5 +54,8 @@
 
     <!-- OnlyByName: The page is not served at the root of its URL's host. -->
     <property name="OnlyByName" type="b" access="read"/>
+
+    <!-- Noindex: Search engines are asked not to list the page. -->
+    <property name="Noindex" type="b" access="read"/>
   </interface>
 </node>

@@ -866,6 +866,7 @@ type Page = {
     links: PageLink[];
     url: string;
     only_by_name: boolean;
+    noindex: boolean;
     time_zone: string;
     language: string;
     words: string;

@@ -102,7 +102,7 @@ class Editing:
         page.until("return scope.querySelector('.logo img').naturalHeight >= 32")
         self.enter("Address of link 2", "www.example.com/help")
         self.enter("Address of link 3", "help@example.com")
-        page.fill(url="status.example.com", only_by_name=True)
+        page.fill(url="status.example.com", only_by_name=True, noindex=True)
         self.node.quctl("page", "edit", "ordered", "--label", "x-web=Theirs")
         page.click("Save")
         page.sees("changed in the meantime", "dialog")
@@ -110,7 +110,7 @@ class Editing:
 
         stored = self.listed("page")["ordered"]
         assert stored["logo"].startswith("data:image/") and "Theirs" in json.dumps(stored["labels"])
-        assert (stored["url"], stored["only_by_name"]) == ("https://status.example.com", True)
+        assert (stored["url"], stored["only_by_name"], stored["noindex"]) == ("https://status.example.com", True, True)
         assert [(link["text"], link["url"]) for link in stored["links"]] == [
             ("Help", "https://example.org/?c=d"), ("www.example.com/help", "https://www.example.com/help"),
             ("help@example.com", "mailto:help@example.com")]

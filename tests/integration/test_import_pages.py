@@ -49,7 +49,7 @@ def test_a_whole_installation_arrives() -> None:
         for text in ('"customers" is public at once, at /customers/. It shows 126 services', "and 2 status pages",
                      'loses "Backend", and stays green', 'loses "ERP", and stays green', "without its footer",
                      "Markdown", "not served at status.test", 'loses "Sensors", and stays green',
-                     'shows "Orders" as operational if only', "hid the status page from search engines"):
+                     'shows "Orders" as operational if only', "keeps it hidden from search engines"):
             assert text in preview, (text, preview)
         assert not entries(node, "pages")
 
@@ -146,8 +146,9 @@ def test_the_settings_of_the_server_reach_the_page() -> None:
     monitors = {**FEW, "broker": {**MONITORS["mqtt"], "mqtt_topic": "$SYS/broker/uptime"}}
     page = {**MAIN, "groups": [("All", ["broker"])]}
     pages, said = converted(monitors, [page], insert("setting", key="searchEngineIndex", value="true"))
-    assert pages["main"]["groups"][0]["checks"] == ["Sensors"] and "search engines" not in said, said
+    assert pages["main"]["groups"][0]["checks"] == ["Sensors"] and "noindex" not in pages["main"], said
     pages, said = converted(monitors, [page], """UPDATE setting SET value = '"Mars/Olympus"';""")
+    assert pages["main"]["noindex"] is True, pages
     assert "time_zone" not in pages["main"] and "time_zone of the status page was removed" in said, said
 
 
@@ -159,7 +160,7 @@ def test_what_was_private_stays_private() -> None:
         {**MAIN, "slug": "empty", "groups": [("A", ["group", "erp"])]},
     ], "UPDATE `group` SET public = 0 WHERE name = 'Hidden';" + insert("monitor_group", monitor_id=99, group_id=1000))
     assert pages == {"main": {"name": "main", "title": "Main", "description": "Welcome.", "time_zone": "Europe/Berlin",
-                              "groups": [{"name": "A", "checks": ["Website"]}]}}, pages
+                              "noindex": True, "groups": [{"name": "A", "checks": ["Website"]}]}}, pages
     for name, why in ("draft", "is not published"), ("locked", "has a password"), ("empty", "would show no service"):
         assert f'"{name}": SKIPPED: the status page {why}' in said, said
     assert 'no service; it loses "Backend": a group has no check' in said and '; it loses "ERP": the import' in said
@@ -199,10 +200,33 @@ def test_without_databases() -> None:
         assert any('loses "Orders"' in line for line in plan["warnings"]) and "postgres" not in plan["configuration"]
 
 
+def robots_header(address):
+    with urllib.request.build_opener(urllib.request.ProxyHandler({})).open(address) as response:
+        return response.headers["X-Robots-Tag"]
+
+
+def test_a_hidden_page_stays_hidden() -> None:
+    with Cluster(1) as cluster, folder({}) as place, served(node := cluster.up().nodes[0], public=True) as root:
+        def written():
+            """Whether each HTML file of a static copy is hidden."""
+            node.quctl("page", "write", "main", place / "www")
+            return ['<meta name="robots" content="noindex">' in file.read_text() for file in place.rglob("*.html")]
+
+        add(node, kuma_site.write(place, FEW, [MAIN]), "--with-pages")
+        assert written() == [True, True]
+        assert "hidden from search engines" in node.quctl("page", "show", "main").stdout
+        paths = [file.relative_to(place / "www") for file in place.glob("www/**/[!.]*.*")]
+        assert {path.suffix for path in paths} == {".html", ".atom", ".json", ".svg"}
+        assert {robots_header(f"{root}/main/{path}") for path in ["", *paths]} == {"noindex"}
+
+        node.quctl("page", "edit", "main", "--noindex=false")
+        assert written() == [False, False]
+        wait_for("no header", lambda: robots_header(f"{root}/main/feed.atom") is None)
+
+
 def test_caddy_redirects_the_old_addresses() -> None:
     harness.need("caddy")
-    lines = "".join(re.search(rf"# {title}\n.*?```text\n(.*?)```", GUIDE.read_text(), re.S)[1]
-                    for title in ("Redirect the old addresses", "Hide a page from search engines"))
+    lines = re.search(r"# Redirect the old addresses\n.*?```text\n(.*?)```", GUIDE.read_text(), re.S)[1]
     with Cluster(1) as cluster, folder({}) as place, served(node := cluster.up().nodes[0], public=True) as root:
         add(node, kuma_site.write(place, FEW, [MAIN]), "--with-pages")
         node.quctl("page", "add", "status", "--checks", "Replica", "--title", "Another")
@@ -216,8 +240,6 @@ def test_caddy_redirects_the_old_addresses() -> None:
                 for old, text in (("main", "Main</title>"), ("main/", "Main</title>"), ("main/rss", "<feed"),
                                   ("", "Another</title>"), ("feed.atom", "Another")):
                     assert text in get(f"{site}/status/{old}")[1], old
-                with urllib.request.build_opener(urllib.request.ProxyHandler({})).open(f"{site}/main/") as response:
-                    assert response.headers["X-Robots-Tag"] == "noindex"
             finally:
                 caddy.kill()
 

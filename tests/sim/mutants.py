@@ -1028,6 +1028,12 @@ MUTANTS = {
         "consensus/consensus.c", "(ClusterLevel){ LEVEL_OWN }", "(ClusterLevel){ LEVEL_MIN }"),
     "a cluster of the last release has this level": (
         "cluster/value.c", "stored->level : LEVEL_MIN", "stored->level : LEVEL_OWN"),
+    "the master stores a new field before the rise": (
+        "cluster/change.c", "!plan_keeps_level(plan) ||", ""),
+    "a follower sends a new field before the rise": (
+        "core/changes.c", "refusal = level_refusal(core, change);", "refusal = NULL;"),
+    "a configuration has a new field before the rise": (
+        "core/edit.c", "if (too_new)", "if (false)"),
 }
 
 # Other tests notice these too, but they are updated with the texts. So only the judge counts.

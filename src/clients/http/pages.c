@@ -300,6 +300,8 @@ static void respond_file(PageCopy *copy, Request *request, const char *encoded_p
         request_set_header(request, "Access-Control-Allow-Origin", "*");
         request_set_header(request, "Content-Security-Policy",
                         g_str_equal(file->path, PAGE_INDEX) ? page_index_policy : PAGE_SECURITY_POLICY);
+        if (copy->data->noindex) /* only HTML can say that itself */
+                request_set_header(request, "X-Robots-Tag", "noindex");
         /* The header is a list, and a proxy that compresses puts W/ before a tag. */
         if (known && (strstr(known, etag) || g_str_equal(known, "*")))
                 request_respond(request, SOUP_STATUS_NOT_MODIFIED, /* content_type= */ NULL,

@@ -33,7 +33,8 @@ import { fileField, upload } from "./upload.js";
 
 /**
  * A plan, with the daemon's warnings about it. An import that offers status pages has a second one with them.
- * @typedef {{plan: Plan, warnings: DocumentWarning[]}} Variant
+ * If the daemon refuses only the pages, the user can still import the rest.
+ * @typedef {{plan: Plan, warnings: DocumentWarning[], refusal?: string}} Variant
  */
 
 const EXISTING = ".existing.yaml";
@@ -129,7 +130,7 @@ function showNothingToImport(plan, details) {
 
 /** @param {Variant[]} variants @param {boolean} withPages */
 function preview(variants, withPages = false) {
-    const { plan, warnings } = variants[withPages ? 1 : 0];
+    const { plan, warnings, refusal } = variants[withPages ? 1 : 0];
     const pages = pagesBox(variants[0].plan.offered_pages, withPages, isWanted => preview(variants, isWanted));
     const skipped = section("Skipped", plan.skipped_without_mark, true);
     const unattached = plan.unattached
@@ -144,6 +145,7 @@ function preview(variants, withPages = false) {
         intro: [
             el("p", {}, plan.summary),
             pages,
+            refusal && callout("bad", refusal),
             el("div", { class: "stack" }, plan.published.map(line => callout("notice", line)), unattached),
             skipped,
             section("Notifications, once the checks are enabled", plan.notified, true),
@@ -166,6 +168,19 @@ function preview(variants, withPages = false) {
     form.dialog.querySelector("summary")?.focus(); // a second Enter must not skip the preview
 }
 
+/** @param {Plan} plan @returns {Promise<Variant>} */
+async function variantOf(plan) {
+    try {
+        const [, warnings] = await ask("configure", "CheckDocument", plan.enabled_configuration, { add: true });
+        return { plan, warnings };
+    } catch (error) {
+        if (plan.pages.length === 0)
+            throw error;
+        const { fact, message } = /** @type {Error & {fact?: string}} */ (error);
+        return { plan, warnings: [], refusal: sentenceOf(fact || message) };
+    }
+}
+
 export function importChecks() {
     openForm({
         title: "Import checks",
@@ -175,10 +190,8 @@ export function importChecks() {
         async submit(values, form) {
             /** @type {Variant[]} */
             const variants = [];
-            for (const plan of await readPlans(values, form) ?? []) {
-                const [, warnings] = await ask("configure", "CheckDocument", plan.enabled_configuration, { add: true });
-                variants.push({ plan, warnings });
-            }
+            for (const plan of await readPlans(values, form) ?? [])
+                variants.push(await variantOf(plan));
             if (variants.length > 0 && form.dialog.open)
                 preview(variants);
         },

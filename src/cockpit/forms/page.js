@@ -56,6 +56,7 @@ const fieldsOf = checks => [
         help: "Otherwise visitors reach the page at this address, without knowing its name",
         isShown: values => ROOT_URL.test(values.url ?? ""),
     },
+    { name: "noindex", label: "Hide from search engines", input: "bool", section: SERVING },
     { name: "time_zone", label: "Time zone", input: "line", section: SERVING, default: "UTC" },
     { name: "after", label: "Shortest incident", input: "duration", section: SERVING, help: "Leave out shorter ones" },
 ];

@@ -266,6 +266,7 @@ static const Field page_info_fields[] = {
         FIELD(Page, language, FIELD_STRING),
         FIELD(Page, folded, FIELD_STRV),
         FIELD(Page, only_by_name, FIELD_BOOL),
+        FIELD(Page, noindex, FIELD_BOOL),
 };
 const ObjectType page_info_type = OBJECT_TYPE(Page, "page", page_info_fields);
 

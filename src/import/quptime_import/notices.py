@@ -15,7 +15,7 @@ MALFORMED = (AttributeError, KeyError, IndexError, TypeError, ValueError, Overfl
 
 class Rank(enum.IntEnum):
     SKIPPED = enum.auto()
-    EXPOSED = enum.auto()  # a secret may be in a public setting, or a page becomes more public
+    EXPOSED = enum.auto()  # a secret may be in a public setting
     LOST = enum.auto()  # something will not be watched or notified
     CHANGED = enum.auto()  # a verdict or a notification can differ
     GENERAL = enum.auto()  # likewise, but for all checks, or only with an unusual target

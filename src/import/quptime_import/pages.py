@@ -95,14 +95,11 @@ def page_of(result: Result, draft: PageDraft, layout: Layout) -> Entry:
     if layout.weakened:
         result.note(f"the status page shows {listed(layout.weakened)} as operational if only a lost condition, query "
                     "or login fails", Rank.LOST)
-    if draft.was_unlisted:
-        result.note("the old monitor hid the status page from search engines, but quptime does not; to keep it hidden, "
-                    'see the guide "Migrating"', Rank.EXPOSED)
     if name_of(draft) != draft.name:
         result.note(f'the status page is named "{name_of(draft)}", because quptime-http uses its path', Rank.MINOR)
 
     page = {"name": name_of(draft), "title": one_line(draft.title, TITLE_MAX_BYTES), "description": draft.description,
-            "time_zone": draft.time_zone, "groups": layout.groups,
+            "noindex": draft.was_unlisted, "time_zone": draft.time_zone, "groups": layout.groups,
             "labels": [{"check": check, "label": label} for check, label in layout.labels.items() if label != check]}
     return {key: value for key, value in page.items() if value}
 
@@ -154,11 +151,13 @@ def guess_text(label: str, check: Entry) -> str:
             "which was imported earlier but differs from the monitor.")
 
 
-def published_text(result: Result, name: str, layout: Layout, namesakes: Namesakes) -> str:
-    shown = layout.labels.keys()
+def published_text(result: Result, page: Entry, layout: Layout, namesakes: Namesakes) -> str:
+    name, shown = page["name"], layout.labels.keys()
     n_existing = len(shown - {check["name"] for check in result.lists["checks"]})
     sentences = [f'The status page "{name}" is public at once, at /{name}/.',
                  f"It shows {len(shown)} service{'s' if len(shown) > 1 else ''}."]
+    if page.get("noindex"):
+        sentences.append('Its setting "noindex" keeps it hidden from search engines.')
     if lost := [label for labels in layout.losses.values() for label in labels]:
         sentences.append(f"It {loss_text(lost)}.")
     sentences += [guess_text(label, namesakes.guessed[check]) for check, label in layout.labels.items()
@@ -187,7 +186,7 @@ def add(result: Result, existing: Existing | None) -> None:
             for text in draft.differences:
                 result.note(text)
             result.pages.append({**page, "id": str(uuid.uuid4())} if existing else page)
-            result.published.append(published_text(result, page["name"], layout, namesakes))
+            result.published.append(published_text(result, page, layout, namesakes))
     if result.pages and not existing:
         result.note('the status pages are public once you apply the file, and "quctl config apply --replace" removes '
                     "the pages that the cluster has", Rank.LOST)

@@ -4,27 +4,39 @@
 
 #include "cluster/plan.h"
 
-char *change_level_refusal(const Value *value, const ObjectType *type, const void *object) {
+static const Field *find_too_new(const Value *value, const ObjectType *type, const void *object) {
         const uint64_t level = value_level(value);
-        const Field *field = level < LEVEL_OWN ? object_find_newer(type, object, level) : NULL;
 
-        if (!field)
-                return NULL;
-        return g_strdup_printf("%s: this needs all nodes to be upgraded from " LEVEL_MIN_VERSION
+        return level < LEVEL_OWN ? object_find_newer(type, object, level) : NULL;
+}
+
+static char *refusal_of(const Field *field) {
+        return g_strdup_printf("The setting \"%s\" needs all nodes to be upgraded from " LEVEL_MIN_VERSION
                                ". Nothing was changed.",
                         field->name);
+}
+
+char *change_level_refusal(const Value *value, const ObjectType *type, const void *object) {
+        const Field *field = find_too_new(value, type, object);
+
+        return field ? refusal_of(field) : NULL;
+}
+
+static bool refuse_too_new(Plan *plan, const Field *field) {
+        g_autofree char *text = refusal_of(field);
+
+        plan->needs_level = true;
+        (void) plan_refuse_with_hint(plan, CHANGE_REFUSED, " " CHANGE_LEVEL_HINT, "%s", text);
+        return plan_blame(plan, field->name, /* remedy_consumed= */ NULL);
 }
 
 bool plan_keeps_level(Plan *plan) {
         FOREACH (const DeltaOp, op, plan->delta->ops) {
                 const void *object = op->record ? op->record->object : NULL;
-                g_autofree char *text =
-                                change_level_refusal(plan->value, record_object_type(op->kind), object);
+                const Field *field = find_too_new(plan->value, record_object_type(op->kind), object);
 
-                if (text) {
-                        plan->needs_level = true;
-                        return plan_refuse_with_hint(plan, CHANGE_REFUSED, CHANGE_LEVEL_HINT, "%s", text);
-                }
+                if (field)
+                        return refuse_too_new(plan, field);
         }
         return true;
 }

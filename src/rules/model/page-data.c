@@ -134,6 +134,7 @@ static const Field data_fields[] = {
         FIELD_AS("after", PageData, after_usec, FIELD_DURATION),
         FIELD(PageData, logo, FIELD_STRING),
         FIELD(PageData, css, FIELD_STRING, .flags = FIELD_TEXT),
+        FIELD(PageData, noindex, FIELD_BOOL),
         FIELD(PageData, at_root, FIELD_BOOL),
         FIELD(PageData, at, FIELD_TIME),
         FIELD(PageData, unknown_since, FIELD_TIME),

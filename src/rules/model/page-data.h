@@ -147,6 +147,7 @@ typedef struct PageData {
         usec_t after_usec;
         char *logo;
         char *css;
+        bool noindex;
         bool at_root; /* the root of the URL's host serves it, so visitors need not know its name */
         usec_t at;
         /* The node's copy of the cluster state has not been current since then; 0: it is. The page then

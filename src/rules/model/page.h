@@ -58,6 +58,7 @@ typedef struct Page {
         GPtrArray *links;  /* of PageLink */
         char *url;         /* where visitors reach the page */
         bool only_by_name; /* it is not served at the root of the URL's host */
+        bool noindex;      /* search engines are asked not to list it */
         char *time_zone;   /* of tzdata; empty: UTC */
         char *language;    /* a tag such as "de" or "pt-BR"; empty: English */
         char *words;       /* phrases that replace those of the language: model/page-words.h */

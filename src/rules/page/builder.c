@@ -231,6 +231,7 @@ static PageData *data_of(const Page *page, const PagePresent *present) {
                         .words = page->words,
                         .logo = page->logo,
                         .css = page->css,
+                        .noindex = page->noindex,
                         .at_root = page_root_owner(pages, page) == page,
                         .at = present->now,
                         .unknown_since = present->unknown_since,

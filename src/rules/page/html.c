@@ -67,6 +67,8 @@ static void put_head(Writer *out, View *view, bool reloads) {
         /* Without a URL, a tab that was opened at an incident only scrolls there. */
         if (reloads)
                 emit(out, "<meta http-equiv=\"refresh\" content=\"%u; url=" PAGE_INDEX "\">\n", RELOAD_SEC);
+        if (view->data->noindex)
+                emit(out, "<meta name=\"robots\" content=\"noindex\">\n");
         if (text_is_set(view->data->description))
                 emit(out, "<meta name=\"description\" content=\"%s\">\n", view->data->description);
         emit(out, "<title>%s · %s</title>\n", view_headline(view), view_title(view));

@@ -358,7 +358,9 @@ void cluster_end(void) {
 
 /* ---- what users do ---- */
 
-static Core *first_core(void) {
+static Core *taking_core(void) {
+        if (cluster.taker)
+                return cluster.taker->core;
         EACH_RUNNING(host) {
                 return host->core;
         }
@@ -366,7 +368,7 @@ static Core *first_core(void) {
 }
 
 const Value *cluster_value(void) {
-        return core_value(first_core());
+        return core_value(taking_core());
 }
 
 CheckState cluster_state(const char *check) {
@@ -392,7 +394,7 @@ ChangeOutcome cluster_change(
         change->target = g_strdup(target);
         change->secret = kind == CHANGE_INVITE ? cluster_secret_encode(&(JoinKey){}) : NULL;
         change->body = g_strdelimit(g_strdup(body ?: ""), "'", '"');
-        core_submit(first_core(), cluster_now(), change, cluster.now + 2 * SEC);
+        core_submit(taking_core(), cluster_now(), change, cluster.now + 2 * SEC);
         return await_answer();
 }
 
@@ -403,7 +405,7 @@ void cluster_store(RecordKind kind, void *object_consumed) {
         delta_put_object(delta, kind, object_consumed);
         change = change_from_delta(cluster_value(), delta);
         change->id = g_strdup_printf("%" G_GUINT64_FORMAT, cluster.now);
-        core_submit(first_core(), cluster_now(), change, cluster.now + 2 * SEC);
+        core_submit(taking_core(), cluster_now(), change, cluster.now + 2 * SEC);
         assert_done(await_answer());
 }
 
@@ -413,16 +415,23 @@ char *cluster_yaml(void) {
         return yaml_emit(&document_type, document, NULL, 0);
 }
 
-ChangeOutcome cluster_edit(const char *find, const char *replace) {
+static ChangeOutcome submit_edit(const char *find, const char *replace, EditRequest request) {
         g_autofree char *before = cluster_yaml();
         g_autoptr(GString) text = g_string_new(before);
 
         g_assert_cmpuint(g_string_replace(text, find, replace, 1), ==, 1);
-        (void) core_edit(first_core(), cluster_now(),
-                        &(EditRequest){ .source = EDIT_RENAMED,
-                                        .text = text->str,
-                                        .size = text->len,
-                                        .last_text = before,
-                                        .cause = "test" });
+        request.text = text->str;
+        request.size = text->len;
+        request.last_text = request.source == EDIT_SENT ? NULL : before;
+        request.cause = "test";
+        (void) core_edit(taking_core(), cluster_now(), &request);
         return await_answer();
+}
+
+ChangeOutcome cluster_edit(const char *find, const char *replace) {
+        return submit_edit(find, replace, (EditRequest){ .source = EDIT_RENAMED });
+}
+
+ChangeOutcome cluster_apply(const char *find, const char *replace, bool is_dry_run) {
+        return submit_edit(find, replace, (EditRequest){ .source = EDIT_SENT, .check_only = is_dry_run });
 }

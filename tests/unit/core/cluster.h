@@ -36,6 +36,7 @@ typedef struct Cluster {
         Host hosts[6];
         usec_t now;
         GPtrArray *mails;      /* of Message: delivered ones */
+        const Host *taker;     /* of changes and edits; NULL: the first node that runs */
         ChangeOutcome outcome; /* of the last change or edit */
         char *refusal;
         GQueue under_way; /* messages on slow lines, by their arrival */
@@ -61,13 +62,15 @@ void cluster_play(usec_t lasts);
 char *cluster_play_for_mails(usec_t lasts);
 Instant cluster_now(void);
 Instant host_now(const Host *host);
-const Value *cluster_value(void); /* of the first node that runs, which also takes the changes */
+const Value *cluster_value(void); /* of the node that takes the changes */
 CheckState cluster_state(const char *check);
 /* body: JSON with single quotes */
 ChangeOutcome cluster_change(ChangeKind kind, const char *object_kind, const char *target, const char *body);
 void cluster_store(RecordKind kind, void *object_consumed); /* a record that is not configuration */
 char *cluster_yaml(void);
 ChangeOutcome cluster_edit(const char *find, const char *replace); /* in cluster.yaml */
+/* The same edit, as "quctl config apply" sends it. */
+ChangeOutcome cluster_apply(const char *find, const char *replace, bool is_dry_run);
 void host_start(unsigned i);
 void host_stop(unsigned i);
 void host_upgrade(unsigned i); /* starts it with this release, and plays until it is back */

@@ -1,10 +1,11 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-/* When the cluster's level rises, and what holds it back. */
+/* When the cluster's level rises, what holds it back, and what waits for it. */
 
 #include <string.h>
 
 #include "cluster.h"
+#include "wire/codec.h"
 
 enum { A, B, C, D };
 
@@ -190,6 +191,114 @@ static void test_never_falls(void) {
         cluster_end();
 }
 
+/* ---- a new field ---- */
+
+#define TOO_NEW                                                                                             \
+        "The setting \"noindex\" needs all nodes to be upgraded from 1.8.0. Nothing was changed. Run "      \
+        "\"quctl doctor\" to see which node is missing."
+
+/* A is the master. */
+static void begin_with_page(unsigned taker) {
+        begin_with_c_missing();
+        cluster_play(MINUTE);
+        g_assert_true(is_master(A));
+        cluster.taker = &cluster.hosts[taker];
+        assert_done(cluster_change(CHANGE_ADD_PAGE, "page", NULL, "{'name':'shop','title':'Old'}"));
+}
+
+/* Each of these ways gives a page the title "New", and perhaps the field noindex. */
+
+static ChangeOutcome by_addition(bool noindex) {
+        return cluster_change(CHANGE_ADD_PAGE, "page", NULL,
+                        noindex ? "{'name':'hidden','title':'New','noindex':true}"
+                                : "{'name':'listed','title':'New','noindex':false}");
+}
+
+static ChangeOutcome by_edit(bool noindex) {
+        return cluster_change(CHANGE_EDIT_PAGE, "page", "shop",
+                        noindex ? "{'title':'New','noindex':true}" : "{'title':'New','noindex':false}");
+}
+
+static const char *new_lines(bool noindex) {
+        return noindex ? "title: New\n    noindex: true" : "title: New\n    noindex: false";
+}
+
+static ChangeOutcome by_apply(bool noindex) {
+        return cluster_apply("title: Old", new_lines(noindex), /* is_dry_run= */ false);
+}
+
+static ChangeOutcome by_dry_run(bool noindex) {
+        return cluster_apply("title: Old", new_lines(noindex), /* is_dry_run= */ true);
+}
+
+static ChangeOutcome by_hand(bool noindex) {
+        return cluster_edit("title: Old", new_lines(noindex));
+}
+
+static void assert_config_has(const char *text, bool expected) {
+        g_autofree char *yaml = cluster_yaml();
+
+        g_assert_cmpint(strstr(yaml, text) != NULL, ==, expected);
+}
+
+static void assert_waits_for_the_rise(ChangeOutcome (*change)(bool noindex), unsigned taker) {
+        const bool stores = change != by_dry_run;
+
+        begin_with_page(taker);
+        g_assert_cmpint(change(/* noindex= */ true), ==, CHANGE_REFUSED);
+        g_assert_cmpstr(cluster.refusal, ==, TOO_NEW);
+        assert_config_has("title: New", false);
+
+        assert_done(change(/* noindex= */ false));
+        assert_config_has("title: New", stores);
+        assert_config_has("noindex", false);
+        assert_done(cluster_change(CHANGE_EDIT_PAGE, "page", "shop", "{'title':'Old'}"));
+
+        host_upgrade(C);
+        assert_level(LEVEL_OWN);
+        assert_done(change(/* noindex= */ true));
+        assert_config_has("noindex: true", stores);
+        cluster_end();
+}
+
+static void test_new_field(const void *taker) {
+        assert_waits_for_the_rise(by_addition, GPOINTER_TO_UINT(taker));
+        assert_waits_for_the_rise(by_edit, GPOINTER_TO_UINT(taker));
+        assert_waits_for_the_rise(by_apply, GPOINTER_TO_UINT(taker));
+        assert_waits_for_the_rise(by_dry_run, GPOINTER_TO_UINT(taker));
+        assert_waits_for_the_rise(by_hand, GPOINTER_TO_UINT(taker));
+}
+
+/* A master of the last release does not know the rule, so the refusal must not come from the master. */
+static void test_follower_refuses_by_itself(void) {
+        begin_with_page(B);
+        cluster.hosts[B].is_cut_off = true;
+        assert_refused(by_addition(/* noindex= */ true), TOO_NEW);
+        assert_refused(by_edit(/* noindex= */ true), TOO_NEW);
+        assert_refused(by_apply(/* noindex= */ true), TOO_NEW);
+        assert_refused(by_hand(/* noindex= */ true), TOO_NEW);
+        cluster_end();
+}
+
+/* No node has judged this configuration before the master plans it. */
+static void test_master_refuses_by_itself(void) {
+        _cleanup_(document_freep) Document *document = NULL;
+        Change *change = change_new();
+
+        begin_with_page(B);
+        document = value_document(cluster_value());
+        FOREACH (Page, page, document->pages)
+                page->noindex = true;
+        change->id = g_strdup("unjudged");
+        change->kind = CHANGE_DOCUMENT_WITH_PAGES;
+        change->base_version = document->version;
+        change->body = codec_encode_text_as(&document_type, document, CODEC_PEOPLE);
+        core_submit(cluster.taker->core, cluster_now(), change, cluster.now + 2 * SEC);
+        cluster_play(2 * SEC);
+        assert_refused(cluster.outcome, TOO_NEW);
+        cluster_end();
+}
+
 int main(int argc, char **argv) {
         g_test_init(&argc, &argv, NULL);
         g_test_add_func("/level/new-cluster", test_new_cluster);
@@ -204,5 +313,9 @@ int main(int argc, char **argv) {
         g_test_add_func("/level/upgrade-of", test_upgrade_of);
         g_test_add_func("/level/failover", test_failover);
         g_test_add_func("/level/never-falls", test_never_falls);
+        g_test_add_data_func("/level/new-field-on-the-master", GUINT_TO_POINTER(A), test_new_field);
+        g_test_add_data_func("/level/new-field-on-a-follower", GUINT_TO_POINTER(B), test_new_field);
+        g_test_add_func("/level/follower-refuses-by-itself", test_follower_refuses_by_itself);
+        g_test_add_func("/level/master-refuses-by-itself", test_master_refuses_by_itself);
         return g_test_run();
 }

@@ -444,6 +444,12 @@ static void test_blocked_css(void) {
         }
 }
 
+static void test_noindex(void) {
+        EXPECT(NOW, PAGE_INDEX, "!robots");
+        EXPECT(NOW ",'noindex':true", PAGE_INDEX, "<meta name='robots' content='noindex'>");
+        EXPECT(NOW ",'noindex':true", PAGE_STILL, "<meta name='robots' content='noindex'>");
+}
+
 int main(int argc, char **argv) {
         g_test_init(&argc, &argv, NULL);
         skip_program_without_tzdata();
@@ -478,6 +484,7 @@ int main(int argc, char **argv) {
         g_test_add_func("/page/files/page-badge", test_page_badge);
         g_test_add_func("/page/files/after", test_after);
         g_test_add_func("/page/files/blocked-css", test_blocked_css);
+        g_test_add_func("/page/files/noindex", test_noindex);
         g_test_add_func("/page/files/relapse-and-note", test_relapse_follows_a_note_of_its_second);
         return g_test_run();
 }

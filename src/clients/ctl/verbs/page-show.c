@@ -64,6 +64,8 @@ static void add_addresses(GPtrArray *lines, View *view) {
         add_text(lines, "page", address_of(view, ""));
         if (view->data->at_root)
                 add_text(lines, "", "reachable without its name; --only-by-name turns that off");
+        if (view->data->noindex)
+                add_text(lines, "", "hidden from search engines");
         add_text(lines, "feed", address_of(view, PAGE_FEED));
         add_text(lines, "JSON", address_of(view, PAGE_SUMMARY));
         add_text(lines, "badge", address_of(view, PAGE_BADGE));

@@ -308,6 +308,8 @@ static const Flag edit_flags[] = {
           .help = "Set the public address of the page, such as https://status.example.com/" },
         { .name = "only-by-name", .type = FLAG_BOOL, .field = "only_by_name",
           .help = "Serve the page only at /NAME/, and not at / of its host" },
+        { .name = "noindex", .type = FLAG_BOOL, .field = "noindex",
+          .help = "Ask search engines not to list the page" },
         { .name = "time-zone", .type = FLAG_TEXT, .value = "ZONE", .field = "time_zone", .standard = "UTC",
           .help = "Show days and times in this zone" },
         { .name = "language", .type = FLAG_TEXT, .value = "LANGUAGE", .field = "language", .standard = "en",
