@@ -20,9 +20,9 @@ from bed import WORLD, harness, wait_for  # noqa: E402,F401
 
 WORK = pathlib.Path(os.environ["QUPTIME_WORK"])
 DEBIAN_ROOT = ROOT / "tools" / "lib" / "debian-root"
-OLD, NEW = "9.0.1", "9.0.2"
-LAST_RELEASE = "dc82bc2b"
-NEW_FIELD = "server_name"
+OLD, NEW = "9.0.1", "9.0.2"  # of this checkout
+LAST_RELEASE = "8534159c"
+RELEASE_1_7_0 = "dc82bc2b"
 MAIL = ("--smtp-host", WORLD, "--smtp-port", "25", "--starttls=false", "--smtp-from", "quptime@example.com",
         "--smtp-to", "ops@example.com")
 
@@ -43,23 +43,13 @@ def checkout():
         yield pathlib.Path(place)
 
 
-def remove_field(source):
-    for name, pattern, count in (("src/rules/model/check.c", rf" *FIELD\(Check, {NEW_FIELD},.*?\),\n(?= *FIELD|}})", {1}),
-                                 ("man/quptime-cluster.yaml.5.in", rf"@field={NEW_FIELD}\n.*?(?=^@)", {0, 1})):
-        text, n = re.subn(pattern, "", (source / name).read_text(), flags=re.S | re.M)
-        assert n in count, name
-        (source / name).write_text(text)
-
-
 def build(suite, version):
-    """The folder with the packages. OLD lacks NEW_FIELD, and LAST_RELEASE is that commit with its own version."""
+    """The folder with the packages. In place of OLD or NEW, a commit gives that release with its own version."""
     folder = WORK / suite / version
     if not folder.exists():
         with checkout() as source:
             options = ("--version", version)
-            if version == OLD:
-                remove_field(source)
-            elif version == LAST_RELEASE:
+            if version not in (OLD, NEW):
                 run("git", "checkout", "--quiet", version, cwd=source)
                 options = ()
             run(source / "tools" / "package", "--suite", suite, *options, "--ccache", "--output", source / "build")

@@ -4,7 +4,7 @@
 import concurrent.futures
 import re
 
-from packages import (DEBIAN_ROOT, MAIL, NEW, NEW_FIELD, OLD, WORLD, apt, bare_system, booted, build,
+from packages import (DEBIAN_ROOT, MAIL, NEW, OLD, WORLD, apt, bare_system, booted, build,
                       for_each_suite, form_cluster, harness, install, output, ports, run, wait_for)
 import postfix
 from test_logins import databases_on, expect_verified_logins
@@ -102,7 +102,9 @@ def beside_a_new_polkit(suite):
 
 
 def rolling_upgrade(suite):
-    """One target is down throughout, and another fails at the moment at which each daemon restarts."""
+    """One target is down throughout, and another fails at the moment at which each daemon restarts.
+
+    Both versions have the same level. test_upgrade.py has the upgrade that raises it."""
     with booted(suite, 3, build(suite, OLD), build(suite, NEW)) as bed:
         for node in bed.nodes:
             install(node, OLD)
@@ -126,13 +128,6 @@ def rolling_upgrade(suite):
             assert NEW in node.sh(f"/proc/{node.pid()}/exe --version")
             wait_for("all nodes", lambda: node.quctl("status", "--check=quorum,nodes"), 60)
 
-        def edit_keeps_the_field(editor, interval):
-            editor.quctl("check", "edit", "modern", "--interval", interval)
-            for node in bed.nodes:
-                wait_for(f"the edit and the field on {node.name}", lambda: re.search(
-                    f"(?s)interval: {interval}.*{NEW_FIELD}: \"?kept.example.com",
-                    node.sh("cat /etc/quptime/cluster.yaml")))
-
         master = bed.settled()
         first, last = (node for node in bed.nodes if node is not master)
         master.quctl("alert", "add", "smtp", "ops", *MAIL)
@@ -143,16 +138,8 @@ def rolling_upgrade(suite):
         smtp.mails.clear()
         turn("web0", "DOWN")
 
-        option = "--" + NEW_FIELD.replace("_", "-")
-        add = ("check", "add", "tls", "modern", f"{WORLD}:1", option, "kept.example.com")
-        assert first.quctl(*add, check=False).returncode == 2
-        upgrade(first, "web1")
-        first.quctl(*add)
-        edit_keeps_the_field(master, "41s")
-        upgrade(master, "web2")
-        edit_keeps_the_field(last, "42s")
-        upgrade(last, "web3")
-        edit_keeps_the_field(last, "43s")
+        for node, failing in (first, "web1"), (master, "web2"), (last, "web3"):
+            upgrade(node, failing)
 
         for name in targets:
             turn(name, "RECOVERED")

@@ -5,12 +5,12 @@ As in a release, the packages are built on Debian 12."""
 
 import pathlib
 
-from packages import (DEBIAN_ROOT, NEW, ROOT, apt, bare_system, booted, build, checkout, for_each_suite, harness,
-                      install, output, run)
+from packages import (DEBIAN_ROOT, NEW, RELEASE_1_7_0, ROOT, apt, bare_system, booted, build, checkout,
+                      for_each_suite, harness, install, output, run)
 from test_logins import databases_on, expect_verified_logins, libraries_of_a_login
 
 BUNDLED = "/usr/lib/quptime/bundled/"
-WITH_MARIADB_COMMON = "dc82bc2b"  # 1.7.0, whose package depends on libmariadb3
+WITH_MARIADB_COMMON = RELEASE_1_7_0  # whose package depends on libmariadb3
 # Debian has no MySQL. These packages register my.cnf as those of Ubuntu and Oracle do, or only have the name.
 STAND_INS = r"""
     stand_in() { # NAME [FIELD…]

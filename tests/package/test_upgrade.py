@@ -14,7 +14,8 @@ import threading
 import time
 import urllib.request
 
-from packages import LAST_RELEASE, MAIL, NEW, WORLD, booted, build, form_cluster, harness, install, wait_for
+from packages import (LAST_RELEASE, MAIL, NEW, RELEASE_1_7_0, WORLD, booted, build, form_cluster, harness, install,
+                      wait_for)
 from page import Page
 
 PACKAGES = ("quptime", "quptime-http")
@@ -22,6 +23,7 @@ NOTE = "We are working on it."
 FINDING = "/mnt is over 90 % full"
 CHIEF_DELAY = 30
 ENCRYPTED = "Beats are encrypted."
+ABOUT_OLDER_NODES = "will then not work with nodes before 1.8.0"
 UPGRADE = Page("docs/operations.md", "package test").take("Upgrade")[0].text
 BROWSER = urllib.request.build_opener(urllib.request.ProxyHandler({}))
 
@@ -105,9 +107,16 @@ def is_marked(check):
 
 
 def upgrade_by_the_manual(host, commands=UPGRADE):
+    """Returns the output."""
     said = host.sh(f"set -e; exec 2>&1; cd /root; ln -s /srv/{NEW} build-packages\n{commands}", input="y\n",
                    timeout=600)
     assert not re.search(r"(?i)could not|failed|error|warning", said), said
+    return said
+
+
+def awaited_nodes(node):
+    """The names of the nodes that hold the cluster's level back."""
+    return set(re.findall(r"new features wait for ([\w-]+)", node.quctl("doctor", check=False).stdout))
 
 
 class Server:
@@ -221,7 +230,7 @@ class Shop:
             done = pool.submit(upgrade_by_the_manual, node)
             wait_for("the restart", lambda: done.done() or node.pid() != before, 300, every=0.2)
             self.turn(failing, "DOWN")
-            done.result()
+            assert ABOUT_OLDER_NODES not in done.result()
         for service in ("quptime.service", "quptime-http-public.service"):
             get(node, "public/")
             assert NEW in node.sh(f"/proc/{node.show('MainPID', service)}/exe --version"), service
@@ -258,8 +267,11 @@ def test_upgrade_during_an_outage():
             assert len(old_ids) > 1, old_ids
 
             master.quctl("backup", "/root/quptime.backup")
+            waiting = {peer["node_id"]: peer["name"] for peer in master.status()["peers"]}
             for node, failing in ((first, "web1"), (master, "web2"), (last, "web3")):
                 shop.upgrade(node, failing)
+                del waiting[node.node_id]
+                wait_for(f"doctor names {waiting}", lambda: awaited_nodes(first) == {*waiting.values()}, 60, every=1)
                 shop.all_pages_have(old_ids)
                 shop.all_have_the_mark()
                 shop.servers["app"].report_to_each_node()
@@ -313,6 +325,40 @@ def test_upgrade_during_an_outage():
         stored = stop_and_count_beats(bed.settled(), "sync")
         print(f"# {len(requests)} beats needed {sum(requests)} requests, and {stored} are stored")
         assert len(requests) <= stored <= sum(requests)
+
+
+def test_upgrade_of_nodes_that_are_too_old():
+    """The user reads the package's message on the first node, and follows it."""
+    install_packages = UPGRADE.splitlines()[0]
+    with booted("bookworm", 3, build("bookworm", RELEASE_1_7_0), build("bookworm", NEW)) as bed:
+        for node in bed.nodes:
+            install(node, RELEASE_1_7_0)
+        form_cluster(bed)
+        first, *others = bed.nodes
+        smtp, target = harness.SmtpReceiver(WORLD, 25, bed.world).start(), harness.HttpTarget(WORLD, 8080, bed.world)
+        master = bed.settled()
+        master.quctl("alert", "add", "smtp", "ops", *MAIL)
+        master.quctl("check", "add", "http", "web", target.url, "--interval", "3s", "--alerts", "ops")
+        wait_for("DOWN", lambda: smtp.subjects("DOWN web"), 180)
+        wait_for("its delivery", lambda: not any(alert["pending"] for alert in master.status()["alerts"]), 60)
+
+        said = upgrade_by_the_manual(first, install_packages)
+        assert said.index(ABOUT_OLDER_NODES) < said.index("Setting up quptime "), said
+        assert "NO QUORUM message is expected" in said and "Stop all nodes" in said, said
+        news = first.sh(f"dpkg-deb --fsys-tarfile /srv/{NEW}/quptime_*.deb | "
+                        "tar -xO ./usr/share/doc/quptime/NEWS.Debian.gz | zcat")
+        assert "older than 1.8.0" in news, news
+        wait_for("the refusal", lambda: "too old" in first.quctl("status", check=False).stdout, 60)
+
+        for node in others:
+            node.systemctl("stop", "quptime")
+        for node in others:
+            upgrade_by_the_manual(node, install_packages)
+        for node in bed.nodes:
+            wait_for("all nodes", lambda: node.quctl("status", "--check=quorum,nodes"), 120)
+        target.start()
+        wait_for("RECOVERED", lambda: smtp.subjects("RECOVERED web"), 180)
+        assert [subject.split()[0] for subject in smtp.subjects(" web")] == ["DOWN", "RECOVERED"], smtp.subjects()
 
 
 if __name__ == "__main__":
