@@ -117,10 +117,10 @@ class Desktop:
 
     # ---- the applet ----
 
-    def start(self, *options, wait=True, program=APPLET):
+    def start(self, *options, wait=True):
         self.dump.unlink(missing_ok=True)
         with open(self.log, "ab") as log:
-            self.applet = subprocess.Popen([str(program), f"--dump={self.dump}", *map(str, options)], env=self.env,
+            self.applet = subprocess.Popen([str(APPLET), f"--dump={self.dump}", *map(str, options)], env=self.env,
                                            stdin=subprocess.DEVNULL, stdout=log, stderr=log, preexec_fn=die_with_parent)
         if wait:
             wait_until("a window", self.window)

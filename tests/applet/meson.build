@@ -12,17 +12,6 @@ test(
         env: {'QUPTIME_BUILD': meson.project_build_root(), 'QUPTIME_PATIENCE': patience},
 )
 test(
-        'older-clients',
-        python,
-        args: ['-B', files('../versions/test_older_clients.py')],
-        suite: ['clients', 'release'],
-        protocol: 'tap',
-        timeout: 3000,
-        is_parallel: false, # older-nodes builds the releases in the same folders
-        depends: [quptimed, quctl, fake_shell],
-        env: {'QUPTIME_BUILD': meson.project_build_root(), 'QUPTIME_PATIENCE': patience},
-)
-test(
         'applet-window',
         python,
         args: ['-B', files('test_applet.py')],

@@ -10,17 +10,15 @@ shared_module(
 )
 
 test(
-        'older-nodes',
+        'upgrades',
         python,
-        args: ['-B', files('test_older_nodes.py')],
-        suite: ['clients', 'release'],
+        args: ['-B', files('test_upgrades.py')],
+        suite: 'release',
         protocol: 'tap',
         timeout: 3000,
-        is_parallel: false, # older-clients builds the releases in the same folders
         depends: [quptimed, quctl],
         env: {'QUPTIME_BUILD': meson.project_build_root(), 'QUPTIME_PATIENCE': patience},
 )
-# older-clients needs a desktop, so ../applet/meson.build declares it.
 test(
         'versions',
         python,

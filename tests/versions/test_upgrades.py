@@ -1,0 +1,427 @@
+# SPDX-License-Identifier: LGPL-2.1-or-later
+"""Real programs of the last release work with this one until the level rises. Those of the release before never do."""
+
+import contextlib
+import copy
+import json
+import re
+import shlex
+import shutil
+import signal
+import sqlite3
+import tempfile
+
+import released
+from harness import Cluster, Node, SmtpReceiver, TcpTarget, Webhook, main, wait_for
+from released import LAST, TOO_OLD
+from test_http import get, served
+from tour import FINDINGS, add_failed_server_and_job, output
+
+THIS = None  # in place of a version
+# The node with the smallest ID is the master again soon after its restart. A restart causes no message.
+TIMING = "settle=1s,alert-failing=1h,node-silent=10min"
+# 1.8.0 stores and sends these values under other names. {} makes the names unique.
+FORMER_VALUES = (
+    "check add http star{} http://127.0.0.1:1/ --json 'a[*].b >= 1' --interval 1h",
+    "check add dns records{} *.example.test --record HTTPS --resolver localhost --interval 1h",
+    "check add dns books{} example.test --record CNAME --answer bücher.test --resolver 127.0.0.1:1 --interval 1h",
+    "check disable star{0} records{0} books{0}",
+    "check add beat monthly{} --schedule '0 3 1 * 1 UTC'",
+    "maintenance add rotation{0} monthly{0} --schedule '0 4 1 * 1 UTC' --for 1m",
+    "alert add ntfy phone{} --server http://127.0.0.1:1 --topic outages --after 5m",
+)
+
+
+def restart(node, version, **options):
+    node.stop()
+    node.programs = released.programs(version) if version else None
+    return node.start(**options)
+
+
+@contextlib.contextmanager
+def cluster_of(version, n=3):
+    with Cluster(n, timing=TIMING) as cluster:
+        for node in cluster.nodes:
+            node.programs = released.programs(version) if version else None
+        yield cluster.up()
+
+
+def add_host(cluster, version):
+    host = Node(cluster.base, "host", timing=TIMING)
+    cluster.nodes.append(host)
+    return restart(host, version)
+
+
+def await_all_nodes(cluster):
+    for node in cluster.nodes:
+        wait_for(f"all nodes on {node.name}", lambda: node.quctl("-q", "status", "--check=quorum,nodes"), 60)
+    wait_for("the preferred master", lambda: cluster.settled() is min(cluster.nodes, key=lambda n: n.node_id), 60)
+
+
+def with_quctl_of(version, node):
+    client = copy.copy(node)
+    client.programs = released.programs(version) if version else None
+    return client
+
+
+def doctor(node):
+    return node.quctl("doctor", check=False).stdout
+
+
+def has_risen(node):
+    """Whether the node has stored a level. A running daemon locks its database, so this reads a copy."""
+    with tempfile.TemporaryDirectory() as place:
+        node.kill(signal.SIGSTOP)
+        for path in (node.dir / "state").glob("register.db*"):
+            shutil.copy(path, place)
+        node.kill(signal.SIGCONT)
+        with contextlib.closing(sqlite3.connect(f"{place}/register.db")) as db:
+            return bool(db.execute("SELECT 1 FROM accepted WHERE kind = 'level'").fetchone())
+
+
+def await_rise(*nodes):
+    for node in nodes:
+        wait_for(f"the level on {node.name}", lambda: has_risen(node), 40, every=0.5)
+
+
+def configuration(cluster):
+    """As all nodes show it."""
+    def common_text():
+        texts = {node.quctl("config", "show").stdout for node in cluster.nodes}
+        return len(texts) == 1 and texts.pop()
+
+    text = wait_for("the same configuration on all nodes", common_text)
+    assert not re.search("_wide|schedule_cron|newer_fields", text), text
+    return text
+
+
+def add_former_values(node, suffix):
+    for command in FORMER_VALUES:
+        node.quctl(*shlex.split(command.format(suffix)))
+
+
+def add_mail(node):
+    smtp = SmtpReceiver().start()
+    node.quctl("alert", "add", "smtp", "mail", "--host", "127.0.0.1", "--port", smtp.port, "--starttls=false",
+               "--from", "q@example.org", "--to", "ops@example.org", "--subject", "{{.Verb}} {{.Check.Name}}")
+    return smtp
+
+
+def begin_outage(node, smtp, name, alerts="mail"):
+    """Returns the target, which does not run."""
+    target = TcpTarget().start()
+    target.stop()
+    node.quctl("check", "add", "tcp", name, f"127.0.0.1:{target.port}", "--interval", "1s", "--alerts", alerts)
+    wait_for(f"DOWN {name}", lambda: f"DOWN {name}" in smtp.subjects(), 40)
+    return target
+
+
+def end_outage(target, smtp, name):
+    target.start()
+    wait_for(f"RECOVERED {name}", lambda: f"RECOVERED {name}" in smtp.subjects(), 40)
+
+
+# ---- node by node ----
+
+def assert_one_incident(manager, name):
+    """Alertmanager ends an incident only if the labels are those of its start."""
+    def alerts():
+        received = [request[2]["alerts"][0] for request in list(manager.requests)]
+        return [alert for alert in received if alert["labels"]["alertname"] == name]
+
+    wait_for(f"the end of {name} in Alertmanager", lambda: len(alerts()) >= 2)
+    begun, ended = alerts()
+    assert (begun["status"], ended["status"]) == ("firing", "resolved")
+    assert begun["labels"] == ended["labels"] and "incident" in begun["labels"], alerts()
+
+
+def change_on_each_node(cluster, step):
+    """With single changes, and with a whole configuration."""
+    for node in cluster.nodes:
+        add_former_values(node, f"-{step}-{node.name}")
+        text = configuration(cluster).replace("after: 5m0s", "after: 6m0s").replace("a[*].b >= 1", "a[*].b >= 2")
+        node.quctl("config", "apply", "-", input=text)
+
+    text, n_sets = configuration(cluster), 1 + step * len(cluster.nodes)
+    for value in ("a[*].b >= 2", "*.example.test", "dns_record: HTTPS", "- localhost", "bücher.test", "0 3 1 * 1",
+                  "0 4 1 * 1", "after: 6m0s"):
+        assert text.count(value) == n_sets, (value, text)
+
+
+def read_with_each_quctl(node):
+    for client in with_quctl_of(LAST, node), with_quctl_of(THIS, node):
+        for command in "status", "why told", "alert list", "history", "config show", "check list --all":
+            done = client.quctl("--json=short", *command.split(), check=False)
+            assert done.returncode in (0, 5, 6) and json.loads(done.stdout), done
+
+
+def upgrade_in_turn(is_master_first):
+    with cluster_of(LAST) as cluster:
+        master = cluster.nodes[0]
+        smtp, manager, late = add_mail(master), Webhook().start(), Webhook().start()
+        late.script = [(503, {})] * 1000
+        master.quctl("alert", "add", "alertmanager", "manager", "--url", manager.url)
+        master.quctl("alert", "add", "discord", "late", "--url", late.url)
+        add_former_values(master, "")
+        told = begin_outage(master, smtp, "told", "mail,manager,late")
+        wait_for("both attempts", lambda: manager.requests and late.requests)
+
+        expected = ["DOWN told"]
+        for step, node in enumerate(cluster.nodes if is_master_first else cluster.nodes[::-1], 1):
+            before = configuration(cluster)
+            assert not any(map(has_risen, cluster.nodes))
+            restart(node, THIS)
+            await_all_nodes(cluster)
+            assert configuration(cluster) == before
+            change_on_each_node(cluster, step)
+
+            name = f"web{step}"
+            end_outage(begin_outage(node, smtp, name, "mail,manager"), smtp, name)
+            expected += f"DOWN {name}", f"RECOVERED {name}"
+            assert_one_incident(manager, name)
+            for each in cluster.nodes:
+                read_with_each_quctl(each)
+        await_rise(*cluster.nodes)
+
+        late.script.clear()
+        master.quctl("alert", "edit", "late", "--url", f"{late.url}/repaired")  # which retries at once
+        wait_for("the pending DOWN", lambda: late.delivered("DOWN"))
+        end_outage(told, smtp, "told")
+        assert_one_incident(manager, "told")
+        wait_for("its RECOVERED", lambda: late.delivered("RECOVERED"))
+        assert len(late.delivered("DOWN")) == 1
+        assert smtp.subjects() == [*expected, "RECOVERED told"], smtp.subjects()
+
+
+def test_the_master_is_upgraded_first():
+    upgrade_in_turn(is_master_first=True)
+
+
+def test_the_master_is_upgraded_last():
+    upgrade_in_turn(is_master_first=False)
+
+
+def test_a_new_host_joins_the_last_release():
+    """The level of its own first cluster must not keep it out."""
+    with cluster_of(LAST, 2) as cluster:
+        master, host = cluster.nodes[0], add_host(cluster, THIS)
+        host.init(cluster.secret)
+        await_rise(host)
+        host.quctl("join", master.quctl("--quiet", "node", "invite").stdout.strip())
+        await_all_nodes(cluster)
+        add_former_values(host, "")
+        assert "bücher.test" in configuration(cluster)
+        assert not any(map(has_risen, cluster.nodes))
+
+
+# ---- the level ----
+
+def test_the_level_waits_for_the_last_node():
+    def is_named(at):
+        return re.findall(r"new features wait for (\w+)", doctor(at)) == [last.name]
+
+    with cluster_of(LAST) as cluster:
+        master, second, last = cluster.nodes
+        for node in master, second:
+            restart(node, THIS)
+        await_all_nodes(cluster)
+        for node in master, second:
+            wait_for(f"the finding on {node.name}", lambda: is_named(node))
+
+        last.stop()
+        wait_for("the dead node", lambda: master.quctl("status", "--check=nodes", check=False).returncode != 0, 60)
+        master.quctl("check", "add", "beat", "job", "--every", "1d")
+        assert is_named(master) and not has_risen(master), doctor(master)
+
+        last.start()
+        restart(second, LAST)  # until the rise, a node can go back
+        await_all_nodes(cluster)
+        for node in second, last:
+            restart(node, THIS)
+        await_rise(*cluster.nodes)
+        await_all_nodes(cluster)
+        assert not any("new features wait" in doctor(node) for node in cluster.nodes)
+
+
+def test_the_level_rises_when_the_last_node_is_removed():
+    with cluster_of(LAST) as cluster:
+        master, second, last = cluster.nodes
+        for node in master, second:
+            restart(node, THIS)
+        await_all_nodes(cluster)
+        last.stop()
+        master.quctl("node", "remove", last.name, "--yes")
+        await_rise(master, second)
+
+
+def test_a_node_of_the_last_release_returns():
+    """Its host is restored from a snapshot."""
+    with cluster_of(LAST) as cluster:
+        master, _, last = cluster.nodes
+        last.stop()
+        snapshot = shutil.copytree(last.dir, cluster.base / "snapshot", ignore=shutil.ignore_patterns("*.sock", "log"))
+        for node in cluster.nodes:
+            restart(node, THIS)
+        await_all_nodes(cluster)
+        await_rise(*cluster.nodes)
+
+        last.stop()
+        term = master.status()["term"]
+        shutil.rmtree(last.dir)
+        snapshot.rename(last.dir)
+        restart(last, LAST)
+        wait_for("its own error", lambda: "too old for the cluster; upgrade this node" in last.text())
+        wait_for("the remedy", lambda: f"upgrade quptime on {last.name}" in doctor(master))
+        master.quctl("check", "add", "beat", "job", "--every", "1d")
+        assert master.status()["term"] == term and not last.status()["master"]
+
+        restart(last, THIS)  # now it connects, and shows that it has lost the changes since the snapshot
+        wait_for("the next remedy", lambda: f"quctl node remove {last.name}" in master.text())
+
+
+def test_a_node_of_the_last_release_joins():
+    with cluster_of(THIS, 1) as cluster:
+        master, host = cluster.nodes[0], add_host(cluster, LAST)
+        await_rise(master)
+        token = master.quctl("--quiet", "node", "invite").stdout.strip()
+        version = master.status()["version"]
+        host.init(cluster.secret)
+        for node, *command in ((master, "node", "add", host.advertise, "--yes"), (host, "join", token),
+                               (host, "join", token, "--outbound-only")):
+            done = node.quctl(*command, check=False)
+            assert done.returncode == 1 and "too old for this cluster" in done.stderr, done
+        assert master.status()["version"] == version
+
+        restart(host, THIS).quctl("join", token)
+        await_all_nodes(cluster)
+
+
+def test_the_last_release_refuses_a_risen_database():
+    with cluster_of(LAST, 1) as cluster:
+        node = cluster.nodes[0]
+        add_former_values(node, "")
+        before = configuration(cluster)
+        await_rise(restart(node, THIS))
+
+        restart(node, LAST, wait=False)
+        wait_for("the refusal", lambda: node.process.poll() is not None)
+        assert "was written by a newer quptime" in node.text() and "damaged" not in node.text()
+
+        node.programs = None
+        node.start()
+        await_all_nodes(cluster)
+        assert configuration(cluster) == before
+
+
+# ---- the release before the last ----
+
+def test_an_older_node_is_refused():
+    with cluster_of(TOO_OLD) as cluster:
+        master, _, node = cluster.nodes
+        restart(node, THIS)
+        wait_for("the refusal", lambda: "too old" in node.quctl("status", check=False).stdout)
+        assert not node.status()["master"]
+        advice = doctor(node)
+        assert f"stop and upgrade all nodes, or go through {LAST}" in advice, advice
+        master.quctl("check", "add", "beat", "job", "--every", "1d")
+
+
+def test_older_nodes_are_stopped_and_upgraded_together():
+    with cluster_of(TOO_OLD) as cluster:
+        smtp = add_mail(cluster.nodes[0])
+        add_former_values(cluster.nodes[0], "")
+        target = begin_outage(cluster.nodes[0], smtp, "web")
+        wait_for("the delivery", lambda: not any(alert["pending"] for alert in cluster.nodes[0].status()["alerts"]))
+        before = configuration(cluster)
+        for node in cluster.nodes:
+            node.stop()
+        for node in cluster.nodes:
+            restart(node, THIS)
+        await_all_nodes(cluster)
+        await_rise(*cluster.nodes)
+        assert configuration(cluster) == before
+        end_outage(target, smtp, "web")
+        assert smtp.subjects(" web") == ["DOWN web", "RECOVERED web"], smtp.subjects()
+
+
+# ---- the clients of the last release ----
+
+TOKEN = "t" * 24
+TROUBLE = (
+    "alert add webhook away --url http://127.0.0.1:1/ --default",
+    "alert add webhook later --url http://127.0.0.1:1/later --default --after 1h",
+    "check add tcp db 127.0.0.1:1 --interval 1s",
+    "check add http shop http://127.0.0.1:1/ --interval 1s --depends-on db",
+    "check add postgres orders 127.0.0.1:1 --user monitor --password planted --database shop --interval 1s",
+    f"check add beat job --every 1d --token {TOKEN}",
+    "page add store --checks shop,job",
+    "maintenance start orders --for 1h --name move",
+    "note add Slow shop --title Delays --impact minor",
+)
+FINDING = FINDINGS.partition(":")[0]
+# Each command, and a text that its output has.
+READING = {
+    "status": "refused", "check list": "shop", "check show server": "server", "check show orders": "postgres",
+    "check show books": "bücher.test", "alert list": "away", "alert types": "webhook", "node list": "127.0.0.1",
+    "maintenance list": "move", "page show store": "shop", "note list": "Slow", "why db": "away",
+    "why server": FINDING, "why dump": "No space left", "history": FINDING, "report": "shop", "doctor": "away",
+    "config show": "0 3 1 * 1",
+}
+CHANGING = ("ack db", "unack db", "check edit shop --description Runbook", "alert edit phone --after 6m", "node invite")
+
+
+@contextlib.contextmanager
+def troubled_node():
+    """A healthy cluster has empty lists, which any client can read. This one has outages and pending messages."""
+    with cluster_of(THIS, 2) as cluster:
+        node = cluster.nodes[0]
+        await_rise(node)
+        for command in TROUBLE:
+            node.quctl(*shlex.split(command))
+        add_former_values(node, "")
+        add_failed_server_and_job(node)
+        for check in "db", "shop", "orders":
+            cluster.all_see(check, "down")
+        wait_for("a pending message", lambda: any(alert["pending"] for alert in output(node, "alert", "list")))
+        wait_for("the history", lambda: FINDING in node.quctl("history").stdout)
+        yield node
+
+
+def test_quctl_of_the_last_release():
+    with troubled_node() as node:
+        client = with_quctl_of(LAST, node)
+        for command, text in READING.items():
+            for options in (), ("--json=short",):
+                words = *options, *command.split()
+                done = client.quctl(*words, check=False)
+                assert text in done.stdout and done.returncode == node.quctl(*words, check=False).returncode, done
+        for command in CHANGING:
+            client.quctl(*command.split())
+        client.quctl("config", "apply", "-", input=client.quctl("config", "show").stdout.replace("Runbook", "Manual"))
+        client.quctl("backup", node.dir / "backup")
+        client.quctl("check", "remove", "books")
+        client.quctl("restore", "--yes", node.dir / "backup")
+        shown = node.quctl("config", "show").stdout
+        assert all(text in shown for text in ("Manual", "after: 6m0s", "bücher.test")), shown
+
+
+def test_quptime_http_of_the_last_release():
+    def assert_serves(address, text, data=None):
+        status, body = get(address, data)
+        assert status == 200 and text in body, (address, status, body)
+
+    program = released.programs(LAST) / "http/quptime-http"
+    with troubled_node() as node:
+        with served(node, program=program) as address:
+            assert_serves(address, 'name="server"')
+            assert_serves(address, 'name="orders"')
+        with served(node, public=True, program=program) as root:
+            assert_serves(f"{root}/store/", "Delays")
+            assert_serves(f"{root}/beat/job/{TOKEN}/3", "OK", b"Disk full")
+        wait_for("the failed job", lambda: "exit status 3: Disk full" in node.check_state("job")["detail"])
+        with served(node, private=True, program=program) as root:
+            assert_serves(f"{root}/", FINDING)
+
+
+if __name__ == "__main__":
+    main(globals())
