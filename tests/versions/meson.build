@@ -20,6 +20,23 @@ test(
         env: {'QUPTIME_BUILD': meson.project_build_root(), 'QUPTIME_PATIENCE': patience},
 )
 test(
+        'former-readers',
+        python,
+        args: ['-B', files('readers.py')],
+        suite: 'release',
+        protocol: 'tap',
+        timeout: 1800,
+        depends: [quptimed, quctl, formats],
+        env: {'QUPTIME_BUILD': meson.project_build_root(), 'QUPTIME_PATIENCE': patience},
+)
+test(
+        'former-readers-apply',
+        python,
+        args: ['-B', files('readers.py'), 'test_each_reader_has_a_mutant'],
+        suite: ['lint', 'plain', 'basic'],
+        protocol: 'tap',
+)
+test(
         'versions',
         python,
         args: ['-B', files('test_versions.py')],

@@ -136,6 +136,19 @@ def promised_options():
             if line.startswith("option quctl ")}
 
 
+def with_every_preset(source):
+    """A database with an alert of each built-in preset."""
+    cases = "".join(path.read_text() for path in sorted(source.glob("tests/data/channels/*.jsonl"), reverse=True))
+    with one_node(source / "build" / "src") as node:
+        alerts = []
+        for name in sorted(path.stem for path in source.glob("src/presets/*.yaml")):
+            case = json.loads(re.search(rf'(?m)^.*"preset": ?"{name}".*', cases)[0])
+            alerts.append({"name": name, "type": name, "disabled": True, **case["settings"]})
+        node.quctl("config", "apply", "--add", "-", input=json.dumps({"alerts": alerts}))
+        node.stop()
+        return dump(node.dir / "state" / "register.db")
+
+
 def record(source, folder):
     programs = source / "build" / "src"
     (folder / "keys").mkdir(parents=True, exist_ok=True)
@@ -158,6 +171,7 @@ def record(source, folder):
         for path in [*node.dir.glob("state/*.json"), *node.dir.glob("state/*.withdrawn")]:
             (folder / "state" / path.name).write_text(path.read_text().rstrip())  # quorum.json is padded
     shutil.copy(programs / "beat" / "quptime-beat", folder)
+    (folder / "every-preset.sql").write_text(with_every_preset(source))
     (folder / "pipes.txt").write_text(transcript(programs))
     (folder / "messages.txt").write_text(messages(programs))
 

@@ -12,6 +12,7 @@ import shutil
 import sqlite3
 import subprocess
 import sys
+import tempfile
 
 HERE = pathlib.Path(__file__).resolve().parent
 ROOT = HERE.parents[1]
@@ -25,6 +26,7 @@ from tour import output, younger_offers  # noqa: E402
 FORMATS = [HERE / f"format{n}" for n in range(12)]
 FORMAT0, FORMAT1, FORMAT2, FORMAT3, FORMAT4, FORMAT5, FORMAT6, FORMAT7, FORMAT8, FORMAT9, FORMAT10, FORMAT11 = FORMATS
 LAST_RELEASE = FORMATS[-1]
+DECODER = BUILD / "tests" / "versions" / "formats"
 
 # What users entered for FORMER_VALUES of tour.py. In format11/, each of these values is stored under another name.
 FORMER_VALUES = {
@@ -65,15 +67,19 @@ def test_what_the_last_release_offered():
     assert not broken, "see docs/development/compatibility.md:\n" + "\n".join(broken)
 
 
+def load(dump, path):
+    with contextlib.closing(sqlite3.connect(path)) as db:
+        db.executescript(dump.read_text())
+
+
 def install(release, node):
     shutil.copytree(release, node.dir, dirs_exist_ok=True,
                     ignore=shutil.ignore_patterns("*.txt", "*.sql", "quptime-beat"))
     for path in node.dir.rglob("*"):
         path.chmod(0o700 if path.is_dir() else 0o600)
     (node.dir / "state").mkdir(exist_ok=True)
-    for dump in release.glob("*.sql"):
-        with contextlib.closing(sqlite3.connect(node.dir / "state" / f"{dump.stem}.db")) as db:
-            db.executescript(dump.read_text())
+    for dump in *release.glob("register.sql"), *release.glob("history.sql"):
+        load(dump, node.dir / "state" / f"{dump.stem}.db")
 
 
 def sent(smtp, name):
@@ -148,6 +154,18 @@ def test_the_old_mark_reveals_a_restored_database():
                        STATE_DIRECTORY=str(node.dir / "state"), RUNTIME_DIRECTORY=str(node.dir))
             wait_for("the refusal", lambda: node.process.poll() is not None)
         assert node.text().count(f"but {mark} records") == 2
+
+
+def test_the_old_layout_is_converted():
+    with Cluster(1) as cluster:
+        node = cluster.nodes[0]
+        install(FORMAT4, node)
+        node.start(QUPTIME_BIND_PORT=str(node.port))
+        wait_for("a master", lambda: node.status()["master"])
+        node.stop()
+        with contextlib.closing(sqlite3.connect(node.dir / "state" / "register.db")) as db:
+            schema, = db.execute("SELECT sql FROM sqlite_schema WHERE name = 'accepted'").fetchone()
+        assert "WITHOUT ROWID" in (FORMAT4 / "register.sql").read_text() and "WITHOUT ROWID" not in schema
 
 
 def test_the_files_of_format_1():
@@ -409,8 +427,8 @@ def meaning(path, value):
     """The JSON without NEEDLESS_MEMBERS, and with each value in the place where its user entered it."""
     if isinstance(value, list):
         return [meaning(path, inner) for inner in value]
-    if isinstance(value, str) and re.match(r"title: .*\n(.*\n)*fields:", value):
-        return value.partition("\n")[0]  # a preset, whose text may have been corrected
+    if isinstance(value, str) and (title := re.search(r"^(title: .*)\n(.*\n)*fields:", value, flags=re.M)):
+        return title[1]  # a preset, whose text may have been corrected
     if not isinstance(value, dict):
         return value
 
@@ -426,7 +444,7 @@ def meaning(path, value):
 
 def decodes_without_loss(objects):
     """Each object is the name of a method or record, "params" or "result", and JSON."""
-    again = subprocess.run([BUILD / "tests" / "versions" / "formats", "-"], check=True, text=True,
+    again = subprocess.run([DECODER, "-"], check=True, text=True,
                            input="".join(" ".join(parts) + "\n" for parts in objects), stdout=subprocess.PIPE).stdout
     assert objects
     for (name, _, old), new in zip(objects, again.splitlines(), strict=True):
@@ -439,6 +457,18 @@ def test_the_records_of_formats_3_to_11():
         with contextlib.closing(sqlite3.connect(":memory:")) as db:
             db.executescript((release / "register.sql").read_text())
             decodes_without_loss(db.execute("SELECT kind, 'params', CAST(body AS TEXT) FROM accepted").fetchall())
+
+
+def test_each_stored_preset_becomes_that_of_today():
+    """If this fails after the change of a preset, add the hash of its former text to src/former/presets.c."""
+    for dump in HERE.glob("*/every-preset.sql"):
+        with tempfile.TemporaryDirectory() as place:
+            load(dump, f"{place}/register.db")
+            records = map(json.loads, subprocess.check_output([DECODER, f"{place}/register.db"]).splitlines())
+        texts = {record["type"]: record["preset"] for record in records if "preset" in record}
+        assert len(texts) >= 30, list(texts)
+        for name, text in texts.items():
+            assert text == (ROOT / "src" / "presets" / f"{name}.yaml").read_text(), name
 
 
 def recorded_messages():
