@@ -57,7 +57,7 @@ def expect_recovery(cluster: Cluster, server: MySql) -> None:
 
 def expect_outage(cluster: Cluster, server: MySql, smtp: SmtpReceiver) -> None:
     begin = time.monotonic()
-    server.stop()
+    server.kill()  # an orderly stop takes over a minute if the delays are long
     for name in ADDRESSES:
         cluster.all_see(name, "down", seconds=90)
     wait_for("DOWN", lambda: smtp.subjects(" DOWN"), 90)
