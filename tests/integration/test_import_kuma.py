@@ -145,7 +145,7 @@ NOTIFICATIONS = [
      {"smtp_port": "465", "smtp_user": "u", "smtp_password": "hunter", "smtp_implicit_tls": None}, None),
     ("smtp", {**MAIL, "smtpSecure": True, "smtpPort": 2465}, {"smtp_port": "2465", "smtp_implicit_tls": True}, None),
     ("smtp", {**MAIL, "smtpPort": 25}, {"smtp_starttls": True}, "STARTTLS"),
-    ("smtp", {**MAIL, "smtpPort": 25, "smtpIgnoreSTARTTLS": True}, {"smtp_starttls": None}, None),
+    ("smtp", {**MAIL, "smtpPort": 25, "smtpIgnoreSTARTTLS": True}, {"smtp_starttls": False}, None),
     ("smtp", {**MAIL, "smtpIgnoreTLSError": True}, {}, "valid certificate"),
     ("smtp", {**MAIL, "smtpBCC": "b@a.test"}, {"smtp_to": ["a@a.test", "b@a.test"]}, None),
     ("smtp", {**MAIL, "smtpDkimPrivateKey": "hunter"}, {}, "smtpDkimPrivateKey"),

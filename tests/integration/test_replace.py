@@ -57,15 +57,33 @@ def repository(n=1):
         yield Repository(cluster.up().nodes[-1])
 
 
-def test_unencrypted_mail_causes_a_warning():
-    mail = "alerts: [{name: ops, type: smtp, disabled: true, smtp_from: a@b.test, smtp_to: [c@b.test], smtp_host: %s}]"
+MAIL = "alerts: [{name: ops, type: smtp, disabled: true, smtp_from: a@b.test, smtp_to: [c@b.test], smtp_host: %s}]"
+LOGIN = "smtp_user: u, smtp_password: hunter3"
+
+
+def test_a_login_to_another_host_requires_starttls():
     with repository() as r:
-        for rest, warns in (("b.test", True), ("b.test, smtp_starttls: true", False), ("b.test", True),
-                            ("b.test, smtp_port: 25", False), ("b.test, smtp_user: u, smtp_password: hunter3", True),
-                            ("b.test, smtp_port: 465", False), ("127.0.0.1", False)):
-            r.write("mail.yaml", mail % rest)
-            output = r.apply(5)
-            assert ("unencrypted" in output) == warns and ":0:0" not in output, (rest, output)
+        for rest, expected in (("b.test", None), (f"b.test, {LOGIN}", True), (f"127.0.0.1, {LOGIN}", False),
+                               (f"b.test, {LOGIN}, smtp_starttls: null", True),
+                               (f"b.test, {LOGIN}, smtp_starttls: false", False)):
+            r.write("mail.yaml", MAIL % rest)
+            r.change()
+            assert r.shown("alerts")["ops"].get("smtp_starttls") is expected, rest
+
+
+def test_a_file_must_state_starttls_if_the_stored_alert_has_none():
+    with repository() as r:
+        text = MAIL % f"b.test, {LOGIN}"
+        r.node.quctl("config", "apply", "--adopt", "-", input=text)
+        for options in (), ("--replace",):
+            exported = r.node.quctl("config", "show", *(["--portable"] if options else [])).stdout
+            assert "no changes" in r.node.quctl("config", "apply", *options, "-", input=exported).stdout
+            omitted = exported.replace("    smtp_starttls: false\n", "")
+            done = r.node.quctl("config", "apply", *options, "-", input=omitted, check=False)
+            assert done.returncode == 1 and "alerts[0].smtp_starttls: missing" in done.stderr, done
+            assert '"smtp_starttls: true"' in done.stderr and '"smtp_starttls: false"' in done.stderr, done
+            r.node.quctl("config", "check", "-", input=omitted)
+        assert r.shown("alerts")["ops"]["smtp_starttls"] is False
 
 
 def test_the_files_decide():

@@ -377,6 +377,7 @@ def backup_restores(release):
     def configuration(folder):
         """With its secrets, but without the lines that belong to one cluster."""
         text = (folder / "cluster.yaml").read_text()
+        text = text.replace("    smtp_starttls: false\n", "")  # the releases omit this value
         return re.sub(r"^((#|version:|updated_|    origin:).*\n|peers:\n( .*\n)*)", "", text, flags=re.M)
 
     with Cluster(1) as cluster:

@@ -11,11 +11,13 @@
 #include "base/text.h"
 #include "config/normalize.h"
 #include "config/replace.h"
+#include "config/starttls.h"
 #include "config/whole-text.h"
 #include "config/yaml.h"
 #include "ctl/ask.h"
 #include "ctl/call.h"
 #include "ctl/output.h"
+#include "model/info.h"
 
 #define DIRECTORY_DEPTH_MAX 8
 
@@ -194,6 +196,43 @@ static ExitStatus read_clock(ConfigFiles *files, Context *context) {
         return status;
 }
 
+static const Alert *find_namesake(const GPtrArray *rows, const Alert *alert) {
+        FOREACH (const AlertInfo, row, rows)
+                if (g_strcmp0(row->alert.name, alert->name) == 0)
+                        return &row->alert;
+        return NULL;
+}
+
+/* The daemon gets a text that quctl has written, so it cannot see what the file has omitted. */
+static ExitStatus fill_starttls(
+                const ConfigFiles *files, Context *context, const File *file, Document *document) {
+        g_autoptr(GPtrArray) omitted = starttls_find_omitted(document, file->tree), stored = NULL;
+
+        if (omitted->len > 0 && !files->keeps_peers) {
+                const ExitStatus status = daemon_list(context, "ListAlerts", &stored);
+
+                if (status != STATUS_DONE)
+                        return status;
+        }
+        FOREACH (Alert, alert, omitted) {
+                _cleanup_(diagnostic_freep) Diagnostic *diagnostic = NULL;
+                g_autofree char *error = NULL;
+                unsigned index = 0;
+                const Tree *entry;
+
+                if (starttls_take_default(alert, find_namesake(stored, alert), &diagnostic) >= 0)
+                        continue;
+                (void) g_ptr_array_find(document->alerts, alert, &index);
+                diagnostic_prefix(diagnostic, "alerts", index);
+                entry = tree_find(file->tree, diagnostic->field);
+                diagnostic->line = entry->line;
+                diagnostic->column = entry->column;
+                error = diagnostic_to_string(diagnostic, file->label);
+                return fail(STATUS_FAILED, "%s", error);
+        }
+        return STATUS_DONE;
+}
+
 static ExitStatus add_file(ConfigFiles *files, Context *context, const char *path) {
         _cleanup_(diagnostic_freep) Diagnostic *diagnostic = NULL;
         _cleanup_(document_freep) Document *document = NULL;
@@ -219,7 +258,8 @@ static ExitStatus add_file(ConfigFiles *files, Context *context, const char *pat
         if (!diagnostic && yaml_decode(&document_type, file->tree, files->size, (void **) &document,
                                            &diagnostic) >= 0) {
                 normalize(document, file->label);
-                if (files->now == 0 && list_length(document->maintenance) > 0)
+                status = fill_starttls(files, context, file, document);
+                if (status == STATUS_DONE && files->now == 0 && list_length(document->maintenance) > 0)
                         status = read_clock(files, context);
                 return status == STATUS_DONE ? add_document(files, file, document) : status;
         }

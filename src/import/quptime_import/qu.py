@@ -22,7 +22,9 @@ def convert_alert(source: Source) -> Entry:
     alert.update({field: source.text(field) for field in f"{ALERT_TEXTS[kind]} subject_template body_template".split()})
     if kind == "discord":
         return {**alert, "url": source.text("discord_webhook")}
-    return {**alert, "smtp_to": ",".join(source.texts("smtp_to")), "smtp_starttls": source.flag("smtp_starttls"),
+    if "smtp_starttls" in source:  # otherwise the default of a file applies
+        alert["smtp_starttls"] = source.flag("smtp_starttls")
+    return {**alert, "smtp_to": ",".join(source.texts("smtp_to")),
             "smtp_port": alert["smtp_port"] != "0" and alert["smtp_port"]}
 
 

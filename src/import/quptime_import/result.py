@@ -84,7 +84,9 @@ class Result(Notices):
         if len(self.lists[kind]) >= ENTRIES_MAX[kind]:
             raise Skip(f'a cluster has at most {ENTRIES_MAX[kind]} entries in "{kind}"')
         name = self.unique_name(kind, as_text("name", name))
-        self.lists[kind].append({"name": name, **{key: value for key, value in fields.items() if value}})
+        # An omitted smtp_starttls can mean true.
+        given = {key: value for key, value in fields.items() if value or (key == "smtp_starttls" and value is False)}
+        self.lists[kind].append({"name": name, **given})
         subject = Subject(name) if self.subject.is_added else self.subject
         subject.name, subject.is_added = name, True
         self.subjects[id(self.lists[kind][-1])] = subject

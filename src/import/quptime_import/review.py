@@ -45,7 +45,8 @@ def review_check(result: Result, check: Entry) -> None:
 
 
 def review_alert(result: Result, alert: Entry) -> None:
-    if alert.get("smtp_starttls") and not alert.get("smtp_implicit_tls") and \
+    logs_in_to_other_host = "smtp_user" in alert and not hosts.is_own_machine(alert.get("smtp_host", ""))
+    if alert.get("smtp_starttls", logs_in_to_other_host) and not alert.get("smtp_implicit_tls") and \
             alert.get("smtp_port", "587") not in ("465", "587"):
         result.note("the mail server must now offer STARTTLS; if it does not, set smtp_starttls to false", Rank.LOST)
 

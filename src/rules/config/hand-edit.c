@@ -17,6 +17,7 @@
 #include "config/replace.h"
 #include "config/secrets.h"
 #include "config/settings.h"
+#include "config/starttls.h"
 #include "config/validate.h"
 #include "config/whole-text.h"
 #include "config/yaml.h"
@@ -27,8 +28,10 @@ typedef struct Judge {
         HandEdit *edit;
         Document *edited;
         Document *base;
-        uint64_t version;   /* that the edit is based on; 0: it names none */
-        bool base_is_known; /* only then does a missing object mean a removal */
+        uint64_t version;            /* that the edit is based on; 0: it names none */
+        bool base_is_known;          /* only then does a missing object mean a removal */
+        GPtrArray *without_starttls; /* alerts of `edited`: starttls_find_omitted() */
+        const char *base_text;       /* that this node wrote, or NULL */
 } Judge;
 
 HandEdit *hand_edit_free(HandEdit *edit) {
@@ -228,6 +231,8 @@ static bool parse_text(Judge *judge) {
         if (judge->input->warnings)
                 whole_text_warn(tree, judge->input->warnings);
         document_normalize(judge->edited, judge->input->warnings);
+        if (!judge->input->adopt) /* a backup is stored data */
+                judge->without_starttls = starttls_find_omitted(judge->edited, tree);
         if (secret_is_mark(judge->edited->beat_key)) /* like an omitted key, it then fits any cluster */
                 g_clear_pointer(&judge->edited->beat_key, g_free);
         if (judge->input->add)
@@ -278,6 +283,7 @@ static bool find_base(Judge *judge) {
                 return reject_restore(judge, version);
 
         judge->base = parse_own(kept);
+        judge->base_text = judge->base ? kept : NULL;
         judge->base_is_known = judge->base;
         if (judge->base)
                 return true;
@@ -285,6 +291,38 @@ static bool find_base(Judge *judge) {
         last = version == input->current->version ? NULL : parse_own(input->last_text);
         judge->base = last ?: document_copy(input->current);
         judge->base_is_known = input->adopt || (version > 0 && judge->base->version == version);
+        return true;
+}
+
+/* an omitted smtp_starttls */
+
+/* LEVEL_MIN: that release omits a false value in cluster.yaml. A user who edits such a file in its place
+ * has not left the field out. */
+static bool node_has_omitted_starttls(const Judge *judge, const Alert *alert) {
+        _cleanup_(diagnostic_freep) Diagnostic *ignored = NULL;
+        _cleanup_(tree_freep) Tree *tree = NULL;
+        g_autoptr(GPtrArray) omitted = NULL;
+
+        if (judge->input->asked || !judge->base_text ||
+                        tree_parse(judge->base_text, strlen(judge->base_text), &tree, &ignored) < 0)
+                return false;
+        omitted = starttls_find_omitted(judge->base, tree);
+        return g_ptr_array_find(omitted, document_alert(judge->base, alert->id), /* index_= */ NULL);
+}
+
+static bool fill_starttls(Judge *judge) {
+        FOREACH (Alert, alert, judge->without_starttls) {
+                const Alert *stored = document_alert(judge->input->current, alert->id);
+                Diagnostic *diagnostic;
+                unsigned index = 0;
+
+                if (node_has_omitted_starttls(judge, alert) ||
+                                starttls_take_default(alert, stored, &diagnostic) >= 0)
+                        continue;
+                (void) g_ptr_array_find(judge->edited->alerts, alert, &index);
+                diagnostic_prefix(diagnostic, "alerts", index);
+                return reject_diagnostic(judge, diagnostic);
+        }
         return true;
 }
 
@@ -627,14 +665,15 @@ HandEdit *hand_edit_judge(const HandEditInput *input) {
                         tokens_keep_omitted(judge.edited, judge.base, input->current, input->warnings);
                 if (!input->adopt) /* a backup is stored data */
                         json_entries_sort_all(judge.edited, judge.base);
-                (void) (resolve_secrets(&judge) && check_rules(&judge) && check_removals(&judge) &&
-                                check_restore(&judge) && check_peers(&judge) &&
+                (void) (fill_starttls(&judge) && resolve_secrets(&judge) && check_rules(&judge) &&
+                                check_removals(&judge) && check_restore(&judge) && check_peers(&judge) &&
                                 check_node_references(&judge) && check_page_references(&judge) &&
                                 check_schedules(&judge) && check_possible(&judge) && merge(&judge));
         }
         if (edit->verdict != HAND_EDIT_PROPOSE)
                 drop_proposal(edit);
 
+        g_clear_pointer(&judge.without_starttls, g_ptr_array_unref);
         (void) document_free(judge.edited);
         (void) document_free(judge.base);
         return edit;

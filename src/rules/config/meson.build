@@ -30,6 +30,7 @@ room_sources = files(
         'secrets.c',
         'settings.c',
         'spelling.c',
+        'starttls.c',
         'unstable-fit.c',
         'validate-address.c',
         'validate-dependencies.c',

@@ -278,26 +278,3 @@ int document_validate(const Document *document, Diagnostic **reterr) {
         expanded.checks = checks = node_entries_expand(document, derived);
         return validate_expanded(&expanded, reterr);
 }
-
-static bool is_unencrypted(const Alert *alert) {
-        return alert && alert_kind(alert) == ALERT_SMTP && !alert_smtp_uses_tls(alert) &&
-               !text_is_loopback(alert->smtp_host ?: "");
-}
-
-/* In a file, a missing smtp_starttls means false. Everywhere else its default is true. */
-void document_warn(const Document *document, const Document *before, GPtrArray *warnings) {
-        FOREACH (const Alert, alert, document->alerts) {
-                const Alert *old = document_alert(before, alert->id);
-                bool has_password = text_is_set(alert->smtp_password);
-                char *text;
-
-                if (!is_unencrypted(alert) ||
-                                (is_unencrypted(old) && (!has_password || text_is_set(old->smtp_password))))
-                        continue;
-                text = g_strdup_printf(
-                                "\"%s\" will send %s to an unverified server, and unencrypted if the server "
-                                "offers no STARTTLS; to require TLS, set \"smtp_starttls: true\"",
-                                alert->name, has_password ? "its password and mail" : "mail");
-                g_ptr_array_add(warnings, diagnostic_new(0, 0, "alerts", text));
-        }
-}

@@ -48,9 +48,6 @@ int object_validate_usable(
                 const ObjectType *type, const void *object, const void *base, Diagnostic **reterr);
 int document_validate_usable(const Document *document, const Document *base, Diagnostic **reterr);
 
-/* Adds a Diagnostic for each alert that begins to send mail or a password without requiring TLS. */
-void document_warn(const Document *document, const Document *before, GPtrArray *warnings);
-
 /* Follows depends_on from the first n_first checks. -EINVAL: an unknown check, or a cycle. */
 int dependencies_validate(
                 const GPtrArray *checks, unsigned n_first, unsigned *reterr_index, char **reterr_text);

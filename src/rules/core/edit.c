@@ -8,7 +8,6 @@
 #include "base/list.h"
 #include "base/uuid.h"
 #include "cluster/side-effects.h"
-#include "config/validate.h"
 #include "core/edits.h"
 #include "model/setting.h"
 #include "wire/codec.h"
@@ -250,7 +249,6 @@ static Step judge(EditJob *job, kept_text_t kept_text, void *userdata) {
                 return reject(CHANGE_INVALID, reason);
         }
         if (edit->merged) {
-                document_warn(edit->merged, current, job->warnings);
                 change_warn(job->value, edit->merged, job->now, job->warnings);
                 count_dropped(job->value, edit);
         }

@@ -10,6 +10,7 @@
 
 #include "base/list.h"
 #include "base/text.h"
+#include "model/alert.h"
 #include "model/credential.h"
 #include "model/setting.h"
 
@@ -194,7 +195,15 @@ void codec_append_settings(GString *s, const GPtrArray *settings) {
         }
 }
 
-static bool keeps_empty(const Field *field, const void *object, unsigned flags) {
+/* In a file, such an omitted field can mean true: see config/starttls.h. */
+static bool is_starttls_of_login(const ObjectType *type, const Field *field, const void *object) {
+        return type == &alert_type && field->offset == offsetof(Alert, smtp_starttls) &&
+               text_is_set(((const Alert *) object)->smtp_user);
+}
+
+static bool keeps_empty(const ObjectType *type, const Field *field, const void *object, unsigned flags) {
+        if (flags & CODEC_PEOPLE && is_starttls_of_login(type, field, object))
+                return true;
         if (flags & CODEC_BLANK_SECRETS && field->flags & FIELD_SECRET && field->type == FIELD_STRING &&
                         *FIELD_AT(char *const, field, object))
                 return true;
@@ -221,7 +230,8 @@ void codec_encode_as(const ObjectType *type, const void *object, unsigned flags,
                 if (flags & CODEC_PEOPLE && field->flags & FIELD_INTERNAL &&
                                 !(is_shown && field->flags & FIELD_SHOWN))
                         continue;
-                if (!is_shown && !keeps_empty(field, object, flags) && object_field_is_empty(field, object))
+                if (!is_shown && !keeps_empty(type, field, object, flags) &&
+                                object_field_is_empty(field, object))
                         continue;
 
                 if (!first)

@@ -11,6 +11,7 @@ unit_tests += [
         ['config-private-targets', files('test-private-targets.c'), pure_dep],
         ['config-relink', files('test-relink.c'), pure_dep],
         ['config-settings', files('test-settings.c'), pure_dep],
+        ['config-starttls', files('test-starttls.c'), pure_dep],
         ['config-validate', files('test-validate.c'), pure_dep],
         ['config-yaml-json', files('test-yaml-json.c'), pure_dep],
         ['config-yaml', files('test-yaml.c'), pure_dep],

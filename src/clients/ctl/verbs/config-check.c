@@ -166,7 +166,6 @@ static ExitStatus report_valid(
                 const Context *context, const Document *document, GPtrArray *warnings, const char *label) {
         const unsigned n_checks = list_length(document->checks), n_alerts = list_length(document->alerts);
 
-        document_warn(document, &(Document){}, warnings);
         warnings_append(document, /* before= */ NULL, (usec_t) g_get_real_time(), warnings);
         templates_try(document, /* before= */ NULL, /* with_field= */ false, warnings);
         FOREACH (const Diagnostic, warning, warnings)

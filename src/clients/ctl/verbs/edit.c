@@ -10,6 +10,7 @@
 #include "base/limits.h"
 #include "base/names.h"
 #include "config/merge.h"
+#include "config/starttls.h"
 #include "config/yaml.h"
 #include "ctl/ask.h"
 #include "ctl/confirm.h"
@@ -72,6 +73,19 @@ static Document *parse(const char *text) {
         return document;
 }
 
+/* The merged text spells out smtp_starttls, so an omitted one must not turn into false. */
+static void fill_starttls(Document *edited, const char *text) {
+        _cleanup_(diagnostic_freep) Diagnostic *ignored = NULL;
+        _cleanup_(tree_freep) Tree *tree = NULL;
+        g_autoptr(GPtrArray) omitted = NULL;
+
+        if (tree_parse(text, strlen(text), &tree, &ignored) < 0)
+                return;
+        omitted = starttls_find_omitted(edited, tree);
+        FOREACH (Alert, alert, omitted)
+                alert->smtp_starttls = true;
+}
+
 /* Applies the user's changes to the current configuration. */
 static char *rebase(const char *base_text, const char *text, const char *now_text, GPtrArray *conflicts) {
         _cleanup_(document_freep) Document *base = parse(base_text), *edited = parse(text),
@@ -79,7 +93,10 @@ static char *rebase(const char *base_text, const char *text, const char *now_tex
         g_autofree char *comment = NULL;
         g_autofree char *list = NULL;
 
-        if (!base || !edited || !now || document_merge_mine(base, edited, now, conflicts, &merged, NULL) < 0)
+        if (!base || !edited || !now)
+                return NULL;
+        fill_starttls(edited, text);
+        if (document_merge_mine(base, edited, now, conflicts, &merged, NULL) < 0)
                 return NULL;
         g_ptr_array_add(conflicts, NULL);
         list = g_strjoinv("\n  ", (char **) conflicts->pdata);
