@@ -82,7 +82,8 @@ def keep_stored_zones(node, page):
                                           ("0 2 * * mon-fri", "UTC", "0 3 * * sun", "0 3 * * sun UTC"),
                                           ("Sun 02:00 Japan", "Japan", "Sat 02:00", "Sat 02:00 Japan"),
                                           ("CRON_TZ=Asia/Tokyo @daily", "Asia/Tokyo", "05:00 UTC", "05:00 UTC")):
-        node.quctl("check", "edit", "Nightly backup", "--schedule", stored)
+        job = {"name": "Nightly backup", "type": "beat", "schedule": stored}  # only a backup may lack the zone
+        node.quctl("config", "apply", "--adopt", "-", input=json.dumps({"checks": [job]}))
         for values, schedule in ({"description": stored}, stored), ({"schedule": typed}, expected):
             page.go("checks/Nightly%20backup")
             page.click("Edit")

@@ -69,10 +69,12 @@ def test_tokens_and_mistakes():
         refused(node, "cannot be combined", *add, "--every", "1d", "--schedule", "daily")
         refused(node, "--schedule: The hour", *add, "--schedule", "0 24 * * *")
         refused(node, "at least 20", *add, "--every", "1d", "--token", "short")
-        assert "in UTC" in node.quctl(*add, "--schedule", "Mon..Fri 02:00").stderr
+        refused(node, '--schedule: the time zone is missing; use "Mon..Fri 02:00 UTC"', *add,
+                "--schedule", "Mon..Fri 02:00")
+        node.quctl(*add, "--schedule", "Mon..Fri 02:00 UTC")
         due = datetime.datetime.fromisoformat(json.loads(node.quctl("why", "backup", "--json").stdout)["next_beat"])
         assert f"{due:%T %Z}" == "02:00:00 UTC", due
-        assert f"{due.astimezone():%F %T %Z} (Mon..Fri 02:00, grace 5m0s)" in node.quctl("why", "backup").stdout
+        assert f"{due.astimezone():%F %T %Z} (Mon..Fri 02:00 UTC, grace 5m0s)" in node.quctl("why", "backup").stdout
         node.quctl("check", "add", "tcp", "port", "127.0.0.1:1")
         refused(node, "takes no beats", "beat", "port")
         refused(node, 'no check "bakup"', "beat", "bakup")

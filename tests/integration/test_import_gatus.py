@@ -337,6 +337,13 @@ def test_groups_windows_and_external_endpoints():
                   "live/db": ({"schedule": "Mon 23:00 Asia/Tokyo", "checks": ["live/db"]}, None)}, "maintenance")
 
 
+def test_est_and_mst_become_their_offsets():
+    for name, fixed in ("EST", "Etc/GMT+5"), ("MST", "Etc/GMT+7"):
+        done = convert("gatus", {"maintenance": {"start": "23:00", "duration": "1h", "timezone": name},
+                                 "endpoints": [{**TCP, "name": "db"}]})
+        expect(done, {"maintenance": ({"schedule": f"23:00 {fixed}"}, None)}, "maintenance")
+
+
 KUBERNETES = """
 kind: ConfigMap
 data:

@@ -150,6 +150,8 @@ def test_the_settings_of_the_server_reach_the_page() -> None:
     pages, said = converted(monitors, [page], """UPDATE setting SET value = '"Mars/Olympus"';""")
     assert pages["main"]["noindex"] is True, pages
     assert "time_zone" not in pages["main"] and "time_zone of the status page was removed" in said, said
+    pages, said = converted(monitors, [page], """UPDATE setting SET value = '"EST"';""")
+    assert pages["main"]["time_zone"] == "Etc/GMT+5", said
 
 
 def test_what_was_private_stays_private() -> None:

@@ -345,7 +345,7 @@ checks:
   - {name: up, type: tcp, target: '127.0.0.1:PORT', interval: 1h, tags: [a, b], alert_ids: [hook]}
   - {name: down, type: tcp, target: '127.0.0.1:1', interval: 1h, description: "Überall \\"so\\"\\n", after: 1h}
   - {name: job, type: beat, every: 24h, grace: 1s, max_runtime: 1h}
-  - {name: plain-job, type: beat, schedule: daily, disabled: true}
+  - {name: plain-job, type: beat, schedule: daily UTC, disabled: true}
   - {name: plain, type: http, target: 'http://127.0.0.1:1/', disabled: true}
   - {name: odd, type: http, target: 'https://user:pass@127.0.0.1:1/', expect_status: '204,3xx', follow: 'off',
      unstable: 'off', method: POST, data: x, headers: ['A: b'], json: [a=1], server_name: shop.test, insecure: true,

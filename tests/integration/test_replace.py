@@ -86,6 +86,28 @@ def test_a_file_must_state_starttls_if_the_stored_alert_has_none():
         assert r.shown("alerts")["ops"]["smtp_starttls"] is False
 
 
+def test_a_stored_schedule_without_a_zone_stays_valid():
+    with repository() as r:
+        def quctl(*words, **options):
+            return r.node.quctl(*words, **options).stdout
+
+        def stored():
+            return json.loads(quctl("check", "list", "job", "--json"))[0]["schedule"]
+
+        text = "checks: [{name: job, type: beat, schedule: '0 2 * * *'}]\n"
+        assert "the time zone is missing" in r.node.quctl("config", "check", "-", input=text).stderr
+        quctl("config", "apply", "--adopt", "-", input=text)
+        exported, portable = quctl("config", "show"), quctl("config", "show", "--portable")
+        assert "0 2 * * * UTC" in exported and "0 2 * * * UTC" in portable
+        assert "no changes" in quctl("config", "apply", "-", input=exported)
+        for same in text, portable:
+            assert "no changes" in quctl("config", "apply", "--replace", "-", input=same)
+        quctl("check", "edit", "job", "--schedule", "0 2 * * * UTC", "--grace", "1h")
+        assert stored() == "0 2 * * *"
+        quctl("config", "apply", "-", input=exported.replace("0 2 *", "0 3 *"))
+        assert stored() == "0 3 * * * UTC"
+
+
 def test_the_files_decide():
     with repository() as r:
         r.node.quctl("check", "add", "tcp", "db", "127.0.0.1:2", "--interval", "7s")

@@ -52,6 +52,26 @@ def test_values() -> None:
         assert "--replace" in node.quctl("config", "apply", "-", input="checks: []\n", check=False).stderr
 
 
+def test_zones_with_two_meanings() -> None:
+    with Cluster(1) as cluster:
+        node = cluster.up().nodes[0]
+        node.quctl("check", "add", "http", "web", URL)
+        commands_with_zone = ["maintenance start --all --at '2100-06-10 22:00 {}'",
+                              "history --since '2020-06-10 22:00 {}'",
+                              "maintenance add w web --schedule 'Sun 04:00 {}'", "report --time-zone {}"]
+        if "EST" in zoneinfo.available_timezones():  # otherwise the daemon calls the zone unknown
+            commands_with_zone += ["check add beat job --schedule '0 2 * * * {}'", "page add p --tags a --time-zone {}",
+                                   "maintenance edit w --schedule 'Sat 04:00 {}'",
+                                   f"alert add webhook a --url {URL} --time-zone {{}}"]
+        for command in commands_with_zone:
+            for name, meanings in ("EST", ("America/New_York", "Etc/GMT+5")), ("mst", ("America/Denver", "Etc/GMT+7")):
+                done = shell(node, f"TZ=UTC quctl {command.format(name)}")
+                assert done.returncode != 0 and all(meaning in done.stderr for meaning in meanings), done
+            node.quctl(*shlex.split(command.format("Etc/GMT+5")))
+        # quctl prints this abbreviation there, and users paste it.
+        assert shell(node, "TZ=America/New_York quctl history --since '2020-01-10 22:00 EST'").returncode == 0
+
+
 def test_times() -> None:
     with Cluster(1) as cluster:
         node, tokyo = cluster.up().nodes[0], zoneinfo.ZoneInfo("Asia/Tokyo")

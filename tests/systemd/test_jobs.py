@@ -140,7 +140,7 @@ def test_a_failure_while_the_host_is_offline():
 
 
 def test_a_failure_while_the_node_is_off():
-    schedules = {"daily": "%H:%M:%S", "hourly": "*:%M:%S"}
+    schedules = {"daily": "%H:%M:%S UTC", "hourly": "*:%M:%S"}
     with monitored("cannot-probe=15s") as (node, host, smtp):
         due = time.time() + 100
         for name, schedule in schedules.items():

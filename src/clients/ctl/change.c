@@ -4,7 +4,6 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "base/calendar.h"
 #include "base/secret.h"
 #include "base/text.h"
 #include "base/zone.h"
@@ -31,21 +30,6 @@ void change_name_option(const Verb *verb, const Arguments *arguments, ClientErro
                                 flag->name, error->problem, flag->name);
         else
                 error->text = g_strdup_printf("--%s: %s", flag->name, error->problem);
-}
-
-/* Timers and cron use local time, which is not the same on all nodes. */
-static void warn_of_utc(const Verb *verb, const Arguments *arguments) {
-        const char *schedule = verb->type == &check_type && flag_find(verb->flags, "schedule", 0)
-                                               ? arguments_text(arguments, "schedule")
-                                               : NULL;
-        _cleanup_(calendar_freep) Calendar *calendar = NULL;
-        g_autofree char *usual = spelling_of_schedule(schedule ?: "");
-        g_autoptr(GTimeZone) local = g_time_zone_new_local();
-        const char *zone = zone_to_name(local) ?: "UTC";
-
-        if (schedule && calendar_new(usual, &calendar, NULL) >= 0 && !calendar_names_zone(calendar))
-                warn("The schedule is in UTC. If the job uses local time, add its zone: \"%s %s\".",
-                                schedule, g_str_has_suffix(zone, "UTC") ? "Europe/Berlin" : zone);
 }
 
 static void warn_of_reminders(const Verb *verb, const Arguments *arguments) {
@@ -100,10 +84,8 @@ static ExitStatus try_change(Context *context, GString *json_consumed, const Arg
         if (status != STATUS_DONE)
                 return status;
         status = daemon_try(context, context->verb->method, text, ret, reterr);
-        if (status == STATUS_DONE) {
-                warn_of_utc(context->verb, arguments);
+        if (status == STATUS_DONE)
                 warn_of_reminders(context->verb, arguments);
-        }
         return status;
 }
 

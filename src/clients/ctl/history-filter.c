@@ -38,6 +38,8 @@ static ExitStatus read_time(
         r = timestamp_parse(text, zone, now, &instant);
         if (r == -ERANGE)
                 return fail(STATUS_USAGE, "--%s must be between the years 1970 and 9999.", option);
+        if (r < 0 && zone_ambiguity(text))
+                return fail(STATUS_USAGE, "--%s: %s.", option, zone_ambiguity(text));
         if (r < 0)
                 return fail(STATUS_USAGE,
                                 "--%s needs a time such as yesterday, -2h, \"3 days ago\", 2026-11-03 or "
@@ -114,8 +116,11 @@ static ExitStatus read_range(const Arguments *arguments, GTimeZone *zone, usec_t
 ExitStatus history_zone_read(const Arguments *arguments, GTimeZone **ret) {
         const char *name = arguments_text(arguments, "time-zone");
         g_autofree char *usual = spelling_of_zone(name ?: "");
-        GTimeZone *zone = name ? zone_from_name(usual) : g_time_zone_new_local();
+        GTimeZone *zone;
 
+        if (zone_ambiguity(name))
+                return fail(STATUS_USAGE, "--time-zone: %s.", zone_ambiguity(name));
+        zone = name ? zone_from_name(usual) : g_time_zone_new_local();
         if (!zone)
                 return fail(STATUS_USAGE,
                                 "--time-zone needs a name such as Europe/Berlin or UTC%s. "

@@ -6,6 +6,7 @@
 #include "base/text.h"
 #include "config/normalize.h"
 #include "config/secrets.h"
+#include "config/zones.h"
 #include "ctl/call.h"
 #include "ctl/check-trial.h"
 #include "ctl/fields.h"
@@ -114,6 +115,7 @@ static Comparison compare(const Repeat *repeat, const char *name, const char *te
         if (codec_update(type, json->str, json->len, wanted, /* ret_named= */ NULL,
                             /* reterr_text= */ NULL) >= 0) {
                 object_normalize(type, wanted);
+                object_keep_schedule(type, wanted, repeat->existing);
                 if (object_field_equal(field, wanted, repeat->existing))
                         comparison = COMPARISON_EQUAL;
         }

@@ -34,7 +34,7 @@ function partsOf(schedule) {
 function scheduleWidget(stored, browserZone, attributes) {
     const { times, zone = stored ? "UTC" : browserZone } = partsOf(stored);
     const timesBox = el("input", { ...attributes, value: times });
-    const zoneBox = el("input", { ...attributes, id: "field-zone", name: "zone", value: zone, placeholder: "UTC" });
+    const zoneBox = el("input", { ...attributes, id: "field-zone", name: "zone", value: zone });
 
     /** A pasted schedule may bring its zone, which then applies. */
     function follow() {

@@ -39,7 +39,7 @@ char *document_text(const Value *value, bool masked) {
         _cleanup_(borrowed_document_freep) Document *document = value_borrow_document(value);
 
         return yaml_emit(&document_type, document, masked ? masked_comment : file_comment,
-                        masked ? YAML_END_MARK | YAML_MASK_SECRETS : YAML_END_MARK);
+                        YAML_END_MARK | YAML_WITH_ZONES | (masked ? YAML_MASK_SECRETS : 0));
 }
 
 static void make(void *userdata) { /* on the computing thread */

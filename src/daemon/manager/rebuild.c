@@ -46,8 +46,10 @@ static int keep_file(const Paths *paths, Remains *remains, const char *name, con
 
 static bool is_same_configuration(const Document *file, const Value *value) {
         _cleanup_(document_freep) Document *stored = value_document(value);
-        _cleanup_(secret_freep) char *one = yaml_emit(&document_type, file, /* comment= */ NULL, 0);
-        _cleanup_(secret_freep) char *other = yaml_emit(&document_type, stored, /* comment= */ NULL, 0);
+        _cleanup_(secret_freep) char *one =
+                        yaml_emit(&document_type, file, /* comment= */ NULL, YAML_WITH_ZONES);
+        _cleanup_(secret_freep) char *other =
+                        yaml_emit(&document_type, stored, /* comment= */ NULL, YAML_WITH_ZONES);
 
         return g_str_equal(one, other);
 }

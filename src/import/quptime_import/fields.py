@@ -23,6 +23,11 @@ def duration(seconds: float) -> str:
                 if ms % size == 0)
 
 
+def time_zone(name: str) -> str:
+    """Programs read EST and MST as fixed offsets. quptime refuses both names, because people often do not."""
+    return {"EST": "Etc/GMT+5", "MST": "Etc/GMT+7"}.get(name.upper(), name)
+
+
 def address(host: str, port: str) -> str:
     return f"[{host.strip('[]')}]:{port}" if ":" in host else f"{host}:{port}"
 

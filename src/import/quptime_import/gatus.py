@@ -8,7 +8,7 @@ import re
 from typing import Any
 
 from . import databases, files, gatus_files, hosts
-from .fields import Entry, duration, escaped, headers, tag, websocket, without_authorization
+from .fields import Entry, duration, escaped, headers, tag, time_zone, websocket, without_authorization
 from .gatus_alerts import Alerts
 from .gatus_conditions import Conditions
 from .notices import Rank
@@ -147,7 +147,7 @@ def window_times(settings: Any) -> tuple[str, str] | None:
     if not window.values or not window.flag("enabled", True):
         return None
     days = ",".join(day[:3] for day in window.texts("every"))
-    return (f"{days} {window.required('start')} {window.text('timezone', 'UTC')}".strip(),
+    return (f"{days} {window.required('start')} {time_zone(window.text('timezone', 'UTC'))}".strip(),
             duration(window.seconds("duration")))
 
 

@@ -10,7 +10,7 @@ import zoneinfo
 from typing import Any
 
 from . import alerts, databases, kuma_checks, kuma_data, kuma_pages
-from .fields import Entry, duration, mapped, tag
+from .fields import Entry, duration, mapped, tag, time_zone
 from .kuma_data import Row
 from .notices import Rank
 from .result import Result
@@ -144,7 +144,7 @@ def window_times(result: Result, window: Row) -> list[Entry]:
         raise Skip('the window has no times; use "quctl maintenance start"')
     if not window["timezone"]:
         result.note("the time zone of Kuma's server is not stored, so UTC is used")
-    zone = window["timezone"] or "UTC"
+    zone = time_zone(window["timezone"] or "UTC")
     start, end = (window.get(key) and datetime.datetime.fromisoformat(window[key]).replace(
         tzinfo=zoneinfo.ZoneInfo(zone)) for key in ("start_date", "end_date"))
     if end and end.timestamp() < time.time():
@@ -208,7 +208,7 @@ def convert(result: Result, path: pathlib.Path) -> None:
     alert_names: dict[str, str] = {}
     checks_below = collections.defaultdict(list)  # ID of a monitor or group -> names
     checks: dict[int, Entry] = {}  # by the ID of the monitor
-    zone = "" if data.time_zone == "UTC" else data.time_zone  # the default
+    zone = "" if data.time_zone == "UTC" else time_zone(data.time_zone)  # the default
     for row in data.notifications:
         with result.converting(row.get("name")):
             alert = {**convert_alert(result, row), "time_zone": zone}

@@ -17,6 +17,7 @@
 #define DAY ((int64_t) USEC_PER_DAY)
 #define YEAR_2200 (INT64_C(7258118400) * SECOND)
 #define NO_VALUE INT64_MAX
+#define ALL_WEEKDAYS 0x7fU
 
 typedef enum Part { YEARS, MONTHS, DAYS, HOURS, MINUTES, SECONDS, N_PARTS } Part;
 
@@ -305,6 +306,41 @@ void calendar_drop_cron_rules(Calendar *calendar) {
 
 bool calendar_names_zone(const Calendar *calendar) {
         return calendar->names_zone;
+}
+
+static bool matches_all(const Calendar *calendar, Part part) {
+        const Series *all = &wildcards[part];
+
+        for (unsigned i = 0; i < calendar->parts[part]->len; i++) {
+                const Series *series = &g_array_index(calendar->parts[part], Series, i);
+
+                if (series->first == all->first && series->last == all->last && series->step == all->step)
+                        return true;
+        }
+        return false;
+}
+
+static bool names_hours_or_days(const Calendar *calendar) {
+        if (calendar->weekdays != 0 && calendar->weekdays != ALL_WEEKDAYS)
+                return true;
+        for (Part part = YEARS; part <= HOURS; part++)
+                if (!matches_all(calendar, part))
+                        return true;
+        return calendar->further && names_hours_or_days(calendar->further);
+}
+
+bool calendar_lacks_zone(const char *text) {
+        _cleanup_(calendar_freep) Calendar *calendar = NULL;
+
+        if (!text_is_set(text) || calendar_new(text, &calendar, /* reterr_message= */ NULL) < 0)
+                return false;
+        return !calendar->names_zone && names_hours_or_days(calendar);
+}
+
+char *calendar_with_zone(const char *text) {
+        const bool has_room = text && strlen(text) + strlen(" UTC") <= CALENDAR_MAX_BYTES;
+
+        return has_room && calendar_lacks_zone(text) ? g_strconcat(text, " UTC", NULL) : g_strdup(text);
 }
 
 /* the smallest matching value that is at least `from` */

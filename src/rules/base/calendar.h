@@ -28,6 +28,11 @@ DEFINE_CLEANUP(Calendar, calendar_free);
 /* Makes a cron line treat a change of the clocks as an expression does. */
 void calendar_drop_cron_rules(Calendar *calendar);
 bool calendar_names_zone(const Calendar *calendar);
+/* Whether the text names hours or days, but no zone: true for "02:00" and "Mon", false for "hourly". Also
+ * false if the text is NULL or invalid. */
+bool calendar_lacks_zone(const char *text);
+/* The text, with " UTC" appended if it lacks its zone. It means the same instants. The caller frees it. */
+char *calendar_with_zone(const char *text);
 
 /* The first match later than after_usec, both CLOCK_REALTIME. USEC_INFINITY: none before the year 2200. */
 usec_t calendar_next(const Calendar *calendar, usec_t after_usec);

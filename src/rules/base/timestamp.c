@@ -187,7 +187,7 @@ static GTimeZone *take_zone(char *text, GTimeZone *zone, int64_t now) {
 
         if (blank)
                 named = zone_of_offset(blank + 1) ?: zone_of_abbreviation(blank + 1, zone, now);
-        if (blank && !named)
+        if (blank && !named && !zone_ambiguity(blank + 1))
                 named = zone_from_name(blank + 1);
         if (named) {
                 *blank = '\0';

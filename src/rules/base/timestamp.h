@@ -8,7 +8,8 @@
 #include "base/zone.h"
 
 /* Instants are Unix seconds, and fractions are cut. `zone` applies if the text names none. -EINVAL: not a
- * timestamp. -ERANGE: before 1970 or after 9999. */
+ * timestamp. -ERANGE: before 1970 or after 9999.
+ * A name with two meanings (zone_ambiguity()) is valid only if `zone` uses it as its abbreviation. */
 int timestamp_parse(const char *text, GTimeZone *zone, int64_t now, int64_t *ret);
 /* If people may mean another time than timestamp_parse() reads: the rest of a sentence about the text, with
  * the remedy. Otherwise NULL. `instant` is what was read. */

@@ -33,6 +33,20 @@ const char *zone_unknown_remark(void) {
         return old ? "" : " (old names such as Asia/Calcutta need the package tzdata-legacy)";
 }
 
+const char *zone_ambiguity(const char *text) {
+        g_auto(GStrv) words = g_strsplit_set(text ?: "", " \t=", -1); /* "=" as in CRON_TZ=EST */
+
+        for (char **word = words; *word; word++) {
+                if (g_ascii_strcasecmp(*word, "EST") == 0)
+                        return "EST has two meanings; use America/New_York, which has summer time, or "
+                               "Etc/GMT+5, which is 5 hours behind UTC all year";
+                if (g_ascii_strcasecmp(*word, "MST") == 0)
+                        return "MST has two meanings; use America/Denver, which has summer time, or "
+                               "Etc/GMT+7, which is 7 hours behind UTC all year";
+        }
+        return NULL;
+}
+
 static int64_t offset_at(GTimeZone *zone, int64_t instant) {
         return g_time_zone_get_offset(zone, g_time_zone_find_interval(zone, G_TIME_TYPE_UNIVERSAL, instant));
 }

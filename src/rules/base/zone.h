@@ -18,6 +18,10 @@ const char *zone_to_name(GTimeZone *zone);
 /* For the words "unknown time zone": a remark with a leading space if this host lacks all zones, or their
  * old names, which browsers still report. Otherwise it is empty. */
 const char *zone_unknown_remark(void);
+/* In tzdata, EST and MST have no summer time, but people often mean a zone that has it. If the text has
+ * such a name as a word, as "Sun 04:00 EST" does, returns a refusal with both meanings. Otherwise, also if
+ * the text is NULL, returns NULL. */
+const char *zone_ambiguity(const char *text);
 
 int64_t zone_local_time(GTimeZone *zone, int64_t instant);
 /* A local time that occurs twice gives the first instant. A skipped one keeps the offset before the skip. */

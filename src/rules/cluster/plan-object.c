@@ -13,6 +13,7 @@
 #include "config/secrets.h"
 #include "config/settings.h"
 #include "config/validate.h"
+#include "config/zones.h"
 #include "model/remedy.h"
 #include "wire/codec.h"
 
@@ -102,6 +103,15 @@ static bool is_usable(Plan *plan, const DocumentList *list, const void *object, 
         return plan_refuse_diagnostic(plan, diagnostic);
 }
 
+static bool has_clear_zones(Plan *plan, const DocumentList *list, const void *object, const char *own_id) {
+        _cleanup_(diagnostic_freep) Diagnostic *diagnostic = NULL;
+
+        if (object_validate_zones(list->type, object, plan_find(plan, list, own_id), &diagnostic) >= 0)
+                return true;
+        plan->needs_level = true; /* LEVEL_MIN: a master of that release would accept the value */
+        return plan_refuse_diagnostic(plan, diagnostic);
+}
+
 static bool page_checks_exist(Plan *plan, const Page *page, const Page *base) {
         g_autoptr(GPtrArray) checks = value_in_order(plan->value, RECORD_CHECK);
         _cleanup_(diagnostic_freep) Diagnostic *diagnostic = NULL;
@@ -125,6 +135,7 @@ static bool is_acceptable(Plan *plan, const DocumentList *list, const void *obje
         if (list->type == &maintenance_type && !plan_accepts_window(plan, object))
                 return false;
         return plan_may_be_named(plan, list, object, own_id) &&
+               has_clear_zones(plan, list, object, own_id) &&
                (record_kind_of(list->type) != RECORD_CHECK || plan_references(plan, object));
 }
 
@@ -302,6 +313,7 @@ static bool peer_keeps_name(Plan *plan, const Peer *base, const Peer *peer) {
 }
 
 bool plan_put_edited(Plan *plan, const DocumentList *list, const void *base, void *object) {
+        object_keep_schedule(list->type, object, base);
         if (!plan_differs(list->type, base, object))
                 return true;
 

@@ -17,7 +17,7 @@ typedef struct Plan {
         ChangeAnswer *answer;
         object_id_t next_id;
         void *userdata;
-        bool needs_level; /* plan_keeps_level() has refused the change */
+        bool needs_level; /* the change was refused by a rule that the last release lacks */
 
         /* A planner that sets has_more is called again. */
         bool has_more;

@@ -74,8 +74,9 @@ static size_t measure(const Document *document) {
 
         if (estimate <= GROWTH_MAX_BYTES)
                 return estimate;
-        written = length_of(yaml_emit(&document_type, document, /* comment= */ NULL, /* flags= */ 0));
-        shown = length_of(yaml_emit(&document_type, document, /* comment= */ NULL, YAML_MASK_SECRETS));
+        written = length_of(yaml_emit(&document_type, document, /* comment= */ NULL, YAML_WITH_ZONES));
+        shown = length_of(yaml_emit(
+                        &document_type, document, /* comment= */ NULL, YAML_WITH_ZONES | YAML_MASK_SECRETS));
         return MAX(sent, MAX(written, shown));
 }
 

@@ -21,6 +21,7 @@
 #include "config/validate.h"
 #include "config/whole-text.h"
 #include "config/yaml.h"
+#include "config/zones.h"
 
 /* State shared by the steps of hand_edit_judge(). */
 typedef struct Judge {
@@ -514,6 +515,13 @@ static void keep_omitted_beat_key(Judge *judge) {
                 object_copy_field(object_field(&document_type, "beat_key"), judge->edited, judge->base);
 }
 
+/* The base is an export, and may spell a schedule differently from both the cluster and the edit. */
+static void keep_schedules(Judge *judge) {
+        document_keep_schedules(judge->base, judge->input->current);
+        document_keep_schedules(judge->edited, judge->input->current);
+        document_keep_schedules(judge->edited, judge->base);
+}
+
 static bool check_page_references(Judge *judge) {
         const DocumentList *list = &document_lists[DOCUMENT_PAGES];
         g_autoptr(GPtrArray) derived = g_ptr_array_new_with_free_func(check_free_item), checks = NULL;
@@ -551,6 +559,15 @@ static bool check_possible(Judge *judge) {
                (checks_validate_possible(judge->edited, judge->base, &diagnostic) >= 0 &&
                                document_validate_usable(judge->edited, judge->base, &diagnostic) >= 0) ||
                reject_diagnostic(judge, diagnostic);
+}
+
+static bool check_zones(Judge *judge) {
+        g_autoptr(GPtrArray) problems = NULL;
+
+        if (judge->input->adopt)
+                return true;
+        problems = document_zone_problems(judge->edited, judge->base);
+        return problems->len == 0 || reject_diagnostic(judge, g_ptr_array_steal_index(problems, 0));
 }
 
 /* the merge */
@@ -661,6 +678,7 @@ HandEdit *hand_edit_judge(const HandEditInput *input) {
                 keep_unlisted_pages(&judge);
                 keep_omitted_beat_key(&judge);
                 document_fill_ids(judge.edited, judge.base, input->next_id, input->userdata);
+                keep_schedules(&judge);
                 if (input->asked) /* cluster.yaml lists every token, so there a user has deleted it */
                         tokens_keep_omitted(judge.edited, judge.base, input->current, input->warnings);
                 if (!input->adopt) /* a backup is stored data */
@@ -668,7 +686,8 @@ HandEdit *hand_edit_judge(const HandEditInput *input) {
                 (void) (fill_starttls(&judge) && resolve_secrets(&judge) && check_rules(&judge) &&
                                 check_removals(&judge) && check_restore(&judge) && check_peers(&judge) &&
                                 check_node_references(&judge) && check_page_references(&judge) &&
-                                check_schedules(&judge) && check_possible(&judge) && merge(&judge));
+                                check_schedules(&judge) && check_possible(&judge) && check_zones(&judge) &&
+                                merge(&judge));
         }
         if (edit->verdict != HAND_EDIT_PROPOSE)
                 drop_proposal(edit);

@@ -56,4 +56,5 @@ room_sources = files(
         'yaml-scalar.c',
         'yaml-tree.c',
         'yaml.c',
+        'zones.c',
 )

@@ -80,7 +80,7 @@ static char *emit_content(const Document *document) {
                         field < document_type.fields + document_type.n_fields; field++)
                 if (field->type == FIELD_LIST ? field->object != &peer_type : replace_is_setting(field))
                         fields[content.n_fields++] = *field;
-        return yaml_emit(&content, document, /* comment= */ NULL, /* flags= */ 0);
+        return yaml_emit(&content, document, /* comment= */ NULL, YAML_WITH_ZONES);
 }
 
 char *portable_text(const Document *document) {

@@ -85,6 +85,11 @@ static void append_comment(GString *s, const char *comment) {
                         g_string_append_printf(s, **line ? "# %s\n" : "#%s\n", *line);
 }
 
+static unsigned codec_flags_of(unsigned flags) {
+        return CODEC_PEOPLE | (flags & YAML_BLANK_SECRETS ? CODEC_BLANK_SECRETS : 0) |
+               (flags & YAML_WITH_ZONES ? CODEC_WITH_ZONES : 0);
+}
+
 char *yaml_emit(const ObjectType *type, const void *object, const char *comment, unsigned flags) {
         g_autoptr(GString) json = g_string_new(NULL), s = g_string_new(NULL);
         void *masked = flags & YAML_MASK_SECRETS ? object_copy(type, object) : NULL;
@@ -94,8 +99,7 @@ char *yaml_emit(const ObjectType *type, const void *object, const char *comment,
 
         if (masked)
                 secret_mask(type, masked);
-        codec_encode_as(type, masked ?: object,
-                        CODEC_PEOPLE | (flags & YAML_BLANK_SECRETS ? CODEC_BLANK_SECRETS : 0), json);
+        codec_encode_as(type, masked ?: object, codec_flags_of(flags), json);
         (void) object_free(type, masked);
 
         if (comment)

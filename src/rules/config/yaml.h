@@ -13,7 +13,9 @@ typedef enum YamlFlags {
         YAML_END_MARK = 1 << 0, /* the last line is "..." */
         /* secrets as `{kept: true}`, a target's user and password as *** */
         YAML_MASK_SECRETS = 1 << 1,
-        YAML_BLANK_SECRETS = 1 << 2 /* as CODEC_BLANK_SECRETS */
+        YAML_BLANK_SECRETS = 1 << 2, /* as CODEC_BLANK_SECRETS */
+        /* as CODEC_WITH_ZONES, so that another cluster accepts a stored schedule */
+        YAML_WITH_ZONES = 1 << 3
 } YamlFlags;
 
 /* Checks syntax and types only; see config/validate.h. Returns -EBADMSG and the first error. An empty text

@@ -152,7 +152,7 @@ static const Field check_fields[] = {
                         .help = "Expect a beat at this interval, such as 1h or 1d"),
         FIELD(Check, schedule, FIELD_STRING, .max = CALENDAR_MAX_BYTES, .flags = FIELD_SCHEDULE,
                         .value = "CALENDAR", .kinds = "beat",
-                        .help = "Expect beats at these times: 02:00 UTC, or a cron line"),
+                        .help = "Expect beats at these times: 02:00 UTC, or a cron line with its zone"),
         FIELD(Check, grace, FIELD_DURATION, .value = "DURATION", .standard = "5m", .kinds = "beat",
                         .help = "Wait this much longer for a beat"),
         FIELD(Check, max_runtime, FIELD_DURATION, .value = "DURATION", .kinds = "beat",

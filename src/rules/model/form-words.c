@@ -27,7 +27,7 @@ static const FormWords check_words[] = {
                         "network",
                         LOGIN_KINDS },
         { "every", "Runs every", NULL, "How often the job runs, such as 1h or 1d" },
-        { "schedule", "Or runs at", NULL, "A time such as 02:00 UTC, or a line of cron" },
+        { "schedule", "Or runs at", NULL, "A time or a line of cron, with its zone: 02:00 UTC" },
         { "grace", "May be late by", NULL, "Include the time that the job takes" },
         { "dns_record", "Record type" },
         { "dns_answers", "Expected records" },

@@ -268,8 +268,10 @@ static int decode_time(Decoder *decoder, const Place *place, usec_t *ret) {
                 return 0;
         if (usec_from_rfc3339(text, ret) < 0 &&
                         (!is_for_users(decoder) || timestamp_parse_instant(text, ret) < 0))
-                return decoder_fail(decoder, place,
-                                "the value is not an RFC 3339 time such as 2026-05-12T15:01:32Z");
+                return decoder_fail(decoder, place, "%s",
+                                zone_ambiguity(text)
+                                                ?: "the value is not an RFC 3339 time such as "
+                                                   "2026-05-12T15:01:32Z");
         return 0;
 }
 

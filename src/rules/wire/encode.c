@@ -8,6 +8,7 @@
 #include <assert.h>
 #include <string.h>
 
+#include "base/calendar.h"
 #include "base/list.h"
 #include "base/text.h"
 #include "model/alert.h"
@@ -87,6 +88,12 @@ static void append_credential(GString *s, const char *name) {
         g_string_append_c(s, '}');
 }
 
+static void append_with_zone(GString *s, const char *schedule) {
+        g_autofree char *text = calendar_with_zone(schedule);
+
+        codec_append_text(s, text);
+}
+
 static void append_integer(GString *s, int64_t value) {
         if (value < 0)
                 g_string_append_c(s, '-');
@@ -127,6 +134,8 @@ void codec_encode_field(const Field *field, const void *object, unsigned flags, 
                                 *text != '0' &&
                                 g_ascii_string_to_unsigned(text, 10, 1, INT32_MAX, NULL, NULL))
                         g_string_append(s, text);
+                else if (flags & CODEC_WITH_ZONES && field->flags & FIELD_SCHEDULE)
+                        append_with_zone(s, text);
                 else
                         codec_append_text(s, text);
                 break;

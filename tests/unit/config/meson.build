@@ -15,6 +15,7 @@ unit_tests += [
         ['config-validate', files('test-validate.c'), pure_dep],
         ['config-yaml-json', files('test-yaml-json.c'), pure_dep],
         ['config-yaml', files('test-yaml.c'), pure_dep],
+        ['config-zones', files('test-zones.c'), pure_dep],
 ]
 
 test(

@@ -78,7 +78,7 @@ static void test_other_forms(void) {
                 { "checks: [{name: a, type: HTTP, target: 'http://a/'}]", HTTP },
                 { TLS "target: a.test\n  starttls: no", TLS "target: a.test:443" },
                 { TLS "target: '[::1]'\n  starttls: IMAP", TLS "target: '[::1]:143'\n  starttls: imap" },
-                { BEAT "schedule: 0\t3\t* * *", BEAT "schedule: 0 3 * * *" },
+                { BEAT "schedule: 0\t3\t* * * UTC", BEAT "schedule: 0 3 * * * UTC" },
                 { MAIL "smtp_to: c@b.test, Ops <d@b.test>", MAIL "smtp_to: [c@b.test, d@b.test]" },
                 { MAIL "smtp_to: ['\"Doe, J.\" <c@b.test>']", MAIL "smtp_to: [c@b.test]" },
                 { WINDOW "start: 2040-03-01 10:00:00Z", WINDOW "start: 2040-03-01T10:00:00Z" },

@@ -346,12 +346,12 @@ static void test_early_beat(void) {
                 unsigned early; /* seconds before 12:20 */
                 bool counts;
         } cases[] = {
-                { "\"schedule\":\"20 12 * * *\",\"grace\":\"2m\"", 60, true },
-                { "\"schedule\":\"20 12 * * *\",\"grace\":\"2m\"", 130, false },
-                { "\"schedule\":\"12:20\",\"grace\":\"6m\"", 290, true },
-                { "\"schedule\":\"12:20\",\"grace\":\"6m\"", 310, false },
-                { "\"schedule\":\"12:14,20\",\"grace\":\"6m\"", 80, true },
-                { "\"schedule\":\"12:14,20\",\"grace\":\"6m\"", 100, false }, /* late for 12:14 */
+                { "\"schedule\":\"20 12 * * * UTC\",\"grace\":\"2m\"", 60, true },
+                { "\"schedule\":\"20 12 * * * UTC\",\"grace\":\"2m\"", 130, false },
+                { "\"schedule\":\"12:20 UTC\",\"grace\":\"6m\"", 290, true },
+                { "\"schedule\":\"12:20 UTC\",\"grace\":\"6m\"", 310, false },
+                { "\"schedule\":\"12:14,20 UTC\",\"grace\":\"6m\"", 80, true },
+                { "\"schedule\":\"12:14,20 UTC\",\"grace\":\"6m\"", 100, false }, /* late for 12:14 */
         };
         const usec_t run = FRIDAY_NOON + 20 * USEC_PER_MINUTE;
 
@@ -370,7 +370,7 @@ static void test_early_beat(void) {
                 g_assert_cmpuint(beat_expected_after(check, calendar, &(Beat){}, at), ==, run);
         }
 
-        begin("\"schedule\":\"1 12 * * *\",\"grace\":\"1m\"");
+        begin("\"schedule\":\"1 12 * * * UTC\",\"grace\":\"1m\"");
         report(1, SUCCESS);
         assert_after(180, CHECK_UP);
         finish();

@@ -288,7 +288,7 @@ static void test_beat_after_restarts(void) {
 /* The test's time begins at 08:16 UTC. */
 static void test_beat_in_a_dispute(void) {
         begin(2);
-        add_job("'schedule':'09:00'");
+        add_job("'schedule':'09:00 UTC'");
         beat_by_own_clock(0);
         cluster_play(MINUTE);
         set_clock(1, 30);
@@ -298,10 +298,10 @@ static void test_beat_in_a_dispute(void) {
 
 static void test_moved_schedule(void) {
         begin(1);
-        add_job("'schedule':'08:00'");
+        add_job("'schedule':'08:00 UTC'");
         beat_by_own_clock(0);
         cluster_play(20 * MINUTE);
-        assert_done(cluster_change(CHANGE_EDIT, "check", "job", "{'schedule':'08:30'}"));
+        assert_done(cluster_change(CHANGE_EDIT, "check", "job", "{'schedule':'08:30 UTC'}"));
         assert_mails(2 * MINUTE, "");
         assert_done(cluster_change(CHANGE_EDIT, "check", "job", "{'schedule':'','every':'5m'}"));
         assert_mails(4 * MINUTE, "");

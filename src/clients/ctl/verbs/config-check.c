@@ -19,6 +19,7 @@
 #include "config/warnings.h"
 #include "config/whole-text.h"
 #include "config/yaml.h"
+#include "config/zones.h"
 #include "ctl/applying-alerts.h"
 #include "ctl/ask.h"
 #include "ctl/config-files.h"
@@ -162,6 +163,17 @@ static int validate(Context *context, Document *document, Diagnostic **reterr) {
         return check_templates(document, reterr);
 }
 
+/* Only the cluster knows whether such a value is stored, and so stays valid. */
+static void warn_of_zones(const ConfigFiles *files) {
+        g_autoptr(GPtrArray) problems = document_zone_problems(files->document, /* base= */ NULL);
+
+        FOREACH (const Diagnostic, problem, problems) {
+                g_autofree char *text = config_files_describe(files, /* combined= */ NULL, problem);
+
+                warn("%s. A cluster refuses this value, unless it has it already.", text);
+        }
+}
+
 static ExitStatus report_valid(
                 const Context *context, const Document *document, GPtrArray *warnings, const char *label) {
         const unsigned n_checks = list_length(document->checks), n_alerts = list_length(document->alerts);
@@ -204,6 +216,11 @@ static int validate_text(Context *context, const char *text, Document **ret, Dia
 }
 
 static void append_warning(GString *json, const Document *document) {
+        g_autoptr(GPtrArray) problems = document_zone_problems(document, /* base= */ NULL);
+
+        if (problems->len > 0)
+                return codec_append_text(g_string_append(json, "\"warning\":"),
+                                ((const Diagnostic *) problems->pdata[0])->text);
         FOREACH (const Alert, alert, document->alerts) {
                 const EndedService *ended = ended_service_of(alert);
 
@@ -284,6 +301,7 @@ static ExitStatus check_files(Context *context, const Arguments *arguments, cons
                 problem = config_files_describe(&files, /* combined= */ NULL, diagnostic);
                 return fail(STATUS_FAILED, "%s", problem);
         }
+        warn_of_zones(&files);
         if (is_for_replace) /* some warnings depend on the real peers */
                 object_clear_field(object_field(&document_type, "peers"), files.document);
         return report_valid(context, files.document, warnings, label);

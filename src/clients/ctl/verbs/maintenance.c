@@ -98,6 +98,8 @@ static ExitStatus append_start(Context *context, GString *json, const char *at) 
         ExitStatus status;
         usec_t start;
 
+        if (zone_ambiguity(usual))
+                return fail(STATUS_USAGE, "--at: %s.", zone_ambiguity(usual));
         if (parse_start(at, daemon_time(context), &start) < 0)
                 return fail(STATUS_USAGE,
                                 "--at has an unknown form or time zone. Use a form such as " AT_EXAMPLES);
@@ -171,6 +173,8 @@ static ExitStatus preview(const Context *context, const char *typed, const char 
 
         if (duration_text && usec_from_duration(duration_text, &window.duration) < 0)
                 return fail(STATUS_USAGE, "--for needs a duration, such as 30m or 2h.");
+        if (zone_ambiguity(schedule))
+                return fail(STATUS_USAGE, "--schedule: %s", zone_ambiguity(schedule));
         if (calendar_new(schedule, &calendar, &error) < 0 ||
                         window_schedule_validate(schedule, maintenance_duration(&window), &error) < 0)
                 return fail(STATUS_USAGE, "--schedule: %s", error);

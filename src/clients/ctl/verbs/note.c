@@ -257,8 +257,11 @@ static ExitStatus select_incidents(Context *context, const char *time, StatusNot
         ClientError error;
         int64_t instant;
 
-        if (timestamp_parse(time, zone, (int64_t) (daemon_time(context) / USEC_PER_SEC), &instant) < 0)
+        if (timestamp_parse(time, zone, (int64_t) (daemon_time(context) / USEC_PER_SEC), &instant) < 0) {
+                if (zone_ambiguity(time))
+                        return fail(STATUS_USAGE, "--outage: %s.", zone_ambiguity(time));
                 return fail(STATUS_USAGE, "--outage needs a time, such as \"2026-11-17 14:09\".");
+        }
         filter.from = history_filter_time(instant);
         filter.to = filter.from + USEC_PER_MINUTE;
         warn_of_typed_time("outage", time, zone, filter.from);
