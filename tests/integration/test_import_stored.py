@@ -3,16 +3,12 @@
 
 import contextlib
 import json
-import os
 import pathlib
-import re
-import shlex
 import sqlite3
-import subprocess
 from typing import Any
 
 import kuma_site
-from harness import QUCTL, Cluster, HttpTarget, Node, main, wait_for
+from harness import Cluster, HttpTarget, Node, main, wait_for
 from importing import DATA, copy_of_running_kuma, folder, run
 from test_import_add import URL, entries, importer
 from test_import_kuma import KUMA_2, MONITORS, NEW
@@ -103,7 +99,7 @@ def test_a_file_adds_the_entry_of_a_node() -> None:
         assert entries(node, "checks")[node.name]["tags"] == ["a"]
 
 
-def test_the_edit_from_the_doctor_repairs_a_stored_comparison() -> None:
+def test_a_comparison_in_an_old_backup_compares() -> None:
     target = HttpTarget().start()
     target.body = b'{"state": "it\'s ok", "a.b": 3, "c": 1}'
     check = {"name": "my api", "type": "http", "target": target.url, "interval": "1s",
@@ -111,18 +107,10 @@ def test_the_edit_from_the_doctor_repairs_a_stored_comparison() -> None:
     with Cluster(1) as cluster:
         node = cluster.up().nodes[0]
         node.quctl("config", "apply", "--adopt", "-", input=json.dumps({"checks": [check]}))  # as imports once did
-        cluster.all_see("my api", "down")
-        doctor = node.quctl("doctor", check=False).stdout
-        command, = re.findall(r'-> run "(quctl check edit .*--json.*)"$', doctor, re.M)
-        narrow = subprocess.run(["script", "-qc", f"stty cols 50 rows 50; {shlex.quote(str(QUCTL))} --no-pager doctor",
-                                 os.devnull], env=node.env(), stdin=subprocess.DEVNULL, capture_output=True, text=True)
-        assert "tests passed" in narrow.stdout and f'"{command}"' in narrow.stdout, narrow
-        assert "has removed" not in node.quctl(*shlex.split(command)[1:]).stderr
         cluster.all_see("my api", "up")
         stored = entries(node, "checks")["my api"]
         assert stored["json"] == ["c=1"]
-        assert stored["json_comparisons"] == ["state==it's ok", 'c!=""', r"a\.b<=5", "c < 2"]
-        assert "PATH=VALUE" not in node.quctl("doctor", check=False).stdout
+        assert stored["json_comparisons"] == ["c < 2", "state == it's ok", 'c != ""', r"a\.b <= 5"]
 
 
 if __name__ == "__main__":

@@ -8,7 +8,6 @@
 #include "base/text.h"
 #include "config/diff.h"
 #include "config/discreet.h"
-#include "config/json-entries.h"
 #include "model/form-words.h"
 #include "model/setting.h"
 
@@ -215,14 +214,6 @@ static char *side_text(
         return quoted_text(text, other_text);
 }
 
-/* The edit that "quctl doctor" prints moves a comparison out of json, with another spelling. */
-static bool is_respelled(const Difference *difference, const Side *new, const char *entry) {
-        const bool is_json = difference->field == object_field(&check_type, "json");
-        g_autofree char *respelled = is_json ? json_entry_respell(entry) : NULL;
-
-        return respelled && strv_has(((const Check *) new->object)->json_comparisons, respelled);
-}
-
 static char **lost_entries(const Difference *difference, const Side *old, const Side *new) {
         g_auto(GStrv) before = entries_of(difference, old), after = entries_of(difference, new);
         g_autoptr(GStrvBuilder) lost = g_strv_builder_new();
@@ -230,7 +221,7 @@ static char **lost_entries(const Difference *difference, const Side *old, const 
         for (char **entry = before; *entry; entry++) {
                 g_autofree char *shown = NULL;
 
-                if (strv_has(after, *entry) || is_respelled(difference, new, *entry))
+                if (strv_has(after, *entry))
                         continue;
                 shown = is_readable_text(difference, old) ? shown_entry(difference, old, *entry)
                                                           : g_strdup("***");

@@ -42,6 +42,7 @@ room_sources = files(
         'side-effects.c',
         'silent.c',
         'slice.c',
+        'stored-comparisons.c',
         'value.c',
         'verified-server.c',
         'voters.c',

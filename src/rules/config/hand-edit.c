@@ -681,8 +681,7 @@ HandEdit *hand_edit_judge(const HandEditInput *input) {
                 keep_schedules(&judge);
                 if (input->asked) /* cluster.yaml lists every token, so there a user has deleted it */
                         tokens_keep_omitted(judge.edited, judge.base, input->current, input->warnings);
-                if (!input->adopt) /* a backup is stored data */
-                        json_entries_sort_all(judge.edited, judge.base);
+                json_entries_sort_all(judge.edited, judge.base);
                 (void) (fill_starttls(&judge) && resolve_secrets(&judge) && check_rules(&judge) &&
                                 check_removals(&judge) && check_restore(&judge) && check_peers(&judge) &&
                                 check_node_references(&judge) && check_page_references(&judge) &&

@@ -117,39 +117,6 @@ static void survey_json(Survey *survey, const Check *check) {
                                         "check %s looks for a key named * in '%s'", check->name, *entry);
 }
 
-/* An entry keeps its meaning for as long as its text stays (config/json-entries.h), so only another spelling
- * repairs it. Imported checks wait disabled: these get the warning too, and again when they are enabled. */
-static void survey_stored_comparisons(Survey *survey, const Check *check) {
-        g_autoptr(GString) stored = NULL, meant = NULL;
-        g_autofree char *detail = NULL, *command = NULL, *advice = NULL;
-
-        if (!check->json)
-                return;
-        stored = g_string_new(NULL);
-        meant = g_string_new(NULL);
-        for (char **entry = check->json; *entry; entry++) {
-                g_autofree char *respelled = json_entry_respell(*entry);
-                const char *joint = stored->len > 0 ? " and " : "";
-
-                if (!respelled)
-                        continue;
-                g_string_append_printf(stored, "%s'%s'", joint, *entry);
-                g_string_append_printf(meant, "%s'%s'", joint, respelled);
-        }
-        detail = g_strdup_printf("%d %s", check->disabled, stored->str);
-        if (stored->len == 0 || !survey_is_new(survey, WARNING_STORED_COMPARISON, check->id, detail))
-                return;
-
-        command = json_entries_respell_command(check);
-        advice = g_strdup_printf("run \"%s\"", command);
-        warning_set_advice(
-                        survey_report(survey, WARNING_STORED_COMPARISON, "check", check->name,
-                                        "check %s has stored %s as PATH=VALUE, so it can be down while its "
-                                        "target works; to compare, it needs the spelling %s",
-                                        check->name, stored->str, meant->str),
-                        advice);
-}
-
 /* These servers count each connection that ends before a login. */
 static bool may_be_mysql(const Check *check) {
         g_autofree char *words = g_strjoin(" ", check->target ?: "", check->name ?: "", check->match, NULL);
@@ -284,8 +251,6 @@ static void survey_settings(Survey *survey, const Check *check) {
 void survey_checks(Survey *survey) {
         survey_probes(survey, /* id= */ NULL, "cluster", "probes", survey->document->probes);
         FOREACH (const Check, check, survey->document->checks) {
-                if (!g_hash_table_contains(survey->unchanged, check))
-                        survey_stored_comparisons(survey, check);
                 if (check->disabled)
                         continue;
                 if (!survey->has_same_peers || !g_hash_table_contains(survey->unchanged, check))

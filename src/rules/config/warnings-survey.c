@@ -81,7 +81,6 @@ static const KindInfo kinds[_WARNING_KIND_MAX] = {
                                   "dependency" },
         [WARNING_STAR_KEY] = { .field = "json",
                         .advice = "for every element of an array write [*], and for the key write \\*" },
-        [WARNING_STORED_COMPARISON] = { .field = "json" },
         [WARNING_SEVERAL_HOSTS] = { .field = "nodes" },
         [WARNING_PRIVATE_TARGET] = { .is_transient = true, /* afterwards the votes know better */
                         .advice = "name the nodes that reach it in --nodes, or run \"quctl check private\" "

@@ -4,6 +4,7 @@
  * this release. A member that is not connected holds the level back, because it may return with the last
  * release. After the rise, the nodes reject that release. */
 
+#include "cluster/stored-comparisons.h"
 #include "core/state.h"
 
 #define RETRY_USEC (2 * USEC_PER_SEC)
@@ -28,6 +29,15 @@ static bool all_are_upgraded(const Core *core) {
         return true;
 }
 
+/* The master does this just before the rise, and so only once. The edits change the version, so the rise
+ * succeeds at its next attempt. An edit that is refused does not hold the level back. */
+static void move_stored_comparisons(Core *core, Instant now) {
+        g_autoptr(GPtrArray) edits = stored_comparisons_edits(core->value);
+
+        FOREACH (Change, edit, edits)
+                changes_submit_own(core, now, edit, "upgrade", ASKER_NONE, /* number= */ 0);
+}
+
 bool level_decide(Core *core, Instant now) {
         _cleanup_(delta_freep) Delta *delta = NULL;
         Change *change;
@@ -42,6 +52,7 @@ bool level_decide(Core *core, Instant now) {
         delta_put_object(delta, RECORD_LEVEL, cluster_level_copy(&(ClusterLevel){ LEVEL_OWN }));
         change = change_from_delta(core->value, delta);
         change->base_version = value_meta(core->value)->version; /* so it fails if a node has just joined */
+        move_stored_comparisons(core, now);
         changes_submit_own(core, now, change, "upgrade", ASKER_NONE, /* number= */ 0);
         return true;
 }

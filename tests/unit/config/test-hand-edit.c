@@ -528,7 +528,7 @@ static void test_added(void) {
         g_assert_cmpstr(document_check(added->merged, "api")->json_comparisons[0], ==, "a <= 5");
 
         adopted = judge_asked(&node, text, /* base_version= */ 0, /* adopt= */ true, /* warnings= */ NULL);
-        g_assert_cmpstr(document_check(adopted->merged, "api")->json[0], ==, "a <= 5");
+        g_assert_cmpstr(document_check(adopted->merged, "api")->json_comparisons[0], ==, "a <= 5");
 
         for (size_t i = 0; i < G_N_ELEMENTS(refusals); i++) {
                 _cleanup_(hand_edit_freep) HandEdit *edit = judge_added(&node, refusals[i][0]);

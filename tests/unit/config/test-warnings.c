@@ -2,7 +2,6 @@
 #include "../../time-zones.h"
 #include "base/list.h"
 #include "config/ended-services.h"
-#include "config/json-entries.h"
 #include "config/near-miss.h"
 #include "config/own-host.h"
 #include "config/validate.h"
@@ -196,32 +195,6 @@ static void test_star_key(void) {
         assert_warnings("checks: [{id: c1, name: a, type: http, json: ['b.*.c=1', 'b.\\*=1', 'b\\.*=1', "
                         "'b=.*'], json_comparisons: ['b[*] > 1']}]",
                         "check a looks for a key named * in 'b.*.c=1'");
-}
-
-static void test_stored_comparison(void) {
-        static const char *const spellings[][2] = {
-                { "a != b c", "a!=b c" },
-                { "a<=5", "a <= 5" },
-                { "a = b", "a==b" },
-                { "len(a)=1", "len(a)==1" },
-                { "a contains b=c", "a  contains b=c" },
-                { "a  contains b=c", "a   contains b=c" },
-                { "a == =b", "a   == =b" },
-                { "a=b<=c", NULL },
-                { "a\\<=5", NULL },
-                { "a<=x", NULL },
-        };
-
-        for (size_t i = 0; i < G_N_ELEMENTS(spellings); i++) {
-                g_autofree char *respelled = json_entry_respell(spellings[i][0]);
-
-                g_assert_cmpstr(respelled, ==, spellings[i][1]);
-        }
-        assert_warnings("checks: [{id: c1, name: a, type: http, disabled: true, json: [b=1, 'c >= 2'], "
-                        "json_comparisons: ['d <= 3']}]",
-                        "check a has stored 'c >= 2' as PATH=VALUE, so it can be down while its target "
-                        "works; "
-                        "to compare, it needs the spelling 'c>=2'");
 }
 
 static void test_nodes(void) {
@@ -485,7 +458,6 @@ int main(int argc, char **argv) {
         g_test_add_func("/warnings/ended-services", test_ended_services);
         g_test_add_func("/warnings/range-of-hours", test_range_of_hours);
         g_test_add_func("/warnings/star-key", test_star_key);
-        g_test_add_func("/warnings/stored-comparison", test_stored_comparison);
         g_test_add_func("/warnings/nodes", test_nodes);
         g_test_add_func("/warnings/node-alerts", test_node_alerts);
         g_test_add_func("/warnings/checks", test_checks);

@@ -76,6 +76,53 @@ static void test_rises_after_the_last_node(void) {
         }
 }
 
+/* As an import of 1.7.0 did. No change can store such an entry any more. */
+static void store_comparison(const char *name, const char *rest) {
+        g_autofree char *body = g_strdup_printf(
+                        "{'name':'%s','type':'http','target':'http://a/','json':['a=1','b\\\\!=2']%s}", name,
+                        rest);
+        _cleanup_(delta_freep) Delta *delta = delta_new();
+        _cleanup_(value_unrefp) Value *before = NULL;
+        Check *check;
+
+        assert_done(cluster_change(CHANGE_ADD, "check", NULL, body));
+        check = check_copy(value_check(cluster_value(), name));
+        g_free(check->json[0]);
+        check->json[0] = g_strdup("status != error");
+        delta_put_object(delta, RECORD_CHECK, check);
+        host_stop(A);
+        before = cluster.hosts[A].disk.committed;
+        cluster.hosts[A].disk.committed = value_apply(before, delta);
+        host_start(A);
+        cluster_play(20 * SEC);
+}
+
+static void assert_entries(const char *name, const char *plain, const char *comparison) {
+        const Check *check = value_check(cluster_value(), name);
+        g_autofree char *joined = g_strjoinv("|", check->json);
+
+        g_assert_cmpstr(joined, ==, plain);
+        g_assert_cmpstr(check->json_comparisons ? check->json_comparisons[0] : NULL, ==, comparison);
+}
+
+static void test_stored_comparisons(void) {
+        cluster_begin_before_upgrade(1);
+        cluster.hosts[A].failing = "down";
+        store_comparison("down", "");
+        store_comparison("disabled", ",'disabled':true");
+        store_comparison("up", "");
+        cluster_play(5 * MINUTE);
+        g_assert_cmpint(cluster_state("down"), ==, CHECK_DOWN);
+
+        host_upgrade(A);
+        cluster_play(MINUTE);
+        assert_level(LEVEL_OWN);
+        assert_entries("down", "b\\!=2", "status != error");
+        assert_entries("disabled", "b\\!=2", "status != error");
+        assert_entries("up", "status != error|b\\!=2", NULL);
+        cluster_end();
+}
+
 /* It was upgraded, but it may return with the last release. */
 static void test_dead_member(void) {
         cluster_begin_before_upgrade(3);
@@ -304,6 +351,7 @@ int main(int argc, char **argv) {
         g_test_add_func("/level/new-cluster", test_new_cluster);
         g_test_add_func("/level/single-node", test_single_node);
         g_test_add_func("/level/rises-after-the-last-node", test_rises_after_the_last_node);
+        g_test_add_func("/level/stored-comparisons", test_stored_comparisons);
         g_test_add_func("/level/dead-member", test_dead_member);
         g_test_add_data_func("/level/removal-of-an-older-member", NULL, test_removal_releases);
         g_test_add_data_func("/level/removal-of-a-dead-member", "dead", test_removal_releases);
