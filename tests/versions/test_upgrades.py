@@ -12,9 +12,13 @@ import sqlite3
 import tempfile
 
 import released
+import kuma_site
 from harness import Cluster, Node, SmtpReceiver, TcpTarget, Webhook, main, wait_for
+from importing import folder
 from released import LAST, TOO_OLD
 from test_http import get, served
+from test_import_add import importer
+from test_import_pages import FEW, MAIN
 from tour import FINDINGS, add_failed_server_and_job, output
 
 THIS = None  # in place of a version
@@ -252,6 +256,49 @@ def test_the_level_rises_when_the_last_node_is_removed():
         last.stop()
         master.quctl("node", "remove", last.name, "--yes")
         await_rise(master, second)
+
+
+def test_a_new_field_waits_for_the_level():
+    """On either node, under a master of the last release and under one of this release."""
+    def set_field(node):
+        """In each way that quctl has."""
+        text = configuration(cluster).replace("title: Shop\n", "title: Shop\n    noindex: true\n")
+        return [node.quctl("config", "diff", "-", input=text, check=False),
+                node.quctl("config", "apply", "-", input=text, check=False),
+                node.quctl("page", "edit", "shop", "--noindex", check=False),
+                node.quctl("page", "add", "hidden", "--noindex", check=False)]
+
+    def assert_refused():
+        await_all_nodes(cluster)
+        assert cluster.settled() is first
+        before = configuration(cluster)
+        for node in cluster.nodes:
+            # The last release rejects a field that it does not know.
+            reason = "no such field" if node.programs else f'"noindex" needs all nodes to be upgraded from {LAST}'
+            for done in set_field(with_quctl_of(THIS, node)):
+                assert done.returncode == 1 and reason in done.stderr, done
+            said = importer(with_quctl_of(THIS, node), "uptime-kuma", kuma, "--add", "--with-pages", status=1)
+            assert reason in said and "Imported" not in said, said
+        assert configuration(cluster) == before
+        for node in cluster.nodes:
+            with_quctl_of(THIS, node).quctl("page", "edit", "shop", "--description", f"{node.name} {node.programs}")
+
+    with cluster_of(LAST, 2) as cluster, folder({}) as place:
+        first, second = cluster.nodes
+        kuma = kuma_site.write(place, FEW, [MAIN])
+        first.quctl("page", "add", "shop", "--title", "Shop")
+        restart(second, THIS)
+        assert_refused()
+        restart(second, LAST)
+        restart(first, THIS)
+        assert_refused()
+
+        restart(second, THIS)
+        await_rise(*cluster.nodes)
+        await_all_nodes(cluster)
+        assert [done.returncode for done in set_field(second)] == [5, 0, 0, 0]
+        importer(second, "uptime-kuma", kuma, "--add", "--with-pages")
+        assert configuration(cluster).count("noindex: true") == 3
 
 
 def test_a_node_of_the_last_release_returns():
