@@ -137,6 +137,12 @@ def test_http():
         echo, health = "http http://{web}/echo", "http http://{web}/health"
         mutual = f"http https://localhost:{world.port('mutual')}/echo --ca {world.ca}"
         world.expect({
+            "http http://{web}/empty": UP,
+            "http http://{web}/empty --expect 200": "failed: status 204 No Content",
+            "http http://{web}/empty --body-match ok": "failed: body does not contain the expected text",
+            "http http://{web}/empty --json a=1": "failed: body is not valid JSON*",
+            "http http://{web}/empty --invert": "failed: *but the check expects a failure",
+            "http http://{web}/empty --invert --expect 200": UP,
             "http http://{web}/empty --expect 200,203-205": UP,
             "http http://{web}/empty --expect 200,300-399": "failed: status 204 No Content",
             "http http://{web}/302?/echo --follow off": "failed: status 302 *",

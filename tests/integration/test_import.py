@@ -43,7 +43,7 @@ def test_qu():
     with Cluster(1) as cluster:
         expect(cluster, "qu", DATA / "qu.yaml", """
             checks:
-              web: {timeout: 5s, expect_status: ~, body_match: Hello, alert_ids: [chat], suppress_alert_ids: [ops]}
+              web: {timeout: 5s, expect_status: 200, body_match: Hello, alert_ids: [chat], suppress_alert_ids: [ops]}
               web (2): {interval: 1s, disabled: true}
               a b: {interval: 24h0m0s, timeout: ~}
               unnamed: {target: '127.0.0.1:443', server_name: example.com}

@@ -160,5 +160,13 @@ def test_lines():
     assert done.returncode == 1 and [problem.get("field") for problem in problems] == [None, "checks[0].target", ""]
 
 
+def test_qu_accepts_only_the_status_200():
+    checks = [{"name": name, "type": "http", "target": "https://a.test", **more}
+              for name, more in (("missing", {}), ("zero", {"expect_status": 0}), ("own", {"expect_status": 204}))]
+    expect(convert("qu", {"checks": checks}), {"missing": ({"expect_status": 200}, None),
+                                               "zero": ({"expect_status": 200}, None),
+                                               "own": ({"expect_status": 204}, None)})
+
+
 if __name__ == "__main__":
     main(globals())

@@ -13,7 +13,7 @@ import tempfile
 
 import released
 import kuma_site
-from harness import Cluster, Node, SmtpReceiver, TcpTarget, Webhook, main, wait_for
+from harness import Cluster, HttpTarget, Node, SmtpReceiver, TcpTarget, Webhook, main, wait_for
 from importing import folder
 from released import LAST, TOO_OLD
 from test_http import get, served
@@ -203,6 +203,26 @@ def test_the_master_is_upgraded_first():
 
 def test_the_master_is_upgraded_last():
     upgrade_in_turn(is_master_first=False)
+
+
+def test_the_status_204_is_up_after_the_upgrade():
+    """The nodes disagree meanwhile. A check that names its status keeps its outage."""
+    with cluster_of(LAST) as cluster:
+        master, web = cluster.nodes[0], HttpTarget().start()
+        smtp, web.status = add_mail(master), 204
+        for name, *options in ("default",), ("strict", "--expect", "200"), ("exact", "--expect", "204"):
+            master.quctl("check", "add", "http", name, web.url, "--interval", "1s", "--alerts", "mail", *options)
+        first = ["DOWN default", "DOWN strict", "UP exact"]
+        wait_for("the first states", lambda: sorted(smtp.subjects()) == first, 40)
+        exported = configuration(cluster)
+        for node in cluster.nodes:
+            restart(node, THIS)
+            await_all_nodes(cluster)
+            master.quctl("config", "apply", "-", input=exported)
+        wait_for("the recovery", lambda: "RECOVERED default" in smtp.subjects(), 40)
+        cluster.all_see("strict", "down")
+        assert smtp.subjects()[len(first):] == ["RECOVERED default"], smtp.subjects()
+        assert configuration(cluster) == exported
 
 
 def test_a_new_host_joins_the_last_release():

@@ -19,6 +19,8 @@ ADVICE = "see docs/development/compatibility.md"
 # The last release works without these members, and this one skips them.
 DROPPED = re.compile(r"\S*/(wording|planned|suspended|doubts_uplink|corrects_presets|knows_proxy) |levels.json"
                      r"|notice/items/event default=")
+# The upgrade notes have these defaults, which have changed on purpose.
+CHANGED_DEFAULT = re.compile(r"\S*/expect_status default=")
 
 
 def formats():
@@ -26,7 +28,7 @@ def formats():
     now = subprocess.run([FORMATS], check=True, capture_output=True, text=True).stdout.splitlines()
     released = (HERE / "formats.txt").read_text().splitlines()
     assert now and released
-    return now, released
+    return [[line for line in lines if not CHANGED_DEFAULT.match(line)] for lines in (now, released)]
 
 
 def test_this_version_reads_what_the_last_release_writes():

@@ -12,6 +12,7 @@ from .result import Result
 from .source import Skip, Source
 
 ALERT_TEXTS = {"smtp": "smtp_host smtp_port smtp_user smtp_password smtp_from", "discord": ""}
+DEFAULT_STATUS = 200  # qu accepts no other 2xx
 
 
 def convert_alert(source: Source) -> Entry:
@@ -33,10 +34,11 @@ def convert_check(result: Result, source: Source) -> Entry:
     check: Entry = {"type": kind, "target": target, "disabled": source.flag("disabled"),
                     "resolvers": [server for server in source.texts("resolvers") if server]}
     if kind == "http":
-        check.update(expect_status=int(source.number("expect_status")), body_match=source.text("body_match"))
-        if check["expect_status"] and check["expect_status"] not in range(100, 600):
-            result.note("expect_status is not an HTTP status and was set to 200")
-            del check["expect_status"]
+        status = int(source.number("expect_status")) or DEFAULT_STATUS
+        if status not in range(100, 600):
+            result.note(f"expect_status is not an HTTP status and was set to {DEFAULT_STATUS}")
+            status = DEFAULT_STATUS
+        check.update(expect_status=status, body_match=source.text("body_match"))
     elif kind == "tls":
         target = re.sub(r"^https://([^/]*).*", r"\1", target)
         check.update(target=target if re.search(r":\d+$", target) else f"{target}:443",

@@ -14,6 +14,8 @@
 #include "model/kinds.h"
 #include "model/reason.h"
 
+#define STATUSES_DEFAULT "200-299"
+
 DEFINE_STRTAB(check_state, CheckState, "unknown", "up", "down");
 DEFINE_STRTAB(starttls, Starttls, "none", "smtp", "imap", "pop3", "ldap", "postgres");
 DEFINE_STRTAB(follow, Follow, "on", "off");
@@ -34,8 +36,8 @@ static const Field check_fields[] = {
         FIELD(Check, timeout, FIELD_DURATION, .value = "DURATION", .standard = "10s", .kinds = "!beat",
                         .help = "Fail a probe after this time, at most the interval"),
         FIELD(Check, expect_status, FIELD_STRING, .flags = FIELD_NUMERIC | FIELD_ZERO_EMPTY,
-                        .option = "expect", .value = "STATUS,…", .standard = "200", .kinds = "http",
-                        .help = "Expect one of these statuses, such as 200,300-399"),
+                        .option = "expect", .value = "STATUS,…", .standard = STATUSES_DEFAULT,
+                        .kinds = "http", .help = "Expect one of these statuses, such as 200,300-399"),
         FIELD(Check, body_match, FIELD_STRING, .max = BODY_MATCH_MAX_BYTES, .value = "TEXT", .kinds = "http",
                         .help = "Expect this text in the response body"),
         FIELD(Check, alert_ids, FIELD_STRV, .max = REFERENCES_MAX, .flags = FIELD_ALERTS | FIELD_NO_PROBE,
@@ -274,7 +276,7 @@ usec_t check_timeout(const Check *check) {
 }
 
 const char *check_statuses(const Check *check) {
-        return text_is_set(check->expect_status) ? check->expect_status : "200";
+        return text_is_set(check->expect_status) ? check->expect_status : STATUSES_DEFAULT;
 }
 
 uint64_t check_expect_status(const Check *check) {

@@ -51,7 +51,7 @@ static void test_properties(void) {
                         "'https://***@example.test/'");
         assert_property(&w, client, check_path, BUS_INTERFACE_CHECK, "Interval", "'30s'");
         assert_property(&w, client, check_path, BUS_INTERFACE_CHECK, "Timeout", "'10s'");
-        assert_property(&w, client, check_path, BUS_INTERFACE_CHECK, "ExpectStatus", "'200'");
+        assert_property(&w, client, check_path, BUS_INTERFACE_CHECK, "ExpectStatus", "'200-299'");
         assert_property(&w, client, check_path, BUS_INTERFACE_CHECK, "State", "'down'");
         assert_property(&w, client, check_path, BUS_INTERFACE_CHECK, "Since",
                         "'1970-01-01T00:00:00.000017Z'");
@@ -148,7 +148,7 @@ static void test_lists(void) {
         g_assert_true(g_str_has_prefix(
                         checks, "id c-1 name homepage type http target https://***@example.test/ "));
         g_assert_true(g_pattern_match_simple(
-                        "* interval 30s *timeout 10s *expect_status 200 *body_match  *alert_ids "
+                        "* interval 30s *timeout 10s *expect_status 200-299 *body_match  *alert_ids "
                         "suppress_alert_ids *disabled 0 *revision 0 *state unknown since  *ok 0 total 0 "
                         "*detail  *performance *stale_since  *alerts name pager default 1 *1 ",
                         checks));

@@ -157,9 +157,9 @@ static void test_probes_differently(void) {
 
         b.name = (char *) "m";
         b.interval = 60 * USEC_PER_SEC;
-        b.expect_status = (char *) "200"; /* what 0 means */
+        b.expect_status = (char *) "200-299"; /* the default */
         g_assert_false(check_probes_differently(&a, &b));
-        b.expect_status = (char *) "204";
+        b.expect_status = (char *) "200";
         g_assert_true(check_probes_differently(&a, &b));
         b = a;
         b.type = CHECK_TCP;

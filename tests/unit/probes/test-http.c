@@ -139,7 +139,9 @@ static void test_status(void) {
                         "status 503 Service Unavailable");
         expect_path(&f, "status/503/", OBSERVATION_FAILED, "status 503 Service Unavailable");
         expect_path(&f, "status/500/ESCevil", OBSERVATION_FAILED, "status 500 \\x1b[31mevil");
-        expect_path(&f, "status/204/No_Content", OBSERVATION_FAILED, "status 204 No Content");
+        expect_path(&f, "status/204/No_Content", OBSERVATION_OK, "");
+        expect_path(&f, "status/299/Last", OBSERVATION_OK, "");
+        expect_path(&f, "status/300/Multiple_Choices", OBSERVATION_FAILED, "status 300 Multiple Choices");
         expect_path(&f, "early", OBSERVATION_OK, "");
         expect_path(&f, "agent", OBSERVATION_OK, "");
         check.expect_status = (char *) "404";
