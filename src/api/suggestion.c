@@ -10,8 +10,20 @@
 #include "base/token-guess.h"
 #include "base/url-login.h"
 #include "config/connection-string.h"
+#include "model/kinds.h"
+#include "model/peer.h"
 
 #define HASH_DIGITS 8
+
+/* MySQL and MariaDB block a host after 100 probes of a tcp check, and with it that host's applications. */
+static CheckKind kind_of_address(const char *address) {
+        uint16_t port;
+
+        if (address_split(address, /* ret_host= */ NULL, &port) >= 0 &&
+                        port == check_kinds[CHECK_MYSQL].port)
+                return CHECK_MYSQL;
+        return CHECK_TCP;
+}
 
 const char *suggestion_kind(const char *target) {
         const int database = connection_string_kind(target);
@@ -21,7 +33,7 @@ const char *suggestion_kind(const char *target) {
         if (g_regex_match_simple("^\\w+://", target, G_REGEX_RAW, 0))
                 return "http";
         if (g_regex_match_simple("^(\\w[^:/@\\s]*|\\[.*\\]):\\d+$", target, G_REGEX_RAW, 0))
-                return "tcp";
+                return check_kind_to_string(kind_of_address(target));
         return NULL;
 }
 

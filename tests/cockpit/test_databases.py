@@ -106,5 +106,27 @@ def test_a_pasted_connection_string():
         assert not page.exceptions, page.exceptions
 
 
+def test_the_port_of_mysql_chooses_its_type():
+    def type_after(target, **values):
+        """Once the form has caught up, which a trial waits for."""
+        page.activate("Add a check")
+        page.fill(**values)
+        paste(page, target)
+        page.click("Try")
+        page.sees("node1", ".outcome")
+        kind = page.value("type")
+        page.click("Cancel")
+        return kind
+
+    with Cluster(1) as cluster, Service(cluster.up().nodes[0]) as service, \
+            ServicePage(service.url, service.password) as page:
+        page.log_in()
+        assert type_after("127.0.33.6:3306") == "mysql"
+        assert type_after("127.0.33.6:33060") == type_after("http://127.0.33.6:3306") == "http"
+        assert type_after("127.0.33.6:3306", invert=True) == "http"
+        assert type_after("127.0.33.6:3306", type="tcp") == "tcp"
+        assert not page.exceptions, page.exceptions
+
+
 if __name__ == "__main__":
     harness.main(globals())

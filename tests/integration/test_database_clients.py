@@ -116,6 +116,26 @@ def test_the_short_form_gives_the_checks_of_1_6_0():
         assert settings(node, CLOSED, "type", "user") == ("http", "postgres")
 
 
+def test_the_short_form_chooses_mysql_for_its_port():
+    def add(name, *words):
+        done = node.quctl("check", "add", "--yes", "--name", name, *words)
+        return settings(node, name, "type")[0], done.stderr
+
+    with Cluster(1) as cluster:
+        node, address = cluster.up().nodes[0], "127.0.33.6:3306"
+        cluster.cleanup.callback(TcpTarget("127.0.33.6", 3306).start().stop)  # which is no MySQL
+        assert "check add tcp" in refusal(node, "check", "add", address, "--timeout=1s")
+
+        kind, said = add("plain", address, "--timeout=1s")
+        assert kind == "mysql" and "has no password" in said and "--password" in said, said
+        assert add("login", "--user", "ann", "--password", "pw", address, "--timeout=1s")[0] == "mysql"
+        assert add("value", address, "--description", "--invert", "--timeout=1s")[0] == "mysql"
+        for index, words in enumerate((["--invert", address], [address, "--invert"], [address, "--all-addresses"],
+                                       [address, "--send=a"], [address, "-q", "--match", "a"])):
+            assert add(f"port{index}", *words, "--timeout=1s")[0] == "tcp", words
+        assert "--invert" in refusal(node, "check", "add", f"mysql://{address}", "--invert")
+
+
 def test_refusals_name_a_way_out():
     with Cluster(1) as cluster:
         node = cluster.up().nodes[0]

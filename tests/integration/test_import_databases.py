@@ -85,7 +85,7 @@ MONITORS = [
     (database("mongodb+srv://u:hunter@a.test"), None, "_mongodb._tcp"),
     (database("mongodb://u:hunter@a.test:1,b.test:1/d"), None, "each server"),
 
-    ({"type": "port", "hostname": "a.test", "port": 3306}, {"type": "tcp"}, "type mysql"),
+    ({"type": "port", "hostname": "a.test", "port": 3306}, {"type": "mysql", "target": "a.test:3306"}, "a password"),
     ({"type": "port", "hostname": "a.test", "port": 3306, "upsideDown": True}, {"type": "tcp"}, None),
     ({"type": "port", "hostname": "a.test", "port": 33060}, {"type": "tcp"}, None),
 ]
@@ -130,6 +130,18 @@ def test_gatus_learns_the_better_type():
     endpoints = [{"name": f"e{i}", "url": case[0], "conditions": ["[CONNECTED] == true"]}
                  for i, case in enumerate(cases)]
     expect(convert("gatus", {"endpoints": endpoints}), numbered(cases))
+
+
+def test_each_format_chooses_mysql_for_its_port():
+    chosen, kept = ({"type": "mysql"}, "a password"), {"type": "tcp"}
+    endpoint = {"url": "tcp://a.test:3306", "conditions": ["[CONNECTED] == true"]}
+    endpoints = [{**endpoint, "name": "db"}, {**endpoint, "name": "asks", "body": "a"},
+                 {**endpoint, "name": "closed", "conditions": ["[CONNECTED] == false"]}]
+    expect(convert("gatus", {"endpoints": endpoints}), {"db": chosen, "asks": (kept, "reply"), "closed": (kept, None)})
+    expect(convert("csv", "Name,URL\ndb,a.test:3306\n"), {"db": chosen})
+    expect(convert("qu", {"checks": [{"name": "db", "type": "tcp", "target": "a.test:3306"}]}), {"db": chosen})
+    expect(convert("upptime", {"sites": [{"name": "db", "check": "tcp-ping", "url": "a.test", "port": 3306}]}),
+           {"db": chosen})
 
 
 if __name__ == "__main__":

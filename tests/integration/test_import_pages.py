@@ -115,6 +115,24 @@ def test_a_page_shows_no_wrong_namesake() -> None:
         assert targets(node, "main")[0] == f"{URL}/us"
 
 
+def test_a_second_import_takes_tcp_and_mysql_for_the_same_check() -> None:
+    """The cluster has what an import of 1.8.0 has left, and what its user has made of that."""
+    ports = {"same": 3306, "renamed": 3306, "corrected": 3306, "replaced": 3307, "closed": 3306, "other": 3306}
+    monitors = {name: {"name": name, "type": "port", "hostname": f"127.0.33.{number}", "port": port}
+                for number, (name, port) in enumerate(ports.items(), 1)}
+    with Cluster(1) as cluster, folder({}) as place:
+        node = cluster.up().nodes[0]
+        for words in ("tcp same 127.0.33.1:3306", "tcp new-name 127.0.33.2:3306", "tcp corrected 127.0.0.1:3306",
+                      "mysql replaced 127.0.33.4:3307", "tcp closed 127.0.33.5:3306 --invert",
+                      "tcp other 127.0.33.6:22"):
+            node.quctl("check", "add", *words.split(), "--interval=1h", "--tags=import:page")
+        output = add(node, kuma_site.write(place, monitors, [{**MAIN, "groups": [("All", list(monitors))]}]),
+                     "--with-pages")
+        assert targets(node, "main") == ["127.0.33.1:3306", "127.0.33.2:3306", "127.0.0.1:3306", "127.0.33.4:3307"]
+        assert 'loses "closed" and "other"' in output and "another name has the same target" in output, output
+        assert "new-name" in entries(node, "pages")["main"]["groups"][0]["checks"]
+
+
 def test_a_page_keeps_a_check_that_was_corrected() -> None:
     monitors = {name: {"name": name, "url": f"http://{name}"} for name in ("app", "own", "port")}
     with Cluster(1) as cluster, folder({}) as place:

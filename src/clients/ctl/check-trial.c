@@ -74,7 +74,8 @@ static void advise_on_beats(const Context *context, const char *name) {
         inform(context, "For a job on another host, run \"quctl check edit %s --new-token\".", word);
 }
 
-/* Scripts rely on HOST:PORT giving a tcp check, so the usual port of a database only causes this advice. */
+/* A tcp check does these servers no harm, so their ports only cause this advice. At the port of MySQL, the
+ * type is tcp only if the options have asked for it. */
 static void advise_on_type(const Context *context, const char *target) {
         uint16_t port;
 
@@ -82,11 +83,18 @@ static void advise_on_type(const Context *context, const char *target) {
                         address_split(target, /* ret_host= */ NULL, &port) < 0)
                 return;
         for (const CheckKindInfo *kind = check_kinds; kind < check_kinds + _CHECK_KIND_MAX; kind++)
-                if (kind->port == port)
+                if (kind->port == port && kind != &check_kinds[CHECK_MYSQL])
                         inform(context,
                                         "A tcp check sees only that the port is open. To see more failures, "
                                         "use \"quctl check add %s\".",
                                         kind->name);
+}
+
+/* The short form may have guessed the type from the port. */
+static void advise_on_other_service(const Context *context, const Arguments *arguments) {
+        if (g_str_equal(context->verb->kind, check_kinds[CHECK_MYSQL].name) &&
+                        !arguments_text(arguments, "user"))
+                warn("If the server is not MySQL or MariaDB, use \"quctl check add tcp NAME HOST:PORT\".");
 }
 
 ExitStatus check_add(Context *context, const Arguments *arguments) {
@@ -127,6 +135,8 @@ ExitStatus check_try_and_add(Context *context, const Arguments *arguments) {
 
         trial_warn(answer->trial);
         advise_on_type(context, arguments_word(arguments, 1));
+        if (answer->trial->state != CHECK_UP)
+                advise_on_other_service(context, arguments);
         if (answer->trial->state == CHECK_UP || arguments_bool(arguments, "yes"))
                 return change_add(context, arguments);
         if (!ask_is_welcome(context))

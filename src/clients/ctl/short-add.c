@@ -72,20 +72,43 @@ static const Flag *find_option(char *const *argv) {
         return option;
 }
 
+/* The number of words of the option that argv begins with. */
+static size_t option_length(const Flag *option, char *const *argv) {
+        return option->type != FLAG_BOOL && !strchr(*argv, '=') && argv[1] ? 2 : 1;
+}
+
 static const char *word_after_options(char *const *argv) {
         const Flag *option;
 
-        while (*argv && (option = find_option(argv))) {
-                const bool takes_next = option->type != FLAG_BOOL && !strchr(*argv, '=') && argv[1];
-
-                argv += takes_next ? 2 : 1;
-        }
+        while (*argv && (option = find_option(argv)))
+                argv += option_length(option, argv);
         return *argv ?: "";
+}
+
+/* Such as --invert and --match. */
+static bool has_option_only_of_tcp(char *const *argv) {
+        while (*argv && !g_str_equal(*argv, "--")) {
+                const Flag *option = find_option(argv);
+
+                if (option && flag_find(long_form("tcp")->flags, option->name, /* letter= */ 0) &&
+                                !flag_find(long_form("mysql")->flags, option->name, /* letter= */ 0))
+                        return true;
+                argv += option ? option_length(option, argv) : 1;
+        }
+        return false;
+}
+
+/* A port only suggests MySQL, whereas a connection string names its type. */
+static const char *choose_kind(char *const *argv) {
+        const char *target = word_after_options(argv), *kind = suggestion_kind(target);
+        const bool is_port_of_mysql = g_strcmp0(kind, "mysql") == 0 && connection_string_kind(target) < 0;
+
+        return is_port_of_mysql && has_option_only_of_tcp(argv) ? "tcp" : kind;
 }
 
 const Verb *short_add_find(char *const *argv) {
         static Verb verb; /* a process runs one verb */
-        const char *kind = suggestion_kind(word_after_options(argv));
+        const char *kind = choose_kind(argv);
 
         if (!kind)
                 return NULL;

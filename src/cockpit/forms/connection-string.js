@@ -44,19 +44,24 @@ async function split(form, text, run) {
 }
 
 /**
- * Half of a typed string can be valid too, so only a paste or the end of the typing splits it.
+ * Half of a typed target can be valid too, so only a paste or the end of the typing counts.
  * @param {Form} form
- * @param {Runner} run
+ * @param {(target: string) => void} handle
  */
-export function followConnectionString(form, run) {
+export function onWholeTarget(form, handle) {
     /** @param {Event} event */
     function follow(event) {
         const { name, value } = /** @type {HTMLInputElement} */ (event.target);
         const isPasted = event instanceof InputEvent && event.inputType.startsWith("insertFrom");
         if (name === "target" && (isPasted || event.type === "change"))
-            run(() => split(form, value, run));
+            handle(value);
     }
 
     form.dialog.addEventListener("input", follow);
     form.dialog.addEventListener("change", follow);
+}
+
+/** @param {Form} form @param {Runner} run */
+export function followConnectionString(form, run) {
+    onWholeTarget(form, target => run(() => split(form, target, run)));
 }

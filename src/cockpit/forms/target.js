@@ -1,10 +1,28 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
-// The name of a new check follows its target, until the user sets it. Only a connection string changes the kind:
-// under "Monitor a URL", HOST:PORT is a URL, because a TCP check would stay up while that service answers with errors.
+// The name of a new check follows its target, until the user sets it. Only a connection string or the port of MySQL
+// changes the kind. Any other HOST:PORT is a URL, because a TCP check stays up while a service answers with errors.
 
 import { call } from "../host.js";
-import { followConnectionString } from "./connection-string.js";
-import { followKind } from "./object.js";
+import { followConnectionString, onWholeTarget } from "./connection-string.js";
+import { fieldsOfNew, followKind } from "./object.js";
+
+/**
+ * MySQL blocks a host whose probes do not log in. The kind stays if the user has set a field that mysql lacks.
+ * @param {import("./form.js").Form} form
+ * @param {string} target
+ */
+async function followPort(form, target) {
+    const [type] = await call("SuggestCheck", target.trim());
+    if (type !== "mysql" || target.includes("://"))
+        return;
+    const names = (await fieldsOfNew("Check", type)).map(field => field.name);
+    const losesField = form.controls.some(control => control.isChanged && !names.includes(control.field.name));
+    const choice = form.control("type")?.input;
+    if (choice?.value !== "http" || losesField || target !== form.control("target")?.input?.value)
+        return;
+    choice.value = type;
+    await followKind(form, "Check");
+}
 
 /**
  * @param {import("./form.js").Form} form
@@ -41,6 +59,7 @@ export function followTarget(form) {
         if (name === "type")
             enqueue(() => followKind(form, "Check"));
     });
-    followConnectionString(form, enqueue);
+    onWholeTarget(form, target => enqueue(() => followPort(form, target)));
+    followConnectionString(form, enqueue); // last, because each step removes the error of the one before
     return () => pending;
 }

@@ -10,6 +10,7 @@ import secrets
 import uuid
 
 from . import files
+from .databases import family_of, have_same_type
 from .fields import Entry
 from .notices import Rank
 from .result import Result
@@ -59,9 +60,9 @@ def skip_taken(result: Result, kind: str, taken: set[str], why: str) -> None:
 
 
 def note_same_targets(result: Result, existing: Existing) -> None:
-    targets = {(check["type"], check["target"]) for check in existing.entries("checks") if check.get("target")}
+    targets = {(family_of(check), check["target"]) for check in existing.entries("checks") if check.get("target")}
     for check in result.lists["checks"]:
-        if (check["type"], check.get("target")) in targets:
+        if (family_of(check), check.get("target")) in targets:
             with result.about_entry(check):
                 result.note("an existing check with another name has the same target")
 
@@ -105,8 +106,9 @@ def disable(check: Entry, probes_tag: str) -> None:
 
 def confine(result: Result, existing: Existing) -> None:
     confine_default_alerts(result)
-    types = {check["name"]: check["type"] for check in existing.entries("checks")}
-    result.namesakes = [check for check in result.lists["checks"] if types.get(check["name"]) == check["type"]]
+    by_name = {check["name"]: check for check in existing.entries("checks")}
+    result.namesakes = [check for check in result.lists["checks"]
+                        if check["name"] in by_name and have_same_type(check, by_name[check["name"]])]
     skip_taken(result, "checks", existing.names("checks", "peers"), "a check or node of this name exists already")
     note_same_targets(result, existing)
     confine_windows(result, existing)

@@ -69,6 +69,7 @@ def convert(arguments: argparse.Namespace, existing: addition.Existing | None = 
         raise Unreadable(f"Cannot convert {path}: {why}.") from why
     except (RecursionError, *MALFORMED) as error:
         raise Unreadable(f"{path} is not in the format {arguments.format}. See quptime-import(1).") from error
+    databases.choose_mysql(result)
     if arguments.without_databases:
         databases.skip_all(result)
     validate(result)

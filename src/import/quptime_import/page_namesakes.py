@@ -10,6 +10,7 @@ But it may also come from another file, so the preview must name it before the p
 import collections
 
 from .addition import is_imported
+from .databases import family_of, have_same_type
 from .fields import Entry
 from .names import without_login
 from .notices import Subject
@@ -17,8 +18,7 @@ from .page_draft import Service
 from .result import Result
 from .source import Skip, parse_duration
 
-WATCHED = ("type invert method body_match body_regex conditions dns_record dns_answers database "
-           "http_server_name").split()
+WATCHED = "invert method body_match body_regex conditions dns_record dns_answers database http_server_name".split()
 # With another name, these must be equal too. Otherwise "shop-slow" could stand for "shop".
 DETAILS = "expect_status headers follow slower_than send match".split()
 
@@ -33,7 +33,7 @@ def watched_by(check: Entry) -> tuple[object, ...]:
     times = [parse_duration(check.get(field, "")) for field in ("every", "grace")]
     # The daemon keeps comparisons apart, and the repair of one changes its blanks.
     json = frozenset(entry.replace(" ", "") for field in ("json", "json_comparisons") for entry in check.get(field, []))
-    return without_login(check.get("target", "")), *times, json, *values_of(check, WATCHED)
+    return family_of(check), without_login(check.get("target", "")), *times, json, *values_of(check, WATCHED)
 
 
 class Namesakes:
@@ -48,12 +48,12 @@ class Namesakes:
         self.owners: dict[str, int] = {}  # name of a renamed check -> id() of the converted check that it stands for
         # An existing check that watches one of these belongs to another monitor of the input, whatever its name.
         self.unmatched = {watched_by(check) for check in result.lists["checks"] + result.namesakes
-                          if watched_by(check) != watched_by(self.by_name.get(check["name"], {}))}
+                          if check["name"] not in self.by_name or
+                          watched_by(check) != watched_by(self.by_name[check["name"]])}
         self.guessed: dict[str, Entry] = {}  # by name: the existing checks that were the last choice
 
     def is_corrected(self, namesake: Entry, check: Entry) -> bool:
-        return namesake["type"] == check["type"] and is_imported(namesake) and \
-            watched_by(namesake) not in self.unmatched
+        return have_same_type(check, namesake) and is_imported(namesake) and watched_by(namesake) not in self.unmatched
 
     def check_of(self, service: Service) -> str:
         """Returns the name of the check, or raises Skip."""

@@ -34,9 +34,26 @@ static void test_long_path(void) {
         g_assert_nonnull(strchr(hashed, '~'));
 }
 
+static void test_kinds(void) {
+        static const char *const cases[][2] = {
+                { "db:3306", "mysql" },
+                { "[::1]:3306", "mysql" },
+                { "db:33060", "tcp" },
+                { "db:13306", "tcp" },
+                { "db:5432", "tcp" },
+                { "http://db:3306", "http" },
+                { "postgres://db:3306", "postgres" },
+                { "db", NULL },
+        };
+
+        for (size_t i = 0; i < G_N_ELEMENTS(cases); i++)
+                g_assert_cmpstr(suggestion_kind(cases[i][0]), ==, cases[i][1]);
+}
+
 int main(int argc, char **argv) {
         g_test_init(&argc, &argv, NULL);
         g_test_add_data_func("/api/suggestion/names", argv[1], test_names);
         g_test_add_func("/api/suggestion/long-path", test_long_path);
+        g_test_add_func("/api/suggestion/kinds", test_kinds);
         return g_test_run();
 }
