@@ -13,6 +13,7 @@
 #include <systemd/sd-daemon.h>
 
 #include "api/container.h"
+#include "base/names.h"
 #include "http/listener.h"
 #include "http/server.h"
 
@@ -96,6 +97,16 @@ static SocketType type_of(const char *name) {
         return g_str_equal(name, PUBLIC_NAME) ? SOCKET_PUBLIC : SOCKET_METRICS;
 }
 
+static bool is_for_host_only(const Listener *listener) {
+        static const char *const variables[_SOCKET_TYPE_MAX] = {
+                [SOCKET_METRICS] = ENV_METRICS_PUBLISHED_ON,
+                [SOCKET_PRIVATE] = ENV_PRIVATE_PUBLISHED_ON,
+        };
+        const char *variable = variables[listener->type];
+
+        return listener->text && variable && listener_is_for_host_only(getenv(variable));
+}
+
 /* The following functions return an exit status. */
 
 static int take_sockets(GArray *listeners) {
@@ -115,6 +126,7 @@ static int take_sockets(GArray *listeners) {
 
 static int add_listener(Server *server, const Listener *listener) {
         g_autoptr(GSocketAddress) address = listener->text ? listener_parse(listener->text) : NULL;
+        const bool for_host_only = is_for_host_only(listener);
         int r;
 
         if (listener->text && !address) {
@@ -124,14 +136,20 @@ static int add_listener(Server *server, const Listener *listener) {
                                 listener->text);
                 return EXIT_USAGE;
         }
-        r = address ? listener_open(address) : listener->fd;
+        r = address ? listener_open(address, for_host_only) : listener->fd;
         if (r >= 0)
                 r = server_listen(server, listener->type, r);
-        if (r >= 0)
-                return EXIT_SUCCESS;
-        (void) fprintf(stderr, "error: Cannot listen on %s: %s.\n", listener->text ?: "a passed socket",
-                        g_strerror(-r));
-        return EXIT_FAILURE;
+        if (r < 0) {
+                (void) fprintf(stderr, "error: Cannot listen on %s: %s.\n",
+                                listener->text ?: "a passed socket", g_strerror(-r));
+                return EXIT_FAILURE;
+        }
+        /* Prometheus on another host would only report a timeout. */
+        if (for_host_only && listener->type == SOCKET_METRICS)
+                (void) fputs("The metrics are closed to other hosts. To scrape them from another host, add "
+                             "the line " ENV_METRICS_ADDRESS "=IP to .env, with an address of this host.\n",
+                                stderr);
+        return EXIT_SUCCESS;
 }
 
 static int start_server(const GArray *listeners, Server **ret) {

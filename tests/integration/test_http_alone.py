@@ -2,13 +2,16 @@
 """quptime-http without systemd, on the daemon's unprivileged socket, as in a container."""
 
 import contextlib
+import os
 import pathlib
 import re
 import socket
 import subprocess
+import sys
 from collections.abc import Iterator
 
 import harness
+import netns
 from harness import Cluster, Node, wait_for
 from test_http import HTTP, get
 
@@ -75,6 +78,52 @@ def test_its_clients_cannot_crowd_out_quctl() -> None:
             client.settimeout(SECONDS)
             assert number <= 8 or client.recv(1) == b""
         node.quctl("check", "list")
+
+
+def hop_limit_of_an_answer(host: str, port: int) -> int:
+    """Of the server's first packet, which completes the handshake."""
+    is_ipv6 = ":" in host
+    family = socket.AF_INET6 if is_ipv6 else socket.AF_INET
+    with socket.socket(family, socket.SOCK_RAW, socket.IPPROTO_TCP) as capture:
+        capture.settimeout(SECONDS)
+        if is_ipv6:
+            capture.setsockopt(socket.IPPROTO_IPV6, socket.IPV6_RECVHOPLIMIT, 1)
+        socket.create_connection((host, port), SECONDS).close()
+        while True:
+            packet, ancillary, _, _ = capture.recvmsg(128, 64)
+            segment = packet if is_ipv6 else packet[20:]
+            if int.from_bytes(segment[:2], "big") == port:
+                return int.from_bytes(ancillary[0][2], sys.byteorder) if is_ipv6 else packet[8]
+
+
+def limited_listeners(**variables: str) -> tuple[set[str], str]:
+    """Returns the options whose answers no router forwards, and the log."""
+    ports = {"public": 9902, "private": 9903, "metrics": 9900}
+    command = [str(HTTP), *(f"--{name}=[::]:{port}" for name, port in ports.items())]
+    with subprocess.Popen(command, env=os.environ | variables | {"QUPTIME_SOCKET": "/nonexistent"},
+                          stderr=subprocess.PIPE, text=True, preexec_fn=harness.die_with_parent) as server:
+        try:
+            wait_for("the server", lambda: get("http://127.0.0.1:9900/")[0] == 404)
+            ipv4, ipv6 = ({name for name, port in ports.items() if hop_limit_of_an_answer(host, port) == 1}
+                          for host in ("127.0.0.1", "::1"))
+        finally:
+            server.terminate()
+        assert ipv4 == ipv6
+        return ipv4, server.communicate(timeout=SECONDS)[1]
+
+
+def test_a_port_that_is_published_on_loopback_answers_no_other_host() -> str | None:
+    if why := netns.available():
+        return str(why)
+    with netns.Network(1) as network, harness.in_namespace(network.names[0]):
+        assert limited_listeners()[0] == set()
+        for address, is_closed in (("127.0.0.1", True), ("127.0.0.2", True), ("[::1]", True), ("localhost", True),
+                                   ("192.0.2.1", False), ("0.0.0.0", False), ("[2001:db8::1]", False), ("", False)):
+            limited, log = limited_listeners(QUPTIME_PRIVATE_PUBLISHED_ON="127.0.0.1",
+                                             QUPTIME_METRICS_PUBLISHED_ON=address)
+            assert limited == ({"private", "metrics"} if is_closed else {"private"}), address
+            assert ("QUPTIME_METRICS_ADDRESS=IP to .env" in log) == is_closed, (address, log)
+    return None
 
 
 def test_mistakes_are_named() -> None:
